@@ -24,7 +24,7 @@ export interface PendingRequest<T> {
 
 export type Progress = (done: number, of: number) => void;
 
-/** @param asks true to include the lesson's question */
+/** @param withQuestion true to include the lesson's question */
 export function requestRun(spec: RunSpec, withQuestion = false): PendingRequest<RunPayload> {
   return sendRequest<RunPayload>((id) => ({ ask: 'run', id, spec, asks: withQuestion }));
 }

@@ -38,7 +38,7 @@ export function listTrainingSpecs(scenario: Scenario, seed: number): RunSpec[] {
   return [...plain, ...random];
 }
 
-/** @param heard the runs of each scenario from which its machines' inputs are learned */
+/** @param training the runs of each scenario from which its machines' inputs are learned */
 export function startWalks(
   training: ReadonlyMap<Scenario, readonly RunSpec[]>,
   seed: number,

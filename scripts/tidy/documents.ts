@@ -21,7 +21,7 @@ export function checkDocuments(files: readonly File[]): readonly Finding[] {
     .flatMap((file) => searches.flatMap((search) => findMissing(file, search)));
 }
 
-/** A path in backticks, such as `sim-core/kernel/step.ts`. `my-` and `<…>` are placeholders. */
+/** A path in backticks, such as `sim-core/kernel/part.ts`. `my-` and `<…>` are placeholders. */
 const NAMED_FILE = /`((?:[\w.-]+\/)+[\w.-]+\.(?:tsx?|css|json|md|html))`/g;
 const COMMAND = /\bnpm (?:run (?:-s )?)(\w+)/g;
 

@@ -8,8 +8,8 @@ import { startObserver, getObserverMemory, type ObserverFactory } from './observ
 export type EventCheck = 'fine' | Judgement | null;
 
 /**
- * @param fine the verdict if the claim holds: a phrase that gets a count appended ("A rank adopted
- * a newer root, 3 times."), or a function from the count to the sentence
+ * @param onSuccess the verdict if the claim holds: a phrase that gets a count appended ("A rank
+ * adopted a newer root, 3 times."), or a function from the count to the sentence
  * @param createObserver creates the observer for one run
  * @public
  */

@@ -59,7 +59,7 @@ const RUNS = { first: 25, most: 1600 } as const;
 
 /**
  * Returns an error if the spec's variant has no such claim.
- * @param most event budget for all runs; a refinement that would far exceed it is not started
+ * @param maxEvents event budget for all runs; a refinement that would far exceed it is not started
  */
 export function estimateProbabilities(
   scenario: Scenario,

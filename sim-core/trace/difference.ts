@@ -41,7 +41,7 @@ export function firstDifference(a: ComparableRun, b: ComparableRun): Difference 
 
 /**
  * Describes the differing event of each run. Names the differing field if the two read the same.
- * @param runs names for the two runs: "the first run", "Firefox"
+ * The second argument names the two runs, such as "the first run" or "Firefox".
  */
 export function describeDifference(
   difference: Difference,

@@ -29,7 +29,7 @@ const NONE: SeedSamples = { by: null, runs: [] };
 /** The last results, cached for when the user navigates back from a run. */
 let cache = { name: '', endings: NONE };
 
-/** @param the approximate number of events in one run */
+/** @param events the approximate number of events in one run */
 export function useEndings(spec: RunSpec, claim: string, events: number): SeedResults {
   const name = JSON.stringify([{ ...spec, seed: 0 }, claim]);
   const [endings, setEndings] = useState(cache.name === name ? cache.endings : NONE);

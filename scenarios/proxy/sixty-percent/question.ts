@@ -52,7 +52,7 @@ export const question: Question = {
 
 const WORKERS: Readonly<Record<string, number>> = { 'one-worker': 1, 'ten-of-two': 2 };
 
-/** @param enough the number of replies in the first batch */
+/** @param batchSize the number of replies in the first batch */
 function explainOutcome(
   { variant, parameters }: RunHistory,
   batchSize: number,

@@ -14,7 +14,7 @@ const OK = { kind: 'send', type: 'ClientReply', data: { status: 'OK' } } as cons
 const cutOff = { kind: 'partition', after: { ...OK, nth: 2 } } as const;
 const newLeader = { kind: 'fact', type: 'leads', after: cutOff } as const;
 
-/** @param enough why the leader may acknowledge the command */
+/** @param reason why the leader may acknowledge the command */
 function leaderCrash(reason: string): readonly Beat[] {
   return [
     { when: OK, text: `The leader acknowledges A’s command: ${reason}` },

@@ -15,7 +15,7 @@ import { stateUntilDecided } from '../monitor-state.ts';
 import { isConflicting, RESOURCE_EVENTS, WaitForGraph } from './wait-for.ts';
 
 /**
- * @param words the claim in a scenario's own terms: two holders of a lock, a seat sold twice
+ * @param info the claim in a scenario's own terms: two holders of a lock, a seat sold twice
  * @param action starts the verdict if the claim holds, as in "The seat was booked once."
  */
 export function mutualExclusion(info: ClaimInfo, action = 'A resource was acquired'): Claim {

@@ -164,7 +164,7 @@ export function flowApi(name: NodeId, { flowmachines, patience }: FlowApiOptions
   ]);
 }
 
-/** Creates a broker in front of FlowMachine. @param patience the redelivery timeout */
+/** Creates a broker in front of FlowMachine. @param timeout the redelivery timeout */
 export function flowBroker(name: NodeId, flowmachine: NodeId, timeout: Range): NodeSpec {
   return defineNode(name, 'queues', [
     broker(timeout),

@@ -193,8 +193,8 @@ function expectTimeline(timeline, expected) {
 }
 
 /**
- * Calls `see` for each step of a part, with its state, the message it received and the messages it
- * sent.
+ * Calls `onStep` for each step of a part, with its state, the message it received and the messages
+ * it sent.
  */
 function play(nodes, address, ends, onStep) {
   const events = [];

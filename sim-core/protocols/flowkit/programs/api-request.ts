@@ -42,7 +42,7 @@ function needsPermission({ endpoint, isAllowed }: Memory, received: Received | S
   return endpoint !== 'POST run' && !isAllowed && isKnown;
 }
 
-/** @param patience the timeout for FlowMachine's reply, or null to wait forever as FlowAPI does */
+/** @param timeout the timeout for FlowMachine's reply, or null to wait forever as FlowAPI does */
 export function apiRequest(timeout: Range | null): Part {
   const waiting: ProgramState<Memory, Received | SentInput> = {
     asks: ({ key }) => recvFrom(`req#${key}`),
