@@ -13,7 +13,7 @@ function tryCondition(text, rules = DEFAULT_RULES) {
 
 test('60% of five is three messages, even if all are from one worker', () => {
   const { value } = tryCondition('worker:update:60%');
-  expect(value.trouble).toBe('');
+  expect(value.warning).toBe('');
   expect(value.batches.map(({ at }) => at)).toEqual([2, 5]);
   expect(value.batches[0].messages.map(({ source }) => source)).toEqual(Array(3).fill('worker_1'));
 });
@@ -40,7 +40,7 @@ test.each([
   ['worker: update:2', 'No message here has the tag “ update”, only “update”'],
 ])('accepts %s and explains why it does not work', (text, message) => {
   expect(tryCondition(text).value).toMatchObject({ batches: [] });
-  expect(tryCondition(text).value.trouble).toContain(message);
+  expect(tryCondition(text).value.warning).toContain(message);
 });
 
 test('the documented rules allow a condition to name single workers', () => {

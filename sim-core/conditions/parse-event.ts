@@ -19,7 +19,7 @@ export function parseEvent(text: string): Result<EventExpression> {
   if (!tokens.ok) return tokens;
   const parser = new Parser(tokens.value);
   const event = parser.parse();
-  return parser.trouble === '' ? ok(event) : err(parser.trouble);
+  return parser.error === '' ? ok(event) : err(parser.error);
 }
 
 /** Returns the shortest text that `parseEvent` parses back into the same event. */
@@ -83,7 +83,7 @@ function lengthOfText(rest: string): number {
 
 class Parser {
   /** The first error. */
-  trouble = '';
+  error = '';
   private position = 0;
   private readonly tokens: readonly Token[];
 
@@ -146,7 +146,7 @@ class Parser {
     let commas = end === ']' ? 1 : 0;
     while (this.tokens[this.position]?.is !== end) {
       parts.push(this.parseMember());
-      if (this.trouble !== '') return '';
+      if (this.error !== '') return '';
       if (this.tokens[this.position]?.is !== ',') break;
       this.position++;
       commas++;
@@ -165,8 +165,8 @@ class Parser {
     return token.text;
   }
 
-  private fail(trouble: string): Json {
-    this.trouble ||= `${trouble}.`;
+  private fail(error: string): Json {
+    this.error ||= `${error}.`;
     return '';
   }
 }

@@ -6,28 +6,28 @@ import { expect, it } from 'vitest';
 
 /** Every line below "wrong" must fail to compile, and all other lines must compile. */
 const SOURCE = `
-import { chartOf, reply, send, update, when } from '../../../sim-core/kernel/chart.ts';
+import { defineMachine, reply, send, update, when } from '../../../sim-core/kernel/machine.ts';
 type Vote = { readonly type: 'vote'; readonly from: string; readonly term: number };
 type Append = { readonly type: 'append'; readonly from: string; readonly entry: string };
 type State = { readonly term: number };
-const chart = chartOf<State, Vote | Append>()('election');
+const election = defineMachine<State, Vote | Append>()('election');
 const isNewer = ({ term }: State, vote: Vote): boolean => vote.term > term;
 const takeTerm = (_: State, vote: Vote) => ({ term: vote.term });
 const store = (_: State, { entry }: Append) => ({ to: 'd/d', type: 's', payload: { entry } });
 const grant = (_: State, vote: Vote) => ({ type: 'granted', payload: { term: vote.term } });
 const context = { term: 0 };
-chart.createMachine({ context, on: { vote: { guard: when(isNewer), actions: reply(grant) } } });
-chart.createMachine({ context, on: { vote: { actions: [update(takeTerm), reply(grant)] } } });
-chart.createMachine({ context, on: { append: { actions: send(store) } } });
-chart.createMachine({ context, initial: 'a', states: { a: { after: { election: 'a' } } } });
+election.createMachine({ context, on: { vote: { guard: when(isNewer), actions: reply(grant) } } });
+election.createMachine({ context, on: { vote: { actions: [update(takeTerm), reply(grant)] } } });
+election.createMachine({ context, on: { append: { actions: send(store) } } });
+election.createMachine({ context, initial: 'a', states: { a: { after: { election: 'a' } } } });
 // wrong
-chart.createMachine({ context, on: { append: { guard: when(isNewer) } } });
-chart.createMachine({ context, on: { append: { actions: update(takeTerm) } } });
-chart.createMachine({ context, on: { append: { actions: reply(grant) } } });
-chart.createMachine({ context, on: { vote: { actions: send(store) } } });
-chart.createMachine({ context, on: { vote: { actions: 'shout' } } });
-chart.createMachine({ context, on: { veto: { actions: reply(grant) } } });
-chart.createMachine({ context: { term: 'first' } });
+election.createMachine({ context, on: { append: { guard: when(isNewer) } } });
+election.createMachine({ context, on: { append: { actions: update(takeTerm) } } });
+election.createMachine({ context, on: { append: { actions: reply(grant) } } });
+election.createMachine({ context, on: { vote: { actions: send(store) } } });
+election.createMachine({ context, on: { vote: { actions: 'shout' } } });
+election.createMachine({ context, on: { veto: { actions: reply(grant) } } });
+election.createMachine({ context: { term: 'first' } });
 `;
 
 it('a rule used with the wrong message type does not compile', () => {
@@ -43,7 +43,7 @@ it('a rule used with the wrong message type does not compile', () => {
 function linesWithErrors(source: string): number[] {
   const cache = join('node_modules', '.cache');
   mkdirSync(cache, { recursive: true });
-  const folder = mkdtempSync(join(cache, 'chart-'));
+  const folder = mkdtempSync(join(cache, 'machine-'));
   try {
     writeFileSync(join(folder, 'machine.ts'), source);
     const extended = { extends: '../../../tsconfig.base.json' };
@@ -53,7 +53,7 @@ function linesWithErrors(source: string): number[] {
     const { stdout } = spawnSync(compiler, ['-p', folder, '--pretty', 'false'], {
       encoding: 'utf8',
     });
-    const found = [...stdout.matchAll(/chart\.ts\((\d+),/g)].map((match) => Number(match[1]));
+    const found = [...stdout.matchAll(/machine\.ts\((\d+),/g)].map((match) => Number(match[1]));
     return [...new Set(found)].toSorted((a, b) => a - b);
   } finally {
     rmSync(folder, { recursive: true, force: true });

@@ -65,9 +65,9 @@ describe('a partition', () => {
 
   it('is started and healed by the script helpers', () => {
     const groups = { type: 'groups', groups: [['A'], ['B']] };
-    expect(partition(['A'], ['B'])).toEqual({ type: 'partition', partition: groups });
-    expect(oneWay(['A'], ['B'])).toMatchObject({ partition: { type: 'oneWay', from: ['A'] } });
-    expect(isolate('A')).toEqual({ type: 'partition', partition: { type: 'isolate', node: 'A' } });
+    expect(partition(['A'], ['B'])).toEqual({ type: 'partition', wall: groups });
+    expect(oneWay(['A'], ['B'])).toMatchObject({ wall: { type: 'oneWay', from: ['A'] } });
+    expect(isolate('A')).toEqual({ type: 'partition', wall: { type: 'isolate', node: 'A' } });
     expect(heal()).toEqual({ type: 'heal' });
   });
 });

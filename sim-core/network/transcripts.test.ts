@@ -75,7 +75,7 @@ const STORIES: Readonly<Record<string, TinyWorld>> = {
   'capacity-block-sender': datagrams([pal('A', ['0 B a*3', '1 B b', '2 B c']), pal('B')], {
     rules: [slow, { type: 'capacity', messages: 2, whenFull: 'block sender' }],
   }),
-  weather: datagrams([pal('A', ['0 B ping', '10 B ping', '20 B ping']), pal('B')], {
+  conditions: datagrams([pal('A', ['0 B ping', '10 B ping', '20 B ping']), pal('B')], {
     rules: [slow],
     faults: [
       [8, { type: 'weather', rules: [{ type: 'loss', chance: ratio(1, 1) }] }],
@@ -92,7 +92,7 @@ const STORIES: Readonly<Record<string, TinyWorld>> = {
       [26, oneWay(['A'], ['B'])],
     ],
   }),
-  'partition-drawn': datagrams(busy, {
+  'partition-random': datagrams(busy, {
     rules: [slow],
     faults: [
       [8, { type: 'partition', wall: { type: 'drawn', shape: 'isolate', of: ['A', 'B', 'C'] } }],
@@ -140,7 +140,7 @@ const STORIES: Readonly<Record<string, TinyWorld>> = {
     rules: [slow],
     faults: [[5, { type: 'reset', between: ['A', 'B'] }]],
   }),
-  'reset-behind-a-wall': connected([pal('A', ['0 B a', '6 B b', '40 B c']), pal('B')], {
+  'reset-in-partition': connected([pal('A', ['0 B a', '6 B b', '40 B c']), pal('B')], {
     rules: [slow, { type: 'connection', connect: range(3, 9), patience: ms(100) }],
     faults: [
       [5, isolate('B')],
@@ -148,7 +148,7 @@ const STORIES: Readonly<Record<string, TinyWorld>> = {
       [25, heal()],
     ],
   }),
-  patience: connected([pal('A', ['0 B a', '1 B b', '60 B c']), pal('B', ['2 A d'])], {
+  'connection-timeout': connected([pal('A', ['0 B a', '1 B b', '60 B c']), pal('B', ['2 A d'])], {
     rules: [slow, { type: 'connection', connect: range(3, 9), patience: ms(20) }],
     faults: [
       [3, oneWay(['A'], ['B'])],
@@ -197,19 +197,19 @@ const STORIES: Readonly<Record<string, TinyWorld>> = {
   },
 
   // Interventions.
-  'hand-drop': withIntervention('unordered', { do: 'drop', ...ping }),
-  'hand-drop-connected': withIntervention('ordered', { do: 'drop', ...ping }),
-  'hand-delay': withIntervention('ordered', { do: 'delay', by: ms(7), ...ping }),
-  'hand-duplicate': withIntervention('ordered', { do: 'duplicate', ...ping }),
-  'hand-deliver': withIntervention('unordered', { do: 'deliver', at: ms(2), ...ping, n: 1 }),
-  'hand-deliver-connected': withIntervention('ordered', {
+  'edit-drop': withIntervention('unordered', { do: 'drop', ...ping }),
+  'edit-drop-connected': withIntervention('ordered', { do: 'drop', ...ping }),
+  'edit-delay': withIntervention('ordered', { do: 'delay', by: ms(7), ...ping }),
+  'edit-duplicate': withIntervention('ordered', { do: 'duplicate', ...ping }),
+  'edit-deliver': withIntervention('unordered', { do: 'deliver', at: ms(2), ...ping, n: 1 }),
+  'edit-deliver-connected': withIntervention('ordered', {
     do: 'deliver',
     at: ms(2),
     ...ping,
     n: 1,
   }),
-  'hand-last': withIntervention('unordered', { do: 'last', ...ping }),
-  'hand-lose-replies': withIntervention('unordered', {
+  'edit-last': withIntervention('unordered', { do: 'last', ...ping }),
+  'edit-lose-replies': withIntervention('unordered', {
     do: 'loseReplies',
     from: ms(13),
     until: ms(16),

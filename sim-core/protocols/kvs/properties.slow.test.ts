@@ -106,7 +106,7 @@ const anyRun = fc.record({
   clients: fc.array(fc.record({ rank: fc.nat(), steps: anyEdits }), { minLength: 1, maxLength: 3 }),
   watcher: fc.nat(),
   options: anyOptions,
-  troubles: fc.array(anyFault, { maxLength: 3 }),
+  faults: fc.array(anyFault, { maxLength: 3 }),
   seed: fc.nat(),
 });
 
@@ -122,7 +122,7 @@ describe('many clients', () => {
           fluxClient('W', { rank: watcher % size, program: scheduler(['WAITCREATE']) }),
         ],
         network: LATENCY,
-        script: run.troubles.flatMap((fault) => fault(size)),
+        script: run.faults.flatMap((fault) => fault(size)),
         seed: run.seed,
       });
       expect(outcome.ended).toBe('quiet');
