@@ -147,7 +147,7 @@ it.each(INTERLEAVING_COUNTS)(
 
 const MODULES = [whereTheLockGoes, tidyUp, readBackwards, keyAndEffect, stateLast];
 
-it('covers every ordering challenge below', () => {
+it('lists every ordering challenge in MODULES', () => {
   const all = challenges.filter(({ card }) => card.kind === 'order');
   expect(new Set(MODULES.map(({ challenge }) => challenge))).toEqual(new Set(all));
 });
@@ -167,9 +167,8 @@ it.each(MODULES.map(({ challenge, trial }) => [challenge.card, challenge.grade, 
 );
 
 /**
- * True if any of seeds 1 to 200 fails. The grader rejects such an answer and shows that seed's run,
- * but it also counts all 200 seeds. That would take ten minutes for all arrangements, so this stops
- * at the first failure.
+ * True if any of seeds 1 to 200 fails. Stops at the first failure. The grader always runs all 200
+ * seeds, which would take ten minutes for all arrangements.
  */
 function failsOnSomeSeed({ scenario, variant }) {
   const spec = { scenario: scenario.lesson.id, variant, parameters: {}, interventions: [] };

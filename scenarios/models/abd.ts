@@ -1,7 +1,7 @@
 /**
- * ABD register, ported from Stateright's `examples/linearizable-register.rs`. A server queries a
- * majority for the newest value. Before it replies, it has a majority record that value, or the new
- * value in the case of a put.
+ * ABD register (Attiya, Bar-Noy and Dolev), ported from Stateright's
+ * `examples/linearizable-register.rs`. A server queries a majority for the newest value. It then
+ * writes that value (for a get) or the new value (for a put) to a majority, and replies.
  *
  *            Put, Get             a majority has             a majority has
  *     idle -----------> phase1 --- sent AckQuery --> phase2 --- sent AckRecord --> idle

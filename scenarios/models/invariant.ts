@@ -43,8 +43,8 @@ export function invariant<Value extends Json>(
           const fact = readFact(event, 'believes');
           if (fact === null || broken !== null) return;
           if (fact.value === null) delete variable[fact.about];
-          // A model's state machines report only one variable, and its invariants refer to that
-          // variable.
+          // The cast is safe because a model reports only one variable, the one that its invariants
+          // check.
           else variable[fact.about] = fact.value as Value;
           statedAt.set(fact.about, event.index);
           const sentence = findViolation(variable);

@@ -92,9 +92,10 @@ function readResult(_: object, { value }: GetOk) {
 }
 
 /**
- * Uses our linearizability checker, but stores the same state as Stateright's
- * `LinearizabilityTester`: each client's calls, each with the number of calls per client that had
- * returned when it began.
+ * Violated if the calls are not linearizable. Uses our checker, but stores the same state as
+ * Stateright's `LinearizabilityTester`, so that the state counts match. That state lists each
+ * client's calls. For each call, it records how many calls of each client had returned when the
+ * call began.
  */
 function isLinearizable(): Claim {
   const words = {

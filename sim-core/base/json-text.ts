@@ -27,8 +27,8 @@ export interface LogSyntax {
   /** Timestamps. A number that is not a safe integer is read as text, with all its digits. */
   readonly times: readonly string[];
   /**
-   * Fields in which a number differs from its text. An integer that would lose digits is an error
-   * there. In all other fields it is read as text.
+   * Fields in which a number and a string are different values, so an integer that would lose
+   * digits is an error. In all other fields, such an integer is read as a string.
    */
   readonly values: readonly string[];
 }
@@ -180,7 +180,10 @@ class Visitor implements JSONVisitor {
     return this.open.length > 1 && offset + length >= end && this.text[offset] !== '}';
   }
 
-  /** Removes a repeated comma that cannot indicate a missing primitive. True if it did. */
+  /**
+   * Removes a repeated comma, unless it may indicate a missing primitive value. Returns true if the
+   * comma was removed.
+   */
   private skipExtraComma([offset]: TokenPosition): boolean {
     const isBetween = this.isAfterGroup || this.open.at(-1) instanceof Set;
     if (this.text[offset] !== ',' || this.comma === null || !isBetween) return false;

@@ -84,8 +84,9 @@ export function isSafe({ claims, variants }: Lesson, variant: string): boolean {
 }
 
 /**
- * Compares a variant's expectations with all its interleavings. A claim that holds must hold in
- * each, and an occasional violation must be found. Returns one message per mismatch.
+ * Compares a variant's expectations with all its interleavings. A claim that is expected to hold
+ * must hold in all of them, and an expected occasional violation must occur in some. Returns one
+ * message per mismatch.
  */
 export function findMismatches(
   lesson: Lesson,

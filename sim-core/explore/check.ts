@@ -15,7 +15,8 @@ import { NO_OUTCOMES, type Outcomes, type Tally } from './tally.ts';
 export function checkRows(lesson: Lesson, variant: string, tally: Tally): CheckRow[] {
   const expect = lesson.variants.find(({ id }) => id === variant)?.expect ?? {};
   const listed = lesson.claims.map(({ name }) => name).filter((name) => expect[name]);
-  // A run that hits its bound violates a claim that no lesson lists and that must always hold.
+  // A run that hits its bound violates a built-in claim. No lesson lists that claim, but it must
+  // always hold.
   const unlisted = Object.keys(tally.claims).filter((name) => !listed.includes(name));
   const rows = [...listed, ...unlisted].map((claim) => {
     const expectation = expect[claim] ?? { is: 'holds' };

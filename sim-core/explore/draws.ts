@@ -8,7 +8,8 @@ export interface Draws {
   /** The domains of each such event's draws, such as `latency`, `loss` or `timer`. */
   readonly domains: readonly ReadonlySet<string>[];
   /**
-   * Returns an RNG that replays the draws of the first `moment` events and otherwise uses `other`.
+   * Returns an RNG that replays the draws of the first `moment` entries of `events`, and takes all
+   * other draws from `other`.
    */
   keeping(moment: number, other: Choices): Choices;
 }
@@ -51,8 +52,8 @@ export function recordDraws<RunOutcome extends { readonly events: number }>(
 }
 
 /**
- * Durations that are drawn after their start is recorded: those of a message, a write or a new
- * connection. All other draws come before the event that shows them.
+ * Domains whose draw follows the event that it belongs to, such as the send of a message or the
+ * start of a write or connection. All other draws precede their event.
  */
 const DRAWN_AFTER_EVENT: ReadonlySet<string> = new Set([
   'offset',

@@ -1,6 +1,7 @@
 /**
- * Minimal counterexample of a failing run. Shrinking first finds a short run. A state search to one
- * step less then proves that no shorter run exists within its budgets, finds one, or gives up.
+ * Minimal counterexample of a failing run. Shrinking first finds a short run. A state search then
+ * tries all runs with fewer steps. The search finds a shorter run, proves that none exists within
+ * its budgets, or gives up.
  */
 import { count, formatNumber } from '../base/format.ts';
 import { ok, type Result } from '../base/result.ts';

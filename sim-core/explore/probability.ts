@@ -27,7 +27,7 @@ import type { WorkProgress, Stepwise } from './stepwise.ts';
 interface ProbabilityPoint {
   /** The last event whose draws are kept, or -1 if none are. */
   readonly event: number;
-  /** The next event with draws of its own, or null. The probability is constant until then. */
+  /** The next event that has draws, or null. The probability is constant until that event. */
   readonly until: number | null;
   /** From 0 to 1. */
   readonly chance: number;
@@ -156,7 +156,7 @@ class CurveSampler {
     const sampled = this.samples.get(moment) ?? [];
     this.samples.set(moment, sampled);
     while (sampled.length < runs) {
-      // Seeds count from 1, skipping the original run's seed.
+      // The samples use seeds 1, 2, 3 and so on, skipping the original run's seed.
       const seed = sampled.length + (this.seed > 0 && sampled.length + 1 >= this.seed ? 2 : 1);
       const recent = sampled.slice(-RUNS.first);
       const isLikely = 3 * recent.filter(Boolean).length >= recent.length;
@@ -165,7 +165,10 @@ class CurveSampler {
     }
   }
 
-  /** An early, irreversible violation does not need the full run, so a prefix is tried first. */
+  /**
+   * True if the run with this RNG violates the claim. An early, irreversible violation does not
+   * need the full run, so a prefix is tried first.
+   */
   private isViolated(rng: Choices, isLikely: boolean): boolean {
     const prefix = Math.ceil(1.5 * (this.seenWithin ?? Infinity));
     const isPrefixUseful = isLikely && this.judge.isFinal && 3 * prefix <= this.ownEvents;

@@ -10,9 +10,9 @@
  *                ╱                            ╱
  *     B  ───────●─────────         B  ───────●─────────
  *
- * Randomness is keyed, so the run is unchanged up to the first delivery. The first delivery also
- * moves behind everything between the two, so only adjacent deliveries give a pure swap. Each race
- * costs one run, and the number of races can be quadratic in the length of the run.
+ * Randomness is keyed, so the run is unchanged up to the first delivery. The delay also moves the
+ * first delivery after every event between the two, so only adjacent deliveries give a pure swap.
+ * Each race costs one run, and the number of races can be quadratic in the length of the run.
  */
 import { assert } from '../base/assert.ts';
 import type { Verdict } from '../checkers/claim.ts';
@@ -51,7 +51,10 @@ export interface RaceReport extends WorkProgress {
   readonly inLine: number;
   /** Number of races that were run, starting with the closest pairs. */
   readonly tried: number;
-  /** Races that could not be reordered, because the first was lost or the second never arrived. */
+  /**
+   * Number of races that could not be reordered, because the first message was lost or the second
+   * never arrived.
+   */
   readonly unturned: number;
   /** Decisive races, in the order in which they were tried. */
   readonly decisive: readonly DecisiveRace[];

@@ -83,7 +83,8 @@ export function startShrinking(
   { claim: requested, seeds = DEFAULT_SEEDS }: ShrinkOptions = {},
 ): Result<ShrinkTask> {
   const cluster = buildCluster(scenario, spec);
-  // A run that merely lacks an observation has not failed.
+  // An *eventually* claim that is only an observation does not count as a failure, unless it was
+  // requested.
   const claims = cluster.claims.filter(({ name, kind }) => {
     const isAbsence = kind === 'eventually' && isObservation(scenario.lesson, spec.variant, name);
     return !isAbsence || requested !== undefined;
@@ -200,9 +201,9 @@ class Shrinker implements ShrinkTask {
   }
 
   /**
-   * Works until `spent` events have been spent in total, keeping any better failure. Ties go to the
-   * earlier failure, which has the run's own seed. Returns false if the steps fail only because the
-   * run was stopped.
+   * Runs a shrinker until the total work reaches `spent` events, keeping any better failure. Ties
+   * go to the earlier failure, which has the run's own seed. Returns false if the steps fail only
+   * because the run was stopped.
    */
   private *upTo(spent: number, one: SeedShrinker, task: 'shrink' | 'polish'): Work<boolean> {
     const work = one[task]();
@@ -230,7 +231,8 @@ function createFaultShrinker(trials: Trials, original: RunResult): FaultShrinker
 function createStepShrinker(trials: Trials, original: RunResult): StepShrinker | null {
   const trace = getTrace(original);
   const pieces = extractSteps(trace).map(({ step, event }) => ({ step, origin: event }));
-  // A swarm's slow links and a manual delivery across a partition leave no event of their own.
+  // Fallback with explicit times and delivery outcomes. A swarm's slow links and a manual delivery
+  // across a partition leave no event, so the plain steps cannot reproduce them.
   const exactSteps = pieces.map(({ step, origin }) => {
     const isPassed = 'take' in step && trace.kind(origin) === 'deliver';
     const fate = isPassed ? ({ fate: 'deliver' } as const) : {};

@@ -14,8 +14,8 @@ export function swapByDelay(spec: RunSpec, trace: Trace, race: Race): readonly I
   const { peer: from, node: to, type, n, copy } = trace.event(race.first);
   const message = { from, to, type, n, copy };
   const by = trace.at(race.second) + 1 - trace.at(findDueEvent(trace, race.first));
-  // Interventions on one message apply in order, and a duplication delivers it, so the delay goes
-  // first.
+  // Interventions on one message apply in order, and a duplication delivers the message. The delay
+  // must therefore come first.
   const duplication = spec.interventions.findIndex((one) => {
     if (one.do !== 'duplicate' || one.from !== from || one.to !== to) return false;
     return one.type === type && one.n === n && one.copy === copy;
@@ -57,8 +57,8 @@ export function swapInSteps(
 }
 
 /**
- * Returns the event at which the message would have arrived, before a partition or a clog held it.
- * A delay counts from there.
+ * Returns the event at which the message would have arrived if no partition or clog had held it. A
+ * delay counts from that event.
  */
 function findDueEvent(trace: Trace, delivery: number): number {
   const sent = trace.cause(delivery);

@@ -12,7 +12,7 @@ import { at, type Instant, type Micros } from '../base/time.ts';
 const MILLION = 1_000_000;
 
 export interface Clock {
-  /** Time of the last drift change. The next field is the monotonic reading at that time. */
+  /** True time of the last drift change. `reading` is the monotonic clock at that time. */
   readonly since: Instant;
   readonly reading: Micros;
   /** Drift, in microseconds gained per second. */

@@ -89,7 +89,7 @@ export function reconnect(world: World, cause: number): void {
   for (const connection of listConnections(world)) scheduleReconnect(world, connection, cause);
 }
 
-/** Reconnects the core immediately when liveness mode starts. */
+/** Immediately reconnects the nodes of the healed core when liveness mode starts. */
 export function reconnectCore(world: World, cause: number): void {
   for (const connection of listConnections(world)) {
     if (!isInHealedCore(world, ...connection.ends)) continue;
@@ -237,7 +237,10 @@ function getLinks(world: World, { ends: [a, b] }: ConnectionState): LinkState[] 
   return both.filter((link) => link !== undefined);
 }
 
-/** Returns each end paired with its peer. A loopback connection has no ends to notify. */
+/**
+ * Returns each end paired with its peer. A loopback connection returns none, so no node is
+ * notified.
+ */
 function getSides({ ends: [a, b] }: ConnectionState): (readonly [NodeState, NodeState])[] {
   if (a === b) return [];
   return [

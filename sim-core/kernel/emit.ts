@@ -79,8 +79,8 @@ export function countEvent(world: World): number {
 }
 
 /**
- * Estimates the serialized size of a value. It is counted even without a recorder, so that a run
- * reaches its byte bound at the same event.
+ * Estimates the serialized size of a value. Sizes are counted even without a recorder, so that a
+ * run always reaches its byte bound at the same event.
  */
 export function estimateBytes(data: Json): number {
   if (typeof data === 'string') return data.length + 2;

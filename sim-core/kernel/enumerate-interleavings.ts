@@ -16,8 +16,9 @@ export interface InterleavingLimits {
   /** Selects entries that never happen in this search, such as a timeout. */
   readonly disabled: (entry: PendingEntry) => boolean;
   /**
-   * Selects entries that happen eagerly, before any choice. An example is a reply that only lets
-   * its receiver send the next request, because other nodes cannot observe its timing.
+   * Selects entries that happen eagerly, before any choice. An example is a reply whose only effect
+   * is that its receiver sends the next request. Other nodes cannot observe when such a reply
+   * arrives.
    */
   readonly eager?: (entry: PendingEntry) => boolean;
   /**
@@ -29,7 +30,9 @@ export interface InterleavingLimits {
   readonly maxRuns: number;
 }
 
-/** Calls `runOnce` for every interleaving. It must be deterministic apart from its scheduler. */
+/**
+ * Calls `runOnce` for every interleaving. `runOnce` must be deterministic apart from its scheduler.
+ */
 export function enumerateInterleavings(
   runOnce: (order: Scheduler) => void,
   limits: InterleavingLimits,

@@ -40,7 +40,8 @@ export const EVENT_KINDS = [
   'weather', // the network conditions change
   'clock', // a node's clock jumps or starts to drift
   'slowSync', // a node's disk latency changes
-  'liveness', // a core is healed and all other faults become permanent
+  // liveness mode starts: a core of nodes is healed and all other faults become permanent
+  'liveness',
   'blocked', // a thread waits for a specific input or for room on a link; see `data`
   'unblocked',
   'bound', // the run reached a bound; `why` names it
@@ -83,10 +84,7 @@ export interface TraceEvent {
   readonly type: string;
   /** Index of the causing event, or -1. For example a step's input or a delivery's send. */
   readonly cause: number;
-  /**
-   * Sequence number among a link's messages of this type, a node's operations or a timer's
-   * settings.
-   */
+  /** Sequence number of the message (per link and type), operation (per node) or timer setting. */
   readonly n: number;
   /** 0 for the original message, 1 and up for duplicates. */
   readonly copy: number;
@@ -100,8 +98,8 @@ export interface TraceEvent {
 }
 
 /**
- * True for kinds that the fingerprint excludes because only users and checkers read them. Blocking
- * events contain state names, which may be renamed.
+ * True for kinds that the fingerprint excludes because only users and checkers read them. `blocked`
+ * and `unblocked` are excluded because they contain state names, which may be renamed.
  */
 export function isSilent(kind: EventKind): boolean {
   return kind === 'fact' || kind === 'note' || kind === 'blocked' || kind === 'unblocked';

@@ -57,8 +57,8 @@ export type Fact =
   /** The state of a server's state machine after applying the entry at this index. */
   | { readonly fact: 'became'; readonly index: number; readonly state: Json }
   /**
-   * A message was silently dropped before or from a queue, although the send succeeded. `to` is the
-   * intended receiver, or '' if there is none.
+   * A message was silently dropped from a queue or before entering one, although the send
+   * succeeded. `to` is the intended receiver, or '' if there is none.
    */
   | ({
       readonly fact: 'dropped';
@@ -89,9 +89,9 @@ export type Fact =
    */
   | ({ readonly fact: 'releases'; readonly again?: true } & ResourceAccess)
   /**
-   * A thread blocks until this request gets a reply. `of` names the party that owes the reply, as
-   * that party names itself in its own facts. That is a node, or one of its threads (`by`) if only
-   * that thread would reply.
+   * A thread blocks until this request gets a reply. `of` names the party that owes the reply,
+   * using the name in that party's own facts. The party is a node, or one of its threads (`by`) if
+   * only that thread would reply.
    */
   | {
       readonly fact: 'awaits';
@@ -107,7 +107,10 @@ export type Fact =
       readonly watcher: string;
       readonly store: string;
       readonly keys: WatchedKeys;
-      /** The last version that the watch may skip. A later watch by the same watcher resumes it. */
+      /**
+       * The last version that the watch may skip. A later watch by the same watcher resumes this
+       * watch.
+       */
       readonly after: number;
       /** Changes that the watch filters out. */
       readonly without?: 'puts' | 'removals';

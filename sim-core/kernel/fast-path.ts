@@ -1,7 +1,7 @@
 /**
- * A fast path for flat state machines, which most are. XState is general and spends most of its
- * time computing exit and entry sets. A flat transition exits and enters at most one state, so it
- * reduces to running guards, assignments and effect parameters in order:
+ * A fast path for flat state machines. Most state machines are flat. XState is general and spends
+ * most of its time computing exit and entry sets. A flat transition exits and enters at most one
+ * state, so it reduces to running guards, assignments and effect parameters in order:
  *
  *     exit of the old state, actions of the transition, entry of the new one; then `always`,
  *     until none is taken
@@ -81,7 +81,8 @@ export function compileFastPath(machine: AnyStateMachine, translate: Translate):
     try {
       return new FastStep(flatMachine, leaf, state, input).step();
     } catch {
-      // The rule may need `self` or `spawn`, which only XState passes. A real error recurs there.
+      // The rule may need `self` or `spawn`, which only XState passes. A real error is thrown again
+      // under XState.
       return null;
     }
   };

@@ -47,7 +47,7 @@ interface Trigger extends Origin {
   remaining: number;
   /** Canonical text of its pattern and fault. */
   readonly signature: string;
-  /** The RNG key. The next field is the RNG counter. */
+  /** The RNG key. `draws` is the RNG counter. */
   key: string;
   draws: number;
 }

@@ -55,7 +55,10 @@ export function removeFlight(world: World, flight: Flight): void {
   if (world.transport.heldToLast.length > 0) releaseWaiters(world, flight);
 }
 
-/** Stops held messages from waiting for this one. Any that waited only for it arrive now. */
+/**
+ * Releases the held messages that wait for this flight. Those that waited for no other flight
+ * arrive now.
+ */
 export function releaseWaiters(world: World, flight: Flight): void {
   const { heldToLast } = world.transport;
   for (const last of [...heldToLast]) {

@@ -1,7 +1,7 @@
 /**
  * Runs that follow an explicit list of steps. All nodes start, then exactly the listed steps
  * happen, in order. Times stay realistic: no timer fires early and no message arrives faster than
- * its latency. An action that the steps pass over happens late.
+ * its latency. An action that is listed after a later-due action happens late.
  *
  *     due       vote 12 ms     timer 150 ms     ack 14 ms
  *     steps     vote ──────────timer────────────ack ── crash

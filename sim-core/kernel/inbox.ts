@@ -19,7 +19,9 @@ export function wake(world: World, thread: ThreadState): void {
   world.awake.push(thread);
 }
 
-/** Unblocks the thread's suspended step. It continues once the node is not paused. */
+/**
+ * Unblocks the thread's suspended step. If the node is paused, the step continues when it resumes.
+ */
 export function resumeStep(world: World, thread: ThreadState): void {
   if (thread.waiting === null) return;
   thread.waiting = { ...thread.waiting, freed: true };
@@ -27,8 +29,8 @@ export function resumeStep(world: World, thread: ThreadState): void {
 }
 
 /**
- * Unblocks the step with this event index after its write has synced. It continues once the node is
- * not paused.
+ * Unblocks the step with this event index after its write has synced. If the node is paused, the
+ * step continues when it resumes.
  */
 export function resumeSynced(world: World, thread: ThreadState, step: number): void {
   if (thread.waiting?.stepContext.step === step) return resumeStep(world, thread);

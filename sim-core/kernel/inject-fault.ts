@@ -224,7 +224,10 @@ function swizzle(
   return true;
 }
 
-/** Enters liveness mode. The core is healed, and all other faults become permanent. */
+/**
+ * Enters liveness mode. The nodes in `core` and the links between them are healed, and all other
+ * faults become permanent.
+ */
 function enterLivenessMode(world: World, core: readonly NodeId[], cause: number): boolean {
   const event = emit(world, 'liveness', { cause, data: { core } });
   world.core = core;

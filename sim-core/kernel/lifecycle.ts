@@ -205,8 +205,8 @@ function discardPendingWork(part: PartState): void {
 }
 
 /**
- * Queues the start of every part, thread by thread. A part on a blocked thread starts when it
- * resumes.
+ * Queues the start of every part, thread by thread. A part on a blocked thread starts when the
+ * thread resumes.
  */
 function queuePartStarts(world: World, node: NodeState, cause: number): void {
   for (const thread of node.threads) {

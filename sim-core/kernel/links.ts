@@ -60,8 +60,8 @@ export interface Flight {
 }
 
 /**
- * Counter for messages of one type on one link. Counting per link and type means that dropping one
- * message changes nothing outside its future light cone, not even a timestamp
+ * Counter for messages of one type on one link. Because messages are counted per link and type,
+ * dropping one changes nothing outside its future light cone, not even a timestamp
  * (`scenarios/properties.slow.test.ts`).
  */
 export interface TypeCounter {

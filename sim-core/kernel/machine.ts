@@ -4,7 +4,7 @@
  * transition.
  *
  *   const raft = defineMachine<Server, Input>()('electionTimeout');
- *   on: { RequestVote: { guard: when(mayVoteFor), actions: [update(vote), send(grantVote)] } }
+ *   on: { RequestVote: { guard: when(canVoteFor), actions: [update(vote), send(grantVote)] } }
  *
  * XState still narrows input types through the helpers, so using a rule with the wrong message type
  * does not compile.

@@ -12,7 +12,9 @@ import type { Payload } from './effects.ts';
 import { validateMachine } from './validate-machine.ts';
 import { isInputType, listStates, type Input } from './stepper.ts';
 
-/** The range of a timer's duration. The kernel draws from it, never the state machine. */
+/**
+ * The range of a timer's duration. The kernel draws the duration, and the state machine never does.
+ */
 export type TimerRange = Range | ((context: { readonly [field: string]: Json }) => Range);
 
 /** Name of the input field that holds a random number. It is hashed, so it cannot change. */
@@ -46,7 +48,8 @@ export interface Part {
   readonly records?: readonly (readonly string[])[];
   /**
    * Context fields, at any depth, that hold lists used as sets, such as received votes. Model
-   * checking ignores their order, so it must not matter and must not be sent to other nodes.
+   * checking ignores the order of their items, so the order must not affect behaviour or be sent to
+   * other nodes.
    */
   readonly sets?: readonly string[];
   /** The thread on which the part runs. Defaults to the node's single unnamed thread. */
@@ -55,7 +58,7 @@ export interface Part {
   readonly instances?: boolean;
   /**
    * Passed as `opened` to a part that starts with its node. Parts that differ only in their options
-   * can share one state machine, which is the most expensive thing to create.
+   * can share one state machine, which is expensive to create.
    */
   readonly options?: Payload;
   /** The clocks and random numbers that are added to each input type. Other inputs get none. */
@@ -64,8 +67,8 @@ export interface Part {
   readonly service?: Readonly<Record<string, Range>>;
   /**
    * Returns the names that an input locks, for a part that models a multithreaded server. While the
-   * step waits for the disk, only inputs with overlapping locks wait. By default the whole thread
-   * waits.
+   * input's step waits for the disk, only inputs with overlapping locks are blocked. By default the
+   * whole thread is blocked.
    */
   readonly locks?: (input: Input) => Locks;
 }
@@ -145,7 +148,8 @@ function declareDelays(part: Part): Part {
 
 /** Defines a node. Its parts are sorted by name, so their order does not matter. @public */
 export function defineNode(name: NodeId, group: string, parts: readonly Part[]): NodeSpec {
-  // Links are named `A>B` and connections `A<>B`. `$node` is the node that triggered a fault.
+  // These characters are reserved. Links are named `A>B` and connections `A<>B`, and `$node` stands
+  // for the node that triggered a fault.
   assert(
     /^[^$/<>:][^/<>:]*$/.test(name),
     `a node name must not be empty, start with $ or contain / < > : (got "${name}")`,

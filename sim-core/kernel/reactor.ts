@@ -1,5 +1,5 @@
 /**
- * The thread reactor. A thread handles one input at a time, and the others wait in its inbox:
+ * The thread reactor. A thread handles one input at a time, and other inputs wait in its inbox:
  *
  *     arrives --> inbox --> taken --> (being served) -> steps --> runs its effects
  *                  ^                  service time                 waits for disk or link

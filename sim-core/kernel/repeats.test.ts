@@ -1,4 +1,7 @@
-/** Tests that tell runs that would repeat forever from runs that are merely long. */
+/**
+ * Tests of repeat detection. Runs that would repeat forever are cut off, and runs that are merely
+ * long are not.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Micros } from '../base/time.ts';
 import { restart } from '../network/faults.ts';

@@ -1,7 +1,6 @@
 /**
- * Detection of runs that only repeat themselves. A client that polls for a different result polls
- * forever if the node that would change the result has crashed. Such a run is cut off when three
- * conditions hold:
+ * Detection of runs that only repeat themselves. For example, a client polls for a value to change,
+ * but the node that would change it has crashed. Such a run is cut off when three conditions hold:
  * - no operation has returned a new result for a long time;
  * - everything that was scheduled when the repetition began has happened;
  * - no other node is active, judging by its timers.

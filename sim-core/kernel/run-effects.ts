@@ -68,8 +68,8 @@ export function resumeEffects(
 }
 
 /**
- * Suspends a step until the disk syncs. Blocks the whole thread if the step has no locks. Otherwise
- * blocks only the locked keys, and only if effects remain.
+ * Suspends a step until the disk syncs. A step without locks blocks its whole thread. A step with
+ * locks blocks only the locked keys, and only if it has effects left to run.
  */
 function awaitDisk(thread: ThreadState, rest: SuspendedStep): void {
   if (rest.stepContext.locks === null) thread.waiting = rest;

@@ -197,7 +197,7 @@ function scheduleStarts(world: World): void {
 
 /**
  * Draws tie-breaks keyed only by node names and the instant. Faults keep their script order and
- * draw nothing, so a fault that does not apply leaves no trace.
+ * draw nothing, so a fault that does not apply cannot change the run.
  */
 function createTieBreaker(choices: Choices, nodes: readonly NodeState[]) {
   return ({ at, target, source, class: kind }: QueueEntry<PendingAction>): number => {

@@ -185,7 +185,10 @@ function ruleName(wrapper: unknown): string {
   return getWrappedRule(wrapper)?.name ?? '';
 }
 
-/** A rule without parameters is constant, so it is safe to call. */
+/**
+ * Returns the timer name of an inline rule without parameters, or ''. Such a rule is constant, so
+ * it is safe to call.
+ */
 function constantTimerName(params: unknown): string {
   const rule = getWrappedRule(params);
   if (rule === null || rule.length > 0 || rule.name !== '') return '';
@@ -223,7 +226,7 @@ interface TransitionChoice {
 
 /**
  * Returns the transitions of active states whose guards failed. The first enabled transition of a
- * state wins, so later ones and those of its ancestors were never evaluated.
+ * state wins, so the state's later transitions and its ancestors' transitions were never evaluated.
  */
 function findFailedGuards({
   all,

@@ -308,7 +308,10 @@ export function readHistory({ historyValue }: MachineState): Json {
   return Object.fromEntries(entries.map(([id, states]) => [id, states.map((state) => state.id)]));
 }
 
-/** Returns a state's value and context as plain data. Nothing else of it may leave the kernel. */
+/**
+ * Returns a state's value and context as plain data. No other part of a snapshot may leave the
+ * kernel.
+ */
 export function readState(state: MachineState): { value: Json; context: Payload } {
   return { value: state.value as Json, context: state.context as Payload };
 }

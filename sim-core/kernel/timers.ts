@@ -33,9 +33,9 @@ export interface TimerSlot {
   readonly rngKey: string;
   /** Number of times that the timer has been set. */
   times: number;
-  /** Its entry in the event queue while it is running. */
+  /** The timer's entry in the event queue, while the timer is running. */
   entry: QueueEntry<PendingAction> | null;
-  /** Its input, after it has fired and until the input is handled. */
+  /** The timer's input, from when the timer fires until the input is handled. */
   fired: Mail | null;
   /** The latest `timerSet` event. */
   set: number;
@@ -219,9 +219,7 @@ function recordFired(world: World, slot: TimerSlot): number {
   return record(world, event);
 }
 
-/**
- * Applies `applyCollisions` interventions by moving the later timer to the earlier one's instant.
- */
+/** Applies `collide` interventions by moving the later timer to the earlier one's instant. */
 function applyCollisions(world: World, slot: TimerSlot): void {
   if (world.core !== null) return;
   for (const intent of world.faultSchedule.collisions) {

@@ -133,7 +133,7 @@ describe('an intervention', () => {
     }
   });
 
-  it('makes two last messages wait for the others, then for each other', () => {
+  it('makes two `last` messages wait for the others, then for each other', () => {
     const last = (from: string): Intervention => ({ do: 'last', ...a, from });
     const nodes = ['A', 'C', 'D'].map((name, i) => pal(name, [`${i} B a`, `${i + 4} B b`]));
     const run = runTiny({
@@ -152,7 +152,7 @@ describe('an intervention', () => {
     ]);
   });
 
-  it('does not make a last message wait for held messages', () => {
+  it('does not make a `last` message wait for held messages', () => {
     const run = runTiny({
       nodes: [pal('A', ['0 B a']), pal('C', ['0 B b']), pal('D', ['1 B c']), pal('B')],
       network: { links: 'unordered', rules: [slow] },

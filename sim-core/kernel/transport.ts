@@ -295,7 +295,8 @@ function deliverFlight(
     if (outcome.why === 'you') noteIntervention(world, flight, intervention);
     duplicateFlight(world, flight, outcome.why);
   }
-  // After duplicating, so that the copy takes the room before a blocked sender does.
+  // Leave the link only after duplicating, so that a blocked sender cannot take the copy's room on
+  // the link.
   leaveLink(world, flight);
   const { type, payload, replyTo, request } = flight;
   // Spread the payload last. The opposite order is 50 times slower in V8.

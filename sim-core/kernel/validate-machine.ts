@@ -50,7 +50,8 @@ function actionName(action: UnknownAction): string {
 }
 
 /**
- * True for an explicit delayed `raise`. Only those that XState generates for `after` are allowed.
+ * True for an explicit delayed `raise`. A delayed `raise` is allowed only if XState generated it
+ * for `after`.
  */
 function isExplicitDelay(action: object): boolean {
   const { delay, id } = action as { readonly delay?: unknown; readonly id?: unknown };

@@ -49,7 +49,10 @@ export interface WorldSpec {
   readonly bounds: Bounds;
   /** Planned end time, unless the run goes quiet earlier. */
   readonly ends?: Micros;
-  /** Minimum duration of a run that goes quiet. Blocked parties keep waiting until then. */
+  /**
+   * Minimum duration of a run that goes quiet. Blocked parties count as waiting for that whole
+   * time.
+   */
   readonly lasts?: Micros;
   /** Disk sync latency. Defaults to zero. */
   readonly disks?: Range;
@@ -130,7 +133,10 @@ export interface NodeState {
   readonly late: PendingService[];
   /** All instances ever opened, by name, so that their counters survive. */
   readonly opened: Map<string, PartState>;
-  /** Number of crashes so far. Pending actions compare it to detect that they are stale. */
+  /**
+   * Number of crashes so far. A pending action is stale if this number has changed since it was
+   * scheduled.
+   */
   lives: number;
   clock: Clock;
   /** Disk sync latency. */
@@ -149,7 +155,7 @@ export interface ThreadState {
   readonly node: NodeState;
   /** Parts waiting to start. They take priority over all inputs. */
   readonly starts: PendingStart[];
-  /** FIFO queue of calls between this thread's parts. Blocking states do not hold them. */
+  /** FIFO queue of calls between this thread's parts. They are handled even in a blocking state. */
   readonly calls: Mail[];
   /** Waiting inputs, in arrival order. */
   readonly inbox: Mail[];
@@ -157,7 +163,7 @@ export interface ThreadState {
   busy: Mail | null;
   /** A step that blocks the thread until the disk syncs or a link has room. */
   waiting: SuspendedStep | null;
-  /** Steps that wait for the disk and block only the inputs that need their locks, in order. */
+  /** Steps that wait for the disk, in order. Each blocks only the inputs that need its locks. */
   syncing: readonly SuspendedStep[];
   /** Parts in blocking states, with their `blocked` events. */
   readonly blocking: { readonly part: PartState; readonly event: number }[];

@@ -36,7 +36,7 @@ export type DeliveryOutcome =
   | { readonly type: 'reset' }
   /** The message arrives and a duplicate is sent. */
   | { readonly type: 'duplicate'; readonly why: '' | 'you' }
-  /** Delayed for `by`, or until the partition or clog ends if that is null. */
+  /** Delayed for `by`, or until the partition or clog ends if `by` is null. */
   | {
       readonly type: 'delay';
       readonly why: 'retransmission' | 'partition' | 'clog' | 'you';

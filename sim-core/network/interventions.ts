@@ -1,6 +1,6 @@
 /**
  * The user's interventions on messages. Each identifies one message by link, type, number and copy.
- * An intervention that matches nothing stays in the shared link and has no effect.
+ * An intervention that matches nothing has no effect, but stays in the run's URL.
  */
 import type { NodeId } from '../base/names.ts';
 import type { Micros } from '../base/time.ts';

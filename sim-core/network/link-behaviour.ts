@@ -49,8 +49,8 @@ export function resolveBehaviour(
 }
 
 /**
- * Finds the connection rule for either direction. Without one, connecting takes no time and the
- * connection never times out.
+ * Finds the connection rule for either direction. If no rule matches, connecting takes no time and
+ * the connection never times out.
  */
 export function findConnectionSettings(
   rules: readonly Rule[],
@@ -77,7 +77,7 @@ function isArrivalRule(rule: Rule, ordered: boolean): rule is ArrivalRule {
   return (rule.type === 'loss' || (rule.type === 'duplication' && !ordered)) && isEnabled(rule);
 }
 
-/** A rule with probability zero must not draw. */
+/** A rule with probability zero is skipped, so that it makes no random draw. */
 function isEnabled({ chance }: RuleOf<'reordering' | 'loss' | 'duplication'>): boolean {
   return chance.num > 0;
 }

@@ -65,7 +65,10 @@ export type LinkKind = 'ordered' | 'unordered';
 
 export interface Network {
   readonly links: LinkKind;
-  /** The first rule that matches the link and does not pass the message decides its outcome. */
+  /**
+   * The rules for a link are tried in order. The first one that drops, delays or duplicates the
+   * message decides its outcome.
+   */
   readonly rules: readonly Rule[];
 }
 

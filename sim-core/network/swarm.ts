@@ -1,7 +1,7 @@
 /**
- * Swarm testing with random fault profiles, after TigerBeetle's VOPR. For each kind of fault, one
- * draw decides whether it is enabled in this run and further draws decide its intensity. The result
- * is plain data, like a script: a list of rules and timed faults.
+ * Swarm testing with random fault profiles, after TigerBeetle's simulator, the VOPR. For each kind
+ * of fault, one draw decides whether it is enabled in this run and further draws decide its
+ * intensity. The result is plain data, like a script: a list of rules and timed faults.
  *
  * The VOPR's rates are per tick of an endless run. Our runs are short, so our rates are per run. An
  * enabled kind hits a node (or the network) up to about `MAX_FREQUENCY` times before `until`.
@@ -53,7 +53,10 @@ interface TimedFault {
   readonly fault: Fault;
 }
 
-/** Upper limit on the drawn number of episodes to aim for, per enabled kind. */
+/**
+ * Maximum target number of fault episodes per enabled kind. The target is drawn from 1 to this
+ * value.
+ */
 const MAX_FREQUENCY = 6;
 
 /** Draws a swarm's rules and faults for these nodes. */

@@ -1,5 +1,6 @@
 /**
- * "Make it happen" challenge. A command survives only by chance, and one lost message removes it.
+ * "Make it happen" challenge. An acknowledged command survives a leader crash only by chance.
+ * Dropping one message loses the command.
  */
 import type { EditChallenge } from '../../../sim-core/teaching/edit-challenge.ts';
 import { prose } from '../../vocabulary.ts';

@@ -22,7 +22,7 @@ import { getNetwork, PAIRS, getStepTiming } from './pairs.ts';
 /** The entries, in the order in which the writer updates them. */
 const ENTRIES = ['begun', 'car', 'motorbike', 'done'] as const;
 
-/** The value of both halves, initially and after each round. */
+/** The value of both halves of the pair (car and motorbike), initially and after each round. */
 const CONTENTS = ['tourer', 'roadster', 'racer', 'cruiser'] as const;
 
 const tooFew = gradeUnsolved(

@@ -71,7 +71,8 @@ export function trial(tiles: readonly string[]): Trial {
 }
 
 /**
- * The halves have the pair's number in their keys, so a reader that finds both has a matching pair.
+ * Violated if the reader looks up an entry that does not exist. The key of each half contains the
+ * pair's number, so a reader that finds both halves has a matching pair.
  */
 function findsBoth(): Claim {
   return {
@@ -97,7 +98,10 @@ function findsBoth(): Claim {
   };
 }
 
-/** A writer that never updates `newest` would leave its readers with the old pair. */
+/**
+ * Violated if `newest` is never set to the last pair's number, which would leave readers with an
+ * old pair.
+ */
 function newestIsAnnounced(): Claim {
   const last = String(ROUNDS.at(-1));
   return {

@@ -1,5 +1,6 @@
 /**
- * Prediction challenge. A server that can serve four clients serves fewer than four out of five.
+ * Prediction challenge. A server copes with four clients. When a fifth joins, fewer than four get a
+ * reply.
  */
 import type { Prediction } from '../../../sim-core/teaching/prediction.ts';
 import { prose } from '../../vocabulary.ts';

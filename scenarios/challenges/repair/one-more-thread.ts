@@ -33,7 +33,7 @@ export function trial(does: string): Trial {
     story: poolDeadlock.variants[0]?.story ?? [],
     build: (mode) => {
       const threads = mode === 'smallest' ? 1 : poolSize;
-      // One query that needs D for each thread.
+      // For each thread, one query that needs D.
       const names = Array.from({ length: threads }, (_, n) => `Q${n + 1}`);
       const dependents = names.map((name) => [name, query(forSeconds(1, 2), 'D')] as const);
       const queries: Queries = { D: query(forSeconds(1, 2)), ...Object.fromEntries(dependents) };

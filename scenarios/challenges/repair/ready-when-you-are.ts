@@ -1,4 +1,4 @@
-/** Repair challenge. A trigger overtakes the data that it announces. */
+/** Repair challenge. A "reload" message (the trigger) overtakes the data that it announces. */
 import type { Settings } from '../../../sim-core/spec/spec.ts';
 import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
 import { createSwitchChallenge } from '../../../sim-core/teaching/grade.ts';
@@ -11,7 +11,7 @@ export const challenge = createSwitchChallenge(card, ({ does = '' }) =>
   gradeRule(card, { answer: does, steps: 1 }, trial(does), words),
 );
 
-/** Most options are variants of the lesson. */
+/** The `slower` option changes a parameter. Every other option is a variant of the lesson. */
 const SLOWER: { readonly variant: string; readonly parameters: Settings } = {
   variant: 'trigger-only',
   parameters: { trigger: 200 },

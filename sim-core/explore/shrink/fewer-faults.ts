@@ -1,7 +1,7 @@
 /**
  * Fault removal, for claims about the end of a run or about elapsed time. Removing steps would
- * prove nothing here, because in any protocol an undelivered reply never arrives and a delayed one
- * is slow. The run therefore follows the clock to its natural end, and only its faults, losses and
+ * prove nothing for such claims, because any protocol violates them if a reply is withheld or
+ * delayed. The run therefore follows the clock to its natural end, and only its faults, losses and
  * delays are removed, one by one.
  *
  * A fault that the original run repairs is also repaired in the short run. A lack of progress
@@ -17,7 +17,10 @@ import { isPerturbed } from './readability.ts';
 import { getTrace, type Failure, type TracedStep, type Trials, type Work } from './trials.ts';
 
 export class FaultShrinker {
-  /** Empty: no step is late, so there is no need to compare with other variants. */
+  /**
+   * Always empty. Removing faults delays no step, so there is no need to compare with the safe
+   * variants.
+   */
   readonly spared: readonly string[] = [];
 
   /**
@@ -88,8 +91,8 @@ export function followToEnd(
   });
   const witnessed = found.filter(({ event }) => event <= last).length;
   const throughLastFault = pieces.findLastIndex(({ step }) => isPerturbed(step)) + 1;
-  // A missing event is witnessed at the very end, which does not require listing every step before
-  // it.
+  // If the violation is that an event never occurs, the witness is the run's last event. The steps
+  // before it then need not all be listed.
   const needed = Math.max(throughLastFault, witnessed < pieces.length ? witnessed : 0);
   const stopped = trials.needsTime ? trials.follow(run.spec, pieces.slice(0, witnessed)) : null;
   if (stopped && trials.follow(run.spec, stopped.pieces, 'goes on')) return stopped;
@@ -113,7 +116,8 @@ function listFaults(trace: Trace): Intervention[] {
     const event = trace.event(index);
     const step = faults.get(index);
     if (!step || !('fault' in step)) return toMessageFault(event);
-    // Faults come first within an instant, but this fault reacts to an event of its own instant.
+    // Faults run first within an instant. A fault that reacts to an event of the same instant is
+    // therefore scheduled 1 µs later.
     const isReaction = event.cause >= 0 && trace.at(event.cause) === event.at;
     return [{ do: 'fault', at: event.at + (isReaction ? 1 : 0), fault: step.fault }];
   }).flat();

@@ -19,7 +19,10 @@ import type { Failure, TracedStep, Trials, Work } from './trials.ts';
 const MAX_STEPS_FOR_PAIRS = 24;
 
 export class StepShrinker {
-  /** Fixed variants that pass the best steps. They must also pass any shorter candidate. */
+  /**
+   * Safe variants in which the best steps do not violate the claim. A shorter candidate must not
+   * violate it in these variants either.
+   */
   spared: readonly string[];
 
   /** @param best the shortest failure so far */
@@ -54,7 +57,10 @@ export class StepShrinker {
     return this.best.pieces;
   }
 
-  /** Returns true, and keeps these steps as the best, if they fail in the same way. */
+  /**
+   * If these steps fail in the same way as the best steps, keeps them as the new best and returns
+   * true.
+   */
   private *attempt(pieces: readonly TracedStep[]): Work<boolean> {
     const failure = this.trials.follow(this.best.spec, pieces);
     const spared = failure ? this.trials.findPassingVariants(failure) : [];
@@ -89,8 +95,8 @@ export class StepShrinker {
   }
 
   /**
-   * Some steps can only be removed together, such as a crash and its restart, or a timeout and its
-   * recovery.
+   * Tries to remove two steps at once. Some steps can only be removed together, such as a crash and
+   * its restart, or a timeout and its recovery.
    */
   private *removePair(): Work<boolean> {
     for (let second = this.pieces.length - 1; second > 0; second--) {

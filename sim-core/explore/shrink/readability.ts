@@ -9,8 +9,8 @@ import type { Failure, TracedStep } from './trials.ts';
  */
 export function isMoreReadable(one: Failure, other: Failure): boolean {
   const [own, others] = [computeCosts(one), computeCosts(other)];
-  // Node switches do not justify changing the seed, because the first seed is that of the user's
-  // own run.
+  // Fewer node switches are not enough reason to leave the seed of the user's own run, which is
+  // tried first.
   if (one.spec.seed !== other.spec.seed) own.pop();
   const differences = own.map((cost, index) => cost - (others[index] ?? 0));
   return (differences.find((by) => by !== 0) ?? 0) < 0;

@@ -1,7 +1,7 @@
 /**
  * Safe variants: the variants in which the lesson expects a claim to hold. They serve as a control.
- * Steps that also violate the claim there rely on delays that the lesson's network never has, and
- * not on the bug in the variant being shrunk.
+ * If the steps also violate the claim in a safe variant, the cause is an unrealistic delay, not the
+ * bug.
  */
 import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
@@ -17,7 +17,10 @@ export interface SafeVariant {
   readonly passes: (spec: RunSpec) => boolean;
 }
 
-/** Variants that are expected to satisfy all their safety claims come first. */
+/**
+ * Returns the other variants in which the claim should hold. Those that should satisfy all their
+ * safety claims come first.
+ */
 export function findSafeVariants(scenario: Scenario, spec: RunSpec, claim: string): SafeVariant[] {
   const others = scenario.lesson.variants.filter(({ id, expect }) => {
     const isAvailable = !findSteps(spec)?.smallest || scenario.smallest?.(id);

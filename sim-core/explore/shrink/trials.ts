@@ -47,7 +47,9 @@ export class Trials {
   private readonly stepper = memoizeStepper(standardStepper());
   /** The cluster with only the claim being shrunk. */
   readonly whole: Cluster;
-  /** Like `whole`, but checked as if the run could continue, so a violation is irreversible. */
+  /**
+   * Like `whole`, but checked as if the run could continue, so only irreversible violations count.
+   */
   private readonly soFar: Cluster;
 
   /** True if the claim declares that it depends on time, or has turned out to. */
@@ -95,7 +97,7 @@ export class Trials {
     return [pieces, [...pieces, ...repairSteps]].every((all) => this.follow(spec, all, 'goes on'));
   }
 
-  /** True if the steps contain only delays, and violate the claim in every fixed variant too. */
+  /** True if the steps contain only delays, and violate the claim in every safe variant too. */
   isMerelyLate(failure: Failure): boolean {
     const isFaultFree = failure.pieces.every(({ step }) => !('fault' in step || 'fate' in step));
     return (
@@ -103,7 +105,7 @@ export class Trials {
     );
   }
 
-  /** Returns the fixed variants in which the same steps do not violate the claim. */
+  /** Returns the safe variants in which the same steps do not violate the claim. */
   findPassingVariants({ spec, events }: Failure): string[] {
     this.spent += this.safeVariants.length * (events + RUN_SETUP_COST);
     return this.safeVariants.filter(({ passes }) => passes(spec)).map(({ variant }) => variant);

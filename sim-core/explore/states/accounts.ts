@@ -18,7 +18,7 @@ interface Account {
 
 interface Spending {
   readonly counts: Counts;
-  /** The value of the spending after one more move, by account. */
+  /** Indexed by account: the value number of the spending after one more move. */
   readonly after: number[];
 }
 
@@ -45,7 +45,10 @@ export class Accounts {
     });
   }
 
-  /** Only a node that the crash budget crashed is restarted. A scripted crash may be permanent. */
+  /**
+   * Returns the account for a restart. It allows restarting only a node that was crashed from the
+   * crash budget, because a scripted crash may be permanent.
+   */
   ofRestart(node: string): number {
     return this.account(`restart ${node}`, ({ [`down ${node}`]: isDown, ...others }) => {
       return isDown ? others : null;

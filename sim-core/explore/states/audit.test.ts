@@ -49,7 +49,7 @@ function inOrder({ eventKinds = ['applied'], reads = 'applied', premise = reads 
 
 const getFinding = (claim) => auditSearch(model(claim), searchAll(model(claim))).findings[0];
 
-it('a correct claim is violated by the search itself', () => {
+it('the search itself finds the violation of a correctly declared claim', () => {
   expect(getFinding(inOrder())).toEqual({
     claim: 'in-order',
     outcome: 'violated',

@@ -1,9 +1,9 @@
 /**
  * Cross-check of a search by random walks through the same states. The search shows a claim only
- * the events that its `eventKinds` names, and merges runs by its `state()`. A walk shows the claim
- * every event, so it can expose a mistake in either declaration. Walks use a keyed RNG, so every
- * machine takes the same ones. Walks go deep, and `second-search.ts` goes wide. A deep, rare
- * mistake can pass both.
+ * the events listed in `eventKinds`, and merges runs for which the claim's `state()` is equal. A
+ * walk shows the claim every event, so it can expose a mistake in either declaration. Walks use a
+ * keyed RNG, so they are the same on every machine. Walks go deep, and `second-search.ts` goes
+ * wide. Both can miss a mistake that is deep and rare.
  */
 import { uniformBelow } from '../../base/integers.ts';
 import { canonical } from '../../base/json.ts';
@@ -77,8 +77,9 @@ function correctFinding(
 }
 
 /**
- * Finds a name in `eventKinds` that never occurs, while a similar one occurs and changes the
- * claim's state. For a vacuous claim it also finds any omitted name that would exercise it.
+ * Returns a hint about a mistake in `eventKinds`, or null. A listed name counts as misspelt if it
+ * never occurs, while a similar name occurs and changes the claim's state. For a vacuous claim, an
+ * omitted name that would exercise the claim is also reported.
  */
 function findEventKindsMistake(
   claim: Claim,
@@ -86,7 +87,7 @@ function findEventKindsMistake(
   isVacuous: boolean,
 ): string | null {
   const { memory } = claim;
-  // A monitor that was written for the search may rely on being shown nothing else.
+  // A search-only monitor may rely on seeing only the events in `eventKinds`.
   if (typeof memory !== 'object' || memory.monitor) return null;
   const events = walks.flatMap((walk) => walk.events);
   const occurring = new Set(events.map(nameEvent));

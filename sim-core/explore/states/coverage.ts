@@ -56,8 +56,8 @@ function trackCoverage(cluster: Cluster, known: KnownStates | null): Coverage {
   let seeds = 0;
   let isFull = false;
   const visit = (hash: Hash): boolean => {
-    // A run that exceeds a budget is abandoned. A run that is only ahead of its eager steps returns
-    // to known states.
+    // The state is unknown. Usually the run has exceeded a budget and is abandoned. With
+    // `keepsEager`, it may only have postponed an eager step and will return to known states.
     if (known && !known.states.has(hash)) return known.config.keepsEager === true;
     isFull ||= !seen.add(hash, MAX_BYTES);
     return !isFull;
@@ -86,8 +86,8 @@ function trackCoverage(cluster: Cluster, known: KnownStates | null): Coverage {
 }
 
 /**
- * Enumerates the states without crashes or losses, which no seed produces. Returns null if there
- * are too many, or if they depend on random choices.
+ * Enumerates the states that are reachable without crashes or losses, since no seed produces those
+ * faults. Returns null if there are too many states, or if they depend on random choices.
  */
 function enumerateStates(config: MinimalModel): HashSet | null {
   const budgets = { crashes: 0, losses: 0, duplicates: 0 };

@@ -46,7 +46,7 @@ export class Findings {
   /** Keyed by the claim's index in `judged`. */
   private readonly violations = new Map<number, ClaimStatus['violation']>();
   private readonly unknown = new Set<number>();
-  /** Claims without a memory whose premise a complete run has met. */
+  /** Indices of the claims that have no memory and were exercised by a complete run. */
   private readonly exercised = new Set<number>();
   private readonly scratch = createMoveList();
   private restsAfter: number | null = null;

@@ -1,7 +1,8 @@
 /**
  * Claim memories, which form one piece of a state (`checkers/memory.ts`). Monitors are mutable and
- * cannot be copied. A memory therefore stores the events that first reached it, and these are
- * replayed to a fresh monitor, once for each pair of memory and step events.
+ * cannot be copied. A memory therefore stores the events that first led to it. To compute the next
+ * memory, these events and the step's events are replayed to a fresh monitor, and the result is
+ * cached.
  *
  * The search also records whether each claim saw an event and met its premise, so that a claim that
  * was never exercised is not reported as a pass.
@@ -175,8 +176,9 @@ export class Memories {
 }
 
 /**
- * Replays events to a fresh monitor. Premise counts are not part of a state, but every step from
- * every memory is replayed once, so a premise that any run meets is recorded here.
+ * Replays events to a fresh monitor, and records whether the claim's premise was met. Premise
+ * counts are not part of a state. No premise is missed, because every step from every memory is
+ * replayed once.
  */
 function replay(one: TrackedClaim, events: readonly TraceEvent[], cut: boolean): ReplayResult {
   const recalled = replayClaim(one.claim, one.memory, events, cut);

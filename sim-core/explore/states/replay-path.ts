@@ -20,7 +20,10 @@ export interface PathReplay {
   readonly steps: readonly ScheduledChoice[];
   /** The world after the last step. */
   readonly world: World;
-  /** Ends the run there. `cut`: the run could have continued. */
+  /**
+   * Ends the run after the last step and returns its verdicts. `cut` is true if the run could have
+   * continued.
+   */
   verdicts(cut?: boolean): readonly Verdict[];
 }
 
@@ -44,7 +47,8 @@ export function replayPath(
   };
   const world = createUntimedWorld(config, { seed, stepper, recorder: { event } });
   const steps = path.flatMap((move, index) => {
-    // If the model keeps messages, a message that arrives again later must leave a copy.
+    // With `messages: 'kept'`, the path may deliver a message again later, so this delivery must
+    // leave a copy.
     const arrivesAgain = () => path.slice(index + 1).some(({ text }) => text === move.text);
     const isKept = config.messages === 'kept' && 'fate' in move.does && arrivesAgain();
     const { events } = world;

@@ -39,7 +39,7 @@ export interface SearchReport {
   /** A violation's steps belong to a run with this seed. */
   readonly seed: number;
   readonly isSymmetric: boolean;
-  /** A description of the difference, if the nodes declared `symmetric` are not. */
+  /** If the nodes declared `symmetric` behave differently, a description of the difference. */
   readonly asymmetry?: string;
   /** Number of distinct states, and of steps taken from them. */
   readonly states: number;
@@ -91,7 +91,7 @@ export type Finding =
       readonly outcome: 'violated';
       readonly steps: readonly ScheduledChoice[];
       readonly atRest?: true;
-      /** A cross-check found it and the search did not, so a shorter run may exist. */
+      /** A cross-check found this violation and the search did not, so a shorter run may exist. */
       readonly missedBySearch?: true;
     }
   /** `why` is a message for the user. */

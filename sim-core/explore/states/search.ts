@@ -43,7 +43,7 @@ export function searchAll(config: MinimalModel, options: SearchOptions = {}): Se
   return search.report();
 }
 
-/** Shards split the states at the first depth that has this many for each shard. */
+/** The states are split among the shards at the first depth that has this many states per shard. */
 const STATES_PER_SHARD = 32;
 
 export class StateSearch implements Search {
@@ -148,7 +148,9 @@ export class StateSearch implements Search {
     else this.beginDepth();
   }
 
-  /** Only the space's memoized steps survive, since they do not depend on symmetry. */
+  /**
+   * Restarts the search. Only the memoized steps are kept, since they do not depend on symmetry.
+   */
   private restartWithoutSymmetry(asymmetry: string): void {
     this.asymmetry = asymmetry;
     this.symmetry = this.check = null;

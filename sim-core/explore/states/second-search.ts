@@ -38,8 +38,8 @@ export function searchWithoutMemories(
 }
 
 /**
- * Omits a claim that has a separate monitor for searches, because its normal monitor needs more
- * than facts.
+ * Returns the claim with a memory of every fact. Returns nothing for a claim that has a search-only
+ * monitor, because its normal monitor needs more than facts.
  */
 function widenMemory(claim: Claim): Claim[] {
   const { memory } = claim;

@@ -1,8 +1,8 @@
 /**
  * Sharded, depth-bounded search. Every machine searches the first depths, and then continues from
- * its own subset of the states there. Runs from two shards can reach the same state, so each shard
- * reports a 64-bit hash per state, and the merge counts each hash once. Only this count relies on
- * hashes. With ten million states, a collision occurs in 3 of a million searches.
+ * its own subset of the last depth's states. Runs from two shards can reach the same state, so each
+ * shard reports a 64-bit hash per state, and the merge counts each hash once. Only this count
+ * relies on hashes. With ten million states, a collision occurs in 3 of a million searches.
  */
 import { assert } from '../../base/assert.ts';
 import { toFinding, type ClaimStatus } from './findings.ts';

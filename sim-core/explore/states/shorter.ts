@@ -1,7 +1,7 @@
 /**
- * Search for a shorter counterexample. Shrinking only removes steps, whereas a search to one step
- * less tries all other runs. The budgets are those that the run itself needs, and must be reported
- * with the result: a shorter run may well exist with one more timeout or crash.
+ * Search for a shorter counterexample. Shrinking only removes steps from one run, whereas this
+ * search tries every run with fewer steps. Its budgets are those that the given run needs. They
+ * must be reported with the result, because a shorter run may exist with one more timeout or crash.
  */
 import { assert } from '../../base/assert.ts';
 import type { Step } from '../../kernel/interventions.ts';
@@ -55,8 +55,9 @@ export function searchShorter(
 }
 
 /**
- * Returns the faults that the crash budget does not cover. It covers a crash without a torn write
- * and the restart after it. It does not cover a restart after a process exits or crashes mid-step.
+ * Returns the faults that the crash budget does not cover. The budget covers an ordinary crash (no
+ * torn write) and the following restart. It does not cover a restart after a process exits or
+ * crashes mid-step.
  */
 export function findUnbudgetedFaults(faults: readonly Fault[]): Fault[] {
   const down = new Set<string>();
@@ -69,8 +70,8 @@ export function findUnbudgetedFaults(faults: readonly Fault[]): Fault[] {
 }
 
 /**
- * Derives budgets from a run. Any node may do what one node did, and a timer that never fired may
- * fire once.
+ * Derives budgets from a run. Every node gets the largest budget that any node used, and a timer
+ * that never fired may fire once.
  */
 function deriveBudgets(steps: readonly Step[], faults: readonly Fault[]): Budgets {
   const takes = steps.flatMap((step) => ('take' in step ? [step] : []));

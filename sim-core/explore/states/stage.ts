@@ -160,7 +160,10 @@ export class Stage {
     return { flights, planned };
   }
 
-  /** A scripted fault may change any node without an event on that node's lane. */
+  /**
+   * Returns the nodes that the move may have changed. A scripted fault may change any node without
+   * an event on that node's lane.
+   */
   private touchedBy(move: Move): Set<NodeState> {
     const { nodes } = this.world;
     const isTouched = ({ name, index }: NodeState) =>

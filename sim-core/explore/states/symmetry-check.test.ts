@@ -88,7 +88,8 @@ test.each([
     'the result of the delivery of ask from S',
   ],
   [
-    // The search itself never lets S3 ask first, and no swap of S1 and S2 leads there.
+    // The search itself never lets S3 ask first, and swapping S1 and S2 does not produce such a
+    // state either.
     'a rule for one pair of nodes',
     { answer: ({ owner }, from) => (owner === 'S3' && from === 'S2' ? 'yes' : 'no') },
     'differs from that of the delivery of ask from S2/p to C/p',

@@ -7,9 +7,10 @@
  *     step(p(s), p(move)) = p(step(s, move)), including the claims' memory
  *     verdicts of p(s) = verdicts of s
  *
- * By induction every reachable state is then a renaming of one that was judged, and the stage has
- * the renamed pieces that the next check needs. Generators of the group would not be enough: the
- * search expands one state of each class, so a generator leads only to that state's neighbours.
+ * By induction, every reachable state is then a renaming of a checked state, and `Stage` has the
+ * renamed pieces that the next check needs. Checking only the group's generators would not be
+ * enough. The search expands one state of each class, so a generator leads only to that state's
+ * neighbours.
  *
  * Each piece, memoized step and memory transition is checked once. A step that is not memoized is
  * checked each time, and so costs as much as it does without symmetry.
@@ -25,7 +26,7 @@ import { createMoveList, type StateSpace, type Step } from './space.ts';
 import type { Renaming, Symmetry } from './symmetry.ts';
 import { ENTRY_BYTES } from './values.ts';
 
-/** The events that claims see of one step, under each renaming. */
+/** The observed events of one step, under each renaming. */
 interface RenamedEvents {
   readonly told: readonly number[];
   readonly checkedMemories: Set<number>;
@@ -100,7 +101,10 @@ export class SymmetryCheck {
     );
   }
 
-  /** Compares the verdicts of a state in which a run is over. Other verdicts are in the memory. */
+  /**
+   * If a run ends in this state, compares its final verdicts under every renaming. Earlier verdicts
+   * are part of the claims' memory, which `checkStep` compares.
+   */
   checkVerdicts(row: Row): void {
     const { space, symmetry, twinRow, claims } = this;
     if (claims.length === 0 || !space.isAtRest(row, this.scratch)) return;

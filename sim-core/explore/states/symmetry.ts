@@ -125,8 +125,8 @@ export class Symmetry {
 }
 
 /**
- * Returns the groups of symmetric nodes that have equal budgets, or none if there would be too many
- * renamings.
+ * Splits the symmetric nodes into groups with equal budgets. Returns no groups if there would be
+ * too many renamings.
  */
 export function findSymmetricGroups(
   { nodes, symmetric = [] }: MinimalModel,

@@ -33,7 +33,7 @@ export function createUntimedWorld(
     ...(disks ? { disks } : {}),
     interventions: [],
     bounds,
-    // A run with an explicit end is not checked for repetition.
+    // An explicit end turns off the detection of repeating runs.
     ends: 0,
     choices: createRng(seed),
     stepper,

@@ -3,8 +3,8 @@
  * node's future behaviour, but no times, event indexes, or message and timer counts. Two nodes with
  * the same description react identically to every input.
  *
- * Each table lists every field of its type, so a new field does not compile until it is included or
- * explicitly omitted.
+ * A `Description<T>` must list every field of `T`, so a new field does not compile until it is
+ * included or explicitly omitted.
  */
 import { toMultiset, type LooseJson } from '../../base/json.ts';
 import type { PendingAction } from '../perform.ts';
@@ -145,7 +145,8 @@ function describeSuspendedStep({
 }
 
 /**
- * True for counters of draws that affect a state machine or a disk. The others affect only timing.
+ * True if the counter numbers draws that affect a state machine or a disk. Other counters affect
+ * only timing.
  */
 function affectsState(node: NodeState, counter: string): boolean {
   if (counter.startsWith('torn ')) return true;

@@ -23,8 +23,8 @@ export interface SavedEnvironment {
 }
 
 /**
- * True if the action belongs to the environment. A stall timeout does not, because it depends only
- * on time.
+ * True if the action belongs to the environment. A stall timeout is excluded, because it depends
+ * only on time.
  */
 export function isEnvironmentAction({ happens }: PendingAction): boolean {
   return happens === 'fault' || happens === 'connect';
@@ -67,7 +67,8 @@ const DOWN = { up: false };
 
 export function describeEnvironment(world: World, entries: readonly Entry[]): LooseJson {
   const { partitions, clogs, weather, core, faultSchedule, spec, nodes } = world;
-  // Crashed nodes matter because the first message on an ordered link detects them.
+  // Crashed nodes are included because the first message on an ordered link detects that its
+  // receiver has crashed.
   const crashed = spec.network.links === 'ordered' ? nodes.filter(isCrashed) : [];
   // Partitions, clogs and rules are plain data. Their interfaces just lack an index signature.
   const faults = [partitions, clogs, weather, core] as unknown as LooseJson;

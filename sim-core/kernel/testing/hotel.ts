@@ -1,6 +1,6 @@
 /**
- * Test node for instances. The desk opens and closes keyed guests. A guest sets a timer, replies to
- * `hello` and can close itself.
+ * Test node for instances. The `desk` part opens and closes keyed instances of the `guest` part. A
+ * guest sets a timer, replies to `hello` and can close itself.
  */
 import { defineMachine, close, note, open, reply, update } from '../machine.ts';
 import { defineNode, definePart, type NodeSpec } from '../part.ts';

@@ -1,6 +1,6 @@
 /**
- * Test nodes for service times and forwarding: a mill that takes 5 ms per request, and a broker in
- * front of it.
+ * Test nodes for service times and forwarding: a server (the mill) that takes 5 ms per request, and
+ * a broker in front of it.
  */
 import { defineMachine, forward, reply, update } from '../machine.ts';
 import { defineNode, definePart, type NodeSpec } from '../part.ts';

@@ -1,6 +1,6 @@
 /**
- * Test node with two threads. The front passes papers to the archive, which returns them after a
- * service time. The front keeps handling inputs in the meantime.
+ * Test node with two threads. The `front` part passes each work item (a paper) to the `archive`
+ * part, which returns it after a service time. `front` keeps handling inputs in the meantime.
  */
 import { call, defineMachine, update } from '../machine.ts';
 import { defineNode, definePart, type NodeSpec } from '../part.ts';

@@ -1,6 +1,6 @@
 /**
- * Generators of random worlds of busybody nodes, with every kind of scripted fault
- * (`anyFaultyWorld`) and also with user interventions (`anyEditedWorld`).
+ * Generators of random worlds made of `busybody.ts` nodes. `anyFaultyWorld` has every kind of
+ * scripted fault, and `anyEditedWorld` adds user interventions.
  */
 import fc from 'fast-check';
 import { ratio } from '../../base/integers.ts';
