@@ -17,7 +17,9 @@ import { SCENARIOS } from './scenarios.ts';
 /** Fault times, one per seed, starting with seed 1. */
 const FAULT_TIMES = [ms(5), ms(30), ms(50)];
 
-/** Fault times relative to the first message between ranks 0 and 1, which connects them. */
+/**
+ * Delays of the reset after the first message between ranks 0 and 1, which opens their connection.
+ */
 const RESET_DELAYS = [ms(1), ms(5), ms(20)];
 const RESET = 'the connection of ranks 0 and 1 is reset';
 const PERMANENT_CRASH = 'rank 1 is down permanently';
@@ -59,7 +61,8 @@ describe.each(Object.keys(FAULT_PLANS))('if %s', (name) => {
     (_id, scenario) => {
       const runs = scenario.lesson.variants.flatMap(({ id }) => runWithFaults(scenario, id, name));
       expect(runs.filter(({ verdict }) => verdict?.outcome === 'violated')).toEqual([]);
-      // Brokers below a permanently crashed one notice after 300 s. The others notice quickly.
+      // The descendants of a permanently crashed broker notice after 300 s. Other brokers notice
+      // quickly.
       const limit = name === PERMANENT_CRASH ? seconds(700) : seconds(10);
       expect(runs.filter((one) => getExceededBound(one) !== null || one.ends > limit)).toEqual([]);
       expect(runs.filter(({ notApplied }) => notApplied.length > 0)).toEqual([]);

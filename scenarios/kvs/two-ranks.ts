@@ -68,6 +68,7 @@ function createLaggingNetwork({ maxLag, word }: TwoRanksOptions): Network {
     from: 'rank0',
     to: 'rank2',
   };
-  // The first matching rule wins. Unlike A's broker, B is not on A's machine.
+  // The first matching rule wins. `notification` comes first, because the other rules assume that A
+  // sends only to its own machine.
   return { links, rules: [notification, ...rules, offset] };
 }

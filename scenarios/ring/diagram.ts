@@ -2,7 +2,7 @@
 import type { HeldValue } from '../../sim-core/lesson/lesson.ts';
 
 /**
- * The member list that a member is using. It hides the state labels on a lane, so use it only in
- * lessons where the list matters more than who is stopped.
+ * Shows a member's current list along its lane. This hides the lane's state labels, so use it only
+ * in lessons where the list matters more than who is stopped.
  */
 export const LIST: HeldValue = { name: 'list', part: 'member', path: ['members'] };

@@ -56,7 +56,10 @@ export const D_JOINS_A: RingOptions = {
   work: { A: within(0, 0), D: within(0, 0) },
 };
 
-/** Timers to disable, so that the repaired ring suspects no member and waits for its record. */
+/**
+ * Timers to disable, so that the repaired ring never suspects a member and its requests to the
+ * record never time out.
+ */
 export const NO_SUSPICION = ['master/check', 'member/lease', 'client/patience'];
 
 /** Minimal model: the Master cannot reach D, drops it, and reassigns its job to A. */

@@ -10,7 +10,7 @@ import { contractHolds } from '../instance.ts';
 
 const alwaysHold = { ...contractHolds, 'all-is-written': holds };
 
-/** A finds the page whose commit returned an error. */
+/** A reads the page whose commit returned an error, and finds it stored. */
 const pageFound: Beat = {
   when: { kind: 'fact', type: 'noticed', node: 'A' },
   text: prose`A reads the page before retrying, and finds it there. The error did not mean that the

@@ -5,7 +5,7 @@ import { prose, type Question } from '../../vocabulary.ts';
 import { commits } from '../patterns.ts';
 
 export const question: Question = {
-  // In the remaining variant, A notices nothing.
+  // In the omitted variant, `leaf`, A gets no error.
   variants: ['interior', 'mid-commit'],
   stop: (run) => (findKeyEvents(run).failed ? run.first({ kind: 'begin', node: 'A' }) : null),
 
@@ -50,7 +50,7 @@ export const question: Question = {
   },
 };
 
-/** Finds A's first page that ends in an error, and how many brokers it reached. */
+/** Finds A's first commit that ends in an error, and how many brokers its page reached. */
 function findKeyEvents(run: RunHistory) {
   const failed = run.first({
     kind: 'end',

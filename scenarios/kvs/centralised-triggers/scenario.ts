@@ -74,7 +74,8 @@ function build(variant: string, { gap = 0, late = 0 }: Parameters): Cluster {
 }
 
 /**
- * Minimal model: two watches and the two moves that can be missed. A rank's local work is eager.
+ * Minimal model: two watches and the two moves that can be missed. A rank's local work is eager: it
+ * happens immediately.
  */
 function buildMinimalModel(variant: string): MinimalModel | null {
   if (variant === 'scattered-append') return null;

@@ -1,4 +1,7 @@
-/** Lesson: after a lost setroot, the next one repairs the rank but not its clients. */
+/**
+ * Lesson: a broker (rank) misses a root update (`setroot`). The next update repairs the rank, but
+ * does not notify its clients.
+ */
 import { CONTRACT } from '../../../sim-core/protocols/kvs/claim-words.ts';
 import {
   RANKS_CATCH_UP,

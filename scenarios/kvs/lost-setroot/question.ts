@@ -1,4 +1,4 @@
-/** Question: which clients learn of a change whose setroot is lost? */
+/** Question: which clients learn of a change if its root update (`setroot`) is lost? */
 import { getField } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
 import { believes, commits } from '../patterns.ts';

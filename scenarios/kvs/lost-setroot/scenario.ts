@@ -1,4 +1,6 @@
-/** Scenario: one rank misses a setroot event. Variants differ in how they recover. */
+/**
+ * Scenario: a broker (rank) misses a root update (`setroot`). Variants differ in how it recovers.
+ */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -68,7 +70,7 @@ function build(variant: string, parameters: Parameters): Cluster {
       ...fluxInstance({
         size: 2,
         resendsEvents: config.resendsEvents,
-        // Otherwise rank 1 would restart and fetch the latest version.
+        // If rank 1 noticed the break, it would restart and fetch the latest version.
         noticesBreaks: false,
         modules: (rank) => kvsModules(rank, { contents: INITIAL_LIMIT }),
       }),
@@ -86,8 +88,8 @@ function build(variant: string, parameters: Parameters): Cluster {
 }
 
 /**
- * Minimal model for the KVS contract. The connection may break at any point after that setroot, so
- * it may also lose a commit or a response that the watch needs.
+ * Minimal model for the KVS contract. The connection may break at any point after the setroot with
+ * the new limit, so the break may also drop a commit or a response that the watch needs.
  */
 function buildMinimalModel(variant: string): MinimalModel {
   return minimalModel(build(variant, {}), {

@@ -100,7 +100,10 @@ function explainSuccess({ variant }: RunHistory): string {
     : 'The key persists. An early worker waits for it, and a late worker finds it.';
 }
 
-/** Returns the worst timing: the later worker's for events, the earlier worker's for watches. */
+/**
+ * Returns the time from the announcement to a worker's request. Uses the later worker for events
+ * and the earlier worker for watches, since that worker is more likely to miss it.
+ */
 function computeWorstTiming(run: RunHistory): number | null {
   const times = WORKERS.map((worker) => {
     const { asks, arrives } = findKeyEvents(run, worker);

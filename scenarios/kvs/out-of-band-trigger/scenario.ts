@@ -28,13 +28,13 @@ export const scenario: Scenario = {
   smallest: (variant) => {
     const isEvent = variant === 'in-band' || variant === 'request';
     return {
-      // If the trigger is a single message, A also reads. Otherwise there are hardly any
-      // interleavings.
+      // If the trigger goes directly to B, A also reads the key. Without that read there would be
+      // hardly any interleavings.
       ...build(variant, {}, { threads: 'one', looks: !isEvent }),
       disabled: [],
-      // Nothing is sent until there is a listener.
+      // A starts only when nothing else can happen, so that B is already listening.
       whenIdle: isEvent ? ['program/wait'] : [],
-      // Responses to A only let it continue.
+      // Responses to A are delivered immediately, since they only let A continue.
       eager: isEvent ? [] : ['rank1>A'],
     };
   },

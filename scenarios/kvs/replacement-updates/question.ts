@@ -100,8 +100,8 @@ const SUCCESS_REASONS: Readonly<Record<string, string>> = {
 };
 
 /**
- * Returns a test for whether the scheduler saw a write. If two jobs have the same name, the number
- * of notifications decides.
+ * Returns a predicate that is true if the scheduler saw a write. In `equal-values` two jobs have
+ * the same name, so writes are matched by version.
  */
 function createSeenTest(run: RunHistory): (name: TraceEvent) => boolean {
   if (run.variant !== 'equal-values') {

@@ -57,7 +57,7 @@ export const scenario: Scenario = {
   build,
   smallest: (variant) => ({
     ...build(variant, {}),
-    // No crashes are needed. The scheduler may start late, which has the same effect.
+    // No crashes are needed. The scheduler may start late, which has the same effect as a restart.
     script: [],
     disabled: [],
     // No client acts on a response.

@@ -1,4 +1,4 @@
-/** Question: how many requests does a clerk serve if it restarts? */
+/** Question: how many requests does a service (the clerk) serve if it restarts? */
 import {
   formatGap,
   getField,

@@ -75,7 +75,7 @@ const REASONS: Readonly<Record<string, string>> = {
   asynchronous: 'A worker produces the report, so the service is free for other requests.',
 };
 
-/** Finds the start of the report and B's longest-waiting request. */
+/** Finds the start of the report, and the request for which B waited longest. */
 function findKeyEvents(run: RunHistory) {
   const work = run.first({ kind: 'deliver', node: 'rank1', peer: 'A', type: 'jobs.report' });
   const requests = run.all({ kind: 'begin', node: 'B' });

@@ -57,7 +57,7 @@ function build(variant: string, parameters: Parameters): Cluster {
     ],
     network: createTreeNetwork(['A', 'B']),
     script: [],
-    // One heartbeat after the report and both short requests have completed.
+    // The run ends one heartbeat period after the report and both short requests have completed.
     ends: THINK + 2 * work + 2 * pause + PERIOD,
     claims: selectClaims(lesson, variant, [
       shortRequestsWait('count', ms(50)),

@@ -24,7 +24,8 @@ export const scenario: Scenario = {
     ...build(variant, {}, 'one'),
     disabled: [],
     whenIdle: ['program/again'],
-    // Responses only let the clients continue. A plain lookup has few interleavings anyway.
+    // Responses are delivered immediately, since they only let the clients continue. B's are exempt
+    // with a plain lookup, which has few interleavings anyway.
     eager: variant === 'plain-get' ? ['rank1>A'] : ['rank1>A', 'rank2>B'],
   }),
 };

@@ -23,7 +23,7 @@ import { createTreeNetwork } from '../instance.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-/** True if a watch starts from the root cached by `kvs-watch`. */
+/** By variant: true if a watch starts from the root cached by `kvs-watch`. */
 const OWN_ROOT: Readonly<Record<string, boolean>> = { separate: true, 'lookup-plus': false };
 
 const polledKey = {

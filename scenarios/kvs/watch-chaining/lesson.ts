@@ -1,4 +1,7 @@
-/** Lesson: watch chaining, the first anti-pattern of Flux RFC 9. */
+/**
+ * Lesson: watch chaining, in which the callback of one watch starts another. It is the first
+ * anti-pattern of Flux RFC 9.
+ */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import {
   CONTRACT,

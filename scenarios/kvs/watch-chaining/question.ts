@@ -1,4 +1,4 @@
-/** Question: which state of a new job does JSC see first? */
+/** Question: which state of a new job does the job status service (JSC) see first? */
 import {
   formatGap,
   getField,

@@ -52,8 +52,8 @@ export const scenario: Scenario = {
 };
 
 /**
- * Returns the eager links. Responses only let `wreck` continue, and a lookup in a fixed version
- * does not depend on timing.
+ * Returns the links whose messages are delivered immediately. Their timing does not matter:
+ * responses only let `wreck` continue, and JSC reads a fixed version.
  */
 function getEagerLinks(variant: string): readonly string[] {
   return getConfig(variant).by === 'events' ? ['rank0>wreck', 'JSC>rank0'] : ['rank0>wreck'];

@@ -60,7 +60,8 @@ function build(variant: string, parameters: Parameters): Cluster {
 }
 
 /**
- * Checks only the recorded results. The moment at which a dropped member stops depends on timing.
+ * Minimal model that checks only the recorded results, because the moment at which a dropped member
+ * stops depends on timing.
  */
 function buildMinimalModel(variant: string): MinimalModel {
   return {

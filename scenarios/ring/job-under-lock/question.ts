@@ -1,4 +1,4 @@
-/** Question: the time that a new list waits for a job that is reading the old one. */
+/** Question: how long does a new member list wait for a job that is reading the old list? */
 import { ms } from '../../../sim-core/base/time.ts';
 import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
@@ -7,7 +7,10 @@ const wants = { kind: 'fact', node: 'B', type: 'wants', data: { mode: 'exclusive
 const writes = { kind: 'fact', node: 'B', type: 'holds', data: { mode: 'exclusive' } } as const;
 const reads = { kind: 'fact', node: 'B', type: 'holds', data: { by: 'jobs' } } as const;
 
-/** A job takes about 300 ms. A job that is nearly done does not block the list for long. */
+/**
+ * Remaining time below which a job counts as nearly done, and hardly blocks the new list. A whole
+ * job takes about 300 ms.
+ */
 const NEARLY_DONE = ms(80);
 
 export const question: Question = {

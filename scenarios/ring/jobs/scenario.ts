@@ -1,6 +1,7 @@
 /**
- * Scenario: D leaves the ring while there is work. The variants differ in where the Master places
- * the cut, how it accepts new jobs, and what the record stores.
+ * Scenario: D leaves the ring while jobs remain. The variants differ in the last job that the old
+ * member list assigns (the cut), in how the Master accepts new jobs, and in how results are
+ * recorded.
  */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
@@ -97,8 +98,8 @@ function build(variant: string): Cluster {
 }
 
 /**
- * D leaves A with three jobs. In the variants with a client, there is only the client's job, and
- * the client times out once and requests its result once.
+ * Minimal model: D leaves a ring of A and D that has three jobs. In the variants with a client, the
+ * client's job is the only job, and the client times out once and requests its result once.
  */
 function buildMinimalModel(variant: string): MinimalModel | null {
   const { options, clients } = VARIANTS[variant] ?? {};

@@ -1,4 +1,4 @@
-/** Question: the behaviour of a member whose SYNC 3 may be lost. */
+/** Question: what does a member do if the message that resumes it (SYNC 3) may be lost? */
 import { formatGap } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { syncToA } from '../four-members.ts';

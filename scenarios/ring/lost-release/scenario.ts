@@ -1,6 +1,6 @@
 /**
- * Scenario: the connection between the Master and A is reset while SYNC 3 is in flight. The
- * variants differ in how the Master handles the missing reply.
+ * Scenario: the connection between the Master and A is reset while "resume" (SYNC 3) is in flight.
+ * The variants differ in how the Master handles the missing reply.
  */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
@@ -62,8 +62,8 @@ function build(variant: string): Cluster {
 }
 
 /**
- * The connection is reset at any moment after SYNC 3. The Master resends it only when nothing else
- * can happen.
+ * Minimal model: the connection is reset at any moment after SYNC 3. The Master resends SYNC 3 only
+ * when nothing else can happen.
  */
 function buildMinimalModel(variant: string): MinimalModel {
   return minimalModel(build(variant), {

@@ -1,6 +1,6 @@
 /**
- * Scenario: the Master crashes while D joins. The variants differ in who takes over, and in whether
- * the Master has crashed or is only partitioned, which looks the same.
+ * Scenario: the Master fails while D joins. The variants differ in who takes over, and in whether
+ * the Master crashes or is only partitioned. The standby cannot tell these apart.
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import { at, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
@@ -78,9 +78,9 @@ function build(variant: string): Cluster {
 }
 
 /**
- * One job. The standby never hears from the Master, as if the Master had crashed, and may take over
- * at any moment. One server stores the record, because the three Raft servers behave like one as
- * seen from the ring.
+ * Minimal model, with one job. The standby never hears from the Master, as if the Master had
+ * crashed, and may take over at any moment. One server stores the record, because to the ring the
+ * three Raft servers behave like one.
  */
 function buildMinimalModel(variant: string): MinimalModel | null {
   const options = VARIANTS[variant]?.options;

@@ -6,7 +6,7 @@ import { RESIZE_STARTS, RESUMES, isLeftStopped } from '../patterns.ts';
 const CRASH = { kind: 'crash', node: 'A' } as const;
 
 export const question: Question = {
-  // Stopping any later would reveal A's replies.
+  // Playback stops here, because stopping any later would reveal A's replies.
   stop: RESIZE_STARTS,
 
   ask: () => ({

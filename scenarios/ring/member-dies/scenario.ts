@@ -64,8 +64,8 @@ function build(variant: string): Cluster {
 }
 
 /**
- * A crashes at any moment. Failure detection depends on time, so only the variant without it has a
- * minimal model.
+ * Minimal model: A crashes at any moment. Failure detection depends on time, so only the variant
+ * without detection has a model.
  */
 function buildMinimalModel(variant: string): MinimalModel | null {
   if (variant !== 'nothing') return null;

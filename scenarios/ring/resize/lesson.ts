@@ -83,7 +83,10 @@ const allHold = {
   'the-resize-begins': holds,
 };
 
-/** Unaffected members keep using the old list. That is harmless, so it is not checked. */
+/**
+ * Expectations if only the affected members stop. The others keep using the old list, which is
+ * harmless and is not checked.
+ */
 const onlySomeStop = {
   'resumed-meets-unsynchronised': holds,
   'member-stands-for-ever': holds,

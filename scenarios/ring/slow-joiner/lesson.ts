@@ -1,4 +1,7 @@
-/** Lesson: ZeroMQ's slow joiner problem leaves a barrier one member short. */
+/**
+ * Lesson: a member subscribes too late and misses a message (ZeroMQ's slow joiner problem), so the
+ * Master waits for its reply forever.
+ */
 import {
   RING_STOPPED_FOREVER,
   THE_RESIZE_BEGINS,

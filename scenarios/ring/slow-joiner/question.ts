@@ -1,4 +1,4 @@
-/** Question: how many of the four members reply to SYNC 1? */
+/** Question: how many of the four members reply to the Master's stop message (SYNC 1)? */
 import { formatGap, timeFrom } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { RESIZE_STARTS, RESUMES } from '../patterns.ts';

@@ -88,8 +88,9 @@ function oneResize(config: Partial<RingOptions>): Pick<Cluster, 'nodes' | 'netwo
 }
 
 /**
- * The Master times out once, at any moment, and a connection reset may drop SYNC 2 to A.
- * Connections delay replies but never duplicate them, so the bug in `any-answer` would not appear.
+ * Minimal model: the Master times out once, at any moment, and a connection reset may drop SYNC 2
+ * to A. `any-answer` has no model, because its bug needs a duplicated reply and connections only
+ * delay replies.
  */
 function buildMinimalModel(variant: string): MinimalModel | null {
   if (variant === 'any-answer') return null;

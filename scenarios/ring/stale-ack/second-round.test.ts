@@ -1,5 +1,6 @@
 /**
- * Epoch test. The fixed variant must depend on its epochs, so that its claims fail without them.
+ * Checks that the variant `two-rounds` relies on its round numbers (epochs): a stale reply arrives
+ * at a moment when counting it would violate the claims.
  */
 import { expect, it } from 'vitest';
 import type { TraceEvent } from '../../../sim-core/kernel/event.ts';

@@ -51,7 +51,10 @@ export function secondRound(): Pick<Cluster, 'nodes' | 'network' | 'script'> {
   return { nodes, network: DATAGRAMS, script: SCRIPT };
 }
 
-/** The Master resends one SYNC, and messages between the Master and A arrive in any order. */
+/**
+ * Minimal model: the Master resends one SYNC, and messages between the Master and A arrive in any
+ * order.
+ */
 export function minimalSecondRound(cluster: Cluster): MinimalModel {
   // After D has joined, job 1 belongs to D and job 2 to A, so A can be working in round 2.
   const clock = { ...TWELVE_HOURS, places: { A: 12, D: 6 } };

@@ -1,6 +1,6 @@
 /**
- * Messaging API for modules and programs. Neither uses the network directly. A module calls its
- * process's broker, and a program calls its client handle.
+ * Messaging API for Flux modules and client programs. Neither uses the network directly. A module
+ * calls the broker in its process, and a program calls its client handle.
  */
 import type { PartCall, Payload } from '../../kernel/effects.ts';
 import type { Msg, Rpc } from './messages.ts';

@@ -98,7 +98,8 @@ const on = {
       ],
     },
   ],
-  // Otherwise the first message identifies the peer.
+  // Rejects a forgotten child as soon as it reconnects. Any other peer is identified by its first
+  // message.
   'link.up': [{ guard: when(overlay.isForgotten), actions: reply(overlay.rejectPeer) }, {}],
   '*': [
     { guard: when(overlay.isUnknown), actions: reply(overlay.reject) },
@@ -140,7 +141,7 @@ export const brokerMachine = createBrokerMachine({
   initial: 'starting',
   states: {
     starting: { always: [{ guard: when(overlay.hasToJoin), target: 'joining' }, 'online'] },
-    // Says hello at the same instant, but after the connection is up if the parent is running.
+    // Sends hello after a zero delay, so that the connection to a running parent comes up first.
     joining: { ...awaitsParent, after: { hello: 'greeting' }, on: early },
     greeting: {
       ...awaitsParent,

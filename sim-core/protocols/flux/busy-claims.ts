@@ -1,4 +1,7 @@
-/** Claims and measures about a busy reactor: which requests wait, and for how long. */
+/**
+ * Claims and measures about a service's busy event loop (reactor): which requests wait, and for how
+ * long.
+ */
 import type { NodeId } from '../../base/names.ts';
 import { count } from '../../base/format.ts';
 import { formatTime, type Micros } from '../../base/time.ts';

@@ -11,7 +11,10 @@ import { readFact } from '../../checkers/stated.ts';
 import { deadlockFree } from '../../checkers/waiting/deadlock.ts';
 import { BOTH_CALL, DEADLOCK } from './claim-words.ts';
 
-/** A blocked reactor serves no requests, so the service that it waits for must not wait for it. */
+/**
+ * Violated if services wait for each other in a cycle. A service that blocks its reactor serves no
+ * requests, so none of them can continue.
+ */
 export function deadlock(): Claim {
   const claim = deadlockFree(DEADLOCK);
   return {

@@ -1,7 +1,7 @@
 /**
  * Broken connections. A broker tracks the requests that it forwarded (`rpc_track`), and fails them
- * with EHOSTUNREACH if the next hop disconnects. It also tracks the services that its clients used,
- * and notifies them when a client disconnects (`<service>.disconnect`, RFC 6).
+ * with EHOSTUNREACH if the next hop disconnects. When a client disconnects, the broker notifies the
+ * services that the client used (`<service>.disconnect`, RFC 6).
  */
 import type { NodeId } from '../../base/names.ts';
 import type { Outgoing, PartCall, ReplyEffect } from '../../kernel/effects.ts';

@@ -53,7 +53,10 @@ export function isEvent(_broker: Broker, input: IncomingRequest): input is WireM
   return input.type !== 'rpc' && !('msg' in input);
 }
 
-/** True for a sequence gap or a duplicate. Losses before the first event are not detected. */
+/**
+ * True if events are missing before this one, or if it is a duplicate. Losses before the first
+ * event are not detected.
+ */
 export function isGap(broker: Broker, input: WireMessage): boolean {
   const { seq: last } = broker;
   const { seq = 0 } = input;

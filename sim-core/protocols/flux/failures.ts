@@ -12,7 +12,7 @@ import { childrenOf, parentOf, type Tree } from './tree.ts';
 export interface FailureTracker {
   readonly see: (event: TraceEvent) => void;
   /**
-   * Returns the original broker crash that broke a client's connection, or null if only a
+   * Returns the broker crash that ultimately broke a client's connection, or null if only a
    * connection failed.
    */
   readonly findCause: (linkDown: TraceEvent) => Failure | null;
@@ -33,7 +33,9 @@ export function trackFailures(tree: Tree, by: 'causes' | 'who is down' = 'causes
   const down = new Set<NodeId>();
   const isCausedByCrash = ({ cause, peer }: TraceEvent) =>
     by === 'causes' ? cause >= 0 : down.has(peer);
-  /** Cause of each broker losing its parent, or null if only the connection failed. */
+  /**
+   * By broker: the crash that cut it off from its parent, or null if only the connection failed.
+   */
   const cutOff = new Map<NodeId, Failure | null>();
   /** Cause of each broker's crash. */
   const crashCauses = new Map<NodeId, Failure | null>();

@@ -83,7 +83,7 @@ export interface HandleResult {
   readonly value: Json;
 }
 
-/** `flux_open` */
+/** Creates a handle's initial state (`flux_open`). */
 export function openHandle({ self, opened: { rank }, lives = 0 }: PartInput): Handle {
   const { node } = self;
   return { self: node, rank: Number(rank), sent: 1000 * lives, invocation: null, futures: {} };
@@ -138,8 +138,8 @@ export function endOperation({ invocation }: Handle, response: WireMessage): End
 }
 
 /**
- * Classifies an error. After some errors the outcome is unknown, because only the response may have
- * been lost.
+ * Returns `info` if the error leaves the outcome unknown, because only the response may have been
+ * lost. Returns `fail` otherwise.
  */
 function classifyError(errnum: number): 'fail' | 'info' {
   const unknown: readonly number[] = [
@@ -316,7 +316,10 @@ export function failUnsentFuture(_handle: Handle, { future, rpc }: Start): PartC
 
 // Reconnecting.
 
-/** `try_reconnect` in `shell.c`. If the broker is down, this is sent again when it is back up. */
+/**
+ * Asks the broker whether it is ready (`try_reconnect` in `shell.c`). If the broker is down, the
+ * request is sent again when it is back up.
+ */
 export function sendReadyRequest({ rank }: Handle): Outgoing {
   const msg: Header = { matchtag: 0, route: [] };
   return { to: address(rankName(rank), 'broker'), type: READY, payload: { msg } };

@@ -39,12 +39,13 @@ export interface Instance {
   /**
    * Returns the modules loaded on a rank. A module is a part named after its service, and its
    * methods are the topics that its state machine accepts (`kvs.commit`). A module that takes time
-   * or waits for responses needs its own thread, or it blocks its broker.
+   * or waits for responses needs its own thread, so that it does not block the broker.
    */
   readonly modules: (rank: number) => readonly Part[];
   /**
    * `one` runs all modules on the broker's thread. Use it for model checking, since messages
-   * between threads add many interleavings. Default: `own`, as each module specifies.
+   * between threads add many interleavings. The default, `own`, runs each module on the thread that
+   * it specifies.
    */
   readonly threads?: 'own' | 'one';
   /** True if brokers request missed events. Default: false, as in flux-core. */

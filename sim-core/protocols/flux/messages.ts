@@ -13,7 +13,7 @@ export { ERRNO, errorName } from '../../base/errno.ts';
 export type Flag =
   /** No response is sent, not even an error. */
   | 'noresponse'
-  /** The request is served above the rank in its `nodeid`. */
+  /** The request is served by an ancestor of the rank in its `nodeid`. */
   | 'upstream'
   /** The request may get many responses, of which the last is an error (RFC 6). */
   | 'streaming';
@@ -22,8 +22,8 @@ export type Flag =
 export type Hop = string;
 
 /**
- * Header of a request or response. A module keeps it in order to respond later. It is a type alias
- * because interfaces are not assignable to JSON.
+ * Header of a request or response. A module keeps the header in order to respond later. This is a
+ * type alias because interfaces are not assignable to JSON.
  */
 export type Header = {
   /** Unique among the sender's requests, or 0 if no response is expected (FLUX_MATCHTAG_NONE). */
@@ -51,8 +51,8 @@ export type Msg = Header & {
 export type Rpc = {
   readonly topic: string;
   /**
-   * A rank, or the rank above the sender's. Default: the nearest rank with the service on the path
-   * to the root.
+   * Target rank, or `upstream` to start at the sender's parent. Default: the nearest rank with the
+   * service on the path to the root.
    */
   readonly nodeid?: number | 'upstream';
   readonly flags?: readonly Exclude<Flag, 'upstream'>[];

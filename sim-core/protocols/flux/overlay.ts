@@ -1,8 +1,8 @@
 /**
- * The overlay network between brokers (`overlay.c`). A parent knows a child from its
- * `overlay.hello` until their connection breaks, and replies to any other broker with a disconnect
- * control message. A child that receives it exits with its whole subtree. systemd restarts them,
- * and they say hello again.
+ * The overlay network between brokers (`overlay.c`). A parent knows a child from the child's
+ * `overlay.hello` until their connection breaks. It replies to an unknown child with a disconnect
+ * control message, and that child exits with its whole subtree. systemd restarts these brokers, and
+ * they say hello again.
  *
  * A child's ZeroMQ socket reconnects automatically, so the child does not notice that its parent
  * crashed. It finds out from the restarted parent, or after a long time without a heartbeat.
@@ -50,12 +50,12 @@ function isAboutLink(input: { readonly type: string }): input is LinkChange {
   return input.type === 'link.up' || input.type === 'link.down';
 }
 
-/** `overlay_hello_parent` */
+/** Asks the parent to admit this broker (`overlay_hello_parent`). */
 export function sayHello({ tree, rank }: Broker): Outgoing[] {
   return sendToParent({ tree, rank }, HELLO);
 }
 
-/** `hello_request_handler` */
+/** Responds to a child's hello (`hello_request_handler`). */
 export function welcome(_broker: Broker, { from }: WireMessage): ReplyEffect {
   return { to: getAddress(from), type: WELCOME };
 }
@@ -90,7 +90,7 @@ export function isUnnoticed({ noticesBreaks = true }: Broker, { peer }: LinkChan
   return !noticesBreaks && isBroker(peer);
 }
 
-/** `sync_cb` */
+/** Sends a heartbeat to the parent (`sync_cb`). */
 export function sendHeartbeat({ tree, rank }: Broker): Outgoing[] {
   return sendToParent({ tree, rank }, HEARTBEAT);
 }
@@ -110,8 +110,8 @@ export function reject(_broker: Broker, { from }: WireMessage): ReplyEffect {
 }
 
 /**
- * If breaks go unnoticed, a child sends no heartbeat when its connection is restored. A parent that
- * has restarted meanwhile rejects it immediately instead.
+ * True if a child that this broker no longer knows reconnects after an unnoticed break. Such a
+ * child sends no heartbeat, so its restarted parent rejects it immediately.
  */
 export function isForgotten(broker: Broker, connection: LinkChange): boolean {
   return isUnnoticed(broker, connection) && broker.lost.includes(connection.peer);

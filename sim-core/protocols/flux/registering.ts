@@ -6,7 +6,10 @@
 import type { NodeId } from '../../base/names.ts';
 import { getTopic, parseRequest, findNextHop, type Broker, type IncomingRequest } from './rules.ts';
 
-/** True for a request to register an unused name here. A name that is taken is rejected. */
+/**
+ * True for a request to register an unused service name at this broker. A name that is taken is
+ * rejected.
+ */
 export function isServiceAdd(broker: Broker, input: IncomingRequest): boolean {
   if (getTopic(input) !== 'service.add') return false;
   const hop = findNextHop(broker, input);

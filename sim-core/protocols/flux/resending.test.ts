@@ -48,8 +48,8 @@ const listener = programPart<Record<never, never>, News>({
 });
 
 /**
- * Returns the events that a client at the end of a chain of three brokers receives, if its broker's
- * upstream connection breaks.
+ * Returns the events that a client receives at the end of a chain of three brokers, when the last
+ * link of the chain breaks.
  */
 function receiveEvents(resendsEvents: boolean): unknown[] {
   const { events } = runTiny({

@@ -25,7 +25,9 @@ export function storeEvent(broker: Broker, input: IncomingRequest): Partial<Brok
   return broker.kept ? { kept: [...broker.kept, getEvent(broker, input)] } : {};
 }
 
-/** True if the event arrives after a gap. It will be resent in order. */
+/**
+ * True if resending is on and the event arrives after a gap. The parent will resend it in order.
+ */
 export function isEarly(broker: Broker, input: WireMessage): boolean {
   return broker.kept !== undefined && isEvent(broker, input) && (input.seq ?? 0) > broker.seq + 1;
 }

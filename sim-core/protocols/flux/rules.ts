@@ -44,7 +44,10 @@ export type Broker = {
   readonly kept?: readonly StoredEvent[];
   /** Number of earlier crashes. Default: 0. */
   readonly lives?: number;
-  /** Default: true, as in flux-core. */
+  /**
+   * True if the broker notices a broken connection to another broker. Default: true, as in
+   * flux-core.
+   */
   readonly noticesBreaks?: boolean;
   /** Module requests queued while the broker joins. Default: none. */
   readonly early?: readonly QueuedRpc[];
@@ -132,8 +135,9 @@ export function createHeader({ nodeid, flags = [] }: Rpc, matchtag: number, rank
 type NextHop = { readonly to: 'here' | NodeId } | { readonly errnum: number };
 
 /**
- * Routes a request. Without a rank, it goes to the first broker with the service on the path to the
- * root. With a rank, it goes there whether or not that rank has the service.
+ * Returns a request's next hop. A request without a target rank goes to the first broker with the
+ * service on the path to the root. A request with a target rank goes to that rank, whether or not
+ * it has the service.
  */
 export function findNextHop(broker: Broker, input: IncomingRequest): NextHop {
   const topic = getTopic(input);

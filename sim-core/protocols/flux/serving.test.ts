@@ -21,7 +21,7 @@ it('routes requests to a client once it has registered the service', () => {
   expect(callAt([0, 20])).toEqual(['ENOSYS', 'second 1']);
 });
 
-it('returns an error if that client crashes before or after the request', () => {
+it('returns an error if the serving client crashes before or after the request', () => {
   const script = [at(ms(21) + 500, crash('server')), at(ms(40), restart('server'))];
   expect(callAt([19, 30, 60], script)).toEqual(['EHOSTUNREACH', 'ENOSYS', 'third 1']);
 });

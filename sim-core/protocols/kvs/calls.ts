@@ -1,4 +1,7 @@
-/** KVS client API: the calls of `libkvs` without their prefix, made through the client's handle. */
+/**
+ * KVS client API: the calls of `libkvs` without their `flux_kvs_` prefix, made through the client's
+ * handle.
+ */
 import type { PartCall, Payload } from '../../kernel/effects.ts';
 import { ERRNO, errorName, invoke, start, type Response, type Rpc } from '../flux/index.ts';
 import { PRIMARY, type Version } from './messages.ts';
@@ -44,7 +47,7 @@ export function fence(name: string, nprocs: number, ops: readonly Op[]): PartCal
   });
 }
 
-/** Does not wait. The program receives the response under the future's name. */
+/** Sends the request without waiting. The program receives the response under the future's name. */
 export function startCommit(future: string, ...ops: readonly Op[]): PartCall {
   return start(future, commitRpc(ops, []));
 }
@@ -61,7 +64,7 @@ export function lookup(key: string, at?: Version): PartCall {
   });
 }
 
-/** Does not wait. The program receives the response under the future's name. */
+/** Sends the request without waiting. The program receives the response under the future's name. */
 export function startLookup(future: string, key: string, at?: Version): PartCall {
   return start(future, lookupRpc(key, at));
 }

@@ -1,6 +1,7 @@
 /**
- * Checks of the KVS contract (`CONTRACT`). Rank 0 is authoritative, all other ranks are caches
- * whose version never decreases, and a client can wait for a known version.
+ * Checks of the key-value store's contract (`CONTRACT`). The root broker (rank 0) is authoritative,
+ * all other ranks are caches whose version never decreases, and a client can wait for a known
+ * version.
  */
 import type { NodeId } from '../../base/names.ts';
 import { count } from '../../base/format.ts';
@@ -78,7 +79,10 @@ function rootSeqNeverDecreases(): Claim {
   });
 }
 
-/** The `read` fact has the rank's version at the time of the response. */
+/**
+ * Violated if a wait for a version ends before the rank has that version. The `read` fact gives the
+ * rank's version at the time of the response.
+ */
 function waitVersionNeverEarly(): Claim {
   return firstBreach(WAIT_VERSION_NEVER_EARLY, 'A client waited for a version and got it', () => {
     const history = createHistoryRecorder();
@@ -101,7 +105,10 @@ function waitVersionNeverEarly(): Claim {
   });
 }
 
-/** Compares a watcher's responses so far with the key's value in that version. */
+/**
+ * Violated if a watcher's concatenated responses are not a prefix of the key's value in that
+ * version.
+ */
 function appendStreamIsAPrefix(): Claim {
   return firstBreach(APPEND_STREAM_IS_A_PREFIX, 'A watcher received appended data', () => {
     const commits: (FactFields<'committed'> & { readonly event: number })[] = [];

@@ -1,6 +1,6 @@
 /**
- * Claims about lagging ranks. `read your writes` covers only a client's own commits. These claims
- * cover all clients' commits, as a user with several terminals would expect.
+ * Claims about brokers (ranks) that lag behind. `read your writes` covers only a client's own
+ * commits. These claims cover all clients' commits, as a user with several terminals would expect.
  */
 import { count } from '../../base/format.ts';
 import { holds, violated, type Claim, type ClaimInfo } from '../../checkers/claim.ts';
@@ -18,7 +18,10 @@ export function readOlderThanAcknowledged(): Claim {
   return noStaleReads(READ_OLDER_THAN_ACKNOWLEDGED);
 }
 
-/** Clients are notified after a commit is acknowledged, so their lookups start later. */
+/**
+ * Violated if a notified client reads stale data. The check for stale reads suffices, because a
+ * client is notified only after the commit is acknowledged.
+ */
 export function actedBeforeTheData(): Claim {
   return noStaleReads(ACTED_BEFORE_THE_DATA);
 }

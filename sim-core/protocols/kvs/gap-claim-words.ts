@@ -1,4 +1,6 @@
-/** Descriptions of the claims about a missed setroot, which `gap-claims.ts` checks. */
+/**
+ * Descriptions of the claims about a missed root update (`setroot`), which `gap-claims.ts` checks.
+ */
 import type { ClaimInfo } from '../../checkers/claim.ts';
 
 export const WATCHER_NEVER_NOTIFIED: ClaimInfo = {

@@ -1,4 +1,7 @@
-/** Claims about a setroot that a rank missed, and about the clients that depended on it. */
+/**
+ * Claims about a node (rank) that misses a root update (`setroot`), and about the clients that
+ * depend on that update.
+ */
 import { count } from '../../base/format.ts';
 import { holds, type Claim } from '../../checkers/claim.ts';
 import { serializeState } from '../../checkers/monitor-state.ts';

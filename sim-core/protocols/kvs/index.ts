@@ -22,8 +22,8 @@ export interface KvsOptions {
   /** Initial contents of the primary namespace, by key. Default: empty. */
   readonly contents?: Readonly<Record<string, string>>;
   /**
-   * Additional namespaces that may be created. The state machines accept no events for others.
-   * Default: none.
+   * Additional namespaces that may be created. The state machines accept no events for unlisted
+   * namespaces. Default: none.
    */
   readonly namespaces?: readonly string[];
   /** True if rank 0 merges adjacent transactions (`transaction-merge`). Default: true. */
@@ -47,7 +47,7 @@ export interface KvsOptions {
    * false.
    */
   readonly watchesOwnRoot?: boolean;
-  /** Time by which `kvs-watch` receives a new root later than `kvs`. Default: 0. */
+  /** Delay with which `kvs-watch` receives a new root, relative to `kvs`. Default: 0. */
   readonly watchBehind?: Range;
 }
 
@@ -107,8 +107,8 @@ const SUBSCRIBE_DELAY: Range = { low: 100, high: 300 };
 const machines = new Map<string, AnyStateMachine>();
 
 /**
- * Memoizes a state machine by its settings. Creating one costs more than many steps, and a scenario
- * rebuilds its nodes for every run.
+ * Memoizes a state machine by its settings. Creating a machine costs more than many simulation
+ * steps, and a scenario rebuilds its nodes for every run.
  */
 function memoizeMachine<Settings extends Json>(
   name: string,

@@ -36,7 +36,9 @@ import type { Cache } from './treeobj.ts';
 /** Startup input of a rank. */
 export type KvsInit = {
   readonly rank: number;
-  /** Initial version of the primary namespace. `cache` has this rank's objects of it. */
+  /**
+   * Initial version of the primary namespace. `cache` has the objects that this rank starts with.
+   */
   readonly primary: Version;
   readonly cache: Cache;
 };
@@ -230,7 +232,8 @@ const namespaceHandlers = {
 };
 
 /**
- * Request handlers of every rank. Leader and followers differ if a namespace or object is missing.
+ * Creates the request handlers of every rank. The arguments handle an unknown namespace and a
+ * missing object, where leader and followers differ.
  */
 function createRequestHandlers<Unknown, Missing>(unknown: Unknown, missing: Missing) {
   const reads = { actions: [fact(objects.reportRead), call(objects.respondToLookup)] };

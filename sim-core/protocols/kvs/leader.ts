@@ -1,6 +1,7 @@
 /**
- * Leader rules. Rank 0 orders all commits of a namespace, creates new roots from them and announces
- * these to all ranks. The transaction states (`kvstxn.c`) are in the leader's state machine.
+ * Leader rules. The root broker (rank 0) orders all commits of a namespace, creates new roots from
+ * them and announces each root to all ranks. The transaction states (`kvstxn.c`) are in the
+ * leader's state machine.
  */
 import { assert } from '../../base/assert.ts';
 import type { Json } from '../../base/json.ts';
@@ -50,7 +51,7 @@ export function rejectRelayed(kvs: Kvs, commit: Relaycommit): PartCall {
   return publishError(commit.namespace, [commit.name], validateCommit(kvs, commit));
 }
 
-/** Queues a local client's commit, with the name under which it will be parked. */
+/** Queues a local client's commit, under the name that later identifies its waiting request. */
 export function queueLocal(kvs: Kvs, commit: Commit): Partial<Kvs> {
   return queue(kvs, { ...commit, type: 'kvs.relaycommit', name: getCommitName(kvs) });
 }

@@ -1,4 +1,7 @@
-/** Tracking of commits lost in a crash of rank 0, for claims about a key's latest value. */
+/**
+ * Tracking of commits that are lost when the leader (rank 0) crashes, for claims about a key's
+ * latest value.
+ */
 import type { Json } from '../../base/json.ts';
 import { serializeState } from '../../checkers/monitor-state.ts';
 import { readFact } from '../../checkers/stated.ts';

@@ -22,7 +22,10 @@ function isBelief(event: TraceEvent): boolean {
   return readFact(event, 'believes') !== null;
 }
 
-/** A rank adopts a new root as soon as it is notified, but may still have to fetch its contents. */
+/**
+ * Violated if a rank learns the announcement later than it adopts the new root, because it had to
+ * fetch the value.
+ */
 export function notifiedWithoutValue(): Claim {
   return {
     ...NOTIFIED_WITHOUT_VALUE,

@@ -30,8 +30,8 @@ type CommitFields = {
 export type Fence = { readonly name: string; readonly nprocs: number };
 
 /**
- * A commit that a follower relays to rank 0. There is no response, since the setroot that lists its
- * name acknowledges it.
+ * A commit that a follower relays to rank 0. There is no response. The setroot event acknowledges
+ * the commit by listing its name.
  */
 export type Relaycommit = ModuleRequest<
   'kvs.relaycommit' | 'kvs.relayfence',
@@ -68,8 +68,8 @@ export type WaitVersion = ModuleRequest<
 >;
 
 /**
- * Fetches one object for a child rank. This predates the content service. Today it is
- * `content.load`, in a module with its own cache.
+ * Fetches one object for a child rank. This message predates the content service. Today flux-core
+ * uses `content.load`, in a module with its own cache.
  */
 export type Load = ModuleRequest<'kvs.load', { readonly ref: Blobref }>;
 export type LoadResponse = { readonly object: Dir | Val };

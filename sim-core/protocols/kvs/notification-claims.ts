@@ -1,6 +1,7 @@
 /**
- * Claims about notifications. One client goes through states and another follows it. Both report
- * their views in `believes` facts, so the claims do not depend on the notification mechanism.
+ * Claims about notifications. One client moves a job through its states, and another client follows
+ * the job. Both report their views in `believes` facts, so the claims do not depend on the
+ * notification mechanism.
  */
 import type { Json } from '../../base/json.ts';
 import { count } from '../../base/format.ts';

@@ -67,7 +67,10 @@ function getErrnum(result: LookupResult): number {
   return result.is === 'error' ? result.errnum : ERRNO.EPROTO;
 }
 
-/** Reports a read, unless the root has no sequence number and so its age is unknown. */
+/**
+ * Reports a read. Reports nothing if the root has no sequence number, since its age is then
+ * unknown.
+ */
 export function reportRead(kvs: Kvs, request: Lookup): Fact[] {
   const { rootseq } = selectRoot(kvs, request);
   if (rootseq < 0) return [];
@@ -103,7 +106,7 @@ export function cacheObject({ cache }: Kvs, { payload }: Response): Partial<Kvs>
   return { cache: { ...cache, [computeBlobref(object)]: object } };
 }
 
-// kvs.dropcache
+// Handles `kvs.dropcache`. Rank 0 keeps its objects.
 
 export function dropCache({ rank }: Kvs): Partial<Kvs> {
   return rank === 0 ? {} : { cache: {} };

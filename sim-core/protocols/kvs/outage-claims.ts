@@ -22,7 +22,8 @@ export interface Outage {
 }
 
 /**
- * Ignores clients that lose their broker for another reason, since the user may inject more faults.
+ * Violated if the crash of `failed` cuts off a client of another broker. Ignores clients that lose
+ * their broker for another reason, since the user may inject more faults.
  */
 export function othersAreCutOff(outage: Outage): Claim {
   return {

@@ -1,7 +1,7 @@
 /**
- * Rules of the `kvs` module on every rank, in the order of `kvs.c`. Rank 0 is the leader, and the
- * other ranks are caches whose roots are updated by events. A request that needs missing data is
- * parked unchanged and replayed when the data arrives. See `objects.ts` for objects,
+ * Rules of the `kvs` module on every broker (rank), in the order of `kvs.c`. Rank 0 is the leader,
+ * and the other ranks are caches whose roots are updated by events. A request that needs missing
+ * data is saved unchanged and replayed when the data arrives. See `objects.ts` for objects,
  * `wait-version.ts` for version waits and `leader.ts` for the rules of rank 0.
  */
 import { assert } from '../../base/assert.ts';
@@ -34,7 +34,9 @@ export type Kvs = {
   readonly seq: number;
   /** Number of upstream RPCs so far. */
   readonly matchtag: number;
-  /** Pending RPCs, each with the object or namespace whose root it fetches. */
+  /**
+   * By matchtag: what each pending RPC fetches, which is an object's hash or a namespace's name.
+   */
   readonly asked: { readonly [matchtag: string]: string };
   readonly stalled: readonly ObjectWait[];
   /** Rank 0: the batch in progress. */
@@ -155,8 +157,8 @@ export function saveRoot({ roots }: Kvs, { matchtag, payload }: Response): Parti
 }
 
 /**
- * Subscribing takes time. A version published meanwhile is missed, and this rank stays one version
- * behind until the next.
+ * Starts the timer that models the time to subscribe. The rank misses a version published
+ * meanwhile, and stays behind until the next version.
  */
 export function startSubscribing(_kvs: Kvs, { matchtag }: Response): KeyedTimer {
   return { name: 'subscribed', key: String(matchtag) };
@@ -322,14 +324,14 @@ export function removeCommits(kvs: Kvs, { namespace, names }: Setroot | CommitEr
 }
 
 /**
- * Only newer roots are adopted. Each is a complete snapshot, so the next one makes up for a missed
- * one.
+ * True if the setroot is newer than this rank's root, and so should be adopted. Each root is a
+ * complete snapshot, so it makes up for any missed roots.
  */
 function isNewer(kvs: Kvs, { namespace, rootseq }: Setroot): boolean {
   return getRootVersion(kvs, namespace).rootseq < rootseq;
 }
 
-/** Must run before the root is adopted. */
+/** Reports the new version. Must run before the root is adopted. */
 export function reportAdopted(kvs: Kvs, setroot: Setroot): Fact[] {
   if (!isNewer(kvs, setroot)) return [];
   return [{ fact: 'adopted', store: setroot.namespace, version: setroot.rootseq }];
@@ -342,7 +344,7 @@ export function adopt(kvs: Kvs, setroot: Setroot): Partial<Kvs> {
 
 // kvs.setroot-pause and -unpause
 
-/** Keeps any setroots that are already queued. */
+/** Starts queuing setroots. Keeps any that are already queued. */
 export function pause(kvs: Kvs, { namespace }: SetrootPause): Partial<Kvs> {
   const setroot_queue = findRoot(kvs, namespace)?.setroot_queue ?? [];
   return withRoot(kvs, namespace, { setroot_queue });
@@ -373,8 +375,8 @@ export function rejectWaiting(kvs: Kvs, { namespace }: NamespaceRemoved): PartCa
 }
 
 /**
- * Also drops the namespace's batch in progress, because the namespace may be recreated before that
- * is stored.
+ * Removes a namespace. Also drops its batch in progress, because the namespace may be recreated
+ * before the batch is stored.
  */
 export function removeRoot(
   { namespaces, txn }: Kvs,

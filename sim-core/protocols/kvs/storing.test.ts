@@ -72,7 +72,7 @@ it('drops a transaction whose namespace is removed, even if it is recreated', ()
   const ends = events.filter(({ kind, type }) => kind === 'end' && type === 'commit');
   expect(ends.map(({ at, node, why }) => [at, node, why])).toEqual([
     [ms(30), 'A', 'fail'],
-    // B's commit waits for the store in progress, and is then stored itself.
+    // B's commit waits until A's dropped commit has finished storing, and is then stored itself.
     [ms(210), 'B', 'ok'],
   ]);
   const committed = events.filter(({ kind, type }) => kind === 'fact' && type === 'committed');

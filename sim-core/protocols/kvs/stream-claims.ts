@@ -35,7 +35,10 @@ interface Values {
   readonly isLost: boolean;
 }
 
-/** Two equal values are two events and need two notifications. */
+/**
+ * Violated if the watcher never sees a written value. A value that is written twice needs two
+ * notifications.
+ */
 export function valueNeverSeen(stream: Stream): Claim {
   return onMissing(VALUE_NEVER_SEEN, stream, {
     sentence: (left, values) => describeMissed(stream.watcher, left, values),

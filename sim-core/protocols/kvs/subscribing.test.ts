@@ -1,4 +1,7 @@
-/** A restarted rank, which receives only the versions published after it subscribes. */
+/**
+ * Tests of a restarted broker (rank), which receives only the versions published after it
+ * subscribes.
+ */
 import { expect, it } from 'vitest';
 import { ms, type Micros } from '../../base/time.ts';
 import { at } from '../../kernel/script.ts';

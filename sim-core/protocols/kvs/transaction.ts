@@ -57,7 +57,10 @@ export function countMergeable([first, ...others]: readonly Transaction[]): numb
   return 1 + (end < 0 ? others.length : end);
 }
 
-/** `SYNC` implies `NO_MERGE`, because the checkpoint is of exactly this commit. */
+/**
+ * True if the transaction has any flag. `SYNC` implies `NO_MERGE`, because its checkpoint must be
+ * of exactly this commit.
+ */
 function wantsNoMerge({ flags }: Transaction): boolean {
   return flags.length > 0;
 }
@@ -90,7 +93,10 @@ export function applyOps(cache: Cache, root: Dir, ops: readonly Op[]): ApplyResu
   return { rootcpy, blobs, entries };
 }
 
-/** Every directory on the path to a changed key is inline in the copy. */
+/**
+ * Returns the entry at a changed key's path. Needs no cache, because every directory on that path
+ * is inline in the copy.
+ */
 function entryAt(dir: Dir, [name = '', ...rest]: readonly string[]): TreeObj | null {
   const entry = findEntry(dir, name) ?? null;
   if (rest.length === 0) return entry;
@@ -118,8 +124,8 @@ function link(cache: Cache, dir: Dir, { op, path, blobs }: LinkArgs): Dir | numb
 }
 
 /**
- * Returns an entry's directory, or null if the entry is missing or a value, which a directory then
- * replaces.
+ * Returns an entry's directory, or null if the entry is missing or is a value. The caller then
+ * creates a directory in its place.
  */
 function asDir(cache: Cache, entry: TreeObj | undefined): Dir | null {
   if (entry?.type === 'dir') return entry;
@@ -175,7 +181,9 @@ function remove({ data }: Dir, name: string): Dir {
   return { type: 'dir', data: others };
 }
 
-/** Maximum length of an inline value. In base64 it is as long as a reference. */
+/**
+ * Maximum length of an inline value. A value of this length is as long in base64 as a reference.
+ */
 const MAX_INLINE_LENGTH = 54;
 
 /**

@@ -44,7 +44,7 @@ interface Belief {
 interface Beliefs {
   readonly written: readonly Belief[];
   readonly seen: readonly Belief[];
-  /** A key whose last value rank 0 has lost. */
+  /** A key whose last value was lost in a crash of rank 0, or null if there is none. */
   readonly lost: string | null;
 }
 
@@ -103,7 +103,7 @@ export function knowsInTheEnd(trigger: Trigger): Claim {
   });
 }
 
-/** Returns all values and the latest one, by subject. */
+/** Returns, for each subject, the values believed so far and the latest of them. */
 function summarize(beliefs: readonly Belief[]): MonitorState {
   const values = new Map<string, readonly Json[]>();
   for (const { about, value } of beliefs) values.set(about, [...(values.get(about) ?? []), value]);

@@ -16,8 +16,8 @@ export interface KeyChange {
 }
 
 /**
- * A watcher whose watch ends with an error knows that it may have missed a change, so it does not
- * count.
+ * Violated if the watcher still has the old value at the end. A watch that ends with an error is no
+ * violation, because its client knows that it may have missed a change.
  */
 export function changeMissed(info: ClaimInfo, watcher: NodeId, change: KeyChange): Claim {
   const { key, value, writer } = change;
@@ -51,7 +51,10 @@ export function changeMissed(info: ClaimInfo, watcher: NodeId, change: KeyChange
   };
 }
 
-/** An error is neither the old value nor the new one. */
+/**
+ * True if the watcher received a number other than the new value. An error name does not count as
+ * old.
+ */
 function isOld(received: Json, value: string): boolean {
   return received !== value && /^\d+$/.test(String(received));
 }

@@ -1,7 +1,8 @@
 /**
  * Rules of one watcher (`struct watcher` in `kvs-watch.c`). It looks up its key whenever a version
- * may have changed it, and compares the result. Lookups return in any order, some from a cache and
- * some from far up the tree. Their results are processed in version order.
+ * may have changed the key, and compares the result with the previous value. Lookups return in any
+ * order, some from a cache and some from far up the tree. Their results are processed in version
+ * order.
  */
 import { assert } from '../../base/assert.ts';
 import { canonical, type Json } from '../../base/json.ts';
@@ -79,7 +80,9 @@ export function startLookup(watcher: Watcher, version: CommitInput): PartCall {
   return createLookup(watcher, watcher.rootseq < 0 ? null : version);
 }
 
-/** The behaviour until 2018, when each of the two modules used its own root. */
+/**
+ * Looks up the key at the root of `kvs-watch`, even the first time. flux-core did this until 2018.
+ */
 export function startLookupAtOwnRoot(watcher: Watcher, version: CommitInput): PartCall {
   return createLookup(watcher, version);
 }
@@ -160,7 +163,7 @@ function computeUpdate(watcher: Watcher): WatchUpdate {
   }
   // Skips versions that the first response already included.
   if (!isInitial(watcher) && answer.rootseq <= watcher.initial_rootseq) return NOTHING;
-  // As in flux-core, these flags take precedence after the first response
+  // As in flux-core, `WATCH_FULL` and `WATCH_UNIQ` take precedence after the first response
   // (`handle_lookup_response`). With `WATCH_APPEND`, the client then gets all references and cannot
   // read them (EINVAL).
   const compares = !isInitial(watcher) && hasAnyFlag(watcher, 'WATCH_FULL', 'WATCH_UNIQ');
@@ -178,13 +181,16 @@ function diffValue(watcher: Watcher, found: TreeObj): WatchUpdate {
   return isSame ? NOTHING : { is: 'value', val: found };
 }
 
-/** Chunks are counted, not compared, so a value replaced by a longer one looks like an append. */
+/**
+ * Returns the update for the chunks added since the last lookup. Chunks are counted, not compared,
+ * so a value replaced by a longer one looks like an append.
+ */
 function diffChunks({ pieces, flags, responses }: Watcher, found: TreeObj): WatchUpdate {
   const isDirectory = found.type === 'dir' || found.type === 'dirref';
   if (isDirectory && responses === 0) return { is: 'end', errnum: ERRNO.EISDIR };
   if (pieces === 0 && found.type === 'val') return { is: 'value', val: found };
   if (flags.includes('STREAM') && pieces > 0) return NOTHING;
-  // Overwritten or truncated.
+  // Fewer chunks than before mean that the value was overwritten or truncated.
   const refs = found.type === 'valref' ? found.data : [];
   if (refs.length < pieces) return { is: 'end', errnum: ERRNO.EINVAL };
   return refs.length === pieces ? NOTHING : { is: 'pieces', refs: refs.slice(pieces) };
@@ -345,7 +351,10 @@ export function respondEnd(watcher: Watcher): PartCall {
   return respond(watcher.msg, { errnum: next.is === 'end' ? next.errnum : ERRNO.ENODATA });
 }
 
-/** True if a client that only waited for the key has received it. No end response follows. */
+/**
+ * True if a lookup that only waits for the key to exist has got its response. No end response
+ * follows.
+ */
 export function isWaitComplete(watcher: Watcher): boolean {
   return watcher.responses > 0 && !hasAnyFlag(watcher, 'WATCH', 'STREAM');
 }

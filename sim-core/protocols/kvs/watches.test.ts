@@ -30,8 +30,8 @@ describe('a watch in a namespace', () => {
     const writeCalls = [after(5, namespace('create')), after(6, first)];
     const before = [after(0, hasty), after(1, waiting)];
     expect(listResponses(before, writeCalls)).toEqual(['hasty EOPNOTSUPP', 'waiting first']);
-    // As in flux-core, the module has already asked, and learns of the namespace once it is
-    // created.
+    // As in flux-core, the module has already requested the root for `waiting`, and learns of the
+    // namespace once it is created.
     const meanwhile = [after(0, waiting), after(1, hasty)];
     expect(listResponses(meanwhile, writeCalls)).toEqual(['hasty ENOENT', 'waiting first']);
   });

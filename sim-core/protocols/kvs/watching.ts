@@ -78,7 +78,10 @@ export function openWatcher(watch: KvsWatch, { msg, key, flags, namespace }: Wat
   return { part: 'watcher', key: nextKey(watch), payload };
 }
 
-/** Instances have their own counter, because a restarted client may reuse its matchtags. */
+/**
+ * Returns the key of the next watcher instance. Keys come from a counter, because a restarted
+ * client may reuse its matchtags.
+ */
 function nextKey({ opened }: KvsWatch): string {
   return String(opened + 1);
 }
@@ -130,8 +133,8 @@ export function isError(_watch: KvsWatch, { errnum }: Response): boolean {
 }
 
 /**
- * Returns the watchers that a failed getroot ends. If the namespace does not exist yet, watchers
- * with `WAITCREATE` keep waiting.
+ * Returns the watchers to end because a getroot request failed. If the namespace does not exist
+ * yet, watchers with `WAITCREATE` keep waiting.
  */
 function findRejectedWatchers({ namespaces }: KvsWatch, { matchtag, errnum }: Response) {
   const monitor = Object.values(namespaces).find(({ getroot }) => getroot === matchtag);

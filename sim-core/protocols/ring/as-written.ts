@@ -1,6 +1,7 @@
 /**
- * The ring resize as the document describes it: the parts of the Master and the members. Options
- * add the variants that the author suggests and other common ones.
+ * The ring resize as the source document (`DOCUMENT` in `claim-words.ts`) describes it: the parts
+ * of the Master and the members. Options add the variants that its author suggests and other common
+ * variants.
  */
 import type { Range } from '../../base/integers.ts';
 import type { NodeId } from '../../base/names.ts';
@@ -21,13 +22,13 @@ export interface OriginalRingOptions {
   readonly waitsIn?: MasterSettings['waitsIn'];
   /** Delay between phases if the Master does not wait for replies. Defaults to 0. */
   readonly pause?: Range;
-  /** Defaults to `names`. */
+  /** Rule for counting replies. Defaults to `names`. */
   readonly counts?: MasterSettings['counts'];
   /** True if every request and reply carries a round number. Defaults to false. */
   readonly numbersRounds?: boolean;
-  /** Defaults to `most`. */
+  /** Position of the cut. Defaults to `most`. */
   readonly cut?: MasterSettings['cut'];
-  /** Defaults to `all`. */
+  /** Members that must stop. Defaults to `all`. */
   readonly stops?: MasterSettings['stops'];
   /** Timeout for all replies, and the delay before a retry. By default the Master waits forever. */
   readonly givesUp?: { readonly after: Micros; readonly again: Micros };

@@ -13,7 +13,7 @@ const resumes = (node) => believes(node, 'is at work');
 const works = (by, list) => reports(by, { fact: 'holds', resource: list, mode: 'shared' });
 
 describe('a ring', () => {
-  it('has stopped forever if all its live members have', () => {
+  it('has stopped forever if all its live members stay stopped', () => {
     const events = [stops('A'), stops('B'), crashes('B')];
     expect(judgeEvents(ringStoppedForever(), events)).toMatchObject({
       outcome: 'violated',

@@ -46,7 +46,8 @@ export function findOwner(job: number, members: readonly NodeId[], clock: Dial):
 }
 
 /**
- * The hours after the previous member's, up to a member's own. They are equal for a sole member.
+ * The hours that a member owns: after the previous member's hour, up to its own. `after` equals
+ * `upTo` for a sole member.
  */
 export interface HourRange {
   readonly after: number;

@@ -69,7 +69,10 @@ export function resultRecordedTwice(record: StateMachine | null): Claim {
   );
 }
 
-/** A client's retry has the same request id, which identifies the job. */
+/**
+ * Violated if a job that a client submitted once runs under two numbers. Matches by request id,
+ * which a retry keeps.
+ */
 export function submittedOnceRunTwice(): Claim {
   return firstBreach(SUBMITTED_ONCE_RUN_TWICE, 'A client’s job was run under one number', () => {
     const requests = new Map<string, string>();
@@ -137,7 +140,10 @@ export function falseSuspicions(): Measure {
   };
 }
 
-/** Observer that returns the member that the Master drops in an event, and whether it is alive. */
+/**
+ * Returns an observer that reports each member that the Master drops, and whether that member is
+ * alive.
+ */
 function observeSuspicions(): Observer<{
   readonly member: string;
   readonly at: Instant;

@@ -80,7 +80,7 @@ function notifyFinished({ done }: JobThread): PartCall {
   return { part: 'member', type: 'finished', payload: { job: done } };
 }
 
-/** No job is running, because a running job would hold the read lock. */
+/** Installs the new list. No job is running, because a running job would hold the read lock. */
 function install(jobs: JobThread, { members: next, syncTo }: InstallCall): Partial<JobThread> {
   return rules.install({ ...jobs, next, syncTo });
 }

@@ -28,8 +28,9 @@ describe.each(parseRows(STALE_ANSWERS, Object.keys(PROTOCOLS)))(
   '$fault, $change',
   ({ fault, change, answers }) => {
     it.each(answers)('$protocol: $ends', ({ protocol, ends }) => {
-      // After exactly 200 ms, A would read SYNC 1 at the moment it finishes job 12, and the outcome
-      // would depend on the order. Here the job finishes first, as in the other model.
+      // With a retry after exactly 200 ms, A would read SYNC 1 at the moment it finishes job 12,
+      // and the outcome would depend on the order. With 203 ms the job finishes first, as in the
+      // independent model.
       const isLate = fault.endsWith('late') && protocol === 'gives-up';
       const later = isLate ? { givesUp: { after: ms(1000), again: ms(203) } } : {};
       expect(runWithFault(fault, change, { ...PROTOCOLS[protocol], ...later })).toBe(ends);

@@ -52,7 +52,10 @@ export interface MasterSettings {
   readonly counts: 'names' | 'anything';
   /** True if rounds are numbered and replies from other rounds are ignored. */
   readonly numbersRounds: boolean;
-  /** Position of the cut: the last job that any member has completed, or that all have passed. */
+  /**
+   * Position of the cut. `most` is the last job that any member has completed, and `least` is the
+   * last job that all members have passed.
+   */
   readonly cut: 'most' | 'least';
   /** Members that must stop: all, or only those that lose or gain jobs. */
   readonly stops: 'all' | 'those concerned';
@@ -92,8 +95,8 @@ export function unsubscribe(
 
 export function masterRules({ to, counts, numbersRounds, cut, stops }: MasterSettings) {
   /**
-   * Includes old and new members: a leaving member must finish its jobs, and a joining one must
-   * stop.
+   * Returns the members that take part in the round. Both lists count: a leaving member must finish
+   * its jobs, and a joining member must stop.
    */
   function getParticipants({ members, next, clock }: Master): readonly NodeId[] {
     if (next === null) return members;
@@ -155,7 +158,7 @@ export function masterRules({ to, counts, numbersRounds, cut, stops }: MasterSet
       return { phase: 3, heard: [] };
     },
 
-    /** Members that were not stopped receive the new list only now. */
+    /** Tells all members to resume. Members that were not stopped receive the new list only now. */
     resume(master: Master): readonly Outgoing[] {
       const stopped = getParticipants(master);
       const others = union(master.members, master.next ?? []).filter(
@@ -245,7 +248,7 @@ function newList({ syncTo, next }: Master): Pick<MasterSync, 'phase' | 'data'> {
   return { phase: 2, data: { sync_to: syncTo, members: next ?? [] } };
 }
 
-/** Only subscribers receive the message, and the Master is not told who missed it. */
+/** Sends SYNC to those recipients that have subscribed. The Master does not learn who missed it. */
 function publish(
   { self, epoch, subscribers }: Master,
   to: readonly NodeId[],

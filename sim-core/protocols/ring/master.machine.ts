@@ -125,7 +125,10 @@ export function createMasterMachine(settings: MasterSettings, start: MasterStart
   });
 }
 
-/** In each phase the Master counts replies. With one thread, it handles nothing else. */
+/**
+ * Creates the configuration that all phases share: the Master counts replies. A single-threaded
+ * Master handles nothing else meanwhile.
+ */
 function createPhaseConfig(settings: MasterSettings) {
   const rules = masterRules(settings);
   return {

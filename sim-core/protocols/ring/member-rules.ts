@@ -93,7 +93,9 @@ export function executed({ job }: Member): Fact {
   return { fact: 'executed', request: jobName(job) };
 }
 
-/** Sends the result once, without acknowledgement, to the Master that was last heard from. */
+/**
+ * Sends the result to the sender of the last SYNC. The result is sent once and is not acknowledged.
+ */
 export function result({ job, master, masters }: Member): Outgoing {
   const to = address(master === '' ? (masters[0] ?? '') : master, 'record');
   return { to, type: 'RESULT', payload: { job }, request: jobName(job) };
@@ -158,12 +160,15 @@ export function handleCut(member: Member, { name, epoch = 0, data }: MasterSync)
   return { ...requeueJob(member), master: name, ...epochField(epoch), phase: 2, syncTo, next };
 }
 
-/** Work on a job is modelled as a timer. */
+/** True for the `work` timer, which models work on a job. */
 export function isOwnWork(_member: Payload, { type }: { readonly type: string }): boolean {
   return type === 'work';
 }
 
-/** Evaluated before the message is handled. */
+/**
+ * True for a SYNC 2 that leaves the member with unfinished jobs up to the cut. Evaluated before the
+ * message is handled.
+ */
 export function mustCatchUp(member: Member, message: MasterSync): boolean {
   return isCut(member, message) && isBehind({ ...member, ...handleCut(member, message) });
 }
@@ -172,7 +177,10 @@ export function isBehind({ upNext, syncTo }: Pick<Member, 'upNext' | 'syncTo'>):
   return upNext !== 0 && upNext <= syncTo;
 }
 
-/** Jobs beyond the cut that the member ran under the old list are not run again. */
+/**
+ * Installs the new list. Jobs beyond the cut that the member ran under the old list are not run
+ * again.
+ */
 export function install(member: Member): Partial<Member> {
   const { members, next, done, syncTo } = member;
   if (next === null) return {};
@@ -196,12 +204,15 @@ export function resume(): Partial<Member> {
 
 // Facts.
 
-/** A working member holds its list in shared mode. Two lists in use amount to two rings. */
+/**
+ * Reports that the member works under its list, which it holds in shared mode. Two lists in use
+ * amount to two rings.
+ */
 export function works(member: Member): Fact {
   return { fact: 'holds', ...getListResource(member) };
 }
 
-/** Reported after the last job, or when the member is told to stop. */
+/** Reports that the member stops working, after its last job or when it is told to stop. */
 export function stops(member: Member): Fact {
   return { fact: 'releases', ...getListResource(member) };
 }
@@ -214,7 +225,10 @@ export function isSynchronised({ syncTo }: Member): Fact {
   return { fact: 'believes', about: 'sync_to', value: syncTo };
 }
 
-/** The member accepts this list as the ring's, whether or not it is in the list. */
+/**
+ * Reports that the member accepts its list as the ring's, whether or not the member is in that
+ * list.
+ */
 export function believesRunning({ members }: Member): readonly Fact[] {
   return [
     { fact: 'believes', about: 'members', value: members },

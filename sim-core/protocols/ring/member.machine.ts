@@ -94,7 +94,7 @@ export const memberMachine = createMachine({
   },
   on: {
     subscribe: { actions: [update(rules.markSubscribed), send(rules.subscribe)] },
-    // A subscription ends with its connection.
+    // Subscribes again after a reconnect, because a subscription ends with its connection.
     'link.up': { guard: when(rules.isMaster), actions: send(rules.subscribe) },
     JOB: { actions: update(rules.handleNewJob) },
     SYNC: [

@@ -1,6 +1,6 @@
 /**
- * Ring messages. SYNC follows the document's diagram in both directions. The document omits
- * subscriptions and results, so we added them.
+ * Ring messages. SYNC carries both the Master's commands and the members' replies, as in the source
+ * document's diagram. The document omits subscriptions and results, so we added them.
  */
 import type { NodeId } from '../../base/names.ts';
 
@@ -71,7 +71,7 @@ export interface Heartbeat {
   readonly beat: number;
 }
 
-/** A response from the part that is the record's client. */
+/** A response from the record, passed on by the node's client part. */
 export interface RecordResponse<Command, Response> {
   readonly type: 'answered';
   readonly command: Command;

@@ -48,7 +48,7 @@ class FaultLog {
 
 const NONE_STOPPED = 'No member was told to stop.';
 
-/** A crashed member does not count as stopped. */
+/** Violated if a member is still stopped at the end. A crashed member does not count as stopped. */
 export function memberStoppedForever(): Claim {
   return {
     ...MEMBER_STOPPED_FOREVER,
@@ -82,7 +82,10 @@ export function memberStoppedForever(): Claim {
   };
 }
 
-/** Members that never had to stop are not considered. */
+/**
+ * Violated if members are stopped at the end and none has resumed. Members that never had to stop
+ * are not considered.
+ */
 export function ringStoppedForever(): Claim {
   return {
     ...RING_STOPPED_FOREVER,
@@ -192,7 +195,8 @@ export function jobNeverRun(jobs: number): Claim {
 }
 
 /**
- * Counts only jobs. The servers of a replicated record also execute requests, which are ignored.
+ * Violated if a job runs twice. Ignores the requests that the servers of a replicated record
+ * execute.
  */
 export function executedTwice(): Claim {
   return withEventFilter(executedAtMostOnce(EXECUTED_TWICE, 'anywhere'), (event) => {

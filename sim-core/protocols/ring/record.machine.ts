@@ -1,7 +1,8 @@
 /**
- * Single-server record, held in memory on the Master's node or on its own node. Clients treat it as
- * a Raft server that is always the leader, and it stores what Raft would replicate (`record.ts`). A
- * member that reports its results without retries sends RESULT.
+ * Single-server record of decisions and results, held in memory on the Master's node or on a
+ * separate node. Clients treat it as a Raft server that is always the leader, and it stores what
+ * Raft would replicate (`record.ts`). Members of the original ring send their results as RESULT,
+ * without retries.
  */
 import type { Json } from '../../base/json.ts';
 import { call, defineMachine, fact, reply, update, when } from '../../kernel/machine.ts';
@@ -82,7 +83,7 @@ export function createRecordMachine(machine: StateMachine, { keys, announces }: 
   });
 }
 
-/** For jobs that a client submitted, the record stores which member ran them. */
+/** Counts a result. If a client submitted the job, also stores which member ran it. */
 function recordResult({ entries, state }: RecordState, { job, from }: Delivered<JobResult>) {
   return { entries: entries + 1, state: recordRunner(state as RingRecord, job, from) };
 }
@@ -96,7 +97,7 @@ function committed({ entries }: RecordState, job: number, member: string): Fact 
   return { fact: 'committed', store: 'results', key: jobName(job), version, value: member };
 }
 
-/** Reports that a job number belongs to the request that submitted it. */
+/** Reports which request submitted the job with the next number. */
 function submissionFact({ state, entries }: RecordState, { request }: Request): Fact {
   const key = jobName((state as RingRecord).jobs + 1);
   return { fact: 'committed', store: 'jobs', key, version: entries + 1, value: request };

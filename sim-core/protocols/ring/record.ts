@@ -34,19 +34,22 @@ export type RingRecord = {
   readonly beat: number;
   /** The highest job number. */
   readonly jobs: number;
-  /** The member that ran each submitted job, or '' until the job has a result. */
+  /** By submitted job: the member that ran it, or '' until the job has a result. */
   readonly answers: { readonly [job: string]: NodeId };
   /** All jobs up to this one have a result, except those in `again`. */
   readonly done: number;
   readonly again: readonly number[];
-  /** Each member's last result after `done`. A member runs its jobs in order. */
+  /** By member: its last job after `done` that has a result. A member runs its jobs in order. */
   readonly results: { readonly [member: NodeId]: number };
 };
 
 export type RecordCommand =
   /** The Master checks that it is still the Master. */
   | { readonly op: 'check'; readonly master: NodeId }
-  /** A standby asks to take over. `beat` is the last check that it has heard of. */
+  /**
+   * A standby asks to take over. `beat` is the Master's last leadership check that the standby
+   * knows of.
+   */
   | { readonly op: 'take over'; readonly master: NodeId; readonly beat: number }
   | {
       readonly op: 'begin';
@@ -154,7 +157,10 @@ function takeOver(record: RingRecord, master: NodeId): RingRecord {
 
 type CommandOf<Op extends RecordCommand['op']> = Extract<RecordCommand, { readonly op: Op }>;
 
-/** Jobs that an aborted round marked for rerun are computed again at the next cut. */
+/**
+ * Starts a round. Discards the jobs that an aborted round marked for rerun, since the next cut
+ * computes them again.
+ */
 function begin(record: RingRecord, { members, wanted, taking }: CommandOf<'begin'>): RingRecord {
   const again = record.again.filter((job) => job <= record.done);
   return { ...record, epoch: record.epoch + 1, phase: 1, members, wanted, taking, again };
@@ -188,7 +194,10 @@ function findUnfinishedJobs(
   return jobs;
 }
 
-/** All participants have finished their jobs, and their results are recorded. */
+/**
+ * Makes the new list current. By now all participants have finished their jobs, and their results
+ * are recorded.
+ */
 function release(record: RingRecord): RingRecord {
   const { epoch, members, sync_to } = record;
   return { ...record, phase: 3, of: members, since: epoch, done: sync_to, results: {} };
@@ -215,7 +224,7 @@ function getJobStatus({ answers }: RingRecord, job: number): JobStatus {
   return by === '' ? { status: 'waiting' } : { status: 'done', by };
 }
 
-/** Stores only the first result of a job. */
+/** Records which member ran a submitted job, unless the job already has a result. */
 export function recordRunner(record: RingRecord, job: number, member: NodeId): RingRecord {
   const { answers } = record;
   return answers[job] === '' ? { ...record, answers: { ...answers, [job]: member } } : record;

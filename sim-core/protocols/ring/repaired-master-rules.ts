@@ -210,7 +210,10 @@ export function repairedRules({ to, masters, checks }: RepairedSettings) {
       return { decides: 'begin', next, taking: [...next, ...old] };
     },
 
-    /** Rule 8: a member that stays silent is dropped in the next round. */
+    /**
+     * True if every participant has replied, lost its state or gone silent. A silent member is
+     * dropped in the next round (rule 8).
+     */
     haveAllResumed(master: RepairedMaster): boolean {
       const { decides, taking, heard, lost } = master;
       const isDone = (member: NodeId) =>
@@ -249,8 +252,8 @@ export function isCheckPending({ asks }: RepairedMaster): boolean {
 }
 
 /**
- * Later replies are confirmed only by the next health check, because the Master may have been
- * replaced by then.
+ * Saves the serial numbers that this health check will confirm. Later replies wait for the next
+ * check, because the Master may have been replaced before they arrived.
  */
 export function snapshotReplies({ said }: RepairedMaster): Partial<RepairedMaster> {
   return { confirmed: said, asks: true };
@@ -300,7 +303,7 @@ export function isRejected(_master: RepairedMaster, { response }: Decision): boo
   return !response.accepted;
 }
 
-/** The record overrides whatever this Master knew. */
+/** Replaces this Master's view of the round with the record's. */
 export function syncWithRecord(
   master: RepairedMaster,
   { response }: Decision,
@@ -339,7 +342,10 @@ export function finishRound(): Partial<RepairedMaster> {
   return { phase: 0, next: null };
 }
 
-/** A new Master has seen no replies, and counts only the missed checks that it observes itself. */
+/**
+ * Clears the health check state. A new Master has seen no replies, and counts only the missed
+ * checks that it observes itself.
+ */
 export function resetHealthChecks(): Partial<RepairedMaster> {
   return { missed: {}, said: {}, confirmed: {}, fresh: [], lost: [], asks: false };
 }

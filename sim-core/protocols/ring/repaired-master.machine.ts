@@ -9,8 +9,9 @@
  *               silence,              replied                  replied
  *               return
  *
- * A standby gets a heartbeat with each health check. After a timeout, it asks the record to take
- * over. It then resends SYNC 3 if that was decided, and otherwise starts a new round.
+ * A standby gets a heartbeat with each health check. After a timeout, the standby asks the record
+ * for permission to take over. It then resends SYNC 3 if that was decided, and otherwise starts a
+ * new round.
  */
 import { call, defineMachine, fact, send, setTimer, update, when } from '../../kernel/machine.ts';
 import type { PartInput } from '../../kernel/part.ts';

@@ -37,7 +37,10 @@ export type RepairedMember = Member & {
 
 const NO_LIST = -1;
 
-/** Exceeds the number of replies that a member sends between restarts. */
+/**
+ * Serial numbers reserved for each restart. This exceeds the number of replies that a member sends
+ * between restarts.
+ */
 const SERIALS_PER_INCARNATION = 1_000_000;
 
 type Sync = NumberedSync;
@@ -111,7 +114,8 @@ export function canContinueCatchUp(member: RepairedMember): boolean {
 }
 
 /**
- * True if one result is unconfirmed and no job is running. A result may predate the current job.
+ * True if exactly one result is unconfirmed and no job is running. Both are checked, because a
+ * result may predate the current job.
  */
 export function isLastUnconfirmed({ job, unconfirmed }: RepairedMember): boolean {
   return job === 0 && unconfirmed === 1;
@@ -121,7 +125,10 @@ export function confirm({ unconfirmed }: RepairedMember): Partial<RepairedMember
   return { unconfirmed: unconfirmed - 1 };
 }
 
-/** Rule 6. A rejection under an older list says nothing about the current one. */
+/**
+ * True if the record rejected a result under the member's current list (rule 6). A rejection under
+ * an older list says nothing about the current list.
+ */
 export function isDropped({ since }: RepairedMember, { command, response }: Report): boolean {
   return response.outcome === 'refused' && command.since === since;
 }
@@ -164,7 +171,10 @@ export function isRepeatedRelease(member: RepairedMember, message: Sync): boolea
   return message.phase === 3 && isRepeated(member, message);
 }
 
-/** If the member missed the previous round's release, it installs that round's pending list now. */
+/**
+ * Handles SYNC 1. If the member missed the previous round's release, it installs that round's
+ * pending list now.
+ */
 export function handleStop(member: RepairedMember, message: Sync): Partial<RepairedMember> {
   const { name, epoch, data } = message;
   const round = { master: name, epoch, heeded: 1, phase: 1 } as const;
@@ -175,8 +185,8 @@ export function handleStop(member: RepairedMember, message: Sync): Partial<Repai
 }
 
 /**
- * The member was dropped without knowing it. It remembers its finished jobs so as not to rerun
- * them.
+ * Clears the list of a member that was dropped without knowing it. The member remembers its
+ * finished jobs so as not to rerun them.
  */
 function withoutList(member: RepairedMember): Partial<RepairedMember> {
   const { members, done } = member;
@@ -240,7 +250,7 @@ export function renewsLease(member: RepairedMember, message: Sync): boolean {
   );
 }
 
-/** The Master reports the last reply that it has received. */
+/** Handles a health check, in which the Master confirms the last reply that it has received. */
 export function handleCheck(
   member: RepairedMember,
   { name, epoch, data }: Sync,
@@ -273,7 +283,10 @@ export function expire({ expired }: RepairedMember, { key }: LeaseExpiry): Parti
   return { expired: Math.max(expired, Number(key)) };
 }
 
-/** True if the Master has confirmed no later reply than this one. */
+/**
+ * True if this timer ends the lease, because the Master has confirmed no reply later than the one
+ * that started the timer.
+ */
 export function endsLease({ confirmed }: RepairedMember, { key }: LeaseExpiry): boolean {
   return confirmed <= Number(key);
 }

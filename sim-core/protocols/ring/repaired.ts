@@ -44,16 +44,15 @@ export interface Repairs {
    * Rule 7: time that a member works without confirmation. Defaults to 600 ms. Null means forever.
    */
   readonly lease?: Micros | null;
-  /** Rule 6. Defaults to true. */
+  /** True if the record rejects the results of dropped members (rule 6). Defaults to true. */
   readonly refuses?: boolean;
   /**
-   * True if replies have serial numbers, which the lease needs. The Master then ignores a reply
-   * that a later one has overtaken, so it rarely needs the epoch to detect a stale one. Defaults to
-   * true.
+   * True if replies have serial numbers, which the lease needs. The Master then ignores an
+   * overtaken reply, so it rarely needs the epoch to detect a stale reply. Defaults to true.
    */
   readonly serialNumbers?: boolean;
   /**
-   * A second list that the operator requests this long after the first resize. Defaults to none.
+   * A second list, and how long after the first resize the operator requests it. Defaults to none.
    */
   readonly secondResize?: { readonly to: readonly NodeId[]; readonly after: Micros };
 }
@@ -85,7 +84,7 @@ export function repairedMasters(ring: RingConfig, repairs: Repairs): readonly No
   });
 }
 
-/** Creates the parts of a member's node, except for its job duration. */
+/** Returns a function that creates a member's parts. The caller sets the job duration. */
 export function repairedMember({
   lease = ms(600),
   serialNumbers = true,

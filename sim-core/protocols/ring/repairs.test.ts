@@ -50,7 +50,7 @@ describe('a dropped member that hears from the Master again', () => {
     expect(summarizeOutcome(run, '3 to 4', 60)).toMatch(/^normal, ABCD work(, twice [\d ]+)?$/);
   });
 
-  it('is not dropped again by an old rejection: one round without it, one with it', () => {
+  it('is dropped and readmitted once, despite a late rejection of an old result', () => {
     const run = runResize(
       '3 to 4',
       { repairs: {} },

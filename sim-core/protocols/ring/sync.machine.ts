@@ -1,6 +1,7 @@
 /**
- * SYNC thread of a two-threaded member. It installs a new member list under the write lock, and
- * holds the lock until the ring is released so that no job starts in the meantime.
+ * SYNC thread of a two-threaded member, which handles the Master's commands. It installs a new
+ * member list under the write lock, and holds the lock until the ring resumes so that no job starts
+ * in the meantime.
  *
  *               SYNC 2               acquired                 SYNC 3
  *   listening -----------> locking -----------> synchronised -----------> releasing --> listening
@@ -91,7 +92,7 @@ function isResult(_member: object, { type }: { readonly type: string }): boolean
   return type === 'result';
 }
 
-/** The job thread is waiting for its read lock, and will see this list. */
+/** Passes the new list to the job thread, which is waiting for its read lock. */
 function install({ members, syncTo }: Member): PartCall {
   return { part: 'jobs', type: 'install', payload: { members, syncTo } };
 }

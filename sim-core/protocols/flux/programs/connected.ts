@@ -1,7 +1,7 @@
 /**
- * Program wrapper that recovers from a broken broker connection. A Flux client does none of this
- * automatically. It has to reconnect, subscribe and watch again, check for missed changes, and
- * retry requests that got no response.
+ * Program wrapper that recovers from a broken broker connection. Flux does not recover
+ * automatically. The client has to reconnect, subscribe and watch again, check for missed changes,
+ * and retry requests that got no response.
  */
 import type { Part } from '../../../kernel/part.ts';
 import { programPart, type CallFactory, type Program } from '../../program/index.ts';

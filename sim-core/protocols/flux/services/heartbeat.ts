@@ -1,6 +1,6 @@
 /**
  * The `heartbeat` module of rank 0, which publishes a periodic event. Modules do their housekeeping
- * on it, so the whole instance wakes at once and sleeps in between.
+ * when the event arrives, so the whole instance wakes at once and sleeps in between.
  *
  *   beating (publishes heartbeat.pulse) --period--> beating
  */

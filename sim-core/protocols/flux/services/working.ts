@@ -66,7 +66,8 @@ type Jobs = {
   /** Number of slices per report. */
   readonly slices: number;
   /**
-   * Number of reports requested so far. It numbers each report, and is its matchtag at the worker.
+   * Number of reports requested so far. A report's number is also the matchtag of its request to
+   * the worker.
    */
   readonly asked: number;
   /** Unfinished reports, in request order. */

@@ -8,7 +8,9 @@ import type { Micros } from '../../../base/time.ts';
 import type { TraceEvent } from '../../../kernel/event.ts';
 import { errorName, type Header } from '../messages.ts';
 
-/** Returns no line for an event that another line already covers. */
+/**
+ * Formats an event as a transcript line. Returns no line if another line already covers the event.
+ */
 export function formatLine(event: TraceEvent, since: Micros): string[] {
   const text = describeEvent(event);
   if (text === null) return [];

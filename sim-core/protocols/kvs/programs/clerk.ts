@@ -1,6 +1,6 @@
 /**
- * The clerk, which serves the requests of `requests.ts`. A crash erases its memory, and it recovers
- * from the KVS.
+ * The clerk, a service that serves the requests of `requests.ts`. A crash erases its memory, and it
+ * recovers from the KVS.
  *
  *   starting --> opening --> idle <--------------------------+
  *                              | something to do             | nothing left
@@ -126,7 +126,7 @@ function readOnTrigger(open: () => PartCall, onDone: Path<Clerk, HandleResult>):
     opening: { asks: open, on: look },
     idle: { on: look },
     reading: { asks: readLog, on: { result: afterRead } },
-    // Events published while the clerk was disconnected are lost.
+    // Reads the log after a reconnect, because events published in the meantime are lost.
     returning: { asks: [open, readLog], on: { result: afterRead } },
     serving: serving(respondAndLog, ...done),
   };

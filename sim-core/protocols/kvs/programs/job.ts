@@ -215,7 +215,10 @@ function createChainedStates(
   };
 }
 
-/** A response contains "7 running" if it is from the log, and "running" if it is from the key. */
+/**
+ * True if a log line is about job 7, such as "7 running". A response from the state key is just
+ * "running".
+ */
 function isAboutJob(_memory: NoMemory, response: FutureResponse): boolean {
   return kvs.getText(response).startsWith('7 ');
 }

@@ -1,6 +1,6 @@
 /**
  * An admin that changes a limit, a governor that watches it, and a logger that writes other keys.
- * Together they let one version be lost and the next one arrive.
+ * The logger's writes create a later version, which can arrive after the admin's version is lost.
  */
 import type { Range } from '../../../base/integers.ts';
 import { ms } from '../../../base/time.ts';

@@ -46,7 +46,8 @@ export type NotificationKind =
 const RELOAD = 'config.reload';
 
 /**
- * Content of a notification. The reader waits for a version number, unless it also has the root.
+ * Content of a notification. Given only a version number, the reader waits for that version. Given
+ * the root too, it reads at that root.
  */
 type VersionHint = { readonly rootseq?: number; readonly rootref?: string };
 type Memory = {

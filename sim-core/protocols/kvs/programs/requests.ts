@@ -15,12 +15,18 @@ export type RequestTrigger =
   | 'scattered'
   /** All requests and responses are appended to one key, which the clerk watches. */
   | 'touch-point'
-  /** The same key, but the clerk reads it when it receives an event. */
+  /** Uses the `touch-point` key, but the clerk reads it when an event arrives. */
   | 'event'
-  /** The same key, but the clerk reads it on an RPC, and responds once all requests are served. */
+  /**
+   * Uses the `touch-point` key, but the clerk reads it on an RPC, and responds once all requests
+   * are served.
+   */
   | 'rpc';
 
-/** The touch-point key. It has lines such as `A request` and, later, `A response`. */
+/**
+ * Key of the shared log (the touch-point). It has lines such as `A request` and, later, `A
+ * response`.
+ */
 export const LOG = 'requests';
 
 export const LOOK = 'clerk.look';

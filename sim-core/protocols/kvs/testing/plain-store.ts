@@ -78,7 +78,10 @@ function read(root: Map<string, PlainNode>, key: string): StepResult {
   return found instanceof Map ? { error: 'EISDIR' } : { value: found };
 }
 
-/** Returns a key's parent directory. For a write it is created, replacing any value on the path. */
+/**
+ * Returns a key's parent directory. With `create`, missing directories are created and replace any
+ * value on the path.
+ */
 function findDirectory(root: Map<string, PlainNode>, key: string, create: boolean) {
   let directory = root;
   for (const name of key.split('.').slice(0, -1)) {

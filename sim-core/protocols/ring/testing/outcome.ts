@@ -89,7 +89,7 @@ export type WorldOptions = Partial<
   Pick<WorldSpec, 'network' | 'script' | 'interventions' | 'ends' | 'choices'>
 >;
 
-/** In milliseconds. */
+/** Returns a range of exactly this many milliseconds. */
 export function exactly(time: number) {
   return { low: ms(time), high: ms(time) };
 }
