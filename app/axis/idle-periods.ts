@@ -5,9 +5,9 @@
  */
 import type { Break } from './axis.ts';
 
-/** Idle periods must total at least this multiple of the remaining time. */
+/** Idle periods become breaks only if they total more than this multiple of the non-idle time. */
 const MIN_IDLE_RATIO = 12;
-/** Maximum number of breaks. They should be the exception. */
+/** Maximum number of breaks in a run. A break should be the exception. */
 const MAX_BREAKS = 6;
 
 export interface IdlePeriods {
@@ -37,7 +37,7 @@ export function findIdlePeriods(times: Uint32Array, ends: number): IdlePeriods {
 }
 
 interface Gaps {
-  /** The longest gaps, longest first and then earliest first. Holds only as many as can matter. */
+  /** The longest gaps, longest first and then earliest first. Holds at most `MAX_BREAKS` + 1. */
   readonly longest: readonly Break[];
   readonly count: number;
   readonly minGap: number;

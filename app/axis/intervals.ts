@@ -3,7 +3,8 @@
  *
  * Intervals are grouped into length classes, each twice as long as the previous one, and sorted by
  * start within a class. An interval that overlaps a window therefore starts at most one class
- * length before it. If too many overlap the window, only the longest are returned.
+ * length before the window. If too many intervals overlap the window, only the longest are
+ * returned.
  */
 import { bisectLeft as before, bisectRight as after } from 'd3-array';
 
@@ -81,7 +82,9 @@ export function filterIntervals(
   };
 }
 
-/** If under 1 in 12 intervals is visible, sorting those beats scanning all by length. */
+/**
+ * If under 1 in 12 intervals is visible, sorting the visible ones is faster than a scan by length.
+ */
 const SPARSE_RATIO = 12;
 
 /** Looks up all intervals that overlap the window. Used when there are few. */
@@ -141,7 +144,7 @@ function sortByLength(starts: Float64Array, ends: Float64Array): Uint32Array {
   return Uint32Array.from(keys.sort(), (key) => key % size);
 }
 
-/** This times two million intervals is still an exact integer in a double. */
+/** Largest length key. Multiplied by two million intervals, it is still exact in a double. */
 const MAX_LENGTH_KEY = 2 ** 32;
 
 /** Maximum number of length classes, enough for any length. */

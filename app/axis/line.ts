@@ -19,7 +19,7 @@ export function interpolate(x: Float64Array, y: Float64Array, value: number): nu
 
 /**
  * Extends the line by its own length on both sides, at its mean slope. The margin around a run is
- * then equally wide on every axis, so a view that includes it survives a change of axis.
+ * then equally wide on every axis, so a view that includes the margin survives a change of axis.
  */
 export function addMargins({ x, y }: PiecewiseLine): PiecewiseLine {
   return { x: padValues(x), y: padValues(y) };

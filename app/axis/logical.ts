@@ -41,8 +41,8 @@ function computePositions(kinds: Uint8Array, length: number): Uint32Array {
 }
 
 /**
- * Maps each instant to the position of its last event, so that a playhead at that time has passed
- * all of its events.
+ * Maps each instant to the position of its last event, so that a playhead at that instant has
+ * passed all events of the instant.
  */
 function computeBreakpoints(times: Uint32Array, positions: Uint32Array, ends: number) {
   const { length } = positions;

@@ -1,7 +1,7 @@
 /**
  * The view: the visible time range, and the operations by which keys, buttons and the playhead
- * change it. A view is stored in run time. Changes are computed in axis units, so that they feel
- * the same everywhere. D3 handles gestures (`timeline/gestures.ts`).
+ * change it. A view is stored in simulated time. Zooms and pans are computed in axis units, so that
+ * they feel the same in every part of the run. D3 handles gestures (`timeline/gestures.ts`).
  */
 import { scaleLinear, type ScaleLinear } from 'd3-scale';
 import type { TimeScale } from './axis.ts';
@@ -45,7 +45,7 @@ export function fitTo(times: readonly number[], timeScale: TimeScale): TimeView 
   );
 }
 
-/** Multiplies the view's span by `factor`, keeping the time `about` fixed on screen. */
+/** Multiplies the view's span by `factor`, keeping `anchorTime` fixed on screen. */
 export function zoom(
   view: TimeView,
   about: number,
@@ -78,7 +78,7 @@ export function reveal(view: TimeView, at: number, timeScale: TimeScale): TimeVi
   return position > 0.92 ? pan(view, position - 0.92, timeScale) : view;
 }
 
-/** Returns the view unchanged if it contains the time, and otherwise pans to it. */
+/** Returns the view unchanged if it contains the time `at`, and otherwise pans to that time. */
 export function keepVisible(
   view: TimeView | null,
   at: number,

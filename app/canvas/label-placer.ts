@@ -45,7 +45,7 @@ export function labelBox(text: string, face: FontFace, { x, y, align }: LabelAnc
   };
 }
 
-/** Returns the first non-null result of `find`. */
+/** Calls `find` on each item in turn and returns the first non-null result. */
 export function findFirst<T, R>(items: readonly T[], find: (item: T) => R | null): R | null {
   for (const item of items) {
     const found = find(item);

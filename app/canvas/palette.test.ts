@@ -1,6 +1,6 @@
 /**
- * Terms are identified by colour, so every user must be able to distinguish any two. The tests
- * simulate the three common colour vision deficiencies (Machado, Oliveira and Fernandes, "A
+ * Election terms are identified by colour, so every user must be able to distinguish any two. The
+ * tests simulate the three common colour vision deficiencies (Machado, Oliveira and Fernandes, "A
  * Physiologically-based Model for Simulation of Color Vision Deficiency", 2009, at full severity)
  * and measure distances in CIELAB.
  */

@@ -42,7 +42,9 @@ const TOKENS = {
 
 export type Palette = Readonly<Record<keyof typeof TOKENS, string>>;
 
-/** A term's fill colour, and a contrasting colour for text and outlines on it. */
+/**
+ * Colours of an election term: a fill, and a contrasting colour for text and outlines on the fill.
+ */
 export interface TermColors {
   readonly tint: string;
   readonly edge: string;

@@ -1,9 +1,9 @@
 /**
  * The diagram, connected to the player store. It passes the view state to `Timeline` and writes the
- * user's navigation back.
+ * user's navigation back to the store.
  *
- * A lesson names the messages and values that matter. The values are drawn on the lanes, and other
- * messages are dimmed until the user turns on "Show all".
+ * A lesson names the messages and values that matter. Those values are drawn on the lanes. All
+ * other messages are dimmed until the user turns on "Show all".
  */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';

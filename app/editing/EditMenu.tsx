@@ -38,7 +38,8 @@ export default function EditMenu({ menu: { run, target, at } }: EditMenuProps) {
         <DropdownMenu.Content
           className={styles['menu'] ?? ''}
           aria-label={first ? first.name : 'Actions on this run'}
-          // Beside the pointer, the menu can shift up or down until it is fully visible.
+          // When placed beside the pointer, the menu can shift vertically until it is fully
+          // visible.
           side={phone ? 'bottom' : 'right'}
           align="start"
           sideOffset={4}
@@ -59,7 +60,7 @@ interface OffersProps {
   readonly showKeys: boolean;
 }
 
-/** Submenus open beside the menu. On a phone they replace it. */
+/** The menu's edit groups. A submenu opens beside the menu, or replaces the menu on a phone. */
 function Offers({ first, others, showKeys }: OffersProps) {
   const phone = useMedia(PHONE);
   const [opened, open] = useState<EditGroup | null>(null);

@@ -38,7 +38,7 @@ describe('effect lookup', () => {
     ...getEditGroups(run, { on: 'event', event }),
     ...getEditGroups(run, { on: 'lane', lane: 0, at: 20_000 }),
   ]);
-  // One edit of each kind. An intent that only changes an order has no event.
+  // One edit of each kind. A targeted fault that only reorders events has no event of its own.
   const kinds = new Map(edits.map(({ id, interventions }) => [id, interventions]));
   it.each([...kinds].filter(([id]) => !['collide', 'loseReplies'].includes(id)))(
     'finds an event for %s',

@@ -7,7 +7,10 @@ import type { OpenRun } from '../run/open-run.ts';
 import { findChangedVerdicts } from './previous-run.ts';
 import { formatIntervention, interventionKey } from './offers/interventions.ts';
 
-/** "Dropped put 1 from A to server. Now: The store is not linearizable." */
+/**
+ * Describes an edit and its effect: "Dropped put 1 from A to server. Now: The store is not
+ * linearizable."
+ */
 export function describeEdit(before: OpenRun, now: OpenRun): string {
   const listChange = describeListChange(
     before.spec.interventions,

@@ -38,7 +38,10 @@ export function getSelectedToolEdit(run: OpenRecording, target: EditTarget): Edi
   return tool && isEditable(run) ? toolEdit(run, tool, target, laneOrder(run)) : null;
 }
 
-/** Applies the first of these edits that the inspected target allows. False if it allows none. */
+/**
+ * Applies the first of these edits that the inspected target allows. Returns false if there is
+ * none.
+ */
 export function editInspected(run: OpenRecording, ids: readonly string[]): boolean {
   if (!isEditable(run)) return false;
   const target = inspectedTarget(run);
@@ -51,7 +54,7 @@ export function editInspected(run: OpenRecording, ids: readonly string[]): boole
   return false;
 }
 
-/** Returns the inspected event, or its node if the playhead has moved away from it. */
+/** Returns the inspected event as a target, or its node if the playhead has left the event. */
 export function inspectedTarget(run: OpenRecording): EditTarget {
   const { trace } = run;
   const state = player.getState();
@@ -64,7 +67,10 @@ export function inspectedTarget(run: OpenRecording): EditTarget {
   return lane < 0 ? { on: 'network', at } : { on: 'lane', lane, at };
 }
 
-/** Adds the playhead to an event target, so that a message in flight can be delivered then. */
+/**
+ * Adds the playhead's time to an event target, so that a message in flight can be delivered at that
+ * time.
+ */
 export function withPlayhead(target: EditTarget): EditTarget {
   return target.on === 'event' ? { ...target, now: Math.floor(player.getState().at) } : target;
 }
@@ -81,7 +87,7 @@ export function openInspectedMenu(at?: ClientPoint): void {
   editorStore.setState(openMenu(run, inspectedTarget(run), at ?? pointNearFocus()));
 }
 
-/** Returns the position of a button's menu. */
+/** Returns the point below a button at which its menu opens. */
 export function pointBelow({ currentTarget }: { readonly currentTarget: Element }): ClientPoint {
   const { left, bottom } = currentTarget.getBoundingClientRect();
   return { x: left, y: bottom };
@@ -95,7 +101,7 @@ export function laneOrder({ trace }: OpenRecording): readonly number[] {
   return [...pinned, ...lanes.filter((one) => !one.pinned)].map(({ lane }) => lane);
 }
 
-/** Returns a point inside the focused element, or inside the active row if that is a table. */
+/** Returns a point inside the focused element or, for a table, inside its active row. */
 function pointNearFocus(): ClientPoint {
   const focused = document.activeElement;
   const row = document.getElementById(focused?.getAttribute('aria-activedescendant') ?? '');

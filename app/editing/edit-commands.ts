@@ -15,7 +15,10 @@ export function crashNode(): void {
   withRun((run) => editInspected(run, ['crash', 'restart']));
 }
 
-/** Partitions the two ends of the inspected message. Without a message, opens the edit menu. */
+/**
+ * Partitions the inspected message's sender from its receiver. Opens the edit menu if no message is
+ * inspected.
+ */
 export function partition(): void {
   withRun((run) => {
     if (!editInspected(run, ['partition'])) openInspectedMenu();

@@ -1,4 +1,4 @@
-/** Editor state: the selected tool and the open menu. Links include neither. */
+/** Editor state: the selected tool and the open menu. Neither is stored in the URL. */
 import { createStore } from 'zustand/vanilla';
 import type { EditTarget } from './offers/edit-context.ts';
 import type { ToolId } from './tools.ts';
@@ -43,7 +43,9 @@ export function openMenu(run: OpenRun, target: EditTarget, at: ClientPoint) {
   return (): Partial<EditorState> => ({ menu: { run, target, at } });
 }
 
-/** Ignores the menu of a replaced run, because its event may not exist in the new run. */
+/**
+ * Returns the open menu, or null if it belongs to a replaced run, whose events may no longer exist.
+ */
 export function getOpenMenu({ menu }: EditorState, run: OpenRecording): OpenMenu | null {
   return menu?.run === run ? menu : null;
 }

@@ -6,7 +6,10 @@ import type { EventKind, TraceEvent } from '../../sim-core/trace/event.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Intervention } from '../session/history.ts';
 
-/** Returns null if the intervention matched nothing, or is an intent that only changed an order. */
+/**
+ * Returns null if the intervention matched nothing, or is a targeted fault that only reordered
+ * events.
+ */
 export function findEffectEvent(trace: Trace, intervention: Intervention): number | null {
   const matcher = createMatcher(intervention);
   for (let index = 0; index < trace.length; index++) {
@@ -123,7 +126,9 @@ function matchTimer({ node, part, timer, key }: TimerName, is: EventMatcher['is'
   };
 }
 
-/** A crash event records the part and effect that it followed, under the same field names. */
+/**
+ * True if a crash event's data names this crash point: the part and effect that the crash followed.
+ */
 function isCrashAfter(
   data: Json,
   crashPoint: { part: string; effect: string; n: number },

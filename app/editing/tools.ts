@@ -14,7 +14,7 @@ export interface Tool {
   /** Kind of target. The diagram highlights such targets under the pointer. */
   readonly aim: TargetKind;
   readonly hint: string;
-  /** Edit ids. The tool applies the first that the target allows. */
+  /** Edit ids. The tool applies the first edit that the target allows. */
   readonly edits: readonly string[];
 }
 

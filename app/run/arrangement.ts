@@ -15,9 +15,9 @@ export interface ArrangedLane {
   readonly hidden: boolean;
   /** Stays visible at the top while the other lanes scroll. */
   readonly pinned: boolean;
-  /** Drawn as a thin line without labels. */
+  /** Collapsed to a thin line without labels. */
   readonly folded: boolean;
-  /** Drawn with one lane per thread. */
+  /** Split into one lane per thread. This is independent of `folded`. */
   readonly unfolded: boolean;
 }
 
@@ -29,8 +29,7 @@ const FLAGS = [
 ] as const satisfies readonly (readonly [keyof ArrangedLane, string])[];
 
 /**
- * Returns the default arrangement. Nodes in the groups that the guide unfolds get a lane per
- * thread.
+ * Returns the default arrangement. A node whose group is in `guide.unfolds` gets a lane per thread.
  */
 export function defaultArrangement({ nodes, data }: Pick<Trace, 'nodes' | 'data'>): Arrangement {
   const unfolds = data.guide?.unfolds ?? [];

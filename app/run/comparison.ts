@@ -10,8 +10,8 @@
  *     begin, end      its client and the ordinal of the operation
  *     all others      its location, its cause, and its ordinal among that cause's effects
  *
- * An event that a lost message only postpones is therefore the same event at a later time. An event
- * that only the loss causes has no counterpart.
+ * If a lost message merely postpones an event, that event is therefore still paired, at a later
+ * time. An event that occurs only because of the loss has no counterpart.
  */
 import type { NarrowArray } from '../../sim-core/trace/columns.ts';
 import { firstDifference, type Difference } from '../../sim-core/trace/difference.ts';
@@ -26,7 +26,7 @@ export const ABSENT = 1;
 export const CHANGED = 2;
 
 export interface Comparison {
-  /** Index in each run at which they diverge. For a run that has ended by then, its length. */
+  /** Index in each run at which the runs diverge, or the run's length if it has ended by then. */
   readonly first: readonly [a: number, b: number] | null;
   /** Details of the first difference, used to describe it. */
   readonly difference: Difference | null;
@@ -37,7 +37,7 @@ export interface Comparison {
   readonly pairs: Int32Array;
 }
 
-/** O(events). Events before the divergence cost little. */
+/** Compares two runs in O(events). Events before the divergence cost little. */
 export function compareRuns(a: Trace, b: Trace): Comparison {
   const difference = firstDifference(a, b);
   const first =
@@ -59,7 +59,10 @@ export function compareRuns(a: Trace, b: Trace): Comparison {
 
 type Divergence = readonly [a: number, b: number];
 
-/** Pairs the events before the divergence. Only silent events can be missing from one run. */
+/**
+ * Pairs the events before the divergence. In that range, only silent events (notes, facts and
+ * waits) can be missing from one run.
+ */
 function pairBefore(a: Trace, b: Trace, [i, j]: Divergence, pairs: Int32Array): void {
   let [one, other] = [0, 0];
   while (one < i && other < j) {
@@ -148,7 +151,8 @@ const COUNTED: ReadonlySet<EventKind> = new Set<EventKind>([
 ]);
 
 /**
- * Returns a key from the event's sequence number or request, or null if its cause identifies it.
+ * Returns a key from the event's sequence number or request id. Returns null for an event that is
+ * identified by its cause.
  */
 function getOwnKey(trace: Trace, index: number, interner: Interner): number | null {
   const kind = trace.kind(index);

@@ -1,6 +1,6 @@
 /**
  * Diagram settings of a lesson. The lesson names the messages that matter and the values to show on
- * the lanes. Other messages are background traffic until the user asks for everything.
+ * the lanes. Other messages are background traffic until the user turns on "Show all".
  */
 import type { DiagramOptions } from '../../sim-core/lesson/lesson.ts';
 import { hasSpec, type OpenRecording } from './open-run.ts';

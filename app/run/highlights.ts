@@ -1,4 +1,7 @@
-/** Diagram highlights: a verdict's witness, one of its supporting orders, and a light cone. */
+/**
+ * Diagram highlights: a verdict's witness, an order of operations that supports the verdict, and a
+ * light cone.
+ */
 import type { EvidenceOrder } from '../../sim-core/checkers/evidence.ts';
 import { lightCone, type LightCone } from '../../sim-core/trace/causality.ts';
 import type { OpenRun } from './open-run.ts';

@@ -1,9 +1,9 @@
 /**
  * The page's model of a run: its trace, its spans and, if known, the spec that produced it.
  *
- * Views that only display a run take an `OpenRecording`. A run simulated here also has a spec
- * (`hasSpec`). A file from another program has none, so the page offers nothing that needs a new
- * run.
+ * Views that only display a run take an `OpenRecording`. A run simulated by the page also has a
+ * spec (`hasSpec`). A file from another program has no spec, so the page hides every feature that
+ * needs a rerun.
  */
 import { assert } from '../../sim-core/base/assert.ts';
 import {
@@ -37,7 +37,10 @@ export interface OpenRecording {
   readonly claims: readonly ClaimInfo[];
   /** Outcome of the conflict, or null if there was none. */
   readonly conflict: ConflictOutcome | null;
-  /** The lesson's story beats in this run. Empty for an imported recording. */
+  /**
+   * The lesson's story beats (its narrated key events) in this run. Empty for an imported
+   * recording.
+   */
   readonly beats: readonly LocatedBeat[];
   /** Explanation of why the run solves the lesson's challenge, or null if it does not. */
   readonly solved: string | null;
@@ -63,7 +66,10 @@ export function hasSpec(recording: OpenRecording): recording is OpenRun {
   return 'spec' in recording;
 }
 
-/** True if the user can edit the run. A list of steps fixes every event, so it allows no edits. */
+/**
+ * True if the user can edit the run. A run given as a list of steps cannot be edited, because the
+ * list determines every event.
+ */
 export function isEditable(recording: OpenRecording): recording is OpenRun {
   return hasSpec(recording) && findSteps(recording.spec) === null;
 }

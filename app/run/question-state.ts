@@ -28,7 +28,9 @@ export interface GivenChoice {
   /** Index of the choice, or null if a class voted by show of hands. */
   readonly choice: number | null;
   readonly sure: Confidence;
-  /** The stored choice, if the user has answered this question before. Only that choice counts. */
+  /**
+   * The user's first choice, if they have answered this question before. Only the first one counts.
+   */
   readonly firstChoice?: number;
 }
 

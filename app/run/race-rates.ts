@@ -1,11 +1,9 @@
-/** Race rates as text. Uses the rates that the lesson states, so it needs no run. */
+/** Race rates as text. The rates come from the lesson's definition, so nothing is simulated. */
 import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
 
 type CardVariant = LessonCard['variants'][number];
 
-/**
- * Returns the variant's main claim: the first that some run violates, except `eventually` claims.
- */
+/** Returns the variant's main claim: the first safety claim that is violated in some run. */
 export function findMainClaim(lesson: LessonCard, variant: CardVariant): string | null {
   const found = lesson.claims.find(({ name, kind }) => {
     const expected = variant.expect[name];

@@ -14,7 +14,7 @@ interface CheckedRun {
   readonly beats: readonly LocatedBeat[];
 }
 
-/** True if the race occurred. If no claim depends on the seed, true once the story has begun. */
+/** True if the race occurred. If no claim depends on the seed, true if any story beat occurred. */
 export function hasRaceOccurred({ lesson, variant, verdicts, beats }: CheckedRun): boolean {
   const race = findRaceClaims(lesson, variant);
   if (race.length === 0) return beats.some(({ event }) => event >= 0);
@@ -33,7 +33,7 @@ export function explainNoRace(run: CheckedRun & Pick<OpenRun, 'spec'>): string |
   return isChanged || hasRaceOccurred(run) ? null : (run.variant.otherwise ?? null);
 }
 
-/** Returns the safety claims that depend on the seed or, if there are none, all claims that do. */
+/** Returns the seed-dependent safety claims or, if there are none, all seed-dependent claims. */
 function findRaceClaims({ claims }: Lesson, { expect }: Variant): readonly ClaimInfo[] {
   const seedDependent = claims.filter(({ name }) => expect[name]?.is === 'sometimes');
   const safety = seedDependent.filter(({ kind }) => kind !== 'eventually');
@@ -47,7 +47,10 @@ export function findFailedClaim({ lesson, verdicts }: OpenRun): string | null {
   return failed?.claim ?? null;
 }
 
-/** Returns the violations of claims that should hold in every run. Only edits can cause them. */
+/**
+ * Returns the violations of claims that should hold in every run. Only edits can cause such a
+ * violation.
+ */
 export function findUnexpectedViolations({
   variant,
   verdicts,
@@ -58,8 +61,8 @@ export function findUnexpectedViolations({
 }
 
 /**
- * Returns a variant without this race for comparison, or null if this variant has no race. A
- * variant that violates a different claim is the last resort.
+ * Returns a variant without this race for comparison, or null if this variant has no race. Prefers
+ * a variant that violates no other safety claim either.
  */
 export function findSafeVariant({ lesson, variant }: Pick<CheckedRun, 'lesson' | 'variant'>) {
   const mainClaim = findMainClaim(lesson, variant);

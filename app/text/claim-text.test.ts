@@ -84,7 +84,7 @@ const right = createVerdict({
   tone: 'holds',
 });
 
-it('clears the store if it is linearizable and only never claims fail', () => {
+it('calls the store correct if it is linearizable and only never claims fail', () => {
   const twice = createVerdict({ claim: 'booked-twice' });
   expect(describeCorrectStore([twice, right])).toBe('The store did nothing wrong');
   expect(describeCorrectStore([right])).toBe(null);

@@ -1,6 +1,6 @@
 /**
  * Text for claims and verdicts. A violation is described as an event (`guide.happened`, or else the
- * verdict's sentence), never as a negated claim. A `never` claim that holds uses
+ * verdict's sentence), never as a negated claim. If a `never` claim holds, its text is
  * `guide.didNotHappen`. Other claims use `guide.claims` or their id.
  *
  *     never     booked-twice             The seat was booked twice
@@ -57,7 +57,10 @@ export function splitVerdict(words: string, { sentence }: VerdictText): readonly
   return [`${words}${/^[a-z]/.test(words) ? ':' : '.'}`, ` ${sentence}`];
 }
 
-/** "The seat was booked twice. A has had it since 12 ms, and B has it as well." */
+/**
+ * Returns the headline and the sentence: "The seat was booked twice. A has had it since 12 ms, and
+ * B has it as well."
+ */
 export function describeVerdictFully(verdict: VerdictText): string {
   return splitVerdict(describeVerdict(verdict), verdict).join('');
 }

@@ -29,7 +29,7 @@ const SENTENCES: Readonly<Record<string, Sentence>> = {
   recalled: (node, { request }) => `${node} sent a cached reply to request ${format(request)}`,
   believes: (node, { about, value }) =>
     `${node} believes that ${format(about)} is ${formatOrGone(value)}`,
-  // A rejection without the current value shows only that the node's copy is stale.
+  // If a rejection lacks the current value, the node learns only that its copy is stale.
   noticed: (node, { about, value }) =>
     value === null
       ? `${node} notices that it was wrong about ${format(about)}`

@@ -32,7 +32,10 @@ export function formatArguments(args: Json): string {
   return isBare ? formatValue(first[1]) : formatFields(args);
 }
 
-/** Longer lists are only counted. The inspector shows them in full. */
+/**
+ * Maximum length of a list in characters. A longer list is shown as a count, except in the
+ * inspector.
+ */
 const MAX_LIST_LENGTH = 80;
 
 /**

@@ -163,7 +163,7 @@ it('gives the reason for a loss or a delay', () => {
   expect(getLossLabel('receiver unknown')).toBe('lost: receiver unknown');
   const delays = ['retransmission', 'partition', 'clog', 'you', ''].map(getDelayLabel);
   expect(delays).toEqual([
-    'retransmitted',
+    'resent',
     'held: partition',
     'held: clogged',
     'delayed by you',

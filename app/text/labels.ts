@@ -19,8 +19,8 @@ const MAX_VALUE_LENGTH = 22;
 const MAX_SUMMARY_LENGTH = 30;
 
 /**
- * Returns `put car=roadster  ok`, `put roadster  ok`, `put  ok` and `ok`. There are always four, so
- * the second omits exactly the key.
+ * Returns an operation's labels: `put car=roadster  ok`, `put roadster  ok`, `put  ok` and `ok`.
+ * There are always four, so callers can rely on the second to omit only the key.
  */
 export function getOperationLabels(raw: Operation, words?: DisplayNames): string[] {
   const operation = displayOperation(raw, words);
@@ -51,7 +51,10 @@ function isResponse(type: string): boolean {
   return type.endsWith(' response');
 }
 
-/** The value alone is enough if the request's arrow is nearby. */
+/**
+ * Returns a response's labels. The short one is only the value, which suffices near the request's
+ * arrow.
+ */
 function getResponseLabels(type: string, pieces: Json): string[] {
   const answer = isObject(pieces) ? (formatIfPresent(pieces['error']) ?? formatValues(pieces)) : '';
   return answer === '' ? [type, 'ok'] : [`${type} ${answer}`, answer];
@@ -143,7 +146,7 @@ export function getLossLabel(why: string): string {
 export function getDelayLabel(why: string): string {
   switch (why) {
     case 'retransmission':
-      return 'retransmitted';
+      return 'resent';
     case 'partition':
       return 'held: partition';
     case 'clog':
@@ -197,8 +200,8 @@ function formatIfPresent(value: Json | undefined): string | null {
 }
 
 /**
- * Formats an outcome. A swap's label already has the old value, so it shows only success. A write
- * shows the previous value, and a read shows the current one.
+ * Formats an operation's outcome. A swap shows only `ok`, because its label already has the old
+ * value. A write shows the previous value, and a read shows the current one.
  */
 function formatOutcome({ outcome, error, value, args, ended }: Operation): string {
   // The run was stopped before the operation ended.

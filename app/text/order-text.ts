@@ -19,7 +19,9 @@ const INITIAL_STEPS = 12;
 /** Number of steps that each request for more adds. */
 const PAGE_SIZE = 100;
 
-/** Returns the index of the first listed step after `asked` requests for more. */
+/**
+ * Returns the index of the first listed step after the user has asked for more `extraPages` times.
+ */
 export function getFirstListed(steps: number, asked: number): number {
   const first = steps - INITIAL_STEPS - asked * PAGE_SIZE;
   // Never hide a single step behind a button.

@@ -4,7 +4,10 @@ import type { Names } from '../../sim-core/trace/guide.ts';
 /** A term and its definition. */
 export type Term = readonly [name: string, about: string];
 
-/** Returns the terms in a text, in guide order. `rank` matches "rank0", and `lwj` "lwj.7.state". */
+/**
+ * Returns the terms in a text, in guide order. The term `rank` matches "rank0", and `lwj` matches
+ * "lwj.7.state".
+ */
 export function findTerms(text: string, terms: Names = {}): readonly Term[] {
   return Object.entries(terms).filter(([name]) => createPattern(name).test(text));
 }

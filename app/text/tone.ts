@@ -1,7 +1,7 @@
 /**
  * Verdict tones. A tone says what an outcome means in the lesson. Rejected and noticed conflicts
- * have their own tones. An optional event that does not occur is not an alarm. An unexercised claim
- * never counts as holding.
+ * have their own tones. The absence of an optional event is not shown as a failure. An unexercised
+ * claim never counts as holding.
  */
 import { isExercised, type Verdict } from '../../sim-core/checkers/claim.ts';
 import type { Lesson, Variant } from '../../sim-core/lesson/lesson.ts';
@@ -69,7 +69,8 @@ export function sortBySeverity(verdicts: readonly DisplayVerdict[]): readonly Di
 }
 
 /**
- * True if the verdict gets a mark on the axis: alarms, conflict outcomes and `always` witnesses.
+ * True if the verdict gets a mark on the axis. Violated, unknown and observed verdicts always do.
+ * Conflict outcomes and `always` claims do if they have a witness.
  */
 export function isMarked({ tone, kind, witness }: DisplayVerdict): boolean {
   if (tone === 'violated' || tone === 'unknown' || tone === 'observed') return true;
@@ -105,7 +106,8 @@ function getTone(
   if (outcome === 'violated' && isObservationIn(lesson, variant, claim)) {
     return kind === 'eventually' ? 'absent' : 'observed';
   }
-  // If the event is never expected in this variant, its absence is the violation to show.
+  // An event is optional only if some runs have it. If no run has it, its absence stays a
+  // violation.
   const isOptional = kind === 'eventually' && variant.expect[claim]?.is === 'sometimes';
   return outcome === 'violated' && isOptional ? 'absent' : outcome;
 }

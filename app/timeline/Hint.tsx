@@ -17,7 +17,10 @@ export interface HintProps extends Pick<
   readonly pointer: Point | null;
 }
 
-/** Maximum tooltip width. Closer than this to the right edge, the tooltip opens to the left. */
+/**
+ * Maximum tooltip width. If the pointer is within this distance of the right edge, the tooltip
+ * opens to the left.
+ */
 const MAX_WIDTH = 300;
 
 export function Hint(props: HintProps) {

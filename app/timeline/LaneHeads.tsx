@@ -69,7 +69,10 @@ interface SubtitleProps {
   readonly socket: string;
 }
 
-/** Second line of a header: the strand's name, or else the socket state or the group. */
+/**
+ * Second line of a header: the name of the row's thread or part, or else the socket state or the
+ * group.
+ */
 function Subtitle({ row, isTight, socket }: SubtitleProps) {
   const { strand, group, folded } = row;
   if (strand !== null) {

@@ -128,7 +128,10 @@ function useScene(
   }, [trace, spans, view, shown, size, logs, arrangement, axis, timeScale, scrolled, asks]);
 }
 
-/** Width of a socket state in characters. In its small font, "REQ waiting" is as wide as nine. */
+/**
+ * Width of a socket state, in characters of a lane name. "REQ waiting" needs nine in its smaller
+ * font.
+ */
 const SOCKET_CHARS = 9;
 
 /** Returns a gutter width that fits the longest name, within limits. */

@@ -1,7 +1,7 @@
 /**
  * Diagram gestures. D3's zoom behaviour moves the view on drag, wheel, pinch and double click, and
- * enforces its limits. This file adds the rest:
- * - A click selects, the axis seeks, and the minimap moves the view.
+ * enforces the view's limits. This file adds the rest:
+ * - A click selects, a press on the axis seeks, and a press on the minimap moves the view.
  * - One finger opens a menu with a long press, or scrolls the page.
  * - A wheel pans horizontally, or scrolls the host page when the diagram is embedded.
  * - Safari has its own pinch events.
@@ -116,7 +116,8 @@ export class Gestures {
   private isForD3(event: MouseEvent | WheelEvent | TouchEvent): boolean {
     if ('deltaY' in event) return !isSideways(event) && !this.isForPage(event);
     const gesture = this.press?.gesture;
-    // D3 turns two taps into a double click, and the browser already does that.
+    // Keep `touchend` from D3, which would turn two taps into a double click. The browser already
+    // does that.
     if ('touches' in event) return event.type === 'touchstart' && gesture !== 'drag';
     if (event.type === 'mousedown') return gesture === 'click' && event.view !== null;
     return ['sheet', 'event'].includes(hitTest(this.scene, pointerPosition(event)).on);
@@ -229,7 +230,8 @@ export class Gestures {
   }
 
   /**
-   * True if the host page should get the event. Cancelling it in an iframe would block scrolling.
+   * True if the host page should get the wheel event. Cancelling the event in an iframe would block
+   * scrolling.
    */
   private isForPage(event: WheelEvent): boolean {
     return this.framed && !isSideways(event) && !event.ctrlKey && !event.metaKey;

@@ -287,7 +287,7 @@ it('draws a delayed message waiting just short of its receiver', () => {
   const [arrow] = scene(buildIndex(trace)).arrows;
   const [sent, held, delivered] = arrow?.points ?? [];
   expect(arrow?.delays).toEqual([held]);
-  expect(arrow?.reason?.text).toBe('retransmitted');
+  expect(arrow?.reason?.text).toBe('resent');
   expect(sent?.y).toBeLessThan(held?.y ?? 0);
   expect(held?.y).toBeLessThan(delivered?.y ?? 0);
 });

@@ -1,9 +1,10 @@
 /**
  * Layout: computes the scene from a trace. It is pure, with no canvas, React or clock.
  *
- * A frame costs only what is visible. The trace index sorts events and intervals once, and each
- * mark queries it for the visible range. If that is too much, the mark draws only the longest
- * intervals or a density profile, and the diagram reports what it omitted.
+ * The cost of a frame depends only on what is visible. The trace index sorts events and intervals
+ * once, and each mark queries the index for the visible range. If that range holds too much, the
+ * mark draws only the longest intervals or a density profile, and the diagram reports what was
+ * omitted.
  */
 import { createDrawing, DEFAULT_DISPLAY, type DisplayState } from './plot/drawing.ts';
 import { MARKS, type MarkLayouts, type Scene } from './scene.ts';

@@ -39,9 +39,14 @@ export interface TimelineProps {
   readonly arrangement: Arrangement | null;
   /** The run before the user's edit, drawn behind this one. */
   readonly previousRun: PreviousRun | null;
-  /** By event: 1 if the compared run has no such event, 2 if it has a different version of it. */
+  /**
+   * Indexed by event: 1 if the compared run has no such event, 2 if its counterpart there differs.
+   */
   readonly differs: Uint8Array | null;
-  /** Hides the run after the playhead, while a question is open or while the rest is played. */
+  /**
+   * Hides the run after the playhead: `asked` while a question is open, `played` while the rest of
+   * the run plays.
+   */
   readonly covered?: 'asked' | 'played' | null;
   /** The event that decided a prediction. */
   readonly decided?: DecidedEvent | null;

@@ -1,7 +1,7 @@
 /**
- * The scene: all marks after layout, with one file per mark. Every `x` and `y` is in CSS pixels
- * from the canvas's top left corner, and `event` is an event index. The painter, hit testing and
- * the legend all read the scene.
+ * The scene: all marks after layout. Each kind of mark has its own file. Every `x` and `y` is in
+ * CSS pixels from the canvas's top left corner, and `event` is an event index. The painter, hit
+ * testing and the legend all read the scene.
  */
 import { arrows } from './marks/arrows.ts';
 import { attempts } from './marks/attempts.ts';

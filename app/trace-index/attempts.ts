@@ -32,7 +32,7 @@ export function countAttempts(trace: Trace, events: readonly number[]): Attempts
   const { request } = trace.event(first);
   const lane = trace.lane(first);
   const executions = getExecutions(trace).filter((one) => one.request === request);
-  // A message that is first sent after the execution is a result and not a request.
+  // If the first send comes after the execution, that message is a result and not a request.
   const isRequested = (executions[0]?.event ?? first) >= first;
   const own = isRequested ? events.filter((event) => trace.lane(event) === lane) : [];
   // Replaying a log after a crash is not a second execution. `nth` accounts for that.

@@ -1,7 +1,7 @@
 /**
  * Message batches. A batch is an operation with a `messages` argument: the messages that a handler
- * received together once enough had arrived. A message sent over the network has the same id in its
- * body.
+ * received together once enough had arrived. Each entry's `id` matches the `message_id` in the body
+ * of the network message that carried it.
  */
 import type { Json } from '../../sim-core/base/json.ts';
 import type { Spans } from '../../sim-core/trace/spans.ts';
@@ -26,7 +26,7 @@ type TraceWithSpans = { readonly trace: Trace; readonly spans: Spans };
 
 const cache = new WeakMap<Spans, readonly Batch[]>();
 
-/** Returns the drops in event order. Computed once per run. */
+/** Returns the batches in event order. Computed once per run. */
 export function getBatches({ trace, spans }: TraceWithSpans): readonly Batch[] {
   return memoize(cache, spans, () =>
     spans.operations.flatMap(({ args, lane, begun }, operation): Batch[] => {

@@ -7,15 +7,16 @@ import { findInputSteps } from './changes.ts';
 
 /** The immediate predecessors of an event. Each is null if there is none. */
 export interface Causes {
-  /** The event that caused it. */
+  /** The direct cause. */
   readonly cause: number | null;
   /**
-   * For a message from another node, the receiver's previous event, which determines the effect.
+   * For a message from another node, the receiver's previous event. The receiver's state after that
+   * event determines the message's effect.
    */
   readonly before: number | null;
 }
 
-/** Skips bookkeeping events unless they are shown. */
+/** Returns an event's immediate predecessors. Skips bookkeeping events unless they are shown. */
 export function findCauses(trace: Trace, event: number, all: boolean): Causes {
   let cause = getDirectCause(trace, event);
   while (cause >= 0 && !isShown(trace.kind(cause), all) && trace.cause(cause) >= 0) {
@@ -26,7 +27,10 @@ export function findCauses(trace: Trace, event: number, all: boolean): Causes {
   return { cause, before: isRemote ? findPreviousVisible(trace, event, all) : null };
 }
 
-/** A cancelled timer records the step that set it, but the cause is the step that cancelled it. */
+/**
+ * A `timerCancelled` event points to the step that set the timer, but its real cause is the step
+ * that cancelled the timer.
+ */
 function getDirectCause(trace: Trace, event: number): number {
   if (trace.kind(event) !== 'timerCancelled') return trace.cause(event);
   return findInputSteps(trace, event).findLast((step) => step < event) ?? trace.cause(event);

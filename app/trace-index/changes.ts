@@ -1,6 +1,7 @@
 /**
- * State changes. Returns a node's state after it has handled an input, and what changed. The node's
- * parts finish passing an input among themselves before anything else happens:
+ * State changes. Returns a node's state after it has handled an input, and what changed. One input
+ * may trigger steps in several of the node's parts, and all of them finish before anything else
+ * happens:
  *
  *     deliver  step   end   call   step   fact      one time, one lane
  *     ├──────────────────────────────────────┤      from the input until it is fully handled
@@ -21,13 +22,16 @@ export interface PartView {
   readonly fields: DifferenceBranch;
 }
 
-/** The events of a lane from an input to the last event that the input caused there. */
+/** The events of one lane, from an input to the last event that the input caused on that lane. */
 export interface InputRange {
   readonly first: number;
   readonly last: number;
 }
 
-/** Returns the parts of the event's node after it has handled the input. Empty before it starts. */
+/**
+ * Returns the parts of the event's node after the input is handled. Empty if the node has not
+ * started.
+ */
 export function partsAfter(trace: Trace, event: number): readonly PartView[] {
   const lane = trace.lane(event);
   const { first, last } = findInputRange(trace, event);

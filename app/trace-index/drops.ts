@@ -1,5 +1,5 @@
 /**
- * Local drops: messages that a program sent but that never left the node or were evicted from a
+ * Local drops: messages that a program sent, but that never left the node or were evicted from a
  * queue.
  */
 import type { Trace } from '../../sim-core/trace/trace.ts';

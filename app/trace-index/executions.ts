@@ -2,8 +2,8 @@
  * Request executions. Servers report whether they executed a request, executed it again, or replied
  * from a cache.
  *
- * Replaying a log after a crash only redoes what the crash undid. It does not count as a second
- * execution unless a message requested it.
+ * Replaying a log after a crash only redoes what the crash undid. An execution after a crash
+ * therefore counts as a repeat only if a message requested it.
  */
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { memoize } from '../page/memoize.ts';
@@ -19,7 +19,7 @@ export interface Execution {
 
 const cache = new WeakMap<Trace, readonly Execution[]>();
 
-/** Returns the drops in event order. Computed once per run. */
+/** Returns the executions in event order. Computed once per run. */
 export function getExecutions(trace: Trace): readonly Execution[] {
   return memoize(cache, trace, () => computeExecutions(trace));
 }

@@ -5,7 +5,7 @@
  *     timer fired ── AppendEntries ── reply    idle: same content as last time, no state change
  *     timer fired ── AppendEntries ── reply    not idle: the log grew
  *
- * Transport messages that the guide lists are always idle, whatever their effect. So are polls that
+ * Messages listed in `guide.transport` are always idle, whatever their effect. So are polls that
  * get an unchanged reply (`polls.ts`).
  */
 import type { MessageSpan, Spans } from '../../sim-core/trace/spans.ts';
@@ -86,7 +86,10 @@ function createTransportFilter({ data }: Trace): (event: number) => number {
   return (event) => (isNamed[type[event] ?? 0] ?? 0) & (TRAFFIC[kind[event] ?? 0] ?? 0);
 }
 
-/** Loss reasons that also affect the next message: a partition, or a process that is down. */
+/**
+ * Outcomes that can repeat from one message to the next: no loss, a partition, or a process that is
+ * down.
+ */
 const PERSISTENT_REASONS = ['', 'partition', 'down'];
 
 /**

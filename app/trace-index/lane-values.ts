@@ -29,7 +29,9 @@ export interface ValueInterval {
   readonly step: number;
   /** `car = roadster`. Lists all values if there are several. */
   readonly text: string;
-  /** Short form: `roadster`. With several values, the one that has just changed, or ''. */
+  /**
+   * Short form: `roadster`. If there are several values, only the one that has just changed, or ''.
+   */
   readonly brief: string;
   /**
    * Style index, in order of first appearance. Equal values have the same style on all lanes. Null
@@ -68,7 +70,7 @@ export function describeValueChange(
 
 const textCache = new WeakMap<LaneValues, ReadonlyMap<number, string>>();
 
-/** Attributes a step to the input that caused it, because the input has a mark and a table row. */
+/** Returns the input that caused a step. Unlike the step, the input has a mark and a table row. */
 function findVisibleCause(trace: Trace, step: number): number {
   let event = step;
   while (event >= 0 && !isShown(trace.kind(event), false)) event = trace.cause(event);

@@ -59,7 +59,10 @@ function toClogSpan(trace: Trace, { from: event, until }: StatusInterval): Fault
   return { event, from: trace.at(event), until: getEndTime(trace, until), words, row: 0 };
 }
 
-/** Network conditions last until the next change. A healed core lasts to the end of the run. */
+/**
+ * Returns the spans of changed network conditions, which last until the next change, and of
+ * permanent healing (`liveness`), which lasts to the end of the run.
+ */
 function findLastingFaults(trace: Trace): FaultSpan[] {
   const spans: FaultSpan[] = [];
   let conditions: FaultSpan | null = null;

@@ -42,14 +42,19 @@ function getRequestId(trace: Trace, event: number): string {
   return '';
 }
 
-/** A call that waits for several requests lists their ids. */
+/**
+ * True if the event belongs to the request. A call that waits for several requests lists their ids.
+ */
 function belongsTo({ request, kind, data }: TraceEvent, wanted: string): boolean {
   if (request === wanted || kind !== 'begin') return request === wanted;
   const { ids } = getFields(getFields(data)['args'] ?? null);
   return Array.isArray(ids) && ids.includes(wanted);
 }
 
-/** Equal details share a row of the trace, so each distinct row is decoded only once. */
+/**
+ * Returns a request's events. Events with equal details share a row of the trace, so each distinct
+ * row is decoded only once.
+ */
 function findEvents(trace: Trace, request: string): number[] {
   const { detail } = trace.data;
   const rows = new Map<number, boolean>();

@@ -1,6 +1,7 @@
 /**
- * Resource holders and waiters, shown on the lane of the part that reports them, such as a lock
- * that reports its threads. A node's facts about itself are omitted because its lane shows them.
+ * Resource holders and waiters. They are shown on the lane of the part that reports them: a lock,
+ * for example, reports which threads hold it and which wait. A node's facts about itself are
+ * omitted, because its lane already shows them.
  */
 import { readFact, type FactFields } from '../../sim-core/checkers/stated.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';

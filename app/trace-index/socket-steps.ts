@@ -17,7 +17,7 @@ export function findLastQueueChange(trace: Trace, queue: Queue, until: number): 
 
 const pairs = new WeakMap<Trace, Map<string, readonly number[]>>();
 
-/** Returns the steps that changed one socket's end of its connections to another. */
+/** Returns the steps that changed socket `one`'s end of its connections to socket `other`. */
 function stepsBetween(trace: Trace, one: Socket, other: Socket): readonly number[] {
   const cache = memoize(pairs, trace, () => new Map<string, readonly number[]>());
   return memoize(cache, `${one.address} ${other.address}`, () => {

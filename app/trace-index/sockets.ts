@@ -1,12 +1,12 @@
 /**
  * Sockets and the queues between them at one moment of a run. A queue extends from `send` to
- * `recv`, and each end knows only its own part:
+ * `recv`, and each socket knows only its own end of the queue:
  *
  *     sender                                                        receiver
  *     to be sent ─── in flight ──── to be read ──── read, and not reported
  *     `out`           └─────────────────── `unread` ────────────────────┘
  *
- * Sockets are recognised by their fields. The socket implementation documents those fields.
+ * Sockets are recognised by their context fields, which the socket implementation documents.
  */
 import type { Json } from '../../sim-core/base/json.ts';
 import { hasField } from '../../sim-core/trace/columns.ts';
@@ -61,7 +61,10 @@ export interface Queue {
   readonly to: SocketState;
   /** In the order in which they will be read. */
   readonly messages: readonly QueuedMessage[];
-  /** Slots in use, by `messages` and by messages that were read but are not reported yet. */
+  /**
+   * Slots in use: by `messages`, and by messages that were read but not yet reported to the sender
+   * as read.
+   */
   readonly taken: number;
   /** Capacity. 0 means no limit. */
   readonly places: number;
@@ -111,7 +114,7 @@ export function getSockets(trace: Trace): readonly Socket[] {
 
 const FIXED: ReadonlySet<string> = new Set(['type', 'options']);
 
-/** Default `SNDHWM` and `RCVHWM`. */
+/** Default high-water marks (ZeroMQ's `SNDHWM` and `RCVHWM`). */
 const DEFAULT_CAPACITY = 1000;
 
 function createSocket(trace: Trace, lane: number, part: string, fields: DataFields): Socket {
@@ -220,7 +223,7 @@ function queuedTo(what: 'be sent' | 'be read'): (message: Json) => QueuedMessage
   };
 }
 
-/** Only application messages have an envelope. Transport messages do not. */
+/** Returns the application messages in flight. Unlike transport messages, they have an envelope. */
 function findInFlight(
   trace: Trace,
   { inFlight }: Moment,

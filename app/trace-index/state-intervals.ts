@@ -1,6 +1,7 @@
 /**
- * State intervals: how long each node and each of its strands was in each state. The lanes show
- * them as bands. They are read once from the trace's change log, without rebuilding any state.
+ * State intervals: how long each node and each of its strands (threads or parts) was in each state.
+ * The lanes show the intervals as bands. They are read once from the trace's change log, without
+ * rebuilding any state.
  */
 import type { Json } from '../../sim-core/base/json.ts';
 import type { NodeInfo, TraceData } from '../../sim-core/trace/columns.ts';
@@ -24,7 +25,7 @@ export interface StateInterval {
   readonly stance: ElectionRole | null;
 }
 
-/** States in which a part does nothing worth showing, unless it has a term. */
+/** Resting states, in which a part does nothing worth showing unless it has an election term. */
 const RESTING = new Set([
   'idle',
   'serving',
@@ -41,7 +42,8 @@ export function computeStateIntervals(data: TraceData): StateInterval[] {
   const stances = findRoles(data);
   const changes = listMachineChanges(data, stances ? TERM_FIELDS : undefined);
   const names = data.guide?.words?.states ?? {};
-  // A state with a display name is never resting. For example, `stopped` matters in a ring.
+  // A state with a display name never counts as resting. For example, `stopped` matters in the
+  // `ring` family.
   const resting = new Set([...RESTING].filter((state) => !names[state]));
   const lanes = data.nodes.map((node, lane) => new LaneTracker(node, lane, resting));
   for (let from = 0, next = 0; from < changes.length; from = next) {

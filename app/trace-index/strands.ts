@@ -10,7 +10,10 @@ export function getStrands({ parts, threads }: NodeInfo): readonly string[] {
   return strands.length > 1 ? strands : [];
 }
 
-/** An instance is named `part#key` and belongs to its part's strand. */
+/**
+ * Returns the strand of a part. An instance of a part is named `part#key` and has that part's
+ * strand.
+ */
 export function findStrand({ parts, threads }: NodeInfo, part: string): string {
   const name = part.split('#')[0] ?? '';
   return hasThreads(threads) ? (threads[parts.indexOf(name)] ?? '') : name;

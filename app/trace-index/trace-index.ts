@@ -2,9 +2,9 @@
  * Trace index. Sorts a trace once per run: events by lane, and intervals by length and start
  * (`intervals.ts`).
  *
- * The cost of a frame then depends on what is visible, even with 100,000 events. A layout queries
- * what overlaps the window. If that is too much, it queries the longest intervals or a density
- * profile, and the diagram says what it omitted.
+ * The cost of a frame then depends on what is visible, even with 100,000 events. The layout asks
+ * the index for everything that overlaps the window. If there is too much, the layout asks only for
+ * the longest intervals or a density profile, and the diagram says what was omitted.
  */
 import { parseLocation } from '../../sim-core/trace/locations.ts';
 import type { MessageSpan, Operation, Spans } from '../../sim-core/trace/spans.ts';
@@ -45,7 +45,7 @@ export interface TraceIndex {
   readonly faults: readonly FaultSpan[];
 }
 
-/** The events of one strand, or of a node that has only one. */
+/** The events of one strand (thread or part), or of a whole node that has only one strand. */
 export interface Track {
   readonly lane: number;
   /** '' if the node has only one strand. */
@@ -202,7 +202,10 @@ function assignRows(operations: readonly Operation[]): Uint8Array {
   });
 }
 
-/** The send of a duplicated message maps to the original and not to a copy. */
+/**
+ * Maps each event to its message span. The send of a duplicated message maps to the original, not
+ * to a copy.
+ */
 function mapEventsToSpans(trace: Trace, { messages }: Spans): Int32Array {
   const found = new Int32Array(trace.length).fill(-1);
   messages.forEach(({ from, until, delays }, number) => {
@@ -224,7 +227,10 @@ function flagQuiet({ nodes, lane, peerLane }: Trace, { messages }: Spans): Uint8
 /** Matches message types that are named as replies. */
 const REPLY = /(?:^r|R)eply$/;
 
-/** The first sender of a request id is the requester. A message back with that id is a reply. */
+/**
+ * Flags the replies. The first sender of a request id is the requester, and a message to the
+ * requester with that id is a reply.
+ */
 function flagReplies(trace: Trace, { messages }: Spans): Uint8Array {
   const { types, type } = trace.data;
   const named = types.map((name) => REPLY.test(name));

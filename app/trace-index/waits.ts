@@ -13,15 +13,15 @@ import type { Trace } from '../../sim-core/trace/trace.ts';
 import { findThread } from './strands.ts';
 
 /**
- * Lasts from the delivery until the thread takes the message, the process crashes or the run ends.
- * Times are in microseconds.
+ * A message's wait, from its delivery until the thread takes it, the process crashes or the run
+ * ends. Times are in microseconds.
  */
 export interface Wait {
   /** Index of the delivery event. */
   readonly event: number;
   readonly from: number;
   readonly until: number;
-  /** From 0, with no upper limit. */
+  /** Position in the stack of queued messages, from 0, with no upper limit. */
   readonly slot: number;
 }
 
@@ -41,7 +41,8 @@ export function findWaits(trace: Trace, { intervals }: Spans): Wait[] {
       for (const wait of inboxes.empty(trace.lane(event))) finish(wait, trace.at(event));
     }
   }
-  // If an unblocked thread never takes a message, it was for an instance that no longer exists.
+  // Only a paused, busy or blocked thread still has waiting messages. Any other message that was
+  // never taken was addressed to an instance that no longer exists.
   const stuck = intervals.filter(({ kind, until }) => until < 0 && BLOCKING_KINDS.has(kind));
   for (const lane of new Set(stuck.map((interval) => interval.lane))) {
     for (const wait of inboxes.empty(lane)) finish(wait, trace.ends);

@@ -1,4 +1,7 @@
-/** Correction requests. Explains a link to a corrected run, and searches for a seed in chunks. */
+/**
+ * Correction requests. If a correction has changed the run that a link names, explains the change
+ * and searches, in chunks, for a seed that shows the bug.
+ */
 import { explainIncrementally } from '../../sim-core/run/explain-correction.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';

@@ -1,5 +1,6 @@
 /**
- * Race and probability analysis of a run. Runs in chunks, each of which reports the results so far.
+ * Race and probability analysis of a run. The work is done in chunks, each of which reports the
+ * results so far.
  */
 import { canonical, type LooseJson } from '../../sim-core/base/json.ts';
 import { estimateProbabilities } from '../../sim-core/explore/probability.ts';
@@ -28,7 +29,10 @@ export function* exploreInChunks(
   for (const report of yieldReports(chances.value)) yield { tell: 'chances', id, report };
 }
 
-/** A pool worker gets many seed batches for one spec, so it builds the state machines only once. */
+/**
+ * Returns a claim's outcome for a batch of seeds. A pool worker gets many batches for one spec, so
+ * the state machines are built once and cached.
+ */
 export function computeEndings(
   scenarios: readonly Scenario[],
   { id, spec, claim, seeds }: Extract<WorkerRequest, { ask: 'endings' }>,

@@ -1,6 +1,7 @@
 /**
- * Challenge grading. The graders are loaded on first use. A run that shows why an attempt is wrong
- * is sent to the page like any other, although its scenario may not be a lesson.
+ * Challenge grading. The graders are loaded on first use. A grade may include a run that shows why
+ * the attempt is wrong. That run is sent to the page like any other, although its scenario may not
+ * be a lesson.
  */
 import { loadScenariosFor } from '../../scenarios/load.ts';
 import { LOADERS } from '../../scenarios/loaders.ts';
@@ -12,7 +13,7 @@ import { buildRunPayload } from './run-payload.ts';
 
 type GradeRequest = Extract<WorkerRequest, { ask: 'grade' }>;
 
-/** Scenario of the latest such run, or null if it is a lesson. */
+/** Scenario of the latest run that came with a grade, or null if that scenario is a lesson. */
 let gradedScenario: Scenario | null = null;
 
 export async function gradeAttempt({ id, attempt }: GradeRequest): Promise<WorkerResponse> {

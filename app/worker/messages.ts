@@ -138,8 +138,8 @@ export interface RunPayload {
   /** Notices about edits of a released link that were skipped. Omitted if there are none. */
   readonly skipped?: readonly string[];
   /**
-   * The question to ask before the end is shown. Null if not requested or if the run has no point
-   * to ask it.
+   * The question to ask before the end is shown. Null if it was not requested, or if the run has no
+   * suitable point at which to ask.
    */
   readonly question: PosedQuestion | null;
 }
@@ -147,8 +147,8 @@ export interface RunPayload {
 /** Result of an attempt at a challenge. */
 export interface Grade extends Omit<AttemptResult, 'shownBy'> {
   /**
-   * The shortest known run that shows why the attempt is wrong. It has no link. The worker serves
-   * requests about it until it grades another attempt.
+   * The shortest known run that shows why the attempt is wrong. No link can open this run. The
+   * worker serves requests about the run until another attempt is graded.
    */
   readonly shownBy: RunPayload | null;
 }

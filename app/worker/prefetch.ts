@@ -41,7 +41,8 @@ export async function prefetchRun(link: string): Promise<void> {
 
 /**
  * Returns the prefetched run at most once, because its buffers are transferred to the page. A
- * request without the question can use it too, unless the question changed the spec.
+ * request that does not want the lesson's question can use the run too, unless the question changed
+ * the spec.
  */
 export function takePrefetched(spec: RunSpec, asks: boolean): Result<RunPayload> | null {
   const key = specKey(spec);

@@ -93,7 +93,8 @@ function findQuestion(
 }
 
 /**
- * A lesson's story applies only to its script. A run defined by steps uses the steps as its story.
+ * Returns the steps as story beats if the run is defined by steps, and otherwise null. The lesson's
+ * own story applies only to the lesson's script.
  */
 function stepsAsBeats(trace: TraceData, spec: RunSpec): LocatedBeat[] | null {
   const steps = findSteps(spec)?.steps;

@@ -76,8 +76,8 @@ export interface ModelSummary {
   readonly nodes: readonly string[];
   readonly budgets: Budgets;
   /**
-   * Inputs that are disabled, whatever the budgets. `whenIdle` ones occur only when all else is
-   * idle.
+   * Inputs that are disabled, whatever the budgets. Inputs in `whenIdle` occur only when nothing
+   * else can happen.
    */
   readonly disabled: readonly string[];
   readonly whenIdle: readonly string[];
@@ -85,7 +85,9 @@ export interface ModelSummary {
   readonly hasScript: boolean;
   /** The claims that are not safety properties of this variant. */
   readonly observations: readonly string[];
-  /** For each claim, the reason why the lesson does not rely on this model for it. */
+  /**
+   * For each claim, the reason why the lesson does not trust this model's result for that claim.
+   */
   readonly doubts: { readonly [claim: string]: string };
   /** For each claim, the reason why no minimal model checks it. */
   readonly leftOut: { readonly [claim: string]: string };

@@ -18,13 +18,16 @@ export function startWorker(link: string): void {
   if (isWorkerForbidden()) return;
   const worker = makeWorker(link);
   earlyWorker = worker;
-  // The error event fires only once. If the page is not listening yet, it will try a new worker.
+  // The error event fires only once, possibly before the page listens. Discard the failed worker,
+  // so that the page starts a new one.
   worker.addEventListener('error', () => {
     if (earlyWorker === worker) earlyWorker = null;
   });
 }
 
-/** Returns the worker that was started early, and a new worker on each later call. */
+/**
+ * Returns the worker that was started early on the first call, and a new worker on each later call.
+ */
 export function nextWorker(): Worker {
   const worker = earlyWorker ?? makeWorker('');
   earlyWorker = null;

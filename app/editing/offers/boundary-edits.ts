@@ -30,9 +30,7 @@ export function boundaryEdits(
   return [...crashAfterEdits(trace, event, node), ...triggerEdits(trace, event, node)];
 }
 
-/**
- * Crashes the process just after this effect. The remaining effects of the step are not executed.
- */
+/** Offers a crash just after this effect, so that the step's remaining effects are not executed. */
 function crashAfterEdits(trace: Trace, event: number, node: NodeId): readonly Edit[] {
   const { kind, part } = trace.event(event);
   const match = EFFECTS[kind];
@@ -44,7 +42,7 @@ function crashAfterEdits(trace: Trace, event: number, node: NodeId): readonly Ed
   return [edit('crashAfter', `Crash just after ${match.words}`, { do: 'crashAfter', crashAfter })];
 }
 
-/** Crashes the node at the nth occurrence of this event, whatever its time. */
+/** Offers a crash at the nth occurrence of this event, whenever that occurs. */
 function triggerEdits(trace: Trace, event: number, node: NodeId): readonly Edit[] {
   const { kind, type, peer, why } = trace.event(event);
   if (!TRIGGER_KINDS.has(kind)) return [];

@@ -12,7 +12,7 @@ import type { ToolTarget } from '../../timeline/props.ts';
 /** Target of an edit: an event, a lane, the gap between two lanes, or the whole network. */
 export type EditTarget =
   | ToolTarget
-  /** `now` is the playhead, at which a message in flight can be delivered. */
+  /** `now` is the playhead's time, at which a message in flight can be delivered. */
   | { readonly on: 'event'; readonly event: number; readonly now: Micros }
   | { readonly on: 'network'; readonly at: Micros };
 
@@ -22,7 +22,7 @@ export interface EditContext {
   readonly at: Micros;
   /** The playhead if it is known, and otherwise `at`. */
   readonly now: Micros;
-  /** State of the system at that time. */
+  /** State of the system at time `at`. */
   readonly moment: Moment;
   /** Index of the target event, or -1. */
   readonly event: number;
@@ -57,7 +57,8 @@ export function resolveTarget(run: OpenRun, target: EditTarget): EditContext {
 }
 
 /**
- * Returns a time after any event at `time`, because a fault at the same instant would precede it.
+ * Returns `time`, or 1 µs later if an event occurs at `time`. A fault at the same instant would
+ * precede that event.
  */
 function momentAfter(trace: Trace, time: Micros): Micros {
   const at = Math.max(0, Math.min(Math.floor(time), trace.ends));
@@ -65,7 +66,7 @@ function momentAfter(trace: Trace, time: Micros): Micros {
   return last >= 0 && trace.at(last) === at ? at + 1 : at;
 }
 
-/** "from 12.4 ms", "from the start" */
+/** Formats the start of an edit: "from 12.4 ms" or "from the start". */
 export function formatSince({ at }: Pick<EditContext, 'at'>): string {
   return at === 0 ? 'from the start' : `from ${formatTime(at)}`;
 }

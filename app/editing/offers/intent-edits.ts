@@ -21,7 +21,10 @@ export function intentGroup(context: EditContext): EditGroup {
   return { about: 'network', name, sections: [messageFaults, collisionEdits(context)] };
 }
 
-/** Starts at the next reply, so that none of the interval is wasted. */
+/**
+ * Offers to drop all replies for a while. The interval starts at the next reply, so none of it is
+ * wasted.
+ */
 function dropReplyEdits({ run, at }: EditContext): readonly Edit[] {
   const { replies } = getTraceIndex(run.trace, run.spans);
   const next = findNextArrival(run, at, (_span, number) => replies[number] === 1);
@@ -30,7 +33,9 @@ function dropReplyEdits({ run, at }: EditContext): readonly Edit[] {
   return [edit('loseReplies', `Drop every reply for ${formatTime(FAULT_DURATION)}`, lost)];
 }
 
-/** Finds the next message that others could overtake, and delivers it after all those in flight. */
+/**
+ * Offers to deliver a message after all others in flight. Picks the next one that can be overtaken.
+ */
 function deliverLastEdits({ run, at }: EditContext): readonly Edit[] {
   const next = findNextArrival(run, at, (span) => hasConcurrentMessage(run, span), MAX_DELIVERIES);
   const name = next && messageAt(run.trace, next.until);
@@ -41,9 +46,7 @@ function deliverLastEdits({ run, at }: EditContext): readonly Edit[] {
 /** Maximum number of deliveries to search. A long run has too many to search them all. */
 const MAX_DELIVERIES = 100;
 
-/**
- * Returns the first matching message to arrive from `since` on, or null if the search finds none.
- */
+/** Returns the first matching message that arrives at or after `since`, or null. */
 function findNextArrival(
   { trace, spans }: OpenRun,
   since: Micros,

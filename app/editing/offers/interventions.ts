@@ -10,8 +10,8 @@ import type { Intervention, Interventions } from '../../session/history.ts';
 export const DELAY = ms(10);
 
 /**
- * Adds an intervention. The kernel applies each intervention once and in order, so an earlier edit
- * of the same message is removed here.
+ * Adds an intervention. The kernel applies each intervention once and in order, so this function
+ * removes any earlier edit of the same message.
  */
 export function withIntervention(before: Interventions, next: Intervention): Interventions {
   const others = before.filter((existing) => !supersedes(next, existing));
@@ -30,7 +30,7 @@ export function getDelay(interventions: Interventions, message: MessageName): nu
   return before?.do === 'delay' ? before.by : 0;
 }
 
-/** "Drop put 1 from A to server". Messages are numbered from 1. */
+/** Describes an intervention: "Drop put 1 from A to server". Messages are numbered from 1. */
 export function formatIntervention(
   intervention: Intervention,
   links: LinkKind,

@@ -29,7 +29,7 @@ function commonEdits({ run, at }: EditContext, { name, span }: TargetMessage): r
   return [...(canDrop ? [drops] : []), delayEdit({ run, at }, name), duplicateEdit(name)];
 }
 
-/** Each use adds to the previous delay. */
+/** Offers a delay. Each use adds to the message's previous delay. */
 function delayEdit({ run }: Pick<EditContext, 'run' | 'at'>, name: MessageName): Edit {
   const before = getDelay(run.spec.interventions, name);
   const more = before > 0 ? ' more' : '';

@@ -27,7 +27,7 @@ export function nodeGroups(context: EditContext, lane: number): readonly EditGro
 /** Duration of a temporary fault, such as a crash, a partition or dropped replies. */
 export const FAULT_DURATION = ms(50);
 
-/** A node that is down can only restart. */
+/** Returns the crash, restart, pause and resume edits. A node that is down can only restart. */
 function processEdits({ run, moment, at }: EditContext, lane: number): readonly Edit[] {
   const node = getNodeName(run, lane);
   const fault = (short: string, type: 'crash' | 'restart' | 'pause' | 'resume') =>

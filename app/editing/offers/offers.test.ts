@@ -1,4 +1,6 @@
-/** Tests that the edits cover everything that the engine accepts, and nothing that it rejects. */
+/**
+ * Tests that the edits cover every intervention that the engine accepts, and none that it rejects.
+ */
 import { expect, it } from 'vitest';
 import type { Fault, Intervention, Rule } from '../../../sim-core/spec/spec.ts';
 import { SCENARIOS } from '../../../scenarios/all.ts';

@@ -62,7 +62,10 @@ function localGroups(
   ];
 }
 
-/** Beside other targets, each node gets only its first group. The rest is available on its lane. */
+/**
+ * Returns each lane's edit groups. If the menu has other targets too, a node gets only its first
+ * group. A click on the node's lane offers the others.
+ */
 function groupsForLanes(
   context: EditContext,
   lanes: readonly number[],

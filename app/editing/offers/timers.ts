@@ -15,7 +15,8 @@ export function armedTimers({ run: { trace }, moment }: EditContext, lane?: numb
 /** Returns the display name, with the key if several timers of that name can be armed. */
 export function formatTimer({ timer, key }: TimerName, words?: DisplayNames): string {
   const name = displayTimer(timer, words);
-  // A numeric key distinguishes timers. Any other key is a state path, which adds nothing.
+  // A numeric key distinguishes timers. Any other key is a state path, which would not help the
+  // user.
   return /^\d+$/.test(key) ? `${name} ${key}` : name;
 }
 

@@ -7,7 +7,7 @@ import { buildTrace, type EventSpec } from '../testing/build-trace.ts';
 const WIDTH = 190;
 const end: EventSpec = { ms: 9, kind: 'note', node: 'S1', data: 'the end' };
 
-/** S2 applies an entry that S1 does not have, and it is overwritten. S3 has no disk. */
+/** S2 applies an entry that S1 does not have. That entry is later overwritten. S3 has no disk. */
 const replaced = buildTrace(
   ['A', 'S1', 'S2', 'S3'],
   [

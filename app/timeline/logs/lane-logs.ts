@@ -21,7 +21,7 @@ export interface LaneLogs {
 
 export interface LogColumn {
   readonly index: number;
-  /** `6`, or `1–5` if no server has any of these entries. */
+  /** The log index (`6`), or a range (`1–5`) if every server has compacted these entries. */
   readonly label: string;
   /** Width in CSS pixels. Fits the column's longest name, within limits. */
   readonly width: number;
@@ -31,7 +31,9 @@ export interface LaneLog {
   readonly lane: number;
   readonly name: string;
   readonly down: boolean;
-  /** The snapshot that replaces the first entries. It counts only the visible columns. */
+  /**
+   * The snapshot that replaces the first entries. Its `columns` counts only the visible columns.
+   */
   readonly snapshot: LaneSnapshot | null;
   /** Entries by column, or null where the log has none. */
   readonly cells: readonly (LogCell | null)[];
@@ -44,7 +46,10 @@ export interface LaneSnapshot extends RowSnapshot {
   readonly width: number;
 }
 
-/** Widths: an entry (limits, per character, term), the gap between entries, and the left margin. */
+/**
+ * Widths in CSS pixels: of an entry (minimum, maximum, per character, for its term), of the gap
+ * between entries, and of the left margin.
+ */
 const ENTRY = { least: 40, most: 96, letter: 9, term: 28 } as const;
 const GAP = 3;
 const LEFT_MARGIN = 10;

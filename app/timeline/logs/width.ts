@@ -3,7 +3,8 @@ import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { hasCommands } from '../../trace-index/logs/log-parts.ts';
 
 /**
- * Minimum diagram width, the fraction of it that logs take, and their maximum width in CSS pixels.
+ * Limits: the minimum diagram width, the logs' fraction of that diagram's width, and the logs'
+ * maximum width. Widths are in CSS pixels.
  */
 const LIMITS = { from: 560, share: 0.28, most: 260 } as const;
 /**

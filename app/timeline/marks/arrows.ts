@@ -171,7 +171,10 @@ export const arrows = {
 const THRESHOLDS = { whole: { idle: 200, loud: 400 }, bare: { idle: 40, loud: 40 } } as const;
 /** Maximum number of arrows. The longest are kept. */
 const MAX_ARROWS = 400;
-/** Above this many messages, where events are no longer dots, only the longest few are drawn. */
+/**
+ * Above this many messages, events are no longer drawn as dots, and only the longest few arrows are
+ * drawn.
+ */
 const DENSE_THRESHOLD = 2500;
 const MAX_DENSE_ARROWS = 120;
 
@@ -205,8 +208,8 @@ function layOutArrows(drawing: Drawing): readonly ArrowMark[] {
   }
   const named =
     arrows.length <= MAX_LABELLED && total <= MAX_ARROWS && drawing.furniture === 'whole';
-  // Background traffic is not reported as omitted, because "Show all" reveals it and zooming may
-  // not.
+  // Background traffic is not reported as omitted. The report advises zooming in, but only "Show
+  // all" is sure to reveal that traffic.
   const others = traceIndex.significant.count(from, until);
   drawing.omissions.note(
     { number: total - found.length, noun: 'message' },

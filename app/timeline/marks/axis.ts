@@ -121,7 +121,10 @@ function findBusyRanges(timeScale: TimeScale, { from, until }: TimeView): TimeVi
   return [...ranges, { from: start, until }];
 }
 
-/** Lays out the visible breaks. Each is labelled with its duration, or the axis would mislead. */
+/**
+ * Lays out the visible breaks. Each is labelled with its duration, so that the axis does not
+ * mislead.
+ */
 export function layOutBreaks({ plot }: Drawing): BreakMark[] {
   const { area, timeScale } = plot;
   return timeScale.breaks.flatMap(({ from, until }) => {

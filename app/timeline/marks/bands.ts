@@ -118,13 +118,13 @@ const MIN_WIDTH = 3;
 const PADDING = 7;
 /** A band is labelled above its lane if it is at least this many times as wide as the label. */
 const STATE_RATIO = 4;
-/** The same ratio for terms, which matter most and are labelled wherever they fit. */
+/** Like `STATE_RATIO`, for election terms, which matter most and are labelled wherever they fit. */
 const TERM_RATIO = 1.1;
 /** Half the height that a digit needs. */
 const DIGIT_HALF_HEIGHT = 5;
 /** Number of positions to try for the shortest label. */
 const MAX_TRIES = 16;
-/** The same ratio for leaders, whose label may be wider than the band. */
+/** Like `STATE_RATIO`, for leaders, whose label may be wider than the band. */
 const LEADER_RATIO = 0.5;
 
 /** Returns the longest visible intervals that are wide enough to see. */
@@ -145,13 +145,13 @@ function layOutStateBands(
   const termName = drawing.traceIndex.trace.data.guide?.words?.term;
   const names = getBandLabels(interval, termName);
   const tone = isWaiting(interval) ? 'waiting' : 'busy';
-  // A stored value is more informative than a state name, so it gets the space.
+  // A stored value is more informative than a state name, so the value gets the space.
   const isHolding = getLaneValues(drawing.traceIndex, drawing.picture).lanes.has(interval.lane);
   const makesRoom = isHolding && term === null && tone === 'busy';
   return rows.flatMap((row): BandMark[] => {
     const box = intervalBox(drawing, row, interval);
     if (term === null && isBlocked(box)) return [];
-    // Skip bands narrower than one character, which most bands of a long run are.
+    // Do not label bands narrower than one character. Most bands of a long run are that narrow.
     const isNamed = !makesRoom && box.right - box.left >= 2 * PADDING;
     const label = isNamed ? placeBandLabel(drawing, row, box, names) : null;
     return [{ ...box, tone, term, stance, label, ...(termName ? { termName } : {}) }];
@@ -162,7 +162,7 @@ function isLeader({ stance }: StateInterval): boolean {
   return stance === 'leads';
 }
 
-/** Decides by the state's name, which is all that the page knows about it. */
+/** True if a state's name contains "wait" or "block". The page knows only the names of states. */
 function isWaiting({ states, term }: StateInterval): boolean {
   return term === null && states.some((state) => /wait|block/.test(state));
 }
@@ -178,7 +178,10 @@ interface BandLabels {
   readonly shortest?: string;
 }
 
-/** Lists the states of all parts, or only of the last part, which is closest to the network. */
+/**
+ * Returns a band's candidate labels: the states of all parts, or only the state of the last part,
+ * which is closest to the network.
+ */
 function getBandLabels({ states, term, stance }: StateInterval, termName = 'term'): BandLabels {
   const [all, last] = [states.join(' · '), states.at(-1) ?? ''];
   if (term === null) return { inside: [all, last], above: last, least: STATE_RATIO };

@@ -38,7 +38,8 @@ interface Bars {
 
 export const bars = {
   /**
-   * Lays out the bars, then the order through them, then the labels, which must avoid the order.
+   * Lays out the bars, then the linearization order through them, then the labels, which must avoid
+   * that order.
    */
   layOut(drawing: Drawing): readonly BarMark[] {
     const route = getRoute(drawing);
@@ -167,8 +168,8 @@ function layOutBar(drawing: Drawing, number: number, route: Route | null): BarMa
 }
 
 /**
- * Places the longest label that fits inside the bar. A full label beside the bar is preferred to
- * one inside that omits the written value or the error.
+ * Places the longest label that fits. A label beside the bar is preferred to a shorter one inside
+ * it, which would omit the written value or the error.
  */
 function placeBestLabel(
   drawing: Drawing,

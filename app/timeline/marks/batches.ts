@@ -1,6 +1,7 @@
 /**
  * Batches: messages that were passed to a handler together. Lines lead from each arrival along the
- * lane into the handler's bar. Only the selected call is shown, and during playback the latest one.
+ * lane into the handler's bar. Only the selected call's batch is shown or, during playback, the
+ * latest batch.
  *
  *          ┌────┬─────┬──[ on_update  ok ]
  *     ─────●────●─────●───────────────────   the lane on which they arrived

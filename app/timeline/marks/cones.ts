@@ -87,12 +87,12 @@ function affectsNothing({ cone, selection, traceIndex }: Drawing): boolean {
   return tracks.every(({ lane, events }) => lane !== own || (events.at(-1) ?? -1) <= selection);
 }
 
-/** The frontier event of each lane. */
+/** Indexed by lane: the last event of the causal past, or the first event of the causal future. */
 type Frontier = readonly (number | null)[];
 
 /**
- * A lane without a frontier event is outside the cone, so the edge returns to the region's far
- * side.
+ * Lays out the past or future region. A lane without a frontier event is outside the cone, so on
+ * that lane the edge returns to the region's far side.
  */
 function layOutRegion(
   drawing: Drawing,

@@ -1,7 +1,7 @@
 /**
  * Cover over the unplayed part of a run, from the playhead onwards. When a run stops for a
- * question, in-flight messages lead to a question mark. They are not drawn at their true slope,
- * which would reveal when they arrive.
+ * question, in-flight messages lead to a question mark. The messages are not drawn at their true
+ * slope, which would reveal when they arrive.
  *
  *     A  ───●────╲──┃▒▒▒▒▒▒▒▒▒▒
  *                 ╲ ┃· · · (?)▒

@@ -75,7 +75,10 @@ export const divergence = {
 /** Length of the flagpole. */
 const POLE_LENGTH = 24;
 
-/** Bookkeeping events have no mark, so they are flagged only if nothing else differs. */
+/**
+ * Returns the first differing event, or -1. Bookkeeping events have no mark, so they are chosen
+ * only if nothing else differs.
+ */
 function findDivergence({ differs, traceIndex }: Drawing): number {
   const isVisible = (one: number, event: number): boolean =>
     one > 0 && isShown(traceIndex.trace.kind(event), false);

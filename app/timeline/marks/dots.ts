@@ -194,7 +194,10 @@ function layOutRow(drawing: Drawing, { y }: Row, events: Uint32Array): DotMark[]
   }));
 }
 
-/** A dot with a differing event is not dimmed just because it also has a common event. */
+/**
+ * Returns a dot's emphasis. A dot with an event that differs from the compared run is not dimmed,
+ * even if it also has an event that both runs share.
+ */
 function getDotEmphasis(drawing: Drawing, events: readonly number[]): Emphasis {
   if (drawing.isPlain) return 'plain';
   const weights = events.map((event) => getEmphasis(drawing, event));
@@ -227,7 +230,7 @@ const BY_SEVERITY: readonly DotShape[] = [
   ...(['crash', 'restart', 'pause', 'resume', 'linkDown', 'linkUp', 'change'] as const),
 ];
 
-/** Returns dots for the selection and the witness. Steps and facts get a dot only in this way. */
+/** Returns dots for the selection and the witness. Steps and facts have no dot otherwise. */
 function layOutMarkedDots(drawing: Drawing): DotMark[] {
   const { traceIndex, plot, marked } = drawing;
   const { trace } = traceIndex;

@@ -1,7 +1,7 @@
 /**
  * Locally dropped messages: those dropped before sending, and those that the receiver has no use
- * for. They are drawn as crossed-out tiles beside the lane that dropped them, to match the tiles of
- * queued messages.
+ * for. Each is drawn beside the lane that dropped it, as a crossed-out version of a queued
+ * message's tile.
  *
  *     ──●────●────●──  P
  *       │    ☒    ☒ 12 dropped: queue full
@@ -23,7 +23,7 @@ export interface DropMark extends Point {
   readonly events: readonly number[];
   /** The y of the lane edge that the tile hangs from. */
   readonly edge: number;
-  /** True if a message had already arrived and nothing at the receiver wanted it. */
+  /** True if a message had arrived, but matched no condition or call at the receiver. */
   readonly hadArrived: boolean;
   readonly weight: Emphasis;
   readonly label: Label | null;

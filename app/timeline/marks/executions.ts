@@ -84,8 +84,8 @@ const OFFSET = 10;
 const TAG_SIZE = { width: 18, height: 13 } as const;
 
 /**
- * Returns the side for tags: above, or below the last lane, where no messages pass. Avoids
- * operations.
+ * Returns the side of the lane for tags: -1 (above), or 1 (below) for the last lane, because no
+ * messages pass below it. Uses the opposite side if operation bars are in the way.
  */
 export function getTagSide({ row, bars, y, half }: Row, { rows, axis, height }: Plot): 1 | -1 {
   const hasRoom = axis !== null || y + half + OFFSET + TAG_SIZE.height / 2 <= height;

@@ -20,7 +20,7 @@ import type { Wait } from '../../trace-index/waits.ts';
 
 export interface InboxMark {
   readonly tiles: readonly TileMark[];
-  /** Labels that count the queued messages without a tile. */
+  /** Labels such as `+12`, which count the queued messages that have no tile. */
   readonly surplus: readonly Label[];
 }
 
@@ -135,7 +135,7 @@ interface VisibleWait {
   readonly row: Row;
 }
 
-/** A period in which a row's queue overflows, with the largest overflow. */
+/** A period in which a row has more queued messages than tiles. `count` is the largest excess. */
 interface Overflow extends VisibleWait {
   readonly count: number;
   readonly until: number;
@@ -160,8 +160,8 @@ function findOverflows(visible: readonly VisibleWait[]): Overflow[] {
 }
 
 /**
- * Places the count where the next tile would be. It stands for undrawn tiles, so it is never
- * omitted.
+ * Places the count where the next tile would be. The count stands for undrawn tiles, so it is drawn
+ * even if it overlaps other marks.
  */
 function placeOverflowLabel(drawing: Drawing, { wait, row, count }: Overflow): Label[] {
   const { left, top, bottom } = tileBox(drawing, { ...wait, slot: MAX_SLOTS }, row);

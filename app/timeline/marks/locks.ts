@@ -111,8 +111,8 @@ function toEvents(intervals: readonly { readonly event: number }[]): readonly nu
 }
 
 /**
- * Returns null if the node's parts share one row, because their locks would overlap. A lock held by
- * the node itself is always drawn.
+ * Returns the row on which to draw a lock. Returns null if the node's parts share one row, because
+ * their locks would overlap. A lock held by the node itself is drawn even then.
  */
 function findRow({ plot, traceIndex }: Drawing, event: number, by: string): Row | null {
   const row = plot.rowOf(event);
@@ -127,7 +127,7 @@ function layOutHold(drawing: Drawing, holding: HoldInterval): LockHoldMark | nul
   const row = findRow(drawing, event, by);
   if (!row) return null;
   const box = intervalBox(drawing, row, holding);
-  // Omit the holder's name on its own lane.
+  // Omit the holder's name if the lock is on the holder's own lane.
   const label = by === row.name ? null : placeLabel(drawing, box, by);
   return { ...box, event, isShared, label };
 }

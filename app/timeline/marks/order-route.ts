@@ -5,15 +5,15 @@
  *               └────────┐             ┌───────┘
  *     B  ──────────────[ 2│ put sedan  ok ]──
  *
- * If the order is the store's own, each point is the event at which the store executed the
- * operation. Otherwise it is the latest invocation time among the operations up to and including
- * this one. That time lies within the bar: the operation has begun by then, and because the order
- * respects real time, no earlier operation begins after it ends. The path therefore never goes back
- * in time.
+ * If the order is the store's execution order, each point is the event at which the store executed
+ * the operation. Otherwise an operation's point is the latest invocation time among that operation
+ * and those before it in the order. That time lies within the operation's bar: the operation has
+ * begun by then, and because the order respects real time, no earlier operation begins after this
+ * one ends. The path therefore never goes back in time.
  *
- * An order that preserves only each client's program order, as sequential consistency requires, may
- * put an operation after one that began after it ended. The points are then clamped to their bars,
- * and the path may run backwards.
+ * Sequential consistency preserves only each client's program order. Such an order may put X before
+ * Y even though Y ended before X began. The points are then clamped to their bars, and the path may
+ * run backwards.
  */
 import type { EvidenceOrder } from '../../../sim-core/checkers/evidence.ts';
 import { memoize } from '../../page/memoize.ts';
@@ -28,7 +28,8 @@ export interface Route {
   readonly stops: readonly RouteStop[];
   readonly stuck: RouteStop | null;
   /**
-   * True if the operation begun by this event is in the order, or is the one that cannot come next.
+   * True if the operation that this event began is in the order, or is the step that cannot come
+   * next.
    */
   has(begun: number): boolean;
 }
@@ -44,7 +45,7 @@ export interface RouteStop {
   readonly bar: Box;
   /** The side of the bar that faces its lane. */
   readonly inner: 'top' | 'bottom';
-  /** The x at which the operation's own bar ended, if the point lies beyond it. */
+  /** The x at which the operation's bar ends, if the point lies beyond the bar. Otherwise null. */
   readonly since: number | null;
 }
 
@@ -56,7 +57,10 @@ const STEP = 9;
 const LOOKAHEAD = 24;
 /** Points are clamped to this distance beyond the plot area. */
 const OVERSHOOT = 24;
-/** Size of the mark for a point beyond its own bar. It lies between the bars and the lane. */
+/**
+ * Offset and height of the mark for a point beyond its bar. The mark lies between the bars and the
+ * lane.
+ */
 const LATE_MARK = { off: 3, height: 7 } as const;
 
 const routes = new WeakMap<Drawing, Route | null>();

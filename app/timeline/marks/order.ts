@@ -36,7 +36,7 @@ interface StepMark {
   readonly x: number;
   readonly top: number;
   readonly bottom: number;
-  /** Line from the bar's end to a tick that lies beyond it. */
+  /** Line from the bar's end to the tick, if the tick lies beyond the bar. */
   readonly lead: Polyline;
   readonly label: Label | null;
 }
@@ -131,7 +131,10 @@ function layOutOrder(drawing: Drawing): OrderMark | null {
   return { path, steps, stuck: end };
 }
 
-/** Returns the range of a bar that its numbered tick or ✕ occupies. The bar's label avoids it. */
+/**
+ * Returns the x range that a numbered tick or ✕ occupies in a bar. The bar's label avoids that
+ * range.
+ */
 export function getOccupiedRange(stop: RouteStop, isStuck: boolean): Pick<Box, 'left' | 'right'> {
   const half = isStuck ? CROSS : CLEARANCE;
   const tick = { left: stop.x - half, right: stop.x + half };
@@ -223,8 +226,8 @@ function placeReason(
 }
 
 /**
- * Returns the path between two ticks. It leaves the bar towards the next one, runs along the bar,
- * and crosses over at the next tick's x.
+ * Returns the path between two ticks. The path leaves the first bar on the side that faces the
+ * second, runs horizontally, and enters the second bar at its tick.
  */
 function connectStops(from: RouteStop | undefined, to: RouteStop): Point[] {
   const { top, bottom } = to.bar;

@@ -35,8 +35,8 @@ export const outages = {
   },
 
   /**
-   * Pauses are translucent, because the state beneath resumes later. The lane itself draws crash
-   * gaps.
+   * Paints pauses, which are translucent because the state beneath them resumes later. The gaps for
+   * crashes are drawn in `lanes.ts`.
    */
   paint(brush: Brush, { outages }: Outages, palette: Palette): void {
     const pen = { color: palette.faint, width: 1, dash: [2, 3] };

@@ -155,10 +155,10 @@ interface Gap {
 }
 
 /**
- * Returns the gaps between adjacent rows that the partition separates, in any lane order. If it
- * separates no adjacent rows (two clients of one server, for example), uses the gap above the lower
- * node of each pair, and the label names the nodes. Hidden lanes and the rows within one node have
- * no gaps.
+ * Returns the gaps between adjacent rows that the partition separates, in any lane order. The
+ * partition may separate no adjacent rows (two clients of one server, for example). Each separated
+ * pair then uses the gap above its lower node, and the label names the nodes. Hidden lanes and the
+ * rows within one node have no gaps.
  */
 function findGaps(partition: Json, rows: readonly Row[]): Gap[] {
   const gaps: Gap[] = [];

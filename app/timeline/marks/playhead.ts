@@ -60,8 +60,8 @@ export function layOutPlayhead(
 }
 
 /**
- * Returns the boxes of verdict labels and of the impossible step's reason that the line would
- * cross.
+ * Returns the boxes of the labels that the line would cross: those of verdicts, and that of the
+ * step that cannot come next.
  */
 function findCrossedLabels({ order, verdicts }: Scene, x: number): readonly Box[] {
   return [order?.stuck, ...verdicts]

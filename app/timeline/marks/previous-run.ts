@@ -1,7 +1,7 @@
 /**
- * Overlay of the previous run. After a user's edit, it shows the events that no longer happen, at
- * their original rows and times, until it is dismissed. It is only for comparison and is not
- * hit-tested.
+ * Overlay of the previous run. After an edit, the overlay shows the events that no longer happen,
+ * at their original rows and times, until the user dismisses it. It is only for comparison and is
+ * not hit-tested.
  */
 import { parseLocation } from '../../../sim-core/trace/locations.ts';
 import { memoize } from '../../page/memoize.ts';
@@ -161,8 +161,8 @@ class PreviousRunLayout {
   }
 
   /**
-   * Finds the row for a place in the previous trace. Both runs have the same nodes in the same
-   * order.
+   * Finds the row for a location (`node/part`) in the previous trace. Both runs have the same nodes
+   * in the same order.
    */
   private rowAt(place: number): Row | null {
     return memoize(this.rows, place, () => this.rowOfPlace(place));

@@ -1,6 +1,6 @@
 /**
- * Path of the selected request. A ribbon runs along each lane from the request's first event there
- * to its last, and along its messages between lanes.
+ * Path of the selected request. On each lane, a ribbon runs from the request's first event to its
+ * last. Between lanes, the ribbon follows the request's messages.
  *
  *     A   ──●═══════●═══════●──     sends, retries, gets the reply
  *            ╲╲      ╲╲    ╱╱

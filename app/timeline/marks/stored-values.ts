@@ -95,7 +95,7 @@ function layOutValue(drawing: Drawing, interval: ValueInterval): StoredValueMark
   });
 }
 
-/** The band is slightly taller than its lane, as far as the bars above it allow. */
+/** The band is slightly taller than its lane, as far as the operation bars above the lane allow. */
 const HEIGHT = { by: 1.35, least: 13 } as const;
 
 function heighten(box: Box, { y, half, folded }: Row, squeeze: number): Box {
@@ -130,7 +130,7 @@ function placeLabel(
   const over = (words: string): Label | null => {
     const y = box.top - LINE_HEIGHT / 2 - 1;
     const last = right - textWidth(words, 'value');
-    // A tag and its label may occupy the start of the band.
+    // An execution tag and its label may occupy the start of the band.
     for (let x = left - PADDING, tries = 0; x <= last && tries < MAX_TRIES; x += STEP, tries++) {
       const label = placer.place(words, 'value', { x, y, align: 'left' });
       if (label) return label;

@@ -170,9 +170,9 @@ function addLabels(drawing: Drawing, marks: readonly VerdictMark[]): VerdictMark
 }
 
 /**
- * Places a mark's label. It never goes above a distant mark, whose name it would seem to be, and is
- * shortened to the first name instead. As a last resort, such as at the end of the axis, it may go
- * above a neighbouring mark.
+ * Places a mark's label. Above a distant mark, the label would seem to belong to that mark, so it
+ * is shortened to its first claim name instead. As a last resort, such as at the end of the axis,
+ * the label may go above a neighbouring mark.
  */
 function placeLabel(
   drawing: Drawing,
@@ -219,9 +219,9 @@ function isOver({ x }: VerdictMark, words: string, spot: LabelAnchor): boolean {
 }
 
 /**
- * Returns anchors above the mark, from right-aligned to left-aligned. Text width is an estimate, so
- * a label that must end at the mark is right-aligned. Otherwise it could end early, above a
- * neighbour.
+ * Returns anchors above the mark, from right-aligned to left-aligned. A label that must end at the
+ * mark is right-aligned. Text width is only an estimate, so a left-aligned label could end early,
+ * above a neighbouring mark.
  */
 function anchorsAbove({ x, y }: VerdictMark, text: string, up: number): LabelAnchor[] {
   const inset = MARK_RADIUS - 2;

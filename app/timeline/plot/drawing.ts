@@ -26,14 +26,14 @@ export interface DisplayState {
   readonly verdicts: readonly DisplayVerdict[];
   /** Events that support a verdict. */
   readonly witness: readonly number[];
-  /** That verdict's tone. */
+  /** Tone of the witness's verdict. */
   readonly tone: Tone | null;
   /** The order of operations that supports the verdict. */
   readonly order: EvidenceOrder | null;
   /** Events on which the user asked "Why?" to reach the selection, in that order. */
   readonly causes: readonly number[];
   readonly previousRun: PreviousRun | null;
-  /** By event: 1 if the compared run has no such event. */
+  /** Indexed by event: 1 if the compared run has no such event. */
   readonly differs: Uint8Array | null;
   /** The event that decided a prediction, with a short label. */
   readonly decided: DecidedEvent | null;
@@ -61,7 +61,7 @@ export interface DiagramRace {
 export interface PreviousRun {
   readonly trace: Trace;
   readonly spans: Spans;
-  /** By event of the previous run: 1 if the current run has no such event. */
+  /** Indexed by event of the previous run: 1 if the current run has no such event. */
   readonly differs: Uint8Array;
 }
 
@@ -127,8 +127,8 @@ export function createDrawing(
 }
 
 /**
- * Returns the events of the selected event's request. With no selection, uses a request whose
- * second execution violated a claim.
+ * Returns the events of the selected event's request. If nothing is selected or highlighted, picks
+ * a request whose second execution violated a claim.
  */
 export function findHighlightedRequest(trace: Trace, display: DisplayState): readonly number[] {
   const { selection, verdicts, witness, order, previousRun, differs } = display;
@@ -137,7 +137,7 @@ export function findHighlightedRequest(trace: Trace, display: DisplayState): rea
   const violated = verdicts.filter(({ outcome }) => outcome === 'violated');
   const witnessEvents = new Set(violated.flatMap((verdict) => verdict.witness));
   const executions = getExecutions(trace).filter(({ event }) => witnessEvents.has(event));
-  // Two servers may each have executed the request once.
+  // The second execution may be on another server, where its kind is still `first`.
   const again = executions.find(({ kind, request }, place) => {
     return kind === 'again' || executions.findIndex((one) => one.request === request) < place;
   });
@@ -159,8 +159,9 @@ function isConcurrent({ traceIndex, cone, selection }: Drawing, event: number): 
 
 /**
  * Returns the emphasis of a mark that depends on all of these events. -1 stands for an event that
- * never happened. With a light cone, one concurrent event dims the mark. Without one, an order of
- * operations dims every mark, and a comparison dims what both runs share.
+ * never happened. If a light cone is shown, one concurrent event dims the mark. Otherwise, showing
+ * an order of operations dims every mark that is not highlighted, and comparing two runs dims the
+ * marks that both share.
  */
 export function getEmphasis(drawing: Drawing, ...events: readonly number[]): Emphasis {
   const { marked, request, differs, past } = drawing;

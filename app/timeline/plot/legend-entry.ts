@@ -17,7 +17,7 @@ export interface LegendEntry<Part> {
   readonly getTone?: (scene: Part) => Tone | null;
   /**
    * Returns an event for each such mark in the run, visible or not, in any order. Omitted for marks
-   * that belong to the diagram and not to the run, whose entries are not clickable.
+   * that belong to the diagram and not to the run. Their legend entries are not clickable.
    */
   readonly findEvents?: (traceIndex: TraceIndex, shown: DisplayState) => Iterable<number>;
 }

@@ -12,7 +12,10 @@ export class Omissions {
   private profiled = 0;
   private absent: readonly Omission[] = [];
 
-  /** Prepends the items, because messages are laid out last and are the largest group. */
+  /**
+   * Records omitted items. They are prepended so that messages, the largest group, come first
+   * although they are laid out last.
+   */
   note(...absent: readonly Omission[]): void {
     this.absent = [...absent.filter(({ number }) => number > 0), ...this.absent];
   }

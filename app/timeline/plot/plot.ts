@@ -28,7 +28,10 @@ export interface Plot {
    * simultaneous events.
    */
   readonly visible: TimeView;
-  /** Microseconds per pixel. Anything shorter is narrower than a pixel everywhere in the plot. */
+  /**
+   * Microseconds per pixel, or 0 on a non-linear axis. A shorter interval is narrower than a pixel
+   * everywhere in the plot.
+   */
   readonly pixel: number;
   /** Half the height of an unfolded row's band. */
   readonly half: number;
@@ -68,7 +71,9 @@ export interface Row extends RowSpec {
   readonly ceiling: number;
 }
 
-/** `whole` includes labels, the axis and the minimap. `bare` draws only the marks. */
+/**
+ * Level of detail. `whole` includes labels, the axis and the minimap. `bare` draws only the marks.
+ */
 export type Furniture = 'whole' | 'bare';
 
 export interface PlotOptions {
@@ -107,7 +112,7 @@ export const FAULT_ROW = 18;
 
 /** Preferred and minimum height of a lane. */
 const LANE = { fair: 36, least: 26 } as const;
-/** Scale factor for bars at each of those heights. */
+/** Scale factor for bars at the preferred and the minimum lane height. */
 const BARS = { fair: 0.8, least: 0.5 } as const;
 
 /** Space above the first lane and below the last, as a fraction of the gap between lanes. */
@@ -115,7 +120,10 @@ const EDGE_FRACTION = 0.32;
 /** Half the height of a folded lane's line, and the space that it needs as a fraction of a lane. */
 const FOLDED = 1.5;
 const FOLDED_WEIGHT = 0.45;
-/** Space for the later rows of an unfolded node, which stay close to the first. */
+/**
+ * Space for each further row of an unfolded node, as a fraction of a lane. These rows stay close to
+ * the first.
+ */
 const STRAND_WEIGHT = 0.75;
 /** Maximum fraction of the height for bars. The rest is for messages. */
 const MAX_BAR_FRACTION = 0.5;
@@ -259,7 +267,8 @@ function stripHeight({ faults }: TraceIndex): number {
 type Rows = Pick<Plot, 'half' | 'rows' | 'barScale'>;
 
 /**
- * Divides the height left by the bars among the rows. The outer margins are smaller than the gaps.
+ * Positions the rows in the height that the bars do not need. The outer margins are smaller than
+ * the gaps.
  */
 function positionRows(area: Box, specs: readonly RowSpec[], maxScale: number): Rows {
   const barHeights = specs.map(({ bars }) => headroom(bars) * maxScale);

@@ -168,7 +168,7 @@ function lock(): EventSpec[] {
   ];
 }
 
-/** S1 does not know that S2 is leader and that the others consider its lease expired. */
+/** S2 becomes leader and takes a lease while S1, unaware of this, still holds its own. */
 function leases(): EventSpec[] {
   const has = (ms: number, node: string, term: number): EventSpec[] => [
     step(node, ms, 'leader', term),

@@ -1,6 +1,6 @@
 /**
- * Leader leases. Other nodes' leases are omitted, because the states on their lanes already show
- * them.
+ * Leader leases. Leases held by nodes that are not leader are omitted, because the state bands on
+ * their lanes already show them.
  */
 import { readFact } from '../../../sim-core/checkers/stated.ts';
 import { memoize } from '../../page/memoize.ts';
@@ -34,7 +34,10 @@ export function getLeases(traceIndex: TraceIndex): Leases {
   });
 }
 
-/** Each lane has at most one lease at a time. A crash ends it. */
+/**
+ * Returns the lease intervals. Each lane has at most one lease at a time, and a crash ends the
+ * lease.
+ */
 function computeLeases({ trace, states }: TraceIndex): readonly Lease[] {
   const leases: Lease[] = [];
   const open = new Map<number, Lease>();

@@ -36,7 +36,7 @@ function lastLogs(trace: Trace): readonly DataFields[] {
 
 /** Returns the index of a log's first remaining entry, or of the next entry if the log is empty. */
 export function getFirstIndex({ firstIndex, lastIncludedIndex }: DataFields): number {
-  // A recording may give the end of the snapshot instead, as Figure 13 does.
+  // A recording may give the snapshot's last index instead, as in Figure 13 of the Raft paper.
   if (typeof lastIncludedIndex === 'number') return lastIncludedIndex + 1;
   return typeof firstIndex === 'number' ? firstIndex : 1;
 }

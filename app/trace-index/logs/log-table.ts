@@ -49,7 +49,7 @@ export interface LogRow {
   readonly snapshot: RowSnapshot | null;
   /** One cell per column. Null where the log has no entry. */
   readonly cells: readonly (LogCell | null)[];
-  /** The leader's value for this server, or null if it has none. */
+  /** The leader's `matchIndex` for this server, or null if the leader has none. */
   readonly matchIndex: number | null;
   readonly nextIndex: number | null;
 }
@@ -59,7 +59,7 @@ export interface RowSnapshot extends LogSnapshot {
   readonly columns: number;
 }
 
-/** "term 3", "voted for S1", "commit 4" */
+/** A short status text, such as "term 3", "voted S1" or "commit 4". */
 interface LogFact {
   readonly words: string;
   readonly changed: boolean;

@@ -1,6 +1,7 @@
 /**
- * Lost log entries. A server loses an entry when another leader overwrites it, when it crashes
- * before the entry is on disk, or when it installs a conflicting snapshot. Computed once per run.
+ * Lost log entries. A server loses an entry if another leader overwrites the entry, if the server
+ * crashes before the entry is on disk, or if the server installs a conflicting snapshot. Computed
+ * once per run.
  */
 import { readFact } from '../../../sim-core/checkers/stated.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
@@ -29,7 +30,9 @@ export function getLogLosses(trace: Trace): readonly LogLoss[] {
   return memoize(cache, trace, () => (hasLogs(trace) ? computeLosses(trace) : []));
 }
 
-/** Field in which a recording may give the end of the snapshot, as Figure 13 does. */
+/**
+ * Field in which a recording may give the snapshot's last index, as in Figure 13 of the Raft paper.
+ */
 const INCLUDED = 'lastIncludedIndex';
 
 const FIELDS: ReadonlySet<string> = new Set([
@@ -76,7 +79,10 @@ function computeLosses(trace: Trace): LogLoss[] {
 
 type LostEntry = Omit<LogLoss, 'lane' | 'step'>;
 
-/** Scans backwards. By the Log Matching Property, the logs are equal up to the first match. */
+/**
+ * Returns the entries of `before` that `after` has lost. Scans backwards and stops at the first
+ * match, because by the Log Matching Property all earlier entries match too.
+ */
 function findLostEntries(trace: Trace, before: LogState, after: LogState): LostEntry[] {
   const lost: LostEntry[] = [];
   for (let offset = before.log.length - 1; offset >= 0; offset--) {
@@ -97,8 +103,9 @@ function findLostEntries(trace: Trace, before: LogState, after: LogState): LostE
 }
 
 /**
- * True if the snapshot includes the entry. It does if it ends in the entry's term, because one
- * leader wrote both. An entry of an older term is included if any server applied it.
+ * True if the snapshot includes the entry. A snapshot that ends in the entry's term does, because
+ * one leader wrote both that entry and the snapshot's last one. An entry of an older term is
+ * included if any server applied it.
  */
 function isInSnapshot(
   trace: Trace,

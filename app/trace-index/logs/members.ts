@@ -8,7 +8,10 @@ import { memoize } from '../../page/memoize.ts';
 import { getFields } from '../../text/format-data.ts';
 import { getPartFields, findLogPart } from './log-parts.ts';
 
-/** Learners and servers that have no configuration yet also indicate a membership change. */
+/**
+ * True if the run has more than one configuration. Learners and servers that have no configuration
+ * yet also count as a membership change.
+ */
 export function hasChangingMembers(trace: Trace): boolean {
   return memoize(cache, trace, () => {
     const { slot, value } = trace.data.states;
@@ -24,7 +27,10 @@ export function hasChangingMembers(trace: Trace): boolean {
 
 const cache = new WeakMap<Trace, boolean>();
 
-/** Other protocols also have a `configuration`. This one must be beside a log and have voters. */
+/**
+ * True if the lane has a `configuration` with voters beside its log. Other protocols use that field
+ * name for something else.
+ */
 function hasVoters(trace: Trace, lane: number): boolean {
   const part = findLogPart(trace.stateAt(lane, trace.length - 1));
   return Array.isArray(getFields((part && getPartFields(part)['configuration']) ?? null)['voters']);

@@ -1,6 +1,6 @@
 /**
  * Heartbeat rounds that reads waited for (Ongaro's thesis, section 6.4). A round lasts from the
- * step that sent it until a majority has acknowledged it or the leader gives up.
+ * step that sends its heartbeats until a majority has acknowledged them or the leader gives up.
  */
 import type { Json } from '../../../sim-core/base/json.ts';
 import { listMachineChanges } from '../../../sim-core/trace/states.ts';
