@@ -7,7 +7,7 @@ import type { Range } from '../../sim-core/base/integers.ts';
 import { ms } from '../../sim-core/base/time.ts';
 import type { Network, Rule } from '../../sim-core/network/rules.ts';
 
-/** Interval between neighbour checks. The minimum is a tenth of the product's. */
+/** Interval between neighbour checks. The minimum is a tenth of wrpme's. */
 export const CHECK_INTERVAL = { least: ms(100), most: ms(400) };
 
 /** Creates a range from bounds in milliseconds. */

@@ -24,8 +24,8 @@ const RUNS = 30;
 const CHOICES = 200;
 
 /**
- * These timers fire only when idle. A slow node would be suspected, and only majority writes
- * tolerate that.
+ * These timers fire only when nothing else can happen. Otherwise a slow node would be suspected of
+ * having crashed, which only majority writes tolerate.
  */
 const CHECKS = ['ring/check', 'ring/search', 'store/timeout'];
 

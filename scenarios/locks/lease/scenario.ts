@@ -61,8 +61,8 @@ export const scenario: Scenario = {
           script: [],
           disabled: [],
           whenIdle: ['program/again'],
-          // A reply affects only its receiver, so pausing before a message is equivalent to pausing
-          // while it is in flight.
+          // These events need no interleaving. A reply affects only its receiver, and a pause
+          // before sending a message is equivalent to a delay of that message.
           eager: [
             'Redis>A',
             'Redis>B',

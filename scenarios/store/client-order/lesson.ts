@@ -1,4 +1,7 @@
-/** Request order. A client's calls run in order if it waits for each, otherwise as they arrive. */
+/**
+ * Request order. A client's calls execute in the order sent if the client waits for each reply.
+ * Otherwise they execute in order of arrival.
+ */
 import {
   EXACTLY_ONCE,
   STORE_IS_LINEARIZABLE,

@@ -48,7 +48,7 @@ const VARIANTS: Readonly<Record<string, VariantConfig>> = {
 /** Each client's first price. A writes 501, 502 and so on. B starts at 601. */
 const FIRST_PRICE: { readonly [client: string]: number } = { A: 501, B: 601 };
 
-/** Covers more calls than any client makes. */
+/** Handle numbers. There are more of them than any client makes calls. */
 const HANDLES = [1, 2, 3, 4, 5];
 
 export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };

@@ -1,4 +1,7 @@
-/** Data migration. Moving entries can be missed, put twice or lost. Two variants prevent this. */
+/**
+ * Data migration. An entry that is moving between nodes can be reported missing, put twice or lost.
+ * Two variants prevent this.
+ */
 import {
   ACKNOWLEDGED_UPDATE_LOST,
   EVERYONE_IS_ANSWERED,

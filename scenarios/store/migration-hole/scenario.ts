@@ -1,6 +1,7 @@
 /**
- * Migration scenario. A node joins a hive while A updates and B puts one of the entries that it
- * takes over. Variants differ in whether the new node joins or fetches its entries first.
+ * Migration scenario. A node joins a hive (a wrpme cluster) and takes over an entry, while A
+ * updates that entry and B puts it. Variants differ in whether the new node first joins or first
+ * fetches its entries.
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import { crash } from '../../../sim-core/network/faults.ts';

@@ -1,7 +1,7 @@
 /**
- * Replication scenario. A updates an entry. The entry's node then crashes, followed by its
- * successor, which holds the first replica if there is one. Variants differ in the number of
- * copies. In the last variant only the replica crashes, just before the update.
+ * Replication scenario. A updates an entry. The node that owns the entry then crashes, followed by
+ * the next node in the ring, which holds the first replica if there are replicas. Variants differ
+ * in the number of copies. In the last variant only the replica crashes, just before the update.
  */
 import type { Range } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';

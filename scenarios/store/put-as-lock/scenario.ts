@@ -88,8 +88,7 @@ function defaultWorkload({ trouble, expires }: VariantConfig, expiry: number): W
 
 /**
  * In the minimal model, A may crash at any point while it holds the lock, or up to two replies to A
- * are lost. No client crashes in the expiry variants, because it is enough that the work can
- * outlast the lock.
+ * are lost. The expiry variants need no crash, because slow work alone can outlast the lock.
  */
 function minimalWorkload({ trouble, expires }: VariantConfig): Workload {
   if (expires) return { turns: 1, tries: 2, script: [] };

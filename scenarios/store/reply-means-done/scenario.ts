@@ -33,7 +33,7 @@ interface DaemonConfig {
   readonly care: StorageOptions;
   /** Kind of failure: the whole machine, only the daemon's process, or none. */
   readonly fails: 'power' | 'process' | 'nothing';
-  /** Number of crashes in the minimal model. It is as high as model checking can still finish. */
+  /** Number of crashes in the minimal model: the most for which model checking still finishes. */
   readonly times: number;
 }
 
@@ -89,7 +89,7 @@ function build(variant: string, parameters: Parameters): Cluster {
  */
 function buildMinimalModel(variant: string): MinimalModel | null {
   const { care, times } = getDaemon(variant);
-  // With only one client nothing is evicted, and this variant loses nothing otherwise.
+  // The transient variant loses data only by eviction, and with one client nothing is evicted.
   if (care.disk === 'transient') return null;
   const { claims, ...cluster } = build(variant, { sync: 1 });
   return {

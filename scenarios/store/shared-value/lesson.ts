@@ -1,4 +1,7 @@
-/** A shared value, "stock3". The run of *both update* is checked against a different claim. */
+/**
+ * A shared value, "stock3". Repeats the run of *both update* from “Put versus update”, and checks
+ * it against a different claim.
+ */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import {
   BOTH_READ_BACK,

@@ -52,7 +52,8 @@ function build(variant: string, parameters: Parameters): Cluster {
   const byMajority = lookUp(BY_MAJORITY, variant);
   const duration = parameters['wall'] ?? DEFAULT_DURATION;
   const healsAt = PARTITION_AT + ms(duration);
-  // A put caught by the partition gets its reply after the heal, so timeouts grow with it.
+  // A put that the partition blocks gets its reply only after the partition heals, so the timeouts
+  // grow with the partition's duration.
   const longer = Math.max(0, duration - DEFAULT_DURATION);
   const hive = {
     founders: ['N1', 'N2', 'N3'],

@@ -103,7 +103,9 @@ function nextLetter(run: RunHistory): TraceEvent | null {
   );
 }
 
-/** Returns the senders whose letters A never received and that are not in the box either. */
+/**
+ * Returns the senders whose letters are lost: A never received them, and they are not in the box.
+ */
 function lostLetters(run: RunHistory): readonly string[] {
   const got = run.all({ kind: 'end', node: 'A', why: 'ok' });
   const left = run.last({ kind: 'fact', type: 'committed' });

@@ -53,12 +53,18 @@ export const scenario: Scenario = {
   }),
 };
 
-/** Variants in which A makes one call get two writers, or there would be few interleavings. */
+/**
+ * True if A empties the box with one call. The minimal model then has two writers, because one
+ * writer would give too few interleavings.
+ */
 function isOneCall(variant: string): boolean {
   return variant === 'get-update' || variant === 'get-remove';
 }
 
-/** Returns the links to deliver eagerly. They affect no other node, and this shrinks the search. */
+/**
+ * Returns the links to deliver eagerly, which shrinks the search. Their messages affect only the
+ * receiver.
+ */
 function getEagerLinks(variant: string): readonly string[] {
   if (isOneCall(variant)) return ['server>A', 'server>B', 'server>C'];
   return variant === 'get-and-remove-if' ? ['server>B'] : [];

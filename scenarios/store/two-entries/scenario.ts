@@ -45,7 +45,10 @@ export const scenario: Scenario = {
   }),
 };
 
-/** Variants whose reader makes only two calls. They are small enough to allow delayed replies. */
+/**
+ * Variants whose reader makes only two calls. Their state space is small enough to include delayed
+ * replies.
+ */
 const TWO_CALLS: readonly string[] = ['naive', 'until-they-match', 'once-told-so'];
 
 /** Adds a second reader where one reader would give too few interleavings. */

@@ -1,4 +1,4 @@
-/** Multi-entry calls. Two of them are not atomic, and a swap of a single entry is. */
+/** Multi-entry calls. `remove_all` and batches are not atomic, but a swap of a single entry is. */
 import {
   EVERYONE_IS_ANSWERED,
   HALF_DONE,

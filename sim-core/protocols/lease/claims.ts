@@ -16,7 +16,10 @@ import {
   UPDATE_LOST,
 } from './claim-words.ts';
 
-/** A crashed process keeps its lock, because Redis does not know about the crash. */
+/**
+ * Violated if a process waits for a crashed owner's lock. The owner keeps the lock, because Redis
+ * does not know about the crash.
+ */
 export function deadOwnerBlocks(): Claim {
   return leftWaiting(DEAD_OWNER_BLOCKS, { onCrash: 'kept' });
 }
@@ -26,8 +29,8 @@ export function updateLost(): Claim {
 }
 
 /**
- * Tracks when Redis granted the lock to each process. A process may learn of its grant after the
- * next owner does, if it was paused or its reply was delayed.
+ * Tracks when Redis granted the lock to each process. A process that was paused, or whose reply was
+ * delayed, may learn of its grant only after the next owner has learned of its own.
  */
 class Grants {
   private readonly granted = new Map<string, TraceEvent>();
@@ -42,7 +45,10 @@ class Grants {
       this.acquired.set(event.node, this.granted.get(event.node) ?? event);
   }
 
-  /** Returns only the relative order of the grants and the given events. */
+  /**
+   * Returns the monitor state: the relative order of the grants and the given events, without their
+   * indexes.
+   */
   getOrder(events: readonly number[]): MonitorState {
     const grants = [...this.granted.values(), ...this.acquired.values()].map(({ index }) => index);
     const all = toWitness([-1, ...grants, ...events]);

@@ -1,7 +1,7 @@
 /**
  * Leases: locks for processes that share no memory. A lease is an expiring Redis key, and the
- * storage that it guards may check fencing tokens. FlowKit has none of this. Its decision record
- * says only that “Redis will mediate”.
+ * storage that it guards may check fencing tokens. FlowKit, the query server that the lessons cite,
+ * has neither. Its decision record says only that “Redis will mediate”.
  */
 import { assert } from '../../base/assert.ts';
 import type { NodeId } from '../../base/names.ts';

@@ -57,7 +57,10 @@ function isStaleWrite({ checks, highest }: Storage, { lock = 0 }: WriteRequest):
   return checks !== 'nothing' && lock < highest;
 }
 
-/** If only writes are checked, a newer reader does not fence off an older writer. */
+/**
+ * Records a reader's token if reads are checked. If only writes are checked, a newer reader does
+ * not fence off an older writer.
+ */
 function recordReadToken(
   { checks, highest }: Storage,
   { lock = 0 }: ReadRequest,

@@ -11,7 +11,10 @@ export function createLockFacts(rules: LockRules, resource: string) {
     by: thread,
     mode: getMode(call),
   });
-  /** Acquiring a lock that the thread already holds reports no new fact. */
+  /**
+   * Returns the `holds` fact for an acquisition, or nothing if the thread already holds the lock in
+   * a sufficient mode.
+   */
   const holds = (lock: Lock, request: LockRequest): readonly Fact[] => {
     const holder = findHolder(lock, request.thread);
     const isNew =

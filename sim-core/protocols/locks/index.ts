@@ -35,7 +35,7 @@ const WAKE_DELAY: Range = { low: 5, high: 50 };
 
 /** Creates a lock of the given kind as a part of a node. */
 export function lock(name: string, kind: LockKind): Part {
-  // Each kind has its own fields, which no other code reads.
+  // The cast is safe: each kind of lock has its own fields, and only its own rules read them.
   const rules = KINDS[kind] as unknown as LockRules;
   return definePart({
     name,

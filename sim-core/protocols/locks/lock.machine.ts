@@ -98,7 +98,7 @@ export function createLockMachine(rules: LockRules, resource: string): AnyStateM
   });
 }
 
-/** Python's argument validation. */
+/** True if Python would raise `ValueError` for these arguments. */
 function hasInvalidArguments(
   _lock: Lock,
   { blocking = true, timeout = FOREVER }: AcquireCall,

@@ -52,7 +52,8 @@ export function createMemoryMachine(initial: Readonly<Record<string, Json>>) {
 }
 
 /**
- * True if the locations differ. Writers write one value everywhere, so a write is then incomplete.
+ * True if the locations hold different values. A writer writes the same value to every location, so
+ * a difference means that a write is incomplete.
  */
 function isMixed({ places }: Memory): boolean {
   return new Set(Object.values(places).map(({ value }) => value)).size > 1;

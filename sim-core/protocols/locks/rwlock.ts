@@ -124,7 +124,8 @@ function isNext({ waiting }: Lock<RWLock>, request: LockRequest): boolean {
 }
 
 /**
- * Returns the lock without waiting writers, for a request whose queue position was already checked.
+ * Returns the lock with `writers_waiting` set to 0. Used for a request whose queue position was
+ * already checked.
  */
 function withoutWaitingWriters(lock: Lock<RWLock>): Lock<RWLock> {
   return { ...lock, fields: { ...lock.fields, writers_waiting: 0 } };

@@ -42,7 +42,8 @@ export interface Program<Memory extends object, Input extends Typed> {
   /** Duration of each timer, by the name that the states use. */
   readonly timers: Readonly<Record<string, TimerRange>>;
   /**
-   * Timers that start with the program and run in every state. Each fires as an input of its name.
+   * Timers that start with the program and run in every state. Each fires as an input with the
+   * timer's name.
    */
   readonly runs?: readonly string[];
   /** Transitions for any state that does not handle the input itself. */
@@ -175,8 +176,8 @@ function compilePath<Memory, Input>(path: Path<Memory, Input>) {
 }
 
 /**
- * Removes the name of an inline function. JavaScript names it after its property in the table, and
- * a reader could not find the function by that name.
+ * Removes the name of an inline function. JavaScript names such a function after its property in
+ * the table (`if`, `learns`), which would not help anyone find it in the source.
  */
 function stripInlineName<Memory, Input, Out>(
   rule: (memory: Memory, input: Input) => Out,
@@ -193,7 +194,10 @@ function mapValues<T, Out>(table: Readonly<Record<string, T>>, make: (one: T) =>
   return Object.fromEntries(Object.entries(table).map(([name, one]) => [name, make(one)]));
 }
 
-/** Maps transitions by input type. The cast is safe because only the matching type's are run. */
+/**
+ * Maps transitions by input type. The cast is safe because a transition only runs for inputs of its
+ * own type.
+ */
 function mapByType<Memory, Input extends Typed, Out>(
   on: On<Memory, Input>,
   make: (targets: Targets<Memory, Input>) => Out,

@@ -28,7 +28,10 @@ export interface PropagatedWrite {
   /** Number of writes up to and including this one. */
   readonly offset: number;
   readonly command: Command;
-  /** The master's clock at the write, if a key has a deadline, so the replica gets the same one. */
+  /**
+   * The master's clock at the time of the write, so that the replica computes the same expiry time.
+   * Present only if some key has an expiry time.
+   */
   readonly at?: Micros;
   readonly clock: Micros;
 }

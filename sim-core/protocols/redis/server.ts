@@ -151,7 +151,10 @@ export function rejectWrite(): ReplyEffect {
   return toReply(READONLY);
 }
 
-/** Replication is asynchronous, so a write is lost if the master crashes now. */
+/**
+ * Sends a write to the replicas. Replication is asynchronous, so the write is lost if the master
+ * crashes before it arrives.
+ */
 export function propagate(server: Server, input: CommandRequest): readonly Outgoing[] {
   const { copies, offset } = server;
   if (copies.length === 0) return [];
@@ -215,7 +218,10 @@ function countReplicasAt({ acknowledged, copies }: Server, offset: number): numb
   return copies.filter((applyReplicated) => (acknowledged[applyReplicated] ?? 0) >= offset).length;
 }
 
-/** `WAIT` covers the writes up to the client's last command (`woff` in Redis). */
+/**
+ * Records the offset at a client's latest command (`woff` in Redis). The client's `WAIT` covers the
+ * writes up to that offset.
+ */
 export function recordClientOffset(server: Server, { replyTo }: CommandRequest): Partial<Server> {
   const { clientOffsets, offset } = server;
   if (!clientOffsets) return {};
@@ -226,7 +232,10 @@ function awaitedOffset({ clientOffsets }: Server, { replyTo }: WaitCommand): num
   return clientOffsets?.[parseAddress(replyTo).node] ?? 0;
 }
 
-/** A client's next connection has no writes, and a disconnected replica is not counted. */
+/**
+ * Handles a broken connection. A replica is marked offline, so `WAIT` does not count it. A client's
+ * offset is reset, because its next connection starts with no writes.
+ */
 export function forgetConnection(server: Server, { peer }: LinkChange): Partial<Server> {
   const { clientOffsets, acknowledged, copies } = server;
   if (copies.includes(peer)) return { acknowledged: { ...acknowledged, [peer]: OFFLINE } };

@@ -36,7 +36,7 @@ export class Authors {
   }
 }
 
-/** Returns `A` for request `A#3`. The store's own actions have no request and no client. */
+/** Returns `A` for request `A#3`. Returns '' for the store's own actions, which have no request. */
 export function getClient(request: string): string {
   return request.slice(0, Math.max(0, request.lastIndexOf('#')));
 }

@@ -6,7 +6,10 @@ import { refusedByOwnPut } from './reply-claims.ts';
 import { BOOKED_TWICE, FOOLED, REFUSED_BY_OWN_BOOKING } from './check-then-act-claim-words.ts';
 import { aboutLosses } from './update-claims.ts';
 
-/** The ABA problem. The content equals what the client read, but the store's version differs. */
+/**
+ * The ABA problem. Violated if a swap succeeds because the content equals what the client read,
+ * although the entry's version has changed since.
+ */
 export function fooled(): Claim {
   return aboutLosses(FOOLED, ({ losses, writes }) => {
     const first = losses[0];

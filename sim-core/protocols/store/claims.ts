@@ -38,17 +38,22 @@ export function storeIsLinearizable(contents: Readonly<Record<string, string>>):
   return linearizable(STORE_IS_LINEARIZABLE, toAnyModel(entryStore), { initial: contents });
 }
 
-/** There is only one server, so any repeated execution of a request is a duplicate. */
+/**
+ * Violated if a call is lost or executed twice. There is only one server, so any repeated execution
+ * is a duplicate.
+ */
 export function callsAreExactlyOnce(): Claim {
   return exactlyOnce(EXACTLY_ONCE, 'anywhere');
 }
 
-/** Versions are counted per alias. */
+/**
+ * Checks the session guarantees, such as read-your-writes. Versions are counted per alias (key).
+ */
 export function sessionGuaranteesHold(): Claim {
   return sessionGuarantees(SESSION_GUARANTEES_HOLD);
 }
 
-/** Each removal starts a new lifetime of the alias. Puts are compared within one, by commit. */
+/** Violated if two puts of an alias succeed with no removal committed in between. */
 export function oneSuccessfulPutPerAlias(): Claim {
   return {
     ...ONE_SUCCESSFUL_PUT,
@@ -100,8 +105,8 @@ function twoPuts(first: HistoryOperation, second: HistoryOperation, puts: number
 }
 
 /**
- * Clients record their beliefs as facts. After an ok, a client believes that its value is stored
- * until a reply says otherwise. A read that contradicts a current belief is a silent conflict.
+ * Violated if a read contradicts the reader's current belief. Clients record their beliefs as
+ * facts: after an ok, a client believes that its value is stored until a reply says otherwise.
  */
 export function silentConflict(): Claim {
   return {
@@ -211,7 +216,10 @@ export function overwritesOnlyWhatItSaw(): Claim {
   };
 }
 
-/** Uses the server's facts to compare the version read with the newest one acknowledged earlier. */
+/**
+ * Violated if a get returns an older version than one that was acknowledged before the get began.
+ * Versions come from the server's facts.
+ */
 export function readsTheNewest(): Claim {
   return {
     ...READS_THE_NEWEST,
@@ -225,7 +233,10 @@ class NewestMonitor implements Monitor {
   /** The version that each request wrote or read. */
   private readonly wrote = new Map<string, number>();
   private readonly read = new Map<string, number>();
-  /** The newest acknowledged version by key, and its value when each request began. */
+  /**
+   * `newest` has the newest acknowledged version of each key. `floors` has, for each request, the
+   * newest acknowledged version when that request began.
+   */
   private readonly newest = new Map<string, number>();
   private readonly floors = new Map<string, number>();
   private reads = 0;

@@ -82,7 +82,10 @@ export function clientMachine(server: string) {
   });
 }
 
-/** A handle opened for its node's third call gives that call request number 3. */
+/**
+ * Returns the number of requests that the node made before this handle was opened. The handle for a
+ * node's third call thus uses request number 3.
+ */
 function countEarlierRequests({ key }: PartInput): number {
   return key === '' ? 0 : Number(key) - 1;
 }

@@ -8,8 +8,8 @@ import { ACTED_ON_AN_OLD_PRICE, AGE_AT_USE, LOOKS } from './delay-claim-words.ts
 import { aboutLosses } from './update-claims.ts';
 
 /**
- * A purchase at a stale price overwrites a newer price that the buyer has not read. It does not
- * count if the price has returned to the same value.
+ * Violated if a purchase overwrites a newer price that the buyer has not read. A price that has
+ * changed back to the value that the buyer read does not count.
  */
 export function actedOnAnOldPrice(): Claim {
   return aboutLosses(ACTED_ON_AN_OLD_PRICE, ({ losses, writes }) => {

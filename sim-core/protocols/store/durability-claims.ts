@@ -15,7 +15,8 @@ import {
 } from './durability-claim-words.ts';
 
 /**
- * Versions are counted per alias. A store that returns to an older version has lost later writes.
+ * Violated if a call finds an older version of an entry than one that was acknowledged before the
+ * call began. Versions are counted per alias.
  */
 export function acknowledgedWriteLost(): Claim {
   return {
@@ -34,7 +35,10 @@ class LostMonitor implements Monitor {
   private readonly history = createHistoryRecorder();
   /** The version that each request wrote. */
   private readonly made = new Map<string, number>();
-  /** The newest acknowledged write by alias, and its value when each request began. */
+  /**
+   * `newest` has the newest acknowledged write of each alias. `floors` has, for each request, the
+   * newest acknowledged write when that request began.
+   */
   private readonly newest = new Map<string, AcknowledgedWrite>();
   private readonly floors = new Map<string, AcknowledgedWrite>();
   private crash = -1;
@@ -73,7 +77,7 @@ class LostMonitor implements Monitor {
     if ((this.newest.get(key)?.version ?? 0) < done.version) this.newest.set(key, done);
   }
 
-  /** A write is based on the version before its own. */
+  /** Checks the version that a call found. A write of version n found version n − 1. */
   private compare(event: TraceEvent): void {
     const floor = this.floors.get(event.request);
     const found = isFact(event, 'read') ? getVersion(event) : getVersion(event) - 1;
@@ -86,7 +90,10 @@ class LostMonitor implements Monitor {
   }
 }
 
-/** Checked from the clients' view. No client reads a value that only rejected writes contained. */
+/**
+ * Violated if a client reads a value that only rejected writes contained. Uses only the clients'
+ * requests and replies.
+ */
 export function refusedWriteNeverAppears(): Claim {
   return historyClaim(REFUSED_WRITE_NEVER_APPEARS, (operations) => {
     const rejected = operations.filter(({ error }) => error === 'no_memory');

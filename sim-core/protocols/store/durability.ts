@@ -22,8 +22,8 @@ import { changes, outcome, without, type Server } from './rules.ts';
 /** A daemon's storage options. */
 export interface StorageOptions {
   /**
-   * If omitted, every call is persisted before its reply. That includes reads, for which it costs
-   * nothing.
+   * If omitted, the daemon persists before every reply. It does so for reads too, where persisting
+   * costs nothing.
    */
   readonly disk?: 'sync' | 'write cache' | 'transient';
   /**
@@ -51,8 +51,9 @@ export function isTooLargeFor(room: number) {
 }
 
 /**
- * Creates a rule that keeps the current call's entry in memory and evicts others until it fits. The
- * product chooses them by "statistics and probability". This model evicts the least recently used.
+ * Creates a rule that keeps the current call's entry in memory and evicts other entries until it
+ * fits. wrpme chooses what to evict by "statistics and probability". This model evicts the least
+ * recently used entry.
  */
 export function evictFrom({ room = Infinity, disk }: StorageOptions) {
   function evict(server: Server, { alias }: StoreRequest): Partial<Server> {

@@ -16,7 +16,10 @@ export const EXPIRY: TimerRange = ({ lasts }) => ({ low: Number(lasts), high: Nu
 
 type ExpiryEvent = { readonly type: 'expiry'; readonly key: string };
 
-/** Splits the last transition, which writes, into three: expiring, permanent and no change. */
+/**
+ * Adds expiry to a call's transitions. The last transition, which executes writes, is split into
+ * three cases: a write with a lifetime, a write without one, and a call that changes nothing.
+ */
 export function withExpiry<Transition extends { readonly actions: readonly unknown[] }>(
   calls: readonly Transition[],
 ) {

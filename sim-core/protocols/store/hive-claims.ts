@@ -1,6 +1,6 @@
 /**
- * Claims about a hive, a store whose entries migrate between nodes. They are checked against the
- * clients' requests and replies only, never against a node's internal state.
+ * Claims about a hive (a wrpme cluster), whose entries migrate between nodes. They are checked
+ * against the clients' requests and replies only, never against a node's internal state.
  */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
@@ -44,7 +44,10 @@ import type { Contents } from './rules.ts';
 /** Errors that mean the hive did not execute the call. */
 const RING_ERRORS = ['unstable_hive', 'wrong_peer', 'try_again'];
 
-/** A ring error says nothing about the entry. All other calls must be linearizable. */
+/**
+ * Checks that the calls are linearizable. A call that fails with a ring error says nothing about
+ * its entry.
+ */
 export function rightNodeOrError(contents: Contents): Claim {
   const model = toAnyModel(entryStore);
   const words = { ...RIGHT_NODE_OR_ERROR, historyModel: { model: model.name, initial: contents } };
@@ -110,8 +113,9 @@ export function neverTwoSuccessfulPuts(contents: Contents): Claim {
 }
 
 /**
- * Writes are identified by their values. A value that was written several times, for example by a
- * restarted client, counts as being as new as its last write.
+ * Violated if a get returns a value that an acknowledged write had already overwritten. Writes are
+ * identified by their values. If a value was written several times, for example by a restarted
+ * client, its last write counts.
  */
 export function acknowledgedUpdateLost(contents: Contents): Claim {
   const words = {
@@ -132,7 +136,10 @@ export function acknowledgedUpdateLost(contents: Contents): Claim {
   });
 }
 
-/** Only valid for entries that are written by `put` alone. */
+/**
+ * Violated if a get returns a value other than that of an earlier acknowledged put. Only valid for
+ * entries that are written by `put` alone.
+ */
 export function acknowledgedPutOverwritten(): Claim {
   const words = {
     fine: 'every value that was put was still there',
@@ -153,8 +160,8 @@ export function acknowledgedPutOverwritten(): Claim {
 }
 
 /**
- * For a call that changes all entries. Once a changed entry has been read, no read may return an
- * old value.
+ * Violated if a read returns an old value after an earlier read returned a changed entry. Only
+ * valid for a call that changes all entries.
  */
 export function halfDone(contents: Contents): Claim {
   const words = {
@@ -192,7 +199,7 @@ export function okAndNotDone(contents: Contents, name: string): Claim {
   });
 }
 
-/** A batch's reply has one result per operation, and some of them may be errors. */
+/** True if the call returned ok and, for a batch, none of its operations failed. */
 function isOkAsAWhole({ outcome, value }: HistoryOperation): boolean {
   const results = Array.isArray(value) ? (value as readonly { readonly error?: Json }[]) : [];
   return outcome === 'ok' && results.every(({ error = null }) => error === null);
@@ -287,7 +294,8 @@ interface VerdictTexts {
 const NONE_EXISTED = 'No call accessed an existing entry.';
 
 /**
- * Checks a call that just ended against all that began earlier. Returns null if it is irrelevant.
+ * Checks a call that just ended against all calls that began earlier. Returns null if the claim
+ * does not apply to the call.
  */
 type CallCheck = (
   call: HistoryOperation,

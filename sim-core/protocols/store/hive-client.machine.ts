@@ -149,7 +149,10 @@ const idle = finder.createStateConfig({
   },
 });
 
-/** The node that receives the call replies for all. A node outside the ring rejects it. */
+/**
+ * Creates the state for `remove_all`. The node that receives the call replies for the whole hive. A
+ * node outside the ring rejects the call.
+ */
 function removing(canRetry: (finder: HiveClientContext) => boolean) {
   const isRejected = (finder: HiveClientContext, reply: Received<Reply>) =>
     library.isAwaited(finder, reply) && reply.error !== null && canRetry(finder);

@@ -1,6 +1,6 @@
 /**
- * Messages between the nodes of a hive. The `ring` parts maintain the ring, using Chord's names.
- * The `store` parts migrate and replicate entries.
+ * Messages between the nodes of a hive (a wrpme cluster). The `ring` parts maintain the ring, using
+ * Chord's names. The `store` parts migrate and replicate entries.
  */
 import type { Arc, Peer } from '../../base/circle.ts';
 import type { NodeId } from '../../base/names.ts';
@@ -20,7 +20,7 @@ export type Notify = { readonly type: 'notify'; readonly id: number };
 /** "You are my predecessor. Are you there?" */
 export type CheckPredecessor = { readonly type: 'check_predecessor'; readonly id: number };
 
-/** The reply to both, with the sender's neighbours. */
+/** The reply to `notify` and `check_predecessor`, with the sender's neighbours. */
 export type Neighbours = {
   readonly type: 'neighbours';
   readonly predecessor: Peer | null;

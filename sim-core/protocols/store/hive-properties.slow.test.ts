@@ -1,7 +1,7 @@
 /**
- * Property tests of a hive over random runs. After any faults it converges, with every node in its
- * ring position and every entry on its owner. While it only grows, or has replicas and loses one
- * node, clients cannot distinguish it from a single server.
+ * Property tests of a hive over random runs. After any faults the hive converges, with every node
+ * in its ring position and every entry on its owner. Clients cannot distinguish the hive from a
+ * single server as long as it only grows, or has replicas and loses only one node.
  */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';

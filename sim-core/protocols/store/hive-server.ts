@@ -1,6 +1,7 @@
 /**
- * Extra transitions of a server in a hive. It rejects calls for entries that it does not own, and
- * migrates and replicates entries. `server.machine.ts` adds these to its state machine.
+ * Extra transitions of a server in a hive (a wrpme cluster). The server rejects calls for entries
+ * that it does not own, and migrates and replicates entries. `server.machine.ts` adds these
+ * transitions to the server's state machine.
  */
 import { call, fact, persist, reply, send, update, when } from '../../kernel/machine.ts';
 import type { OperationName } from './messages.ts';

@@ -1,6 +1,7 @@
 /**
- * A hive: several `wrpmed` daemons on one ring, and clients that locate the right one. Each node
- * has two parts. Its `ring` tracks its neighbours, and its `store` holds the entries.
+ * A hive, wrpme's term for a cluster: several `wrpmed` daemons on one ring, and clients that locate
+ * the daemon that owns an entry. Each node has two parts. Its `ring` tracks its neighbours, and its
+ * `store` holds the entries.
  */
 import { assert } from '../../base/assert.ts';
 import { hashToId, type Peer } from '../../base/circle.ts';
@@ -34,9 +35,9 @@ export type Migration =
 export interface HiveOptions {
   /** Nodes that form the ring at the start of the run. */
   readonly founders: readonly NodeId[];
-  /** Ring positions, from 0 to 65,535. A node that is not listed gets the id of its name. */
+  /** Ring positions, from 0 to 65,535. A node that is not listed gets the hash of its name. */
   readonly ids?: Readonly<Record<NodeId, number>>;
-  /** Nodes that are stopped permanently, with the time from their start. */
+  /** Nodes that are stopped permanently, each with the delay from its start until it stops. */
   readonly leaves?: Readonly<Record<NodeId, Range>>;
   /** Initial values of the entries, by alias. */
   readonly contents: Readonly<Record<string, string>>;
@@ -47,7 +48,10 @@ export interface HiveOptions {
   readonly migration?: Migration;
   /** Number of copies of each entry, 1 to 4. The default is 1, which means no replicas. */
   readonly replication?: number;
-  /** Majority writes, which the product does not have. Every node holds every entry. */
+  /**
+   * True if writes need a majority, which wrpme does not support. Every node then holds every
+   * entry.
+   */
   readonly byMajority?: boolean;
   /** Policy for serving a `get` from a replica. The default is `never`. */
   readonly readsReplicas?: ReadsReplicas;
@@ -69,7 +73,7 @@ export interface HiveClientOptions {
   readonly attempts?: number;
   /** Delay between attempts. The default is none. */
   readonly backoff?: Range;
-  /** Number of nodes that gets rotate through. The default is 1, the entry's owner. */
+  /** Number of nodes across which `get` calls rotate. The default is 1, the entry's owner. */
   readonly replicas?: number;
 }
 

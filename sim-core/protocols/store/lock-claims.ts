@@ -53,7 +53,10 @@ export function removedAnothersLock(): Claim {
   };
 }
 
-/** A crashed client holds nothing. To the others, its lock is an entry that is never removed. */
+/**
+ * Violated if, at the end, a client waits for a lock that no running client holds. A crashed client
+ * counts as holding nothing, although its lock entry is never removed.
+ */
 export function lockNeverFree(): Claim {
   return {
     ...LOCK_NEVER_FREE,

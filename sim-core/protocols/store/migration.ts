@@ -60,12 +60,18 @@ function migrateRequests({ holders, ...what }: PendingPull, known: Versions): re
   return holders.map((node) => toStore(node, 'migrate', { ...what, known }));
 }
 
-/** True if the node is still pulling from this peer. A reset loses messages, so it asks again. */
+/**
+ * True if the node is still pulling from this peer. A connection reset loses messages, so the node
+ * then repeats its request.
+ */
 export function isExpected({ pulls }: Shard, { peer }: LinkChange): boolean {
   return pulls?.holders.includes(peer) ?? false;
 }
 
-/** After a reset, neither node knows any longer what the other has. */
+/**
+ * Discards what this node knows about a peer's entries, which is unreliable after a connection
+ * reset.
+ */
 export function forgetPeer(shard: Shard, { peer }: LinkChange): Partial<Shard> {
   const copies = Object.entries(shard.copies).map(([alias, copy]): [string, Copy] => {
     return [alias, copy.of === peer ? { ...copy, old: true } : copy];
@@ -78,9 +84,9 @@ export function forgetPeer(shard: Shard, { peer }: LinkChange): Partial<Shard> {
 }
 
 /**
- * Stores a migrated entry. It is the original, so it replaces the local one. The manual does not
- * say what happens when two nodes both considered an entry their own. Here the one with more writes
- * wins, and the arriving one wins a tie.
+ * Stores a migrated entry. It is the original, so it replaces the local entry. The manual does not
+ * say what happens if two nodes both considered an entry their own. Here the entry with more writes
+ * wins, and the arriving entry wins a tie.
  */
 export function storeMigrant(shard: Shard, migrant: Migrant): Partial<Shard> {
   if (isOutdated(shard, migrant)) return {};
@@ -181,9 +187,9 @@ function leavingFor({ leaving }: Shard, node: NodeId, what: OutgoingMigration): 
 }
 
 /**
- * Deletes handed-over entries, unless this node owns them again. With replication it keeps them as
- * replicas until the new owner assigns replicas, because they are the only other copy if the new
- * owner crashes now.
+ * Deletes handed-over entries, unless this node owns them again. With replication this node keeps
+ * them as replicas until the new owner assigns its own replicas. Otherwise a crash of the new owner
+ * would lose the only copy.
  */
 function forget(shard: Shard, aliases: readonly string[], owner: NodeId): Partial<Shard> {
   const foreign = aliases.filter((alias) => !isOwn(shard, alias));

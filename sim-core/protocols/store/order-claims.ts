@@ -13,7 +13,9 @@ import {
   UNTIL_ALL_WRITTEN,
 } from './order-claim-words.ts';
 
-/** A client's concurrent calls are ordered by their start. */
+/**
+ * Violated if a client's calls are executed in a different order from the one in which they began.
+ */
 export function programOrder(): Claim {
   return historyClaim(
     PROGRAM_ORDER,
@@ -50,7 +52,10 @@ function describeCall(call: HistoryOperation): string {
   return 'content' in call.args ? `${call.name} to ${getContent(call)}` : call.name;
 }
 
-/** Checked from the client's view: it writes one value, then another, and reads the first. */
+/**
+ * Violated if a client writes one value, then another, and reads the first. Uses only the client's
+ * requests and replies.
+ */
 export function overtaken(): Claim {
   return historyClaim(
     OVERTAKEN,
@@ -89,7 +94,7 @@ function getContent({ args }: HistoryOperation): string {
   return String(args['content']);
 }
 
-/** True if `one` is a write by the reader that was acknowledged before the read began. */
+/** True if the operation is the reader's own write, acknowledged before the read began. */
 function isOwnWrite(one: HistoryOperation, read: HistoryOperation): boolean {
   const isDone = one.outcome === 'ok' && one.ended < read.begun;
   return isDone && one.node === read.node && one.key === read.key && 'content' in one.args;

@@ -85,7 +85,7 @@ export function readerGetsAPair(readers: readonly string[]): Claim {
   };
 }
 
-/** Counts discarded reads too. */
+/** Counts the reads of the pair, whether accepted or discarded. */
 export function readings(): Measure {
   return eventCount(READINGS, (event) => getAcceptedPair(event) !== null || isDiscarded(event));
 }

@@ -1,5 +1,5 @@
 /**
- * Majority writes. The product does not have them. They stop two halves of a partitioned hive from
+ * Majority writes, which wrpme does not have. They stop two halves of a partitioned hive from
  * granting the same lock. A write is proposed to all other nodes under the entry's next version. A
  * node accepts each version once, from the first proposer. The write is executed and acknowledged
  * when a majority of the hive has accepted it. Any two majorities share a node, so at most one
@@ -61,7 +61,7 @@ export function countVote(shard: Shard, vote: Received<Replicated>): Partial<Sha
   return { voting: { proposed: counted, accepted } };
 }
 
-// A chosen write is executed like any other call.
+// Returns the facts of a chosen write, which is executed like any other call.
 
 export function chosenFacts(
   shard: Shard,
@@ -88,7 +88,9 @@ export function closeVote(shard: Shard, vote: Received<Replicated>): Partial<Sha
   return { voting: { proposed: proposed.filter((one) => one !== chosen), accepted } };
 }
 
-/** The followers have changed. Asks those that have not yet accepted each proposal. */
+/**
+ * Runs when the followers change. Resends each proposal to the followers that have not accepted it.
+ */
 export function askAgain(shard: Shard): readonly Outgoing[] {
   return (shard.voting?.proposed ?? []).flatMap(({ call, by }) => {
     return askForVotes(shard, call).filter(({ to }) => !by.includes(parseAddress(to).node));
@@ -102,7 +104,10 @@ export function dropProposals(shard: Shard): Partial<Shard> {
   return { voting: { proposed: kept, accepted } };
 }
 
-/** Rejects proposals whose version was chosen elsewhere for another write. Clients may retry. */
+/**
+ * Replies `try_again` to this node's proposals if another node chose a different write for the same
+ * version.
+ */
 export function rejectOthers(shard: Shard, migrant: Migrant): readonly ReplyEffect[] {
   if (isOutdated(shard, migrant)) return [];
   const others = (shard.voting?.proposed ?? []).filter(({ call }) => {

@@ -104,8 +104,8 @@ function without(shard: Shard, removal: Removal, peer: NodeId): Removal {
 }
 
 /**
- * Returns the next node not yet done. The call does not return to the first node, which may be
- * gone.
+ * Returns the next reachable node that has not executed the call. The call does not go back to the
+ * first node, which may have crashed.
  */
 function findNextNode({ successors, unreachable }: Shard, done: readonly NodeId[]): NodeId | null {
   const due = successors.find(({ node }) => !done.includes(node) && !unreachable.includes(node));

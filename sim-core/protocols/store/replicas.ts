@@ -1,8 +1,8 @@
 /**
- * Replication. An entry is stored on its owner and the owner's successors, on up to four nodes.
- * "The call will not successfully return until the data has been stored and fully replicated". The
- * owner executes a call immediately, and holds back any reply that reveals a version that one of
- * its followers does not have yet.
+ * Replication. An entry is stored on up to four nodes: its owner and the owner's successors, called
+ * followers. "The call will not successfully return until the data has been stored and fully
+ * replicated". The owner executes a call immediately. It holds back the reply until every follower
+ * has the version that the reply reveals.
  */
 import { hashToId, isOnArc } from '../../base/circle.ts';
 import { compareNames, type NodeId } from '../../base/names.ts';
@@ -34,8 +34,8 @@ export function replicate(shard: Shard, { alias }: StoreRequest): readonly Outgo
 }
 
 /**
- * Runs at the end of a check. Sends all entries to followers that lack one or know an outdated
- * range, and tells former followers to drop their replicas.
+ * Runs at the end of a neighbour check. Sends all entries to each follower that lacks an entry or
+ * has an outdated view of this node's range. Tells former followers to drop their replicas.
  */
 export function replicateAll(shard: Shard): readonly Outgoing[] {
   const own = Object.keys(shard.versions).filter((alias) => isOwn(shard, alias));
@@ -73,8 +73,8 @@ export function confirm(
 }
 
 /**
- * Forgets the followers' versions of a migrated entry, which may differ from theirs despite an
- * equal version. The node that sent it still has a replica.
+ * Forgets which version of a migrated entry the followers have, because their content may differ
+ * even if the version is equal. The node that sent the entry still has a replica.
  */
 export function forgetVersions(shard: Shard, { from, alias }: Received<Migrant>): Partial<Shard> {
   if (shard.replication === 1) return {};
@@ -115,7 +115,8 @@ export function dueReplies(shard: Shard): readonly Outgoing[] {
 }
 
 /**
- * Drops sent replies, and those for entries that another node now owns. Their outcome is unknown.
+ * Drops the held replies that were sent. Also drops those for entries that another node now owns,
+ * which leaves the outcome of these calls unknown.
  */
 export function dropReplies(shard: Shard): Partial<Shard> {
   const isMine = (alias: string) => shard.owns === null || isOwn(shard, alias);
@@ -147,8 +148,8 @@ export function storeReplicas(
 }
 
 /**
- * Sends newer entries back to an owner that lacks them. Such an owner took over from a crashed node
- * before it had its own replica.
+ * Sends newer entries back to an owner that lacks them. This happens if the owner took over from a
+ * crashed node before it had received a replica.
  */
 export function returnNewer(
   { copies }: Shard,
@@ -165,7 +166,8 @@ export function returnNewer(
 }
 
 /**
- * Does not confirm entries that this node considers its own. The sender has not heard of that yet.
+ * Acknowledges the replicas, except for entries that this node owns. The sender does not yet know
+ * about that change of owner.
  */
 export function confirmStored(shard: Shard, { entries, all }: Replicate): ReplyEffect {
   const kept = Object.entries(entries).filter(([alias]) => !isOwn(shard, alias));

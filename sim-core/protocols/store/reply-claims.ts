@@ -22,7 +22,10 @@ import {
   REJECTED_BY_OWN_PUT,
 } from './reply-claim-words.ts';
 
-/** Also used for the same mistake with a lock or a seat. */
+/**
+ * Violated if a client's put is rejected because of its own earlier put. The lock and seat claims
+ * reuse this check with their own descriptions.
+ */
 export function refusedByOwnPut(words: ClaimInfo = REJECTED_BY_OWN_PUT): Claim {
   return {
     ...words,
@@ -71,7 +74,8 @@ export function refusedByOwnPut(words: ClaimInfo = REJECTED_BY_OWN_PUT): Claim {
 }
 
 /**
- * A *believes* fact means that the client thinks the entry is its own. *noticed* means it is not.
+ * Violated if a client is wrong about who wrote the entry. A *believes* fact means that the client
+ * thinks it owns the entry, and a *noticed* fact that it thinks another client does.
  */
 export function clientKnowsInTheEnd(): Claim {
   return {
@@ -109,7 +113,10 @@ export function clientKnowsInTheEnd(): Claim {
   };
 }
 
-/** A retry is the same call with the same content, after a call that got no reply. */
+/**
+ * Violated if a retry is executed a second time and overwrites another client's write. A retry
+ * repeats a call that got no reply, with the same content.
+ */
 export function retryUndoesAnother(): Claim {
   return {
     ...RETRY_UNDOES_ANOTHER,
@@ -202,10 +209,10 @@ export function noReplyIsNoFailure(): Claim {
   };
 }
 
-/** The same check without causal links. It matches replies by request id. */
+/** The check of `noReplyIsNoFailure` without causal links. Matches replies by request id. */
 function monitorByRequest(): Monitor {
   const history = createHistoryRecorder();
-  /** True for each client and request that has had a reply. */
+  /** For each client and request, true once a reply has been delivered. */
   const answered = new Map<string, boolean>();
   let violation: Judgement | null = null;
   return {

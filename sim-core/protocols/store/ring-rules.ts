@@ -28,7 +28,7 @@ import type { Received, Reply } from './messages.ts';
 export type Ring = {
   readonly self: NodeId;
   readonly id: number;
-  /** Null while the node looks for one, and when it is the only node. */
+  /** Null while the node looks for a predecessor, and when it is the only node. */
   readonly predecessor: Peer | null;
   /** Nearest first. A node that loses the first continues with the next. */
   readonly successors: readonly Peer[];
@@ -135,8 +135,8 @@ export function isContact({ contacts }: Ring, { peer }: LinkChange): boolean {
 }
 
 /**
- * Moves to the next contact. A silent contact is dropped, unless it is the last. A contact that is
- * not in the ring yet is kept, because it may join later.
+ * Moves to the next contact. A contact that does not reply is dropped, unless it is the last. A
+ * contact that is not in the ring yet is kept, because it may join later.
  */
 export function nextContact({ contacts, heard }: Ring): Partial<Ring> {
   const [first = '', ...others] = contacts;
@@ -149,9 +149,10 @@ export function isLastContact({ contacts, heard }: Ring): boolean {
 }
 
 /**
- * Handles a reply from a node that is not in the ring either. If the contact forwarded the lookup,
- * a ring exists. Otherwise all nodes may have restarted at once. The first by name then starts the
- * ring, and the others wait for it.
+ * True if this node must wait for another node to start the ring. Applies when the reply to its
+ * lookup comes from a node that is not in the ring either. If the contact forwarded the lookup, a
+ * ring exists. Otherwise all nodes may have restarted at once, and the first by name starts the
+ * ring.
  */
 export function mustWait({ self, contacts }: Ring, { from }: Received<Reply>): boolean {
   return from !== contacts[0] || compareNames(from, self) < 0;
@@ -163,7 +164,10 @@ export function isIdTaken({ self, id }: Ring, heard: Successor | Neighbours): bo
   return [...before, ...heard.successors].some((peer) => peer.id === id && peer.node !== self);
 }
 
-/** A ring that has not noticed this node's crash still lists it as the first successor. */
+/**
+ * Adopts the successors from the lookup, except this node itself. A ring that has not noticed this
+ * node's crash still lists it as the first successor.
+ */
 export function join({ self }: Ring, { successors }: Successor): Partial<Ring> {
   return { successors: successors.filter(({ node }) => node !== self), lost: [] };
 }
@@ -172,15 +176,18 @@ export function notifySuccessor({ id, successors }: Ring): readonly Outgoing[] {
   return successors.slice(0, 1).map(({ node }) => toRing(node, 'notify', id));
 }
 
-/** Probes the predecessor, unless it has been heard from. A predecessor also sends `notify`. */
+/**
+ * Probes the predecessor, unless it has been heard from since the last check, for example through
+ * its `notify`.
+ */
 export function checkPredecessor({ id, predecessor, heard }: Ring): readonly Outgoing[] {
   if (predecessor === null || heard.includes(predecessor.node)) return [];
   return [toRing(predecessor.node, 'check_predecessor', id)];
 }
 
 /**
- * The new node inherits its successor's old predecessor, or the successor itself if that was alone.
- * A successor that has lost its predecessor cannot provide one.
+ * True if the successor's reply gives the new node a predecessor: the successor's old predecessor,
+ * or the successor itself if it was alone. False if the successor has lost its predecessor.
  */
 export function findsPredecessor({ self }: Ring, { predecessor, successors }: Neighbours): boolean {
   return predecessor === null ? successors.length === 0 : predecessor.node !== self;
@@ -250,7 +257,10 @@ export function notify(ring: Ring, { from, id }: Received<Notify>): Partial<Ring
   return { predecessor: peer, successors, calm: 0, ...heardFrom(ring, from) };
 }
 
-/** A node that considers this node its predecessor may be a better successor. */
+/**
+ * True if the other node, which considers this node its predecessor, is closer than the current
+ * successor.
+ */
 export function isBetterSuccessor(
   { id, successors }: Ring,
   other: { readonly id: number },
@@ -368,8 +378,9 @@ export function pull({ id, predecessor, successors: [next] }: Ring): PartCall {
 }
 
 /**
- * Copies the range before other nodes know about this node. The successor holds nothing between
- * itself and its own predecessor, so its entries in this range are exactly the new node's.
+ * Copies the range before other nodes know about this node. The requested range runs from the
+ * successor round the ring to this node. The successor's entries in that range are exactly those
+ * that this node will own.
  */
 export function copy({ id, successors: [next] }: Ring): PartCall {
   const range = { after: next?.id ?? id, upto: id };

@@ -41,7 +41,10 @@ import type { Received, Reply } from './messages.ts';
 import * as rules from './ring-rules.ts';
 
 export interface RingSettings extends rules.RingOptions {
-  /** True if a new node fetches its entries before it announces itself (quasardb 2). */
+  /**
+   * True if a new node fetches its entries before it announces itself, as in version 2 of quasardb
+   * (wrpme's later name).
+   */
   readonly copiesFirst: boolean;
   /** True if the node will be stopped during the run. */
   readonly leaves: boolean;

@@ -9,7 +9,9 @@ import type { Fact } from '../../kernel/facts.ts';
 import type { Received, Reply, StoreError, StoreRequest } from './messages.ts';
 import { getStream, openStream, type StreamInfo } from './streaming.ts';
 
-/** An entry. Its version counts the writes to its alias. The product has no such number. */
+/**
+ * An entry. Its version counts the writes to its alias (key). wrpme itself has no version numbers.
+ */
 export type Entry = { readonly content: string; readonly version: number };
 
 /** Initial values by alias. */
@@ -24,7 +26,10 @@ export type Server = {
   readonly versions: { readonly [alias: string]: number };
   /** The reply to the current call. It is sent once the entries are on disk. */
   readonly answer: ReplyPayload | null;
-  /** With limited memory, the entries in memory. The most recently used is last. */
+  /**
+   * Aliases of the entries that are in memory, most recently used last. Only set if memory is
+   * limited.
+   */
   readonly resident?: readonly string[];
   /** With expiry, the lifetime given by the most recent expiring put. */
   readonly lasts?: Micros;
@@ -82,7 +87,7 @@ function compareAndSwap(
   return matches ? { ...original, becomes: content } : { ...original, error: 'unmatched_content' };
 }
 
-/** Since 1.0.0. It is one atomic step, so no other call can change the entry in between. */
+/** `remove_if`, added in version 1.0.0. Compares and removes in one atomic step. */
 function removeIf(entry: Entry, comparand: string): CallEffect {
   return entry.content === comparand ? { becomes: null } : { error: 'unmatched_content' };
 }

@@ -1,6 +1,6 @@
 /**
- * Nested locking: a function that holds a lock calls another that also acquires it. The example
- * comes from the decision record:
+ * Nested locking: a function holds a lock and calls a second function, which acquires the same
+ * lock. The example comes from FlowKit's decision record:
  *
  *     with lock:
  *         print("Got the lock once.")

@@ -21,7 +21,7 @@ export function parseSequences(table: string): readonly Sequence[] {
 
 /**
  * `RWLock` results. The columns are the call, `rwlock` and `writers_waiting`, and the state of the
- * threads. *Stuck* means that no call that a correct program could still make frees the waiters.
+ * threads. *Stuck* means that a correct program has no call left that would free the waiters.
  */
 export const RWLOCK_ANSWERS = `
   two readers share

@@ -48,7 +48,9 @@ export function post(alias: string, letter: string, start: Micros): Part {
   });
 }
 
-/** The calls that empty the box: one call, or two with time for reading in between. */
+/**
+ * The calls that empty the box: one call, or two calls between which the owner reads the letters.
+ */
 export type EmptyStrategy = 'get_update' | 'get_remove' | 'get, update' | 'get, remove_if';
 
 export function empty(

@@ -48,7 +48,10 @@ export const untilTheyMatch: PairProtocol = {
   },
 };
 
-/** Plausible but wrong. The version is unchanged during a round as well as between rounds. */
+/**
+ * Plausible but wrong. The version changes only at the end of a round, so a reader can see the same
+ * version before and after a half-written pair.
+ */
 export const versionLast: PairProtocol = {
   contents: (first) => ({ ...naive.contents(first), version: '0' }),
   writes: (content, n) => [

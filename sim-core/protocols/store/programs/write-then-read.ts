@@ -15,7 +15,7 @@ import { invoke, isOk } from './calls.ts';
 export type Write =
   | { readonly type: 'put' }
   | { readonly type: 'update' }
-  /** Replaces only this content with the client's own. */
+  /** Writes only if the entry holds `comparand`. */
   | { readonly type: 'compare_and_swap'; readonly comparand: string }
   /** Reads first, and uses that value as the comparand. */
   | { readonly type: 'get, then compare_and_swap' };
