@@ -80,7 +80,10 @@ export function eagerRedisReplies(machines: readonly string[]): readonly string[
  */
 export const POLL_ONCE = { 'job/poll': 1, 'job/poll2': 1 };
 
-/** Limits every poller to one poll, for buggy variants in which some would poll forever. */
+/**
+ * Limits every poller to one poll. In the buggy variants, some pollers would otherwise poll
+ * forever.
+ */
 export function withSinglePoll(config: MinimalModel): MinimalModel {
   const timeouts = Object.fromEntries((config.whenIdle ?? []).map((timer) => [timer, 1]));
   return minimalModel(config, { budgets: { timeouts } });

@@ -1,4 +1,4 @@
-/** Formatting of intervals between events. Queries last for seconds. */
+/** Formatting of intervals between events, which can last for seconds in these lessons. */
 import { formatGap } from '../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 

@@ -1,6 +1,7 @@
 /**
- * Exhaustive interleavings of each race in the family, in minimal form and on the lesson's own
- * servers. Some interleaving must trigger the bug, and none may break the fixed variant.
+ * Exhaustive interleavings of each race in the family. Each race is reduced to a few moves and runs
+ * on the lesson's own servers. Some interleaving must trigger the bug, and none may break the fixed
+ * variant.
  */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../sim-core/base/time.ts';
@@ -82,7 +83,10 @@ function threeServers(variant) {
   return servers.map((name) => raftServer(name, options));
 }
 
-/** S3 times out and campaigns twice. The others do not time out, which is a timing assumption. */
+/**
+ * Returns a race in which S3 times out and campaigns twice. The race assumes that the other servers
+ * do not time out.
+ */
 function disruption(story, before, breaks, fixes) {
   return {
     race: `S3 campaigns, in story ${story}`,
@@ -165,7 +169,7 @@ const RACES = [
     cures: ['by-the-log'],
   },
   {
-    race: 'the old leader serves a read of a value that a new one has overwritten',
+    race: 'the old leader serves a read after a new leader has overwritten the value',
     lesson: 'stale-read',
     moves: [
       campaigns('S2'),
@@ -178,7 +182,7 @@ const RACES = [
     cures: ['read-index'],
   },
   {
-    race: 'a new leader serves a read of a value that the old one has written',
+    race: 'a new leader serves a read of a value that the old leader wrote',
     lesson: 'stale-read',
     moves: [writes('S1', 'B#1'), campaigns('S2'), reads('S2', 'A#1')],
     breaks: { local: 'Reads' },
@@ -193,7 +197,7 @@ const RACES = [
     cures: ['read-index'],
   },
   {
-    race: 'the old leader serves a read after a new one has served one',
+    race: 'the old leader serves a read after a new leader has served a read',
     lesson: 'stale-read',
     before: [...WITH_LEADER, [writes('S1', 'B#1'), ['S2']]],
     moves: [campaigns('S2'), reads('S2', 'A#1'), reads('S1', 'A#2')],
@@ -266,8 +270,8 @@ const RACES = [
     cures: ['repaired', 'joint-consensus'],
   },
   disruption(0, [], ['plain', REFUSED, BY_LOGS], ['pre-vote']),
-  // PreVote by logs alone would also have to assume that S3 does not campaign once it has caught
-  // up.
+  // PreVote that only compares logs is omitted. It is a fix here only if S3 does not campaign after
+  // catching up.
   disruption(1, [[writes('S1', 'A#1'), WITHOUT_S3]], ['plain', REFUSED], ['pre-vote']),
   disruption(2, REMOVED, ['plain', BY_LOGS], [REFUSED, 'pre-vote']),
   disruption(3, REMOVED, ['plain'], [REFUSED, BY_LOGS, 'pre-vote']),

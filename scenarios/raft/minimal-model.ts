@@ -1,7 +1,8 @@
 /**
  * Minimal models of the Raft lessons: a lesson's servers with a workload small enough for model
- * checking. Datagrams need no explicit faults. A lost or partitioned message is equivalent to one
- * that has not arrived yet, and a permanently crashed server to one that has received nothing.
+ * checking. Datagrams need no explicit faults. A lost or partitioned message is equivalent to a
+ * message that has not arrived yet. A permanently crashed server is equivalent to a server that
+ * receives nothing.
  */
 import type { Json } from '../../sim-core/base/json.ts';
 import type { NodeId } from '../../sim-core/base/names.ts';
@@ -92,8 +93,9 @@ export function disconnected(one: NodeId, other: NodeId): readonly string[] {
 }
 
 /**
- * S1 campaigns and accepts a write, and S2 campaigns, each at any point. To keep the model small,
- * S1 asks only S2 for its vote, S2 asks only S3, and S1 learns of its successor only from replies.
+ * Limits for a change of leader. S1 campaigns and accepts a write, and S2 campaigns, each at any
+ * point. To keep the model small, S1 asks only S2 for its vote, S2 asks only S3, and S1 learns of
+ * its successor only from replies.
  */
 export const SUCCESSION = {
   clients: [writesOnce('A', 'S1')],

@@ -49,8 +49,8 @@ export const scenario: Scenario = {
 };
 
 /**
- * Minimal model in which each user polls twice. The owner may crash at any time, so with a row it
- * may crash after computing the result.
+ * Minimal model in which each user polls twice. The owner may crash at any time, even after
+ * computing the result. So `paid-twice` is not checked when a row's owner crashes.
  */
 function boundedModel(variant: string): MinimalModel {
   const budgets = { timeouts: { 'analyst/poll': 2, 'colleague/poll': 2 } };

@@ -63,8 +63,8 @@ function build(variant: string): Cluster {
 }
 
 /**
- * Minimal model without broken connections. Without elapsed time, a query could be cancelled before
- * it is stored.
+ * Minimal model without broken connections. It omits `failed-though-there`, because without elapsed
+ * time a query could be cancelled before it is stored.
  */
 function buildMinimalModel(variant: string): MinimalModel {
   const timeouts = { ...POLL_ONCE, 'colleague/poll': 1 };

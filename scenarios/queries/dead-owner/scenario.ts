@@ -42,7 +42,7 @@ function build(variant: string): Cluster {
   const queries = { Q: query(forSeconds(2, 3)), P: query(forSeconds(5, 6)) };
   const options = { queries, lease, ifNotExists: isNumbered };
   const tidy = resetsAtStartup ? [step('tidy', '', 0, 10)] : [];
-  // B is also slow. Its lease on P expires while it is paused, and A computes P again.
+  // In the lease variant, B is paused. Its lease on P expires meanwhile, and A computes P again.
   const slow = isNumbered ? [at(ms(2000), pause('B')), at(ms(4600), resume('B'))] : [];
   const also = isNumbered ? [step('store', 'P', 1000, 1600)] : [];
   return {

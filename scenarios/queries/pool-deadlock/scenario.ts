@@ -37,7 +37,7 @@ export const scenario: Scenario = {
   },
 };
 
-/** @param all the queries that need D. The last is used only with the extra thread. */
+/** @param dependentNames the queries that need D. Only the extra-thread variant uses the last. */
 function build(variant: string, threads: number, all: readonly string[]): Cluster {
   const variantConfig = lookUp(CONFIGS, variant);
   const { more, stores } = variantConfig;

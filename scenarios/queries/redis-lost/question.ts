@@ -8,9 +8,7 @@ const DONE = { kind: 'fact', type: 'executed', data: { request: 'Q' } } as const
 
 const WHEN_B_ASKED = { title: 'Time of B’s request, relative to A finishing', unit: 'ms' } as const;
 
-/**
- * The reason that B cannot see A's running query, for the variants in which A is still running it.
- */
+/** Reasons why B cannot see A's query, for the variants in which A is still running the query. */
 const NOT_LISTED: Readonly<Record<string, string>> = {
   flushed: 'The registry was empty after the restart',
   'failed-over': 'The replica that took over had no record of Q',

@@ -1,4 +1,4 @@
-/** Question: how much database work do five users cause who want the same result? */
+/** Question: five users want the same result. How much work does the database do? */
 import { prose, type Question } from '../../vocabulary.ts';
 
 /** Possible numbers of executions: once in total, once per process or once per user. */

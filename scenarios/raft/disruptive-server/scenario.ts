@@ -1,7 +1,7 @@
 /**
  * Disruptive server scenario. S1 has the shortest timeouts and becomes leader. S3 loses contact
- * with it, through a temporary partition or because an operator removes it. With a log that is or
- * is not up to date, that makes four cases. The other servers suffer no faults.
+ * with S1, through a temporary partition or because an operator removes S3. Either way, S3's log
+ * may be up to date or behind, so there are four cases. The other servers suffer no faults.
  */
 import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';

@@ -1,5 +1,5 @@
 /**
- * Jobs scenario. W1 is paused in the middle of a job. The Master gives up on it, and W2 gets the
+ * Jobs scenario. W1 is paused in the middle of a job. The Master gives up on W1, and W2 gets the
  * job. The variants differ in what the log records.
  */
 import { ratio } from '../../../sim-core/base/integers.ts';

@@ -35,8 +35,8 @@ import { CHAIN, smallCluster, threeServers } from '../minimal-model.ts';
 
 interface VariantConfig extends Pick<RaftOptions, 'stepsDownWithoutQuorum' | 'preVote'> {
   /**
-   * S1's election timeout, which makes it the first candidate. With PreVote it needs more time to
-   * win.
+   * S1's election timeout, short enough to make S1 the first candidate. With PreVote, S1 needs more
+   * time to win and so starts earlier.
    */
   readonly first: Range;
 }

@@ -9,7 +9,7 @@ import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabular
 import { raftThesis, safe } from '../safe.ts';
 
 const secondPartition = { kind: 'partition', nth: 2 } as const;
-/** The first heal came when the second partition started. */
+/** The final heal. The first heal only ends the first partition when the second one starts. */
 const healed = { kind: 'heal', nth: 2 } as const;
 
 const firstChange: Beat = {

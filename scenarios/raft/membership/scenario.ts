@@ -114,7 +114,7 @@ function build(variant: string, parameters: Parameters): Cluster {
 
 /**
  * Minimal model: the two operators, no client and no partition. S1 leads, then S2, and then S1
- * campaigns again. Omitted are messages between S1 and S3, each leader's entries for the other, and
+ * campaigns again. The model omits messages between S1 and S3, entries sent between S1 and S2, and
  * replies to operators.
  */
 function buildMinimalModel(variant: string): MinimalModel {

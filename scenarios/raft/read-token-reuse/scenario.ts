@@ -90,8 +90,8 @@ function build(variant: string, { patience = 320 }: Parameters): Cluster {
 
 /**
  * Minimal model. A and B read at the old leader, and C writes at the new one. A gets no reply and
- * retries once. A heartbeat triggers the second confirmation of its first round. No client follows
- * a leader hint.
+ * retries once. A heartbeat makes a follower confirm the round of A's first attempt a second time.
+ * No client follows a leader hint.
  */
 function buildMinimalModel(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), {

@@ -137,8 +137,8 @@ function build(variant: string, parameters: Parameters): Cluster {
 
 /**
  * Minimal model. One write reaches only S1 and S2. S2 crashes at any point and restarts, and S3
- * campaigns twice. An empty disk also loses the vote, and only timing prevents a late request from
- * getting it again.
+ * campaigns twice. With an empty disk, S2 also forgets its vote, and only timing prevents a second
+ * vote in that term. So that variant omits Election Safety and Log Matching.
  */
 function buildMinimalModel(variant: string): MinimalModel {
   const { disk = null, options = {} } = VARIANTS[variant] ?? {};

@@ -103,9 +103,9 @@ function build(variant: string, parameters: Parameters): Cluster {
 }
 
 /**
- * Minimal model. The servers take a snapshot after each entry. A heartbeat sends it to S3, where it
- * may arrive after the next entry. No server rejoins, so PreVote is off. No command is retried, so
- * sessions are not checked.
+ * Minimal model. The servers take a snapshot after each entry. A heartbeat sends the snapshot to
+ * S3, where it may arrive after the next entry. No server rejoins, so PreVote is off. No command is
+ * retried, so sessions are not checked.
  */
 function buildMinimalModel(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), {

@@ -75,8 +75,8 @@ function entries(first: number, last: number): string {
 }
 
 /**
- * Returns the first AppendEntries that carries only entries the receiver has, and ends before its
- * log does.
+ * Returns the first overtaken AppendEntries: the receiver already has all its entries, and later
+ * entries too.
  */
 function findOvertaken(run: RunHistory): TraceEvent | null {
   const arrived = run.all({ kind: 'deliver', type: 'AppendEntries' });

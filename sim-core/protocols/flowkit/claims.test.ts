@@ -29,7 +29,7 @@ describe('a user', () => {
     expect(verdictText(waitsForEver(), gets('C'), ends('C', 'ok'))).toBe('1 request, completed.');
   });
 
-  it('who gets an error has it quoted in the verdict', () => {
+  it('has its error quoted in the verdict', () => {
     const failed = ends('program', 'fail', 'ConnectionError: Connection closed by server.');
     expect(verdictText(errorForAResult(), gets('program'), failed)).toBe(
       'A got the error “ConnectionError: Connection closed by server”.',

@@ -100,7 +100,7 @@ export function waitsForEver(operations: readonly string[] = ['get']): Claim {
   };
 }
 
-/** Detects a `get` that ran the query's SQL itself while the table was being created. */
+/** Violated if a `get` runs the query's SQL itself although the query was already submitted. */
 export function returnedWithoutResult(): Claim {
   return firstBreach(RETURNED_WITHOUT_RESULT, 'A user got the result', () => {
     const submitted = new Map<string, TraceEvent>();

@@ -12,7 +12,7 @@ import {
   TWO_JOBS,
 } from './http-claim-words.ts';
 
-/** The client's program ends its `get` operation with the response that it received. */
+/** Holds once a client gets its result, which ends the client's `get` operation with `ok`. */
 export function clientHasTheResult(): Claim {
   const observer = statelessObserver(['end'], ({ kind, type, why, node, index }) => {
     if (kind !== 'end' || type !== 'get' || why !== 'ok') return null;

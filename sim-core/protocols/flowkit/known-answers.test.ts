@@ -50,8 +50,8 @@ describe('in Redis', () => {
 
   it.each(parseSequences(SEQUENCES))('$name', ({ steps }) => {
     const initialised = new Set();
-    // The flag is false for commands whose replies the table omits: creating a machine object, and
-    // faults.
+    // Each item is [client, command, isChecked]. The table omits the replies to faults and to the
+    // command that creates a machine object, so those are not checked.
     const commands = steps.flatMap(([step]) => {
       if (FAULTS[step]) return FAULTS[step].map((one) => ['fault', one, false]);
       const [who, event] = step.split(' ');

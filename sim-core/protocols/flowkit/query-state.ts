@@ -40,7 +40,7 @@ export const TRANSITIONS: Readonly<Record<QueryEvent, StateTransitions>> = {
   finish_resetting: { resetting: 'known' },
 };
 
-/** The events, in the order in which a machine object writes them to Redis. */
+/** The events, in the order in which FlowKit writes their transitions to Redis. */
 export const EVENTS: readonly QueryEvent[] = [
   ...(['queue', 'execute', 'error', 'finish', 'cancel', 'reset', 'finish_resetting'] as const),
 ];

@@ -1,7 +1,8 @@
 /**
- * The query state machine in Redis (Finist). Each event is one script that reads the state, looks
- * up the next state and writes it. The reply contains the state and says whether this call changed
- * it. The caller that changed it does the work.
+ * The query state machine in Redis, as FlowKit's state machine library (Finist) implements it. Each
+ * event is one script that reads the state, looks up the next state and writes it. The reply
+ * contains the state and says whether this call changed it. The caller that changed the state does
+ * the work.
  *
  * FlowKit also stores the transition table in Redis, with one command per transition.
  * `queries/half-built-machine` models that. All other lessons keep the table in code.
@@ -51,7 +52,8 @@ function eventScript(
 ): Scripts[string] {
   return (call, [query = ''], [number = '', lease = '']) => {
     const key = stateKey(query);
-    // A process that submits a query has just created its machine object, which writes `known`.
+    // A process that submits a query has just created a QueryStateMachine object, which writes
+    // `known`.
     if (event === 'queue' && !isInRedis) call({ type: 'SETNX', key, value: 'known' });
     const state = call({ type: 'GET', key }) as QueryState | null;
     if (state === null) return MISSING_STATE_ERROR;
@@ -87,7 +89,8 @@ const tidy: Scripts[string] = (call, queries) => {
 };
 
 /**
- * Reads the state. Like creating a machine object, this first writes `known` if there is no state.
+ * Reads the state. Like creating a QueryStateMachine object, this first writes `known` if there is
+ * no state.
  */
 const look: Scripts[string] = (call, [query = '']) => {
   const key = stateKey(query);

@@ -114,7 +114,7 @@ function hasNext(server: Server, finished: ActionFinished): boolean {
   return isRunFinished(server, finished) && server.waiting.length > 0;
 }
 
-/** Called only if an action is waiting. */
+/** Returns the first waiting action. Called only if an action is waiting. */
 function next({ waiting: [first] }: Server): Open {
   return first ?? { part: 'action', key: '' };
 }

@@ -9,8 +9,8 @@ import type { StatementRequest, LinkChange, QueryFinished } from './messages.ts'
 
 export type Postgres = {
   /**
-   * The uncommitted session that created each table or row, by name. '' means that it is committed
-   * and visible to all.
+   * For each table or row, by name, the session that created it and has not committed yet. '' means
+   * that it is committed and visible to all.
    */
   readonly tables: Creators;
   readonly rows: Creators;
@@ -188,7 +188,7 @@ export function isDuplicate({ heard }: Postgres, statement: StatementRequest): b
   return statementNumber(statement) <= (heard[statement.from] ?? 0);
 }
 
-/** `A.12` is A's twelfth statement. */
+/** Returns the number in a request id. `A.12` is A's twelfth statement. */
 function statementNumber({ request }: StatementRequest): number {
   return Number(request.slice(request.lastIndexOf('.') + 1));
 }

@@ -26,7 +26,7 @@ import type { TimestampedInput } from './time.ts';
 export interface Applier {
   /** Returns the state after all committed entries are applied. */
   apply(server: Server, input?: TimestampedInput): Partial<Server>;
-  /** Returns the facts that describe `apply`. Must be called before it. */
+  /** Returns the facts that describe `apply`. Must be called before `apply`. */
   applies(server: Server, input?: TimestampedInput): readonly Fact[];
   /**
    * Returns the replies to the clients that wait for this leader. Must be called before `apply`.
@@ -39,7 +39,7 @@ export interface Applier {
 }
 
 export interface ApplierRules extends SessionRules {
-  /** Emits the state after each entry. Set where the states of servers could diverge. */
+  /** Emits the state after each entry. Enabled if the servers' states could diverge. */
   readonly emitsStates: boolean;
 }
 
@@ -152,7 +152,8 @@ function noEffect(after: ReplicatedState, response: Json): ApplyOutcome {
 }
 
 /**
- * Returns the replies for an applied entry. A joint change gets its reply with its second entry.
+ * Returns the replies for an applied entry. A joint change is acknowledged only when its second
+ * entry is applied.
  */
 function getReplies(server: Server, { index, entry, done, response }: Step): readonly Outgoing[] {
   const { waiting, self } = server;

@@ -257,7 +257,10 @@ function gaveUp(): End {
   return { outcome: 'info', error: 'gave up' };
 }
 
-/** Only an invalid change has definitely failed. The outcome of other rejections is unknown. */
+/**
+ * Ends a rejected operation. Only an invalid change has definitely failed. The outcome of other
+ * rejections is unknown.
+ */
 function rejected(_client: Client, { status, response }: ClientReply): End {
   if (status === 'REFUSED') return { outcome: 'fail', error: String(response) };
   return { outcome: 'info', error: status };
@@ -305,8 +308,9 @@ function isSessionReply(context: Client, { request }: Input): boolean {
 }
 
 /**
- * Accepts the reply to any registration attempt, because each may take longer than the timeout. The
- * only other request with a negative number is KeepAlive, whose response is null.
+ * True for a successful reply to any registration attempt, because a reply may arrive after its
+ * attempt has timed out. The only other request with a negative sequence number is KeepAlive, whose
+ * response is null.
  */
 function isRegistered({ self }: Client, { status, response, request }: Input): boolean {
   return status === 'OK' && response !== null && request.startsWith(`${self}#-`);

@@ -106,7 +106,7 @@ export function changeOne(
   return differing.length > 1 ? reject('more-than-one-voter') : ok(after);
 }
 
-/** Starts a joint change of any size. Both majorities are needed until it is left. */
+/** Starts a joint change of any size. Both majorities are needed until `leaveJoint`. */
 export function enterJoint(
   before: Configuration,
   changes: readonly Change[],

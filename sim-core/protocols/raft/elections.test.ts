@@ -89,7 +89,11 @@ describe('a server may campaign', () => {
       { configuration: demoted, first: without, log: [change] },
     ],
     [false, 'not if it knows no members', { configuration: createConfiguration([]) }],
-    [true, 'while committing its removal may need it', { configuration: without, log: [change] }],
+    [
+      true,
+      'while it may be needed to commit its own removal',
+      { configuration: without, log: [change] },
+    ],
     [true, 'while it is about to be a learner', { configuration: demoted, log: [change] }],
     [
       false,

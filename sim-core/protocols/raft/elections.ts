@@ -24,8 +24,8 @@ import type { Server } from './server.ts';
 
 /**
  * True if the server may start an election. Learners and servers outside the configuration may not.
- * A removed voter still may until its removal is committed, because the commit may need it (thesis,
- * section 4.2.2).
+ * A removed voter still may until its removal is committed, because that commit may need this
+ * server as leader (thesis, section 4.2.2).
  */
 export function canCampaign(server: Server): boolean {
   const { configuration, self } = server;
@@ -144,8 +144,8 @@ function hasRecentLeader({ led, leaderId, self }: Server): boolean {
 }
 
 /**
- * A server with a recent leader does not even adopt the candidate's term, unless the election is a
- * leadership transfer.
+ * True if the server ignores a vote request because it has a recent leader. It does not even adopt
+ * the candidate's term. A leadership transfer is exempt.
  */
 export function ignoresVote(server: Server, { leadershipTransfer }: RequestVote): boolean {
   return hasRecentLeader(server) && leadershipTransfer !== true;
@@ -210,7 +210,10 @@ export function campaignForTransfer({ currentTerm }: Server): Partial<Server> {
   return { transferTerm: currentTerm + 1 };
 }
 
-/** The target may have stopped being a voter since the leader sent TimeoutNow. */
+/**
+ * True if TimeoutNow is from the current term and the server may campaign. The server may have
+ * stopped being a voter since the message was sent.
+ */
 export function acceptsTimeoutNow(server: Server, { term }: TimeoutNow): boolean {
   return term === server.currentTerm && canCampaign(server);
 }

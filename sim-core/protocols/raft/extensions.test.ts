@@ -233,7 +233,7 @@ describe('a server that restarts after a torn write', () => {
     expect(new Set(withSnapshot.map(({ currentTerm }) => currentTerm))).toEqual(new Set([2]));
   });
 
-  it('discards the entries that the snapshot was to replace', () => {
+  it('discards the entries that the snapshot was meant to replace', () => {
     const contents = { lastIndex: 2, lastTerm: 2, state: 'x', sessions: {}, clock: 0 };
     const snapshot = { ...contents, configuration: createConfiguration(['S1', 'S2', 'S3']) };
     const disk = { currentTerm: 2, votedFor: null, snapshot, log: [1, 1, 1].map(entry) };

@@ -82,8 +82,9 @@ export interface RaftOptions {
   /** The initial voters. The other servers start without a configuration. Default: all servers. */
   readonly members?: readonly NodeId[];
   /**
-   * As in etcd, a removed server receives the entry that removes it, but does not learn that it is
-   * committed. Default: false, so it receives nothing more (thesis, 4.2.3).
+   * If true, a removed server receives the entry that removes it, as in etcd, but does not learn
+   * that the entry is committed. Default: false, so the server receives nothing more (thesis,
+   * 4.2.3).
    */
   readonly tellsRemoved?: boolean;
   /** New voters catch up before they vote (thesis, 4.2.1). Default: true. */
@@ -177,8 +178,8 @@ const WITH_SNAPSHOT = {
 };
 
 /**
- * Every input that may append an entry reads the monotonic clock, with which leaders timestamp
- * entries.
+ * Declares that every input that may append an entry reads the monotonic clock. Leaders timestamp
+ * entries with that clock.
  */
 const STEADY = Object.fromEntries(TIMESTAMPED_INPUTS.map((type) => [type, ['steady'] as const]));
 

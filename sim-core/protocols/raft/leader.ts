@@ -104,7 +104,10 @@ function commit({ applying, commitment }: Settings) {
   ];
 }
 
-/** Most replies carry no new information, and cause neither an update nor a fact. */
+/**
+ * Handles AppendEntriesReply. Most replies carry no new information, and cause neither an update
+ * nor a fact.
+ */
 function appendEntriesReply(settings: Settings) {
   const record = recordReply(settings);
   const isHeard = countsRounds(settings) ? replication.isCurrentTerm : replication.isFirstReply;
@@ -121,7 +124,7 @@ function appendEntriesReply(settings: Settings) {
   ];
 }
 
-/** Any reply shows that its sender is up and follows no later leader. */
+/** Records any reply, because it shows that its sender is up and follows no later leader. */
 function recordReply(settings: Settings) {
   return [
     ...(settings.stepsDownWithoutQuorum ? [update(replication.noteReply)] : []),
@@ -161,7 +164,10 @@ function redirectDuringTransfer({ transfers }: Settings) {
   return transfers ? [redirect] : [];
 }
 
-/** Each retry starts its own session. Unused sessions expire. */
+/**
+ * Handles RegisterClient and KeepAlive. Each retry of a registration starts its own session, and
+ * unused sessions expire.
+ */
 function sessionCalls(settings: Settings) {
   const append = [...stamp(settings), update(replication.appendCommand), ...replicate(settings)];
   const taken = [...redirectDuringTransfer(settings), { actions: append }];

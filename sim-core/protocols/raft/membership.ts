@@ -122,7 +122,7 @@ export function startCatchUp(server: Server): Partial<Server> {
 }
 
 /**
- * Forgets the progress of those given servers that are not members. A former member may have a new
+ * Forgets the progress of each given server that is not a member. A former member may have a new
  * disk by now.
  */
 function forgetNonMembers(
@@ -156,7 +156,10 @@ export function isRoundOver(server: Server): boolean {
   return catchUp.until <= minMatchIndex(server, catchUp.servers);
 }
 
-/** The last round must be short, or the new voters would stall the cluster. */
+/**
+ * Starts the next catch-up round. Slowness matters only in the last round, which must be short or
+ * the new voters would stall the cluster.
+ */
 export function nextRound(server: Server): Partial<Server> {
   return updateCatchUp(server, ({ round, isSlow, ...catchUp }) => {
     const isLast = round === ROUNDS;

@@ -127,8 +127,8 @@ export type Conflict = {
   /** The term of the follower's entry at that index, or null if it has none. */
   readonly conflictTerm: number | null;
   /**
-   * The first index of that term in the follower's log, or one past its last index if it has no
-   * entry there.
+   * The first index of that term in the follower's log. If the follower has no entry at
+   * `prevLogIndex`, the index after its last entry.
    */
   readonly conflictIndex: number;
 };

@@ -8,7 +8,7 @@ import { raftServer, register } from './index.ts';
 import { startLeader, sentBy } from './testing/one-server.ts';
 
 it.each(['logs', 'full'] as const)(
-  'elects a server with PreVote (%s) by the vote of one without',
+  'a server with PreVote (%s) wins with the vote of a server without it',
   (preVote) => {
     const servers = ['S1', 'S2', 'S3'];
     const times = { electionTimeout: { low: ms(150), high: ms(300) }, heartbeat: ms(50) };

@@ -142,7 +142,8 @@ function assignToRound(
 }
 
 /**
- * Any reply from this term counts, even a rejection, because its sender follows no later leader.
+ * Records that a server has acknowledged a round. Any reply from this term counts, even a
+ * rejection, because its sender follows no later leader.
  */
 export function acknowledge(
   { reading = NO_READS }: Server,
@@ -234,7 +235,8 @@ export function leaseTimer({ reading = NO_READS }: Server): KeyedTimer {
 }
 
 /**
- * Ignores the timer if a majority has acknowledged a later round, or if it is from an earlier term.
+ * Handles a round's lease timer. Ignores it if a majority has acknowledged a later round, or if the
+ * timer is from an earlier term.
  */
 export function endLease(
   server: Server,
@@ -250,7 +252,10 @@ export function endAllLeases({ reading }: Server): Partial<Server> {
   return reading === undefined ? {} : { reading: { ...reading, isLeased: false, handsOver: true } };
 }
 
-/** A round whose timer has been reused gives no lease, because its expiry would go unnoticed. */
+/**
+ * True if the leader holds a lease. A round whose timer has been reused gives no lease, because its
+ * expiry would go unnoticed.
+ */
 function hasLease(server: Server): boolean {
   const { round, ended, handsOver } = server.reading ?? NO_READS;
   return !handsOver && Math.max(ended, round - LEASE_TIMERS) < quorumRound(server);
@@ -294,7 +299,8 @@ export function readLocally(server: Server, query: Json, evaluate: QueryFunction
 // Follower reads.
 
 /**
- * A client has one query in flight. For a retry, the follower requests a read index under a new id.
+ * Queues a client's query in place of that client's previous query. For a retry, the follower
+ * requests a read index under a new id.
  */
 export function queueFollowerRead(
   { followerReads = [] }: Server,

@@ -33,11 +33,11 @@ function getEntriesOfRemoved(tellsRemoved: boolean) {
   return appended.filter(({ node }) => node === 'S3').map(({ data }) => data);
 }
 
-it('does not receive the entry that removes it', () => {
+it('a removed server does not receive the entry that removes it', () => {
   expect(getEntriesOfRemoved(false)).toMatchObject([{ index: 1, command: null }]);
 });
 
-it('receives it with tellsRemoved, but does not learn that it is committed', () => {
+it('with tellsRemoved, it receives the entry but not the news of its commit', () => {
   expect(getEntriesOfRemoved(true)).toMatchObject([
     { index: 1, command: null },
     { index: 2, configuration: { voters: ['S1', 'S2', 'S4'] } },

@@ -94,7 +94,10 @@ export function appendNew(server: Server): readonly Outgoing[] {
   return followers.map((follower) => appendEntriesTo(server, follower));
 }
 
-/** Sends the snapshot instead if the follower needs entries that the log no longer has. */
+/**
+ * Returns the AppendEntries for a follower, or an InstallSnapshot if the follower needs entries
+ * that the log no longer has.
+ */
 export function appendEntriesTo(server: Server, follower: NodeId): Outgoing {
   const { self, currentTerm, firstIndex, commitIndex, nextIndex, reading } = server;
   const wanted = nextIndex[follower] ?? 1;

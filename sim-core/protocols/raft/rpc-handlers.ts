@@ -120,7 +120,10 @@ export function installSnapshot(settings: Settings) {
   ] as const;
 }
 
-/** A reply can carry a newer term too, even though its request was from an older one. */
+/**
+ * Transition for a reply with a newer term: the server adopts the term and becomes a follower. This
+ * applies even if the request was from an older term.
+ */
 export function adoptNewerTerm(settings: Settings, deposed: StepDownActions = []) {
   return {
     guard: when(rules.isNewer),

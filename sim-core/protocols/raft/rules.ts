@@ -53,9 +53,9 @@ export function restored(server: Server, { input }: FirstInput): readonly Fact[]
 // Followers (section 5.3).
 
 /**
- * Reply false if the log has no entry at prevLogIndex whose term is prevLogTerm. Entries that a
- * snapshot covers cannot be compared and need not be: they are committed, so every later leader has
- * them.
+ * The consistency check: false if the log has no entry at prevLogIndex whose term is prevLogTerm.
+ * Entries that a snapshot covers cannot be compared and need not be: they are committed, so every
+ * later leader has them.
  */
 export function isConsistent(server: Server, request: AppendEntries): boolean {
   const { prevLogIndex, prevLogTerm } = request;
@@ -98,7 +98,7 @@ function newEntries(server: Server, request: AppendEntries): readonly LogEntry[]
   return first < 0 ? NO_ENTRIES : first === 0 ? entries : entries.slice(first);
 }
 
-/** Returns the facts that describe `append`. Must be called before it. */
+/** Returns the facts that describe `append`. Must be called before `append`. */
 export function appendFacts(server: Server, request: AppendEntries): readonly Fact[] {
   const added = newEntries(server, request);
   const kept = lastSentIndex(request) - added.length;
@@ -129,7 +129,10 @@ export function follow(server: Server, request: LeaderMessage): Partial<Server> 
   return { ...asOfTerm(server, request), leaderId: request.leaderId };
 }
 
-/** min(leaderCommit, index of last new entry): beyond it the log may differ from the leader's. */
+/**
+ * Returns min(leaderCommit, index of last new entry). Beyond that entry, the log may differ from
+ * the leader's.
+ */
 function committedBy(request: AppendEntries): number {
   return Math.min(request.leaderCommit, lastSentIndex(request));
 }
@@ -144,8 +147,8 @@ interface AppendReplyEffect {
 }
 
 /**
- * If the request ends before the follower's snapshot, the reply reports the follower's commit index
- * instead.
+ * Returns a successful reply. If the request ends before the follower's snapshot does, the match
+ * index is the follower's commit index.
  */
 export function accept(server: Server, request: AppendEntries): AppendReplyEffect {
   const last = lastSentIndex(request);
@@ -155,7 +158,7 @@ export function accept(server: Server, request: AppendEntries): AppendReplyEffec
 
 /**
  * Rejects a request from an older term. The reply has no round, because the sender may be leader
- * again by now and would mistake it for a round of its new term.
+ * again by now and would mistake the old round for a round of its new term.
  */
 export function rejectStale(server: Server, _request: AppendEntries): AppendReplyEffect {
   return createReply(server, {}, { success: false, matchIndex: 0, conflict: null });

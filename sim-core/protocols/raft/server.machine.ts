@@ -249,7 +249,8 @@ export function initialServer(
     ...(mistake === null ? {} : { mistake }),
     ...(mistake === 'answers by index' ? { waiting: {} } : {}),
     ...(changes === null ? {} : { first }),
-    // Just before the crash the server may have heard from a leader whose lease relies on it.
+    // Just before the crash, the server may have heard from a leader. That leader's lease relies on
+    // this server not voting for a while.
     ...(readMode === 'lease' && restored !== null ? { led: true } : {}),
   };
   const whole = snapshot === null ? server : { ...server, ...fromSnapshot(server, snapshot) };

@@ -44,8 +44,8 @@ export function compactLog(server: Server): Partial<Server> {
 
 /**
  * Restores a snapshot after a restart. If the crash came before the log was compacted, the log
- * still has the entries that the snapshot covers. If it has different entries there, the snapshot
- * was meant to replace it.
+ * still has the entries that the snapshot covers. If the log has different entries there, the
+ * snapshot was meant to replace the whole log.
  */
 export function fromSnapshot(server: Server, snapshot: Snapshot): Partial<Server> {
   const { lastIndex: last, lastTerm, state, sessions } = snapshot;
@@ -80,8 +80,9 @@ export function installSnapshotTo(server: Server, follower: NodeId): Outgoing {
 // Followers.
 
 /**
- * True if the log already contains the snapshot's last entry. A snapshot is committed, so such a
- * log has all of it and keeps the later entries. Any other log conflicts or is too short.
+ * True if the log already contains the snapshot's last entry. Such a log has every entry that the
+ * snapshot covers, so the follower keeps its later entries. Any other log conflicts or is too
+ * short.
  */
 export function hasSnapshot(server: Server, { lastIndex: last, lastTerm }: InstallSnapshot) {
   if (server.mistake === 'installs every snapshot') return false;

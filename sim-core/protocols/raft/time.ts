@@ -1,7 +1,7 @@
 /**
- * Cluster time, which leaders stamp on entries and which expires sessions. A leader continues from
- * the last entry's timestamp using its own monotonic clock. So the time never goes backwards, and
- * stops while there is no leader (thesis, section 6.3; LogCabin's `ClusterClock`).
+ * Cluster time. Leaders stamp it on entries, and sessions expire by it. A leader continues from the
+ * last entry's timestamp using its own monotonic clock. So the time never goes backwards, and stops
+ * while there is no leader (thesis, section 6.3; LogCabin's `ClusterClock`).
  */
 import type { Micros } from '../../base/time.ts';
 import type { Server } from './server.ts';

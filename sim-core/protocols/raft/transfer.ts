@@ -21,13 +21,13 @@ function getTarget({ command }: TransferLeadership): NodeId {
   return String((command as { readonly target?: NodeId }).target ?? ''); // See `messages.ts`.
 }
 
-/** Learners cannot become leader. */
+/** True if the target is another voter. Learners cannot become leader. */
 export function canTransfer(server: Server, request: TransferLeadership): boolean {
   const target = getTarget(request);
   return target !== server.self && isVoter(server.configuration, target);
 }
 
-/** Replaces any earlier transfer, whose operator is notified. */
+/** Starts a transfer in place of any earlier transfer, whose operator is notified. */
 export function startTransfer(_server: Server, request: TransferLeadership): Partial<Server> {
   const { clientId, sequenceNum } = request;
   return { transfer: { clientId, sequenceNum, to: getTarget(request), isSent: false } };

@@ -89,8 +89,8 @@ export function action({ retriesFailed, queries }: ActionOptions): Part {
         { if: hasMore, learns: advance, go: 'queueing' },
         'entering',
       ),
-      // The lookup entry is written last, so an identical request that arrives earlier gets its own
-      // job.
+      // The lookup entry is written last, so an identical request that arrives before this write
+      // gets its own job.
       entering: asks<Memory, Result>(
         (memory) => redis({ type: 'SET', key: lookUpKey(memory), value: memory.query }),
         { asks: (memory) => reportState(memory, 'queued'), go: 'over' },

@@ -8,8 +8,8 @@ import { hasFailed, wasAccepted, sendEvent, type Result } from './calls.ts';
 import type { Memory, States } from './user.ts';
 
 /**
- * Clears a result. The caller whose `reset` is accepted owns the query until it has dropped the
- * table.
+ * States that clear a result. The caller whose `reset` is accepted owns the query until it has
+ * dropped the table.
  */
 export function clearStates(
   name: string,
@@ -54,7 +54,10 @@ export function clearStates(
   };
 }
 
-/** `redis_resync`: for each existing table, replays the events that lead to `completed`. */
+/**
+ * States for `tidy` and for FlowKit's `redis_resync`. The resync empties Redis and then, for each
+ * existing table, replays the events that lead to `completed`.
+ */
 export function resyncStates(
   name: string,
   all: readonly string[],

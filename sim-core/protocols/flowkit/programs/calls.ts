@@ -26,7 +26,10 @@ export function sendEvent(
   return redis({ type: 'EVAL', script: event, keys: [query], args });
 }
 
-/** Creates a machine object and reads the state. */
+/**
+ * Reads the query's state. Like creating a QueryStateMachine object in FlowKit, this registers an
+ * unknown query.
+ */
 export function readState(query: string): PartCall {
   return redis({ type: 'EVAL', script: 'look', keys: [query], args: [] });
 }

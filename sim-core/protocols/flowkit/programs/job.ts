@@ -218,8 +218,8 @@ function tableExists(_memory: Memory, { value }: Result): boolean {
 }
 
 /**
- * States that rebuild the SQL text. The text names the tables that it reads, so the job checks the
- * first of them again.
+ * States that rebuild the SQL text. The text names the tables that the query reads, so the job
+ * checks the state of the first such dependency again.
  */
 function rebuildStates(next: string): States {
   const isResetting = (_memory: Memory, result: Result) => isInProgress(parseState(result));

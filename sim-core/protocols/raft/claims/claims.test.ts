@@ -158,7 +158,7 @@ describe('it holds that', () => {
       0,
     ],
     [
-      'a client that crashes before its reply does not exercise it either',
+      'a client that crashes while waiting does not exercise still-answers',
       stillAnswers(),
       [crashes('S1'), calls('A#1', 'write'), crashes('A')],
       0,

@@ -253,7 +253,10 @@ class MinorityClient {
   }
 }
 
-/** The claim resets when a server restarts, because the server must then replay its log. */
+/**
+ * Violated if a server executes a request twice. A restart resets the check, because the server
+ * must then replay its log.
+ */
 export function appliedTwice(): Claim {
   return executedAtMostOnce(APPLIED_TWICE, 'in one server’s life');
 }

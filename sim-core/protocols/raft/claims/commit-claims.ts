@@ -105,7 +105,7 @@ export function committedEntryOverwritten(): Claim {
 class CommittedEntryOverwritten implements Monitor {
   private readonly logs = new Logs();
   private readonly commits = new Commits();
-  /** The last entry at each server and index that is currently truncated. */
+  /** The entry that was truncated at each server and index, until that index is filled again. */
   private readonly cut = new Map<string, string>();
   private broken: Judgement | null = null;
 
@@ -148,7 +148,10 @@ export function committedEntryLost(): Claim {
   };
 }
 
-/** A server first reports that it applied an entry, and then which request that executed. */
+/**
+ * Checks that later leaders have every acknowledged command. Links a request to its entry by order:
+ * a server emits `applied` for the entry and then `executed` for the request.
+ */
 class CommittedEntryLost implements Monitor {
   private readonly logs = new Logs();
   private readonly commits = new Commits();

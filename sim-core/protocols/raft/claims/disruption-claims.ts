@@ -80,7 +80,10 @@ class HealthyLeaderDeposed implements Monitor {
     return holds(this.led ? sentence : 'There was no leader.', this.led);
   }
 
-  /** The deposal counts only if the disruptive server was the only candidate. */
+  /**
+   * Handles a leader that steps down. This is a violation only if the disruptive server was the
+   * only candidate in a later term.
+   */
   private resign(leader: TermEvent, event: number): void {
     this.leader = null;
     const later = [...this.stood.values()].filter(({ term }) => leader.term < term);
@@ -98,7 +101,10 @@ export function noLeaderLasts(longEnough: Micros): Claim {
 }
 
 class NoLeaderLasts implements Monitor {
-  /** Start time of each leader. For existing leaders it is reset when links break. */
+  /**
+   * The time at which each current leader was elected, or at which links last broke if that is
+   * later.
+   */
   private readonly since = new Map<NodeId, number>();
   private broke: number | null = null;
   private elected: number[] = [];

@@ -89,8 +89,8 @@ export function splitVote(): Claim {
 }
 
 /**
- * A term is over once a server is a candidate in a later one, although late votes may still elect a
- * leader for it.
+ * Detects a finished term with several candidates and no winner. A term counts as finished once a
+ * server is a candidate in a later term, although late votes may still elect a leader for it.
  */
 class SplitVote implements Monitor {
   /** The candidacy events of each term, and the terms that were won. */

@@ -11,7 +11,7 @@ import { readFact } from '../../../checkers/stated.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { LONGEST_WAIT, NO_LEADER_FOR_LONG } from './claim-words.ts';
 
-/** The claim's 100 ms, in microseconds. */
+/** The time without a leader that violates the claim: 100 ms, in microseconds. */
 const MAX_GAP = 100_000;
 
 export function noLeaderForLong(): Claim {

@@ -63,7 +63,7 @@ describe('claims about jobs', () => {
 
 describe('a period without a leader', () => {
   const late = (base: EventBuilder, at: number): EventBuilder => {
-    // A time is a number.
+    // The cast turns a plain number into a time.
     return (index) => ({ ...base(index), at: at as ReturnType<EventBuilder>['at'] });
   };
 

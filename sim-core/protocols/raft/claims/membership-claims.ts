@@ -30,7 +30,10 @@ export function committedOnBothSides(): Claim {
   };
 }
 
-/** The first server to apply an entry has committed it. Later applications are not new commits. */
+/**
+ * Violated if both sides of a partition commit a command. An entry counts as committed only by the
+ * first server that applies it.
+ */
 class CommittedOnBothSides implements Monitor {
   private readonly commits = new Commits();
   private partition: ActivePartition | null = null;
@@ -100,8 +103,8 @@ export function nothingCommitsMeanwhile(): Claim {
 }
 
 /**
- * Checks commands that are pending when a server crashes, or that arrive before the new server has
- * the log.
+ * Violated if a commit has to wait for the new server after a crash. Checks commands that are
+ * pending at the crash, or that arrive before the new server has the log.
  */
 class NothingCommitsMeanwhile implements Monitor {
   private readonly commits = new Commits();

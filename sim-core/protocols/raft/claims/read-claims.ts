@@ -19,8 +19,8 @@ export function readOlderThanAcknowledged(): Claim {
 }
 
 /**
- * Model checking tries every way in which a read can end. A read sent after a write therefore
- * exercises the claim, even if a deposed leader can never reply to it.
+ * Judges a history for model checking, which tries every way in which a read can end. Any read sent
+ * after a write therefore exercises the claim, even if a deposed leader can never reply to it.
  */
 function judgeAttempts(operations: readonly HistoryOperation[]): Judgement {
   const writes = operations.filter(({ name }) => name === 'write');
@@ -54,7 +54,7 @@ function findNewestWrite(
   return writes.filter(({ ended }) => ended < read.begun).at(-1);
 }
 
-/** True if every write of the value that was read ended before the newest write began. */
+/** True if the read is stale: every write of its value ended before the newest write began. */
 function isStale(
   { value }: HistoryOperation,
   newest: HistoryOperation,

@@ -22,7 +22,10 @@ export function answeredForAnotherCommand(): Claim {
   };
 }
 
-/** Ignores requests that are in no log, such as queries and operator requests. */
+/**
+ * Violated if a client gets an ack for a command that no server has executed. Ignores requests that
+ * are in no log, such as queries and operator requests.
+ */
 class AnsweredForAnotherCommand implements Monitor {
   /** The first entry that held each request. */
   private readonly entries = new Map<string, { readonly words: string; readonly event: number }>();

@@ -109,8 +109,8 @@ function reject(state: Jobs): readonly [Jobs, AcceptResponse] {
 }
 
 /**
- * Assigns a job. A worker that claims is idle, so it may get back the job that it had before a
- * crash.
+ * Assigns a job. A worker claims only when it is idle, so a job that it still owns was interrupted
+ * by a crash and may be assigned to it again.
  */
 function claim(state: Jobs, worker: NodeId): readonly [Jobs, ClaimResponse] {
   const found = Object.entries(state).find(([, job]) => {

@@ -5,9 +5,9 @@
  * too many interleavings to enumerate. Servers crash only between steps here; `untimed.ts` also
  * crashes them within a step.
  *
- * More messages in flight can only allow more behaviours. So a reply that does not change its
- * sender counts as sent at once, and a state is skipped if it is already known with a superset of
- * its messages.
+ * More messages in flight can only allow more behaviours. So if a message does not change its
+ * receiver, the receiver's reply counts as sent at once. A state is skipped if it was already
+ * visited with a superset of its messages.
  */
 import type { NodeId } from '../../../base/names.ts';
 import type { NodeSpec } from '../../../kernel/part.ts';

@@ -51,8 +51,8 @@ export interface Step {
 }
 
 /**
- * Assumes that a client receives a reply at once, which is the earliest that a later read could
- * start.
+ * Checks one step and returns the updated observations. Assumes that a client receives a reply at
+ * once, which is the earliest that a later read could start.
  */
 export function observe(before: Observations, step: Step): Observations {
   const server = getServer(step.after);

@@ -58,7 +58,9 @@ function describeServer(role: string, server: Server): string {
   return `= ${self} ${role.padEnd(9)} ${words.join(', ')}, state ${JSON.stringify(state)}`;
 }
 
-/** Of a series of identical heartbeats, only the first and its reply are shown. */
+/**
+ * True for a repeat of the previous heartbeat or reply on the same link. Only the first is shown.
+ */
 function isRepeated(lastText: Map<string, string>, event: TraceEvent): boolean {
   const { kind, node, peer, type, text, copy } = event;
   const isReport = kind === 'send' || kind === 'deliver' || kind === 'lose';
