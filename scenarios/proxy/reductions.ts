@@ -25,7 +25,8 @@ export function eagerConnections(
 export const ONLINE = 'proxy/sleep';
 
 /**
- * Returns the master's tasks, for eager delivery. The work alone then decides which finishes first.
+ * Returns the master's task messages, for eager delivery. Only the work then decides which worker
+ * finishes first.
  */
 export function tasksTo(workers: readonly NodeId[]): readonly string[] {
   return workers.flatMap((name) =>

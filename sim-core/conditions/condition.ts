@@ -6,8 +6,8 @@
  *     ("worker:update:2", "master:stop:1", "AND")            all of these
  *     (("a:x:2", "b:x:1", "AND"), "c:x:1", "OR")             the first that is ready
  *
- * An event is either rejected or accepted when it is registered. An accepted event may still fail
- * on every message (`register-table.ts`). Rejections and their errors match the original
+ * The table checks an event when it is registered, but an accepted event may still fail on every
+ * message (`register-table.ts`). Rejections and their errors match the original
  * (`maro/communication/registry_table.py`, v0.3).
  */
 import type { Json } from '../base/json.ts';

@@ -1,6 +1,7 @@
 /**
- * Dry run of a typed condition against a run's messages, as the table's only event. Reports when it
- * would have fired and with which messages, or what is wrong with it and how the original reacts.
+ * Dry run of a condition that the user typed. Replays a run's messages through a register table
+ * that has only this condition. Reports when the condition would have fired and with which
+ * messages, or what is wrong with it and how MARO reacts.
  */
 import { ok, err, type Result } from '../base/result.ts';
 import { listUnits, type Condition, type EventExpression, type TableError } from './condition.ts';

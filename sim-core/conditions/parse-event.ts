@@ -36,7 +36,10 @@ interface Token {
 
 const QUOTED = /^\s*(?:"([^"]*)"|'([^']*)')\s*/;
 const BRACKET = /^\s*([()[\],])\s*/;
-/** Matches in any case. The original accepts only capitals and reports an error for the rest. */
+/**
+ * Matches an operator in upper or lower case. MARO accepts only upper case, so the table rejects
+ * the other spellings later.
+ */
 const OPERATOR = /^(?:\s+(and|or)(?=[\s()]|$)|\s*(&&|\|\|))\s*/i;
 const LEADING = /^\s*(and|or|&&|\|\|)(?=\s|$)\s*/i;
 
@@ -70,7 +73,10 @@ function nextToken(rest: string, before: Token | undefined): readonly [Token | n
   return [{ is: 'text', text: rest.slice(0, end) }, end];
 }
 
-/** Returns the length up to the next separator, excluding any spaces before it. */
+/**
+ * Returns the length of the text before the next separator, excluding any spaces in front of that
+ * separator.
+ */
 function lengthOfText(rest: string): number {
   for (let end = 1; end < rest.length; end++) {
     const left = rest.slice(end);

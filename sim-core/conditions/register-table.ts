@@ -33,9 +33,11 @@ export interface TableMessage {
 
 export type Rules = {
   /**
-   * Senders that a source matches. *in the name*: every sender whose name contains the source.
-   * *longest prefix*: senders whose name starts with it and with no longer source in the table.
-   * *type*: the peers of that type.
+   * Selects the senders that a unit's source matches:
+   * - *in the name*: senders whose name contains the source.
+   * - *longest prefix*: senders whose name starts with the source, unless a longer source in the
+   *   table also matches.
+   * - *type*: the peers of that type.
    */
   readonly sources: 'in the name' | 'longest prefix' | 'type';
   /** Rounding of a percentage that is not a whole number of peers. */
@@ -209,7 +211,9 @@ function unknownTypeError(
   return { ok: false, error: { error: unknown, ...coded, about: source, why } };
 }
 
-/** Returns the needs by unit text. All are computed first, so one failing unit fails them all. */
+/**
+ * Returns the number of messages that each unit needs, by unit text. Fails if any one unit fails.
+ */
 function computeNeeds(table: Table<TableMessage>, condition: Condition): Result<Needs, TableError> {
   const needs = new Map<string, number>();
   for (const unit of listUnits(condition)) {
@@ -233,7 +237,10 @@ function findReadyUnits(
   return parts.every(({ length }) => length > 0) ? parts.flat() : [];
 }
 
-/** Takes the event's next batch. A unit that appears twice is taken from twice. */
+/**
+ * Takes the event's next batch. If a unit appears twice in the condition, messages are taken from
+ * its queue twice.
+ */
 function takeBatch<Message extends TableMessage>(
   { condition, queues: before }: RegisteredEvent<Message>,
   needs: Needs,
@@ -247,7 +254,7 @@ function takeBatch<Message extends TableMessage>(
   for (const unit of findReadyUnits(condition, isReady)) {
     const waiting = queues[unit] ?? [];
     const need = needs.get(unit) ?? 0;
-    // A negative need takes all but the last few messages, as in Python.
+    // A negative need of -n takes all but the last n messages, as a Python slice does.
     const batch = (counts === 'senders' ? firstPerSender(waiting) : waiting).slice(0, need);
     messages.push(...batch);
     queues[unit] = counts === 'senders' ? without(waiting, batch) : waiting.slice(need);

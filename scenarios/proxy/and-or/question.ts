@@ -1,4 +1,4 @@
-/** Question: a table that contains invalid rules receives a message for a valid one. */
+/** Question: a table contains invalid rules, and receives a message that matches a valid rule. */
 import { prose, type Question } from '../../vocabulary.ts';
 
 const MESSAGE = { kind: 'deliver', node: 'learner', type: 'rollout' } as const;

@@ -23,7 +23,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant, { spread = 22 }) => buildCluster(variant, ms(spread)),
-  // Serving until idle depends on elapsed time, so it has no minimal model.
+  // The variant that serves until idle depends on elapsed time, so it has no minimal model.
   smallest: (variant) =>
     variant === 'until-quiet' ? null : { ...buildCluster(variant, 0), disabled: [], eager: PROMPT },
   whyNoSmallest:

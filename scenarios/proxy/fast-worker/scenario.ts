@@ -53,7 +53,8 @@ export const scenario: Scenario = {
 /** @param updates the number that each worker sends unprompted */
 function buildCluster(variant: string, texts: Texts, updates: number): Cluster {
   const config = lookUp(CONFIGS, variant);
-  // A broadcast reaches only one type, so the workers must share a type for it.
+  // A broadcast reaches only one component type, so the workers share a type in the variant that
+  // broadcasts.
   const types = { workers: WORKERS, ownTypes: !config.asks };
   const train = ibroadcast({ component_type: 'worker', tag: 'train' });
   return {

@@ -75,7 +75,7 @@ const own = works(within(20, 20), 'its own');
 type Steps = Readonly<Record<string, Step>>;
 
 function createSteps(variant: string, workers: readonly string[]): Steps {
-  // 0, 1, 2; 3, 4, 5; 6, 7, 8
+  // Each worker sums three numbers: 0, 1, 2 for the first, then 3, 4, 5 and 6, 7, 8.
   const tasks = workers.map((name, index) => [name, threeFrom(index * 3)] as const);
   const all = { component_type: 'worker', tag: SUM, payload: threeFrom(0) };
   const each = { tag: SUM, destination_payload_list: tasks };

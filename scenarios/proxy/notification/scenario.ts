@@ -38,7 +38,8 @@ const CONFIGS: Readonly<Record<string, VariantConfig>> = {
 };
 
 /**
- * Workers in the minimal model. The extra ones give enough interleavings with the one that reads.
+ * Workers in the minimal model. The extra workers add enough interleavings with the worker that
+ * reads the notification.
  */
 const WORKERS = nodeNames(3);
 

@@ -6,7 +6,7 @@ const stops = { kind: 'deliver', node: 'worker_1', type: 'stop' } as const;
 const work = { node: 'worker_1', type: 'work' } as const;
 
 export const question: Question = {
-  // A later stop would reveal whether worker_1 is busy when “stop” arrives.
+  // Pausing the run any later would reveal whether worker_1 is busy when “stop” arrives.
   stop: { kind: 'send', node: 'master', type: 'task' },
 
   ask: () => ({

@@ -9,7 +9,7 @@ const RETRY = 'asks-again';
 export const question: Question = {
   stop: (run) =>
     run.first(
-      // A later stop would reveal how far worker_1 got.
+      // Pausing the run any later would reveal how far worker_1 got.
       run.variant === RETRY ? { kind: 'deliver', node: 'worker_1', type: 'task' } : leaves,
     ),
   ask: ({ variant }) => (variant === RETRY ? HOW_OFTEN : HOW_MANY),

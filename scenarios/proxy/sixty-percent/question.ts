@@ -1,4 +1,4 @@
-/** Question: how many times a percentage of the workers is reached. */
+/** Question: how many times the master acts if its condition is a percentage of the workers. */
 import type { RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { getMessages } from '../trace-helpers.ts';

@@ -5,7 +5,7 @@ import { prose, type Question } from '../../vocabulary.ts';
 const WORKERS = ['worker_1', 'worker_2'];
 
 export const question: Question = {
-  // A later stop would reveal which process started last.
+  // Pausing the run any later would reveal which process started last.
   stop: (run) => run.events.find(({ at }) => at > 0) ?? null,
 
   ask: ({ variant }) => ({

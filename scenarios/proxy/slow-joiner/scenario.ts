@@ -40,7 +40,10 @@ export const scenario: Scenario = {
     variant === 'handshake' ? buildMinimalModel(variant) : minimalModel(buildMinimalModel(variant)),
 };
 
-/** Minimal model. The processes know each other, and no worker has read when the master starts. */
+/**
+ * Minimal model. The processes know each other. When the master starts, no worker has called
+ * `receive`, so none has subscribed.
+ */
 function buildMinimalModel(variant: string): MinimalModel {
   const workers = WORKERS;
   const work = within(1, 1);

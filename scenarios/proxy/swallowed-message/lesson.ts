@@ -1,4 +1,4 @@
-/** Lesson: a message arrives while a handler is blocked on another one. */
+/** Lesson: a message arrives while a handler is blocked waiting for a different message. */
 import { HANDLER_IS_CALLED } from '../../../sim-core/protocols/maro/batch-claim-words.ts';
 import {
   ARRIVED_AND_NEVER_HANDLED,

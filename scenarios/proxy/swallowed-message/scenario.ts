@@ -22,7 +22,7 @@ const WORKERS = nodeNames(2);
 
 const request = { tag: 'question', destination: 'worker_1' } as const;
 
-/** The call with which the update handler requests more data, by variant. */
+/** For each variant, the call that the update handler uses to request more data. */
 const CONFIGS: Readonly<Record<string, () => PartCall>> = {
   nested: () => send(request),
   'one-loop': () => isend(request),

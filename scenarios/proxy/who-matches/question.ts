@@ -1,4 +1,4 @@
-/** Question: which of four names that contain “worker” a rule for that word matches. */
+/** Question: four names contain “worker”. Which of them does a rule for `worker` match? */
 import { prose, type Question } from '../../vocabulary.ts';
 import { formatList, getMessages } from '../trace-helpers.ts';
 

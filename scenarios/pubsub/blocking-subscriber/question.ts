@@ -3,7 +3,7 @@ import { formatGap, type RunHistory } from '../../../sim-core/lesson/run-history
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
-/** In microseconds. */
+/** Longest delay that counts as stopping at once, in microseconds. */
 const AT_ONCE = 1_000;
 
 export const question: Question = {

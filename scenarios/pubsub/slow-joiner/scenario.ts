@@ -62,8 +62,8 @@ export const scenario: Scenario = {
     const { claims, ...small } = buildCluster(variant, handshake, smallest);
     return {
       ...small,
-      // A late subscriber receives the last message only because time passes, and model checking
-      // ignores time.
+      // Omits `last-is-heard` if a subscriber can be late. That claim then holds only because time
+      // passes, and model checking ignores time.
       claims: smallest === late ? claims.filter(({ name }) => name !== LAST_IS_HEARD.name) : claims,
       disabled: [],
       // Messages from P to A cannot affect B, so they are delivered immediately.

@@ -4,7 +4,7 @@ import { prose, type Question } from '../../vocabulary.ts';
 import { EXECUTED, isOpen } from '../events.ts';
 
 export const question: Question = {
-  // The server does not crash in the remaining variant.
+  // Leaves out `missing-frame`, in which the server does not crash.
   variants: ['no-time-out', 'lazy-pirate', 'backoff'],
   stop: (run) => {
     const call = run.first({ kind: 'begin', node: 'C' });

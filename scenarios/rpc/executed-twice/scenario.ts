@@ -51,7 +51,7 @@ export const scenario: Scenario = {
 /** Two threads race only if the work can take longer than C's timeout. */
 const timeoutFires = { script: [] };
 
-/** The server may crash twice at any points. It restarts at any later points before C gives up. */
+/** The server may crash twice, each time at any point. Each restart happens before C gives up. */
 const serverCrashes = {
   script: [
     at(0, crash('S')),
@@ -88,8 +88,9 @@ function build(variant: string, parameters: Parameters, requests: number): Clust
 }
 
 /**
- * The server crashes just after its work with probability 1/10, and in the middle of it with
- * probability 1/10. The latter happens at most twice, so that the third attempt is served.
+ * For each request, the server crashes with probability 1/10 just after the work, and with
+ * probability 1/10 during it. It crashes during the work at most twice, so that C's third attempt
+ * is served.
  */
 function crashes(): readonly ScriptedFault[] {
   const chance = ratio(1, 10);

@@ -2,7 +2,10 @@
 import { formatGap, findViolation, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
 
-/** In microseconds. Longer than a short request's own work plus the delay of all its messages. */
+/**
+ * Longest round trip that counts as not having waited, in microseconds. It exceeds a short
+ * request's work plus all its message delays.
+ */
 const UNDISTURBED = 62_000;
 
 export const question: Question = {

@@ -106,7 +106,7 @@ function buildCluster(variant: string, parameters: typeof DEFAULTS, requests: nu
       shortRequestsWait('B', ms(150)),
       replyForAnother(),
       threeSendsAtMost(),
-      // Three attempts. A wrong reply can double the wait of each.
+      // The limit covers three attempts. A wrong reply can double the duration of an attempt.
       answeredOrGivenUp(seconds(15)),
     ]),
     measures: [longestClientWait('B')],

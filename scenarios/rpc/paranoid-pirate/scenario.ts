@@ -32,7 +32,9 @@ import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
 interface VariantConfig {
-  /** The fault, which is independent of the countermeasure. */
+  /**
+   * The injected fault. The `queue` and `worker` options choose the countermeasure independently.
+   */
   readonly fault: 'none' | 'the queue restarts' | 'a worker is slow';
   readonly queue?: QueueOptions;
   readonly worker?: Pick<WorkerOptions, 'pattern' | 'afterSilence'>;
@@ -41,8 +43,8 @@ interface VariantConfig {
 const SIMPLE = { pattern: 'simple' } as const;
 
 /**
- * Heartbeats only renew a listing, so a busy worker gets no second job. This isolates the other
- * bugs.
+ * Heartbeats only renew a worker's entry in the ready list, so a busy worker gets no second job.
+ * This lets the other bugs be shown on their own.
  */
 const RENEW = { heartbeatsList: false };
 
@@ -109,7 +111,7 @@ function restartAfterA(downtime: number) {
 
 const WORK = { takes: [{ low: ms(200), high: ms(400) }] };
 
-/** `ppworker.py` calls this a CPU overload. */
+/** Work that is occasionally slow, which `ppworker.py` calls a CPU overload. */
 const SLOW: Work = {
   ...WORK,
   slow: { chance: ratio(1, 30), takes: { low: seconds(3), high: seconds(3) } },
@@ -142,8 +144,8 @@ function upTo(millis: number): Range {
 
 /**
  * Returns null for variants in which a worker has to give up on the queue. That takes elapsed time,
- * which model checking ignores. For the same reason, neither side's liveness expires in the other
- * models.
+ * which model checking ignores. For the same reason, the other variants' models disable the
+ * heartbeat timeouts of both queue and worker.
  */
 function buildMinimalModel(variant: string): MinimalModel | null {
   const config = getConfig(variant);

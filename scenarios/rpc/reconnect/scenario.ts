@@ -33,7 +33,8 @@ export const scenario: Scenario = {
     return {
       ...buildCluster,
       script: [at(0, crash('S')), when({ kind: 'crash' }, restart('S'))],
-      // The server may restart only after C's last request.
+      // Omits the liveness claims, because the server might not restart until after C's last
+      // request.
       claims: buildCluster.claims.filter(({ kind }) => kind !== 'eventually'),
       disabled: [],
       eager: [...connectAtOnce('C', 'S'), 'client/think'],

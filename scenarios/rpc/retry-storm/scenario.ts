@@ -72,8 +72,8 @@ function build(variant: string, parameters: Parameters): Cluster {
 }
 
 /**
- * One client, which may time out at any point. The claims about whether it has to time out depend
- * on elapsed time, and are omitted.
+ * Minimal model: one client, which may time out at any point. The claims about giving up depend on
+ * elapsed time, so they are omitted.
  */
 function buildMinimalModel(variant: string): MinimalModel {
   return minimalModel(build(variant, { clients: 1 }), {

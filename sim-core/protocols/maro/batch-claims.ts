@@ -95,7 +95,7 @@ class TableErrorTracker {
   }
 }
 
-/** A reply's payload is its round number. */
+/** Violated if a batch has replies from two rounds. A reply's payload is its round number. */
 export function batchMixesRounds(): Claim {
   return checkEachCall(words.BATCH_MIXES_ROUNDS, ({ messages }) => {
     const [first, ...others] = messages;
@@ -127,8 +127,8 @@ export function strangerCounted(handler: string, workers: readonly NodeId[]): Cl
 }
 
 /**
- * Creates a claim that is checked at the end of the run. A worker counts as having replied once its
- * work is done.
+ * Creates a claim that is violated if all workers have replied but no handler was called by the end
+ * of the run. A worker counts as having replied once its work is done.
  */
 function neverCalled(claim: ClaimInfo, workers: readonly NodeId[], why: string): Claim {
   return {
@@ -137,7 +137,9 @@ function neverCalled(claim: ClaimInfo, workers: readonly NodeId[], why: string):
     monitor() {
       const callLog = new CallLog();
       const error = new TableErrorTracker();
-      /** Crashed processes other than workers. One of them has the handlers. */
+      /**
+       * Crashed processes other than workers. They may include the process that runs the handlers.
+       */
       const dead = new Set<NodeId>();
       let calls = 0;
       return {
@@ -181,7 +183,10 @@ export function hidesWhatStandsAfterIt(workers: readonly NodeId[]): Claim {
   return neverCalled(words.HIDES_WHAT_STANDS_AFTER_IT, workers, why);
 }
 
-/** Relies on the program catching the error and reporting it with a `noticed` fact. */
+/**
+ * Violated if the table raises an exception for a message. The program must catch the exception and
+ * report it with a `noticed` fact.
+ */
 export function everyMessageFails(): Claim {
   return {
     ...words.EVERY_MESSAGE_FAILS,

@@ -86,7 +86,10 @@ function describeReturned(waited: number): string {
     : `${waited} calls waited, and all returned.`;
 }
 
-/** A call that waits for specific peers names them. A broadcast names none and waits for all. */
+/**
+ * Violated if a call is still waiting for a crashed process at the end of the run. A broadcast
+ * names no peers, so it counts as waiting for every other process.
+ */
 export function waitsForTheDead(): Claim {
   return checkedAtEnd(
     checkCalls(words.WAITS_FOR_THE_DEAD, ({ calls, run, dead, awaited }) => {
@@ -159,7 +162,10 @@ export function arrivedAndNeverHandled(): Claim {
   );
 }
 
-/** A call and the work that it requested share a session. */
+/**
+ * Violated if a blocking call returns before the work that it requested is done. Matches the call
+ * and the work by session ID.
+ */
 export function ackTakenForTheResult(): Claim {
   const observer = (): Observer<Judgement | null> => {
     const calls = new CallLog();

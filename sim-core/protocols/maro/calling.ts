@@ -189,8 +189,8 @@ export function isBroadcast({ call }: Proxy): boolean {
 }
 
 /**
- * True if there is no socket for the destination. Either the name is wrong, or the peer lists this
- * proxy but is not listed by it.
+ * True if there is no socket for the destination. Either the name is wrong, or the destination
+ * knows this proxy but is missing from this proxy's peer list.
  */
 export function isUnknownPeer(proxy: Proxy): boolean {
   const to = nextOutgoing(proxy)?.destination ?? '';

@@ -51,7 +51,10 @@ export function countTry({ tries }: Proxy): Partial<Proxy> {
   return { tries: tries + 1 };
 }
 
-/** The last pause is wasted, because no further check follows it. */
+/**
+ * True if the retries are used up. Checked after each pause, so the last pause is wasted: no poll
+ * follows it.
+ */
 export function hasNoTryLeft({ tries, options }: Proxy): boolean {
   return tries >= options.max_retries;
 }
@@ -74,7 +77,10 @@ export function hasNoNames(proxy: Proxy, { value }: RedisReply): boolean {
   return !Array.isArray(value) || value.slice(0, expected).length === 0;
 }
 
-/** Lists only the expected number of peers. A surplus peer still assumes that it is a member. */
+/**
+ * Adds only the expected number of peers to the list. A peer that is left out still assumes that it
+ * is a member.
+ */
 export function listPeers(proxy: Proxy, { value }: RedisReply): Partial<Proxy> {
   const type = currentType(proxy);
   const names = (value as readonly string[]).slice(0, proxy.options.expected_peers[type]);

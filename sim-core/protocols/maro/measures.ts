@@ -5,7 +5,10 @@ import { getHandlerCall } from './batches.ts';
 import { PACKINGS, UNTIL_IT_IS_HANDLED, UNTIL_THE_LAST_REPLY } from './measure-words.ts';
 import { timeBetween, eventCount, type Measure } from '../../checkers/measure.ts';
 
-/** Matches a socket `send` with this tag. The message is then serialized once for all copies. */
+/**
+ * Matches a socket `send` with this tag. Each `send` serializes its message once, however many
+ * recipients it has.
+ */
 function matchSerialization(sender: NodeId, tag: string): (event: TraceEvent) => boolean {
   return ({ kind, node, type, data }) => {
     const isSent = kind === 'call' && node === sender && type === 'send';

@@ -99,8 +99,8 @@ function isFalsy(value: Json = null): boolean {
 }
 
 /**
- * Returns the received message after a reply or forward. v0.2 and v0.3 mutate it, so a second reply
- * goes to its own sender.
+ * Returns the received message as it is after a reply or forward. v0.2 and v0.3 mutate it, so a
+ * process that replies twice addresses the second reply to itself.
  */
 export function afterReply(message: Message, sent: Message, version: Version): Message {
   return version === 'v0.1' ? message : sent;

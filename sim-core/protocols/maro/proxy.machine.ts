@@ -288,8 +288,8 @@ const ending = {
 };
 
 /**
- * The cast is needed because a state machine's type is inferred from one literal, and this one has
- * several.
+ * The cast is needed because XState infers a machine's type from a single literal, and this machine
+ * is assembled from several.
  */
 export const proxyMachine = (createMachine as unknown as (config: object) => AnyStateMachine)({
   id: 'proxy',

@@ -19,7 +19,10 @@ export type ProxyOptions = {
   /** First pause between two polls of Redis. Each pause is twice the previous one. */
   readonly retry_interval_base_value: Micros;
   readonly delay_for_slow_joiner: Micros;
-  /** The v0.1 driver's timeout for every read, or 0 for none. It does not work as intended. */
+  /**
+   * The v0.1 driver's timeout for every read, or 0 for none. It does not work as intended (see
+   * `blocksOnTimeout`).
+   */
   readonly receive_timeout: Micros;
   readonly enable_rejoin: boolean;
   /** Time for which the peer list is cached. */
@@ -71,8 +74,8 @@ export type Proxy = {
   readonly typeIndex: number;
   readonly tries: number;
   /**
-   * Messages that arrived while waiting for another session, by session. `receive` never reads
-   * them.
+   * Messages that arrived while a call was waiting for another session, by session ID. `receive`
+   * never reads them.
    */
   readonly cache: { readonly [session: string]: readonly Message[] };
   /** Messages read ahead and not yet consumed, one from each socket. */
@@ -120,7 +123,7 @@ export type Call = {
   readonly timeout: Micros;
   /** The message that was replied to, as the program sees it afterwards. */
   readonly message: Message | null;
-  /** Number of polls for more peers while there were too few. */
+  /** Number of times this call has polled Redis because there were too few peers. */
   readonly looks: number;
   /** Number of sockets that `close` has closed. */
   readonly closed: number;

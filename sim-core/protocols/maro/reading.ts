@@ -43,14 +43,17 @@ export function beginById(_proxy: Proxy, { from, targets, timeout = 0 }: Receive
 }
 
 /**
- * v0.1 copies the list first, so it fails on None. Later versions return None, since a peer may
- * have left.
+ * True if `receive_by_id(None)` fails, as it does in v0.1, which copies the list first. Later
+ * versions return None, because a send to a peer that has left returns None.
  */
 export function rejectsNone({ options }: Proxy, { targets }: ReceiveByIdCall): boolean {
   return options.version === 'v0.1' && targets === null;
 }
 
-/** Takes earlier replies from the cache. Each mention of a session takes its oldest reply. */
+/**
+ * Takes earlier replies from the cache. Each occurrence of a session ID in the call takes that
+ * session's oldest reply.
+ */
 export function takeFromCache(proxy: Proxy): Partial<Proxy> {
   const { call, cache, options } = proxy;
   if (!call || isReceive(call)) return {};
@@ -62,7 +65,7 @@ export function takeFromCache(proxy: Proxy): Partial<Proxy> {
   const left = new Map(Object.entries(cache));
   for (const id of ids) {
     const waiting = left.get(id) ?? [];
-    // In v0.1 one mention takes all of the session's replies.
+    // In v0.1, one occurrence of an ID takes all of the session's replies.
     const taken = waiting.slice(0, options.version === 'v0.1' ? waiting.length : 1);
     for (const message of taken) {
       replies.push(message);
@@ -153,8 +156,8 @@ export function failsOnStringId(proxy: Proxy): boolean {
 }
 
 /**
- * Reports a message that is cached and never read. No call of this program knows a session that a
- * peer opened, so nothing will take it out again.
+ * Reports a message that is cached and will never be read. A peer opened the message's session, so
+ * this program does not know the ID and will never ask for it.
  */
 export function reportSwallowed(proxy: Proxy): readonly Fact[] {
   const { call } = proxy;
@@ -207,7 +210,10 @@ export function ignoreUnicast(): Partial<Proxy> {
 
 // Facts for the wait-for graph.
 
-/** Returns the peer that a session was opened with, or null for a broadcast or a peer's session. */
+/**
+ * Returns the peer that a session was opened with. Returns null for a broadcast, or for a session
+ * that a peer opened.
+ */
 function getAwaitedPeer(proxy: Proxy, session: string): string | null {
   const to = session.slice(session.indexOf('.') + 1);
   return isOwn(proxy, session) && isListed(proxy, to) ? to : null;

@@ -123,8 +123,8 @@ export function reportUnsent(proxy: Proxy): readonly Fact[] {
 }
 
 /**
- * Caches a message for a peer that has left, or drops it if there is no cache. The call does not
- * return its session.
+ * Caches a message for a peer that has left, or drops it if the cache is disabled. Either way, the
+ * call's result omits the message's session ID.
  */
 export function cacheOrDrop({ call, kept, options }: Proxy): Partial<Proxy> {
   const message = call?.outbox[call.sent];
@@ -138,8 +138,8 @@ export function cacheOrDrop({ call, kept, options }: Proxy): Partial<Proxy> {
 }
 
 /**
- * True if messages are cached for a rejoined peer. They are sent first, and the call also returns
- * their sessions.
+ * True if messages are cached for a peer that has rejoined. They are sent before the new message,
+ * and the call's result includes their session IDs.
  */
 export function hasCached(proxy: Proxy): boolean {
   const destination = nextOutgoing(proxy)?.destination ?? '';

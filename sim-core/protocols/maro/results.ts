@@ -29,7 +29,9 @@ function listPeerNames(peers: Proxy['peers']): Json {
   return Object.fromEntries(listed) as Json;
 }
 
-/** Calls that return None where the others return an empty list. */
+/**
+ * Calls with a single recipient. If they send nothing, they return None instead of an empty list.
+ */
 const TO_ONE: ReadonlySet<string> = new Set(['send', 'isend', 'reply', 'forward']);
 
 /**
@@ -88,8 +90,8 @@ export function forgetCall(): Partial<Proxy> {
 }
 
 /**
- * True for blocking calls, which are recorded as operations. `receive` is not, since a program
- * calls it constantly.
+ * True for blocking calls, which are recorded as operations. `receive` is excluded, because a
+ * program calls it constantly.
  */
 export function isOperation({ call }: Proxy): boolean {
   return call !== null && call.waits && call.name !== 'receive';

@@ -1,7 +1,7 @@
 /**
  * Proxy sockets (`driver/zmq_driver.py`). Two receiving sockets are bound to the current
  * incarnation's ports. There is one PUSH socket per peer, and a single PUB socket that connects to
- * every peer's SUB. In both cases the sender connects.
+ * every peer's SUB. For both PUSH and PUB, the sender connects and the receiver binds.
  */
 import type { Close, Open, PartCall } from '../../kernel/effects.ts';
 import { callSocket, connectTo } from '../zeromq/index.ts';

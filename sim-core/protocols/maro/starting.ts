@@ -30,7 +30,10 @@ const beginConstructor = (proxy: Proxy, { from }: ConstructorCall): Partial<Prox
   call: newCall('Proxy', from, { waits: !joining.hasKnownPeers(proxy) }),
 });
 
-/** SIGTERM while a Redis reply is outstanding. The entry is removed once that reply arrives. */
+/**
+ * Handles SIGTERM while a Redis reply is outstanding. The proxy removes its Redis entry once that
+ * reply arrives.
+ */
 export const interrupts = {
   SIGTERM: { target: 'interrupted', actions: update(answering.exitOnSignal) },
 };
@@ -60,7 +63,7 @@ export const starting = {
       ],
     },
   },
-  /** Redis may still come up. */
+  /** Redis is unreachable, so the proxy pauses and tries to register again. */
   retrying: {
     after: {
       pause: [

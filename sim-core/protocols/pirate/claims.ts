@@ -49,7 +49,8 @@ class Jobs {
     }
     if (kind === 'crash') this.left.delete(node);
     const sent = kind === 'lose' || kind === 'deliver' ? this.arrive(event) : -1;
-    // A job that is lost with its connection was still given to a live worker.
+    // Forgets a job that is lost with its connection, so that it does not count as given to a dead
+    // worker.
     if (kind === 'lose') this.settle(node, ({ index }) => index === sent);
     const done = readFact(event, 'executed');
     if (done) this.settle(node, ({ request }) => request === done.request);
@@ -64,8 +65,8 @@ class Jobs {
   }
 
   /**
-   * Returns the index of a message's send event. If the event has no cause, picks the oldest
-   * matching send, because connections are FIFO.
+   * Returns the index of the send event for a delivered or lost message. If the event records no
+   * cause, picks the oldest matching send, because connections are FIFO.
    */
   private arrive({ node, peer, request, cause }: TraceEvent): number {
     const inFlight = peer === this.pool.queue ? (this.inFlight.get(node) ?? []) : [];
@@ -90,7 +91,7 @@ function isGiven({ kind, node, peer, request }: TraceEvent, { queue, workers }: 
 
 const NO_JOB = 'No worker was given a job.';
 
-/** "3 jobs, each given to an idle worker." */
+/** Example: "3 jobs, each given to an idle worker." */
 function describeJobs(given: number, to: string): string {
   return `${formatEach(given, 'job', `given to ${to}`)}.`;
 }
@@ -166,7 +167,10 @@ export function executedTwice(): Claim {
   return executedAtMostOnce(EXECUTED_TWICE, 'anywhere');
 }
 
-/** Considers only the time after the queue's last restart, and only if a worker is alive. */
+/**
+ * Violated if the queue receives requests after its last restart but assigns no job, although a
+ * worker is alive.
+ */
 export function workersWaitForever(pool: Pool): Claim {
   return {
     ...WORKERS_WAIT_FOREVER,

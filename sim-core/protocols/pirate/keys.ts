@@ -14,7 +14,10 @@ import { sendTo, type Received } from '../zeromq/index.ts';
 import type { Job } from './messages.ts';
 import type { KnownRequest, Queue } from './queue.ts';
 
-/** A request and its reply have the same key. A signal has a key that no request has. */
+/**
+ * Returns a message's deduplication key, which a request shares with its reply. READY and HEARTBEAT
+ * get a key that no request has.
+ */
 function getKey({ body }: Pick<Job, 'body'>): string {
   const { client = '', number = 0 } = (body ?? {}) as Partial<Request>;
   return requestId({ client, number });

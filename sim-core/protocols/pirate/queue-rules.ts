@@ -126,7 +126,10 @@ export function purge({ listed }: Queue, { clock }: TimedInput): Partial<Queue> 
   return listed.every(isAlive) ? {} : { listed: listed.filter(isAlive) };
 }
 
-/** True if `ROUTER_MANDATORY` reported a message that a ROUTER would otherwise drop silently. */
+/**
+ * True if a send failed because the worker is unreachable. Without `ROUTER_MANDATORY`, the ROUTER
+ * drops the message silently.
+ */
 export function isUnreachable(_queue: Queue, { error }: SentInput): boolean {
   return error === 'EHOSTUNREACH';
 }

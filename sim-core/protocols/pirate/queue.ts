@@ -8,8 +8,8 @@ import type { Job, Pattern } from './messages.ts';
 export type QueueSettings = {
   readonly pattern: Pattern;
   /**
-   * If true, a heartbeat lists its worker, as in the guide. If false, it only renews an existing
-   * listing.
+   * If true, a heartbeat adds its worker to the ready list, as in the guide. If false, it only
+   * renews an existing entry.
    */
   readonly heartbeatsList: boolean;
   /** `ROUTER_MANDATORY`: a job for an unreachable worker goes to the next worker. */
@@ -26,7 +26,10 @@ export type Queue = {
   readonly heartbeatAt: Micros;
   /** True while a receive on the frontend socket is pending. */
   readonly reads: boolean;
-  /** Jobs that were read but have no worker, because the last one expired or was unreachable. */
+  /**
+   * Jobs that were read but not assigned, because the last listed worker expired or was
+   * unreachable.
+   */
   readonly held: readonly Job[];
   /** `ROUTER_MANDATORY`: the latest assignments, whose workers may turn out to be unreachable. */
   readonly given: readonly Assignment[];
@@ -36,7 +39,7 @@ export type Queue = {
 
 export type ListedWorker = {
   readonly worker: string;
-  /** On the queue's clock. Simple Pirate workers never expire. */
+  /** Time at which the entry expires, on the queue's clock. Simple Pirate workers never expire. */
   readonly expiry?: Micros;
 };
 
@@ -45,7 +48,7 @@ export type Assignment = { readonly worker: string; readonly job: Job };
 export type KnownRequest = {
   /** Return address: the socket of the client's latest attempt. */
   readonly envelope: readonly string[];
-  /** Null while a worker has the job. */
+  /** The reply, or null while a worker has the job. */
   readonly answer: Json;
 };
 

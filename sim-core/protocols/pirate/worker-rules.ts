@@ -11,7 +11,10 @@ import { HEARTBEAT, toJob, READY, type TimedInput, type Job, type Pattern } from
 
 export type WorkerSettings = {
   readonly pattern: Pattern;
-  /** `ppworker.py` replies before it works, so it is listed as ready while it is not receiving. */
+  /**
+   * If true, replies before it works, as `ppworker.py` does. The worker is then listed as ready
+   * while it is still busy.
+   */
   readonly answersFirst: boolean;
   readonly afterSilence: AfterSilence;
 };
@@ -44,7 +47,7 @@ export type Worker = {
   readonly earlier: number;
 };
 
-/** More sockets than any worker opens between two restarts. */
+/** Upper bound on the sockets that a worker opens between two restarts. */
 const MAX_SOCKETS_PER_RESTART = 1000;
 
 export function newWorker({ self, opened, clock = 0, lives = 0 }: PartInput): Worker {
@@ -125,8 +128,9 @@ export function finishJob({ earlier }: Worker): Partial<Worker> {
 // Heartbeats.
 
 /**
- * Sends a heartbeat at or after its due time. `ppworker.py` requires strictly *after*. Real clocks
- * cannot tell the difference, but with exact clocks it would skip every second heartbeat.
+ * Sends a heartbeat at or after its due time. `ppworker.py` requires strictly *after*. That makes
+ * no difference with real clocks, but with exact clocks the worker would skip every second
+ * heartbeat.
  */
 export function heartbeat({ heartbeatAt }: Worker, { clock }: TimedInput): readonly PartCall[] {
   return clock < heartbeatAt ? [] : [sendTo('socket', { as: 'HEARTBEAT', body: HEARTBEAT })];

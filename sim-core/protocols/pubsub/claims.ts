@@ -66,7 +66,7 @@ export function nothingLeftOut(subscribers: readonly NodeId[]): Claim {
   });
 }
 
-/** A violation can only be detected at the end of the run. */
+/** Holds once a number is published. A violation can only be detected at the end of the run. */
 export function publishingBegins(): Claim {
   return createDeliveryClaim(PUBLISHING_BEGINS, [], ({ published: [first] }, run) => {
     if (first) return holds(`${first.number} was published.`, 1, [first.event]);
@@ -75,8 +75,8 @@ export function publishingBegins(): Claim {
 }
 
 /**
- * Ignores a subscriber that joined too late to receive anything, and one that stopped or crashed
- * before the last number was published.
+ * Violated if a subscriber never receives the last number. Ignores subscribers that joined too late
+ * to receive anything, or that stopped or crashed before the last number was published.
  */
 export function lastIsHeard(subscribers: readonly NodeId[]): Claim {
   return createDeliveryClaim(LAST_IS_HEARD, subscribers, (record, run) => {

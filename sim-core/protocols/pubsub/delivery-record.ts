@@ -80,7 +80,7 @@ export function findFirstGap(
   return null;
 }
 
-/** "3", "3 and 4", "3 to 7". */
+/** Examples: "3", "3 and 4", "3 to 7". */
 export function formatRange(from: number, to: number): string {
   if (from === to) return String(from);
   return `${from} ${from + 1 === to ? 'and' : 'to'} ${to}`;

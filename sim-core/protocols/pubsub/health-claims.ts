@@ -9,7 +9,8 @@ import type { TraceEvent } from '../../trace/event.ts';
 import { HEARTBEAT_NOT_SENT, SHUTDOWN_HANGS } from './health-claim-words.ts';
 
 /**
- * A heartbeat that was lost or is still in flight counts as sent.
+ * Violated if a live node is declared dead because it sent no heartbeat. A heartbeat that was lost
+ * or is still in flight counts as sent.
  * @param node the monitored node
  */
 export function heartbeatNotSent(node: NodeId): Claim {
@@ -65,8 +66,8 @@ function describeFalseAlarm(
 }
 
 /**
- * The node counts as asked once the stop request has arrived. It counts as stopped once it sends
- * `stopped`, even if that message is lost.
+ * Violated if the node is asked to stop but does not. It counts as asked once the stop request has
+ * arrived, and as stopped once it sends `stopped`, even if that message is lost.
  * @param node the node that is asked to stop
  */
 export function shutdownHangs(node: NodeId): Claim {

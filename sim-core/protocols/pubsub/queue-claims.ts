@@ -25,8 +25,9 @@ import {
 } from './queue-claim-words.ts';
 
 /**
- * Messages missed at the end also count, although no later number reveals the gap. For a subscriber
- * that crashed, only the numbers up to its last one count.
+ * Violated if the subscriber misses a published number. That includes the last numbers, although no
+ * later number reveals the gap. If the subscriber crashed, only the numbers up to the last one it
+ * received count.
  */
 export function hasGaps(words: ClaimInfo, reader: NodeId): Claim {
   return checkedAtEnd(
@@ -49,7 +50,7 @@ export function hasGaps(words: ClaimInfo, reader: NodeId): Claim {
   );
 }
 
-/** "7 is missing", "7, 8 and 11 to 17 are missing". */
+/** Examples: "7 is missing", "7, 8 and 11 to 17 are missing". */
 function describeMissing(missing: readonly NumberEvent[]): string {
   const spans: { from: number; to: number }[] = [];
   for (const { number } of missing) {
@@ -66,8 +67,8 @@ function describeMissing(missing: readonly NumberEvent[]): string {
 }
 
 /**
- * A call counts as blocked if a message arrives during it, because a call that finds room returns
- * immediately.
+ * Violated if a publish call blocks. A call that finds room returns immediately, so a call counts
+ * as blocked if a message arrives during it.
  */
 export function allWaitForTheSlowest(): Claim {
   return {
@@ -124,8 +125,8 @@ export const publishingTook = (): Measure =>
   );
 
 /**
- * A subscriber's queue length is the number of messages published, minus those dropped and those
- * read.
+ * Measures the longest queue of any subscriber: the messages published, minus those dropped and
+ * those read.
  */
 export function longestQueue(subscribers: readonly NodeId[]): Measure {
   return {

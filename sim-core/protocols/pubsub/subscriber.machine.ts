@@ -17,7 +17,7 @@ import { resultFor } from './calls.ts';
 import type { OpenCall, ReceiveCall } from './messages.ts';
 
 type Subscriber = {
-  /** The sockets to open, with the publishing socket first. */
+  /** The sockets to open, with the subscribing socket first. */
   readonly sockets: readonly string[];
   readonly topic: string;
   /** Number of messages to request in advance. With 0, the publisher sends without being asked. */
@@ -64,7 +64,7 @@ function createSubscriberMachine(receiving: object): AnyStateMachine {
   });
 }
 
-/** For a thread that runs nothing else. */
+/** Subscriber for a thread that runs nothing else, so blocking need not be modelled. */
 export const subscriberMachine = createSubscriberMachine({});
 
 export const blockingSubscriberMachine = createSubscriberMachine({
@@ -109,7 +109,7 @@ function listen({ sockets: [own = ''] }: Subscriber, { timeout }: ReceiveCall): 
   return recvFrom(own, timeout === undefined ? {} : { timeout });
 }
 
-/** The result of a message without a value is its topic. */
+/** Returns the operation's outcome. For a message without a value, the result is its topic. */
 function outcome(_subscriber: Subscriber, { error, as, body }: Received): End {
   if (error !== '') return { outcome: 'fail', error };
   return { outcome: 'ok', value: body === '' ? as : body };

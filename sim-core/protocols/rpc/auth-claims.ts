@@ -32,8 +32,8 @@ export function strangerIsServed(stranger: NodeId): Claim {
 }
 
 /**
- * The socket reports a rejection only to a socket monitor, if there is one. The program’s call
- * stays open.
+ * Violated if a client is rejected but its call stays open. ZeroMQ reports a rejection only to a
+ * socket monitor, and not to the program.
  */
 export function rejectedSilently(): Claim {
   return {

@@ -11,8 +11,8 @@ import type { TraceEvent } from '../../trace/event.ts';
 import { REPLY_FOR_ANOTHER, LONGEST_WAIT, SHORT_REQUESTS_WAIT } from './busy-claim-words.ts';
 
 /**
- * A slow call counts only if the server executed another client's request before it. A call that is
- * slow because a message was lost does not count.
+ * Violated if a call is slow and the server executed another client's request before it. A call
+ * that is slow because a message was lost does not count.
  * @param client the client that makes short requests
  * @param within the allowed round-trip time
  */
@@ -23,7 +23,7 @@ export function shortRequestsWait(client: NodeId, within: Micros): Claim {
     monitor() {
       let begun: TraceEvent | null = null;
       /**
-       * By executing part: the last request of another client that it executed since this call
+       * For each server part, the last request that it executed for another client since this call
        * began.
        */
       const others = new Map<string, string>();
@@ -64,7 +64,7 @@ export function longestClientWait(client: NodeId): Measure {
   return longestWait(LONGEST_WAIT, ({ node }) => node === client);
 }
 
-/** Uses the request id of each message. A client's own requests are those that it began. */
+/** Violated if a client receives the reply to another client's request. Matches by request id. */
 export function replyForAnother(): Claim {
   return {
     ...REPLY_FOR_ANOTHER,

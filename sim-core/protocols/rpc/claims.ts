@@ -33,8 +33,8 @@ import {
 export const LEFT_OPEN = 'still open at the end of the run';
 
 /**
- * The kernel's error for an operation whose client crashed. It neither got a reply nor was
- * abandoned.
+ * The kernel's error for an operation whose client crashed. Such an operation counts as neither
+ * completed nor abandoned.
  */
 const CRASHED = 'crashed';
 
@@ -77,7 +77,10 @@ export function isEndedByCrash(event: TraceEvent): boolean {
   return event.kind === 'end' && getError(event) === CRASHED;
 }
 
-/** Assumes that the run continues long enough after the last reply that could still arrive. */
+/**
+ * Violated if a call is still open at the end of the run. Assumes that the run lasts long enough
+ * for any reply to arrive.
+ */
 export function waitsForever(): Claim {
   return {
     ...WAITS_FOREVER,
@@ -187,7 +190,10 @@ export function anotherIsServed(client: NodeId): Claim {
   return getsReply(ANOTHER_IS_SERVED, client);
 }
 
-/** Holds vacuously for a client that makes no request, or crashes before it gets a reply. */
+/**
+ * Holds if the client gets a reply. Holds vacuously if the client makes no request, or crashes
+ * before the reply arrives.
+ */
 export function getsReply(words: ClaimInfo, client: NodeId): Claim {
   return {
     ...words,
@@ -249,7 +255,7 @@ export function givesUpAgain(): Claim {
   };
 }
 
-/** "2 of 6 requests were" */
+/** Example: "2 of 6 requests were". */
 function describeFraction(some: number, all: number): string {
   if (all === 1) return some === 1 ? 'The request was' : 'The request was not';
   return `${some} of ${all} requests ${some === 1 ? 'was' : 'were'}`;
@@ -281,8 +287,8 @@ export function someAreAnswered(): Claim {
 }
 
 /**
- * Counts a client's send calls on its socket. Duplicates made by the network and forwarding by
- * other nodes do not count.
+ * Violated if a client sends one request more than `limit` times. Counts the client's calls to its
+ * socket, and not copies that the network duplicates or other nodes forward.
  */
 export function threeSendsAtMost(limit = 3): Claim {
   return {

@@ -113,7 +113,7 @@ export function createClientMachine(settings: ClientSettings) {
   });
 }
 
-/** A non-blocking receive replaces the pending one. */
+/** Options for a non-blocking receive, which cancels the pending receive by replacing it. */
 const NON_BLOCKING = { timeout: 0 };
 
 /** A restarted client continues its numbering, so that request ids stay unique. */
@@ -143,14 +143,14 @@ function operation({ self, number }: Client): Begin {
   return { operation: 'call', key: 'server', args: { number }, request };
 }
 
-/** Returns the reply's number, which may differ from the request's. */
+/** Ends the call with the reply's result and number. The number may differ from the request's. */
 function succeed(_client: Client, received: Received): End {
   const { number, result } = getReply(received);
   if (result === null) return { outcome: 'info', error: 'the server does not know' };
   return { outcome: 'ok', value: { number, result } };
 }
 
-/** The request was sent, so it may have been executed. */
+/** Ends the call with an unknown outcome. The request was sent, so it may have been executed. */
 function giveUp(): End {
   return { outcome: 'info', error: 'no answer' };
 }

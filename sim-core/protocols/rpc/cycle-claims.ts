@@ -8,7 +8,10 @@ import { toWitness } from '../../checkers/stated.ts';
 import { deadlockFree } from '../../checkers/waiting/deadlock.ts';
 import { BOTH_ASK, DEADLOCK } from './claim-words.ts';
 
-/** Detectable only if a socket reports whose reply its thread is waiting for, as REQ does. */
+/**
+ * Violated if services wait for each other in a cycle. Requires sockets that report whose reply
+ * they are waiting for, as REQ does.
+ */
 export function deadlock(): Claim {
   return deadlockFree(DEADLOCK);
 }

@@ -91,7 +91,7 @@ function succeed(_client: HttpClient, { number, result }: Reply): End {
   return { outcome: 'ok', value: { number, result } };
 }
 
-/** The request may have been executed. */
+/** Ends the call with an unknown outcome, because the request may have been executed. */
 function fail(): End {
   return { outcome: 'info', error: 'ConnectionError' };
 }

@@ -127,7 +127,7 @@ function getClientMachine({
 
 export interface ServerOptions {
   readonly work: Work;
-  /** Default: `nothing`. */
+  /** Deduplication policy. Default: `nothing`. */
   readonly remembers?: DedupPolicy;
   /** A server behind a proxy connects to the proxy. By default the socket binds. */
   readonly socket?: SocketOptions;
@@ -188,7 +188,7 @@ export function httpServer(name: NodeId, work: Work): NodeSpec {
 }
 
 export interface PeerOptions {
-  /** The peer whose `g` this service's `f` calls. */
+  /** The other service. This service's function `f` calls that service's function `g`. */
   readonly asks: NodeId;
   /** Pause before each run of `f`, and working time in `f` before it calls `g`. */
   readonly rest: Range;

@@ -39,7 +39,10 @@ import {
 } from './claim-words.ts';
 import { isEndedByCrash } from './claims.ts';
 
-/** Every reply carries its request's number, whether or not the client checks it. */
+/**
+ * Violated if a client accepts the reply to a different request. Every reply carries its request's
+ * number, whether or not the client checks it.
+ */
 export function lateReplyTaken(): Claim {
   return {
     ...LATE_REPLY_TAKEN,
@@ -73,7 +76,10 @@ function getNumber(value: Json): Json {
   return (value as { readonly number?: Json } | null)?.number ?? null;
 }
 
-/** Holds vacuously if no client is waiting for a reply after it has reconnected. */
+/**
+ * Holds if a client gets a reply after it reconnects. Holds vacuously if no client is waiting for a
+ * reply on a new connection.
+ */
 export function responseAfterReconnect(): Claim {
   return {
     ...RESPONSE_AFTER_RECONNECT,
@@ -81,7 +87,10 @@ export function responseAfterReconnect(): Claim {
     monitor() {
       const open = new Map<NodeId, number>();
       const up = new Map<NodeId, number>();
-      /** By client: the indexes of its reconnect and of its call. */
+      /**
+       * For each client that waits on a new connection, the event indexes of its reconnect and its
+       * call.
+       */
       const asked = new Map<NodeId, readonly number[]>();
       let success: Judgement | null = null;
       return {
@@ -122,7 +131,10 @@ export function sentAfterGivingUp(): Claim {
   );
 }
 
-/** Wasted work, which the server cannot detect. */
+/**
+ * Violated if a request is executed after its client gave up. The server cannot detect this wasted
+ * work.
+ */
 export function doneTooLate(): Claim {
   const isDone = (event: TraceEvent) => readFact(event, 'executed') !== null;
   return afterGivingUp(
@@ -145,7 +157,7 @@ function afterGivingUp(
     memory: { eventKinds: ['begin', 'end', eventKinds] },
     monitor() {
       const history = createHistoryRecorder();
-      /** By request: the event in which its client abandoned it. */
+      /** For each abandoned request, the event in which its client gave up. */
       const abandoned = new Map<string, TraceEvent>();
       let violation: Judgement | null = null;
       return {

@@ -40,8 +40,8 @@ export type ServerState = {
 };
 
 /**
- * A received request with a random number, because state machines have no RNG, and the time, for
- * deadlines.
+ * A received request, plus a random number (state machines have no RNG) and the current time (for
+ * deadlines).
  */
 export type ReceivedRequest = Received & { readonly [RANDOM]: number; readonly clock: number };
 

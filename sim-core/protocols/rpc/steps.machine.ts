@@ -15,8 +15,9 @@ import { requestId, getRequest, type SocketResult, type Request } from './messag
 import * as serving from './server-rules.ts';
 
 /**
- * *look*: if the request's key is on disk, sends the stored result and skips the other steps.
- * *both*: persists the work and its key in one write.
+ * A step in handling a request. Two need explaining:
+ * - *look*: if the request's key is on disk, sends the stored result and skips the other steps.
+ * - *both*: persists the work and its key in one write.
  */
 export type ServerStep = 'look' | 'work' | 'key' | 'both' | 'answer';
 

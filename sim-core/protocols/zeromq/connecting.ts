@@ -56,8 +56,8 @@ function greeting(socket: Socket, { peer, connection }: Pipe): Outgoing {
 }
 
 /**
- * True if a pending connection leads to the node that has become reachable again. It is retried
- * after the reconnect interval.
+ * True if a pending connection leads to the node that has become reachable again. That connection
+ * is retried after the reconnect interval.
  */
 export function isWaitingForPeer({ pipes }: Socket, { peer }: LinkChange): boolean {
   return pipes.some((pipe) => isConnecting(pipe) && isToNode(pipe, peer));
@@ -198,8 +198,8 @@ export function connect(socket: Socket, ready: ReadyMessage): Partial<Socket> {
 }
 
 /**
- * A ROUTER gives an anonymous peer a new identity on each connection, so a reply to the old
- * identity finds no peer. The first identity is the connection's name.
+ * Returns the identity that a ROUTER gives an anonymous peer. It changes with each connection, so a
+ * reply to the old identity finds no peer. The first identity is the connection's name.
  */
 function newName({ type, opened, breaks }: Socket, connection: string) {
   const before = opened - 1 + breaks;
@@ -259,7 +259,10 @@ function droppedWithPipe({ out = [], peer }: Pipe): readonly Fact[] {
   return out.map(({ about }) => ({ fact: 'dropped', to: peer, why: 'peer left', for: about }));
 }
 
-/** With `IMMEDIATE` each reconnection has a new pipe, and the old one ends like a bound one. */
+/**
+ * Breaks the selected pipes. With `IMMEDIATE`, each reconnection gets a new pipe. The old pipe then
+ * keeps only its unread messages, like a pipe on the binding side.
+ */
 function breakPipes(socket: Socket, isBroken: (pipe: Pipe) => boolean): Partial<Socket> {
   const rest = mapPipes(socket, (pipe) => (isBroken(pipe) ? afterPeerLeft(socket, pipe) : pipe));
   if (!option(socket, 'immediate')) return rest;

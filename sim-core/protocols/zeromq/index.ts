@@ -49,10 +49,10 @@ export function socket(name: string, type: SocketType, options: SocketOptions = 
 }
 
 /**
- * The socket used by the built-in protocols, whose released runs must not change. It does not
- * announce its type. As an XPUB, it reads neither a repeated subscription nor a cancel for a
- * subscriber that has left. docs/zeromq.md lists the lessons that depend on this. New protocols use
- * `socket`.
+ * Creates the simplified socket that the built-in protocols use, so that their released runs do not
+ * change. It does not announce its type. A simplified XPUB reports neither repeated subscriptions
+ * nor the cancel when a subscriber leaves. docs/zeromq.md lists the lessons that depend on this.
+ * New protocols use `socket`.
  */
 export function simplifiedSocket(
   name: string,

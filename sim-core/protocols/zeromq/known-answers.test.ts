@@ -126,7 +126,7 @@ describe('a late reply', () => {
     expect(runForResults('C', [requester, slow()])).toEqual(['ok', 'ok', 'reply to B']);
   });
 
-  it('puts RELAXED behind only while it sends before the old reply arrives', () => {
+  it('puts a RELAXED client behind only if it sends before the reply arrives', () => {
     const patient = server(
       ...from(10, read, send('to A'), read, send('to B')),
       ...from(60, read, send('to C')),

@@ -110,8 +110,8 @@ export function isFull(
 }
 
 /**
- * True if the next read reaches half of the queue, rounded up, or half of the connection's buffer
- * if that is smaller.
+ * True if a window update is due: the next read reaches half of the queue, rounded up, or half of
+ * the connection's buffer if that is smaller.
  */
 export function isReportDue(
   { state, marks = DEFAULT_MARKS, read = 0 }: Pipe,

@@ -163,8 +163,8 @@ export function afterRead(socket: Socket): Partial<Socket> {
 // REQ.
 
 /**
- * Before it sends a request, a REQ discards the replies that have already arrived. Later ones are
- * not affected.
+ * Before it sends a request, a REQ discards the replies that have already arrived. Replies that
+ * arrive later are not discarded.
  */
 export function discardReplies({ pipes }: Socket): Partial<Socket> {
   if (pipes.every(({ inbox = [] }) => inbox.length === 0)) return {};

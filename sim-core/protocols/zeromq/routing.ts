@@ -95,7 +95,10 @@ export function getIdentity({ identity, connection }: Pipe): string {
   return identity ?? connection;
 }
 
-/** The send always succeeds, even if the message is dropped. */
+/**
+ * Routes to a single connection. The send succeeds even if the message is dropped because the peer
+ * is missing or its queue is full.
+ */
 function toOne(socket: Socket, pipe: Pipe | undefined, name: string): Partial<Route> {
   if (!pipe) return { drops: [{ to: name, why: 'no peer' }] };
   if (isFull(pipe, getMarks(socket))) return { drops: [{ to: pipe.peer, why: 'full' }] };

@@ -259,7 +259,10 @@ const closedState = (first: string) => ({
 
 type States = Readonly<Record<string, object>>;
 
-/** An instance gets its options when it is opened, so `simplified` is part of the state machine. */
+/**
+ * Creates a full and a simplified state machine. `simplified` cannot be an option, because a socket
+ * instance gets its options only when it is opened.
+ */
 function createMachines(states: States) {
   return {
     full: createSocketMachine(states, false),

@@ -23,7 +23,7 @@ export type SocketType =
 
 /** Options as in `zmq_setsockopt`, with the same defaults. */
 export type Options = HighWaterMarks & {
-  /** Addresses to connect to, in order. A socket without any binds. */
+  /** Addresses to connect to, in order. If the list is empty, the socket binds. */
   readonly connects: readonly Address[];
   /** The socket's identity at a ROUTER. With '', each connection gets a generated identity. */
   readonly identity: string;
@@ -127,7 +127,7 @@ export type Reader = {
 /** The `timeout` value for no limit. */
 export const FOREVER = -1;
 
-/** More opens than any socket has between two restarts. */
+/** Upper bound on the number of times a socket is opened between two restarts. */
 const MAX_OPENS_PER_RESTART = 1000;
 
 export function newSocket({ self, opened, lives = 0 }: PartInput, simplified: boolean): Socket {

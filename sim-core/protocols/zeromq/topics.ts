@@ -105,7 +105,10 @@ export function mustDiscard(socket: Socket): boolean {
   return socket.reader !== null && hasUnsubscribed(socket);
 }
 
-/** A non-blocking `recv` discards them too. */
+/**
+ * True if a non-blocking `recv` finds only messages that match no subscription. That call discards
+ * them too.
+ */
 export function findsOnlyUnsubscribed(socket: Socket, { timeout }: RecvCall): boolean {
   return timeout === 0 && hasUnsubscribed(socket) && !hasMatch(socket);
 }
@@ -129,7 +132,10 @@ function matches({ topics }: Socket, { envelope: [topic = ''] }: Message): boole
 
 // PUB and XPUB. An XPUB reads the first subscription to a topic and the last cancel as messages.
 
-/** With `XPUB_VERBOSE` it reads every subscription. */
+/**
+ * Records a subscription. With `XPUB_VERBOSE`, an XPUB reads every subscription, not only the
+ * first.
+ */
 export function addSubscription(socket: Socket, { topic, ...on }: TopicCommand): Partial<Socket> {
   const pipe = findPipe(socket, on);
   if (pipe === undefined) return {};
@@ -159,7 +165,10 @@ export function cancelAfterLinkDown(socket: Socket, { peer }: LinkChange): Parti
   return cancelAll(socket, (pipe) => parseAddress(pipe.peer).node === peer);
 }
 
-/** A connecting pipe outlives its connection and keeps its topics, unless it is `IMMEDIATE`. */
+/**
+ * Cancels the subscriptions on broken pipes. A connecting pipe outlives its connection and keeps
+ * its topics, unless `IMMEDIATE` is set.
+ */
 function cancelAll(socket: Socket, isBroken: (pipe: Pipe) => boolean): Partial<Socket> {
   if (socket.type !== 'XPUB' || socket.simplified) return {};
   let { pipes } = socket;

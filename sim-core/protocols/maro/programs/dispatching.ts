@@ -76,8 +76,8 @@ export function dispatching(options: DispatchOptions): Part {
     const todo = calls({ handler, messages, before: handled });
     return { batches: others, handled: handled + 1, todo };
   };
-  // The cast is needed because the type is inferred from a literal and does not know the rules
-  // above.
+  // The cast is needed because XState infers the machine's type from a literal, and cannot type the
+  // functions defined above.
   const machine = (createMachine as unknown as (config: object) => AnyStateMachine)({
     id: 'loop',
     context: { message: null, batches: [], todo: [], handled: 0 },

@@ -20,7 +20,10 @@ export interface GreetingOptions {
   readonly tells: () => PartCall;
 }
 
-/** Workers that have replied, by the name in their payload. A reply's source is only a type. */
+/**
+ * Workers that have replied. The names come from the payloads, because the source of a reply to a
+ * broadcast is only a type.
+ */
 type Memory = { readonly there: readonly string[] };
 
 /** Time to wait for replies before repeating the hello. */

@@ -43,8 +43,8 @@ export function works(lasts: Range, on: string): Pause {
 }
 
 /**
- * Creates the program, which stops at the first failed call. It first creates its proxy, unless a
- * step does so.
+ * Creates the program, which stops at the first failed call. The program starts by creating its
+ * proxy, unless one of the steps is `makeProxy`.
  */
 export function inOrder(steps: { readonly [name: string]: Step }): Part {
   const createsProxy = Object.values(steps).includes(makeProxy);

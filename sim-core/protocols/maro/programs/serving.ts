@@ -29,7 +29,7 @@ export interface ServingOptions {
   readonly stopsAt?: string;
   /** Delay before the proxy is created. */
   readonly starts?: Range;
-  /** Calls to make before the first read, and the delay before them. */
+  /** A call to make before the first read, and the delay before that call. */
   readonly first?: { readonly after: Range; readonly calls: () => PartCall };
   /** Creates the reply. By default its tag is `done`. */
   readonly answer?: (message: Message) => Reply;

@@ -1,6 +1,6 @@
 /**
- * Test program that calls its proxy at given times and stores the messages that it gets back. A
- * second reply therefore uses the message as the first reply left it.
+ * Test program that calls its proxy at given times and stores the messages that it gets back. If
+ * `reply` mutates a stored message, a second `reply` uses the mutated one.
  */
 import { call, defineMachine, setTimer, update } from '../../../kernel/machine.ts';
 import type { PartCall } from '../../../kernel/effects.ts';

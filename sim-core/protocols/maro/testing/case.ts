@@ -99,7 +99,7 @@ class SessionNames {
     let count = 0;
     this.real = opened.flatMap((all) => {
       const ids = all.map((to) => `${SELF}#${++count}.${to}`);
-      // Sessions that a failed call did not reach get no name.
+      // A call fails at its first unknown peer, so the sessions after that one get no name.
       const failed = all.findIndex((to) => /_\d/.test(to) && !WORKERS.includes(to));
       return failed < 0 ? ids : ids.slice(0, failed + 1);
     });
