@@ -11,7 +11,7 @@ it.each(variants)('a command commits with A’s longest timeout: $id', ({ id: va
     const spec = {
       scenario: id,
       variant,
-      parameters: { timeout },
+      parameters: { patience: timeout },
       seed,
       interventions: [],
     };

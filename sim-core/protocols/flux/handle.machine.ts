@@ -33,9 +33,7 @@ import { READY, responseType, type WireMessage } from './messages.ts';
 const { createMachine } = defineMachine<handle.Handle, WireMessage>()('timeout');
 
 /** XState cannot type the `*` wildcard. The rules declare their own input types. */
-const createUntypedMachine = createMachine as unknown as (
-  createHandleMachine: object,
-) => AnyStateMachine;
+const createUntypedMachine = createMachine as unknown as (config: object) => AnyStateMachine;
 
 const asyncCalls = {
   start: { actions: [update(handle.addFuture), send(handle.sendAsyncRequest)] },

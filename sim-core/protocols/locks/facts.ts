@@ -29,10 +29,10 @@ export function createLockFacts(rules: LockRules, resource: string) {
       const holder = findHolder(lock, call.from);
       const isPromoted = call.type === 'promote';
       const remaining = (holder?.times ?? 0) - (isPromoted ? 1 : 0);
-      const reportsTimeout = holder && isPromoted && remaining === 0 && !rules.promotesOne;
+      const releasesReadLock = holder && isPromoted && remaining === 0 && !rules.promotesOne;
       const behind = rules.yields?.[wanted.mode];
       return [
-        ...(reportsTimeout ? [{ fact: 'releases', ...wanted, mode: holder.mode } as const] : []),
+        ...(releasesReadLock ? [{ fact: 'releases', ...wanted, mode: holder.mode } as const] : []),
         {
           fact: 'wants',
           ...wanted,

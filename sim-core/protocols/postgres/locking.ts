@@ -239,8 +239,8 @@ export function acquiresLocks(postgres: Postgres): readonly Fact[] {
   const ends = type === 'COMMIT' || type === 'ROLLBACK' ? releaseLocks(postgres, next.session) : [];
   const resource = getResourceName(next);
   const isNew = type === 'CREATE TABLE' || type === 'INSERT';
-  const replyAtOnce = getImmediateReply(postgres, next);
-  const isRejected = replyAtOnce?.payload !== undefined && 'error' in replyAtOnce.payload;
+  const immediate = getImmediateReply(postgres, next);
+  const isRejected = immediate?.payload !== undefined && 'error' in immediate.payload;
   const reads = 'reads' in next ? (next.reads ?? []) : [];
   return [
     ...ends,

@@ -33,7 +33,7 @@ const { createMachine } = defineMachine<Subscriber, Input>()();
 /** @param receiving extra state config that says whether a receive blocks the thread */
 function createSubscriberMachine(receiving: object): AnyStateMachine {
   // XState infers a machine's type from its literal, but part of this literal is a parameter.
-  return (createMachine as unknown as (createSubscriberMachine: object) => AnyStateMachine)({
+  return (createMachine as unknown as (config: object) => AnyStateMachine)({
     id: 'subscriber',
     context: ({ input: { opened } }: { readonly input: PartInput }) => ({
       ...opened,

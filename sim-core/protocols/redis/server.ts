@@ -39,7 +39,7 @@ export type Server = {
   readonly copies: readonly NodeId[];
   readonly master: NodeId;
   /** Number of writes that each replica has acknowledged, or `OFFLINE`. */
-  readonly acknowledged: { readonly [applyReplicated: string]: number };
+  readonly acknowledged: { readonly [replica: string]: number };
   /** The offset that `WAIT` waits for, by client node. Present only with replication. */
   readonly clientOffsets?: { readonly [client: NodeId]: number };
   /** Pending `WAIT` calls. */
@@ -160,8 +160,8 @@ export function propagate(server: Server, input: CommandRequest): readonly Outgo
   if (copies.length === 0) return [];
   const time = hasExpiringKey(server) ? { at: input.clock } : {};
   const payload = { offset, command: extractCommand(input), ...time };
-  return copies.map((applyReplicated) => ({
-    to: address(applyReplicated, 'redis'),
+  return copies.map((replica) => ({
+    to: address(replica, 'redis'),
     type: 'propagate',
     payload,
   }));
@@ -204,8 +204,8 @@ export function expiryFacts({ db, offset }: Server): readonly Fact[] {
 export function propagateExpired({ db, copies, offset }: Server): readonly Outgoing[] {
   return removeExpired(db).keys.flatMap((key, index) => {
     const payload = { offset: offset + index + 1, command: { type: 'DEL', key } };
-    return copies.map((applyReplicated) => ({
-      to: address(applyReplicated, 'redis'),
+    return copies.map((replica) => ({
+      to: address(replica, 'redis'),
       type: 'propagate',
       payload,
     }));
@@ -215,7 +215,7 @@ export function propagateExpired({ db, copies, offset }: Server): readonly Outgo
 // WAIT.
 
 function countReplicasAt({ acknowledged, copies }: Server, offset: number): number {
-  return copies.filter((applyReplicated) => (acknowledged[applyReplicated] ?? 0) >= offset).length;
+  return copies.filter((replica) => (acknowledged[replica] ?? 0) >= offset).length;
 }
 
 /**
@@ -278,8 +278,8 @@ export function getWaitTimeout({ waiting }: Pick<Server, 'waiting'>): Range {
 }
 
 export function requestOffsets({ copies }: Server): readonly Outgoing[] {
-  return copies.map((applyReplicated) => ({
-    to: address(applyReplicated, 'redis'),
+  return copies.map((replica) => ({
+    to: address(replica, 'redis'),
     type: 'REPLCONF GETACK',
   }));
 }

@@ -114,15 +114,15 @@ export function callFacts(server: Server, request: Received<StoreRequest>): read
 export function apply(server: Server, request: Received<StoreRequest>): Partial<Server> {
   const { becomes, error, returns, opens } = outcome(server, request);
   const opened = opens ? { opened: opens } : {};
-  const sendReply = { error: error ?? null, content: returns ?? null, ...opened };
-  if (becomes === undefined) return { answer: sendReply };
+  const answer = { error: error ?? null, content: returns ?? null, ...opened };
+  if (becomes === undefined) return { answer };
   const version = getVersion(server.versions, request.alias) + 1;
   const { [request.alias]: _before, ...others } = server.entries;
   return {
     entries:
       becomes === null ? others : { ...others, [request.alias]: { content: becomes, version } },
     versions: { ...server.versions, [request.alias]: version },
-    answer: sendReply,
+    answer,
   };
 }
 

@@ -116,9 +116,9 @@ export function initialShard(
   const own = all.filter(({ nodes: [of] }) => of === self);
   const others = all.filter(({ nodes }) => nodes.slice(1).includes(self));
   const versions = Object.fromEntries(own.map(({ alias }) => [alias, 1]));
-  const setPosition = founders.find(({ node }) => node === self)?.id;
+  const position = founders.find(({ node }) => node === self)?.id;
   const after =
-    setPosition === undefined ? [] : sortClockwise(founders, setPosition).slice(1, replication);
+    position === undefined ? [] : sortClockwise(founders, position).slice(1, replication);
   const initial: Shard = {
     self,
     replication,
