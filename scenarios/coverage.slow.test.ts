@@ -56,7 +56,7 @@ describe('the coverage of a safety claim', () => {
     const { scenario, differences } = searchWith(() => getModel(fixed));
     expect(getReason(scenario, fixed, 'update-lost')).toContain('may be too small');
     expect(differences).toContain(
-      'get-update: update-lost is expected as “sometimes”, and its search says “holds”.',
+      'get-update: update-lost is expected as “sometimes”, but model checking reports “holds”.',
     );
   });
 
