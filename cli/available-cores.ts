@@ -1,7 +1,8 @@
 /**
- * The number of worker threads that fit this process's CPU and memory limits. Node 20 counts the
- * host's cores: its libuv has read a container's CPU quota only since 1.49. Many containers limit
- * only memory, and the kernel kills a process that exceeds it.
+ * The number of worker threads that fit this process's CPU and memory limits.
+ *
+ * Node 20 counts the host's cores, because libuv reads a container's CPU quota only from version
+ * 1.49. Many containers limit only memory, and the kernel kills a process that exceeds the limit.
  */
 import { readFileSync } from 'node:fs';
 import { availableParallelism, totalmem } from 'node:os';
@@ -21,8 +22,9 @@ export function countAvailableCores(): number {
 }
 
 /**
- * The workers that fit the lowest memory limit, but at least one. Node reports the limit of the
- * process's own control group only, while a pod or a Slurm job sets it on a parent group.
+ * Returns how many workers fit the lowest memory limit, but at least one. Node reports the limit of
+ * the process's own control group only, while a pod or a Slurm job sets the limit on a parent
+ * group.
  */
 export function countWorkersInMemory(read: FileReader): number {
   const limits = listGroups(read, 'memory').map(({ folder, version }) =>
@@ -66,7 +68,7 @@ function listGroups(read: FileReader, controller: 'cpu' | 'memory'): ControlGrou
   const lines = (read('/proc/self/cgroup') ?? '').matchAll(/^\d+:([^:]*):(\/.*)$/gm);
   return [...lines].flatMap(([, controllers = '', group = '']): ControlGroup[] => {
     const paths = withAncestors(group);
-    // The line of version 2 names no controllers.
+    // Under cgroup version 2, the line names no controllers.
     if (controllers === '') return paths.map((path) => ({ folder: ROOT + path, version: 2 }));
     if (!controllers.split(',').includes(controller)) return [];
     return paths.map((path) => ({ folder: `${ROOT}/${controller}${path}`, version: 1 }));

@@ -238,7 +238,9 @@ function describeRow(row: CheckRow, lessons: readonly Lesson[]): string {
   return saysAll ? verdict : `${verdict}. ${row.sentence}`;
 }
 
-/** A stored result is never shown without this note, because `check` only runs seeds. */
+/**
+ * Returns a note if any row shows a stored model-checking result. `check` itself only runs seeds.
+ */
 function describeRecord(rows: readonly CheckRow[]): string[] {
   const row = rows.find(({ footing }) => footing !== undefined && footing.on !== 'seeds');
   if (!row) return [];

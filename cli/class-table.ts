@@ -165,8 +165,8 @@ function listOtherEngines({ students }: GradedClass, { width }: Terminal): reado
 }
 
 /**
- * Shortens long names, unless two would become the same text. A typed name follows in brackets if
- * it has nothing in common with the listed one.
+ * Shortens long names, unless two would become the same text. The name that the student typed
+ * follows in brackets if it has nothing in common with the listed name.
  */
 function labelStudents(students: readonly GradedStudent[]): readonly string[] {
   const short = students.map(({ called }) => shorten(called));

@@ -31,7 +31,10 @@ export interface GradedQuestion {
 }
 
 export interface Student {
-  /** The typed name, or else the one from the row or the folder; null if there is neither. */
+  /**
+   * The name that the student typed, or else the name in the row or folder; null if there is
+   * neither.
+   */
   readonly name: string | null;
   /** The unique name shown in the table. A course platform's name takes precedence. */
   readonly called: string;
@@ -72,7 +75,7 @@ export function listStudents(allSubmissions: readonly Submission[]): readonly St
     const key = nameKey(student.called);
     byName.set(key, [...(byName.get(key) ?? []), student]);
   }
-  // Students with equal names get the first detail that differs between all of them.
+  // Students with the same name are told apart by the first detail that differs for all of them.
   return students.toSorted(compareStudents).map((student) => {
     const namesakes = byName.get(nameKey(student.called))!;
     if (namesakes.length === 1) return student;
@@ -131,7 +134,7 @@ function compareStudents(a: Student, b: Student): number {
 }
 
 /**
- * Lists a pack's questions in order. Without a pack, lists the answered ones in catalogue order.
+ * Lists a pack's questions in order. Without a pack, lists answered questions in catalogue order.
  */
 export function listQuestions(
   pack: Pack | null,

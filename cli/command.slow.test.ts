@@ -298,7 +298,7 @@ describe.concurrent('lightcone', () => {
     ],
     ['oversized link', ['replay', `#/a?${'b=1&'.repeat(3000)}`], 'characters long'],
     ['history', ['judge', 'nowhere.json'], 'In nowhere.json: The file does not exist.'],
-    ['model', ['judge', '--model', 'regster', '-'], 'Did you mean register?'],
+    ['model', ['judge', '--model', 'regster', '-'], 'Did you mean register,'],
     ['node', ['replay', linkWith({ ...drop, to: 'S9' })], 'unknown node “S9”. Did you mean A,'],
   ])('an invalid %s is rejected with an error message', async (_, args, sentence) => {
     expect(await expectRejection(...args)).toContain(sentence);

@@ -106,7 +106,10 @@ function readTimerLength(event: TraceEvent | null): number | null {
   return typeof length === 'number' ? length : null;
 }
 
-/** The fingerprint excludes a node's internal state, so the verdicts can still differ. */
+/**
+ * Describes runs with equal fingerprints. Their verdicts can still differ, because the fingerprint
+ * excludes a node's internal state.
+ */
 function describeIdentical({ fingerprint, verdicts }: RunResult, second: RunResult): string {
   const other = verdicts.filter(({ claim, outcome }) => {
     return second.verdicts.some((one) => one.claim === claim && one.outcome !== outcome);

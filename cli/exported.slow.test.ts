@@ -52,7 +52,8 @@ test("an exported store history gets the verdict of the run's own claim", () => 
         const { model, initial, operations } = parsed.value;
         const { outcome } = judgeHistory(model, operations, { initial });
         expect(outcome).toBe(own?.outcome);
-        // Dropped messages can leave nothing to check, but no error name is ever in doubt.
+        // The only possible warning is that dropped messages left nothing to check. Every error
+        // name is recognised.
         const { exercised, warnings } = reviewHistory(parsed.value, outcome);
         expect(warnings).toHaveLength(exercised ? 0 : 1);
       }),
@@ -105,7 +106,7 @@ test('a history that no model supports is rejected, naming the operation', () =>
   expect(parseHistory(text, { model: toAnyModel(entryStore) })).toEqual({
     ok: false,
     error: expect.stringMatching(
-      /^Event 0, on line 5: the model entry-store has no operation “acquire”\. It has put, get, /,
+      /^Event 0, on line 5: the model entry-store has no operation “acquire”\. Did you mean \S+, /,
     ),
   });
 });
@@ -146,10 +147,10 @@ function serialise({
 }
 
 /**
- * Only variants that are checked against a model are used, because other variants have calls that
- * no model supports. Messages are dropped and duplicated, so that some calls fail.
+ * Returns a run spec generator for each variant that is checked against a model. Other variants
+ * have calls that no model supports. The specs drop and duplicate messages, so that some calls
+ * fail.
  */
-/** Returns a run spec generator for each variant. */
 function arbitrarySpecs(
   scenarios: readonly Scenario[],
   isSelected: (nodes: readonly NodeSpec[]) => boolean = () => true,

@@ -1,4 +1,4 @@
-/** The terminal shows no green without evidence, and no red for correct behaviour. */
+/** The terminal never reports a pass without evidence, or a failure for correct behaviour. */
 import { describe, expect, test } from 'vitest';
 import { scenario as caches } from '../scenarios/kvs/two-caches/scenario.ts';
 import { scenario as election } from '../scenarios/raft/election/scenario.ts';
@@ -75,7 +75,7 @@ describe('an observation', () => {
     expect(call(shrink, '#/store/counter?variant=compare-and-swap&seed=3').exit).toBe(1);
   });
 
-  test('is a failure where the variant promises it', () => {
+  test('is a failure in a variant that promises the claim', () => {
     const racing = { ...owners, smallest: () => owners.smallest('get-then-compare-and-swap') };
     const line = 'store/put-versus-update --variant both-put --claim conflict-refused';
     expect(call(explore, line, [racing]).exit).toBe(1);

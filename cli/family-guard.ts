@@ -1,7 +1,9 @@
 /**
- * Guard against outside families that read a real clock or a random number. Lint keeps such calls
- * out of the built-in families. The stack identifies the caller: the innermost frame outside a
- * package belongs either to the command, which may use clocks, or to the simulation.
+ * Guard against outside families that read a real clock or a random number.
+ *
+ * Lint keeps such calls out of the built-in families. The guard finds the caller in the stack
+ * trace. The innermost frame outside a package belongs either to the command, which may use clocks,
+ * or to the simulation, which may not.
  */
 import { existsSync, realpathSync } from 'node:fs';
 import { findSourceMap } from 'node:module';
@@ -74,7 +76,10 @@ function isInTool(file: string, ...folders: readonly string[]): boolean {
   return folders.some((folder) => file.startsWith(join(ROOT, folder) + sep));
 }
 
-/** `twopc/protocol.ts:12`. The loader has rewritten TypeScript, so its source map has the line. */
+/**
+ * Formats a call site as `twopc/protocol.ts:12`. The line comes from the source map, because the
+ * loader has transpiled the file.
+ */
 function locate(site: NodeJS.CallSite, file: string): string {
   const [line, column] = [site.getLineNumber() ?? 1, site.getColumnNumber() ?? 1];
   const entry = findSourceMap(site.getFileName() ?? file)?.findEntry(line - 1, column - 1);

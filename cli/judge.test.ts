@@ -169,7 +169,7 @@ describe('the model', () => {
 
   test('is not guessed', async () => {
     const { errors } = await runJudge(file('nameless', NAMELESS));
-    expect(errors[0]).toMatch(/nameless: The history names no model, and none was given/);
+    expect(errors[0]).toMatch(/nameless: The history names no model\. .* Pass --model/);
   });
 
   test('starts from the state in --initial', async () => {
@@ -202,7 +202,11 @@ describe('an unreadable input is rejected before any history is checked:', () =>
     ['a missing file', ['none'], /^In \S*none: The file does not exist\.$/],
     ['a path below a file', ['good/none'], /^In \S*: The file does not exist\.$/],
     ['a folder', [''], /^In \S*: This is a folder, not a file\.$/],
-    ['a file that is too long', ['long'], /^In \S*long: A history has at most 16777216 bytes, and/],
+    [
+      'a file that is too long',
+      ['long'],
+      /^In \S*long: This history is larger than .* 16777216 bytes/,
+    ],
     ['a binary file', ['bytes'], /^In \S*bytes: The file is not UTF-8 text\.$/],
     ['a truncated file', ['cut'], /^In \S*cut: Line 1, column 30: .*, but the input ends here\.$/],
     ['an invalid event', ['wrong'], /^In \S*wrong: Event 0, on line 1: “A” has no operation/],
@@ -228,7 +232,7 @@ describe('an unreadable input is rejected before any history is checked:', () =>
     const { errors, exit } = await judge(['-'], endless(), terminal, clock());
     expect(exit).toBe(2);
     expect(errors).toEqual([
-      expect.stringMatching(/^In standard input: A history has at most 16777216 bytes/),
+      expect.stringMatching(/^In standard input: This history is larger than .* 16777216 bytes/),
     ]);
     expect(given).toBe(16);
   });

@@ -39,7 +39,7 @@ export async function loadKnownLessons(): Promise<readonly Lesson[]> {
   return [...FAMILIES.flatMap(({ lessons }) => lessons), ...outside];
 }
 
-/** Loads the scenarios of the family that has this id, or all scenarios if no family has it. */
+/** Loads the scenarios of the family that has this lesson, or all scenarios if no family has it. */
 export async function loadMatchingScenarios(id: string): Promise<readonly Scenario[]> {
   const outside = await loadOutsideScenarios();
   if (outside.some(({ lesson }) => lesson.id === id)) return outside;

@@ -73,7 +73,7 @@ test.each(['', 'localhost:4173', 'http://localhost'])('“%s” is not a host', 
   });
 });
 
-test('serve warns that saved work belongs to the old port only if it moved', () => {
+test('serve warns about saved work only if it had to take another port', () => {
   expect(listWarnings({ port: 4173, exposed: [] }, 4173)).toEqual([]);
   expect(listWarnings({ port: 4174, exposed: [] }, 4173)).toEqual([
     expect.stringMatching(/took port 4174\. Answers, courses .* belong to port 4173 /),

@@ -22,7 +22,10 @@ export const HIGHEST_PORT = 65_535;
 
 const WILDCARDS = ['0.0.0.0', '::'];
 
-/** The machine lacks an address, or its whole family: many containers have no IPv6. */
+/**
+ * Error codes for an address or address family that the machine lacks. Many containers have no
+ * IPv6.
+ */
 const NO_SUCH_ADDRESS = ['EADDRNOTAVAIL', 'EAFNOSUPPORT', 'EPROTONOSUPPORT'];
 
 /**
@@ -62,7 +65,7 @@ export async function listen(
 
 async function resolveHost(name: string): Promise<Result<readonly string[]>> {
   if (name === 'localhost') return ok(['127.0.0.1', '::1']);
-  // The printed address is `localhost`, so another program must not listen on ::1.
+  // Also bind ::1, so that no other program can answer at the printed address, `localhost`.
   if (name === '0.0.0.0') return ok([name, '::1']);
   if (isIP(name) !== 0) return ok([name]);
   // This also rejects an empty name, which Node would take to mean every address.

@@ -55,7 +55,7 @@ function interceptDate(inspect: (call: NondeterministicCall) => void): DateConst
   return new Proxy(Date, { construct, apply });
 }
 
-/** The callers of a function, as V8's call sites: formatting a stack as text is slow. */
+/** Returns a function's callers as V8 call sites, because formatting a stack as text is slow. */
 function captureStack(below: (...args: never[]) => unknown): readonly NodeJS.CallSite[] {
   const { stackTraceLimit, prepareStackTrace } = Error;
   const holder = { stack: [] };

@@ -116,7 +116,7 @@ async function startServer(port: number): Promise<PageServer> {
   return server.value;
 }
 
-/** `fetch` would normalise the path. */
+/** Sends the path verbatim. `fetch` would normalise it. */
 async function request({ address }: PageServer, path: string) {
   const { hostname, port } = new URL(address);
   const pending = once(get({ hostname, port, path }), 'response');

@@ -8,7 +8,10 @@ import { listen, type Listener } from './listen.ts';
 
 export type PageServer = Listener;
 
-/** A sibling of this file's folder, which is `cli` in a checkout and `lib` in the package. */
+/**
+ * The built page. `dist` is beside this file's folder, which is `cli` in a checkout and `lib` in
+ * the package.
+ */
 const PAGE = fileURLToPath(new URL('../dist', import.meta.url));
 
 /**
@@ -58,7 +61,8 @@ function findEncodedFragment(url: string): string | null {
 const NOT_BUILT = 'The page has not been built. Run “npm run build” in Lightcone’s folder.';
 
 /**
- * Returns null for a file outside the build. The name is looked up in a listing, never followed.
+ * Returns null for a file outside the build. The name is looked up in a listing of the folder, so
+ * it cannot escape the folder.
  */
 async function readBuildFile(name: string, folder: string): Promise<Buffer | null> {
   try {

@@ -77,8 +77,8 @@ export function isInShard({ part, of }: Shard, index: number): boolean {
 }
 
 /**
- * Exits with 0 for any result. Only the merge has the verdict, and a scheduler would keep retrying
- * a shard that fails.
+ * Writes a shard's result and exits with 0, whatever the result is. Only `merge` gives a verdict,
+ * and a scheduler would keep retrying a shard that fails.
  */
 export function writeShard(
   { shard, out }: Sharding,

@@ -39,14 +39,14 @@ test('--json has the same result, and --states 0 skips the search', () => {
     claim: 'silent-conflict',
     seedsTried: 1,
     verdict: { outcome: 'violated' },
-    shorter: { isProven: false, sentence: 'No shorter run was searched for.' },
+    shorter: { isProven: false, sentence: 'The search for a shorter run was skipped.' },
   });
   expect(report.steps).toHaveLength(8);
 });
 
 test.each([
-  [['#/store/counter?variant=compare-and-swap'], 1, 'No claim is violated in this run'],
-  [[LINK, '--claim', 'silent-conflct'], 2, 'Did you mean silent-conflict?'],
+  [['#/store/counter?variant=compare-and-swap'], 1, 'This run violates no claim'],
+  [[LINK, '--claim', 'silent-conflct'], 2, 'Did you mean silent-conflict,'],
   [[LINK, '--claim', 'store-is-linearizable'], 2, 'It violates silent-conflict'],
   [[LINK, '--seeds', '0'], 2, '--seeds should be a whole number'],
   [[LINK, '--json', '--test'], 2, 'Choose one of'],

@@ -1,9 +1,10 @@
 /**
- * Result of a soak with a fixed number of tasks. Each machine runs its numbered tasks in order
+ * Result of a soak test with a fixed number of tasks. Each machine runs its numbered tasks in order
  * until one fails. Every task before the first failure has therefore run, on one machine or on
  * many, and the result covers only those tasks and that failure.
  *
- * The tasks are in `scripts/soak`, which is not in the package, so a shard carries all the text.
+ * The tasks are defined in `scripts/soak`, which is not in the package, so each shard carries all
+ * the text that `merge` prints.
  */
 import { commandResult, toJson, type CommandResult } from './command-result.ts';
 import type { ShardWork } from './shard-file.ts';
@@ -18,7 +19,7 @@ export interface SoakPlan {
 export interface PlannedStage {
   readonly name: string;
   /**
-   * Number of runs, or for some stages of tasks. With the seed, it determines the stage's tasks.
+   * Number of runs, or of tasks in some stages. The size and the seed determine the stage's tasks.
    */
   readonly size: number;
   /**

@@ -144,7 +144,10 @@ interface SourceOwner extends PathOwner {
   readonly series?: string | undefined;
 }
 
-/** A path identifies a student only if its file, or its folder, has no work of other students. */
+/**
+ * Returns a function that finds a source's owner from its path. A path identifies a student only if
+ * the file or folder holds no work of other students.
+ */
 function indexOwners(
   sources: readonly Source[],
   roots: readonly string[],
@@ -185,7 +188,8 @@ function toSubmission(
 ): Omit<Submission, 'from' | 'order'> {
   const typedName = tidyName(handed.name ?? '') || undefined;
   const listed = entry.owner.name ?? '';
-  // A row with the links of several students belongs only to the one that it names.
+  // If a row has the links of several students, its owner applies only to the student that the row
+  // names.
   const isGuest =
     !isOnePerson(listTypedNames(entry.handIns)) && !isSimilarName(listed, typedName ?? listed);
   const owner = isGuest ? {} : { ...path.owner, ...entry.owner };
@@ -204,12 +208,18 @@ function toSubmission(
   };
 }
 
-/** A browser numbers the downloads of one name, whether they are from one student or many. */
+/**
+ * True for a numbered download such as `answers (1).json`. Such files may be from one student or
+ * from many.
+ */
 function isCopy({ file }: Source): boolean {
   return /\(\d+\)$|^(?:answers?)?[ _-]?\d+$/i.test(parse(file).name);
 }
 
-/** Weeks, attempts and copies in a student's folder. A file with another name may be a guest's. */
+/**
+ * Returns a key shared by the weekly files, attempts and copies in one student's folder. A file
+ * with any other name gets none, because it may be another student's.
+ */
 function findSeries({ file }: Source, { owner, folder }: PathOwner): string | undefined {
   const own = splitWords(owner.alias ?? '');
   const isOwn = (word: string) => isGenericLabel(word) || own.includes(word);

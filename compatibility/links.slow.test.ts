@@ -30,7 +30,7 @@ test.each(LINKS.map((one) => [one.name, one]))(
     const outcomes = result.verdicts.map(({ claim, outcome }) => [claim, outcome]);
     expect(result.fingerprint).toBe(fingerprint);
     expect(Object.fromEntries(outcomes)).toEqual(verdicts);
-    // Every run that has changed names a correction, and no other run does.
+    // A correction is reported for exactly those runs that have changed.
     expect(findCauses(parsed.value, prepared) !== null).toBe(was !== fingerprint);
   },
 );

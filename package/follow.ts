@@ -41,7 +41,10 @@ export interface Followed {
   readonly sentence: string;
   /** Steps that matched no message or timer of their kind. */
   readonly missed: readonly Step[];
-  /** The run of the steps that matched, under the names that they matched. */
+  /**
+   * The run that results from the matched steps. Each step is named after the message or timer that
+   * it matched.
+   */
   readonly run: Run;
 }
 

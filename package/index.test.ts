@@ -63,7 +63,7 @@ describe("invalid input throws the CLI's error message", () => {
       () => check(scenario, { variant: 'best' }),
     ],
     ['seeds should be a whole number from 1 to ', () => check(scenario, { seeds: 0 })],
-    ['There is no model “regster”. ', () => judge({ events: [] }, { model: 'regster' })],
+    ['Unknown model “regster”. ', () => judge({ events: [] }, { model: 'regster' })],
     ['Event 0: the model register has', () => judge({ model: 'register', events: [invoke] })],
     ['Line 1, column 2: ', () => judge('{')],
   ];

@@ -97,7 +97,10 @@ const VERDICTS = {
   unknown: 'unknown',
 } as const;
 
-/** Serialises an object first, so that both forms get the same errors, minus the line numbers. */
+/**
+ * Parses a history. An object is serialised first, so that it gets the same errors as text, without
+ * the line numbers.
+ */
 function readHistory(history: History | string, more: HistoryOptions): Result<HistoryFile> {
   if (typeof history === 'string') return parseHistory(history, more);
   const text = JSON.stringify({ format: FORMAT, version: VERSION, ...history }, quoteBigInt);

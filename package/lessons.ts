@@ -8,7 +8,8 @@ export interface Lesson extends Pick<LessonCard, 'id' | 'title' | 'theme' | 'sou
   /** The first variant is the default. */
   readonly variants: readonly Pick<Variant, 'id' | 'title'>[];
   /**
-   * Numbers from `least` to `most`, which `choices` may name, or text of up to `most` characters.
+   * Each is a number from `least` to `most`, whose values `choices` may name, or a text of up to
+   * `most` characters.
    */
   readonly parameters: readonly ParameterCard[];
   readonly claims: readonly Pick<Claim, 'name' | 'kind' | 'sentence'>[];

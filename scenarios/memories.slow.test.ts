@@ -1,4 +1,7 @@
-/** Claim memories, compared with the claims' monitors over seeds, faults and random orders. */
+/**
+ * Claim memories, compared with the claims' monitors over seeds, faults and random orders. A memory
+ * is the state that the model checker keeps for a claim.
+ */
 import { describe, expect, it } from 'vitest';
 import { createPicker, type Picker } from '../scripts/soak/pick.ts';
 import { randomFaults } from '../scripts/soak/random-faults.ts';
@@ -52,7 +55,7 @@ function lacksMemory({ memory, monitor }: Claim): boolean {
 }
 
 describe.each(SCENARIOS)('the memories of $lesson.id', (scenario) => {
-  it.each(scenario.lesson.variants)('give the same verdicts as their claims: $id', (variant) => {
+  it.each(scenario.lesson.variants)('give the same verdicts as the monitors: $id', (variant) => {
     const spec = createSpec(scenario, variant);
     const pick = createPicker(1, `${spec.scenario} ${spec.variant}`);
     const checker = new MemoryCheckerHarness(buildCluster(scenario, spec));

@@ -1,6 +1,7 @@
 /**
  * Runs every interleaving of each minimal model that has few enough. A safe variant must be safe in
- * all of them, and the counts must equal those of the model checker's paths through its states.
+ * all of them. The numbers of interleavings and violations must equal those that the model checker
+ * gets by counting paths through its states.
  */
 import { expect, it } from 'vitest';
 import {
@@ -31,7 +32,7 @@ it.each(VARIANTS)('%s, %s', (_, variant, scenario) => {
   if (isSafe(scenario.lesson, variant)) {
     const tried = checkInterleavings(scenario, variant, MAX_ORDERS);
     expect(findMismatches(scenario.lesson, variant, tried)).toEqual([]);
-    // These are the same runs, unless the model has calls between threads to reorder as well.
+    // Both methods count the same runs, unless the model also reorders calls between threads.
     if (tried.orders === paths.runs) return expect(tried.violated).toMatchObject(paths.violated);
   }
   expect(countOrders(config, MAX_ORDERS)).toEqual(paths);

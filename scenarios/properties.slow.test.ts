@@ -48,10 +48,10 @@ const LATENCY_ONLY = FAULT_FREE.filter(({ lesson: { variants }, build }) =>
 );
 
 /**
- * Scenarios that ignore broken connections. Dropping a message breaks its connection. That affects
- * more than the receiver if a part handles `link.down`, or has several calls in flight with a
- * handle each. The same applies where connections break anyway: clients give up early, and retry
- * behind the lost message.
+ * Scenarios that ignore broken connections, so that a drop affects only the receiver. Dropping a
+ * message breaks its connection. Other nodes are then affected if a part handles `link.down`, or
+ * has several calls in flight with a handle each. They are also affected in scenarios that break
+ * connections anyway, because clients give up early and retry behind the lost message.
  */
 const IGNORES_LINK_DOWN = FAULT_FREE.filter(({ lesson: { variants }, build }) =>
   variants.every(({ id }) =>
@@ -61,7 +61,10 @@ const IGNORES_LINK_DOWN = FAULT_FREE.filter(({ lesson: { variants }, build }) =>
   ),
 );
 
-/** Long scenarios without event-triggered faults, whose effects no light cone bounds. */
+/**
+ * Long scenarios without event-triggered faults. The effects of such a fault are not bounded by a
+ * light cone.
+ */
 const UNTRIGGERED = LONG.filter(({ lesson: { id } }) =>
   ['raft/election', 'raft/leader-in-the-minority', 'raft/duplicate-command'].includes(id),
 );
@@ -209,7 +212,7 @@ describe('the keyed RNG', () => {
   });
 });
 
-// Specs.
+// Generates random run specs for a scenario.
 
 function specs(scenario: Scenario) {
   const { id, variants, parameters } = scenario.lesson;
@@ -267,7 +270,7 @@ function createSpec(scenario: Scenario, variant: string, seed: number): RunSpec 
   return { scenario: scenario.lesson.id, variant, parameters: {}, seed, interventions: [] };
 }
 
-// Traces.
+// Runs a spec and returns its trace.
 
 function recordRun(scenario: Scenario, spec: RunSpec): Trace {
   return openTrace(runTwice(scenario, spec, { record: true }).trace!);
@@ -315,7 +318,10 @@ function findDivergence(
   return newEvents.find((event) => event.node === node && !isInTransit(event.kind));
 }
 
-/** Tests whether an event of the first run follows the receiver's divergence in the second. */
+/**
+ * Returns a predicate: true if an event of the first run follows the receiver's divergence in the
+ * second.
+ */
 function followsDivergence(before: Trace, after: Trace, delivery: TraceEvent) {
   const rotation = findDivergence(findNewEvents(before, after), delivery);
   const reach = rotation ? lightCone(after, rotation.index).future : [];
@@ -354,13 +360,14 @@ function findUnexplained(
     .map((event) => serializeEvent(after, event));
 }
 
-// Gossip: messages that every node ignores.
+// Makes the cluster's links unordered.
 
 function withDatagrams(cluster: Cluster): Cluster {
   const network: Network = { ...cluster.network, links: 'unordered' };
   return { ...cluster, network };
 }
 
+/** Adds gossip: messages that every node ignores. */
 function withGossip(cluster: Cluster): Cluster {
   return { ...cluster, nodes: cluster.nodes.map((node) => addGossipPart(node, cluster.nodes)) };
 }

@@ -44,8 +44,8 @@ describe('the counterexamples of a minimal model', () => {
     const report = searchAll(config, { ...options, symmetry: true });
     for (const { claim, steps } of report.findings.filter((found) => found.steps)) {
       const plain = { scenario: id, variant, parameters: {}, seed: 1, interventions: [] };
-      // Each minimal counterexample must violate its claim on the real kernel with time. It must
-      // also do so with fuzzy step matching, which saved tests use.
+      // Each minimal counterexample must also violate its claim in a real, timed run, with both
+      // exact and fuzzy step matching. Saved tests use fuzzy matching.
       for (const isLoose of [false, true]) {
         const spec = withSteps(plain, steps, { smallest: true });
         const { verdicts, notApplied } = run(one, spec, { fuzzySteps: isLoose });

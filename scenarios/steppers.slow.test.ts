@@ -1,6 +1,6 @@
 /**
  * Differential test of the standard stepper against XState. State values, contexts and effects must
- * be equal over random steps of each state machine. `npm run soak` takes 100 times as many.
+ * be equal over random steps of each state machine. `npm run soak` takes 100 times as many steps.
  */
 import { describe, expect, it } from 'vitest';
 import { learnMachines } from '../sim-core/testing/learned.ts';

@@ -24,7 +24,7 @@ import type { ExploreRequest, SearchTarget } from './request.ts';
 import { concludeExplore, type ClaimResult } from './exit-code.ts';
 
 export interface SearchOutcome extends SearchResult {
-  /** The field with the most values. Shards lack it, and it is shown only at the memory limit. */
+  /** The field with the most distinct values, shown only at the memory limit. Absent for shards. */
   readonly varying?: SearchReport['varying'];
 }
 
@@ -44,7 +44,8 @@ type ClaimReport = Finding &
   };
 
 interface Counterexample {
-  readonly lines: readonly string[];
+  /** One line per step. The name is a field of the JSON output, so it cannot change. */
+  readonly told: readonly string[];
   /** The verdict's explanation. */
   readonly sentence: string;
   readonly witness: readonly number[];
@@ -114,7 +115,7 @@ function buildClaimReport(
     ...finding,
     kind,
     ...flags,
-    run: { lines: told, sentence, witness: verdict.witness, link },
+    run: { told, sentence, witness: verdict.witness, link },
   };
 }
 
@@ -237,7 +238,7 @@ function formatCounterexample(
   run: Counterexample,
   terminal: Terminal,
 ): string {
-  const { lines: told, sentence, link } = run;
+  const { told, sentence, link } = run;
   const { ink, width } = terminal;
   const steps = told.map((step, index) => [ink.soft(String(index + 1).padStart(2)), step]);
   const mark = observation ? ink.soft(' ○') : ink.bad(' ✕');

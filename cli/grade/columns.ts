@@ -63,7 +63,7 @@ export function isNumberedTask(text: string): boolean {
   return /\p{L}.*\d/u.test(text) && isGenericLabel(text);
 }
 
-/** Forms ask questions: “1. What is your name? (required)” is the heading “name”. */
+/** Strips the wording of a form's question: “1. What is your name? (required)” becomes “name”. */
 function lookUp(heading: string): { readonly column: Column; readonly rank: number } | undefined {
   if (heading.length > 80) return undefined;
   const words = splitWords(heading.replaceAll(/\([^)]*\)/g, '')).join(' ');
@@ -78,7 +78,7 @@ export function findOwner(fields: readonly (readonly [string, string])[]): Owner
       const [found, value] = [lookUp(heading), tidyName(cell)];
       if (!found || !isIdentifying(value)) return [];
       const column = found.column === 'name' ? classifyName(value) : found.column;
-      // “Homework 1” is the name only if no other column has one.
+      // A value like “Homework 1” is used as the name only if no other column has a name.
       const isTask = column === 'name' && isGenericLabel(value);
       return [{ column, value, rank: found.rank + (isTask ? COLUMNS.size : 0) }];
     })
@@ -100,7 +100,7 @@ export function findOwner(fields: readonly (readonly [string, string])[]): Owner
   };
 }
 
-/** A column “Student” may hold numbers or addresses. */
+/** Classifies a value in a name column, which may also hold student numbers or email addresses. */
 function classifyName(value: string): Column {
   if (/^\S+@\S+\.\S+$/.test(value)) return 'email';
   return isStudentNumber(value) ? 'id' : 'name';
@@ -115,7 +115,7 @@ function joinName(name?: string, first?: string, last?: string): string | undefi
   return first ? `${first} ${name}` : `${name} ${part}`;
 }
 
-/** False for placeholders, which would merge all the rows that have them into one student. */
+/** False for placeholders such as “n/a”, which would merge unrelated rows into one student. */
 function isIdentifying(value: string): boolean {
   const isPlaceholder = /^(?:[-–—?.0\s]*|#?n\/a|none|null|unknown|anonym\w*(?: user)?)$/i;
   return value.length <= 200 && !isPlaceholder.test(value) && !value.includes('answers=');

@@ -15,7 +15,7 @@ const BESIDE_LINK =
 /**
  * Returns null if the text is not a table.
  *
- * @param isDeclared whether the file's extension says that it is one
+ * @param isDeclared whether the file's extension says that it is a table
  */
 export function readCsv(text: string, isDeclared: boolean): readonly Entry[] | null {
   const [directive = '', stated] = /^"?sep=(.)"?[^\n]*/i.exec(text) ?? [];
@@ -36,7 +36,10 @@ export function readCsv(text: string, isDeclared: boolean): readonly Entry[] | n
   return isTable ? readTable(best.rows, best.separator) : null;
 }
 
-/** Above 1 for known headings, up to 1 for regular rows, and 0 for no sign of a table. */
+/**
+ * Scores how much the rows resemble a table: above 1 for known headings, up to 1 for regular rows,
+ * and 0 otherwise.
+ */
 function scoreRows(rows: readonly Row[]): number {
   const filled = rows.filter(({ cells }) => cells.some((cell) => cell.trim() !== ''));
   const headings = findHeader(filled)?.cells ?? [];
@@ -67,7 +70,7 @@ function splitRows(text: string, separator: string): readonly Row[] {
   });
 }
 
-/** A colon as the separator also splits an address, after its scheme and before its port. */
+/** Rejoins URLs that a colon separator has split after the scheme or before the port. */
 function rejoinAddresses(cells: readonly string[]): readonly string[] {
   return cells
     .join('\0')

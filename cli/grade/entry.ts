@@ -18,7 +18,7 @@ export interface Entry {
 export const NO_LINK: SubmissionResult = err('There is no submission link.');
 
 /**
- * A row has links, or the pasted text of a file of answers. The result is never empty.
+ * Reads the links and pasted answer files in a row's cells. The result is never empty.
  *
  * @param separator restores a link that was split because it contains the separator
  * @param isExpected for each cell, whether its column is one for submissions

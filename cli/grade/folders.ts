@@ -73,7 +73,7 @@ export function indexPaths(
     if (named) return named;
     // The folders that all files share say nothing about any one student.
     const names = dirname(path).split(sep);
-    // Of the others, a student's folder is the one with the rarest name, or else the deepest.
+    // Among the remaining folders, the student's has the rarest name. The deepest wins a tie.
     const [depth] = [...names.keys()]
       .filter((index) => index >= shared && !isGenericLabel(names[index]!))
       .toSorted((a, b) => uses.get(names[a]!)! - uses.get(names[b]!)! || b - a);
@@ -84,7 +84,10 @@ export function indexPaths(
   };
 }
 
-/** The folder that all files share normally belongs to the class, but may belong to one student. */
+/**
+ * Returns the student that the folder shared by all files belongs to, if any. Normally that folder
+ * belongs to the class.
+ */
 function findSoleOwner(files: readonly string[], folder: string, roots: readonly string[]): Owner {
   const alias = tidyName(basename(folder));
   const isFew = files.length <= MAX_COPIES && files.every((one) => isGenericLabel(parse(one).name));

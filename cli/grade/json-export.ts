@@ -26,7 +26,10 @@ export function readJsonExport(text: string): readonly Entry[] | null {
   return 2 * records.length >= lines.length ? readItems(lines) : null;
 }
 
-/** JSON.parse accepts the 64-bit identifiers of exports, and readJson accepts comments. */
+/**
+ * Tries two parsers: JSON.parse accepts the 64-bit identifiers of exports, and readJson accepts
+ * comments.
+ */
 function parseJson(text: string): Json | undefined {
   try {
     const value = JSON.parse(text) as Json;
@@ -76,7 +79,7 @@ function readValue(value: Json, where: string, isItem = false): readonly Entry[]
   const isKeyedByStudent = linked.every(({ key }) => !isGenericLabel(key) && !isStructural(key));
   const isFlat = linked.every((field) => !Array.isArray(field.value));
   if (!hasOwner && isKeyedByStudent && (isFlat || linked.length > 1)) return readItems(fields);
-  // The `name` beside a long list is that of the course or the task.
+  // A `name` field beside a long list names the course or the task, not a student.
   const isEnvelope = linked.some(({ key, value: child }) => {
     if (!hasOwner) return typeof child === 'object';
     return Array.isArray(child) && child.length > 1 && !PARTS.test(key);
@@ -113,7 +116,7 @@ function readItems(items: readonly Item[]): readonly Entry[] {
     const alias = item.key === undefined ? {} : { alias: tidyName(item.key) };
     return found.map((entry) => ({ ...entry, owner: { ...alias, ...entry.owner } }));
   });
-  // A chat message without a link is conversation. A form's record without one is missing work.
+  // A chat message without a link is conversation. A form's record without a link is missing work.
   const isChatter = ({ row, handIns }: Entry) => row === undefined && handIns[0] === NO_LINK;
   const relevant = entries.filter((entry) => !isChatter(entry));
   const talkers = entries.filter(isChatter).map(({ owner }) => owner);
@@ -145,7 +148,7 @@ function readRecord({ where, value }: Item): Entry {
     ...(account && account !== speaker && { account }),
   };
   const handIns = readCells(collectTexts(hasSubmission(value) ? value : body), '\t');
-  // An empty text is a blank form or an uploaded file, and not conversation.
+  // A message with empty text is a blank form or an uploaded file, not conversation.
   const isBlank = collectTexts(body).join('').trim() === '';
   return { where, owner: author, handIns, ...(isBlank && { row: where }) };
 }
@@ -158,7 +161,10 @@ function findAuthorId(record: Fields): string | undefined {
   })[0];
 }
 
-/** A nested `user` or `student` goes first, since a record's own `name` may be the task's. */
+/**
+ * Finds a record's owner. A nested `user` or `student` takes precedence, because the record's own
+ * `name` may be the name of the task.
+ */
 function identify(record: Fields): Owner {
   const flatten = (fields: Fields): (readonly [string, string])[] => {
     const entries = Object.entries(fields);

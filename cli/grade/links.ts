@@ -7,7 +7,7 @@ import { unwrapLinks } from './unwrap-link.ts';
 export type SubmissionResult = Result<ParsedSubmission>;
 
 export interface FoundLink {
-  /** The index of its first line, and of its last if it is wrapped. */
+  /** Indexes of the link's first and last line. They differ if the link is wrapped. */
   readonly first: number;
   readonly last: number;
   /** False for any other URL. `read` is then an error that quotes it. */
@@ -17,7 +17,10 @@ export interface FoundLink {
   readonly read: SubmissionResult;
 }
 
-/** Links to other sites next to a submission are ignored, because they are wrappers or profiles. */
+/**
+ * Finds the links in these lines. Links to other sites next to a submission are ignored, because
+ * they are wrappers or profiles.
+ */
 export function findLinks(lines: readonly string[]): readonly FoundLink[] {
   const text = lines.map(unwrapLinks).join('\n');
   const spans = findSubmissions(text);
@@ -66,7 +69,7 @@ const SHORTENER = `(?:${SHORTENERS.replaceAll('.', '\\.').replaceAll(' ', '|')})
 const SHORTENED = new RegExp(String.raw`^(?:https?://)?(?:www\.)?${SHORTENER}`, 'i');
 const FILTERED = /^https?:\/\/[^/?]*(?:sophos|mimecast|secure-web\.cisco|trendmicro|linkprotect)/i;
 
-/** A quick test, which does not unpack the answers. */
+/** A quick check that does not unpack the answers. */
 export function hasSubmissionLink(text: string): boolean {
   return unwrapLinks(text).search(PACKED) >= 0;
 }
@@ -75,7 +78,9 @@ export function hasAddress(text: string): boolean {
   return unwrapLinks(text).search(ADDRESS) >= 0;
 }
 
-/** The second form finds the answers even if the address before them is damaged. */
+/**
+ * Matches packed answers. The second alternative finds them even if the URL before them is damaged.
+ */
 const PACKED = /answers=(\d*\.?[\w-]*?)(?=https?:|[^\w-]|$)|1\.[\w-]{40,}/g;
 const ADDRESS = new RegExp(
   String.raw`(?:\b(?:https?|file)://|\bwww\.|#/|\b${SHORTENER})[^\s<>"|,;\]]*`,
@@ -115,7 +120,10 @@ function readPacked(packed: string): SubmissionResult {
 /** Enough for the longest link that the page offers, at 30 characters a line. */
 const MAX_PIECES = 200;
 
-/** Appends the following words until the answers are complete. Null if they never are. */
+/**
+ * Rejoins a wrapped link by appending the following words until the answers can be read. Returns
+ * null if they never can.
+ */
 function rejoin(span: Span, text: string): Span | null {
   const piece = /=?\s[\s>]*(\d*\.?[\w-]*)/y;
   piece.lastIndex = span.end;
@@ -136,7 +144,10 @@ function isWrappedAddress(address: string, gap: string): boolean {
   return !isAnother && gap.startsWith('\n') && !/\s/.test(gap.replaceAll(/\n[> ]*/g, ''));
 }
 
-/** A link often appears twice on a line, as target and as text, and the text may be shortened. */
+/**
+ * Removes repeated links. A link often appears twice on a line, as target and as text, and the text
+ * may be shortened.
+ */
 function withoutRepeats(links: readonly FoundLink[]): readonly FoundLink[] {
   return links.filter((link, index) => {
     return !links.some((other, otherIndex) => {

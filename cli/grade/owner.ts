@@ -45,7 +45,10 @@ export function isSimilarName(a: string, b: string): boolean {
   return isSameName(a, b) || splitWords(b).some((word) => words.has(word));
 }
 
-/** “Ada” and “Ada Lovelace” may be one person. “Student 1” and “Student 2” are not. */
+/**
+ * True if the names may belong to one person, as “Ada” and “Ada Lovelace” may. False for “Student
+ * 1” and “Student 2”.
+ */
 export function isOnePerson(names: readonly string[]): boolean {
   const words = names.map(splitWords).toSorted((a, b) => b.length - a.length);
   return words.every((name) => name.every((word) => words[0]!.includes(word)));

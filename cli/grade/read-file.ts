@@ -108,7 +108,10 @@ function decodeText(bytes: Buffer): string {
 /** Bytes 0x80 to 0x9f. The TextDecoder of some Node versions decodes them as ISO 8859-1. */
 const WINDOWS_1252 = '€\ufffd‚ƒ„…†‡ˆ‰Š‹Œ\ufffdŽ\ufffd\ufffd‘’“”•–—˜™š›œ\ufffdžŸ';
 
-/** A table in UTF-16 may begin with letters outside ASCII, which have no zero byte. */
+/**
+ * Detects UTF-16 by its byte order mark or by counting zero bytes. The first letter is not enough,
+ * because a letter outside ASCII may have no zero byte.
+ */
 function detectEncoding(bytes: Buffer): string {
   const stated = detectBomEncoding(bytes);
   if (stated !== 'utf-8') return stated;

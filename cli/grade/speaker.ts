@@ -28,7 +28,10 @@ const SPEAKERS = [
 
 const ONLY_TIME = new RegExp(`^${TIME}$`, 'iu');
 
-/** The header in other languages needs an address, since “Van” may be a student's label. */
+/**
+ * A “From” header in another language counts only with an address, because “Van” may be a student's
+ * name.
+ */
 const FROM = String.raw`(?:From|(?:Von|De|Da|Van|Od|Från|Fra) ?(?=:.*@)):`;
 const SENDER = new RegExp(
   String.raw`^${FROM} (?!https?:)"?([^"<[]{0,100}?)"?\s*(?:(?:<|\[mailto:)([^\s>\]]*).*)?$`,

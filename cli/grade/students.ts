@@ -1,6 +1,6 @@
 /**
  * Grouping of submissions by student. If the evidence conflicts, submissions stay separate, because
- * a teacher notices a student with two rows but not a student with none.
+ * a teacher will notice a duplicate row but not a missing one.
  */
 import { dirname, parse } from 'node:path';
 import { compareNames } from '../../sim-core/base/names.ts';
@@ -42,7 +42,10 @@ function rank({ owner, typedName }: Submission): number {
   return index < 0 ? evidence.length : index;
 }
 
-/** A submission that fits several students stays separate, unless a name or its answers decide. */
+/**
+ * Picks the student that a submission belongs to. If several fit, it stays separate unless its name
+ * or its answers identify one of them.
+ */
 function chooseGroup(one: Submission, groups: readonly Submission[][]): Submission[] | undefined {
   if (groups.length <= 1) return groups[0];
   const copies = groups.filter((group) => group.some(({ content }) => content === one.content));
@@ -95,13 +98,18 @@ function isLinked(a: Submission, b: Submission): boolean {
   return a.content === b.content && isCopy(a, b);
 }
 
-/** True if one submission's listed name is the other's listed or typed name. */
+/**
+ * True if the name listed by the platform for one submission is the other's listed or typed name.
+ */
 function isNamed(a: Submission, b: Submission): boolean {
   const [x, y] = [a.owner.name, b.owner.name];
   return isSameName(x, y) || isSameName(x, b.typedName) || isSameName(a.typedName, y);
 }
 
-/** True if equal answers without a typed name are one submission, not two students who agree. */
+/**
+ * True if two equal submissions without a typed name are copies, not the work of two students who
+ * agree.
+ */
 function isCopy(a: Submission, b: Submission): boolean {
   const [x, y] = [describeOwner(a.owner), describeOwner(b.owner)];
   if (differ(x, y)) return false;

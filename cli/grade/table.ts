@@ -50,7 +50,10 @@ interface Column {
   readonly values: readonly string[];
 }
 
-/** A column that repeats its values for different students names the course or the task. */
+/**
+ * True if a column names the course or the task. Such a column repeats its values for different
+ * students.
+ */
 function describesTask({ heading, values }: Column, columns: readonly Column[]): boolean {
   const kind = classifyHeading(heading);
   if (kind !== 'name' && kind !== null) return false;
@@ -66,7 +69,10 @@ function describesTask({ heading, values }: Column, columns: readonly Column[]):
   });
 }
 
-/** Finds the row above the first submission with the most known headings. Titles may precede it. */
+/**
+ * Finds the header: among the rows above the first submission, the one with the most known
+ * headings. Title rows may precede it.
+ */
 export function findHeader(rows: readonly Row[]): Row | null {
   let [header, max]: [Row | null, number] = [null, 0];
   for (const row of rows) {
@@ -93,7 +99,7 @@ function guessHeader([first, ...others]: readonly Row[]): Row | null {
 const LINK_HEADING = /^(?:\S+ )?\S*(?:link|url|answer|submission|hand-in)s?$/i;
 const EXCUSE = /^(?:no|missing|late|forgot|lost|broken|wrong|see)\b/i;
 
-/** In a table, an “ID” like a student number is one. A small number only counts the rows. */
+/** Treats an “ID” that looks like a student number as one. A small number is only a row counter. */
 function withStudentNumber(owner: Owner): Owner {
   return isStudentNumber(owner.localId ?? '') ? { id: owner.localId ?? '', ...owner } : owner;
 }

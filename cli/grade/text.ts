@@ -9,7 +9,7 @@ import { isGenericLabel, tidyName, type Owner } from './owner.ts';
 import { findSpeaker } from './speaker.ts';
 
 export interface Line {
-  /** From 1. */
+  /** Line number, starting at 1. */
   readonly number: number;
   readonly text: string;
 }
@@ -18,7 +18,10 @@ export function splitLines(text: string): readonly Line[] {
   return text.split('\n').map((line, index) => ({ number: index + 1, text: line }));
 }
 
-/** Every link is an entry. A line without a link is one only in a list of links. */
+/**
+ * Returns an entry for every link. If the text is a list of links, a line without a link is an
+ * entry too.
+ */
 export function readLines(lines: readonly Line[]): readonly Entry[] {
   const links = findLinks(lines.map(({ text }) => text));
   const owners = findOwners(lines);
@@ -62,14 +65,20 @@ function findLabel(line: string): string | null {
   return label !== undefined && isName(label) ? label : null;
 }
 
-/** A sentence has lower-case words after its first. The particles of surnames are exempt. */
+/**
+ * True if a label may be a name. Lower-case words after the first indicate a sentence, except for
+ * the particles of surnames.
+ */
 export function isName(label: string): boolean {
   const isSentence = / (?!(?:van|von|der?|den|d[aiu]|l[ae]|bin|al) )\p{Ll}/u.test(label);
   const isMailHeader = /^(?:Subject|To|Cc|Date|Content-\S+)$/i.test(label);
   return !isSentence && !isMailHeader && !isGenericLabel(label);
 }
 
-/** A message may continue for several lines after the one that names its author. */
+/**
+ * Returns the author of each line. A message may continue for several lines after the line that
+ * names its author.
+ */
 function findOwners(lines: readonly Line[]): readonly Owner[] {
   let current: Owner = {};
   return lines.map(({ text }, index) => {
@@ -98,7 +107,10 @@ function findGaps(lines: readonly Line[], links: readonly FoundLink[]): readonly
   return gaps.filter(([, { text }]) => isMissing(findLabel(text))).map(([index]) => index);
 }
 
-/** A message without a link is not an error, since teachers write too. Its author is listed. */
+/**
+ * Returns a notice that lists the authors who posted no link. This is not an error, because
+ * teachers post too.
+ */
 export function noteSilentSpeakers(
   owners: readonly Owner[],
   posters: readonly Owner[],

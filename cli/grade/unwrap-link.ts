@@ -7,7 +7,10 @@ import { decodeHTMLStrict } from 'entities/decode';
 /** A forwarded link collects one layer per filter. */
 const MAX_LAYERS = 8;
 
-/** The result is for finding links in: it is one line, and other text in it may be altered. */
+/**
+ * Decodes the links in a line. Use the result only to search for links, because other text may be
+ * altered too. The result is a single line.
+ */
 export function unwrapLinks(line: string): string {
   let text = line;
   for (let layer = 0; layer < MAX_LAYERS; layer++) {

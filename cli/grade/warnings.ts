@@ -19,7 +19,9 @@ export function listWarnings(students: readonly GradedStudent[]): readonly strin
   ];
 }
 
-/** Two submissions with one name may also come from two students. */
+/**
+ * Warns that several submissions count as one student, because they may come from two namesakes.
+ */
 function warnOfMerge({ called, typedName, files, submissions }: GradedStudent): readonly string[] {
   if (files.length === 1) return [];
   const sources = files.join(' and ');
@@ -31,7 +33,10 @@ function warnOfMerge({ called, typedName, files, submissions }: GradedStudent): 
   return [`${reason} ${sources}. They count as one student, and the newer answers are used.`];
 }
 
-/** Two rows with one name may also be one student's. Different listed names leave no doubt. */
+/**
+ * Warns that two rows with the same name may be one student. No warning is needed if the platform
+ * lists different names for them.
+ */
 function warnOfNamesakes(students: readonly GradedStudent[]): readonly string[] {
   const byName = new Map<string, readonly string[]>();
   for (const { called, name, submissions } of students) {
@@ -60,7 +65,10 @@ function warnOfOtherCourse({ called, answers, marks }: GradedStudent): readonly 
   return [`${called} answered only questions that are not in this course.`];
 }
 
-/** Honest students may agree on every answer, but not also on the name or the time of saving. */
+/**
+ * Warns of identical submissions. Honest students may agree on every answer, but not also on the
+ * name or the time of saving.
+ */
 function warnOfCopies(students: readonly GradedStudent[]): readonly string[] {
   const holders = new Map<string, Set<string>>();
   for (const { called, submissions } of students) {

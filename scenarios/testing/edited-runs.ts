@@ -62,7 +62,7 @@ export function testClaimsWithEdits(
   });
 }
 
-/** True if a safety claim has no premise or no witness, both of which a violation needs. */
+/** True if a violated safety claim lacks a premise or a witness. A real violation has both. */
 function isUnfounded({ kind, premises, witness }: Verdict): boolean {
   return kind !== 'eventually' && (premises === 0 || witness.length === 0);
 }

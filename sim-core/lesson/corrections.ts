@@ -37,11 +37,11 @@ interface RemovedPart {
 
 /** Features that identify a link as coming from a release, apart from its fingerprint. */
 interface Release {
-  /** Variants and parameters that corrected lessons gained later. */
+  /** By lesson id: the variants and parameters that were added after this release. */
   readonly lacks: Readonly<Record<string, readonly string[]>>;
-  /** The release had no step-by-step runs. */
+  /** True if the release had no step-by-step runs. */
   readonly lacksSteps?: true;
-  /** Default seeds that have changed since. */
+  /** By lesson id: the release's default seed, if it has changed since. */
   readonly seeds: Readonly<Record<string, number>>;
 }
 

@@ -65,8 +65,8 @@ export interface OutcomeTable {
 }
 
 /**
- * The messages and values that the diagram emphasises. The rest is dimmed until the user asks for
- * it.
+ * The messages and values that the diagram emphasises. Everything else is dimmed until the user
+ * chooses to show it.
  */
 export interface DiagramOptions {
   /** Message types to emphasise. Defaults to all. */
@@ -108,8 +108,8 @@ export interface Goal {
 }
 
 /**
- * A claim that compares two variants on the same seed: for every seed, one has a lower measurement
- * than the other.
+ * A claim that compares two variants on the same seed: for every seed, the variant `less` has a
+ * lower measurement than the variant `than`.
  */
 export interface PairedClaim {
   /** `fewer-messages` */
@@ -241,6 +241,6 @@ export interface TextParameter {
   readonly unit: 'text';
   /** Maximum number of characters, up to `MAX_TEXT_LENGTH`. */
   readonly most: number;
-  /** Default value. If it is empty, each variant uses its own. */
+  /** Default value. If it is empty, each variant uses its own default text. */
   readonly usual: string;
 }

@@ -6,8 +6,9 @@ import type { ClaimKind } from '../checkers/claim.ts';
 import type { Lesson, Variant } from './lesson.ts';
 
 /**
- * A claim is an observation in a variant if its expectation says so, or if it only reports that a
- * conflict was rejected or noticed. A claim that the variant promises to hold is never one.
+ * True if the claim is an observation in this variant: either its expectation says so, or the claim
+ * only reports that a conflict was rejected or noticed. A claim that is expected to hold is never
+ * an observation.
  */
 export function isObservationIn(
   { claims }: Pick<Lesson, 'claims'>,

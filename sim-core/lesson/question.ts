@@ -40,7 +40,7 @@ export interface QuestionPrompt {
 
 interface Choice {
   readonly text: string;
-  /** A short reason why someone would pick this choice. The correct choice has one too. */
+  /** A short reason why someone would pick this choice. The correct choice needs a reason too. */
   readonly because: string;
 }
 

@@ -83,9 +83,9 @@ export interface MinimalModel extends Cluster {
    */
   readonly messages?: 'kept' | 'queued';
   /**
-   * For ports of a specification. Model checking discards any step with an event for which this
-   * returns true, as if the step were not enabled or violated a state constraint. The step's
-   * message stays in flight.
+   * A state constraint, for models ported from a specification. If this returns true for any event
+   * of a step, model checking discards the step as if it were not enabled. The step's message stays
+   * in flight.
    */
   readonly stateConstraint?: (event: TraceEvent) => boolean;
 }

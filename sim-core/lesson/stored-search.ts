@@ -16,8 +16,9 @@ export interface StoredSearch {
 }
 
 /**
+ * The reason why a search is not evidence for a claim.
  * `never fails`: other variants are expected to violate the claim, but no search found a violation.
- * `never tested`: the premise occurs in sampled runs, but not in these states.
+ * `never tested`: the premise occurs in sampled runs, but not in the searched states.
  */
 export type Doubt = 'violated' | 'not judged' | 'never fails' | 'never tested';
 

@@ -1,6 +1,7 @@
 /**
  * Coverage of a variant's safety claims. A claim counts as model-checked if the minimal model was
- * searched and could have violated it. Otherwise it counts as sampled, with a reason.
+ * searched and the search could have found a violation. Otherwise it counts as sampled, with a
+ * reason.
  *
  * This module does not search. It reads the results that `npm run update` stored with each family.
  */
@@ -54,7 +55,7 @@ export function computeCoverage(
   );
 }
 
-/** Maps each claim that the variant's minimal model does not check to the reason. */
+/** Returns, for each claim that the variant's minimal model does not check, the reason why not. */
 export function whyNotModelChecked(scenario: Scenario, variant: string): Record<string, string> {
   const { claims, script } = buildCluster(scenario, { variant, parameters: {} });
   const model = scenario.smallest?.(variant);
@@ -89,8 +90,8 @@ export function withCoverage(rows: readonly CheckRow[], scenario: Scenario): rea
     known.set(variant, coverages);
     const coverage = coverages[claim];
     if (!coverage) return row;
-    // The stored result used 20 seeds. If more seeds exercise the claim, they are the only
-    // evidence.
+    // The stored result found the claim unexercised in both the search and 20 seeds. If this
+    // check's seeds do exercise it, they are the only evidence.
     const sampled = { on: 'seeds', seeds: runs, why: DOUBTS['never tested'] } as const;
     return { ...row, footing: isVacuous(coverage) && tested > 0 ? sampled : coverage };
   });

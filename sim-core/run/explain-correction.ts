@@ -85,11 +85,15 @@ export function findCauses(link: ParsedLink, prepared: PreparedRun): Causes | nu
   // A skipped edit proves that the link is old.
   if (skipped.length > 0) return causes;
   if (link.fingerprint !== undefined) return isEdited(link, prepared) ? null : causes;
-  // A former default seed may be a coincidence. It matters only if it has lost its bug.
+  // The link may use a former default seed by coincidence, so report the correction only if that
+  // seed no longer shows the bug.
   return isBuggy && !showsBug ? causes : null;
 }
 
-/** Without a fingerprint, only a skipped edit or a former default seed shows that a link is old. */
+/**
+ * True if the link may be older than the correction. Without a fingerprint, only a skipped edit or
+ * a former default seed suggests that.
+ */
 function mayPredate(
   link: ParsedLink,
   { spec, skipped }: PreparedRun,
@@ -143,7 +147,8 @@ function isEdited({ fingerprint }: ParsedLink, { scenario, spec }: PreparedRun):
   ];
   const own = findCorrections(spec);
   return changes.some((change) => {
-    // A run that one of these corrections did not touch may still equal the old run.
+    // Skip a nearby spec unless all of these corrections apply to it too. Otherwise its run may
+    // still equal the link's old run.
     const others = findCorrections({ ...spec, ...change });
     if (!own.every((one) => others.includes(one))) return false;
     const other = prepareRun([scenario], { ...spec, ...change });
@@ -154,8 +159,8 @@ function isEdited({ fingerprint }: ParsedLink, { scenario, spec }: PreparedRun):
 }
 
 /**
- * Searches for a seed without the link's edits, because they refer to one seed's messages and
- * times.
+ * Searches for a seed that shows the bug. The link's edits are dropped, because they refer to the
+ * messages and times of its own seed.
  */
 function* findOffer(
   scenario: Scenario,
@@ -191,8 +196,9 @@ function* findOffer(
 }
 
 /**
- * Keeps embed and presentation mode. The question is not asked again, because the offer has
- * revealed the answer and an answer for this seed would not count for a course step.
+ * Writes the link to the offered run, keeping embed and presentation mode. The question is not
+ * asked again, because the offer has revealed the answer and an answer for this seed would not
+ * count for a course step.
  */
 function writeOfferLink(scenario: Scenario, spec: RunSpec, claim: string, old: LinkView): string {
   const frame = Object.entries(old).filter(([name]) => /^(?:embed|theme|present)$/.test(name));

@@ -44,7 +44,8 @@ function toStep(trace: Trace, event: TraceEvent): Step | null {
 }
 
 /**
- * A reset fault notifies both ends. A connection that a lost message breaks is part of that loss.
+ * True for the first event of a reset fault, which notifies both ends. False if a lost message
+ * broke the connection, because that break is part of the loss.
  */
 function isReset(trace: Trace, { index, cause }: TraceEvent): boolean {
   const isLoss = cause >= 0 && cause === index - 1 && trace.kind(cause) === 'lose';

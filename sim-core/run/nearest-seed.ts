@@ -36,7 +36,8 @@ export function violates({ verdicts }: RunResult, claim: string): boolean {
 }
 
 /**
- * Returns the nearest seed that violates the claim, preferring the higher. Yields after each run.
+ * Returns the nearest seed that violates the claim. The higher seed wins a tie. Yields after each
+ * run.
  */
 export function* findNearestSeed(
   scenario: Scenario,

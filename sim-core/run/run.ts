@@ -37,8 +37,8 @@ export interface RunOptions {
   /** Scheduling order. By default, the earliest event runs next. */
   readonly order?: Scheduler;
   /**
-   * In a step-by-step run, a step without an exact match takes the earliest pending step of its
-   * kind.
+   * In a step-by-step run, a step that matches nothing exactly is matched to the earliest pending
+   * message or timer of its kind.
    */
   readonly fuzzySteps?: boolean;
   /** An additional recorder. */

@@ -61,7 +61,7 @@ describe('a step-by-step run', () => {
     expect(outcome.followed?.taken.map((one) => one?.late)).toEqual([0, 0, 0, ms(5)]);
   });
 
-  it('applies a step’s delivery outcome, and partitions only if it has none', () => {
+  it('lets a step’s delivery outcome override a partition', () => {
     const partition = { fault: isolate('B') };
     expect(rally([{ ...SERVE, fate: 'lose' }]).told).toEqual(['lose B 2']);
     expect(rally([{ ...SERVE, fate: 'duplicate' }]).told).toEqual(['deliver B 2', 'duplicate B 2']);
@@ -118,7 +118,9 @@ const spec: RunSpec = {
   interventions: [],
 };
 
-/** Lists the steps that always take the earliest event other than a timeout, until none is left. */
+/**
+ * Builds a step list by always taking the earliest event that is not a timeout, until none is left.
+ */
 function earliestFirst(options: Pick<Steps, 'smallest'>): Step[] {
   const steps: Step[] = [];
   for (;;) {

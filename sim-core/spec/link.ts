@@ -100,7 +100,8 @@ export function writeLink({ spec, view, fingerprint, format }: ParsedLink): stri
   const interventions = spec.interventions.length > 0 && packInterventions(spec.interventions);
   const query = [
     writeField('variant', spec.variant),
-    // Not last, because it may end in a character that GitHub treats as sentence punctuation.
+    // `x` must not come last, because it may end in a character that GitHub treats as sentence
+    // punctuation.
     writeField('x', interventions),
     writeField('seed', spec.seed),
     ...Object.entries(spec.parameters)
@@ -198,7 +199,10 @@ function writeView(view: LinkView): string[] {
   ];
 }
 
-/** An empty intervention list is written too, because the compared run may differ only in that. */
+/**
+ * Writes the fields of the compared run. An empty intervention list is written too, because it may
+ * be the only difference from the main run.
+ */
 function writeComparison(against: LinkView['against']): string[] {
   if (!against) return [];
   const { variant, seed, interventions, apart, from, until, under } = against;
@@ -312,7 +316,7 @@ function parseViewFields(fields: Fields): Result<LinkView> {
   const show = fields.get('show');
   const showField = show === '' ? { ask: false } : optionalField('show', show);
   const ask = optionalField('ask', asFlag(fields.get('ask')));
-  // The only flag that is on by default.
+  // `cone` is the only flag that is on by default.
   const cone = fields.get('cone');
   const coneField = optionalField('cone', cone === 'off' ? false : asFlag(cone));
   const against = parseComparison(fields);

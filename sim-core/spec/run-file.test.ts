@@ -207,7 +207,10 @@ test.each<readonly [object | string, RegExp]>([
   expect(readRunFile(text)).toMatchObject({ ok: false, error: expect.stringMatching(sentence) });
 });
 
-/** Pattern data and parameters may be strings, so quoting would change their meaning. */
+/**
+ * Turns every scalar into a string, except in pattern data and parameters. Those may really be
+ * strings, so quoting would change their meaning.
+ */
 function quoteAll(value: unknown, key = ''): unknown {
   if (key === 'data' || key === 'parameters') return value;
   if (typeof value !== 'object' || value === null) return String(value);

@@ -53,7 +53,10 @@ export interface LinkView {
   readonly show?: string;
   /** Search text of the event table. */
   readonly find?: string;
-  /** Index of the order to draw, among those that the claim's verdict is based on. */
+  /**
+   * Index of the order of operations to draw, among the orders that the claim's verdict is based
+   * on.
+   */
   readonly order?: number;
   /** The run that this one is compared with. */
   readonly against?: ComparedRun;
@@ -123,7 +126,10 @@ export const specSchema = z.strictObject(
   },
 );
 
-/** Each lane appears once. Its flags are hidden, pinned, folded and unfolded. */
+/**
+ * Syntax of `lanes`. Each lane appears once, with flags for hidden (h), pinned (p), folded (f) and
+ * unfolded (u).
+ */
 const LANES = /^\d{1,5}[hpfu]{0,4}(?:-\d{1,5}[hpfu]{0,4}){0,255}$/;
 
 export const MAX_SEARCH_LENGTH = 200;

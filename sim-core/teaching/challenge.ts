@@ -102,7 +102,7 @@ export interface AttemptResult {
   readonly hint: string | null;
   /** If solved: the idea that the challenge demonstrates. */
   readonly idea: string | null;
-  /** The shortest known counterexample to the attempt. */
+  /** The shortest known run in which the attempt fails. */
   readonly shownBy: FailingRun | null;
 }
 

@@ -80,9 +80,9 @@ export function gradeRule<Answer>(
 
 /** About as many seeds as a thorough test suite would run. */
 const SEEDS = 200;
-/** Seeds to try when searching for a run that shows a known failing interleaving. */
+/** Number of seeds to try for an example run, once enumeration has found a failing interleaving. */
 const LATE_SEEDS = 400;
-/** More than the number of interleavings of any of these minimal models. */
+/** More than the number of interleavings of any challenge's minimal model. */
 const MAX_INTERLEAVINGS = 3000;
 
 function tryRule(trial: Trial): TrialResult {

@@ -81,7 +81,10 @@ function scoreMatch(step: RunIdentity, run: RunIdentity): number {
   );
 }
 
-/** A run may have more parameters than its step, because some questions set their own. */
+/**
+ * True if the run has all of the step's parameter values. It may have more, because some questions
+ * set their own.
+ */
 function hasAll(run: RunIdentity, { parameters }: RunIdentity): boolean {
   return Object.entries(parameters).every(([name, value]) => run.parameters[name] === value);
 }

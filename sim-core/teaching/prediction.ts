@@ -62,7 +62,8 @@ export type Truth = {
         readonly scenario: string;
         readonly violated: string;
         /**
-         * Links whose messages affect only their receiver, so their delivery time does not matter.
+         * Network links whose messages affect only their receiver, so their delivery time does not
+         * matter.
          */
         readonly eager: readonly string[];
       }

@@ -28,7 +28,10 @@ export const [ADA, BOB, NAMELESS] = [link('Ada'), link('Bob'), link()];
 
 export type Files = Readonly<Record<string, string | Buffer>>;
 
-/** The folder belongs to the calling test: test files in one worker share this module. */
+/**
+ * Writes the files to a new folder. Each test gets its own, because test files in one worker share
+ * this module.
+ */
 export function write(files: Files): string {
   const root = mkdtempSync(join(tmpdir(), 'lightcone-handed-in-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
