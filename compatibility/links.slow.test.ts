@@ -26,7 +26,7 @@ test.each(LINKS.map((one) => [one.name, one]))(
     const { value: prepared, error } = prepareRun(SCENARIOS, parsed.value.spec);
     expect(error).toBeUndefined();
     expect(prepared.skipped).toHaveLength(skipped);
-    const result = runCluster(prepared.built, prepared.spec);
+    const result = runCluster(prepared.cluster, prepared.spec);
     const outcomes = result.verdicts.map(({ claim, outcome }) => [claim, outcome]);
     expect(result.fingerprint).toBe(fingerprint);
     expect(Object.fromEntries(outcomes)).toEqual(verdicts);

@@ -20,7 +20,7 @@ interface RunRequest {
 const requests = vi.hoisted((): RunRequest[] => []);
 
 vi.mock('./client.ts', () => ({
-  askRun: (spec: RunSpec) => {
+  requestRun: (spec: RunSpec) => {
     const request: RunRequest = { spec, settle: () => undefined, stopped: false };
     const answer = new Promise((settle) => requests.push(Object.assign(request, { settle })));
     return { answer, stop: () => (request.stopped = true) };

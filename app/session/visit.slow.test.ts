@@ -25,7 +25,7 @@ interface RunRequest {
 const requests = vi.hoisted((): RunRequest[] => []);
 
 vi.mock('./client.ts', () => ({
-  askRun: (spec: RunSpec) => ({
+  requestRun: (spec: RunSpec) => ({
     answer: new Promise((settle) => requests.push({ spec, settle })),
     stop: () => undefined,
   }),

@@ -34,7 +34,7 @@ it('shows the visible range or the whole run', () => {
 });
 
 it('wraps the legend when it does not fit', () => {
-  const item = { kind: 'request', words: 'request', tone: null } as const;
+  const item = { kind: 'request', label: 'request', tone: null } as const;
   const placed = placeLegend(Array(20).fill(item), 400);
   expect(placed.every(({ x }) => x < 400)).toBe(true);
   expect(new Set(placed.map(({ y }) => y)).size).toBeGreaterThan(3);

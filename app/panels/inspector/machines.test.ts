@@ -30,13 +30,13 @@ it('extracts a rule from its file, from its comment to its closing brace', () =>
   const raft = findMachine('raft/election', 'raft');
   const { file, line, lines } = findRule(
     raft,
-    { verb: 'when', rule: 'mayVoteFor' },
+    { verb: 'when', rule: 'canVoteFor' },
     PROTOCOL_FILES,
   )!;
   expect(file).toBe('raft/elections.ts');
   expect(lines.join('\n')).toMatch(/^\/\*\*\n \* One vote per term/);
   expect(lines.at(-1)).toBe('}');
-  expect(PROTOCOL_FILES.get(file)!.split('\n')[line - 1]).toMatch(/^export function mayVoteFor/);
+  expect(PROTOCOL_FILES.get(file)!.split('\n')[line - 1]).toMatch(/^export function canVoteFor/);
   expect(findRule(raft, { verb: 'send', rule: 'appendEntries' }, PROTOCOL_FILES)?.file).toBe(
     'raft/replication.ts',
   );

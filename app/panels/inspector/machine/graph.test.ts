@@ -44,7 +44,7 @@ it('labels only triggers in the overview, and everything in the detailed view', 
   expect(invoke?.labels.map(({ words }) => words)).toEqual(['invoke']);
   const [, reply] = groupArrows(store, 'near');
   expect(reply?.labels[0]?.words).toBe(
-    'reply [isAwaited] / end(answered), call(result), update(putDown)',
+    'reply [isAwaited] / end(endWithReply), call(result), update(clearRequest)',
   );
   expect(wrapLabels(reply?.labels ?? []).every(({ words }) => words.length <= 60)).toBe(true);
 });
@@ -156,7 +156,14 @@ function isOnEdge({ x, y }: { readonly x: number; readonly y: number }, box: Rec
   return (level && along) || (upright && down);
 }
 
-const PLAIN = { kind: 'atomic', initial: null, begins: [], entry: [], exit: [], blocking: false };
+const PLAIN = {
+  kind: 'atomic',
+  initial: null,
+  initialActions: [],
+  entry: [],
+  exit: [],
+  blocking: false,
+};
 
 function state(path: string, rest: Partial<DiagramState> = {}): DiagramState {
   const name = path.split('.').at(-1) ?? '';

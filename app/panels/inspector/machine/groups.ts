@@ -85,7 +85,7 @@ function getActionRows(
   detail: DetailLevel,
 ): readonly TransitionLabel[] {
   if (detail === 'afar') return [];
-  const actions = { begins: initialActions, entry, exit };
+  const actions = { initial: initialActions, entry, exit };
   return Object.entries(actions).flatMap(([kind, acts]) =>
     acts.length === 0 ? [] : [{ words: `${kind} / ${formatActions(acts)}`, turns: [] }],
   );

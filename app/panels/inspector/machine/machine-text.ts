@@ -39,7 +39,7 @@ export function formatTrigger({ on }: Pick<DiagramTransition, 'on'>): string {
   }
 }
 
-/** Returns `[mayVoteFor]`, or '' if there is no guard. */
+/** Returns `[canVoteFor]`, or '' if there is no guard. */
 export function formatGuard({ guard }: Pick<DiagramTransition, 'guard'>): string {
   return guard === null ? '' : `[${guard || 'a guard'}]`;
 }
@@ -62,8 +62,9 @@ export function formatMachine({ root, transitions }: StateDiagram): string {
     const initial = state.initial === null ? '' : `, starts in ${state.initial}`;
     const blocks = state.blocking ? ', blocking' : '';
     lines.push(`${indent}${state.name} (${state.kind}${initial}${blocks})`);
-    for (const what of ['initialActions', 'entry', 'exit'] as const) {
-      if (state[what].length > 0) lines.push(`${indent}  ${what}: ${formatActions(state[what])}`);
+    const { initialActions, entry, exit } = state;
+    for (const [kind, actions] of Object.entries({ initial: initialActions, entry, exit })) {
+      if (actions.length > 0) lines.push(`${indent}  ${kind}: ${formatActions(actions)}`);
     }
     const own = transitions.filter(({ from }) => from === state.path);
     lines.push(...own.map((transition) => `${indent}  ${formatTransition(transition)}`));
@@ -73,7 +74,7 @@ export function formatMachine({ root, transitions }: StateDiagram): string {
   return `${lines.join('\n')}\n`;
 }
 
-/** Returns `RequestVote [mayVoteFor] -> follower: update(vote), persist`. */
+/** Returns `RequestVote [canVoteFor] -> follower: update(vote), persist`. */
 export function formatTransition(transition: DiagramTransition): string {
   const to =
     transition.to.length === 0
