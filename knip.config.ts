@@ -1,8 +1,10 @@
 /**
- * Knip finds unused files, exports, types and dependencies. `knip --production` leaves out the
- * tests, and so finds code that only tests reach; it uses the patterns that end in "!". The JSDoc
- * tag `@public` keeps an export that families outside this repository may import, and `@internal`
- * one that exists for a test.
+ * Knip configuration. Knip finds unused files, exports, types and dependencies. `knip --production`
+ * uses only the patterns that end in "!". It leaves out the tests, and so finds code that only
+ * tests reach.
+ *
+ * Two JSDoc tags exempt an export: `@public` if families outside this repository may import it, and
+ * `@internal` if it exists for a test.
  */
 import { readFileSync } from 'node:fs';
 import type { KnipConfig } from 'knip';
@@ -23,7 +25,8 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
     // All of its exports are public API for outside families.
     'scenarios/vocabulary.ts!',
     ...RELEASED_PATHS.filter(isDeprecatedPath).map((path) => `${path}!`),
-    // No lesson uses the sequential-consistency and convergence checkers yet. Planned ones will.
+    // No lesson uses the sequential-consistency and convergence checkers yet, but planned lessons
+    // will.
     'sim-core/checkers/sequentially-consistent.ts!',
     'sim-core/checkers/progress/converges.ts!',
   ],
@@ -34,7 +37,8 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
     '!**/testdata/**',
     '!scripts/{test,tidy}/**!',
   ],
-  // A type, or a function that its own file calls, may be exported for a test.
+  // In production mode, allow exports that only a test imports: types, and functions that are also
+  // used in their own file.
   ...(production ? { exclude: ['types'], ignoreExportsUsedInFile: true } : {}),
   compilers: { css: extractCssImports },
   // `scripts/command.ts` starts oxlint by name.

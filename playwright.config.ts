@@ -10,12 +10,12 @@ const HOST_ARGS = `--host 127.0.0.1 --port ${PORT}`;
 /** Set by `npm test`. If unset, Playwright uses its bundled browser. */
 const executablePath = process.env['LIGHTCONE_BROWSER'];
 
-/** Timeouts only catch hangs. A slow or busy machine must never reach one. */
+/** The timeouts below only catch hangs. They are long enough for a slow or busy machine. */
 const MINUTE = 60_000;
 
 const DISABLED_FEATURES = [
-  // Chromium renders these two pages of its address bar for every new context, even headless.
-  // They cost a third of the CPU time of a short test.
+  // Chromium builds its address bar's two popups as internal web pages, and renders them for every
+  // new context, even when headless. That takes a third of the CPU time of a short test.
   'WebUIOmniboxPopup',
   'WebUIOmniboxAimPopup',
   // Chromium reads only the last --disable-features, so Playwright's own list is repeated here.
@@ -38,9 +38,11 @@ const DISABLED_FEATURES = [
 export default defineConfig({
   testDir: 'e2e',
   outputDir: 'test-results',
-  // No platform suffix: the screenshots of marks match on all platforms, within a tolerance.
+  // Reference screenshots have no platform suffix. They show the diagram's marks
+  // (`e2e/marks.slow.test.ts`) and match on all platforms, within a tolerance.
   snapshotPathTemplate: '{testDir}/screenshots/{arg}{ext}',
-  // One more than the cores that `npm test` assumes, because a page often waits for its worker.
+  // Parallel test processes. `npm test` assumes two cores, and the third process uses the time that
+  // a page spends waiting for its simulation (a Web Worker).
   workers: 3,
   retries: 0,
   fullyParallel: true,
@@ -65,7 +67,8 @@ export default defineConfig({
     contextOptions: { reducedMotion: 'reduce' },
     locale: 'en-GB',
     timezoneId: 'UTC',
-    // Otherwise the preview server compresses every script again for every test.
+    // Disables compression. Otherwise the preview server compresses every script again for every
+    // test.
     extraHTTPHeaders: { 'accept-encoding': 'identity' },
     launchOptions: {
       args: [...BROWSER_ARGS, `--disable-features=${DISABLED_FEATURES.join()}`],

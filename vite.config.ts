@@ -17,7 +17,8 @@ export default defineConfig({
     absoluteCardUrl(),
   ],
   worker: { format: 'es', rolldownOptions: { output: { keepNames: true } } },
-  // Scan for dependencies at start-up, including the worker's. Finding one later reloads the page.
+  // Scan for dependencies at start-up, including those of the Web Worker. If Vite finds a
+  // dependency later, it reloads the page.
   optimizeDeps: { entries: ['index.html', 'app/worker/worker.ts'] },
   build: {
     target: 'es2023',
@@ -56,9 +57,11 @@ const ENTRY_MODULES = {
 
 /**
  * Assigns a module to a chunk. The page and each route get one chunk, and modules that two routes
- * share go into the page's. By default the bundler would split by importers, differently after
- * every new import, and many small files are larger in total than one big file. The cards grow with
- * the number of lessons, so they get their own chunk.
+ * share go into the page's chunk. The lesson cards grow with the number of lessons, so they get
+ * their own chunk.
+ *
+ * By default the bundler groups modules by their importers. That split changes with every new
+ * import, and many small files are larger in total than one big file.
  */
 function getChunkName(id: string, graph: Rolldown.ChunkingContext): string | null {
   if (id.endsWith('/scenarios/cards.ts')) return 'cards';
@@ -94,8 +97,9 @@ function isNeededBy(entry: RegExp, id: string, graph: Rolldown.ChunkingContext):
 }
 
 /**
- * Modules that only the lab uses, and (`LAZY_MODULES`) that only its lazy chunks use. They would
- * appear to be needed everywhere, because radix-ui exports all its components from one file.
+ * Modules that only the lab uses (`LAB_MODULES`) or only its lazy chunks use (`LAZY_MODULES`). They
+ * are listed by hand because radix-ui exports all its components from one file, so every route
+ * appears to need them.
  */
 const LAB_MODULES = /@floating-ui\/|@radix-ui\/react-(?:popover|popper|radio-group|arrow)\//;
 const LAZY_MODULES = /@radix-ui\/react-(?:menu|dropdown-menu|tabs|slider)\//;
@@ -123,7 +127,8 @@ function serializeLists(lists: Readonly<Record<string, unknown>>): string {
 }
 
 /**
- * Emits the fonts' licences, which must ship with them. The bundler collects only those of scripts.
+ * Emits the fonts' licences, which must ship with the fonts. The bundler collects only the licences
+ * of scripts.
  */
 function emitFontLicenses(): Plugin {
   return {

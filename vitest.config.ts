@@ -7,7 +7,9 @@ import { defineConfig, type TestProjectConfiguration } from 'vitest/config';
 const SLOW = '**/*.slow.test.{ts,tsx}';
 const IGNORED = ['**/node_modules', '**/testdata', 'dist', 'lib', 'e2e'];
 
-/** This only ends a test that hangs. No test comes near it, even on a slow machine. */
+/**
+ * Test timeout. It only ends a test that hangs, and no test comes near it even on a slow machine.
+ */
 const HANG_MILLISECONDS = 60 * 60_000;
 
 export default defineConfig({
@@ -25,8 +27,9 @@ export default defineConfig({
 });
 
 /**
- * Most modules have no state, so their test files share a process, which halves the time. The open
- * run in `app/session` is state, so each of those files gets a process of its own.
+ * Defines a tier's two projects. Most modules have no state, so their test files share a process,
+ * which halves the time. `app/session` keeps the open run in module state, so each of its test
+ * files gets its own process.
  */
 function defineTier(name: string, files: string, others: string[]): TestProjectConfiguration[] {
   const exclude = [...IGNORED, ...others];

@@ -44,7 +44,9 @@ function show(): void {
   );
 }
 
-/** Its effect runs after the effects of all earlier components. */
+/**
+ * Reports that the page has rendered. Its effect runs after the effects of all earlier components.
+ */
 function RenderedMarker() {
   useEffect(markRendered, []);
   return null;

@@ -1,8 +1,8 @@
 /**
- * Startup script. It is small, so that a link shows its diagram quickly. It starts the worker,
- * which computes the URL's run while the page's code is still loading, and loads the gallery or the
- * lab. None of this code grows with the number of lessons. The lesson cards do, and are a separate
- * file with its own size limit.
+ * Startup script. It is small, so that a link shows its diagram quickly. It starts the worker and
+ * loads the gallery or the lab. The worker computes the URL's run while the page's code is still
+ * loading. Only the lesson cards grow with the number of lessons, so they are a separate file with
+ * its own size limit.
  */
 import { startWorker } from './worker/start-worker.ts';
 import './style/tokens.css';

@@ -44,8 +44,8 @@ const STORES = [
 const OVERLAYS = ['Share', 'Help', 'Parameters', 'Compare'];
 
 /**
- * Two of the four combinations are enough, because colours do not depend on the width and sizes do
- * not depend on the theme.
+ * Two of the four combinations of theme and width are enough, because colours do not depend on the
+ * width and sizes do not depend on the theme.
  */
 const DISPLAYS = [
   { colorScheme: 'light', viewport: { width: 1440, height: 900 }, hasTouch: false },

@@ -1,6 +1,7 @@
 /**
- * Register table conditions. The table counts messages regardless of sender, until the user types a
- * condition that names the senders.
+ * The editable condition of a register table, which decides when a batch of messages fires a
+ * handler. The table counts messages from any sender, until the user types a condition that names
+ * the senders.
  */
 import { expect, type Page } from '@playwright/test';
 import { waitForIdle, getFingerprint, inspector, open, test, verdict } from './page-actions.ts';
@@ -50,7 +51,7 @@ test('a message in the table links to its delivery', { tag: '@smoke' }, async ({
   await expect(table(page).getByRole('group', { name: '*:update:3' })).toContainText('2 of 3');
 });
 
-/** Checks the batch at each message that fires the handler. */
+/** Checks that every batch that fires the handler has one update from each worker. */
 async function expectEvenBatches(page: Page): Promise<void> {
   for (const message of [5, 7, 9]) {
     await status(page)

@@ -1,4 +1,4 @@
-/** Measured contrast of selected controls under the pointer, in both themes. */
+/** Contrast of selected controls on hover, measured in both themes. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { openLink } from './automation.ts';
 import { waitForIdle, open, test } from './page-actions.ts';
@@ -55,7 +55,8 @@ async function expectReadable(page: Page): Promise<void> {
     const before = await one.evaluate(getBackground);
     await one.hover({ force: true });
     const hovered = await one.evaluate(getBackground);
-    // A control's own background is what marks it as selected.
+    // If a control has its own background, that background marks it as selected and must not change
+    // on hover.
     if (before !== TRANSPARENT)
       expect.soft(hovered, 'the control still looks selected').toBe(before);
     for (const { what, ratio, kind } of await one.evaluate(measureContrasts)) {

@@ -13,7 +13,8 @@ interface FingerprintedSpec {
 /** Seeds per variant. `npm run test:engines` compares more seeds, in more browsers. */
 const SEEDS = 2;
 
-// The unit tests compare Node's fingerprints with the committed ones.
+// Comparing with Node is enough, because the unit tests compare Node's fingerprints with the
+// committed ones.
 test('fingerprints match Node’s for every variant', async ({ page }) => {
   const fromNode = await runScript<FingerprintedSpec[]>('scripts/fingerprints.ts', String(SEEDS));
   await open(page);

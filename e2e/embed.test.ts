@@ -114,7 +114,8 @@ anyTest('a sandbox that is too strict shows the missing flag', async ({ page }) 
   await expect(page.frameLocator('iframe').locator('body')).toContainText('allow-same-origin');
 });
 
-// As docs/embedding.md says: without the last flag, the opened tab could save nothing.
+// Without `allow-popups-to-escape-sandbox`, the opened tab could not download files (see
+// docs/embedding.md).
 anyTest('a file can be saved in the tab that a sandboxed frame opens', async ({ page }) => {
   const flags = 'allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox';
   await embed(page, RUN, flags);

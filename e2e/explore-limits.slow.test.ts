@@ -37,7 +37,7 @@ test('a search that is stopped or runs out of memory does not say “never”', 
   await expect(
     checker.getByRole('heading', { name: /^Never happened \(sampled, [\d,]+ seeds\)/ }),
   ).toBeVisible();
-  // The page states a confidence only from 30 runs on.
+  // The page states a confidence level only after 30 runs.
   const caveat = checker.getByRole('figure').getByText(/It may still be possible\./);
   await expect(caveat).toBeVisible();
   await checker.getByRole('button', { name: 'Stop' }).click();
@@ -120,8 +120,8 @@ test('leaving the page ends a search', async ({ page }) => {
 });
 
 /**
- * Runs in the page, because a fast machine could finish all runs before a click from the test
- * arrives.
+ * Clicks Stop after 1,000 runs. This code runs in the page, because a fast machine could finish all
+ * runs before a click from the test arrives.
  */
 function stopAfterThousandRuns(coverage: Element): void {
   new MutationObserver(() => {
@@ -131,7 +131,9 @@ function stopAfterThousandRuns(coverage: Element): void {
   }).observe(coverage, { childList: true, characterData: true, subtree: true });
 }
 
-/** Does not wait for the page to be idle, because 10,000 seeds run in the background. */
+/**
+ * Opens Explore. Does not wait for the page to be idle, because 10,000 seeds run in the background.
+ */
 async function explore(page: Page, link: string): Promise<void> {
   await page.goto(`./#/explore/${link}`);
   await expect(section(page, 'All states').getByRole('group')).toBeVisible();

@@ -40,7 +40,7 @@ test('a failing run is shrunk, and its fix model-checked', { tag: '@smoke' }, as
     verdict(page, 'The handler was called before all workers had replied'),
   ).toBeVisible();
   await expect(page.getByRole('heading', { name: 'Witness' })).toBeVisible();
-  // Leaving Explore ends its workers. Only the lab's worker remains.
+  // Leaving Explore terminates its Web Workers. Only the lab's remains.
   await expect.poll(() => page.workers().length).toBeLessThanOrEqual(1);
 });
 

@@ -116,7 +116,7 @@ test('synthetic clicks from extensions cause no errors', async ({ page }) => {
   await expect(page.getByRole('alert')).toHaveCount(0);
 });
 
-/** The events that Vimium sends for a click on a link hint. */
+/** Dispatches the events that the Vimium extension sends to simulate a click. */
 function pressWithoutPointer(element: ReturnType<Page['locator']>): Promise<void> {
   return element.evaluate((target) => {
     const where = { bubbles: true, cancelable: true, composed: true, button: 0 };

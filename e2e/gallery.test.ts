@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { waitForIdle, open, test } from './page-actions.ts';
 
 test('a search that matches a claim but not the card shows that claim', async ({ page }) => {
-  // Play the lesson first. Claims of unplayed lessons are hidden, because they reveal the ending.
+  // Play the lesson first. Claims of unplayed lessons are hidden, because they reveal the outcome.
   await open(page, '#/raft/election');
   await page.getByRole('button', { name: 'Show me', exact: true }).click();
   await open(page);

@@ -47,8 +47,8 @@ interface WebManifest {
 }
 
 /**
- * Returns the id by which a browser identifies an installed app. An `id` is relative to the host,
- * not to the manifest.
+ * Returns the id by which a browser identifies an installed app. The manifest's `id` is resolved
+ * against the host, not against the manifest's URL.
  */
 function getAppId({ id, start_url }: WebManifest, folder: string): string {
   const start = new URL(start_url, folder);

@@ -195,8 +195,8 @@ test('another user opens a shared link and sees the same view', async ({ page, b
   await expect(
     inspector(other).getByRole('checkbox', { name: 'Show the light cone' }),
   ).not.toBeChecked();
-  // Dragging leaves the window at fractions of a microsecond, but a link stores whole microseconds.
-  // Reload, so that both pages use the link's values.
+  // After a drag, the visible range ends at fractions of a microsecond, but a link stores whole
+  // microseconds. Reload, so that both pages use the link's values.
   await page.reload();
   const [here, there] = [await screenshotDiagram(page), await screenshotDiagram(other)];
   expect(there.equals(here), 'the diagrams are the same, pixel by pixel').toBe(true);

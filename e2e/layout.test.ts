@@ -59,7 +59,10 @@ test('no control is cut off at any window width', async ({ page }) => {
   }
 });
 
-/** Measures all controls in one call, because a toolbar is laid out again when it gains room. */
+/**
+ * Returns the labels of controls that overflow their bar. Measures them all in one call, because a
+ * toolbar is laid out again when it gains room.
+ */
 function findClippedControls(page: Page): Promise<(string | null)[]> {
   return page.evaluate(() => {
     const controls = document.querySelectorAll(
@@ -202,7 +205,8 @@ test('a component that fails to load is reported, and the link is kept', async (
   (browserErrors as string[]).length = 0;
 });
 
-// Uses the plain fixture, because failed requests are expected when scripts cannot run.
+// Uses Playwright's base fixture, which ignores browser errors. Requests are expected to fail when
+// scripts cannot run.
 plain.describe('without JavaScript', () => {
   plain.use({ javaScriptEnabled: false });
 

@@ -19,8 +19,8 @@ export const test = base.extend<{ browserErrors: readonly string[] }>({
 });
 
 /**
- * Returns the text nodes that React manages directly because they have siblings and no element of
- * their own. A browser's translator would replace them and break React. See
+ * Returns the text nodes that React manages directly, which are those with siblings and no wrapper
+ * element. A browser's translator would replace such nodes and break React. See
  * `app/jsx/jsx-runtime.ts`.
  */
 function findBareTextNodes(page: Page): Promise<readonly string[]> {
@@ -64,11 +64,12 @@ export async function waitForIdle(page: Page): Promise<void> {
 }
 
 /**
- * Stops the page's timers and animation frames, so that no time passes while a slow machine gets to
- * the next step. Call `page.clock.install()` before the page loads.
+ * Stops the page's timers and animation frames, so that no time passes in the page between test
+ * steps on a slow machine. Call `page.clock.install()` before the page loads.
  */
 export async function pauseClock(page: Page): Promise<void> {
-  // The clock keeps running until the call arrives, and it rejects a time that has passed by then.
+  // Pause at a time far ahead. The clock runs until `pauseAt` reaches the page, and `pauseAt`
+  // rejects a time in the past.
   const anHourLater = await page.evaluate(() => Date.now() + 3_600_000);
   await page.clock.pauseAt(anHourLater);
 }

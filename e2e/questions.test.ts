@@ -16,7 +16,7 @@ test('every lesson asks a question, takes an answer, and samples 100 runs', asyn
       await openLink(page, `#/${id}?ask`);
       await answerQuestion(page, id);
       await expect(page.getByRole('button', { name: 'Open your run' })).toBeVisible();
-      // Not every question has a "How often?".
+      // Only some questions are followed by a "How often?" guess.
       if (!(await page.getByRole('button', { name: 'Run 100' }).isVisible())) return;
       counted.push(id);
       const runs = await countHundredRuns(page);
@@ -90,7 +90,7 @@ test('a presented lesson asks, then steps through', { tag: '@smoke' }, async ({ 
   await expect(page.getByRole('complementary', { name: 'Story' })).toBeVisible();
 });
 
-/** Picks the first choice, and checks that the page did not reveal the answer before. */
+/** Picks the first choice, and checks that the answer was not on the page beforehand. */
 async function answerQuestion(page: Page, lesson: string): Promise<void> {
   await expect(page.getByRole('heading', { level: 2 })).toContainText('?');
   const before = await getAllPageText(page);

@@ -1,4 +1,4 @@
-/** Well-known races, from viewing one to sharing it. */
+/** Well-known races. A user inspects each race, switches to its fix and shares both runs. */
 import { expect, type Page } from '@playwright/test';
 import {
   waitForIdle,
@@ -73,7 +73,7 @@ async function shareRun(page: Page) {
   return { fingerprint, link: await getShareLink(page) };
 }
 
-/** Variants are radio buttons, or a select if there are too many. */
+/** Selects a variant. The control is a radio group, or a select if the variants do not fit. */
 async function choose(page: Page, variant: string): Promise<void> {
   const all = page.getByRole('banner').getByLabel('Variant');
   const list = await all.evaluate((element) => element instanceof HTMLSelectElement);

@@ -30,7 +30,7 @@ test('stored packs, answers, name and draft are used', { tag: '@smoke' }, async 
 
 test('the stored theme, panels, course and "Show me" choice are used', async ({ page }) => {
   await restoreStorage(page);
-  // Without `lightcone.shown`, this link asks its question and shows no verdict.
+  // The stored `lightcone.shown` skips the question. Without it, this link would show no verdict.
   await open(page, '#/store/put-versus-update');
   await expect(verdict(page, /^Verdict:/)).toBeVisible();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');

@@ -5,7 +5,7 @@ import { waitForIdle, inspector, open, test } from './page-actions.ts';
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1';
 /** The server is down when C sends its request. */
 const LATE = '#/rpc/blocked-forever?variant=no-time-out&seed=11&at=36';
-/** A never received the new list, and keeps using the old one. */
+/** Node A never received the new member list, and keeps using the old one. */
 const RING = '#/ring/resize?variant=first-only-lossy&seed=2';
 const CHAINED = '#/kvs/watch-chaining?variant=chained';
 

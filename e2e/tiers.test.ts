@@ -1,6 +1,7 @@
 /**
- * Keeps every feature in the quick tier, which runs the tests tagged `@smoke`. A file without such
- * a test is named `*.slow.test.ts`: it is a sweep, or another file has its feature's smoke test.
+ * Checks that the quick tier, which runs the tests tagged `@smoke`, covers every feature. A file
+ * without a smoke test must be named `*.slow.test.ts`. Such a file is a broad sweep, or its feature
+ * has a smoke test in another file.
  */
 import { expect, test } from '@playwright/test';
 import { readdirSync, readFileSync } from 'node:fs';

@@ -1,6 +1,6 @@
 /**
  * Linearizability witnesses. The order of the calls is drawn as a path through their bars, and the
- * call that cannot come next is red. The same argument is given in text.
+ * call that cannot come next is red. The inspector explains the same order in text.
  */
 import { deflateRawSync } from 'node:zlib';
 import { expect, type Page } from '@playwright/test';

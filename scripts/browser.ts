@@ -78,7 +78,7 @@ const ON_PATH = [
   'chromium-browser',
 ];
 
-/** Debian has both packages. Some derived distributions have only the second. */
+/** The apt packages to try. Debian has both. Some derived distributions have only the second. */
 const PACKAGES = ['chromium-headless-shell', 'chromium'];
 
 async function findPlaywrightBrowser(machine: Machine, origin: string): Promise<Browser | null> {

@@ -1,6 +1,7 @@
 /**
  * Build configuration for the library and the CLI: plain JavaScript and type declarations in
- * `lib/`. They are bundled because a run takes 50% longer when it is loaded from 400 files.
+ * `lib/`. The code is bundled, because a run takes 50% longer if the engine is loaded from 400
+ * files.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -23,8 +24,8 @@ export default defineConfig({
     target: 'es2023',
     rolldownOptions: {
       input: { ...ENTRY_POINTS, command: 'cli/main.ts', 'check-worker': 'cli/check-worker.ts' },
-      // Keep function names, which name the rules. Keep all files in one folder, because some
-      // locate others by path.
+      // Keep function names, because they are shown as rule names. Keep all output files in one
+      // folder, because some of them locate others by path.
       output: { keepNames: true, entryFileNames: '[name].js', chunkFileNames: '[name]-[hash].js' },
     },
   },

@@ -62,7 +62,10 @@ function findSteps(scenario: Scenario, variant: string): RunSteps {
   return { scenario: id, variant, seed, steps };
 }
 
-/** Omits steps of parts that close at the same time, because the inspector has no tab for them. */
+/**
+ * Lists the step events. Omits a step if its part closes at the same time, because the inspector
+ * has no tab for a closed part.
+ */
 function listOpenPartSteps(events: readonly TraceEvent[]): readonly TraceEvent[] {
   const closings = events.filter(({ kind }) => kind === 'close');
   const closed = new Set(closings.map(({ node, peerPart, at }) => `${node}/${peerPart}@${at}`));

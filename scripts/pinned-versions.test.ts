@@ -1,6 +1,7 @@
 /**
- * The kernel's fast path copies private fields of XState's snapshots. The page bundles XState and
- * `lib/` imports it, so only an exact version gives both of them the same code.
+ * Version consistency tests. XState must be pinned, because the kernel's fast path copies private
+ * fields of its snapshots. The page bundles XState and `lib/` imports it, so only an exact version
+ * gives both the same code.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

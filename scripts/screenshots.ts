@@ -30,7 +30,10 @@ const ICONS: Readonly<Record<string, readonly [across: number, share: number]>> 
   'public/icon-maskable-512.png': [512, 0.56],
 };
 
-/** The top of the gallery, enlarged by 25% because it is mostly seen as a thumbnail. */
+/**
+ * The social card shows the top of the gallery, enlarged by 25% because the card is mostly seen as
+ * a thumbnail.
+ */
 const CARD = { width: 960, height: 504, scale: 1.25 } as const;
 
 /** The card is a static image, so hide the buttons and centre the rest. */

@@ -14,7 +14,7 @@ import { findFamilies, findLessons } from './update/lists.ts';
 import { generateFamilyLists, generateLessonLists } from './update/lists.ts';
 
 const args = process.argv.slice(2);
-// A shell completes a lesson's name as the path of its folder.
+// Accept folder paths too, because shell completion turns a lesson's name into its folder path.
 const names = args
   .filter((arg) => arg !== '--lists')
   .map((arg) => arg.replaceAll('\\', '/').replaceAll(/^(?:\.\/)?scenarios\/|\/$/g, ''));
@@ -31,7 +31,7 @@ stopOn(missing.map((path) => `scenarios/${path} is missing. Every lesson needs t
 writeFiles(await generateLessonLists());
 writeFiles(await generateFamilyLists());
 if (!args.includes('--lists')) {
-  // This module imports the lists, so it can only be loaded now.
+  // `lessons.ts` imports the generated lists, so it must be loaded after they are written.
   const { findMistakes, updateLessons } = await import('./update/lessons.ts');
   stopOn(findMistakes());
   process.exitCode = (await updateLessons(names)) ? 0 : 1;

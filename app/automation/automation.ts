@@ -98,7 +98,7 @@ function open(link: string): Promise<void> {
   });
 }
 
-/** Calls back in the task after the next `hashchange`, when the page has started to navigate. */
+/** Calls back one task after the next `hashchange`. By then the page has started to navigate. */
 function afterHashChange(callback: () => void): void {
   const channel = new MessageChannel();
   channel.port1.onmessage = callback;

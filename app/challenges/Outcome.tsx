@@ -1,6 +1,6 @@
 /**
- * Result of an attempt. Shows the takeaway if it solved the challenge, and otherwise a failing run
- * and a hint.
+ * Result of an attempt. Shows the takeaway for a correct attempt, and a failing run and a hint for
+ * a wrong one.
  */
 import { useState } from 'react';
 import { useStore } from 'zustand';

@@ -1,6 +1,7 @@
 /**
  * Lazy-loaded components that render as soon as their code arrives. `React.lazy` delays a component
- * by 300 ms if it resolves soon after another, which on a first visit affects all of them.
+ * by 300 ms if it resolves soon after another one. On a first visit, that delay would affect every
+ * component.
  */
 import { useEffect, useState, type ComponentType, type ReactNode } from 'react';
 import { load, trackPending } from '../page/loads.ts';

@@ -28,7 +28,10 @@ const AXIS_HINTS = {
 
 /** Minimum toolbar width, in CSS pixels, at which each control is shown inline. */
 const MIN_WIDTH = { axis: 840, tools: 660, show: 480 } as const;
-/** Extra width of the panel buttons when both are at the start and have text labels. */
+/**
+ * Extra width that the two panel buttons need when both are at the start of the toolbar and have
+ * text labels.
+ */
 const LABEL_WIDTH = 70;
 
 const LanesList = lazy(load(() => import('./LanesList.tsx')));

@@ -84,7 +84,10 @@ function Verdict({ run }: { readonly run: OpenRecording }) {
   );
 }
 
-/** Link to the full page. During playback its URL is refreshed on press and on focus. */
+/**
+ * Link to the full page. Its URL goes stale during playback, so it is refreshed when the link is
+ * pressed or focused.
+ */
 function OpenInLightcone({ run }: { readonly run: OpenRun }) {
   const isPaused = useStore(player, (state) => !state.playing);
   const pending = useStore(current, (state) => state.pending !== null);

@@ -66,7 +66,10 @@ function stepByKey(event: KeyboardEvent): void {
   event.preventDefault();
 }
 
-/** Pointer-only shortcut. The verdict table and the verdict chip have the same information. */
+/**
+ * A verdict's mark on the track. Only a pointer can use it, but the verdict table and the verdict
+ * chip have the same information.
+ */
 function Mark({
   verdict,
   share,
@@ -129,7 +132,9 @@ function createTrackScale(trace: Trace, scale: TimeScale): TrackScale {
   return { of: (event) => scale.toAxis(trace.at(event)) / ends };
 }
 
-/** The thumb's centre stays inside the track. */
+/**
+ * Returns the CSS offset for a fraction of the track. The thumb's centre stays inside the track.
+ */
 function cssLeft(share: number): string {
   return `calc(7px + (100% - 14px) * ${share})`;
 }

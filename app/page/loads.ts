@@ -14,14 +14,17 @@ export function load<T>(fetch: () => Promise<T>): () => Promise<T> {
   };
 }
 
-/** Distinguishes a network failure from a module that loaded and then threw, which is a bug. */
+/**
+ * Returns a `FetchError` for a network failure. Any other error is a bug in the loaded module and
+ * is returned unchanged.
+ */
 export function classifyLoadError(message: string, thrown = new Error(message)): Error {
   return FETCH_FAILURE.test(message) ? new FetchError({ cause: thrown }) : thrown;
 }
 
 /**
- * There is no error type for this. These are the messages of Chromium and Firefox, Safari, and
- * Vite's CSS preloader.
+ * A failed import has no error type of its own, so this matches the messages of Chromium, Firefox,
+ * Safari and Vite's CSS preloader.
  */
 const FETCH_FAILURE = /dynamically imported module|^Importing a module script|^Unable to preload/;
 
@@ -35,7 +38,7 @@ export class FetchError extends Error {
 export const FETCH_ERROR_HINT =
   'The connection was lost, or Lightcone has been updated since you opened this page.';
 
-/** Registers other pending work. Returns a function that marks it as done. */
+/** Registers pending work other than a load. Returns a function that marks the work as done. */
 export function trackPending(): () => void {
   let isDone = false;
   pending++;

@@ -1,11 +1,12 @@
 /**
  * Three-way merges of plain data. `mine` and `theirs` were both derived from `base`, and the result
- * has the changes of both. Merging from a later value to an earlier one undoes a single change.
+ * has the changes of both. To undo one change, pass the value after it as `base` and the value
+ * before it as `mine`.
  */
 
 export interface ListRules<T> {
   keyOf(item: T): string | number;
-  /** Decides an item that both sides changed or added. */
+  /** Resolves the conflict when both sides changed or added an item. */
   resolve(base: T | undefined, mine: T, theirs: T): T;
 }
 
@@ -13,7 +14,9 @@ export function isSameData(a: unknown, b: unknown): boolean {
   return a === b || JSON.stringify(a) === JSON.stringify(b);
 }
 
-/** An item that one side deleted is gone, unless the other side changed it. */
+/**
+ * Merges lists by key. An item that one side deleted is dropped, unless the other side changed it.
+ */
 export function mergeLists<T>(
   base: readonly T[],
   mine: readonly T[],
@@ -32,14 +35,14 @@ export function mergeLists<T>(
   });
 }
 
-/** Merges field by field. `resolve` decides a field that both sides changed. */
+/** Merges field by field. `resolve` chooses the value of a field that both sides changed. */
 export function mergeFields<T extends object>(
   base: Partial<T>,
   mine: T,
   theirs: T,
   resolve: (name: keyof T) => unknown = (name) => mine[name],
 ): T {
-  // These are the fields of two values of type T, and so the result is one too.
+  // The names come from two values of type T, so the merged object is also a T.
   const names = Object.keys({ ...theirs, ...mine }) as (keyof T)[];
   const fields = names.map((name) => {
     return [name, mergeValues<unknown>(base[name], mine[name], theirs[name], () => resolve(name))];
@@ -47,7 +50,10 @@ export function mergeFields<T extends object>(
   return Object.fromEntries(fields.filter(([, value]) => value !== undefined)) as T;
 }
 
-/** Applies both sides' edits. Where they overlap, the result has both versions, theirs first. */
+/**
+ * Applies both sides' edits. Where the edits overlap, the result has the version from `theirs`,
+ * then the one from `mine`.
+ */
 export function mergeText(base: string, mine: string, theirs: string): string {
   return mergeValues(base, mine, theirs, () => {
     const [my, their] = [findEdit(base, mine), findEdit(base, theirs)];
@@ -68,7 +74,10 @@ function mergeValues<T>(base: T, mine: T, theirs: T, resolve: () => T): T {
   return isSameData(theirs, base) ? mine : resolve();
 }
 
-/** Uses their order, unless my side moved an item. Other keys go in before their successors. */
+/**
+ * Returns the keys in the order of `theirs`, or of `mine` if it moved an item. A key that only the
+ * other list has is inserted before its successor in that list.
+ */
 function mergeOrder<Key>(base: Key[], mine: Key[], theirs: Key[]): Key[] {
   const common = (list: Key[], other: Key[]) => list.filter((key) => other.includes(key));
   const hasMoved = !isSameData(common(mine, base), common(base, mine));
@@ -88,7 +97,10 @@ interface TextEdit {
   readonly text: string;
 }
 
-/** Widens the range to whole words, so that a merge never mixes the letters of two words. */
+/**
+ * Finds the range of `base` that was edited. The range covers whole words, so that a merge never
+ * mixes the letters of two words.
+ */
 function findEdit(base: string, edited: string): TextEdit {
   const splitWords = (text: string) => text.match(/\s+|\S+/g) ?? [];
   const [old, now] = [splitWords(base), splitWords(edited)];

@@ -1,7 +1,7 @@
 /**
  * Values in `localStorage`, which all tabs of an origin share. Every update starts from a fresh
- * read, and every tab follows the others' writes. If storage is full or blocked, the value stays in
- * memory, and is merged with the stored one as soon as a write succeeds.
+ * read, and every tab picks up the other tabs' writes. If storage is full or blocked, the value
+ * stays in memory, and is merged with the stored value as soon as a write succeeds.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 
@@ -62,7 +62,7 @@ export class StoredValue<T> {
     this.store.setState(this.value, true);
   }
 
-  /** Takes in other tabs' changes, and tries again to save this tab's. */
+  /** Reads other tabs' changes, and retries saving this tab's changes. */
   sync(): void {
     this.update((value) => value);
   }
@@ -74,7 +74,8 @@ export class StoredValue<T> {
 
   /**
    * Handles another tab's write. Browsers do not lock storage, so two tabs can both start from the
-   * same text. The tab that wrote last then finds its own text still stored, and merges the two.
+   * same text. The tab that wrote last then finds its own text still stored, and merges in the
+   * value that it overwrote.
    */
   follow({ oldValue, newValue }: Pick<StorageEvent, 'oldValue' | 'newValue'>): void {
     const { replaced, text } = this;
@@ -98,7 +99,8 @@ export class StoredValue<T> {
       return true;
     }
     if (this.value === this.saved) this.value = theirs;
-    // A user who clears the site's data to make room keeps everything that this tab has.
+    // If the user cleared the site's data to make room, skip the merge so that this tab loses
+    // nothing.
     else if (text !== null) this.value = this.merge(this.saved, this.value, theirs);
     this.saved = theirs;
     return true;
@@ -141,12 +143,15 @@ export class StoredValue<T> {
   }
 }
 
-/** Makes every stored value follow other tabs. A frozen or cached page misses `storage` events. */
+/**
+ * Keeps every stored value in sync with other tabs. It also syncs on focus and visibility changes,
+ * because a frozen or cached page misses `storage` events.
+ */
 export function startStorage(): void {
   isStarted = true;
   addEventListener('storage', (event) => {
     instances.get(event.key ?? '')?.follow(event);
-    // Any other key may have been removed, which makes room.
+    // The other tab may have freed space, so retry all unsaved values.
     syncAll();
   });
   for (const type of ['pageshow', 'pagehide', 'focus']) addEventListener(type, syncAll);
@@ -163,7 +168,7 @@ function syncAll(): void {
   for (const instance of instances.values()) instance.sync();
 }
 
-/** No event announces that storage works again. */
+/** Retries on a timer, because no event announces that storage works again. */
 function scheduleRetry(): void {
   if (!isStarted) return;
   clearTimeout(retryTimer);

@@ -13,7 +13,10 @@ import { current } from './current.ts';
 import { follow, onNavigated } from './visit.ts';
 import { hasSpec } from '../run/open-run.ts';
 
-/** The last hash that was followed or written. A different hash in the URL is not handled yet. */
+/**
+ * The last hash that was followed or written. If the URL has a different hash, that navigation has
+ * not been handled yet.
+ */
 let lastHash = '';
 
 /** A write that was delayed by the rate limit or rejected by the browser. */
@@ -92,7 +95,7 @@ function currentHash(): string | null {
   if (place === 'explore' && run && hasSpec(run)) return buildExploreHash(run, player.getState());
   if (!isGallery(lastHash)) return null;
   const hash = writeGallery(galleryFilter.getState());
-  // Several URLs mean the unfiltered gallery.
+  // Several URLs mean the same filter, such as '' and '#/'. An equivalent URL is left alone.
   return hash === writeGallery(readGallery(lastHash)[0]) ? null : hash;
 }
 

@@ -89,8 +89,8 @@ export function arriveByLink(run: OpenRecording, view: LinkView, reducedMotion: 
 }
 
 /**
- * Starts playing, or with reduced motion jumps to the end of the visible range. Playback pauses
- * there, because the story does not cover the rest.
+ * Starts playing, or with reduced motion jumps to the end of the visible range. Playback pauses at
+ * the end of that range, because the story does not cover the rest of the run.
  */
 function freshStart(
   { ends }: Trace,
@@ -193,8 +193,8 @@ function getUserSelection({ selected, claim }: Player, { verdicts }: OpenRecordi
 }
 
 /**
- * Maps an event to another run. Returns the same event, the new outcome of the same message, or the
- * event's cause.
+ * Finds an event of the previous run in the new run. Returns the same event, or else the new
+ * outcome of the same message, or else the event's cause.
  */
 export function findMatchingEvent(previous: Trace, now: Trace, event: number): number | null {
   if (event < now.length && isSameEvent(previous, now, event)) return event;

@@ -76,8 +76,8 @@ export function buildHash(run: OpenRun, state: Player, embed = false): string {
 }
 
 /**
- * Returns the fragment for the address bar. It keeps an outdated link, so that reload and Back show
- * its notices again.
+ * Returns the fragment for the address bar. If an outdated link opened the run, the fragment
+ * preserves that link, so that reload and Back show its notices again.
  */
 export function buildAddressBarHash(run: OpenRun, state: Player, embed: boolean): string {
   const outdated = findOutdatedLink(run);

@@ -107,7 +107,7 @@ export function onRequestsDone(callback: () => void): void {
   doneListeners.add(callback);
 }
 
-/** Cancelling a request older than this many milliseconds replaces the worker. */
+/** If a cancelled request is older than this many milliseconds, the worker is replaced. */
 const CANCEL_TIMEOUT = 500;
 
 type ResponseValue =

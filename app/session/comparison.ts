@@ -19,7 +19,10 @@ export function resolveComparedSpec(spec: RunSpec, beside: ComparedSpec): RunSpe
   return { ...spec, ...beside };
 }
 
-/** Always includes the variant, so that the result is never empty. */
+/**
+ * Returns the fields in which `other` differs from `spec`. Always includes the variant, so that the
+ * result is never empty.
+ */
 export function diffSpecs(spec: RunSpec, other: RunSpec): ComparedSpec {
   const { variant, seed, interventions } = other;
   const sameEdits = JSON.stringify(interventions) === JSON.stringify(spec.interventions);
@@ -30,7 +33,10 @@ export function diffSpecs(spec: RunSpec, other: RunSpec): ComparedSpec {
   };
 }
 
-/** If the new run is the compared run, the two runs swap. */
+/**
+ * Returns the compared spec after the active run changes. If the new active run is the compared
+ * run, the two runs swap.
+ */
 export function nextComparedSpec(
   spec: RunSpec,
   beside: ComparedSpec,

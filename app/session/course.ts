@@ -47,7 +47,7 @@ export const course = createStore<{ readonly open: Course | null }>(() => ({
   open: lastCourse.getState(),
 }));
 
-/** The id of the course that this tab entered itself. Two tabs can be in different courses. */
+/** The id of the course that the user entered in this tab. Two tabs can be in different courses. */
 let enteredId: string | null = null;
 
 lastCourse.subscribe((last, before) => {
@@ -65,7 +65,10 @@ export function enterCourse(pack: Pack): void {
   course.setState({ open });
 }
 
-/** Leaves a course, by default this tab's. Another course that another tab entered stays stored. */
+/**
+ * Leaves a course, by default this tab's. If another tab has entered a different course, that
+ * course stays stored.
+ */
 export function leaveCourse(id = course.getState().open?.id): void {
   lastCourse.update((last) => (last?.id === id ? null : last));
   if (course.getState().open?.id !== id) return;
@@ -108,8 +111,8 @@ export function hidesVerdicts(spec: RunSpec): boolean {
 }
 
 /**
- * Returns the link of the open course's unanswered step for this lesson, if an answer about this
- * run would count for no step.
+ * Handles a run that matches none of the open course's steps for its lesson. Returns the link of
+ * such a step that is still unanswered, or null.
  */
 export function findMissedStep(spec: RunSpec, answers: readonly StudentAnswer[]): string | null {
   const card = CARDS.find(({ id }) => id === spec.scenario);

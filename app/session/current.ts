@@ -11,7 +11,7 @@ import type { QuestionState } from '../run/question-state.ts';
 import type { OpenRun, OpenRecording } from '../run/open-run.ts';
 import type { PageRoute, PageName } from './routes.ts';
 
-/** An error that prevents showing what was requested, with links to go on from. */
+/** An error that prevents showing what was requested, with links that let the user continue. */
 export interface PageProblem {
   readonly sentence: string;
   readonly links: readonly ExitLink[];
@@ -53,7 +53,10 @@ export interface SessionState {
   readonly problem: PageProblem | null;
   /** The result of checking the link's fingerprint. Null once the user opens another run. */
   readonly replay: LinkReplay | null;
-  /** The last followed link, if it is or may be outdated. The URL of its run repeats it. */
+  /**
+   * The last followed link, if it is or may be outdated. The address bar keeps this link while its
+   * run is open.
+   */
   readonly outdated: OutdatedLink | null;
   /** Notices about things that the link refers to and this run does not have. */
   readonly notices: readonly string[];

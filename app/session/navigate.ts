@@ -28,7 +28,10 @@ import { vary } from './visit.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
 import { fit, fitTo, isWhole, pan, zoom } from '../axis/view.ts';
 
-/** Opens the next seed. Checks use the same order, so the user counts the same races as they do. */
+/**
+ * Opens the next seed. Checks run the seeds in the same order, so the user sees the same races that
+ * a check counts.
+ */
 export function newSeed(): void {
   withRun(() => void vary(({ seed }) => ({ seed: seedAfter(seed) })));
 }

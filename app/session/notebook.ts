@@ -18,7 +18,7 @@ export interface Notebook {
   readonly otherFields: Fields;
 }
 
-/** The fields that identify the run that a lesson's question is about. */
+/** The fields that identify the run behind a lesson's question. */
 type LessonRun = Pick<LessonAnswer, 'lesson' | 'variant' | 'seed' | 'parameters'>;
 
 export const notebook = new StoredValue<Notebook>({
@@ -77,7 +77,9 @@ export function noteAttempt(attempt: ChallengeAnswer): boolean {
   return true;
 }
 
-/** Stores the edit of a free-text answer from `before` to `after`. A blank text is no answer. */
+/**
+ * Stores the edit of a free-text answer from `before` to `after`. A blank text deletes the answer.
+ */
 export function noteText(question: string, before: string, after: string): void {
   updateAnswers((answers) => {
     const stored = findAnswer(answers, { question, text: before });
@@ -131,7 +133,10 @@ export function mergeAnswers(
   });
 }
 
-/** The stored prediction stays, the better attempt wins, and free texts are combined. */
+/**
+ * Resolves two answers to one question. The stored prediction stays, the better attempt wins, and
+ * free texts are combined.
+ */
 function resolveConflict(
   base: StudentAnswer | undefined,
   mine: StudentAnswer,

@@ -1,6 +1,6 @@
 /**
- * Differences between two compared runs, and navigation between them. Events are paired by identity
- * and not by time, so an event that a lost message delays is still the same event.
+ * Differences between two compared runs, and navigation from one difference to the next. Events are
+ * paired by identity, not by time. An event still has its counterpart if a lost message delays it.
  */
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { goTo, player, type Player } from './player.ts';

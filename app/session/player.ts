@@ -38,7 +38,9 @@ export interface Player {
   readonly pauseAt: number | null;
   readonly speed: number;
   readonly selected: number | null;
-  /** The events on which the user asked "Why?" to reach the selected event, in order. */
+  /**
+   * The chain of events, in order, on which the user clicked "Why?" to reach the selected event.
+   */
   readonly causes: readonly number[];
   /** True if the selected event's light cone is shown. */
   readonly cone: boolean;
@@ -46,7 +48,7 @@ export interface Player {
   readonly view: TimeView | null;
   /** The claim whose witness is highlighted. */
   readonly claim: string | null;
-  /** Index of the verdict's operation order that is drawn. */
+  /** Index of the operation order to draw, among those of the open verdict. */
   readonly order: number;
   /** The open tab, or null for the run's default (`tabs.ts`). */
   readonly tab: Tab | null;
@@ -216,8 +218,8 @@ export function advance(millis: number, trace: TimedRun): PlayerChange {
 }
 
 /**
- * Highlights a verdict's witness and goes to its last event. An empty witness clears the selection,
- * which could be mistaken for evidence.
+ * Highlights a verdict's witness and goes to its last event. If the witness is empty, the selection
+ * is cleared so that it is not mistaken for evidence.
  */
 export function showWitness(claim: string, witness: readonly number[], trace: Trace): PlayerChange {
   return (before) => {

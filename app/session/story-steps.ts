@@ -42,7 +42,10 @@ export function beginStory(): void {
   withRun((run) => player.setState(backTo(run, getStorySteps(run)[0])));
 }
 
-/** Maximum playback time to a step, in real milliseconds. Anything earlier is skipped. */
+/**
+ * Maximum playback time to a step, in real milliseconds. If the step is further away, playback
+ * skips ahead first.
+ */
 const MAX_PLAY_TIME = 2500;
 
 function playTo({ trace }: OpenRecording, event: number): (state: Player) => Partial<Player> {

@@ -76,7 +76,7 @@ export async function follow(hash: string): Promise<void> {
   await followLink(explored ?? hash, explored === null ? 'lab' : 'explore');
 }
 
-/** Goes to the link of a run file, and shows the notices about the file beside its run. */
+/** Opens the link read from a run file, and shows the file's notices with the run. */
 export function followFile(hash: string, notices: readonly string[] = []): void {
   fromFile = { hash, notices };
   location.hash = hash;
@@ -106,7 +106,8 @@ async function followLink(hash: string, place: RunRoute): Promise<void> {
     showLinkedRun(shown, link, place);
     if (fromFile?.hash === hash) current.setState(addNotices(fromFile.notices));
     fromFile = null;
-    // A link with the fingerprint of the run on the screen was edited in the address bar.
+    // If a link has the fingerprint of the run on the screen, the user edited it in the address
+    // bar.
     const isCurrent = [before, shown.fingerprint].includes(link.fingerprint ?? '');
     const isSuspect = mayBeOld && !isCurrent;
     const hasSkipped = (shown.skipped ?? []).length > 0;
@@ -117,7 +118,7 @@ async function followLink(hash: string, place: RunRoute): Promise<void> {
   await request(latest, arrive, { hash, asks });
 }
 
-/** Adds the corrections that changed a link's run to its notice, once the worker has them. */
+/** Asks the worker which corrections changed a link's run, and adds them to the link's notice. */
 function explainLink(outdated: OutdatedLink, replay: Replay, hasSkipped: boolean): void {
   const shown = current.getState().replay;
   const pending = requestCorrection(outdated.link);
@@ -226,7 +227,10 @@ export async function redoLast(): Promise<void> {
   if (step) await rerun(latest, step, false);
 }
 
-/** Calls back when the user moves to another run or route, which deserves a history entry. */
+/**
+ * Calls back when the user moves to another run or route. Each such move gets a browser history
+ * entry.
+ */
 export function onNavigated(callback: () => void): void {
   notifyNavigated = callback;
 }
@@ -241,9 +245,9 @@ interface LatestRequest extends RunRequest {
 }
 
 /**
- * Returns the latest request, so that three key presses make three steps however many runs have
- * loaded meanwhile. A pending run of another lesson is ignored, because edits apply to the run on
- * the screen.
+ * Returns the latest request. Changes build on it, so that three key presses make three steps even
+ * if no run has loaded in between. A pending run of another lesson is ignored, because edits apply
+ * to the run on the screen.
  */
 function getLatestRequest(): LatestRequest | null {
   const { run: shownRun, pending, history } = current.getState();
@@ -364,8 +368,8 @@ function toComparedSpec({ variant, seed, interventions }: ComparedRun): Compared
 }
 
 /**
- * Returns notices for edits that had no effect, and for the built-in claim that a run stays within
- * its limits, which no lesson lists.
+ * Returns notices for edits that had no effect, and for verdicts on claims that the lesson does not
+ * list. One such claim is built in: that a run stays within its limits.
  */
 function collectNotices({ lesson, verdicts, notApplied }: OpenRun): readonly string[] {
   const listed = lesson.claims.map(({ name }) => name);

@@ -9,7 +9,7 @@ import { trackPending } from '../page/loads.ts';
 import type { WorkerRequest, WorkerResponse } from '../worker/messages.ts';
 import { nextWorker } from '../worker/start-worker.ts';
 
-/** A range of seeds to run for one spec, up to `seeds`. */
+/** The seeds to run for one spec, from `first` to `seeds`. */
 export interface SeedJob {
   readonly spec: RunSpec;
   readonly seeds: number;

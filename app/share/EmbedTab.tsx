@@ -35,7 +35,7 @@ export function EmbedTab({ run }: { readonly run: OpenRun }) {
   const [theme, setTheme] = useState<keyof typeof THEME_LABELS>('auto');
   const [start, setStart] = useState<keyof typeof START_LABELS>('here');
   const paired = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
-  // A filling frame is previewed at medium size. A question needs the height of two diagrams.
+  // The Fill size is previewed as Medium. A question needs the height of two diagrams.
   const isTall = paired || start === 'asking';
   const dimensions = getDimensions(SIZES[size === 'fill' ? 'medium' : size], isTall);
   const src = toFullUrl(buildEmbedHash(run, theme, start));
@@ -88,7 +88,10 @@ function buildEmbedHash(
   return writeLink({ ...link, view: theme === 'auto' ? unfixed : { ...from, theme } });
 }
 
-/** An edited run has no question, so it is shown directly. */
+/**
+ * View fields that start an embed with its question. An edited run has no question, so it is shown
+ * directly.
+ */
 const ASKING: LinkView = { embed: true, ask: true };
 
 interface Dimensions {

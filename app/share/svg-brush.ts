@@ -193,7 +193,8 @@ const ANCHORS: Readonly<Record<CanvasTextAlign, string>> = {
 };
 
 /**
- * Distance from the middle of a line to its baseline, in ems. Few programs support other baselines.
+ * Distance from the middle of a line to its baseline, in ems. Text is shifted by this much, because
+ * few programs support SVG's other baselines.
  */
 const BASELINE_OFFSET = 0.35;
 

@@ -73,7 +73,7 @@ function IgnoredNotice({ pack }: { readonly pack: Pack }) {
   );
 }
 
-/** A teacher who previews the students' copy can return to their own. */
+/** Lets a teacher who has opened the students' copy return to the copy with solutions. */
 function SolvedCopy({ pack }: { readonly pack: Pack }) {
   const solved = useStore(packFiles, (files) => findSolvedCopy(pack, files));
   if (!solved) return null;

@@ -60,7 +60,10 @@ export function Courses({ error }: CoursesProps) {
   );
 }
 
-/** An open course whose pack is missing has no page, so this notice lets the user leave it. */
+/**
+ * Notice that lets the user leave the open course if its pack is missing. Such a course has no page
+ * of its own.
+ */
 function MissingCourse() {
   const { open } = useStore(course);
   const { opened } = useStore(packs);

@@ -54,7 +54,8 @@ interface ChoicesProps extends OwnQuestionProps {
 }
 
 /**
- * If the pack has the solution, the first choice reveals it and counts. Otherwise the last counts.
+ * Multiple-choice question. If the pack has the solution, the student's first choice counts and
+ * reveals the solution. Otherwise the last choice counts.
  */
 function Choices({ pack, question, given }: ChoicesProps) {
   const { ask, choices = [] } = question;

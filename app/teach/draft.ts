@@ -24,7 +24,7 @@ export interface Draft {
 export interface Drafts {
   /** The draft that every tab edits. */
   readonly draft: Draft;
-  /** Drafts that another course replaced, newest first. */
+  /** Drafts that were set aside when another course was opened for editing, newest first. */
   readonly earlier: readonly Draft[];
 }
 
@@ -62,7 +62,7 @@ export function switchDraft(next: Draft): void {
   edit((stored) => {
     const { draft, earlier } = stored;
     if (hasSameContent(draft, next)) return stored;
-    // New keys prevent a merge from pairing these rows with those of the course's other draft.
+    // Two drafts of one course may share row keys. New keys stop a merge from pairing their rows.
     const offset = next.id === draft.id ? draft.next : 0;
     const rows = next.rows.map((row) => ({ ...row, key: row.key + offset }));
     const others = earlier.filter((other) => !hasSameContent(other, next));

@@ -10,7 +10,8 @@ export function mergeDrafts(base: Drafts, mine: Drafts, theirs: Drafts): Drafts 
   const [old, my, their] = [base.draft, mine.draft, theirs.draft];
   if (isSameData(their, old)) return { draft: my, earlier };
   if (isSameData(my, old)) return { draft: their, earlier };
-  // Different courses cannot be merged. The one that a tab switched to is shown.
+  // Drafts of different courses cannot be merged. The draft that a tab switched to becomes current,
+  // and the other joins the earlier drafts.
   if (my.id !== old.id) return { draft: my, earlier: withDraft(earlier, their) };
   if (their.id !== old.id && !isBlank(old)) {
     return { draft: their, earlier: withDraft(earlier, my) };
@@ -56,7 +57,10 @@ function mergeDraft(base: Draft, mine: Draft, theirs: Draft): Draft {
   };
 }
 
-/** Two tabs that each add a row give it the same key, and a question the same name. */
+/**
+ * Renumbers the new rows of `mine` that collide with `theirs`. Two tabs that each add a row choose
+ * the same key, and for a question the same name.
+ */
 function renumberRows(base: Draft, mine: Draft, theirs: Draft): Draft {
   let next = Math.max(mine.next, theirs.next);
   const rows: Row[] = [];
@@ -95,7 +99,7 @@ function mergePart<Part extends object>(base: Partial<Part>, mine: Part, theirs:
   });
 }
 
-/** Choices are matched by position, unless one was removed: then they are matched by text. */
+/** Merges a question's choices by position, or by text if either side removed a choice. */
 function mergeChoices(base: string[], mine: string[], theirs: string[]): readonly string[] {
   if (Math.min(mine.length, theirs.length) < base.length) {
     return mergeLists(base, mine, theirs, { keyOf: (text) => text, resolve: (_, text) => text });

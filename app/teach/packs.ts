@@ -62,7 +62,10 @@ export function findSolvedCopy(pack: Pack, files: Files): Pack | null {
   return parseFiles(files).find((one) => one.id === pack.id && hasMoreSolutions(one, pack)) ?? null;
 }
 
-/** Replaces older copies of the course, except those with more solutions. Answers stay. */
+/**
+ * Stores a pack. It replaces older copies of the course, except those with more solutions. Answers
+ * are not affected.
+ */
 export function storePack(pack: Pack, notices: readonly string[] = []): void {
   const file = writePack(pack, 'with solutions');
   // Indentation can push the text over the size limit for reading.
@@ -71,7 +74,7 @@ export function storePack(pack: Pack, notices: readonly string[] = []): void {
   packs.setState({ removal: null, ignored: { id: pack.id, notices } });
 }
 
-/** Also leaves the course, so that its lessons stop hiding text and verdicts. */
+/** Removes a pack and leaves its course, so that the lessons stop hiding text and verdicts. */
 export function removePack(pack: Pack): void {
   leaveCourse(pack.id);
   packFiles.update((before) => {
@@ -134,7 +137,10 @@ function newestCopies(files: Files): readonly Pack[] {
   return all.filter((pack) => all.find(({ id }) => id === pack.id) === pack);
 }
 
-/** A teacher's copy outlives the students' copy, which has the same id. */
+/**
+ * Removes the copies of a course, except those with more solutions. The teacher's copy has the same
+ * id as the students' copy and must survive.
+ */
 function withoutCopies(files: Files, pack: Pack): Files {
   return files.filter((file) => {
     const other = parseFile(file);
@@ -142,7 +148,10 @@ function withoutCopies(files: Files, pack: Pack): Files {
   });
 }
 
-/** A copy that has solutions may drop a question together with its solution. */
+/**
+ * True if `other` has solutions that the pack lacks. If the pack has any solutions, questions that
+ * it has dropped do not count.
+ */
 function hasMoreSolutions(other: Pack, { steps, solutions }: Pack): boolean {
   return Object.keys(other.solutions ?? {}).some((name) => {
     if (!solutions) return true;
@@ -164,7 +173,7 @@ function parseFile(file: unknown): Pack | null {
   return parsed.get(file) ?? null;
 }
 
-/** Stored copies of one course differ in the questions that they solve. */
+/** Identifies a stored copy by its course id and by the questions that it has solutions for. */
 function getMergeKey(file: unknown): string {
   const pack = parseFile(file);
   if (!pack) return `unreadable ${JSON.stringify(file)}`;

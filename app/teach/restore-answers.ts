@@ -24,7 +24,7 @@ export type PointsGrader = (attempt: ChallengeAnswer) => Promise<number | null>;
 
 type Answers = readonly StudentAnswer[];
 
-/** A file has no points, so `grade` computes them again. */
+/** Restores the answers in a file. The file has no points, so `grade` recomputes them. */
 export function restoreAnswers(
   { name, answers }: StudentAnswers,
   grade: PointsGrader,
@@ -68,7 +68,10 @@ export function restoreAnswers(
   return { added, graded: gradeAll(), undo };
 }
 
-/** True if the question has a different stored answer, ignoring points and `often`. */
+/**
+ * True if the question has a different stored answer, ignoring points and the guessed rate
+ * (`often`).
+ */
 export function hasConflict(stored: Answers, answer: StudentAnswer): boolean {
   const other = findAnswer(stored, answer);
   const content = (one: StudentAnswer) =>

@@ -8,7 +8,7 @@ export function savePack(pack: Pack): void {
   saveJson(fileName(words, 'json'), writePack(pack, 'with solutions'));
 }
 
-/** Fills required fields that are still blank, so that an unfinished draft's file opens again. */
+/** Fills in blank required fields, so that the file of an unfinished draft can be opened again. */
 export function completeDraft(draft: Draft): Pack {
   const pack = draftToPack(draft);
   return { ...pack, title: pack.title || 'Untitled course', steps: pack.steps.map(completeStep) };

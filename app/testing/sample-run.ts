@@ -27,7 +27,7 @@ export function shownSample(spec: RunSpec, asks = false): RunPayload {
   return shown.value;
 }
 
-/** Returns the edit that drops the message that an event sent or delivered. */
+/** Returns the edit that drops an event's message. */
 export function dropAt(trace: Trace, event: number) {
   const message = messageAt(trace, event);
   if (!message) throw new Error(`event ${event} has no message`);

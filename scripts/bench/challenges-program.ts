@@ -1,7 +1,7 @@
 /**
- * Grading benchmark: CPU time of the slowest first grading of a challenge. A solution is the worst
- * case, because it is tried on every seed and in every order. A manually played challenge costs one
- * run.
+ * Grading benchmark. Grades each challenge once and reports the longest CPU time. A correct
+ * solution is the worst case, because it is tried on every seed and in every order. A challenge
+ * that is solved by editing a run costs only one run.
  */
 import { loadAllChallenges } from '../../scenarios/challenges/load.ts';
 import { gradeAttempt } from '../../sim-core/teaching/grade.ts';

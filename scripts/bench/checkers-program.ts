@@ -1,7 +1,7 @@
 /**
- * Linearizability benchmark on single-register histories, named `<operations>x<clients>`. Unless
- * the name says otherwise, values repeat and linearization points are unknown, so the checker has
- * to search for an order.
+ * Linearizability benchmark on single-register histories, named `<operations>x<clients>`. By
+ * default, values repeat and linearization points are unknown, so the checker has to search for an
+ * order. A suffix on the name marks a variation.
  */
 import type { HistoryOperation } from '../../sim-core/checkers/history.ts';
 import {

@@ -114,7 +114,10 @@ function pool(): readonly NodeSpec[] {
   ];
 }
 
-/** Member i is at position 12i of 601 and job j at 5j. The last member joins halfway through. */
+/**
+ * A ring of 601 positions. Member i is at position 12i and job j at 5j. The last member joins
+ * halfway through.
+ */
 function members(): readonly NodeSpec[] {
   const names = named('M', 50);
   const places = Object.fromEntries(names.map((name, n) => [name, 12 * (n + 1)]));
@@ -129,7 +132,10 @@ function members(): readonly NodeSpec[] {
   });
 }
 
-/** Five threads. Each client stores four queries and waits for each. Most need two earlier ones. */
+/**
+ * FlowKit with five threads. Each client stores four queries and waits for their results. Most
+ * queries depend on two earlier queries.
+ */
 function flowKit(): readonly NodeSpec[] {
   const takes = { low: ms(50), high: ms(500) };
   const named = (n: number): string => `Q${n}`;

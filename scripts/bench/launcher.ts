@@ -1,4 +1,7 @@
-/** The launcher's overhead in a checkout with a fresh `lib/`, as ratios of elapsed times. */
+/**
+ * Launcher benchmark. Measures the overhead of the `lightcone` launcher when `lib/` is up to date,
+ * as ratios of elapsed times.
+ */
 import { execFileSync } from 'node:child_process';
 import { ROOT } from '../command.ts';
 import type { Figures } from './figure.ts';
@@ -12,7 +15,10 @@ export async function* benchLauncher(): AsyncIterable<Figures> {
   yield { 'cli.help.ofEmptyNode': compare(['lightcone', 'help'], ['--eval', '0']) };
 }
 
-/** The commands take turns, and the fastest round of each counts. */
+/**
+ * Returns the ratio of a command's time to the baseline's. The two alternate, and the fastest round
+ * of each counts.
+ */
 function compare(args: readonly string[], baseline: readonly string[]): number {
   const rounds = Array.from(
     { length: ROUNDS },

@@ -102,8 +102,8 @@ async function timeVisit(context: BrowserContext, address: string): Promise<Visi
 }
 
 /**
- * Runs in the page and marks the first frame after the diagram has its canvas. It contains no named
- * functions, because tsx would wrap them in a helper that the page lacks.
+ * Runs in the page and marks the first frame after the diagram has its canvas. This function must
+ * contain no named functions, because tsx would wrap them in a helper that the page lacks.
  */
 function markFirstDiagram(): void {
   new MutationObserver((_, watch) => {

@@ -34,7 +34,7 @@ declare global {
   };
 }
 
-/** Frames per turn. */
+/** Frames per turn. A turn measures one diagram or the bare canvas. */
 const FRAMES = 70;
 const ROUNDS = 3;
 /** Frames to ignore at the start of each turn, while the new diagram settles. */
@@ -128,8 +128,8 @@ class FrameTimer implements FrameTimes {
   readonly intervals: number[] = [];
 
   /**
-   * Measures one turn. Work is the whole of the page's frame loop, plus the deferred tasks that run
-   * before the next frame.
+   * Measures one turn. A frame's work is the time in the page's frame loop, plus the deferred tasks
+   * that run before the next frame.
    */
   take(edit: (frame: number) => void): Promise<void> {
     return new Promise((resolve) => {

@@ -1,7 +1,7 @@
 /**
- * Raft server as a hand-written reducer, with the same rules and the same effects in the same
- * order. The benchmark runs it on the same kernel to measure the overhead of state machines. Its
- * runs have the same fingerprints.
+ * Raft server as a hand-written reducer. It has the same rules as the state machine and emits the
+ * same effects in the same order, so runs have the same fingerprints. The benchmark runs both on
+ * the same kernel to measure the overhead of state machines.
  */
 import type { Effect } from '../../sim-core/kernel/effects.ts';
 import type { Fact } from '../../sim-core/kernel/facts.ts';
@@ -133,7 +133,7 @@ function timer(type: 'setTimer' | 'clearTimer', name: string): Effect {
   return { type, params: { name, key: '', fires: name } };
 }
 
-// Receivers.
+// Handlers for the receiver of an RPC.
 
 function handleAppendEntries(draft: PendingStep, request: AppendEntries): void {
   const { server, effects } = draft;

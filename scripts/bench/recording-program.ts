@@ -1,4 +1,7 @@
-/** Benchmark of reading a recording, and of checking histories, of about the maximum size. */
+/**
+ * Benchmark of the largest inputs. It reads a recording and checks histories, each close to the
+ * size limit.
+ */
 import { JUDGE_LARGE } from '../../sim-core/testing/large-histories.ts';
 import { largeRecording, openRecording } from '../../sim-core/testing/recording-file.ts';
 import { cpuStopwatch, printFigures } from './figure.ts';

@@ -1,7 +1,7 @@
 /**
- * Race detection and seed sweep benchmark. It swaps the racing pairs of a run of about 300 events
- * from a cold start. It then times 10,000 seeds of the slowest lesson on two threads, each of which
- * runs this file.
+ * Race detection and seed sweep benchmark. From a cold start, it swaps each pair of racing messages
+ * in a run of about 300 events. It then times 10,000 seeds of the slowest lesson on two threads.
+ * Each thread runs this file.
  */
 import { once } from 'node:events';
 import { isMainThread, parentPort, Worker } from 'node:worker_threads';
@@ -16,9 +16,14 @@ import { cpuStopwatch, printFigures, type Figures } from './figure.ts';
 
 /** The slowest race detection among the lessons' runs of 250 to 350 events. */
 const RACED = { scenario: 'ring/resize', variant: 'as-written' };
-/** Its runs have about 11,000 events. Half of all variants have fewer than 350. */
+/**
+ * The slowest variant, with about 11,000 events per run. Half of all variants have fewer than 350.
+ */
 const SLOWEST = { scenario: 'ring/jobs', variant: 'on-raft' };
-/** Seeds per thread. The warm-up counts once, and the sample is scaled to the remaining seeds. */
+/**
+ * Seeds per thread. The estimate is the warm-up time plus the sample's time, scaled to the
+ * remaining seeds.
+ */
 const SEEDS = { all: 5000, warmUp: 100, sample: 400 };
 
 if (isMainThread) {

@@ -15,7 +15,10 @@ interface Timing {
   readonly steps: number;
 }
 
-/** The longest run, the hardest to reproduce, and the one with the most expensive nodes. */
+/**
+ * The slowest lessons to shrink: the longest run, the run that is hardest to reproduce, and the run
+ * with the most expensive nodes.
+ */
 const SLOWEST = ['raft/figure-8', 'raft/partial-partition', 'store/ring-lookup'];
 
 if (isMainThread) {
@@ -44,7 +47,10 @@ function timeOthers(next: Int32Array): Timing[] {
   return timings;
 }
 
-/** The list is empty for a lesson without a failing run. */
+/**
+ * Times the shrinking of a lesson's failing run. Returns an empty list if the lesson has no failing
+ * run.
+ */
 function timeShrinking(scenario: Scenario): Timing[] {
   const { id } = scenario.lesson;
   const spec = findFailingRun(scenario);

@@ -53,8 +53,9 @@ function benchCounterexamples(model: Model): (readonly [name: string, seconds: n
 }
 
 /**
- * Searches for every violation that a lesson expects in its minimal model. Reports how many
- * searches find one in time, time out, or end without one, and the slowest successful search.
+ * Searches each lesson's minimal model for every violation that the lesson expects. Counts the
+ * searches that find the violation in time, that time out, and that end without finding it. Also
+ * reports the slowest successful search.
  */
 function benchLessons(): Figures {
   const races = SCENARIOS.flatMap(searchViolations);

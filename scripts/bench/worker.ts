@@ -9,7 +9,10 @@ import { median, type Figures } from './figure.ts';
 
 const ROUNDS = 5;
 
-/** `first` is the first search in a new worker, which is how the page runs every search. */
+/**
+ * The figures named `first` are for the first search in a new worker. The page runs every search in
+ * a new worker.
+ */
 export async function benchWorker(browser: Browser): Promise<Figures> {
   const script = await bundle('scripts/bench/worker-program.ts', 'iife');
   const page = await browser.newPage();
@@ -49,7 +52,10 @@ async function runInNode(script: string): Promise<Speeds> {
   return speeds;
 }
 
-/** Runs in the page. It has no named functions, because tsx would wrap them in a missing helper. */
+/**
+ * Runs in the page. This function must contain no named functions, because tsx would wrap them in a
+ * helper that the page lacks.
+ */
 async function runInPage(script: string): Promise<Speeds> {
   const worker = new Worker(URL.createObjectURL(new Blob([script, '\nbundle.serve(self);'])));
   const speeds: number[] = [];

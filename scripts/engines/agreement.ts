@@ -38,7 +38,10 @@ export async function describeDivergence(
   return `${link} runs differently in ${other.name} than in ${one.name}. ${what}`;
 }
 
-/** Wraps a list of events as a comparable run. It has no hashes to bisect. */
+/**
+ * Wraps a list of events as a comparable run. The wrapper has no checkpoint hashes, so the
+ * comparison cannot bisect.
+ */
 function toComparable(events: readonly TraceEvent[]): ComparableRun {
   const event = (index: number): TraceEvent => {
     const found = events[index];

@@ -14,7 +14,7 @@ export interface Evaluator {
 
 /** Starts one kind of engine. */
 export interface EngineLauncher {
-  /** "Firefox" */
+  /** Display name, such as "Firefox". */
   readonly name: string;
   /** Returns null if the engine is not installed. Throws if it is installed but fails to start. */
   open(): Promise<OpenedEngine | null>;

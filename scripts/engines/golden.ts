@@ -1,7 +1,7 @@
 /**
  * The stored fingerprints. Each family's `fingerprints.txt` has one line per variant: a hash over
- * the fingerprints of all its seeds, then the first few in full. Shared links carry fingerprints,
- * so a changed line means that those links now replay a different run.
+ * the fingerprints of all its seeds, then the first few fingerprints in full. Shared links carry
+ * fingerprints, so a changed line means that those links now replay a different run.
  */
 import { Hash64 } from '../../sim-core/base/hash.ts';
 import { run } from '../../sim-core/run/run.ts';

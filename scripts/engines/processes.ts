@@ -6,7 +6,7 @@ import type { Readable } from 'node:stream';
 
 export interface Screen {
   readonly process: ChildProcess;
-  /** ":3" */
+  /** The value for `DISPLAY`, such as ":3". */
   readonly display: string;
 }
 

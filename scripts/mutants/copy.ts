@@ -20,7 +20,7 @@ const COPIED = [
 export interface MutantCopy {
   /**
    * Returns the first test that catches the mutant, or null. Throws if the mutant no longer
-   * applies, or if the tests fail without it.
+   * applies, or if the tests already fail on the unchanged sources.
    */
   caught(mutant: Mutant): Promise<string | null>;
   remove(): void;

@@ -62,7 +62,10 @@ export function runWithFaults(
 /** Runs per set of parameters. Building the state machines costs as much as a few runs. */
 const BATCH = 25;
 
-/** Yields runs with their own seeds and faults. Throws if the run without faults throws. */
+/**
+ * Yields a batch of runs, each with its own seed and faults. Throws if the spec throws even without
+ * faults.
+ */
 function* runBatch(scenario: Scenario, plain: RunSpec, pick: Picker): Generator<RunResult> {
   const cluster = buildCluster(scenario, plain);
   const options = { stepper: standardStepper(), skipFingerprint: true };

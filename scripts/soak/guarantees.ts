@@ -28,7 +28,10 @@ export function listGuarantees({ id }: Lesson, variant: Variant): readonly strin
   });
 }
 
-/** Exceptions. If a committed membership change can be lost, one term can have two leaders. */
+/**
+ * Claims that a variant does not guarantee, by lesson and variant. If a committed membership change
+ * can be lost, one term can have two leaders.
+ */
 const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
   'raft/membership as-published': ['election-safety', 'log-matching'],
 };
@@ -53,8 +56,9 @@ export function findBrokenGuarantees(
 }
 
 /**
- * True if all of the variant's expectations apply. They assume the lesson's own faults and default
- * parameters. With more lost replies or crashed servers, a client may legitimately wait forever.
+ * True if the spec has no edits and default parameters. Only then do all of the variant's
+ * expectations apply. With more lost replies or crashed servers, a client may legitimately wait
+ * forever.
  */
 function isDefaultSpec({ interventions, parameters }: RunSpec): boolean {
   return interventions.length === 0 && Object.keys(parameters).length === 0;

@@ -119,7 +119,10 @@ const TRANSFERS = [
   { op: 'TransferLeadership', target: 'S4' },
 ];
 
-/** Leases depend on clocks, and without sessions a command may be executed twice. */
+/**
+ * True if these options guarantee linearizability. Leases depend on clocks, and without sessions a
+ * command may be executed twice.
+ */
 function isLinearizable({ reads, sessions = true }: ReturnType<typeof getSettingOptions>): boolean {
   return reads !== 'lease' && sessions;
 }

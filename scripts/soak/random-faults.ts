@@ -1,7 +1,7 @@
 /**
  * Random faults and edits that a user could add to a run: timed faults, event-triggered faults,
  * crashes between effects, swarms, and edits to messages and timers. Targets come from the unedited
- * run, so that most of them apply.
+ * run, so that most faults and edits take effect.
  */
 import { ratio } from '../../sim-core/base/integers.ts';
 import type { NodeId } from '../../sim-core/base/names.ts';

@@ -47,7 +47,7 @@ function checkReplay(
   link: string,
   scenarios: readonly Scenario[],
 ): readonly string[] {
-  // The page reports that such a run cannot be shared.
+  // Skip a link that is too long. The page tells the user that such a run cannot be shared.
   if (link.length > MAX_LINK_LENGTH) return [];
   const parsed = parseLink(link);
   if (!parsed.ok) return [`The link was rejected: ${parsed.error}`];

@@ -35,7 +35,8 @@ const RUNS_PER_ROUND = 50;
 const MAX_ORDERS = 20_000;
 
 /**
- * Draws the state machines of all variants. The browser tests draw only those of first variants.
+ * Draws the state machines of all variants. The regular browser tests cover only each lesson's
+ * first variant.
  */
 export function drawingStage(): Stage {
   const draw = async (): Promise<TaskResult> => {
@@ -84,7 +85,10 @@ export function seedStage(seeds: number): Stage {
   return { ...createStage('seeds', sentence, LESSONS.map(check)), size: seeds };
 }
 
-/** Checks the expectations over all interleavings of each minimal model that has few enough. */
+/**
+ * Checks the expectations over all interleavings of each minimal model that is small enough to
+ * enumerate.
+ */
 export function interleavingStage(): Stage {
   const tasks = LESSONS.flatMap((scenario) => {
     const { lesson } = scenario;

@@ -1,13 +1,13 @@
 /**
  * Nondeterminism guard, loaded before every test file. Clocks and random number generators throw
- * while a state machine is stepped. Types and lint already ban them in our sources, and this
+ * while a state machine is stepped. Types and lint already ban them in our sources. The guard also
  * catches indirect calls, for example through a package. Other code, including the test runner, is
  * unaffected.
  */
 import { sep } from 'node:path';
 import { interceptNondeterminism } from '../../cli/nondeterminism.ts';
 
-/** The file that steps state machines. It is on the stack of everything that a rule calls. */
+/** The file that steps state machines. It is on the call stack whenever a rule is running. */
 const STEPPER = ['sim-core', 'kernel', 'stepper.ts'].join(sep);
 
 /** Test files in one process share globals, so only the first installs the guard. */

@@ -1,6 +1,6 @@
 /**
- * The seed of property tests. It is fixed, so that only a change can make them fail. Set
- * LIGHTCONE_SEED to try another; fast-check prints the seed with every failure.
+ * The seed of property tests. It is fixed, so that the tests fail only after a code change. Set
+ * LIGHTCONE_SEED to try another seed. fast-check prints the seed with every failure.
  */
 import fc from 'fast-check';
 

@@ -1,4 +1,4 @@
-/** Selects the tiers and stages that the runner's arguments name. */
+/** Selects test tiers and stages from the runner's arguments. */
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
 import type { Tier } from './stages.ts';
 

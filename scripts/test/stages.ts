@@ -101,7 +101,10 @@ async function runBrowserTests(...filters: readonly string[]): Promise<Outcome> 
   });
 }
 
-/** Provides a temporary report file, because on stdout a report is mixed with test output. */
+/**
+ * Gives the task a temporary file for its report. On stdout, the report would be mixed with test
+ * output.
+ */
 async function withReportFile<T>(task: (file: string) => Promise<T>): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), 'lightcone-test-'));
   try {

@@ -170,7 +170,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'sim-core/exchange',
     'sim-core/explore',
   ],
-  // The edits available at a position in a run, as interventions.
+  // Edit offers: the edits that are available at a position in a run, as interventions.
   'app/editing/offers': [...ENGINE, ...RUN, 'app/session', 'app/timeline'],
   // Editing tools, menus, the list of edits and the previous run.
   'app/editing': [...PANEL, 'app/timeline', 'app/timeline/plot', 'app/editing/offers'],

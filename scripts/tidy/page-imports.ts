@@ -10,7 +10,10 @@ import type { File } from './repository.ts';
 /** The page's entry point. */
 export const PAGE = 'app/main.tsx';
 
-/** Modules that the page must not load. It may load only a protocol's claim and measure wording. */
+/**
+ * Modules that the page must not load. The only protocol files that it may load are the wording of
+ * claims and measures.
+ */
 const FORBIDDEN = [
   /^xstate$/,
   /^sim-core\/protocols\/(?!\w+\/(?:claims\/)?(?:[\w-]+-)?(?:claim|measure)-words\.ts$)/,

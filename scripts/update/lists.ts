@@ -1,7 +1,7 @@
 /**
- * The generated lists of lessons and families, which bundlers and the CLI import instead of reading
- * folders. A folder of `scenarios` with a `family.ts` is a family, and a folder of a family with a
- * `lesson.ts` is a lesson.
+ * The generated lists of lessons and families. Bundlers and the CLI import these lists instead of
+ * reading folders. A folder in `scenarios` is a family if it has a `family.ts`. A folder in a
+ * family is a lesson if it has a `lesson.ts`.
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -29,7 +29,10 @@ export function findLessons(family: string): string[] {
     .map((name) => `${family}/${name}`);
 }
 
-/** Each family's `lessons.ts` and `scenarios.ts`. A family that wrote its own list keeps it. */
+/**
+ * Generates each family's `lessons.ts` and `scenarios.ts`. Skips a family whose `scenarios.ts` is
+ * hand-written.
+ */
 export async function generateLessonLists(): Promise<GeneratedFiles> {
   return formatAll(
     findFamilies()
@@ -131,7 +134,10 @@ ${ids.map((id) => `'${id}': () => import('./${id}/scenarios.ts'),`).join('\n')}
 };`;
 }
 
-/** Imports one name from each folder, from the file of that name: `FAMILY` is in `family.ts`. */
+/**
+ * Prints one import per folder. The file is named after the export: `FAMILY` comes from
+ * `family.ts`.
+ */
 function printImports(folders: readonly string[], name: string, suffix: string): string {
   const lines = folders.toSorted().map((folder) => {
     const path = `./${folder}/${name.toLowerCase()}.ts`;

@@ -8,8 +8,9 @@ import { formatSource, writeFiles } from './files.ts';
 import { openSearchPool } from './search-pool.ts';
 
 /**
- * Searches the lessons and prints how each safety claim was checked. Returns false if a search
- * contradicts its lesson, or if it differs from a stored result that is only compared.
+ * Model checks the lessons and prints how each safety claim was checked. Returns false if a search
+ * contradicts its lesson. In `compare` mode, also returns false if a search differs from its stored
+ * result.
  */
 export async function searchLessons(
   scenarios: readonly Scenario[],
@@ -53,7 +54,10 @@ function countUnchallenged({ lesson }: Scenario, searched: SearchedLesson['searc
   return idle.filter((claim) => !isExpectedToFail(lesson, claim)).length;
 }
 
-/** Long searches start first, so that no core is left alone with one at the end. */
+/**
+ * Sorts long searches first, so that the other cores do not sit idle while the last search
+ * finishes.
+ */
 export function largestFirst(scenarios: readonly Scenario[]): Scenario[] {
   const countStates = ({ searched = {} }: Scenario): number =>
     Object.values(searched).reduce((sum, { states }) => sum + states, 0);
@@ -78,7 +82,10 @@ function reportSearch(scenario: Scenario): Coverage[] {
   return coverages.map(([, coverage]) => coverage);
 }
 
-/** One line per variant where it fits. A lesson without a minimal model has no file. */
+/**
+ * Writes `searched.json`, with one line per variant where it fits. A lesson without a minimal model
+ * has no file.
+ */
 async function writeSearch(lesson: string, searched: SearchedLesson['searched']): Promise<void> {
   const path = `scenarios/${lesson}/searched.json`;
   const isEmpty = Object.keys(searched).length === 0;

@@ -23,10 +23,13 @@ export interface GridNavigation {
 interface NavigationState {
   readonly row: number;
   readonly cell: number;
-  /** The page's current row at that time. When it changes, the active row follows it. */
+  /**
+   * The page's current row when this state was set. If the current row changes, the active row
+   * follows it.
+   */
   readonly since: number;
   readonly range: readonly [number, number] | null;
-  /** The row count at that time. When it changes, the selection is discarded. */
+  /** The row count when this state was set. If the count changes, the selection is discarded. */
   readonly among: number;
 }
 
@@ -113,7 +116,10 @@ function handlePlainKey(
   return true;
 }
 
-/** Handles Left and Right. On a parent row, Right expands first and Left collapses last. */
+/**
+ * Handles Left and Right. On a parent row, Right expands the row before it enters the cells, and
+ * Left leaves the cells before it collapses the row.
+ */
 function moveHorizontally(
   key: string,
   { columns, count, tree }: GridProps,

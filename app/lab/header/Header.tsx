@@ -60,8 +60,8 @@ export function Header({ run }: { readonly run: OpenRun }) {
 }
 
 /**
- * Returns the length of the lesson's longest verdict. Reserving that much space keeps the controls
- * in the same row for every outcome.
+ * Returns the length of the lesson's longest verdict. The header reserves that much space, so that
+ * the controls stay in the same row for every outcome.
  */
 function longestVerdict({ lesson, trace }: OpenRun): number {
   const { happened = {} } = trace.data.guide ?? {};

@@ -29,7 +29,10 @@ export interface CommandGroup {
   readonly commands: readonly PageCommand[];
 }
 
-/** Lists the commands for the selection first. Edits on every node apply at the playhead. */
+/**
+ * Lists all commands, starting with those for the selection. The edits offered for each node apply
+ * at the playhead.
+ */
 export function listCommands(run: OpenRecording): readonly CommandGroup[] {
   if (!hasSpec(run)) return [navigationGroup(run), keyGroup(READ_ONLY_KEYS)];
   if (findSteps(run.spec)) return [navigationGroup(run), keyGroup(KEYS, [UNDO, REDO])];

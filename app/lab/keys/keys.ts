@@ -158,7 +158,7 @@ export const READ_ONLY_KEYS: readonly Key[] = KEYS.filter(
   ({ needsSpec }) => needsSpec === undefined,
 );
 
-/** Listens until the returned function is called. */
+/** Handles the shortcuts until the returned function is called. */
 export function startKeys(): () => void {
   const { signal, abort } = stoppable();
   addEventListener('keydown', onKeyDown, { signal });

@@ -18,9 +18,9 @@ export function searchCommands(
 }
 
 /**
- * Scores a text that contains all words in any order, and returns 0 otherwise. A match at the start
- * of a word scores higher, and a match of the leading node name scores highest. So `crash a` ranks
- * "A, at 40 ms: A crashes" above "Master crashes".
+ * Scores a title that contains all the words, in any order. Other titles score 0. A match at the
+ * start of a word scores higher, and a match of the leading node name scores highest. So `crash a`
+ * ranks "A, at 40 ms: A crashes" above "Master crashes".
  */
 function scoreMatch(title: string, words: readonly string[]): number {
   const text = title.toLowerCase();
