@@ -54,7 +54,7 @@ export function AnswerReveal({ asking }: { readonly asking: QuestionState }) {
   );
 }
 
-/** Takes the focus, which was lost when the question was unmounted. */
+/** Focuses the heading if the focus was lost when the question was unmounted. */
 function takeFocus(title: HTMLElement | null): void {
   if (document.activeElement === document.body) title?.focus({ preventScroll: true });
 }

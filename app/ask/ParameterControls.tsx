@@ -88,7 +88,7 @@ function Choice({ parameter: { title, least, choices = [] }, value, onChange }: 
 function Slider({ parameter, value, onChange }: ControlProps) {
   const { title, least, most } = parameter;
   const [draft, setDraft] = useState({ from: value, to: value });
-  // The value was changed from outside.
+  // Reset the draft if the value was changed from outside the slider.
   if (draft.from !== value) setDraft({ from: value, to: value });
   const commit = (): void => {
     if (draft.to !== value) onChange(draft.to);

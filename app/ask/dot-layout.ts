@@ -1,6 +1,7 @@
 /**
- * Dot plot layout. Each run is a dot above its deciding measure. Without a measure the dots fill
- * rows, matching runs first.
+ * Dot plot layout. Each run is a dot, placed on the axis by the measure that decides its outcome.
+ * If there is no measure, the dots fill rows, starting with the runs that had the outcome in
+ * question.
  *
  *        ○            ●  ●
  *     ○  ○  ○  │  ●   ●  ●  ●
@@ -24,7 +25,7 @@ export interface DotLayout {
   readonly dots: readonly RunDot[];
   readonly radius: number;
   readonly ticks: readonly { readonly x: number; readonly text: string }[];
-  /** Position of 0, or null unless there are runs on both sides of it. */
+  /** The x position of 0, or null unless there are runs on both sides of 0. */
   readonly zero: number | null;
   /** Position of the baseline. */
   readonly baseline: number;
@@ -73,7 +74,7 @@ function layOutRows(runs: readonly Run[], { width, height }: Size): DotLayout {
   return { dots, radius, ticks: [], zero: null, baseline: height };
 }
 
-/** Gives each count its own cell, with as many dots per row as fit. */
+/** Gives each distinct value of the measure its own cell, with as many dots per row as fit. */
 function layOutCells(runs: readonly Run[], { width, height }: Size): DotLayout {
   const values = [...new Set(runs.map(({ measure }) => measure ?? 0))].sort((a, b) => a - b);
   const cells = values.map((value) => runs.filter(({ measure }) => measure === value));

@@ -1,5 +1,6 @@
 /**
- * Keyboard shortcuts of the prediction view. Digits select a choice, and a clicker's keys continue.
+ * Keyboard shortcuts of the prediction view. Digits select a choice. The keys of a presentation
+ * remote advance the lesson.
  */
 import { keyName } from '../page/key-name.ts';
 import { current } from '../session/current.ts';

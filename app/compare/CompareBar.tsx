@@ -101,7 +101,7 @@ function Steps({ pair, differences }: StepsProps) {
   );
 }
 
-/** Switch between a shared time window and one per run. */
+/** Toggle between one time window for both runs and a separate window for each. */
 function UnlinkScrolling() {
   const apart = useStore(player, (state) => state.apart);
   return (

@@ -21,7 +21,8 @@ export interface CompareChoicesProps {
 export function CompareChoices({ run, onChosen }: CompareChoicesProps) {
   const compares = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
   const all = useRef<HTMLDivElement>(null);
-  // The menu opens before this component loads, so it had nothing to focus.
+  // Focus the first control. The menu opened before this component loaded and found nothing to
+  // focus.
   useEffect(() => all.current?.querySelector<HTMLElement>('button, input')?.focus(), []);
   const choose = (beside: ComparedSpec): void => {
     onChosen();

@@ -19,8 +19,8 @@ export function describeEdits({ spec, links }: OpenRun): string {
 }
 
 /**
- * Describes the first visible divergence in each run. Falls back to the full difference if both
- * events have the same sentence.
+ * Describes the first visible event at which each run diverges. If both events have the same
+ * sentence, describes the difference in detail instead.
  */
 export function describeDivergence(
   { upper, lower, comparison: { difference } }: RunPair,

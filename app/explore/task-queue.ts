@@ -4,7 +4,10 @@
  */
 import { trackPending } from '../page/loads.ts';
 
-/** Starts a task, which calls `over` when it finishes. Returns a function that stops it early. */
+/**
+ * Starts a task, which calls `onDone` when it finishes. Returns a function that stops the task
+ * early.
+ */
 export type Task = (over: () => void) => () => void;
 
 /** Queues a task. Returns an effect cleanup that cancels it, whether or not it has started. */

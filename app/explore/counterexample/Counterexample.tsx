@@ -96,7 +96,7 @@ function Counterexample({ run, verdict }: ExploreTarget) {
   );
 }
 
-/** A run that shows an observation has not failed. */
+/** Returns a name for the run. A run that only shows an observation is not called failing. */
 function nameRun({ isObservation }: ExploreTarget['verdict']): string {
   return isObservation ? 'This run' : 'The failing run';
 }

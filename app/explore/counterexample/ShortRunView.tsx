@@ -23,7 +23,7 @@ export interface ShortRunViewProps {
   readonly children?: ReactNode;
 }
 
-/** More steps than this do not fit beside their sentences. */
+/** With more steps than this, the diagram does not fit beside the list of steps. */
 const FEW_STEPS = 14;
 
 export function ShortRunView({ short, caption, children }: ShortRunViewProps) {
@@ -89,7 +89,10 @@ interface VerdictProps {
   readonly hasWitness: boolean;
 }
 
-/** Model checking ignores time and the replay does not, so the replay may not violate the claim. */
+/**
+ * Shows the verdict of the replayed steps. Model checking ignores time and the replay does not, so
+ * the replay may not violate the claim.
+ */
 function Verdict({ verdict, hasWitness }: VerdictProps) {
   const [words, rest] =
     verdict.outcome === 'violated'

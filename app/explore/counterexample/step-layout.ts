@@ -106,7 +106,8 @@ function findStep(events: readonly number[], event: number): number {
 }
 
 /**
- * Returns the messages to draw. Those still in flight at the end or lost in a crash had no effect.
+ * Returns the messages to draw. Omits those still in flight at the end or lost in a crash, because
+ * they had no effect.
  */
 function findArrivals({ trace, spans }: Run, { events, until: end }: Steps) {
   const { replies } = getTraceIndex(trace, spans);

@@ -61,7 +61,7 @@ export function Curve({ run, verdict, chances, plot }: CurveProps) {
   );
 }
 
-/** Label of a level. It goes below the curve if two lines of text fit there, otherwise above. */
+/** Label of a level. Placed below the curve if two lines of text fit under it, otherwise above. */
 function LevelLabel({ run, level }: { readonly run: OpenRun; readonly level: Level }) {
   const { x, y, chance, jump, width } = level;
   const label = jump ? formatJumpLabel(run, jump) : '';

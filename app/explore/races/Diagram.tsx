@@ -24,7 +24,10 @@ export interface DiagramProps extends ExploreTarget {
   readonly onSelect: (event: number | null) => void;
 }
 
-/** Extra height per lane, its limit over all lanes, and the legend's height, in CSS pixels. */
+/**
+ * Heights in CSS pixels: the extra height per lane, the maximum extra height of all lanes, and the
+ * legend.
+ */
 const HEIGHTS = { lane: 62, lanes: 330, legend: 84 } as const;
 const NO_EVENTS: readonly number[] = [];
 

@@ -79,14 +79,17 @@ export function Orders({ run, verdict }: ExploreTarget) {
 /** Maximum number of events that are readable at once. */
 const MAX_EVENTS = { phone: 70, wide: 130 } as const;
 
-/** Total runs for the first curve. Kept low because other sections wait for it. */
+/**
+ * Total number of runs for the first curve. Kept low because other sections wait for that curve.
+ */
 const FIRST_RUNS = 5000;
 
 const racesCache: ReportCache<RaceReport> = {};
 const chancesCache: ReportCache<ProbabilityCurve> = {};
 
 function useReports({ run: { spec, fingerprint, trace }, verdict: { claim } }: ExploreTarget) {
-  // Two specs can produce the same run with this seed and different runs with another.
+  // The cache key includes the spec, because two specs can produce the same run with this seed and
+  // different runs with another seed.
   const name = `${fingerprint} ${JSON.stringify(spec)}`;
   const isRandom = findSteps(spec) === null;
   const enough = Math.min(FIRST_EVENTS, FIRST_RUNS * trace.length);

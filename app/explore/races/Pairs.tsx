@@ -19,7 +19,7 @@ export interface PairsProps extends ExploreTarget {
   readonly onShow: (events: readonly number[]) => void;
 }
 
-/** Limit on the list. Opening one run explains more than another hundred lines. */
+/** Maximum number of pairs to list. Opening one run explains more than a longer list would. */
 const MAX_LISTED = 100;
 
 export function Pairs(props: PairsProps) {

@@ -23,7 +23,10 @@ export interface DecisivePair extends DiagramRace {
 
 const LETTERS = 'abcdef';
 
-/** Returns the pairs in run order. The closest get letters, at most one per delayed message. */
+/**
+ * Returns the pairs in run order. The pairs with the fewest events between them get letters, at
+ * most one letter per delayed message.
+ */
 export function findDecisivePairs(
   { run, verdict }: ExploreTarget,
   races: RaceReport | null,

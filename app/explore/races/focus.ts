@@ -3,7 +3,7 @@ import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { getTimeScale } from '../../axis/time-scale.ts';
 import { clamp, type TimeView } from '../../axis/view.ts';
 
-/** A window with fewer events than this may grow to any length. */
+/** While the window has fewer events than this, `MAX_GROWTH` does not apply. */
 const MIN_EVENTS = 24;
 /** Events that would lengthen the window by more than this factor are excluded. */
 const MAX_GROWTH = 4;

@@ -26,7 +26,7 @@ export interface ReportRequest<Report> {
   /** Cache key. The last report is cached for when the user navigates back. */
   readonly name: string;
   readonly cache: ReportCache<Report>;
-  /** Initial event budget, or null to not start. */
+  /** Initial event budget, or null if the task should not start automatically. */
   readonly maxEvents: number | null;
   ask(most: number, onSoFar: (report: Report) => void): PendingRequest<Report>;
 }

@@ -17,7 +17,10 @@ import { describeConfidence, countEndings, describeEnding, formatSeedsTitle } fr
 import styles from './seeds.module.css';
 import { ALL_SEEDS, useEndings, type SeedResults } from './use-endings.ts';
 
-/** Assumed number of events in a timed run, if the current run follows a list of steps. */
+/**
+ * Assumed length in events of a run with normal timing. Used if the current run follows a list of
+ * steps.
+ */
 const TIMED_RUN_EVENTS = 1000;
 
 export function Seeds({ run, verdict }: ExploreTarget) {

@@ -1,4 +1,4 @@
-/** Grouping of runs by the deciding measure of the lesson's question. */
+/** Grouping of runs by the measure that decides the answer to the lesson's question. */
 import type { SeedSamples, SeedSample } from '../../../sim-core/explore/seeds.ts';
 import { formatDuration } from '../../text/labels.ts';
 
@@ -14,7 +14,7 @@ export const ENDINGS = ['violated', 'unknown', 'holds', 'untested'] as const;
 
 /** Quantiles at which to split when there are many values. Groups are also split at 0. */
 const CUTS = [0.25, 0.5, 0.75];
-/** Up to this many distinct values, each gets its own group. */
+/** A measure with at most this many distinct values gets one group per value. */
 const FEW = 5;
 
 export function groupRuns({ by, runs }: SeedSamples): readonly Group[] {

@@ -26,7 +26,7 @@ export function formatSeedsTitle(
   if (untested === runs) return `${name}: not exercised ${describeSample(runs)}`;
   if (violated > 0) {
     const rate = `${formatNumber(violated)} of ${formatNumber(runs)} runs`;
-    // A name that is already a sentence needs no "happened".
+    // If the claim's display name is already a sentence, do not append "happened".
     const isSentence = verdict.kind === 'never' && /^[A-Z]/.test(verdict.happened ?? '');
     return isSentence ? `${verdict.happened} (${rate})` : `${name}: ${words} in ${rate}`;
   }

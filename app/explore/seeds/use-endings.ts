@@ -79,8 +79,8 @@ function cacheEndings(name: string, endings: SeedSamples): void {
 }
 
 /**
- * Releases batches in seed order. Short runs finish first, so showing them early would bias the
- * counts.
+ * Collects batches and shows them in seed order. Short runs finish first, so showing batches as
+ * they arrive would bias the counts.
  */
 function createCollector(known: SeedSamples, onShow: (endings: SeedSamples) => void) {
   const runs = [...known.runs];

@@ -1,4 +1,4 @@
-/** State coverage of sampling: the new states that each further 1,000 runs find. */
+/** State coverage of sampling. Shows how many new states each batch of 1,000 runs finds. */
 import { useRef, useState } from 'react';
 import { formatNumber } from '../../../sim-core/base/format.ts';
 import type { CoverageReport } from '../../../sim-core/explore/states/report.ts';

@@ -114,8 +114,8 @@ interface ViolationProps extends Pick<SearchResultsProps, 'configuration'> {
 }
 
 /**
- * The full lesson may have a shorter counterexample: it has other nodes, and its runs need not
- * terminate.
+ * Shows a counterexample and the conditions under which it is minimal. The full lesson may have a
+ * shorter one, because the lesson has other nodes and its runs need not terminate.
  */
 function Violation({ short, report, configuration }: ViolationProps) {
   const finding = report.findings.find(({ claim }) => claim === short.claim);

@@ -28,7 +28,10 @@ export type ClaimResult = { readonly claim: string } &
         readonly seed: number | null;
         readonly why?: string;
       }
-    /** The claim would be violated if it were a safety property of this variant. */
+    /**
+     * The run violates the claim, but the claim is only an observation in this variant, not a
+     * safety property.
+     */
     | { readonly is: 'observation' }
     | { readonly is: 'not judged' | 'not exercised'; readonly why: string }
   );
@@ -60,7 +63,10 @@ export function getSearchResults(report: SearchReport): readonly ClaimResult[] {
   });
 }
 
-/** Runs that left a claim unknown or did not exercise it do not count towards its coverage. */
+/**
+ * Returns each claim's result over the sampled runs. A run counts towards a claim's coverage only
+ * if it exercised and decided the claim.
+ */
 export function getSampleResults(tallies: readonly Tally[]): readonly ClaimResult[] {
   const claims = new Set(tallies.flatMap((tally) => Object.keys(tally.claims)));
   return [...claims].map((claim): ClaimResult => {
@@ -82,7 +88,7 @@ export function getSampleResults(tallies: readonly Tally[]): readonly ClaimResul
   });
 }
 
-/** Replaces each violation of one of these claims with an observation. */
+/** Replaces the violations of the claims in `observations` with observation results. */
 export function markObservations(
   results: readonly ClaimResult[],
   observations: readonly string[],

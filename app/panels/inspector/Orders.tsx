@@ -72,7 +72,7 @@ interface StepsProps {
   readonly order: EvidenceOrder;
 }
 
-/** Lists the end of a long order, which matters most. Earlier steps are shown on request. */
+/** Lists the last steps of a long order, which matter most. Earlier steps are shown on request. */
 function Steps({ run, order: { steps, stuck } }: StepsProps) {
   const [expansions, setExpansions] = useState(0);
   const first = getFirstListed(steps.length, expansions);

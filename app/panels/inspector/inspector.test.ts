@@ -13,7 +13,7 @@ import { formatData, getFields, formatFields } from '../../text/format-data.ts';
 const { trace, spans } = sampleRun();
 const shown = listVisibleEvents(trace, false);
 
-it('follows causes from any shown event back to the start, always into its past', () => {
+it('follows causes from any shown event through its past to the start', () => {
   for (const event of shown) {
     let at = event;
     for (let steps = 0; steps <= trace.length; steps++) {

@@ -57,8 +57,8 @@ function listPermutations(items: readonly number[]): readonly (readonly number[]
 }
 
 /**
- * Returns positions by server. The first in the order is at the top, or the top left for an even
- * number.
+ * Returns positions, indexed by server. The first server in `order` is at the top, or at the top
+ * left if the number of servers is even.
  */
 export function placeOnRing(order: readonly number[]): readonly Point[] {
   const start = order.length % 2 === 0 ? 0.5 : 0;
@@ -134,7 +134,7 @@ function convexHull(points: readonly Point[]): readonly Point[] {
   return [...half(sorted), ...half(sorted.toReversed())];
 }
 
-/** In screen coordinates, where y grows downwards. */
+/** True if the path a, b, c turns right in screen coordinates, where y grows downwards. */
 function turnsRight(a: Point, b: Point, c: Point): boolean {
   return (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x) > 1e-6;
 }

@@ -45,15 +45,15 @@ export interface Contender {
   /** True if the configuration entry is not committed, as far as this server knows. */
   readonly isPending: boolean;
   /**
-   * Voters that have its last entry. Until it appends an entry in its term, the voters that voted
-   * for it.
+   * Voters that have the contender's last entry. Until the contender appends an entry in its own
+   * term, these are the voters that voted for it.
    */
   readonly supporters: readonly string[];
   /** Supporters that have moved to a newer term. */
   readonly gone: readonly string[];
   /** Description of what pending reads wait for, or null if there are none. */
   readonly reading: string | null;
-  /** True if it has a majority in every set. */
+  /** True if the contender has a majority in every voter set. */
   readonly hasMajority: boolean;
 }
 
@@ -168,7 +168,10 @@ function findSupporters(server: Server, servers: readonly Server[]): readonly st
   return servers.filter(agrees).map((other) => other.name);
 }
 
-/** Returns the term at an index, or null if no entry is there and no snapshot ends there. */
+/**
+ * Returns the term at a log index, or null if the index has neither an entry nor the end of a
+ * snapshot.
+ */
 function termAt(fields: DataFields, index: number): number | null {
   const { lastIndex, lastTerm } = getFields(fields['snapshot'] ?? null);
   const term = getEntries(fields)[index - getFirstIndex(fields)]?.['term'];
@@ -177,8 +180,8 @@ function termAt(fields: DataFields, index: number): number | null {
 }
 
 /**
- * The latest configuration in a log takes effect immediately, but can be rolled back until it
- * commits.
+ * True if the latest configuration in the log is not committed. It takes effect immediately, but
+ * can be rolled back until it commits.
  */
 function isPending({ fields }: Server): boolean {
   const place = getEntries(fields).findLastIndex(

@@ -58,7 +58,7 @@ export function buildScene(
   let lines = 0;
   const contenders = majorities.contenders.map((contender): DrawnContender => {
     const counted = contender.supporters.flatMap(spotOf);
-    // A contender without supporters, not even itself, has the count next to its own circle.
+    // If a contender has no supporters, not even itself, place the count next to its own circle.
     const about = counted.length === 0 ? [spotOf(contender.name)].flat() : counted;
     const shares = { at: placeLabel(about, taken), text: formatSupport(contender) };
     taken.push(shares.at);
@@ -85,7 +85,8 @@ export function buildScene(
 const cache = new WeakMap<Spans, readonly Point[]>();
 
 /**
- * Returns positions that are fixed for the whole run, in an order that its partitions cut cleanly.
+ * Returns server positions that are fixed for the whole run. The servers are ordered so that the
+ * run's partitions cut the ring into few pieces.
  */
 function placeServers(spans: Spans, names: readonly string[]): readonly Point[] {
   return memoize(cache, spans, () => {

@@ -1,6 +1,6 @@
 /**
- * Live region for screen readers. It is rendered from the start, or the first announcement would be
- * missed. Its text loads after the diagram.
+ * Live region for screen readers. The region is rendered from the start, because otherwise the
+ * first announcement would be missed. Its text loads after the diagram.
  */
 import { lazyComponent } from '../../controls/lazy-component.tsx';
 import type { OpenRecording } from '../../run/open-run.ts';

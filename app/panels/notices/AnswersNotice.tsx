@@ -1,4 +1,4 @@
-/** Storage warning for answers, shown wherever the user gives one. */
+/** Storage warning for the user's answers, shown wherever the user can answer a question. */
 import { useStore } from 'zustand';
 import { notebook, studentName } from '../../session/notebook.ts';
 import { saveAnswers, createSubmission } from './save-answers.ts';

@@ -52,7 +52,8 @@ export function Banners() {
 function ChangedRun() {
   const replay = useStore(current, (state) => state.replay);
   const showsRun = useStore(current, ({ place }) => place === 'lab' || place === 'explore');
-  // The causes, the advice and the offer all reveal the outcome.
+  // Hide the causes, the advice and the offered run while the outcome is hidden, because each of
+  // them reveals it.
   const isSecret = useStore(current, ({ asking, run }) => {
     return (
       asking?.isRevealed === false || (run !== null && hasSpec(run) && hidesVerdicts(run.spec))

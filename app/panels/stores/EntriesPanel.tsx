@@ -1,4 +1,6 @@
-/** Entries panel. Shows a store's entries and, for a hive, its ring. */
+/**
+ * Entries panel. Shows a store's entries and, for a hive (a cluster of store nodes), its hash ring.
+ */
 import { useMemo } from 'react';
 import { computeEntries } from './entries.ts';
 import { EntriesTable } from './EntriesTable.tsx';

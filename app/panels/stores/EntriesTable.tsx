@@ -79,7 +79,7 @@ function toVersionMark(
   { version, value, event, client }: CommitFact,
   { written }: EntryRow,
 ): VersionMark {
-  // A write that one node makes for another belongs to no client request.
+  // `client` is empty if one node made the write for another node, without a client request.
   const note = client === '' ? '' : `by ${client}`;
   const became = event === written ? 'held' : 'replaced';
   return {

@@ -1,6 +1,6 @@
 /**
- * Ranks table. Each row shows a rank's root version, its lag, its cached objects and its pending
- * requests.
+ * Table of the nodes (ranks) of Flux's key-value store. Each row shows a rank's root version, lag,
+ * cached objects and pending requests.
  */
 import { leaveFocus } from '../../page/leave-focus.ts';
 import type { OpenRecording } from '../../run/open-run.ts';

@@ -1,4 +1,7 @@
-/** Ring diagram of a hive, with a text alternative for screen readers. */
+/**
+ * Hash ring diagram of a cluster of store nodes (a hive), with a text alternative for screen
+ * readers.
+ */
 import { useRef } from 'react';
 import { useSize, type Size } from '../../page/use-size.ts';
 import { layOutRing, type RingPoint, type LabelledPoint } from './ring-layout.ts';

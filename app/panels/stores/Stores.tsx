@@ -1,7 +1,7 @@
 /**
  * Stored state of a run's nodes at the playhead. The trace's guide names the parts that hold the
- * state and its shape, and each shape has a panel. `lessons.slow.test.ts` checks every lesson
- * against its guide, so a part that changes shape is noticed.
+ * state and declares the state's shape. Each shape has its own panel. `lessons.slow.test.ts` checks
+ * every lesson against its guide, and fails if a part changes shape.
  */
 import { useStore } from 'zustand';
 import { unreachable } from '../../../sim-core/base/assert.ts';

@@ -24,7 +24,7 @@ export interface VersionMark {
   readonly note: string;
 }
 
-/** Earlier versions are only counted. */
+/** Maximum number of versions to list. Earlier versions are only counted. */
 const MAX_VERSIONS = 20;
 
 export function Strip({ run, versions }: StripProps) {

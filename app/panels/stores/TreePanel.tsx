@@ -1,6 +1,6 @@
 /**
- * Replicated hash tree panel. Shows each rank's version, one rank's tree, and the watchers'
- * notifications.
+ * Replicated hash tree panel. Shows the version on each node (rank), one rank's tree, and the
+ * watchers' notifications.
  */
 import { useMemo, useState } from 'react';
 import { findWatchLifetimes } from './watch-lifetimes.ts';
@@ -25,7 +25,8 @@ export function TreePanel({ run, event, table: { part } }: StorePanelProps<'tree
     () => (shown ? computeTree(trace, shown, turn.last) : []),
     [trace, shown, turn],
   );
-  // True for the whole run, so that the layout does not shift when the first watcher appears.
+  // True if the run has a watcher at any time, so that the layout does not shift when the first
+  // watcher appears.
   const isWatched = findWatchLifetimes(trace).length > 0;
   return (
     <div className={styles['panel']}>

@@ -1,4 +1,7 @@
-/** Table of a rank's tree, key by key. Marks the changes made by the commits of its version. */
+/**
+ * Table of the tree on one node (rank), key by key. Marks the changes that the rank's current
+ * version made.
+ */
 import type { CSSProperties } from 'react';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { Changed } from './Changed.tsx';

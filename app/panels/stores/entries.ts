@@ -1,6 +1,7 @@
 /**
- * Entries of wrpme's store, with their nodes and versions. In a hive, an entry belongs to the node
- * that owns its range. During a migration, another node may still hold the entry, or two nodes may.
+ * Entries of wrpme's key-value store, with their nodes and versions. In a cluster (hive), an entry
+ * belongs to the node that owns its hash range. During a migration, the entry may still be on
+ * another node, or on two nodes.
  */
 import { hashToId, isOnArc, type Arc } from '../../../sim-core/base/circle.ts';
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
@@ -12,7 +13,7 @@ import { commitsUpTo, type CommitFact } from '../../trace-index/store-facts.ts';
 import { readPartFields, type StoreNode, type StoreStep } from './store-step.ts';
 
 export interface EntryRow extends HeldEntry {
-  /** Every write to this alias, including overwritten and lost ones. */
+  /** Every write to this key (alias), including overwritten and lost writes. */
   readonly writes: readonly CommitFact[];
   /** The event that wrote this version, or null for an initial entry. */
   readonly written: number | null;
@@ -83,7 +84,7 @@ function findLost(
 }
 
 interface Holding extends HeldEntry {
-  /** The node that this is a replica of, or null for a primary entry. */
+  /** For a replica, the node that holds the primary entry. Null for a primary entry. */
   readonly of: string | null;
   readonly isDown: boolean;
   readonly changed: boolean;
@@ -126,8 +127,8 @@ function readEntries(node: NodeMoment, part: string): readonly StoredEntry[] {
 }
 
 /**
- * A single server has no range, and neither has a crashed node's disk, so their entries are never
- * stray.
+ * Computes `EntryRow.strayFrom`. A single server and a crashed node's disk have no range, so their
+ * entries are never stray.
  */
 function strayFrom(keepers: readonly StoreNode[], { alias, node }: HeldEntry): string | null {
   const holder = keepers.find(({ now }) => now.name === node);
@@ -146,7 +147,10 @@ export function getRange({ now, part }: Pick<StoreNode, 'now' | 'part'>): Arc | 
   return readPartFields(now, part)['owns'] as Arc | null | undefined;
 }
 
-/** Compares contents too, because two nodes may have written the same version number. */
+/**
+ * True if a write produced this entry. Compares the contents too, because two nodes may have
+ * written the same version number.
+ */
 function isWriteOf({ version, value }: CommitFact, held: HeldEntry): boolean {
   return version === held.version && canonical(value) === canonical(held.content);
 }

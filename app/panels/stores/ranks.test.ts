@@ -31,7 +31,7 @@ it.each([
   [85, 'none down', '3'],
   // There was no checkpoint, so rank 0 loses its state and rank 1 has to restart.
   [95, '0 leader', 'none down'],
-])('at %i ms rank 0 has %s, rank 1 %s', (time, first, second) => {
+])('at %i ms, rank 0 shows "%s" and rank 1 shows "%s"', (time, first, second) => {
   expect(rowsAt(run.by(time)).map(formatRow)).toEqual([first, second]);
 });
 

@@ -1,4 +1,7 @@
-/** Rank rows for Flux's KVS: each rank's lag behind the leader, and its cached objects. */
+/**
+ * Rows for the nodes (ranks) of Flux's key-value store: each rank's lag behind the leader, and its
+ * cached objects.
+ */
 import { count } from '../../../sim-core/base/format.ts';
 import { readFact } from '../../../sim-core/checkers/stated.ts';
 import type { NodeMoment } from '../../../sim-core/trace/moment.ts';
@@ -16,7 +19,7 @@ export interface RankRow {
   readonly version: number | null;
   /** Number of versions behind the newest rank. */
   readonly behind: number;
-  /** The event at which it adopted its version, or null for the initial version. */
+  /** The event at which the rank adopted its version, or null for the initial version. */
   readonly adopted: number | null;
   /** Number of cached tree objects. */
   readonly objects: number;

@@ -1,4 +1,7 @@
-/** Hive ring: the positions of nodes and entries, and the owner of each range. */
+/**
+ * Hash ring of a cluster of store nodes (a hive): the positions of nodes and entries, and the owner
+ * of each range.
+ */
 import { hashToId, type Arc } from '../../../sim-core/base/circle.ts';
 import { listMachineChanges } from '../../../sim-core/trace/states.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';

@@ -6,7 +6,7 @@ import { findStorageLanes } from '../../session/tabs.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 
 export interface StoreStep {
-  /** The last event in the handling of the event at the playhead, or -1 before the first. */
+  /** The last immediate consequence of the event at the playhead, or -1 before the first event. */
   readonly last: number;
   readonly keepers: readonly StoreNode[];
 }
@@ -22,7 +22,10 @@ export interface StoreNode {
 
 type RunData = Pick<OpenRecording, 'trace' | 'momentAt'>;
 
-/** An event includes its immediate consequences on its node, as in the inspector. */
+/**
+ * Returns the storage nodes before and after an event. The event includes its immediate
+ * consequences on its node, as in the inspector.
+ */
 export function computeStoreStep(
   { trace, momentAt }: RunData,
   event: number,

@@ -23,7 +23,8 @@ export function computeStoredRows(
   field: string,
   words: DisplayNames = {},
 ): readonly StoredRow[] {
-  // `of` selects messages, so it does not apply to stored state.
+  // Drop `of`, which limits the display names to certain messages and does not apply to stored
+  // state.
   const { of: _of, ...own } = words;
   return keepers.flatMap(({ part, now, before }) => {
     const was = before && new Map(listItems(readPartFields(before, part)[field]));

@@ -1,6 +1,6 @@
 /**
- * Hash tree of a rank in Flux's KVS. A version shares all objects with the previous one, except
- * those on the path from the root to a change.
+ * Hash tree on one node (rank) of Flux's key-value store. A version shares all objects with the
+ * previous version, except those on the path from the root to a change.
  *
  *     version 3   . 824d ── lwj 51be ── next-id "6"
  *                                 └──── 7 f0a4 ── state "running"
@@ -26,7 +26,7 @@ export interface KvsTreeRow {
   readonly ref: string;
   /** Null for a directory. An appended value has one string per piece. */
   readonly value: readonly string[] | null;
-  /** True if this rank has cached the object. Otherwise it must fetch it. */
+  /** True if this rank has cached the object, false if the rank would have to fetch it. */
   readonly isHere: boolean;
   /** The effect of this version's commits. */
   readonly became: 'same' | 'changed' | 'removed';
@@ -110,7 +110,10 @@ function buildChildRows(
   });
 }
 
-/** Finds the last commit to the key or to a parent directory, which replaces all its contents. */
+/**
+ * Finds the last commit to the key or to a parent directory. A commit to a directory replaces all
+ * of the directory's contents.
+ */
 function findWrite(
   { key }: TreePosition,
   { commits }: TreeSource,

@@ -6,7 +6,10 @@ import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { getFields } from '../../text/format-data.ts';
 import { memoize } from '../../page/memoize.ts';
 
-/** A watcher is a part instance on its rank, which lives from being opened until it is closed. */
+/**
+ * Lifetime of one watcher, from its `open` event to its end. A watcher is a part instance on a node
+ * (rank).
+ */
 export interface WatchLifetime {
   readonly lane: number;
   readonly client: string;

@@ -146,7 +146,10 @@ function classifyCommit(
   return isOver ? 'over' : 'not yet';
 }
 
-/** An append in the same version does not count as an overwrite. */
+/**
+ * True if the next commit overwrites this one within the same version. An append does not count as
+ * an overwrite.
+ */
 function isOverwritten({ version, value }: KeyCommit, next: KeyCommit | undefined): boolean {
   return next?.version === version && !String(next.value).startsWith(String(value));
 }
@@ -155,7 +158,10 @@ function isOvertaking(one: ObservedEvent, late: ObservedEvent): boolean {
   return one.event < late.event && one.version > late.version;
 }
 
-/** The first response carries the current value, so it also reports the last change before it. */
+/**
+ * Returns the notifications that report a commit. The first response carries the current value, so
+ * it also reports the last change before the watch started.
+ */
 function findNotifications(
   history: WatchHistory,
   { version }: KeyCommit,
@@ -173,8 +179,9 @@ function isInPieces({ opening: { flags } }: WatchHistory): boolean {
 }
 
 /**
- * Checks only that every change was delivered, once and in order. Values are not compared with
- * commits, because the first response is not a change and appended pieces arrive separately.
+ * Returns violations of three guarantees: every change is delivered, once, and in order. Values are
+ * not compared with commits, because the first response is not a change and appended pieces arrive
+ * separately.
  */
 function findBreaches(watch: Watch, owed: readonly StoreChange[]): readonly WatchViolation[] {
   const store = watch.opened?.store ?? '';

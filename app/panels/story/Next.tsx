@@ -57,7 +57,7 @@ export function Next({ run }: { readonly run: OpenRun }) {
   );
 }
 
-/** Returns the claims that hold in this variant but not in all others. */
+/** Returns the claims that are expected to hold in this variant and to fail in another. */
 function findFixedClaims({ lesson, variant }: OpenRun): readonly string[] {
   const fails = (claim: string) =>
     lesson.variants.some(({ expect }) => (expect[claim]?.is ?? 'holds') !== 'holds');

@@ -1,4 +1,7 @@
-/** Story panel: the question, the lesson, its beats in this run, and what to try next. */
+/**
+ * Story panel: the question, the lesson's text, the key events (beats) of this run, and what to try
+ * next.
+ */
 import { useStore } from 'zustand';
 import { lazyComponent } from '../../controls/lazy-component.tsx';
 import { Timestamp } from '../../controls/Timestamp.tsx';
@@ -27,7 +30,7 @@ import controls from '../../style/controls.module.css';
 
 /** Loaded lazily, because it is below the fold. */
 const Next = lazyComponent(async () => (await import('./Next.tsx')).Next, null);
-/** Loaded lazily, because few lessons have one. */
+/** Loaded lazily, because few lessons have an outcome table. */
 const OutcomeTable = lazyComponent(
   async () => (await import('./OutcomeTable.tsx')).OutcomeTable,
   null,

@@ -1,4 +1,4 @@
-/** Warning for a run that violates a claim that its lesson expects to hold. */
+/** Warning shown when a run violates a claim that is expected to hold. */
 import type { OpenRun } from '../../run/open-run.ts';
 import { findUnexpectedViolations } from '../../run/race.ts';
 import { formatMarkLabel } from '../../text/claim-text.ts';

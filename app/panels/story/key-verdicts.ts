@@ -5,8 +5,9 @@ import { isMarked, type DisplayVerdict } from '../../text/tone.ts';
 /**
  * Returns all violations, or else the most severe conflict outcome, plus one claim that holds.
  *
- * Next to a violation, that claim is an `always` claim if possible. Otherwise it is the first that
- * the lesson lists. Unexercised claims and verdicts that another one subsumes are omitted.
+ * Next to a violation, the holding claim is an `always` claim if possible. Otherwise it is the
+ * lesson's first claim that holds. Omits unexercised claims and verdicts that a more specific
+ * verdict subsumes.
  */
 export function selectKeyVerdicts(verdicts: readonly DisplayVerdict[]): readonly DisplayVerdict[] {
   const violated = verdicts.filter(({ tone }) => tone === 'violated');
@@ -20,8 +21,8 @@ export function selectKeyVerdicts(verdicts: readonly DisplayVerdict[]): readonly
 }
 
 /**
- * True if `verdict` subsumes `than`: “An update was lost, and no client was told” and “An update
- * was lost”, about the same update.
+ * True if `verdict` subsumes `than`. For the same update, “An update was lost, and no client was
+ * told” subsumes “An update was lost”.
  */
 function isMoreSpecific(verdict: DisplayVerdict, than: DisplayVerdict): boolean {
   const [words, fewer] = [describeVerdict(verdict), describeVerdict(than)];

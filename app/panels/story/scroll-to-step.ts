@@ -46,8 +46,8 @@ export function scrollToStart(within: Element): void {
 }
 
 /**
- * Scrolls a step into view, with room for the next. `scrollIntoView` would also move the starting
- * point of Tab.
+ * Scrolls a step into view, with room for the next step. Avoids `scrollIntoView`, which would also
+ * change where Tab moves the focus next.
  */
 function scrollToStep(panel: Element, step: Element): void {
   const [room, { top, bottom }] = [panel.getBoundingClientRect(), step.getBoundingClientRect()];
@@ -63,7 +63,10 @@ function isVisible(panel: Element, step: Element): boolean {
   return bottom > room.top && top < room.bottom;
 }
 
-/** With reduced motion the whole run is shown at once. The story then starts at the question. */
+/**
+ * True if the whole run is shown at once, as it is with reduced motion. The story then stays
+ * scrolled to the question.
+ */
 function isOverview({ at, stepped, view }: Player, { trace: { ends } }: OpenRun): boolean {
   return stepped === null && at >= Math.min(ends, Math.ceil(view?.until ?? ends));
 }

@@ -80,7 +80,10 @@ function describeRow(run: OpenRecording, event: DisplayEvent): string {
   );
 }
 
-/** Selecting another event restarts the search only if the query refers to the selection. */
+/**
+ * Searches the events. Selecting another event restarts the search only if the query refers to the
+ * selection.
+ */
 function useMatches(trace: OpenRecording['trace'], find: Query): SearchProgress {
   const all = useStore(player, (state) => state.all);
   const usesSelection = find.terms.some((term) => term.by === 'cone' && term.of === null);

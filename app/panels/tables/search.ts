@@ -175,7 +175,7 @@ function nameTest(trace: Trace, field: NameField, value: string): Test {
   }
 }
 
-/** Compares each distinct name only once. */
+/** Returns a test on a column of names. Compares each distinct name only once. */
 function matchColumn(
   column: NarrowArray,
   names: readonly string[],
@@ -185,7 +185,10 @@ function matchColumn(
   return (event) => matches[column[event] ?? 0] === 1;
 }
 
-/** Matches a text column of the details table. An odd detail is a plain number without a row. */
+/**
+ * Returns a test on a text column of the details table. An odd `detail` value encodes a plain
+ * number and has no row in that table.
+ */
 function matchDetails({ data }: Trace, word: number, value: string): Test {
   const { detail, details, texts } = data;
   const text = openTexts(texts);
@@ -208,7 +211,10 @@ function coneTest(trace: Trace, term: Term & { by: 'cone' }, selected: number | 
   return negateIf((other) => relation(trace, cone, event, other) === side, not);
 }
 
-/** Caches results by sentence, which does not depend on an event's time, ordinal or cause. */
+/**
+ * Returns a test on an event's sentence. Results are cached, because the sentence does not depend
+ * on the event's time, ordinal or cause.
+ */
 function textTest(trace: Trace, words: string): Test {
   const { kind, place, peer, type, detail, places, types } = trace.data;
   const known = new Map<number, Map<number, boolean>>();

@@ -37,7 +37,7 @@ export function getStateRows(run: OpenRecording, event: number, all: boolean): r
   });
 }
 
-/** Returns the visible event before the last visible event at or before `event`. */
+/** Returns the second-to-last visible event at or before `event`. */
 function stepBefore({ trace }: OpenRecording, event: number, all: boolean): number {
   const lastShown = (from: number): number => {
     let last = from;

@@ -105,7 +105,10 @@ function Hint({ at: { x, y }, layout: { room }, words }: HintProps) {
   );
 }
 
-/** Returns the departure event of the selected event's message, or else the selected event. */
+/**
+ * Returns the event to highlight: the departure of the message if a message event is selected,
+ * otherwise the selected event.
+ */
 function findMarked({ trace, spans }: OpenRecording, selected: number | null): number | null {
   if (selected === null || selected >= trace.length) return null;
   return findSpanByEvent(trace, spans, selected)?.from ?? selected;

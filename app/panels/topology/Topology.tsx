@@ -32,8 +32,8 @@ export default function Topology({ run }: { readonly run: OpenRecording }) {
   const frame = useRef<HTMLElement>(null);
   const foot = useRef<HTMLDivElement>(null);
   const layout = useLayout(run, useSize(room));
-  // Prevents a layout loop: a larger diagram has more marks, and their legend would shrink it
-  // again.
+  // The footer never shrinks, which prevents a layout loop: a larger diagram has more marks, and
+  // their longer legend would shrink the diagram again.
   const minHeight = useMaxHeight(foot, run, useSize(frame)?.height ?? 0);
   const event = useStore(player, (state) => currentEvent(state, run.trace));
   const world = useWorld(run, layout, event);
@@ -73,7 +73,10 @@ function useLayout(run: OpenRecording, size: Size | null): Layout | null {
   }, [laidOut, trace, moved]);
 }
 
-/** A step includes its immediate consequences on its node, as in the inspector. */
+/**
+ * Returns the stage at an event, including the event's immediate consequences on its node, as in
+ * the inspector.
+ */
 function useWorld(run: OpenRecording, layout: Layout | null, event: number): World | null {
   const { trace, spans, momentAt } = run;
   const moment = useMemo(

@@ -15,7 +15,7 @@ const DEFAULT_ARRANGEMENT: NodeArrangement = { shape: null, moved: {} };
 
 export const arrangements = createStore<Readonly<Record<string, NodeArrangement>>>(() => ({}));
 
-/** Runs of one variant have the same nodes. */
+/** Returns one key per variant, because all runs of a variant have the same nodes. */
 export function getArrangementKey(run: OpenRecording): string {
   return hasSpec(run) ? `${run.spec.scenario}?${run.spec.variant}` : run.title;
 }

@@ -70,7 +70,10 @@ function findLongestTimers(trace: Trace, { timers }: Spans): Map<string, number>
   return longest;
 }
 
-/** An input counts as queued only if it is handled later than it arrived. */
+/**
+ * Builds `Communication.waiting`. An input counts as queued only if it is handled later than it
+ * arrived.
+ */
 function indexInboxes(trace: Trace): Communication['waiting'] {
   const arrived = trace.nodes.map((): number[] => []);
   const taken = trace.nodes.map((): number[] => []);

@@ -35,7 +35,10 @@ export function curveBetween(a: Point, b: Point, radius: number, bend: number): 
   return { start: shift(leave, right, side), over, end: shift(arrive, right, side) };
 }
 
-/** Returns the link itself, from centre to centre. It lies under both directions. */
+/**
+ * Returns the curve of the link itself, from centre to centre. It lies under the message curves of
+ * both directions.
+ */
 export function linkBetween(a: Point, b: Point, bend: number): LinkCurve {
   const middle = between(a, b, 0.5);
   return { start: a, over: shift(middle, { x: a.y - b.y, y: b.x - a.x }, -bend), end: b };

@@ -32,13 +32,14 @@ export function isBlocked(
 }
 
 export interface CutContext {
-  /** By lane. */
+  /** Node names, indexed by lane. */
   readonly names: readonly NodeId[];
   readonly layout: Layout;
   /** Every pair of lanes that exchange messages. */
   readonly pairs: readonly LanePair[];
   /**
-   * The nodes on the ring. If no line separates all nodes, a line that separates these is drawn.
+   * Lanes of the nodes on the ring. If no line separates the two sides, the cut separates only
+   * these nodes.
    */
   readonly peers: readonly number[];
 }
@@ -130,7 +131,10 @@ function pairGroups(groups: readonly (readonly number[])[]): Sides[] {
   );
 }
 
-/** The points whose dot product with `normal` equals `offset`. It is lower on the near side. */
+/**
+ * A line: the points whose dot product with `normal` equals `offset`. The dot product is lower on
+ * the near side.
+ */
 interface Line {
   readonly normal: Point;
   readonly offset: number;

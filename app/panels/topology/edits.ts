@@ -7,7 +7,7 @@ import { isShown } from '../../axis/steps.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import type { ClientPoint, ToolTarget } from '../../timeline/props.ts';
 
-/** Pauses, so that the event stays in view. */
+/** Selects an event and pauses playback, so that the event stays in view. */
 export function inspect(event: number): void {
   player.setState((state) => ({ ...pause(state), selected: event }));
 }

@@ -114,8 +114,8 @@ function onCircle({ x, y, radius }: Circle, turn: number): Point {
 type Facing = readonly [before: readonly number[], behind: readonly number[]];
 
 /**
- * Puts each outer node on the side of the nodes that it talks to most. The default is the first
- * side.
+ * Puts each node outside the ring on the side of the ring nodes that it talks to most. The default
+ * is the first side.
  */
 function assignSides(
   inside: readonly number[],

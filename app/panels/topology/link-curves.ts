@@ -7,7 +7,10 @@ const bends = new WeakMap<Layout, Map<number, number>>();
 
 const curves = new WeakMap<Layout, Map<number, LinkCurve>>();
 
-/** Both directions bend to the same side, so that they look like one link. */
+/**
+ * Returns the curve from one lane to another. Both directions bend to the same side, so that they
+ * look like one link.
+ */
 export function getCurve(layout: Layout, lane: number, peer: number): LinkCurve | null {
   const { at, size } = layout;
   const [from, to] = [at[lane], at[peer]];

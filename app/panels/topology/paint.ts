@@ -82,7 +82,10 @@ function onCurve(a: Point, b: Point, c: Point, t: number): Point {
   return { x: p * a.x + q * b.x + r * c.x, y: p * a.y + q * b.y + r * c.y };
 }
 
-/** Uses the tiles of the sockets panel: hollow before sending, and filled after arrival. */
+/**
+ * Draws a queue with the tiles of the sockets panel: hollow before sending, and filled after
+ * arrival.
+ */
 function paintQueue(brush: Brush, { at, stage, label }: QueueMark, palette: Palette): void {
   const color = stage === 'to be read' ? palette.message : palette.unknown;
   const box = boxAround(at, 10, 12);

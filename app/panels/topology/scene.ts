@@ -129,7 +129,7 @@ export function computeTraffic(stage: Stage, at: number): Traffic {
   };
 }
 
-/** A message stays visible while the playhead is at its delivery. */
+/** Returns the message that is delivered at the playhead, if any, so that it stays visible. */
 function findJustArrived({ trace, spans, event }: Stage, at: number): MessageSpan[] {
   if (event < 0 || trace.kind(event) !== 'deliver' || trace.at(event) !== at) return [];
   const span = findSpanByEvent(trace, spans, event);
@@ -221,7 +221,10 @@ function getLabels(trace: Trace, spans: Spans, span: MessageSpan): MessageLabels
 const LINGERS = 0.04;
 const MAX_LOSSES = 40;
 
-/** Returns recent losses. Keeps only the last per direction, because it would cover the others. */
+/**
+ * Returns recent losses. Keeps only the latest loss in each direction of a link, because its mark
+ * would cover the earlier ones.
+ */
 function listLosses(stage: Stage, at: number): LossMark[] {
   const { trace, talk, moment } = stage;
   const timeScale = getTimeScale(trace);

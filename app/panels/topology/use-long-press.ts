@@ -2,7 +2,7 @@
 import { useRef, type MouseEvent, type PointerEvent, type TouchEvent } from 'react';
 import type { ClientPoint } from '../../timeline/props.ts';
 
-/** In milliseconds and CSS pixels. */
+/** Duration of a long press in milliseconds, and the movement that it allows in CSS pixels. */
 const LONG_PRESS_MS = 450;
 const MAX_MOVEMENT = 6;
 

@@ -17,7 +17,8 @@ import { useCoverage } from './use-coverage.ts';
 export interface SafetyClaimsProps {
   readonly run: OpenRun;
   /**
-   * Claim names. Claims that this run violates or that the variant does not guarantee are omitted.
+   * Names of the claims to show. A claim is omitted if this run violates it or the variant does not
+   * guarantee it.
    */
   readonly claims: readonly string[];
 }

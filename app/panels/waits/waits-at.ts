@@ -124,7 +124,8 @@ function toView(graph: WaitForGraph, systems: ReadonlyMap<string, string>): Wait
     const id = `${arrow.from}>${arrow.to}`;
     if (!arrows.has(id)) arrows.set(id, arrow);
   };
-  // The cycle comes first, and its arrows are red. For a pool, it includes all holders.
+  // Add the cycle's arrows first. They are red. A deadlock on a pool includes all of the pool's
+  // holders.
   for (const edge of cycle ?? []) for (const arrow of toArrows(edge, true)) put(arrow);
   const isPool = cycle?.some(({ wait }) => 'pool' in wait && wait.pool) ?? false;
   const others = isPool ? graph.stuckParties() : new Set<string>();
@@ -154,7 +155,10 @@ function toView(graph: WaitForGraph, systems: ReadonlyMap<string, string>): Wait
   };
 }
 
-/** The cycle starts with the alphabetically first party, regardless of which one closed it. */
+/**
+ * Returns a cycle, or null. It starts with the alphabetically first party, regardless of which
+ * party closed the cycle.
+ */
 function findCycle(graph: WaitForGraph, parties: readonly string[]): Cycle | null {
   for (const party of parties) {
     const cycle = graph.cycleThrough(party);
@@ -166,7 +170,10 @@ function findCycle(graph: WaitForGraph, parties: readonly string[]): Cycle | nul
   return null;
 }
 
-/** A request points to its resource and from there to the holder, or to the party ahead of it. */
+/**
+ * Returns the arrows of a wait: from the waiting party to the resource and on to its holder, or
+ * directly to the party that it waits for.
+ */
 function toArrows({ from, to, wait, held }: Edge, isStuck: boolean): readonly Arrow[] {
   if (held === null || !('asked' in held) || !('resource' in wait)) {
     return [{ from, to, relation: 'waits', event: wait.event, isStuck }];

@@ -73,7 +73,10 @@ export function buildRows(
   }
 }
 
-/** A short, unchanged value cannot be expanded. A changed value is expanded by default. */
+/**
+ * Returns whether a branch is expanded, or null if it cannot be expanded, such as a short,
+ * unchanged value. A changed value is expanded by default.
+ */
 function isOpen(path: string, branch: DifferenceBranch, opened: ExpandedPaths): boolean | null {
   if (branch.branches.length === 0) return null;
   const changed = branch.became === 'changed';

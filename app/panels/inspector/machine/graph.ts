@@ -42,7 +42,10 @@ export const LINE = 15;
 export const HEAD = 26;
 const PADDING = 10;
 const DOT = 10;
-/** Follows the name of a state in which the thread accepts only the input that it awaits. */
+/**
+ * Suffix for the name of a blocking state, in which the thread accepts only the input that it
+ * awaits.
+ */
 export const TAG = ' blocking';
 /** Longer lines are wrapped. */
 const MAX_LINE_LENGTH = 56;

@@ -75,7 +75,7 @@ export function buildBox(
   };
 }
 
-/** True if the transition exits and enters no state. */
+/** True if the transition neither exits nor enters a state. */
 function isInternal({ from, to, reenters }: DiagramTransition): boolean {
   return to.length === 0 || (!reenters && to.every((path) => path === from));
 }

@@ -16,7 +16,9 @@ export interface Highlights {
   readonly left: ReadonlySet<string>;
   /** Indices of the transitions taken. */
   readonly ran: ReadonlySet<number>;
-  /** The event at which they were taken. The animation restarts when it changes. */
+  /**
+   * The event at which the transitions were taken. The animation restarts when this value changes.
+   */
   readonly event: number;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Cached worker queries about a run's state machines. The machines arrive as data: the worker sends
- * their structure and, for a selected step, the transitions that it took.
+ * Cached worker queries about a run's state machines. The worker sends plain data: the structure of
+ * each machine and the transitions that a selected step took.
  */
 import { useEffect, useReducer } from 'react';
 import { assert } from '../../../../sim-core/base/assert.ts';

@@ -1,8 +1,8 @@
 /**
  * Rule source lookup. A state machine knows its rules only by function name, and two files may
- * define the same name. The lookup first finds the machine's own file by the identifiers that they
- * share. It then resolves the name from its use, as the language would. Failing that, it searches
- * the file's imports, nearest first.
+ * define the same name. The lookup first finds the file that shares the most identifiers with the
+ * machine. It then resolves the name where the rule is used, as TypeScript would. If that fails, it
+ * searches the file's imports, nearest first.
  */
 import type { StateDiagram, DiagramState } from '../../../../sim-core/run/inspect-machines.ts';
 import { memoize } from '../../../page/memoize.ts';
@@ -64,7 +64,10 @@ function listReachable(root: string, files: Files): readonly string[] {
   return reached;
 }
 
-/** Finds the file with the most of the machine's identifiers. The smaller vocabulary wins a tie. */
+/**
+ * Finds the file that contains the most of the machine's identifiers. In a tie, the file with fewer
+ * distinct identifiers wins.
+ */
 function findMachineFile(diagram: StateDiagram, files: Files): string | null {
   const words = listMachineWords(diagram);
   let best: { readonly file: string; readonly score: number; readonly size: number } | null = null;
@@ -92,7 +95,10 @@ function getVocabularies(files: Files): Vocabularies {
   });
 }
 
-/** A large machine spans several files, so imports that use the state machine DSL count too. */
+/**
+ * Returns the identifiers of a file and of its imports that use the state machine DSL, because a
+ * large machine spans several files.
+ */
 function listFileWords(file: string, text: string, files: Files): ReadonlySet<string> {
   const parts = listImports(file, text)
     .map((imported) => files.get(imported) ?? '')
@@ -161,12 +167,15 @@ function findLine(lines: readonly string[], heads: readonly string[]): number {
   return -1;
 }
 
-/** An interface member ends with a semicolon, unlike an object member. */
+/** True for an interface member, which ends with a semicolon, unlike an object member. */
 function isSignature(line: string): boolean {
   return line.endsWith(';') && !/^\s*(?:export )?(?:const|function) /.test(line);
 }
 
-/** Finds a definition's last line from the next line that is not indented further. */
+/**
+ * Returns the last line of a definition. The definition ends at or just before the next line that
+ * is not indented further.
+ */
 function findEnd(lines: readonly string[], at: number): number {
   const depth = getIndent(lines[at] ?? '');
   if (/[;,]$/.test(lines[at] ?? '')) return at;

@@ -105,7 +105,7 @@ function getConditionParameter(run: OpenRecording): string | null {
   return isThere ? String(spec.parameters[PARAMETER] ?? '') : null;
 }
 
-/** Further firings are only counted. */
+/** Maximum number of firings to list. Further firings are only counted. */
 const MAX_FIRINGS = 6;
 
 interface PreviewProps extends ConditionFieldProps {

@@ -1,6 +1,7 @@
 /**
- * Register table panel. Shows each event's condition as a tree, with the messages queued in its
- * units. Each message shows its sender, which the table itself ignores.
+ * Register table panel. A register table queues messages until an event's condition is met, then
+ * calls the event's handler. The panel shows each condition as a tree, with the messages queued at
+ * its leaves (units). It labels each message with its sender, which the table itself ignores.
  */
 import { useMemo } from 'react';
 import type { StateTableSpec } from '../../../../sim-core/trace/guide.ts';

@@ -1,7 +1,7 @@
 /**
- * Register table at one moment. Each event's condition is a tree of units, each with a required
- * count and a queue. Messages that the last push passed to a handler are still shown in their
- * units.
+ * Register table at one moment. Each event's condition is a tree. Each leaf (unit) has a message
+ * queue and a required count. Messages that the last push passed to a handler are still shown in
+ * their units.
  */
 import type {
   Condition,
@@ -184,8 +184,8 @@ interface PartLocation {
 }
 
 /**
- * For a process that has exited, returns its last state. The table is usually the cause of the
- * exit.
+ * Returns the table's context at an event. For a process that has exited, returns the last context
+ * before the exit, because the table is usually the cause.
  */
 function findContext(
   { trace }: RunData,

@@ -1,6 +1,6 @@
 /**
  * Job ring panel. Draws members, member lists and jobs on a clock face, next to a table of members.
- * Colour is used only where two lists disagree.
+ * Colour is used only where two member lists assign different owners.
  */
 import { useMemo, type CSSProperties } from 'react';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';

@@ -1,7 +1,7 @@
 /**
- * Layout of a ring's clock face. From the outside in, it has the members, one band per member list
- * (the older first), the jobs at their hours, and the Master. If there are too many jobs, each
- * interval of hours gets a bar instead.
+ * Layout of a job ring as a clock face, whose positions are called hours. From the outside in, it
+ * shows the members, one band per member list (the older first), the jobs at their hours, and the
+ * coordinator (Master). If there are too many jobs, each interval of hours gets a bar instead.
  */
 import { arcPath, onCircle, type Circle, type CirclePoint } from '../circle/circle.ts';
 import type { Job, JobRing, MemberView } from './job-ring.ts';
@@ -98,7 +98,10 @@ function assignRows(jobs: readonly Job[]): readonly number[] {
   });
 }
 
-/** A sector extends half an hour beyond its first and last hour. */
+/**
+ * Returns the sectors of one member list. A sector extends half an hour beyond its first and last
+ * hour.
+ */
 function computeSectors(
   { hours, lists }: JobRing,
   list: number,
@@ -127,7 +130,7 @@ function computeSectors(
   });
 }
 
-/** The longest bar reaches from the rim to the centre. */
+/** Returns one bar per interval of hours. The longest bar reaches from the rim to the centre. */
 function computeBars({ hours, jobs }: JobRing): readonly Bar[] {
   const count = Math.min(hours, MAX_BARS);
   const buckets = Array.from({ length: count }, (): Job[] => []);

@@ -63,7 +63,7 @@ export interface Job {
   readonly hour: number;
   /** The member that is running the job, or ''. */
   readonly runs: string;
-  /** The member of each completed execution. */
+  /** For each completed execution, the member that ran it. */
   readonly done: readonly string[];
   /** The latest event that reported an execution, or -1. */
   readonly event: number;
@@ -106,7 +106,10 @@ interface Clock {
   readonly places: { readonly [member: string]: number };
 }
 
-/** Every node has the clock. Only its job count changes. */
+/**
+ * Returns the clock's configuration. Every node has the same one, and only its job count changes
+ * during a run.
+ */
 function findClock(trace: Trace, { master }: RingParts): Clock | null {
   for (const [lane, { parts }] of trace.nodes.entries()) {
     const [first] = parts.includes(master)
@@ -173,7 +176,10 @@ function getStatus({ phase, members, name }: Pick<MemberView, 'phase' | 'members
   return members.includes(name) ? 'works' : 'out';
 }
 
-/** Returns the Master's newest list, preceded by an older one if members still use it. */
+/**
+ * Returns the Master's newest list, preceded by an older list if some members still use the older
+ * one.
+ */
 function findLists(
   members: readonly MemberView[],
   master: MasterView | null,

@@ -48,7 +48,10 @@ function describeForgotten({ members, master }: JobRing): string | null {
   return `${formatMembers(standing)} ${verb} blocked, and ${why}`;
 }
 
-/** A member that crashed before replying holds up all blocked members. */
+/**
+ * Describes crashed members that are still in the list. A member that crashed before replying holds
+ * up all blocked members.
+ */
 function describeDown({ members, lists, master }: JobRing): string | null {
   const list = lists.at(-1)?.members ?? [];
   const down = members.filter(({ status, name }) => status === 'down' && list.includes(name));
@@ -65,7 +68,10 @@ function describeDown({ members, lists, master }: JobRing): string | null {
   return `${formatMembers(down)} ${are} down but still in the list`;
 }
 
-/** The ring is stuck if no message is in flight and no awaited member is running a job. */
+/**
+ * Describes a stuck resize: no message is in flight, and none of the members that the Master is
+ * waiting for is running a job.
+ */
 function describeStuck({ members, lists, master }: JobRing): string | null {
   if (!master || master.phase === 0 || members.some(({ hasMessageInFlight }) => hasMessageInFlight))
     return null;

@@ -46,7 +46,7 @@ export function SocketsPanel({ run: { trace, momentAt }, event }: SocketsPanelPr
   );
 }
 
-/** The playhead position and the ring's state there. */
+/** The playhead position and the state of the sockets at that position. */
 interface SocketsContext {
   readonly trace: Trace;
   readonly until: number;

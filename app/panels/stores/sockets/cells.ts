@@ -11,7 +11,10 @@ export type Cell = QueuedMessage['stage'] | 'free' | 'read';
 /** Maximum number of cells. */
 export const MAX_CELLS = 12;
 
-/** If the messages do not fit, each stage gets a proportional number of cells. */
+/**
+ * Returns the cells of a queue. If the messages do not fit, each stage gets a proportional number
+ * of cells.
+ */
 export function computeCells({ messages, taken, places }: Queue): readonly Cell[] {
   const stages = messages.map(({ stage }) => stage).toReversed();
   if (places === 0 || places > MAX_CELLS) {

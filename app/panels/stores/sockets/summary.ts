@@ -28,7 +28,10 @@ const FINDINGS: readonly Check[] = [
   describeDisconnected,
 ];
 
-/** ZeroMQ never retransmits, so a request that is in no queue and at no REP socket is lost. */
+/**
+ * Describes a client whose request is lost. ZeroMQ never retransmits, so a request is lost if no
+ * queue and no reply (REP) socket holds it.
+ */
 function describeLostRequest({ sockets, links }: SocketsSnapshot): string | null {
   const queued = links.flatMap(({ queues }) => queues.flatMap(({ messages }) => messages));
   const known = new Set(queued.map(({ request }) => request));

@@ -78,7 +78,7 @@ function listItems(
     const { key, value } = readFact(fact, 'committed') ?? { key: '' };
     if (!key.endsWith(end)) continue;
     const name = key.slice(0, -end.length);
-    // `A:12` is A's twelfth request. A change within one process has no request.
+    // The request id `A:12` is A's twelfth request. A change within one process has no request id.
     const by = fact.request.split(':')[0] || fact.node;
     if (typeof value !== 'string') items.delete(name);
     else items.set(name, { name, state: value, by, event: fact.index, at: fact.at });
