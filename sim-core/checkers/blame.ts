@@ -20,7 +20,7 @@ const MAX_CANDIDATES = 24;
 /** Numbers of candidates to remove together. */
 const BATCH_SIZES = [2, 4, 8, 16, MAX_CANDIDATES];
 
-/** Longer histories are not searched repeatedly. */
+/** Maximum history length for blame assignment, which searches the history repeatedly. */
 const MAX_OPERATIONS = 3000;
 
 /** Step budgets per search. A short plain search goes first, because lookahead has a setup cost. */

@@ -48,13 +48,13 @@ export interface HistoryModel {
 export type ClaimInfo = Omit<Claim, 'monitor' | 'memory'>;
 
 /**
- * Outcomes of a conflict. *refused*: an error reported it. *noticed*: some client could see it.
- * *silent*: no client was notified.
+ * Outcomes of a conflict. *refused*: an error reported the conflict. *noticed*: some client could
+ * see the conflict. *silent*: no client was notified.
  */
 export type ConflictOutcome = 'silent' | 'noticed' | 'refused';
 
 /**
- * The conflict outcome `is` applies if the claim has the outcome `when` and its premise was met.
+ * If the claim's outcome equals `when` and its premise was met, the conflict is classified as `is`.
  */
 interface ConflictRule {
   readonly is: ConflictOutcome;
@@ -75,7 +75,7 @@ export interface Monitor {
 export interface RunEnd {
   /** Number of events in the run. */
   readonly events: number;
-  /** True if the run stopped at one of its bounds, so pending things might still have happened. */
+  /** True if the run stopped at one of its bounds, so a longer run might have had more events. */
   readonly cut: boolean;
 }
 

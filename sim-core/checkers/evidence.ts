@@ -29,7 +29,9 @@ export interface PlacedOperation {
   readonly words: string;
   /** Describes the object's state after the operation: "car holds 2". */
   readonly leaves: string;
-  /** Index of the event at which the store executed it. Omitted if the order is hypothetical. */
+  /**
+   * Index of the event at which the store executed the operation. Omitted for a hypothetical order.
+   */
   readonly point?: number;
 }
 

@@ -31,7 +31,9 @@ export function createRequestMemory(forbidden: ForbiddenOutcomes): ClaimMemory {
 /** A request that has been issued but not executed. */
 type PendingRequest = {
   readonly client: NodeId;
-  /** The client's last call: its node and number while it is open, otherwise how it ended. */
+  /**
+   * The client's last call: node and number while the call is open, otherwise how the call ended.
+   */
   call: readonly [NodeId, number] | 'unknown' | 'answered' | null;
   /** True once a reply has reached the client. The next field counts request messages in flight. */
   hasReply: boolean;

@@ -18,10 +18,9 @@ import { RequestLedger, type Execution, type RequestCopy, type RequestRecord } f
 import { toWitness } from './stated.ts';
 
 /**
- * The scope in which a second execution is a violation. Every server of a replicated state machine
- * executes each request, and a restarted server replays its whole log, so these use *in one
- * server’s life*. Among servers that share no state, only one may execute a request, so these use
- * *anywhere*.
+ * The scope in which a second execution is a violation. Use *in one server’s life* for a replicated
+ * state machine, where every server executes each request and a restarted server replays its whole
+ * log. Use *anywhere* for servers that share no state, where only one may execute a request.
  */
 export type ExecutionScope = 'in one server’s life' | 'anywhere';
 
@@ -33,7 +32,10 @@ export function executedAtMostOnce(words: ClaimInfo, where: ExecutionScope): Cla
   );
 }
 
-/** A rejection also counts as a reply, so a server must have attempted the request. */
+/**
+ * Violated if a client gets a reply before any server has attempted its request. A rejection also
+ * counts as a reply.
+ */
 export function noReplyBeforeExecution(words: ClaimInfo): Claim {
   const onSuccess = 'replied to before it was executed';
   return requestClaim(
@@ -125,7 +127,7 @@ function describeRepeat(first: Execution, last: Execution, request: string): str
   return `${first.node} executed ${request}, and then ${last.node} executed it again`;
 }
 
-/** The sender makes a retry, whereas the network makes a duplicate. */
+/** Says whether the second execution came from the sender's retry or from a network duplicate. */
 function describeRetry({ trigger: first }: Execution, { trigger: last }: Execution): string {
   if (last === null || last === first) return '';
   const isCopy = last.event !== last.sent || first?.sent === last.sent;
@@ -163,7 +165,7 @@ function checkEarlyReply(record: RequestRecord, { kind, index }: TraceEvent): Ju
 
 // No lost requests.
 
-/** The outcome is unknown if the request is still in flight at the end of the run. */
+/** Reports a request that was never executed. The outcome is unknown if it is still in flight. */
 function checkLost(requests: RequestLedger, { cut }: RunEnd): Judgement | null {
   const missing = requests.all.filter(isMissing);
   const found = missing.find((record) => !isInFlight(record)) ?? missing[0];

@@ -40,7 +40,7 @@ export function describeOperation(model: AnyModel, operation: HistoryOperation):
   return `${formatNoun(model, operation)}${ending}`;
 }
 
-/** History files often identify clients by number, which would read like a value. */
+/** Prefixes a numeric client name with "process", because a bare number would read like a value. */
 function formatClient(node: string): string {
   return /^\d+$/.test(node) ? `process ${node}` : node;
 }

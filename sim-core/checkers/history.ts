@@ -29,11 +29,13 @@ export interface HistoryRecorder {
   readonly operations: readonly HistoryOperation[];
   /** Records the event. Returns the operation that the event ends, if any. */
   see(event: TraceEvent): HistoryOperation | null;
-  /** Returns the open operations, which suffice for a monitor that checks each one as it ends. */
+  /**
+   * Returns the open operations. That is enough state for a monitor that checks each as it ends.
+   */
   state(): Json;
   /**
-   * Returns all operations by node. Each lists the operations that ended before it began, and its
-   * position in its own node's execution order. Execution order across nodes is omitted.
+   * Returns all operations, grouped by node. Each entry lists the operations that ended before it
+   * began, and its position in its node's execution order. Execution order across nodes is omitted.
    */
   fullState(scope?: ComparisonScope): Json;
 }

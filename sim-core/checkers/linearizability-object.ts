@@ -50,7 +50,7 @@ export const STORE_ORDER = 'the store’s own order';
 /** Step budget for explaining a history that is already known not to be linearizable. */
 const EXPLANATION_BUDGET = 200_000;
 
-/** Longer histories are not bisected, because that searches them repeatedly. */
+/** Maximum history length for bisection, which searches the history repeatedly. */
 const MAX_BISECTED = 3000;
 
 export class ObjectChecker {
@@ -181,8 +181,8 @@ export class ObjectChecker {
   }
 
   /**
-   * Bisects a non-linearizable history to find the first operation whose return makes it so.
-   * Returns null if that takes too long.
+   * Bisects the history to find the first operation whose return makes it non-linearizable. Returns
+   * null if that takes too long.
    */
   private findCulprit(): HistoryOperation | null {
     const { operations } = this.object;

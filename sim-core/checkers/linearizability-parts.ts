@@ -7,7 +7,7 @@
 import type { HistoryOperation } from './history.ts';
 import type { AnyModel } from './models/all.ts';
 
-/** Maximum of partitions times operations. Larger histories are not projected. */
+/** Limit on the number of partitions times operations. Larger histories are not projected. */
 const MAX_PROJECTIONS = 2_000_000;
 
 /** Yields the projected history of each partition. Yields nothing without whole-object reads. */

@@ -214,7 +214,9 @@ function findPartition(
   return readsWhole ? whole : own;
 }
 
-/** Checks that the order is legal, reaches the culprit's return, and cannot continue with it. */
+/**
+ * Checks that the order is legal up to the culprit's return, and that the culprit cannot follow.
+ */
 function expectPartial(
   objects: ModelSetup,
   own: readonly HistoryOperation[],

@@ -49,8 +49,8 @@ export interface Refutation {
   /** Descriptions of every state that the object can be in when the culprit is due. */
   readonly states: readonly string[];
   /**
-   * The one operation that conflicts with the culprit, if only a search-free method decided. Those
-   * methods and the lookahead search give at most one partial order and no states.
+   * The operation that conflicts with the culprit. Set only if the result came from a search-free
+   * method. Those methods and the lookahead search give at most one partial order and no states.
    */
   readonly conflictsWith: HistoryOperation | null;
 }
@@ -68,7 +68,7 @@ export interface UndecidedSearch {
   readonly stats: {
     /** May exceed the budget by the cost of one search node. */
     readonly steps: number;
-    /** Number of operations on the key, in the longest order, and open at once. */
+    /** Three counts of operations: on the key, in the longest order, and open at once. */
     readonly operations: number;
     readonly placed: number;
     readonly open: number;
@@ -135,7 +135,10 @@ export function checkLinearizability(
   return { answer: 'linearizable', keys: orders };
 }
 
-/** Each round searches from the start, so it is only worthwhile with a much larger budget. */
+/**
+ * Retries the undecided partitions. Each round searches from the start, so it is only worthwhile
+ * with a much larger budget than the previous round.
+ */
 function searchInRounds(keys: readonly KeyChecker[], budget: number): LinearizabilityResult | null {
   const spent = (): number => {
     return keys.reduce((sum, { parts }) => parts.reduce((all, { steps }) => all + steps, sum), 0);

@@ -118,7 +118,10 @@ class Configurations {
     });
   }
 
-  /** Expands the configurations. One that differs only by having spent more calls is redundant. */
+  /**
+   * Adds every reachable configuration. A configuration is dropped if another differs from it only
+   * by having fewer `spent` calls.
+   */
   private expand(first: readonly Configuration[]): void {
     const found = new Map<string, readonly Configuration[]>();
     const queue = [...first];

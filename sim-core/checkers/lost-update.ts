@@ -17,7 +17,10 @@ interface VersionSighting {
   readonly event: number;
 }
 
-/** Clients are identified by their request ids: `A#1` belongs to A. */
+/**
+ * Violated if a client overwrites an update that it has not read. Clients are identified by their
+ * request ids: `A#1` belongs to A.
+ */
 export function lostUpdate(info: ClaimInfo): Claim {
   return {
     ...info,
@@ -67,7 +70,7 @@ export function lostUpdate(info: ClaimInfo): Claim {
   };
 }
 
-/** Returns '' if the request id does not have the form `A#1`. */
+/** Returns the client's name, or '' if the request id does not have the form `A#1`. */
 function getClient({ request }: TraceEvent): string {
   return request.slice(0, Math.max(0, request.lastIndexOf('#')));
 }

@@ -8,7 +8,7 @@ import { findStateMethod } from './deprecated-fields.ts';
 
 type Key = string | number;
 
-/** JSON, maps and sets of it, and objects with a `state()` method. */
+/** JSON values, maps and sets of such values, and objects with a `state()` method. */
 export type MonitorState =
   | Json
   | undefined
@@ -33,7 +33,7 @@ export function stateUntilDecided(judgement: Judgement | null, value: MonitorSta
   return judgement ? judgement.outcome : serializeState(value);
 }
 
-/** Maps each value to its relevant part, and drops the entries for which that is undefined. */
+/** Projects each value, and drops the entries whose projection is undefined. */
 export function projectMap<K extends Key, Value>(
   map: ReadonlyMap<K, Value>,
   project: (value: Value, key: K) => MonitorState,

@@ -8,7 +8,7 @@ import type { ClaimMemory } from './memory.ts';
 export interface Observer<Result> {
   /** The event kinds that the observer needs. It ignores all others. */
   readonly eventKinds: ClaimMemory['eventKinds'];
-  /** Returns everything that it has seen that can affect later results. */
+  /** Returns everything from past events that can affect later results. */
   state(): MonitorState;
   readonly see: (event: TraceEvent) => Result;
 }

@@ -19,8 +19,8 @@ import { readFact } from './stated.ts';
 export interface RequestRecord {
   readonly request: string;
   /**
-   * The node that began the operation or first sent the request, or ''. `asked` is that event or
-   * -1.
+   * The node that began the operation or first sent the request, or ''. `asked` is the index of
+   * that event, or -1.
    */
   client: NodeId;
   asked: number;
@@ -166,7 +166,10 @@ export class RequestLedger {
     return this.crashes.get(node)?.lives ?? 0;
   }
 
-  /** A step that handles one request may report a fact about a different request. */
+  /**
+   * Records an execution or a cached reply. The trigger is dropped if it belongs to another
+   * request, because a step that handles one request may report a fact about another.
+   */
   private addExecution(event: TraceEvent): RequestRecord | null {
     const executed = readFact(event, 'executed');
     const done = executed ?? readFact(event, 'recalled');

@@ -47,7 +47,7 @@ export type SequentialResult =
     };
 
 export interface StuckOrder extends PartialOrder {
-  /** The next operation of each client. None of them is possible. */
+  /** The next operation of each client. None of them can follow the order. */
   readonly next: readonly HistoryOperation[];
 }
 

@@ -181,8 +181,8 @@ function callFactory(operation: string, field: string): CallFactory {
 }
 
 /** Returns concurrent calls: all begin before the first one ends. */
-function concurrently(callFactory: CallFactory, values: Values): Event[] {
-  const begun = values.map((value, index) => callFactory(value, index));
+function concurrently(createCall: CallFactory, values: Values): Event[] {
+  const begun = values.map((value, index) => createCall(value, index));
   return [...begun, ...begun.map(({ process = '' }) => ({ process, type: 'ok' }))];
 }
 

@@ -86,7 +86,10 @@ class OperationCollector {
     this.model = model;
   }
 
-  /** Jepsen logs faults as the process `nemesis`. A client of that name still makes calls. */
+  /**
+   * True for a fault, which Jepsen logs under the process `nemesis`. A process of that name that
+   * calls the model's operations is an ordinary client.
+   */
   isNemesisEvent(event: Json): boolean {
     if (!isObject(event)) return false;
     const { process, type, operation } = event;

@@ -140,7 +140,7 @@ function readInitial(
   if (!isObject(given)) return err(describeBadInitial(given));
   const initial: Record<string, Json> = Object.create(null);
   for (const [key, written] of [...Object.entries(given), ...Object.entries(overrides)]) {
-    // A counter's "5" is 5. A register can hold a string, so there it stays a string.
+    // For a counter, "5" becomes 5. A register can hold strings, so its "5" stays a string.
     const state = model.holds(written) ? written : coerceInteger(written);
     if (!model.holds(state)) {
       const what = quoted(written);

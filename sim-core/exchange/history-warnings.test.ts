@@ -73,7 +73,7 @@ describe('an error name', () => {
   });
 });
 
-describe('a history is exercised', () => {
+describe('a history', () => {
   it.each<readonly [string, string, readonly Call[]]>([
     ['no operations', 'register', []],
     ['only invocations', 'register', [[WRITE], [READ]]],
@@ -88,7 +88,7 @@ describe('a history is exercised', () => {
       ],
     ],
     ['additions without a sum', 'counter', [[{ operation: 'add', args: { by: 1 } }, OK]]],
-  ])('not by %s', (_, model, calls) => {
+  ])('is not exercised by %s', (_, model, calls) => {
     expect(review(model, calls)).toEqual({
       exercised: false,
       warnings: [expect.stringMatching(/^Nothing was checked: /)],
@@ -100,7 +100,7 @@ describe('a history is exercised', () => {
     ['cas-register', [CAS, fail('mismatch')]],
     ['mutex', [{ operation: 'acquire' }, OK]],
     ['counter', [{ operation: 'add', args: { by: 1 } }, returns(1)]],
-  ])('by a result in %s: %j', (model, call) => {
+  ])('is exercised by a result in %s: %j', (model, call) => {
     expect(review(model, [call])).toEqual({ exercised: true, warnings: [] });
   });
 });

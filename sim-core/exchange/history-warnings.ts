@@ -39,7 +39,10 @@ function isRefusal(model: AnyModel, operation: HistoryOperation): boolean {
   return listRefusals(model, operation).includes(operation.error);
 }
 
-/** A plain write succeeds in every state. A successful `cas` or `acquire` does not. */
+/**
+ * True if the model could reject this result. A plain write succeeds in every state, so its success
+ * cannot be rejected. The success of a `cas` or an `acquire` can.
+ */
 function hasCheckedResult(model: AnyModel, operation: HistoryOperation): boolean {
   const { name, outcome, value } = operation;
   if (outcome !== 'ok') return outcome === 'fail' && isRefusal(model, operation);
@@ -132,7 +135,10 @@ function isInfrastructureError(error: string): boolean {
   return !CONFLICT.test(name) && (TIMEOUT.test(name) || UNAVAILABLE.test(name));
 }
 
-/** A read that timed out changes nothing, so it cannot be the cause of a violation. */
+/**
+ * Warns of mutations that timed out but are logged as `fail`. Reads are skipped, because they
+ * change nothing and so cannot cause a violation.
+ */
 function warnOfTimeouts(model: AnyModel, dropped: readonly HistoryOperation[]): string[] {
   const timeouts = dropped.filter(
     ({ name, error }) => !model.operations[name]?.reads && TIMEOUT.test(simplify(error)),

@@ -5,7 +5,7 @@
 import type { Json } from '../base/json.ts';
 
 export interface Timestamp {
-  /** The value times `TICKS_PER_UNIT`. The unit of a date is the second, counted from 1970. */
+  /** The value multiplied by `TICKS_PER_UNIT`. The value of a date is its seconds since 1970. */
   readonly ticks: bigint;
   readonly isDate: boolean;
 }

@@ -40,8 +40,7 @@ function formatHeader(historyModel: HistoryModel | null): string[] {
 }
 
 /**
- * Names processes. A node is one process, unless several of its parts are clients: then each part
- * is a process.
+ * Names processes. A node is one process. If several of its parts are clients, each is a process.
  */
 function processNames(events: readonly TraceEvent[]): (event: TraceEvent) => string {
   const parts = new Map<string, Set<string>>();

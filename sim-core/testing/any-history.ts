@@ -15,13 +15,13 @@ export interface HistoryStyle {
   readonly keys: number;
   /** Percentage of operations whose result comes from a different execution order. */
   readonly wrongResults: number;
-  /** Percentage of operations with an unknown outcome. Half as many fail. */
+  /** Percentage of operations with an unknown outcome. The failure rate is half of this. */
   readonly losses: number;
   /** Either every written value is unique, or values come from a small set. */
   readonly values: 'unique' | 'few';
   /** Execution points are absent, correct or wrong. */
   readonly points: 'none' | 'right' | 'wrong';
-  /** True if x may have an initial value. With unique values, that value is also written again. */
+  /** True if the key x may have an initial value. With unique values, a call may write it again. */
   readonly hasInitial: boolean;
 }
 
@@ -73,9 +73,11 @@ interface Choice {
   readonly known: number;
   readonly gap: number;
   readonly length: number;
-  /** The moment at which it takes effect, as a percentage of its interval. */
+  /** The moment at which the operation takes effect, as a percentage of its interval. */
   readonly fraction: number;
-  /** Its position in the alternative execution order. */
+  /**
+   * The operation's position in the alternative execution order, which yields the wrong results.
+   */
   readonly stray: number;
   readonly lie: number;
   readonly loss: number;
@@ -235,7 +237,7 @@ function anything(number: number): Json {
   return number % 2 === 0 ? null : { parts: ['a'] };
 }
 
-/** An initial state for each model. With unique values, it is also written again. */
+/** An initial state for each model. With unique values, a call may write the same value again. */
 const INITIAL_STATES: { readonly [model: string]: Json } = {
   register: 'a',
   'cas-register': 'v1',

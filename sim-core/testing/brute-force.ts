@@ -74,7 +74,7 @@ export function mayHaveHappened({ model }: ModelSetup, { name, outcome, error }:
   return outcome !== 'fail' || refusals.includes(error);
 }
 
-/** True if no operation comes after one that began after it ended. */
+/** True if, whenever one operation ends before another begins, the order keeps them that way. */
 export function respectsRealTime(order: Operations): boolean {
   let latest = -1;
   for (const { begun, ended } of order) {

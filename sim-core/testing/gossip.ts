@@ -1,6 +1,7 @@
 /**
- * A state machine that uses most features, for property tests over random runs. It queries its
- * neighbours in turn, replies, forwards rumours, persists, reports facts, waits and times out.
+ * The talker, a state machine that uses most engine features, for property tests over random runs.
+ * It queries its neighbours in turn, replies, forwards rumours, persists, reports facts, waits and
+ * times out.
  *
  *              tick / ask, begin           echo / end (ok)
  *   talking --------------------> asking -----------------> talking

@@ -1,6 +1,6 @@
 /**
- * Histories of the maximum size, in shapes that invite quadratic time. A test checks their
- * verdicts, and the benchmark times them.
+ * Histories of the maximum size, shaped so that a naive checker would take quadratic time. A test
+ * checks their verdicts, and the benchmark times them.
  */
 import type { Json } from '../base/json.ts';
 import type { Judgement } from '../checkers/claim.ts';

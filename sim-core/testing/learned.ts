@@ -1,8 +1,8 @@
 /**
- * Input learning for random walks. It records the inputs that state machines receive in real runs,
- * so that any machine can be walked without knowledge of its protocol. A generated input is a
- * recorded one, possibly with a field from another input of the same type, or with a number changed
- * slightly.
+ * Input learning for random walks. This module records the inputs that state machines receive in
+ * real runs, so that any machine can be walked without knowledge of its protocol. A generated input
+ * is a recorded one, possibly with a field from another input of the same type, or with a number
+ * changed slightly.
  */
 import type { AnyStateMachine } from 'xstate';
 import { assert } from '../base/assert.ts';
@@ -17,7 +17,7 @@ import type { Draw, Walker } from './walk.ts';
 /** Maximum number of distinct inputs stored per state machine. */
 const MAX_INPUTS = 2000;
 
-/** One part of a group's nodes, with a walker for each variant that was run. */
+/** The state machine of one part in a node group, with a walker for each variant that was run. */
 export interface LearnedMachine {
   /** For example, "store/counter, program of clients". */
   readonly name: string;
@@ -75,10 +75,10 @@ function recordingStepper(
   const getRecord = (machine: AnyStateMachine): RecordedInputs => {
     const own = names.get(machine);
     assert(own !== undefined, 'a stepped state machine must be a part of a node');
-    let one = recorded.get(own.name);
-    if (!one)
-      recorded.set(own.name, (one = { ...own, machine, starts: new Map(), inputs: new Map() }));
-    return one;
+    let record = recorded.get(own.name);
+    if (!record)
+      recorded.set(own.name, (record = { ...own, machine, starts: new Map(), inputs: new Map() }));
+    return record;
   };
   return {
     ...stepper,
@@ -93,8 +93,8 @@ function recordingStepper(
   };
 }
 
-function keep<T extends object>(stored: Map<string, T>, one: T): void {
-  if (stored.size < MAX_INPUTS) stored.set(canonical(one as LooseJson), one);
+function keep<T extends object>(stored: Map<string, T>, input: T): void {
+  if (stored.size < MAX_INPUTS) stored.set(canonical(input as LooseJson), input);
 }
 
 function createWalker({ chart, name, machine, starts, inputs }: RecordedInputs): LearnedWalker {

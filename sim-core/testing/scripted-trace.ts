@@ -11,7 +11,7 @@ import { recordTrace } from '../trace/record.ts';
 import { openTrace, type Trace } from '../trace/trace.ts';
 import { stateText } from './tiny.ts';
 
-/** The event's non-default fields, and the state of its node afterwards. */
+/** The event's non-default fields. `left` is the state of its node afterwards. */
 export type ScriptedEvent = Partial<TraceEvent> &
   Pick<TraceEvent, 'kind'> & { readonly left?: ScriptedState };
 

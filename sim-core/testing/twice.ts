@@ -13,7 +13,10 @@ import { runTiny, type TinyWorld, type ObservedRun } from './tiny.ts';
 /** Options that can be reused for two runs, which excludes recorders and schedulers. */
 type Options = Pick<RunOptions, 'record' | 'rng' | 'stepper'>;
 
-/** The second run is recorded and frozen. Neither may change the result. */
+/**
+ * Runs a spec twice and compares the results. The second run records a trace and freezes its
+ * states, and neither of these may change the result.
+ */
 export function runTwice(scenario: Scenario, spec: RunSpec, options: Options = {}): RunResult {
   const once = run(scenario, spec, options);
   const again = run(scenario, spec, {

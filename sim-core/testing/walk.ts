@@ -1,7 +1,7 @@
 /**
  * Random walks of a state machine. The fast stepper follows a path of inputs, and every step is
- * compared with XState's own result. State machines are pure, so the slow stepper's results are
- * memoized by state and input.
+ * compared with the slow reference stepper, which is XState itself. State machines are pure, so the
+ * slow stepper's results are memoized by state and input.
  */
 import type { AnyStateMachine } from 'xstate';
 import { uniformBelow } from '../base/integers.ts';

@@ -83,7 +83,8 @@ interface WatchShape {
   readonly after: number;
   readonly until: number;
   /**
-   * For each version, true if its response ends with it. `bookmarks` is true if a bookmark follows.
+   * For each version, `cuts` is true if the response ends after it, and `bookmarks` is true if a
+   * bookmark follows it.
    */
   readonly cuts: readonly boolean[];
   readonly bookmarks: readonly boolean[];

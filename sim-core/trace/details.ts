@@ -113,7 +113,7 @@ function decodeInline(kind: EventKind, number: number): Detail {
   return { copy: 0, request: '', why: '', data: { [field]: number }, text };
 }
 
-/** Frozen because all readers of equal details share one object. */
+/** Freezes a value, because all readers of equal details share one object. */
 function frozen(value: Json): Json {
   return Object.freeze(value);
 }

@@ -40,8 +40,8 @@ export function firstDifference(a: ComparableRun, b: ComparableRun): Difference 
 }
 
 /**
- * Describes the differing event of each run. Names the differing field if the two read the same.
- * The second argument names the two runs, such as "the first run" or "Firefox".
+ * Describes the differing event of each run. If the two descriptions are identical, also names the
+ * differing field. The second argument names the two runs, such as "the first run" or "Firefox".
  */
 export function describeDifference(
   difference: Difference,
@@ -85,7 +85,9 @@ function getCause(run: ComparableRun, event: TraceEvent | null): TraceEvent | nu
   return event && event.cause >= 0 ? run.event(event.cause) : null;
 }
 
-/** Returns the event indices just after the last checkpoint at which both hashes agree. */
+/**
+ * Returns, for each run, the event index just after the last checkpoint at which the hashes agree.
+ */
 function lastCommonMark(a: ComparableRun, b: ComparableRun): [number, number] {
   const [left, right] = [a.data.marks, b.data.marks];
   let low = 0;

@@ -80,8 +80,8 @@ function toDisplayData(data: Json, words: DisplayNames): Json {
   const others = Object.entries(data).map(([field, held]) => {
     const name = lookUp(fields, field);
     const isMoment = typeof held === 'number' && moments.includes(field);
-    const isEmpty = field === 'value' && held === null && nothing !== undefined;
-    const value = isEmpty ? nothing : isMoment ? formatTime(held) : held;
+    const isNullValue = field === 'value' && held === null && nothing !== undefined;
+    const value = isNullValue ? nothing : isMoment ? formatTime(held) : held;
     return [name ?? field, name === undefined ? value : simplify(value)] as const;
   });
   const shown = [...read, ...others].filter(([name, held]) => name !== '' && held !== undefined);
@@ -92,7 +92,10 @@ function toDisplayData(data: Json, words: DisplayNames): Json {
   return Object.fromEntries(inOrder.filter(([, held]) => held !== '')) as Fields;
 }
 
-/** Returns undefined if the path does not exist, and for an `errnum` of 0, which means no error. */
+/**
+ * Returns the value at a path. Returns undefined if the path does not exist, and for an `errnum` of
+ * 0, which means no error.
+ */
 function valueAt(value: Json, [step = '', ...rest]: readonly string[]): Json | undefined {
   if (step === '') return simplify(value);
   const [, field = step, which, isOptional] = /^(\w+)(?:\[(\w*)\])?(\??)$/.exec(step) ?? [];
@@ -112,7 +115,8 @@ function isEmpty(value: Json): boolean {
 }
 
 /**
- * Simplifies a value: a tree object to its text or keys, a list to one line, a hash to its prefix.
+ * Simplifies a value for display. A Flux tree object becomes its text or keys, a list becomes one
+ * line, and a hash becomes its prefix.
  */
 function simplify(value: Json): Json {
   if (value === null) return 'gone';

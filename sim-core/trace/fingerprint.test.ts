@@ -23,7 +23,7 @@ describe('the fingerprint', () => {
     expect(runTiny(pingPong(101)).fingerprint).not.toBe(plain.fingerprint);
   });
 
-  it('changes with every draw, even one that has no effect', () => {
+  it('changes with every random draw, even one that has no effect', () => {
     const [quiet, drawing] = [recordFingerprint(), recordFingerprint()];
     drawing.draw?.('loss', 'A>B:ball', 0, 7);
     for (const event of plain.events) {
@@ -101,7 +101,7 @@ describe('two runs', () => {
     check(cut, runTiny(pingPong(200)));
   });
 
-  it('diverge where a linear comparison says, for any runs', () => {
+  it('diverge at the event that a linear scan finds, for random runs', () => {
     fc.assert(
       fc.property(anyGossip(4), fc.nat(4), (tiny, n) => {
         const drop = { do: 'drop', from: 'B', to: 'A', type: 'ask', n, copy: 0 } as const;

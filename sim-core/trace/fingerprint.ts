@@ -9,7 +9,7 @@ import { Hash64, hashText } from '../base/hash.ts';
 import { isSilent, type TraceEvent } from '../kernel/event.ts';
 import type { Recorder } from '../kernel/recorder.ts';
 
-/** Engine format. It changes when the same spec may give a different fingerprint. */
+/** Engine format version. It changes whenever the same spec may give a different fingerprint. */
 export const ENGINE_FORMAT = 2;
 
 /** Maximum number of cached string hashes. */

@@ -54,7 +54,7 @@ export interface DisplayNames {
   readonly says?: Names;
   /**
    * A field to append to the message type, for protocols that reuse a type in several phases. SYNC
-   * with a `phase` of 2 becomes `SYNC 2`, which can be used as a key above.
+   * with a `phase` of 2 becomes `SYNC 2`, which can be a key in `messages` and `says`.
    */
   readonly phase?: string;
   /** Display names of states, as shown on a lane. An empty string marks an idle state. */
@@ -91,8 +91,9 @@ export type Names = { readonly [name: string]: string };
 /** A table of part state, by shape. `title` is the table's title. */
 export type StateTableSpec =
   /**
-   * Named, versioned entries: `entries`, `versions` and `copies` by alias. If a part gives its
-   * node's `id` on a ring, each entry belongs to the node that `owns` its range.
+   * Named, versioned entries. Reads the part's fields `entries`, `versions` and `copies`, keyed by
+   * entry name (alias). If a part gives its node's `id` on a ring, each entry belongs to the node
+   * that `owns` its range.
    */
   | {
       readonly shape: 'entries';
@@ -100,7 +101,10 @@ export type StateTableSpec =
       readonly ring?: string;
       readonly title: string;
     }
-  /** A hash tree replicated between ranks: `namespaces` with their roots, and `cache` by hash. */
+  /**
+   * A hash tree replicated between Flux nodes (ranks). Reads the part's fields `namespaces`, with
+   * their roots, and `cache`, keyed by hash.
+   */
   | { readonly shape: 'tree'; readonly part: string; readonly title: string }
   /** One row per item of a field, such as the waiters of a lock or the jobs of a queue. */
   | {
@@ -145,18 +149,17 @@ export interface StatesTableSpec {
   /** Key suffix of the `committed` facts that report a state: `-state` for `Q1-state`. */
   readonly key: string;
   /**
-   * State names as laid out in the diagram, from the top. An item with no reported state is in
-   * none.
+   * State names in rows, from the top of the diagram. An item with no reported state is in no row.
    */
   readonly rows: readonly (readonly string[])[];
   readonly moves: readonly (readonly [string, string])[];
-  /** The first entry determines which runs have this table. */
+  /** Parts with worker slots. The first entry determines which runs have this table. */
   readonly slots: readonly [SlotsSpec, ...SlotsSpec[]];
-  /** The part whose operations are the work, and its title. */
+  /** The part whose operations represent the items' work, and the title for that work. */
   readonly works: { readonly part: string; readonly title: string };
 }
 
-/** A part with a fixed number of slots. The names are those of its context fields. */
+/** A part with a fixed number of slots. `size`, `taken` and `waiting` name its context fields. */
 export interface SlotsSpec {
   readonly part: string;
   readonly title: string;

@@ -46,7 +46,7 @@ export interface Operation {
   readonly error: string;
 }
 
-/** A partition, from its start event to its heal event. The latter is -1 if it never heals. */
+/** A partition, from its start event to its heal event. `healed` is -1 if it never heals. */
 export interface PartitionSpan {
   readonly started: number;
   readonly healed: number;
@@ -55,7 +55,7 @@ export interface PartitionSpan {
 
 /**
  * A timer, from being set until it fires, is cancelled, or is lost with its process or instance.
- * `ended` is -1 if it is still armed when the run ends.
+ * `ended` is -1 if it is still running when the run ends.
  */
 export interface TimerSpan {
   readonly set: number;

@@ -77,8 +77,8 @@ export class StateChanges {
   }
 
   /**
-   * A step with nested steps (for example, it opened an instance that then started) finishes after
-   * them. Their changes are reassigned to the outer step.
+   * Reassigns the changes of nested steps to the outer step, which finishes after them. A step is
+   * nested if, for example, it starts an instance that the outer step opened.
    */
   private pullBack(step: number, { lane }: Node): void {
     for (let row = this.step.length - 1; row >= 0 && this.step.at(row) > step; row--) {

@@ -8,7 +8,7 @@ import { canonical, type Json } from '../base/json.ts';
 import type { EventKind, TraceEvent } from './event.ts';
 import type { NodeSnapshot, Trace } from './trace.ts';
 
-/** Event kinds that are omitted by default, because they repeat the previous line. */
+/** Event kinds that are omitted by default, because they add little to the previous line. */
 const BOOKKEEPING: ReadonlySet<EventKind> = new Set<EventKind>([
   ...(['step', 'start', 'persist', 'timerSet', 'timerCancelled', 'call'] as const),
   ...(['take', 'synced', 'blocked', 'unblocked'] as const),

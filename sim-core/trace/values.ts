@@ -22,7 +22,7 @@ import type { ReadText } from './texts.ts';
 const SCALAR = 0;
 /** A row of item references. */
 const LIST = 1;
-/** A row of lists or trees to concatenate. */
+/** A row of references to lists or trees, whose items are concatenated. */
 const TREE = 2;
 /** Two lists: the keys in order, and their values. */
 const OBJECT = 3;

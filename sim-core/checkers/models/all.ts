@@ -24,7 +24,10 @@ export const MODELS: readonly AnyModel[] = [
 /** A model whose states are opaque to other code. */
 export type AnyModel = Model;
 
-/** The casts are safe: a model receives only its own states, and `holds` validates initial ones. */
+/**
+ * Erases the model's state type. The casts are safe because a model receives only its own states,
+ * and `holds` validates the initial states.
+ */
 export function toAnyModel<State extends Json>(model: Model<State>): AnyModel {
   return {
     ...model,

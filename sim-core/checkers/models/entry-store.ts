@@ -1,7 +1,7 @@
 /**
- * Model of an entry in wrpme's store. The state is the content, or null if the entry is absent.
- * Calls and errors are those of the C API without their prefix. The model follows the manual and is
- * independent of our server.
+ * Model of an entry in wrpme, a key-value store. The state is the content, or null if the entry is
+ * absent. Calls and errors are those of the C API without their prefix. The model follows the
+ * manual and is independent of the simulated server.
  */
 import {
   getArgument,
@@ -127,7 +127,10 @@ function applyToEntry(entry: string, call: ModelCall): NextState<Content> {
   }
 }
 
-/** Returns a chunk of the current content. The reply does not show if it matches earlier chunks. */
+/**
+ * Returns a chunk of the current content. Earlier chunks may have come from other content, and the
+ * reply does not show this.
+ */
 function applyStream(entry: string, call: ModelCall): NextState<Content> {
   const offset = Number(getArgument(call, 'offset'));
   if (entry.length <= offset) return expectRejection(call, PAST_THE_END, entry);

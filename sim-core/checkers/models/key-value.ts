@@ -41,7 +41,9 @@ export const keyValue: Model<string> = {
   holds: (value): value is string => hasKind('text', value),
 };
 
-/** Comparison limit, after which every result is allowed. Long histories would need too many. */
+/**
+ * After this many comparisons, the supply allows every result. This bounds long histories' cost.
+ */
 const MAX_COMPARISONS = 1_000_000;
 
 /** A result must be the initial value or a put value, followed by appended pieces. */
@@ -96,7 +98,7 @@ function mergeUnobserved(calls: readonly ModelCall[]): (text: string) => string 
   return (text) => (isPrefixOfAny(text, seen) ? text : (other ??= text));
 }
 
-/** Binary search: if any string has this prefix, the first one that is not smaller does. */
+/** True if any string has this prefix. Only the first string not smaller than it needs checking. */
 function isPrefixOfAny(text: string, sorted: readonly string[]): boolean {
   let [low, high] = [0, sorted.length];
   while (low < high) {

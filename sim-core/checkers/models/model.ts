@@ -42,9 +42,9 @@ export interface Model<State extends Json = Json> {
   /** Creates an over-approximation of the results that calls could produce from this state. */
   supply(state: State): Supply;
   /**
-   * Returns a function that maps each state to a representative that these calls cannot distinguish
-   * from it, now or later. It merges as many states as possible. Returns null if the calls
-   * distinguish all states.
+   * Returns a function that maps each state to a representative. These calls cannot distinguish a
+   * state from its representative, now or later. The function merges as many states as possible.
+   * Returns null if the calls distinguish all states.
    */
   mergeStates?(calls: readonly ModelCall[]): ((state: State) => State) | null;
   /**

@@ -76,7 +76,10 @@ function formatElement(call: ModelCall): string {
   return formatValue(getArgument(call, 'element'));
 }
 
-/** A seen element must be present or added. A missed element must be absent or removed. */
+/**
+ * A read can include only an element that was present or added, and can omit only an element that
+ * was absent or removed.
+ */
 function createSupply(elements: Elements): Supply {
   const present = new JsonMap<true>();
   const added = new JsonMap<true>();
@@ -111,7 +114,9 @@ function createMembershipTest({ value }: ModelCall): (element: Json) => boolean 
   return (element) => seen.get(element) === true;
 }
 
-/** Maximum of elements times reads. Beyond it, computing predecessors costs too much. */
+/**
+ * Limit on the number of elements times reads. Beyond it, computing predecessors costs too much.
+ */
 const MAX_LOOKUPS = 4_000_000;
 
 /** An element that is never removed can be added right after all the reads that missed it. */

@@ -27,7 +27,10 @@ import { toWitness } from '../stated.ts';
 import { NodeWaits, type OpenWait } from './node-waits.ts';
 
 export interface ConvergenceOptions {
-  /** Time allowed for a response. Operations or a healing closer to the end are not checked. */
+  /**
+   * Time allowed for a response. An operation or healing within this time of the end is not
+   * checked.
+   */
   readonly within?: Micros;
   readonly settled?: SettledCondition;
 }
@@ -90,8 +93,9 @@ class ConvergenceMonitor implements Monitor {
   }
 
   /**
-   * A client that gives up got no response. Operations from before the healing do not count,
-   * because a fault may have dropped their last message and the client need not resend it.
+   * Counts a completed operation, or records a violation if the client gave up. Giving up is
+   * allowed for an operation from before the healing, because a fault may have dropped its last
+   * message and the client need not resend it.
    */
   private end(event: TraceEvent): void {
     const { healing } = this;

@@ -75,7 +75,10 @@ export interface OperationTest {
   otherwise(who: string): string;
 }
 
-/** Claims that every client has an operation that passes the test. The last one is the witness. */
+/**
+ * Claims that every client has an operation that passes the test. The witness is each client's last
+ * passing operation.
+ */
 export function eachEventually(
   info: ClaimInfo,
   clients: readonly NodeId[],
@@ -112,8 +115,8 @@ export function eachEventually(
 }
 
 /**
- * Judges something that did not happen: violated, or unknown if the run was truncated.
- * The witness shows any partial progress. Without one, it is the last event of the run.
+ * Judges a required event that did not happen: violated, or unknown if the run was truncated. The
+ * witness shows any partial progress, and defaults to the last event of the run.
  */
 export function judgeMissing(
   sentence: string,

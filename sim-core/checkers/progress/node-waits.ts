@@ -125,7 +125,7 @@ export class NodeWaits {
     }
   }
 
-  // Handles message events. After the send, they are on the receiver's lane with the send as cause.
+  // Handles message events. Events after the send are on the receiver's lane, caused by the send.
 
   private seeMessage(event: TraceEvent): void {
     const { kind, node, peer, index, cause, copy } = event;
@@ -193,7 +193,8 @@ export class NodeWaits {
   }
 
   /**
-   * An operation closed by the end of the run is still open. Its end has its begin as the cause.
+   * An operation that the end of the run closes still counts as open. In that case, the cause of
+   * its `end` event is its `begin` event.
    */
   private end({ node, n, cause }: TraceEvent): void {
     const calls = this.list(node, 'calls');
@@ -216,7 +217,7 @@ export class NodeWaits {
     const resumes = readFact(event, 'resumes');
     if (resumes) this.list(node, 'awaits').delete(`${resumes.by} ${resumes.request}`);
     const wants = readFact(event, 'wants');
-    // A lock server also reports its clients' waits, which are not its own.
+    // A lock server also reports its clients' waits. Those do not count as waits of the server.
     if (wants && getPartyNode(wants.by ?? node) === node) {
       this.put('wants', `${wants.by} ${wants.resource}`, createWait(event, wants.resource));
     }

@@ -1,6 +1,6 @@
 /**
- * Record of how far a search got. If no order exists, it explains why: it holds the operation that
- * was due next, and the partial orders that this operation cannot follow.
+ * Record of how far a search got. If no order exists, the record explains why. It holds the
+ * operation that was due next, and the partial orders that this operation cannot follow.
  */
 
 /** A partial order and its resulting state. */
@@ -78,9 +78,7 @@ export class Furthest {
   }
 }
 
-/**
- * A stored order and the length of the prefix that it shares with the path, which is not copied.
- */
+/** A stored order. Its first `sharedPrefix` entries match the path, so they need no copying. */
 interface StoredOrder {
   readonly order: number[];
   state: number;

@@ -19,7 +19,7 @@ import { createProblem, type SearchInput } from './problem.ts';
 import type { Problem } from './search.ts';
 import type { StateTable } from './states.ts';
 
-/** Cost of a feasibility check, in steps per call that may come first. */
+/** Cost of a feasibility check, in steps per call that may precede the checked operation. */
 const CHECK_COST = 10;
 
 export function createLookaheadProblem(input: SearchInput, chains: Chains): Problem {
@@ -44,7 +44,8 @@ export function createLookaheadProblem(input: SearchInput, chains: Chains): Prob
 export class Lookahead {
   private readonly settled: readonly (readonly number[] | null)[] | null;
   /**
-   * For each operation, the first from it onwards in its chain that may become impossible, or -1.
+   * For each operation, the next in its chain (itself included) whose result may become impossible,
+   * or -1.
    */
   private readonly nextCheckable: Int32Array;
   /** For each operation, 1 if it is placed. */

@@ -90,7 +90,7 @@ class Search {
   private limit = 0;
   private readonly limits: Float64Array;
   private readonly isOneGroup: boolean;
-  /** For each kind, the value of `gathered` when it was last among the choices. */
+  /** For each kind, the value of `gathered` when the kind was last among the choices. */
   private readonly kindSince: Int32Array;
   private gathered = 0;
 
@@ -183,17 +183,14 @@ class Search {
     return (this.begun[head] ?? 0) >= limit;
   }
 
-  /**
-   * Returns the real time explained so far or, with several groups, the number of operations
-   * placed.
-   */
+  /** Measures progress: the real time that the order covers or, with several groups, its length. */
   private progress(): number {
     return this.isOneGroup ? this.limit : this.placed;
   }
 
   /**
-   * Takes the only choice and returns true, if there is exactly one. With several choices it opens
-   * a frame, unless the configuration was seen before, which counts as a dead end.
+   * If there is exactly one choice, takes it and returns true. If there are several, opens a frame,
+   * unless the configuration was seen before and so is a dead end.
    */
   private descend(): boolean {
     const start = this.chosen;
@@ -260,8 +257,8 @@ class Search {
   }
 
   /**
-   * Keeps only the choice of each kind that ends first. Of two operations with the same effect, the
-   * one that ends later can always take the other's position.
+   * Keeps, for each kind, only the choice that ends first. Of two operations with the same effect,
+   * the one that ends later can always take the other's position.
    */
   private keepEarliest(start: number): void {
     const { choices, kindSince } = this;

@@ -11,7 +11,9 @@ const APPLY_COST = 8;
 /** Cost of serializing a state, per character. */
 const SERIALIZE_COST = 4;
 
-/** Limit on the estimated bytes of all states. It is fixed, so every machine gives up equally. */
+/**
+ * Limit on the estimated bytes of all states. It is fixed, so all machines stop at the same point.
+ */
 const MAX_BYTES = 128_000_000;
 
 /** Overhead per state in bytes, including its entries in maps and lists. */

@@ -20,10 +20,10 @@
  * earlier only if it was acknowledged, and a read if it got any reply. A write counts as later
  * whenever it took effect.
  *
- * If a request was executed more than once, the checker reports only certain violations. An earlier
- * read counts with its lowest version, and a later read with its highest. A write can be read from
- * its first version on. However, every version of a write must be in order: re-executing an old
- * write over a newer one undoes the newer one and violates monotonic writes. Two consecutive
+ * If a request was executed more than once, the checker reports only definite violations. An
+ * earlier read counts with its lowest version, and a later read with its highest. A write can be
+ * read from its first version on. However, every version of a write must be in order: re-executing
+ * an old write over a newer one undoes the newer one and violates monotonic writes. Two consecutive
  * executions violate only *exactly once*.
  *
  * The cost is a sort of the replies and one pass in event order.
@@ -40,10 +40,10 @@ export const SESSION_GUARANTEES = [
 export type SessionGuarantee = (typeof SESSION_GUARANTEES)[number];
 
 /**
- * The scope of version numbers. With `each key`, every key has its own versions. With `the store`,
- * versions are store-wide (etcd's revisions, Flux's root numbers). A session is then constrained by
- * what it saw of any key, so it cannot read a reply and miss the question. Per-key versions cannot
- * be compared across keys.
+ * The scope of version numbers. With `each key`, every key has its own versions, which cannot be
+ * compared across keys. With `the store`, versions are store-wide (etcd's revisions, Flux's root
+ * numbers). A session is then constrained by what it saw of any key. For example, it cannot read a
+ * reply to a post and then miss the post.
  */
 export type VersionScope = 'each key' | 'the store';
 

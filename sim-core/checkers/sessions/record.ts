@@ -7,9 +7,10 @@ import { groupBy } from '../linearizability-parts.ts';
 import { readFact } from '../stated.ts';
 
 /**
- * An operation in a session. A session belongs to one client. It continues after a call with an
- * unknown outcome, and ends when the client's node crashes. A restarted client remembers nothing
- * that a store could contradict, and Terry's sessions span one execution of a program (section 2).
+ * An operation in a session. A session belongs to one client. The session continues after a call
+ * with an unknown outcome, and ends when the client's node crashes. It ends there because a
+ * restarted client remembers nothing that a store could contradict, and Terry's sessions span one
+ * execution of a program (section 2).
  *
  * A request outside any client operation also counts as an operation, from its send to its first
  * reply.
@@ -19,11 +20,13 @@ export interface SessionOperation {
   /** Identifies the session. */
   readonly session: string;
   /**
-   * Versions that the store read for the request while it was open, by key. Reads by a late copy do
-   * not reach the client.
+   * Versions that the store read while the request was open, by key. Reads for a late copy of the
+   * request do not reach the client.
    */
   readonly read: ReadonlyMap<string, VersionRange>;
-  /** Versions that it wrote, by key, at any time. A write may take effect after its reply. */
+  /**
+   * Versions that the request wrote at any time, by key. A write may take effect after its reply.
+   */
   readonly wrote: ReadonlyMap<string, VersionRange>;
 }
 

@@ -24,7 +24,10 @@ export interface Conflict {
 
 export interface PlainCalls {
   readonly calls: readonly PlainCall[];
-  /** For each write, the index of the first write of the same value. Other calls have their own. */
+  /**
+   * For each write, the index of the first write of the same value. Other calls get their own
+   * index.
+   */
   readonly kinds: Int32Array;
   /** True if every value was written or enqueued only once. */
   readonly isUnique: boolean;

@@ -29,7 +29,10 @@ import { findWindow, type TimeWindow } from './time-window.ts';
 interface Item {
   readonly put: HistoryOperation;
   readonly taken: HistoryOperation | null;
-  /** The latest time of the enqueue and the earliest of the dequeue. Each call bounds the other. */
+  /**
+   * The latest time at which the enqueue can take effect, and the earliest for the dequeue. Each is
+   * also limited by the other call, because the enqueue must come first.
+   */
   readonly putBy: number;
   readonly takenFrom: number;
 }
@@ -116,8 +119,8 @@ function groupByValue(
 }
 
 /**
- * True if none of these calls with equal values lies within another. They can then be assumed to
- * take effect in order of invocation.
+ * True if none of these calls with equal values is nested in time within another. They can then be
+ * assumed to take effect in order of invocation.
  */
 function isInBothOrders(equal: Operations): boolean {
   return equal.every(({ begun, ended }, index) => {
@@ -231,8 +234,9 @@ interface Moment {
 }
 
 /**
- * Builds the order. Between two empty moments, it orders the values that must be enqueued by then
- * so that both relations hold. Each call takes effect as early as possible.
+ * Builds the order. The moments when the queue is empty divide time into periods. The values that
+ * must be enqueued in a period are sorted to respect both their enqueue order and their dequeue
+ * order. Each call takes effect as early as possible.
  */
 function buildOrder(items: readonly Item[], empties: readonly Moment[]): HistoryOperation[] {
   const moments = [...new Set(empties.map(({ at }) => at)), Infinity];

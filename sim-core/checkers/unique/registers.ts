@@ -114,7 +114,10 @@ function checkClusters(clusters: readonly Cluster[]): QuickResult {
   };
 }
 
-/** The last call to begin still saw one value after a call with the other value had ended. */
+/**
+ * Builds the conflict between two clusters. The culprit is the last call to begin, which saw its
+ * value after a call with the other value had ended.
+ */
 function createConflict(one: Cluster, other: Cluster): QuickResult {
   const [last, first] = one.lastBegun < other.lastBegun ? [other, one] : [one, other];
   assert(last.lastToBegin !== null, 'the initial value precedes all operations');

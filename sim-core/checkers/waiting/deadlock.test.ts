@@ -292,7 +292,8 @@ const anyFact: fc.Arbitrary<EventBuilder> = fc
  */
 describe('dining philosophers', () => {
   const FORKS = 5;
-  // Rounds in which up to two sleep. In a fully random order, all five rarely take one fork each.
+  // Rounds that up to two philosophers skip. In a fully random order, it is rare for all five to
+  // hold one fork each.
   const anyOrder = fc
     .array(fc.shuffledSubarray([0, 1, 2, 3, 4], { minLength: 3 }), { maxLength: 16 })
     .map((rounds) => rounds.flat());

@@ -49,7 +49,7 @@ function describeCycle(cycle: Cycle): string {
   return `${parts.join('; ')}.`;
 }
 
-/** Describes the second edge. The first is the previous edge in the cycle. */
+/** Describes the second argument's edge. The first argument is the previous edge in the cycle. */
 function describeEdge({ held }: Edge, { from, wait }: Edge): string {
   if ('request' in wait) return `${from} ${describeHeld(held)}waits for ${describeReply(wait)}`;
   if (held?.resource !== wait.resource)

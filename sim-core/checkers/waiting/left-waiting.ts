@@ -9,8 +9,9 @@ import {
 } from './wait-for.ts';
 
 /**
- * The run must last longer than any hold that is eventually released. A party that waits for itself
- * or in a cycle also counts as left waiting.
+ * Violated if a party still waits for a resource at the end of the run. The run must therefore last
+ * longer than any hold that is eventually released. A party that waits for itself or in a cycle
+ * also counts as left waiting.
  */
 export function leftWaiting(info: ClaimInfo, options: WaitForOptions = {}): Claim {
   return {

@@ -13,9 +13,9 @@
  * defaults to the node that reports the fact. A party that wants several resources needs them all.
  *
  * Parties on one node are independent. One may reply while another waits, and their number is
- * unknown. A call therefore waits for the party with that exact name (`rank2/kvs`), or else for its
- * node if the node reports facts as a whole. A call to a node whose workers all report their own
- * facts waits for none of them, so it closes no cycle.
+ * unknown. A call therefore waits for the party with the callee's exact name (`rank2/kvs`), or else
+ * for its node if the node reports facts as a whole. A call to a node whose workers all report
+ * their own facts waits for none of them, so it closes no cycle.
  *
  * A crashed party stops waiting, but its locks stay held. This shows the case of a lock server that
  * has not noticed the crash. If locks live in the crashed process, use `onCrash: 'freed'`, which
@@ -52,7 +52,10 @@ interface FactOrigin {
 export interface ResourceRequest extends FactOrigin {
   readonly resource: string;
   readonly mode: Mode;
-  /** From the fact: whether the party already holds the resource, and which requests go first. */
+  /**
+   * Copied from the fact. `again`: the party already holds the resource. `behind`: which requests
+   * go first.
+   */
   readonly again?: true;
   readonly behind?: FactFields<'wants'>['behind'];
   readonly pool?: true;
@@ -149,7 +152,7 @@ export class WaitForGraph {
     return this.holders.all();
   }
 
-  /** In order of invocation. */
+  /** Requests that are still waiting, oldest first. */
   get pendingRequests(): ResourceRequest[] {
     return this.requests.all();
   }
@@ -158,7 +161,7 @@ export class WaitForGraph {
     return this.calls.all();
   }
 
-  /** Resolves a name to a party that facts have named, or else to its node. */
+  /** Returns the party with this name if a fact has mentioned it, or else the name's node. */
   private resolveParty(name: string): Party {
     return this.parties.has(name) ? name : getPartyNode(name);
   }
@@ -215,8 +218,9 @@ export class WaitForGraph {
   }
 
   /**
-   * A repeated request keeps its position. A request for no more than the party already holds
-   * neither waits nor queues, unless the fact sets `again`.
+   * Records a request. A repeated request keeps its position. If the party already holds the
+   * resource in this mode or a stronger one, the request neither waits nor queues, unless the fact
+   * sets `again`.
    */
   private want(request: ResourceRequest): GraphChange | null {
     if (this.waiters.get(request.resource, request.by)?.mode === request.mode) return null;
@@ -287,7 +291,7 @@ export class WaitForGraph {
     }
   }
 
-  /** A party that is not named after a node is on the node that reports its facts. */
+  /** True if the party is on this node. A party not named after a node is on the reporting node. */
   private isOn(node: NodeId, { by, node: reporter }: FactOrigin): boolean {
     const home = getPartyNode(by);
     return home === node || (reporter === node && !this.nodes.has(home));

@@ -1,4 +1,4 @@
-/** A watch aligned with its store: each event that it received, with its index in the history. */
+/** A watch aligned with its store. Each received change has its index in the store's history. */
 import { lowerBound, matchesFilter, type StoreChange, type StoreHistory } from './changes.ts';
 import type { BookmarkEvent, ObservedEvent, Watch, WatchOpened } from './record.ts';
 
@@ -8,9 +8,7 @@ export interface AlignedWatch {
   readonly history: StoreHistory;
   /** All changes that match the watch, from the beginning of the store. */
   readonly matching: readonly StoreChange[];
-  /**
-   * Index in `matching` of the first change that the watch must receive, the first after `after`.
-   */
+  /** Index in `matching` of the first change that the watch must receive (after `opened.after`). */
   readonly from: number;
   /** In order of receipt. */
   readonly received: readonly (ReceivedChange | BookmarkEvent)[];

@@ -26,8 +26,9 @@ export interface StoreHistory {
 }
 
 /**
- * Commits may be reported in any order, and more than once. Two commits to one key in the same
- * version were merged before the first was visible, so the version holds the last one.
+ * Builds the history. Commits may be reported in any order, and more than once. If two commits to
+ * one key have the same version, the store merged them before the first was visible, so only the
+ * last counts.
  */
 export function buildStoreHistory(reported: readonly StoreChange[]): StoreHistory {
   const changes = keepLastWrites([...reported].sort(byVersion));

@@ -7,10 +7,11 @@ import { firstAfter, type AlignedWatch, type ReceivedChange } from './align.ts';
 import type { BookmarkEvent } from './record.ts';
 
 /**
- * Reliable: a watch receives, in any order, every matching change after `after` and up to the
- * highest version that it has received in a change or a bookmark. Newer changes may still be in
- * flight when the run ends, so they are not required. A gap at the start also violates *resumable*,
- * a gap before a bookmark violates *bookmarkable*, and half a transaction violates *atomic*.
+ * Reliable: a watch receives, in any order, every matching change from its start (`opened.after`,
+ * exclusive) up to the highest version that it has received in a change or a bookmark. Newer
+ * changes may still be in flight when the run ends, so they are not required. A gap at the start
+ * also violates *resumable*, a gap before a bookmark violates *bookmarkable*, and half a
+ * transaction violates *atomic*.
  *
  * A change that never happened, or that has the wrong value, also violates this guarantee. etcd has
  * no separate name for that, because its robustness tests compare the whole stream with the
@@ -70,7 +71,7 @@ function findProgress(
 
 interface WatchProgress {
   readonly by: ReceivedChange | BookmarkEvent;
-  /** Index of the first change beyond it. */
+  /** Index of the first matching change with a higher version than `by`. */
   readonly end: number;
 }
 
@@ -100,9 +101,8 @@ function describeProgress(by: ReceivedChange | BookmarkEvent): string {
 }
 
 /**
- * Resumable: a watch's first change belongs to the first version after `after` that has a matching
- * change, and to no earlier or later version. This applies to every watch, whether or not it
- * resumes another.
+ * Resumable: a watch's first change has exactly the version of the first matching change after
+ * `opened.after`. This applies to every watch, whether or not it resumes another.
  */
 export function checkResumable({ seen, opened, matching, from }: AlignedWatch): WatchViolation[] {
   const first = seen.find(({ index }) => index >= 0);

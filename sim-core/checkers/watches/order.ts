@@ -5,8 +5,8 @@ import { lowerBound, type StoreChange } from './changes.ts';
 
 /**
  * Ordered: after a watch receives a version, it never receives a lower one. The guarantee does not
- * cover keys within a version, or bookmarks. A low bookmark is late but true, and etcd's robustness
- * tests also allow it. A resumed watch starts again.
+ * cover keys within a version, or bookmarks. A bookmark with a lower version is late but correct,
+ * and etcd's robustness tests also allow it. A resumed watch is checked as a new watch.
  */
 export function checkOrdered({ seen }: AlignedWatch): WatchViolation[] {
   let highest: ReceivedChange | undefined;

@@ -44,8 +44,8 @@ function mapNodes(data: Fields, rename: (name: Json) => Json): Fields {
 }
 
 /**
- * Returns a stand-in for a node name. The fault schema is shared with links, so it requires short
- * names without slashes.
+ * Returns a stand-in for a node name. The fault schema also validates shareable links, so it
+ * requires short names without slashes.
  */
 function findAlias(name: Json, aliases: Map<string, string>): Json {
   if (typeof name !== 'string' || name === '') return name;

@@ -17,7 +17,7 @@ export interface Log {
   readonly events: Fields[];
   /** Index of each event's cause, or -1. */
   readonly causes: number[];
-  /** The event that an event must follow, where that is not its cause. */
+  /** Indexed by event: the event that it must follow, if that differs from its cause. */
   readonly after: Map<number, number>;
   /** Time of each event in microseconds, on its node's clock. */
   readonly times: number[];

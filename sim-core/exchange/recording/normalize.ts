@@ -45,9 +45,9 @@ function findShape(event: Json): Shape | undefined {
 }
 
 /**
- * True if the event has null in a field where null has no meaning. In `data`, `state` and `disk`,
- * null normally clears the value. But a program that pads absent fields with null does so for these
- * three too.
+ * True if the event has null in a field where null has no meaning. Such a file pads absent fields
+ * with null. Null in `data`, `state` and `disk` then also means absent, although it normally clears
+ * the value.
  */
 function hasNullPadding(event: Json): boolean {
   const kinds = findShape(event)?.fields;
@@ -60,7 +60,7 @@ function hasNullPadding(event: Json): boolean {
   return event['node'] === undefined && (event['state'] === null || event['disk'] === null);
 }
 
-/** The `value` of an `end` stays: an operation can return null. */
+/** Drops null fields. The `value` of a successful `end` stays, because null is a valid result. */
 function omitNulls(event: Fields): Fields {
   const isPresent = ([field, value]: readonly [string, Json]): boolean =>
     value !== null || (field === 'value' && event['outcome'] === 'ok');

@@ -1,7 +1,7 @@
 /**
  * Total ordering of a log's events. Events are sorted by time, each node's events keep the order of
- * its clock, and every event follows its cause. An event that the clocks still put before its cause
- * is moved after it, along with the later events on its node (Lamport, "Time, Clocks, and the
+ * its clock, and every event follows its cause. If the clocks still put an event before its cause,
+ * the event and its node's later events are moved after that cause (Lamport, "Time, Clocks, and the
  * Ordering of Events in a Distributed System", 1978, the rules for physical clocks).
  */
 import { Heap } from '../../base/heap.ts';
@@ -24,7 +24,7 @@ export function orderEvents(log: Log, notices: Notices): Order {
   return { order };
 }
 
-/** True for most generated logs, and for every log that Lightcone writes. */
+/** True if the log needs no reordering, like most generated logs and all that Lightcone writes. */
 function isInOrder(log: Log): boolean {
   return log.times.every((_, event) => {
     return (

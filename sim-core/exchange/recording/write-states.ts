@@ -50,9 +50,9 @@ export class StateWriter {
   }
 
   /**
-   * Returns the event that a change belongs to, on the changed node. When threads of several nodes
-   * resume at once, as when links have room again, the trace records one node's change at another
-   * node's event.
+   * Returns the event on the changed node that a change belongs to. The trace may record the change
+   * at another node's event if threads on several nodes resume at once, for example when full links
+   * get space again.
    */
   private findEvent(row: number): number {
     const { step, slot, node } = this.trace.data.states;
