@@ -323,8 +323,8 @@ function findDivergence(
  * second.
  */
 function followsDivergence(before: Trace, after: Trace, delivery: TraceEvent) {
-  const rotation = findDivergence(findNewEvents(before, after), delivery);
-  const reach = rotation ? lightCone(after, rotation.index).future : [];
+  const divergence = findDivergence(findNewEvents(before, after), delivery);
+  const reach = divergence ? lightCone(after, divergence.index).future : [];
   return ({ index, at }: TraceEvent): boolean => {
     const frontier = reach[before.lane(index)] ?? after.length;
     return frontier < after.length && at >= after.at(frontier);

@@ -111,7 +111,7 @@ export const SCENARIOS = scenariosOf(FAMILY, ALL, SEARCHED);`;
 function printFamilies(ids: readonly string[]): string {
   const identifiers = ids.map((id) => toIdentifier(id, 'Family'));
   return `/** Every family, in course order. ${GENERATED}. */
-import type { Family } from '../sim-core/run/family.ts';
+import type { Family } from '../sim-core/lesson/family.ts';
 ${printImports(ids, 'FAMILY', 'Family')}
 
 export const FAMILIES: readonly Family[] = [${identifiers.join()}];`;
@@ -120,7 +120,7 @@ export const FAMILIES: readonly Family[] = [${identifiers.join()}];`;
 function printAllScenarios(ids: readonly string[]): string {
   const spreads = ids.map((id) => `...${toIdentifier(id, 'Scenarios')}`);
   return `/** Every scenario, loaded at once, for tests and scripts. ${GENERATED}. */
-import type { Scenario } from '../sim-core/run/scenario.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
 ${printImports(ids, 'SCENARIOS', 'Scenarios')}
 
 export const SCENARIOS: readonly Scenario[] = [${spreads.join()}];`;

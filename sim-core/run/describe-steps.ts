@@ -131,8 +131,8 @@ function describeMessage(event: DisplayEvent): string {
 }
 
 /** `update`, `ClientRequest (add 1)` */
-function getMessageName({ said: formatValue, type: own }: DisplayEvent): string {
-  const { type, short = '' } = formatValue ?? { type: own };
+function getMessageName({ said: display, type: own }: DisplayEvent): string {
+  const { type, short = '' } = display ?? { type: own };
   const words = short.startsWith(type) ? short : short === '' ? type : `${type} (${short})`;
   return words || own;
 }

@@ -24,8 +24,8 @@ export function NoFailure({ run, claim }: { readonly run: OpenRun; readonly clai
   if (!failing || !search) {
     return (
       <p>
-        No variant of this lesson is expected to violate it. Use model checking, below, to find out
-        whether one can.
+        No variant of this lesson is expected to violate this claim. Use model checking, below, to
+        find out whether any variant can.
       </p>
     );
   }

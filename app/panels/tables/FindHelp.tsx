@@ -58,7 +58,7 @@ function createExamples(trace: Trace): readonly (readonly [find: string, words: 
     ['kind=lose -why=partition', '… except those lost to a partition'],
     ['at>10ms at<=20ms', 'events in a time range'],
     ['"received reply"', 'an exact phrase'],
-    ['-sent', 'events without a word'],
+    ['-sent', 'events without this word'],
     ['past', 'possible causes of the selected event'],
     ['concurrent', 'events concurrent with the selected one'],
   ];

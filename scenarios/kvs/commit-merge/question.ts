@@ -50,7 +50,7 @@ export const question: Question = {
           : run.variant === 'no-merge'
             ? 'The store created a version for each commit, although some were waiting at the ' +
               'same time.'
-            : 'By chance, no two of them were waiting at the same time.',
+            : 'By chance, no two commits were waiting at the same time.',
       decides: rejected ?? shared.at(-1) ?? run.last(commits()),
       ...(shared.length > 1 && !rejected ? { label: `one version for ${names}` } : {}),
       shows: run.last({ kind: 'end', type: 'commit' }),

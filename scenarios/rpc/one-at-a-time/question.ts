@@ -20,7 +20,7 @@ export const question: Question = {
         because: 'A server does many things at once.',
       },
       { text: 'one of B’s has to wait for A’s', because: 'First come, first served.' },
-      { text: 'one gets the reply to another', because: 'Replies may be mixed up in transit.' },
+      { text: 'one gets another’s reply', because: 'Replies may be mixed up in transit.' },
     ],
   }),
 

@@ -63,7 +63,7 @@ export const question: Question = {
     const done = run.first({ kind: 'end', node: 'A' });
     return {
       right: 0,
-      happened: 'No, it did not.',
+      happened: 'No, B never saw a partial change.',
       because: WHY_NOT[run.variant] ?? '',
       decides: done,
       label: 'the call is complete',

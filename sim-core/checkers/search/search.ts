@@ -148,7 +148,7 @@ class Search {
         if (head < 0 || (pure[head] === 0 && !ahead?.mayComeAtOnce(head))) continue;
         const next = this.mustWait(chain, head) ? -1 : states.after(this.state, head);
         if (next < 0) continue;
-        this.index(head, next);
+        this.placeOperation(head, next);
         // This operation may have blocked another.
         placed = true;
       }
@@ -206,7 +206,7 @@ class Search {
     this.chosen = start;
     if (count === 0) this.furthest.end(this.path, this.placed, this.state);
     if (count !== 1) return false;
-    this.index(this.choices[start] ?? 0, this.choices[start + 1] ?? 0);
+    this.placeOperation(this.choices[start] ?? 0, this.choices[start + 1] ?? 0);
     return true;
   }
 
@@ -222,7 +222,7 @@ class Search {
       const next = this.frameNext[frame] ?? 0;
       if (next < this.chosen) {
         this.frameNext[frame] = next + 2;
-        this.index(this.choices[next] ?? 0, this.choices[next + 1] ?? 0);
+        this.placeOperation(this.choices[next] ?? 0, this.choices[next + 1] ?? 0);
         return true;
       }
       this.chosen = this.frameStart[frame] ?? 0;
@@ -296,7 +296,7 @@ class Search {
     this.chosen += 2;
   }
 
-  private index(operation: number, next: number): void {
+  private placeOperation(operation: number, next: number): void {
     const { chainOf, after } = this.problem.chains;
     this.before[this.placed] = this.state;
     this.state = next;
