@@ -91,3 +91,6 @@ export const EVERYONE_IS_ANSWERED: ClaimInfo = {
   sentence: 'Every call of every client gets a reply, either ok or an error.',
   source: 'guards against the other claims holding vacuously',
 };
+
+/** @deprecated Former name, kept for outside families. @public */
+export { GET_GIVES_UP as THREE_STRIKES };

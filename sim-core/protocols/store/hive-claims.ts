@@ -382,3 +382,6 @@ function findWrites(
 function getWitness({ ended }: EntryWrite): number[] {
   return ended < 0 ? [] : [ended];
 }
+
+/** @deprecated Former name, kept for outside families. @public */
+export { getGivesUp as threeStrikes };
