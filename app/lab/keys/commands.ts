@@ -83,7 +83,7 @@ const VIEW_LABELS = { timeline: 'Show the timeline', topology: 'Show the topolog
 const AXIS_LABELS = {
   physical: 'Axis: real time',
   logical: 'Axis: logical time',
-  warped: 'Axis: compressed time',
+  warped: 'Axis: fitted time',
 } as const;
 
 function navigationGroup(run: OpenRecording): CommandGroup {
