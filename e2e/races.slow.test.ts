@@ -29,7 +29,7 @@ const RACES: readonly Race[] = [
   {
     lesson: 'kvs/watch-chaining',
     violation: /^Verdict: A watcher missed a state/,
-    cure: 'one touch-point',
+    cure: 'all states in one key',
     fixedVerdict: /^Verdict: every (?:exercised )?claim holds/,
   },
   {

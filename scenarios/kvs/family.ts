@@ -141,7 +141,9 @@ export const FAMILY: Family = {
     },
     terms: {
       KVS: 'Flux’s key-value store: one tree of keys for a whole Flux instance.',
-      JSC: 'Flux’s job status and control, which notifies a program of each state of its jobs.',
+      JSC:
+        'Job status and control: the Flux service that tells a program when a job changes ' +
+        'state.',
       wreck: 'The component that started and ran jobs in early versions of Flux.',
       lwj: '“Lightweight job”: the KVS directory in which each job had its own keys.',
       rank: 'A broker’s number in its Flux instance. Rank 0 holds the KVS; the others cache it.',

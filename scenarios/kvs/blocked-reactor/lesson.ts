@@ -13,32 +13,33 @@ export const lesson: Lesson = {
   title: 'How a service waits',
   alsoCalled: ['A blocked reactor', 'circular wait', 'blocked event loop', 'reentrant RPC'],
   theme: 'waiting',
-  question: 'Two services call each other, and each waits for the response. Which one responds?',
+  question:
+    'Two services call each other, and each waits for the response. Which service responds?',
   source: { document: 'Flux RFC 9', where: 'General Guidelines, L60–63' },
   text: [
     prose`\`jobs\` starts jobs and asks \`nodes\` how many nodes are free. \`nodes\` takes nodes out
       of service and asks \`jobs\` what is still running. Each service is one thread with one event
       loop, its *reactor*, which handles one message at a time.`,
     prose`A handler that sends a request and *blocks* until the response arrives stops the whole
-      loop. If one service does that, it only costs time. If both do it within the same few
+      loop. If one service blocks, that only costs time. If both block within the same few
       milliseconds, each waits for a response that only the other’s loop can send. Nothing has
-      crashed and no message was lost, but neither will ever make progress.`,
+      crashed and no message was lost, but neither service will ever make progress.`,
     prose`The fix is to return to the reactor. An *asynchronous* request registers a continuation
       for the response. A *coroutine* does the same, but reads like blocking code.`,
   ],
-  footnote: prose`RFC 9 gives the rule without an example, so the two services are ours. It still
-    recommends coroutines, but flux-core removed its coroutine handlers in 2017. It now uses
+  footnote: prose`RFC 9 gives the rule without an example, so the two services are ours. The RFC
+    still recommends coroutines, but flux-core removed its coroutine handlers in 2017 and now uses
     asynchronous requests with \`flux_future_then\`.`,
   advice: prose`Prefer to place an asynchronous request or RPC and return to the reactor rather than
     block for a reply.`,
-  challenge: prose`Take a run of “blocking RPC” that succeeds, and delay one message so that it
-    deadlocks. Can you do the same to “asynchronous”?`,
+  challenge: prose`In the variant *blocking RPC*, take a run that succeeds, and delay one message so
+    that the services deadlock. Can you do the same in the variant *asynchronous*?`,
   goal: {
     variant: 'blocking',
     by: 'hand',
     shows: [{ violated: 'deadlock' }],
-    why: prose`Now each service waits for the other. No delay can do that to “asynchronous”, where a
-      waiting service still handles requests.`,
+    why: prose`Now each service waits for the other. No delay can cause a deadlock in the variant
+      *asynchronous*, where a waiting service still handles requests.`,
   },
   seed: 23,
   parameters: [
@@ -88,8 +89,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', node: 'A' },
-          text: prose`The response from \`nodes\` is just another message. Its matchtag identifies
-            the request, and \`jobs\` responds to A.`,
+          text: prose`The response from \`nodes\` is just another message. Its matchtag, a request
+            ID, identifies the saved request, and \`jobs\` responds to A.`,
         },
       ],
     },

@@ -33,24 +33,26 @@ export const lesson: Lesson = {
   text: [
     prose`Flux’s brokers are numbered and are called *ranks*. They form a tree, and every message
       travels hop by hop: up to the root, which orders commits, and back down. Rank 3 is a child of
-      rank 1, and ranks 1 and 2 are children of the root. A and B write three pages each, through
-      ranks 3 and 2. C is connected to the root and periodically asks rank 3 for its version.`,
+      rank 1, and ranks 1 and 2 are children of the root. Clients A and B write three pages each, A
+      through rank 3 and B through rank 2. Client C is connected to the root and periodically asks
+      rank 3 for its version.`,
     prose`If a *leaf* crashes, its own clients are cut off. If an *interior* broker crashes, the
       brokers below it have no path to the root, and at first they do not notice. Once restarted,
-      the broker does not recognise them and rejects their messages. They then restart, which cuts
-      off their clients too. Requests from above that pass through the crashed broker fail with
-      \`EHOSTUNREACH\`, because a tree has no alternative route.`,
+      the interior broker does not recognise its children and rejects their messages. The children
+      then restart, which cuts off their clients too. Requests from above that pass through the
+      crashed broker fail with \`EHOSTUNREACH\`, because a tree has no alternative route.`,
     prose`A client that is cut off during a commit gets a connection error (\`ECONNRESET\`). The
       error does not say whether the commit took effect, so the clients in this lesson reconnect and
       read before they retry.`,
   ],
   footnote: prose`In flux-core, systemd restarts a broker that has exited. That takes seconds; here
-    it takes 10 ms. If its parent does not return, a broker gives up after 300 s without a
+    it takes 10 ms. A broker whose parent does not return gives up after 300 s without a
     heartbeat.`,
   advice: prose`It is the client’s responsibility to implement any timeouts or other mitigation to
     handle missing or delayed responses.`,
-  challenge: prose`In “a leaf”, A never notices anything. Break one connection so that A does
-    notice, but no other broker goes down. Only one connection works. Which?`,
+  challenge: prose`In the variant *a leaf crashes*, A never notices anything. Break one connection
+    so that A does notice, but no other broker goes down. Only one connection has that effect. Which
+    one?`,
   goal: {
     variant: 'leaf',
     by: 'hand',
@@ -76,7 +78,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'interior',
-      title: 'an interior broker',
+      title: 'an interior broker crashes',
       ends: 'others cut off',
       expect: { ...alwaysHold, 'others-are-cut-off': breaks, 'done-and-not-told': sometimes(25) },
       story: [
@@ -91,8 +93,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'crash', node: 'rank3' },
-          text: prose`Rank 3 did not fail. But rank 1 has restarted, does not recognise it and has
-            ordered it to disconnect. Rank 3 restarts and loses its clients.`,
+          text: prose`Rank 3 did not fail. But the restarted rank 1 does not recognise rank 3 and
+            has ordered it to disconnect. Rank 3 restarts and loses its clients.`,
         },
         {
           when: { violated: 'others-are-cut-off' },
@@ -115,7 +117,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'leaf',
-      title: 'a leaf',
+      title: 'a leaf crashes',
       ends: 'its own clients only',
       expect: { ...alwaysHold, 'others-are-cut-off': holds },
       story: [
@@ -135,7 +137,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'mid-commit',
-      title: 'during a commit',
+      title: 'a crash during a commit',
       ends: 'committed, but no ack',
       expect: { ...alwaysHold, 'others-are-cut-off': breaks, 'done-and-not-told': sometimes(52) },
       story: [

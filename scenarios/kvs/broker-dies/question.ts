@@ -14,7 +14,7 @@ export const question: Question = {
       error for one page. Will that page be in the store at that point?`,
     choices: [
       { text: 'no', because: 'An error means that the write failed.' },
-      { text: 'yes', because: 'It may have got through before the crash.' },
+      { text: 'yes', because: 'The page may have got through before the crash.' },
       { text: 'half of it', because: 'The write was cut off halfway.' },
     ],
   }),
@@ -27,9 +27,9 @@ export const question: Question = {
       right: stored ? 1 : 0,
       happened: `A’s *${page}* ${stored ? 'was' : 'was not'} in the store.`,
       because: stored
-        ? prose`It reached the store
-          ${stored.index < (crash?.index ?? 0) ? `${before} before rank 1 crashed` : 'anyway'}.
-          Only the response was lost, and A got a connection error.`
+        ? prose`The page reached the store
+          ${stored.index < (crash?.index ?? 0) ? `${before} before rank 1 crashed` : 'anyway'}. Only
+          the response was lost, and A got a connection error.`
         : hops === 0
           ? 'A wrote it after rank 1 had crashed.'
           : prose`It was lost in transit when rank 1 crashed. A got a connection error, the same

@@ -48,31 +48,33 @@ export const lesson: Lesson = {
   title: 'Scattered triggers',
   alsoCalled: ['torn read', 'inconsistent configuration', 'missed update'],
   theme: 'notification',
-  question: 'Host and port change together. Does a client that watches both see that?',
+  question:
+    'A service’s host and port change together. If a client watches both keys, does it see them change together?',
   source: {
     document: 'Flux RFC 9',
     where: 'Preferred Patterns, Centralize update triggers, L74–77',
   },
   text: [
-    prose`\`db\` moves from host to host and writes its address to the KVS. A watches the address
-      and connects to it. A may join after the service has started moving, for example after a
-      restart.`,
+    prose`The service \`db\` moves from host to host and writes its address to the key-value store
+      (KVS). Client A watches the address and connects to the service. A may join after the service
+      has started moving, for example after a restart.`,
     prose`RFC 9 gives two pieces of advice for such keys, and they fix different problems. *Group*
       the watched keys, because two watches are two streams, and a client that acts between their
       updates sees a pair that never existed. *Append* instead of replacing, because a replaced
       value is gone for clients that join later.`,
-    'That gives four variants. Only the last one shows A every address in the right order.',
+    'The two choices give four variants. Only in the variant *grouped, appended* does A see every address in the right order.',
   ],
   advice: prose`Services that use this form of notification SHOULD group the points to be watched
     and/or retain the updates made by appending to rather than replacing values.`,
-  challenge: prose`The RFC says “and/or”. Which client needs only grouping, and which needs only
-    appending? Then find a run in which A reads two appended keys and still gets the right pairs.`,
+  challenge: prose`The RFC says “and/or”. Which kind of client needs only grouping, and which needs
+    only appending? Then, in the variant *scattered, appended*, find a run in which A still gets the
+    right pairs of host and port.`,
   goal: {
     variant: 'scattered-append',
     by: 'seed',
     keeps: ['stale-pair-of-triggers'],
-    why: prose`In this run A had the right pairs. It cannot know that, because nothing ties a port
-      to its host.`,
+    why: prose`In this run A had the right pairs. A cannot know that they were right, because
+      nothing ties a port to its host.`,
   },
   seed: 3,
   parameters: [

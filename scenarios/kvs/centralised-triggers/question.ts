@@ -17,8 +17,8 @@ export const question: Question = {
   },
 
   ask: () => ({
-    text: prose`\`db\` will move three times, and write its new host and port together each time. A
-      wants to follow it. Where will A look for \`db\`?`,
+    text: prose`The service \`db\` will move three times, and write its new host and port together
+      each time. Client A wants to follow it. Where will A look for \`db\`?`,
     choices: [
       { text: 'at each of its addresses, in turn', because: 'A is notified of each change.' },
       {
@@ -54,7 +54,7 @@ export const question: Question = {
         ...common,
         right: 1,
         happened: 'A looked at only some of the addresses.',
-        because: prose`It joined ${formatGap(second, joins)} after its machine learned of the second
+        because: prose`A joined ${formatGap(second, joins)} after its machine learned of the second
           move, and replaced values are gone.`,
         decides: joins,
         label: 'A joins too late',
@@ -66,7 +66,7 @@ export const question: Question = {
       happened: 'A looked at each address in turn.',
       because: run.variant.endsWith('append')
         ? prose`Each address was appended, so it did not matter when A joined.`
-        : prose`It joined in time, ${formatGap(joins, second)} before its machine learned of the
+        : prose`A joined in time, ${formatGap(joins, second)} before its machine learned of the
           second move.`,
       decides: joins,
       label: 'A joins',
@@ -76,8 +76,8 @@ export const question: Question = {
   often: (variant) => RATE_QUESTIONS[variant] ?? null,
   next: {
     ask: 'Which guarantee is violated when A looks at an address that `db` never had?',
-    answer: prose`None of the store’s. It changes host and port atomically, but A used two separate
-      watches.`,
+    answer: prose`None of the store’s guarantees. The store changes host and port atomically, but A
+      used two separate watches.`,
   },
 };
 

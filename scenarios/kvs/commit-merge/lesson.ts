@@ -31,32 +31,34 @@ export const lesson: Lesson = {
   title: 'A position in the queue',
   alsoCalled: ['Many commits, one version', 'group commit', 'batching', 'sequence number'],
   theme: 'conflicts',
-  question: 'Each commit returns a version number. Can you use it as your position in a queue?',
+  question:
+    'Each commit returns a version number. Can a client use that number as its position in a queue?',
   source: { document: 'flux-kvs(1)', where: 'Consistency' },
   text: [
     prose`Clients line up. Each writes its name into the directory \`queue\` and uses the resulting
       version number as its position. This looks like a free counter, and it usually works.`,
-    prose`But a version is not a commit. When several commits are waiting, rank 0 *merges* them into
-      one new root, one event to all ranks and one version number. That saves most of the work under
-      load, but two clients get the same position. If both write the same key, a watcher may see
-      only the last value.`,
-    prose`X sends an invalid commit: it appends to a directory. A merged batch that contains it
-      fails as a whole. Flux’s rank 0 then retries each commit separately and rejects only X’s. “All
-      or none” shows what would happen without the retry.`,
+    prose`But a version is not a commit. When several commits are waiting, rank 0, the broker that
+      creates all versions, *merges* them into one new root, one event to all ranks and one version
+      number. Merging saves most of the work under load, but two clients get the same position. If
+      both write the same key, a watcher may see only the last value.`,
+    prose`Client X sends an invalid commit, which appends to a directory. A merged batch that
+      contains this commit fails as a whole. Flux’s rank 0 then retries each commit separately and
+      rejects only X’s. The variant *merged, all or none* shows what would happen without the
+      retry.`,
   ],
-  footnote: prose`“All or none” never existed in Flux; it is merging without the retry. The
-    \`fence\`, with which several clients deliberately made one commit, was removed in 2025.
-    Hypothesis, from reading \`kvs.c\`: at any rank other than 0, even an unmerged commit returns
-    the version before its own. A client at rank 0 and one at rank 2 can therefore get the same
-    number.`,
+  footnote: prose`The variant *merged, all or none*, which merges without the retry, never existed
+    in Flux. The \`fence\`, with which several clients deliberately made one commit, was removed in
+    2025. Hypothesis, from reading \`kvs.c\`: at any rank other than 0, even an unmerged commit
+    returns the version before its own. A client at rank 0 and one at rank 2 can therefore get the
+    same number.`,
   advice: prose`Versions do not count commits. If you need a position in a queue, append your name
-    to one key and read its position.`,
+    to one key and read where your name is in the value.`,
   challenge: prose`Make storing take ten times as long. For the last client in the queue, which of
     the three variants gets better, and which gets worse?`,
   goal: null,
   seed: 4,
   parameters: [
-    { name: 'think', title: 'Each commits within', unit: 'ms', least: 0, most: 500, usual: 30 },
+    { name: 'think', title: 'Clients commit within', unit: 'ms', least: 0, most: 500, usual: 30 },
     { name: 'busy', title: 'Storing takes up to', unit: 'ms', least: 0, most: 100, usual: 10 },
   ],
   picture: { holds: [VERSION_HELD] },

@@ -21,8 +21,8 @@ export const question: Question = {
   },
 
   ask: () => ({
-    text: prose`A, B, C and D line up. Each adds its name to the store and uses the resulting
-      version number as its position. How many different positions will they get?`,
+    text: prose`Clients A, B, C and D line up. Each adds its name to the store and uses the
+      resulting version number as its position. How many different positions will they get?`,
     choices: [
       { text: 'four', because: 'Every change creates a new version.' },
       { text: 'three', because: 'Two of them may commit at the same time.' },
@@ -42,8 +42,8 @@ export const question: Question = {
       right: positions.size === 4 ? 0 : positions.size === 3 ? 1 : 2,
       happened: `They got ${POSITION_COUNTS[positions.size] ?? ''}.`,
       because: rejected
-        ? prose`${rejected.node} has none. Its commit was merged with X’s invalid one, and both were
-          rejected.`
+        ? prose`${rejected.node} has no position. Its commit was merged with X’s invalid one, and
+          both were rejected.`
         : shared.length > 1
           ? prose`${names} were waiting at the same time, and the store merged their changes into
             one version.`
@@ -60,7 +60,9 @@ export const question: Question = {
   often: (variant) => (variant === 'no-merge' ? null : RATE_QUESTION),
   next: {
     ask: 'Which guarantee is violated if two clients get the same position?',
-    answer: 'None of the store’s. It counts versions, and never promised to count changes.',
+    answer:
+      'None of the store’s guarantees. The store counts versions, and never promised to count ' +
+      'changes.',
   },
 };
 

@@ -16,17 +16,17 @@ export const lesson: Lesson = {
   alsoCalled: ['broadcast', 'fan-out', 'push versus pull'],
   theme: 'notification',
   question:
-    'All ranks (Flux’s brokers) must know of tonight’s maintenance. How many messages does that take?',
+    'Every broker (rank) in Flux must learn of tonight’s maintenance. How many messages does that take?',
   source: { document: 'Flux RFC 9', where: 'General Guidelines, L65' },
   text: [
-    prose`An operator at a leaf of the tree announces maintenance, and a module on every rank has to
-      know. The announcement is either written to a KVS key that every rank watches, or published as
-      an event.`,
+    prose`An operator at a leaf of the broker tree announces maintenance, and a module on every rank
+      (broker) has to learn of it. The announcement is either written to a KVS key that every rank
+      watches, or published as an event.`,
     prose`A watch only tells a rank that there is a new root and which keys have changed. Each rank
       has to fetch the new *values* from its parent. An event carries its whole payload and crosses
       each connection once.`,
-    prose`But events are not stored. Data that must be found later belongs in the KVS: see “Notify
-      and persist”.`,
+    prose`But events are not stored. Data that must be found later belongs in the KVS. See the
+      lesson *Notify and persist*.`,
   ],
   advice: 'For global notifications, prefer events.',
   challenge: prose`Double the number of brokers. Which grows faster, the number of messages or the
@@ -35,8 +35,8 @@ export const lesson: Lesson = {
     variant: 'watches',
     by: { brokers: [14, 31] },
     keeps: ['it-is-announced'],
-    why: prose`The messages: twice the brokers need twice as many. The time grows only with the
-      depth of the tree.`,
+    why: prose`The number of messages: twice as many brokers need twice as many messages. The time
+      grows only with the depth of the tree.`,
   },
   seed: 1,
   parameters: [

@@ -31,7 +31,7 @@ export const question: Question = {
         ? prose`The brokers learned that something had changed, but not the new value. Each had to
           ask its parent.`
         : prose`The event carried the whole announcement, so no broker had to ask. The count
-          includes its path to the root and the response to its sender.`,
+          includes the event’s path to the root and the response to the operator.`,
       decides: firstLoad ?? run.first({ kind: 'send', node: 'rank0', type: 'maintenance' }),
       label: firstLoad ? 'fetches the new value' : 'carries the whole payload',
       shows: null,

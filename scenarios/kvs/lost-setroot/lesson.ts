@@ -31,11 +31,11 @@ const otherwise = 'The event arrived this time, so there was no gap.';
 
 export const lesson: Lesson = {
   id: 'kvs/lost-setroot',
-  title: 'A lost setroot (hypothesis)',
+  title: 'What if an update event is lost?',
   alsoCalled: ['lost event', 'missed notification', 'sequence gap'],
   theme: 'notification',
   question:
-    'One event is lost, but the next one includes its changes. Does that repair everything?',
+    'A broker misses the event for one version, but the next version includes the same changes. Does that repair everything?',
   source: { document: 'flux-core', where: 'kvs.c and kvs-watch.c; flux_event_publish(3)' },
   text: [
     prose`Every change to the KVS creates a new version, which rank 0 announces to the other brokers
@@ -43,13 +43,14 @@ export const lesson: Lesson = {
       catches up with the next. A lost event therefore looks harmless.`,
     prose`**But the event does two more things.** It lists the changed keys, which wakes the
       watchers. It also lists its commits, which triggers the responses to their clients. The next
-      event repeats neither list. The governor keeps the old limit and the admin waits forever,
-      although their rank is up to date.`,
-    prose`Checking every version (\`WATCH_FULL\`) helps the watcher a little later, but not the
+      event repeats neither list. Here an admin changes a power limit that a governor watches. The
+      governor keeps the old limit and the admin waits forever, although their broker (rank 1) is up
+      to date.`,
+    prose`Checking every version (\`WATCH_FULL\`) helps the governor a little later, but not the
       admin. Requesting the missing event helps both. Events are numbered, so a rank can detect the
-      gap, but Flux only logs it.`,
+      gap, but Flux only logs the gap.`,
   ],
-  footnote: prose`This is a hypothesis. It follows from the code, and no such case has been
+  footnote: prose`This failure is a hypothesis. It follows from the code, and no such case has been
     reported. A broken connection is usually noticed, and the lower broker restarts with its whole
     subtree. Here the connection is restored before either side sends anything, so neither notices.
     The manual leaves requests for missed events as future work, so this implementation is ours.`,
@@ -62,7 +63,7 @@ export const lesson: Lesson = {
     by: { next: [500, 1000] },
     shows: [{ violated: 'watcher-never-told' }],
     why: prose`In all three variants, the governor has the old limit until the next version arrives.
-      If the gap is only logged, it keeps the old limit even then.`,
+      In the variant *the gap is logged*, the governor keeps the old limit even then.`,
   },
   seed: 4,
   parameters: [
@@ -125,13 +126,13 @@ export const lesson: Lesson = {
             data: { value: '200' },
             after: eventLost,
           },
-          text: prose`The governor checks every version, whichever keys it lists. It finds the new
-            limit in the next version, which changed a different key.`,
+          text: prose`The governor checks every version, whichever keys the event lists. The
+            governor finds the new limit in the next version, which changed a different key.`,
         },
         {
           when: { kind: 'end', node: 'admin', type: 'commit', why: 'info' },
-          text: prose`That helps the governor. The admin still waits for an event that names its
-            commit.`,
+          text: prose`Checking every version helps only the governor. The admin still waits for an
+            event that names its commit.`,
         },
       ],
       otherwise,

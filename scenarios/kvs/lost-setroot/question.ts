@@ -18,8 +18,8 @@ export const question: Question = {
       admin that set it?`,
     choices: [
       { text: 'both of them', because: 'The next message makes up for a lost one.' },
-      { text: 'only the governor', because: 'It keeps watching.' },
-      { text: 'only the admin', because: 'It is waiting for its ack.' },
+      { text: 'only the governor', because: 'The governor keeps watching.' },
+      { text: 'only the admin', because: 'The admin is waiting for its ack.' },
       { text: 'neither', because: 'A lost message cannot be recovered.' },
     ],
   }),
@@ -45,7 +45,7 @@ export const question: Question = {
   often: (variant) => (variant === 'resend' ? null : RATE_QUESTION),
   next: {
     ask: 'Which guarantee is violated if the admin gets no response?',
-    answer: 'The store’s: it promises a response to every commit.',
+    answer: 'The store’s guarantee that every commit gets a response.',
   },
 };
 
@@ -66,7 +66,7 @@ const AFTER_A_LOSS = [
 ];
 
 const RATE_QUESTION: RateQuestion = {
-  ask: 'In how many of 100 runs is one of them never notified?',
+  ask: 'In how many of 100 runs is the governor or the admin never notified?',
   counts: [1, 2, 3],
   yes: 'left one waiting',
   no: 'notified both',

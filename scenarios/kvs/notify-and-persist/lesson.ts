@@ -19,7 +19,7 @@ export const lesson: Lesson = {
   title: 'Notify and persist',
   alsoCalled: ['late subscriber', 'missed event', 'fire and forget'],
   theme: 'notification',
-  question: 'Maintenance was announced a moment ago. How does a late joiner find out?',
+  question: 'Maintenance was announced a moment ago. How does a worker that joins late find out?',
   source: { document: 'Flux RFC 9', where: 'General Guidelines, L67–68' },
   text: [
     prose`An operator announces maintenance for tonight. Two workers, A and B, have to know. Each
@@ -34,9 +34,9 @@ export const lesson: Lesson = {
   ],
   advice: prose`For data which should be persisted and produce a notification, prefer to write to
     the KVS in a way that supports watches.`,
-  challenge: prose`In “key, waited for”, a worker whose connection breaks reconnects and watches
-    again. Break anything except a worker. Can you make a worker miss the announcement
-    permanently?`,
+  challenge: prose`In the variant *watch with WAITCREATE*, a worker whose connection breaks
+    reconnects and watches again. Break anything except a worker. Can you make a worker miss the
+    announcement permanently?`,
   goal: {
     variant: 'waitcreate',
     by: 'hand',
@@ -47,7 +47,7 @@ export const lesson: Lesson = {
   },
   seed: 4,
   parameters: [
-    { name: 'late', title: 'Each joins within', unit: 'ms', least: 0, most: 500, usual: 60 },
+    { name: 'late', title: 'Workers join within', unit: 'ms', least: 0, most: 500, usual: 60 },
   ],
   picture: {
     messages: [
@@ -92,7 +92,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'watch',
-      title: 'key, watched',
+      title: 'watch a key',
       ends: 'early joiners miss it',
       expect: {
         ...contractHolds,
@@ -118,7 +118,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'waitcreate',
-      title: 'key, waited for',
+      title: 'watch with WAITCREATE',
       ends: 'both know',
       expect: {
         ...contractHolds,
@@ -131,8 +131,8 @@ export const lesson: Lesson = {
         written,
         {
           when: { kind: 'fact', type: 'believes' },
-          text: prose`A worker that waited for the key is notified when it is created, and a worker
-            that joins later finds it. The order does not matter.`,
+          text: prose`A worker that waited for the key is notified when the key is created, and a
+            worker that joins later finds the key. The order does not matter.`,
         },
         {
           when: { kind: 'fact', type: 'believes', nth: 2 },

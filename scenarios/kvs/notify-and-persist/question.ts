@@ -18,7 +18,7 @@ export const question: Question = {
 
   ask: () => ({
     text: prose`The operator is going to announce tonight’s maintenance. Workers A and B each start
-      listening at some point before or after that. Which of them will know of it?`,
+      listening at some point before or after the announcement. Which of them will learn of it?`,
     choices: [
       { text: 'both', because: 'It is announced to all.' },
       { text: 'only A', because: 'B may join at the wrong time.' },

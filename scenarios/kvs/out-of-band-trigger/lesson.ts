@@ -36,20 +36,23 @@ export const lesson: Lesson = {
     'out-of-band notification',
   ],
   theme: 'notification',
-  question: 'You are notified that the data is ready. Is it ready where you read it?',
+  question:
+    'You are notified that new data is ready. Has the data reached the machine where you read it?',
   source: {
     document: 'Flux RFC 9',
     where: 'Preferred Patterns, KVS request and response, L82–85',
   },
   text: [
-    prose`A writes a new configuration to the KVS at rank 1, waits for the ack and sends B a
-      *reload* message. B loads the configuration at rank 2 (ranks are Flux’s brokers). Each step
-      follows the previous one, but B can still end up with the old configuration.`,
+    prose`Client A writes a new configuration to the KVS at rank 1 (ranks are Flux’s brokers) and
+      waits for the ack. A then sends a “reload” message, the *trigger*, to client B. B loads the
+      configuration at rank 2. Each step follows the previous one, but B can still end up with the
+      old configuration.`,
     prose`There are two paths from A to B. The data goes through rank 0 and down the tree. The
       trigger goes directly from process to process. Nothing synchronises the two, so the data can
       be committed but not yet at B’s rank.`,
     prose`The trigger therefore has to name a **version** that B’s rank can wait for. But which one?
-      A has two numbers to choose from, and one of them may be too old.`,
+      A can send the version in the response to its commit, or ask for the version afterwards. The
+      first of these may be too old.`,
   ],
   footnote: prose`Three variants are hypotheses from reading flux-core’s \`kvs.c\`. At any rank
     other than 0, the response to a commit contains the previous version. \`flux_kvs_commit(3)\` and
@@ -105,7 +108,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'trigger-only',
-      title: 'the trigger only',
+      title: 'trigger without a version',
       ends: 'stale forever',
       expect: staleSometimes,
       story: [
@@ -150,8 +153,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'acted-before-the-data' },
-          text: prose`B reads *old* although it waited. If A had been at rank 0, the number would
-            have been right, so a test that runs there passes.`,
+          text: prose`B reads *old* although it waited. If A had been at rank 0, the version number
+            would have been right, so a test with A at rank 0 passes.`,
         },
       ],
       otherwise: 'B waited for the wrong version, but happened to read *new*.',
@@ -165,8 +168,8 @@ export const lesson: Lesson = {
         committed,
         {
           when: { kind: 'end', node: 'A', type: 'get_version' },
-          text: prose`After its commit is acknowledged, A asks its rank for the version. It is now
-            1, and A sends it with the trigger.`,
+          text: prose`After its commit is acknowledged, A asks its rank for the version. The version
+            is now 1, and A sends that number with the trigger.`,
         },
         {
           when: { kind: 'begin', node: 'B', type: 'wait_version' },
@@ -191,8 +194,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'begin', node: 'B', type: 'lookup' },
-          text: prose`Both came down the same ordered connection, so rank 2 has the data when B
-            receives the trigger. No version number is needed.`,
+          text: prose`The version and the trigger came down the same ordered connection, so rank 2
+            has the data when B receives the trigger. No version number is needed.`,
         },
       ],
     },
@@ -212,8 +215,8 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', node: 'B', type: 'lookup' },
           text: prose`B reads *new* without a version number, but only because one connection
-            preserves order. RFC 9 asks for the version with such a trigger too, so that it may take
-            any path.`,
+            preserves order. RFC 9 asks for the version with such a trigger too, so that the trigger
+            may take any path.`,
         },
       ],
     },

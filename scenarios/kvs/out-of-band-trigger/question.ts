@@ -7,8 +7,8 @@ export const question: Question = {
   stop: { kind: 'deliver', node: 'rank0', type: 'kvs.relaycommit' },
 
   ask: () => ({
-    text: prose`A is storing a new configuration. Once the write is acknowledged, A tells B to load
-      the configuration. Which one will B end up with?`,
+    text: prose`Client A is storing a new configuration. Once the write is acknowledged, A tells
+      client B to load the configuration. Which configuration will B end up with?`,
     choices: [
       { text: 'the new one', because: 'A waits for its ack before it notifies B.' },
       { text: 'the old one', because: 'B’s machine may not have the change yet.' },
@@ -27,12 +27,8 @@ export const question: Question = {
       right: isOld ? 1 : values.includes('old') ? 2 : 0,
       happened: `B has the ${isOld ? 'old' : 'new'} configuration.`,
       because: isOld
-        ? prose`It read the key ${by} before the new one reached its machine.
-          ${
-            run.variant === 'commit-version'
-              ? 'It had waited, but for the previous version.'
-              : 'Nothing prompts it to read again.'
-          }`
+        ? prose`B read the key ${by} before the new configuration reached its machine.
+          ${run.variant === 'commit-version' ? WRONG_VERSION : 'Nothing prompts B to read again.'}`
         : (REASONS[run.variant] ??
           `By chance, the new one reached B’s machine ${by} before B read it.`),
       decides: lookup,
@@ -56,16 +52,20 @@ export const question: Question = {
         }
       : null,
   next: {
-    ask: 'Which guarantee is violated if B has the old one?',
+    ask: 'Which guarantee is violated if B has the old configuration?',
     answer:
-      'None of the store’s. A took its ack to mean “visible everywhere”, but it meant ' +
-      '“visible here”.',
+      'None of the store’s guarantees. A took its ack to mean “visible everywhere”, but the ' +
+      'ack meant “visible here”.',
   },
 };
+
+const WRONG_VERSION = 'B had waited, but for the previous version.';
 
 const REASONS: Readonly<Record<string, string>> = {
   'version-afterwards':
     'B received the version number of the new configuration and waited for that version.',
-  'in-band': 'A’s trigger took the same path as the configuration, so it arrived after it.',
-  request: 'A’s trigger took the same path as the configuration, so it arrived after it.',
+  'in-band':
+    'A’s trigger took the same path as the configuration, so the configuration arrived first.',
+  request:
+    'A’s trigger took the same path as the configuration, so the configuration arrived first.',
 };

@@ -10,7 +10,7 @@ import { contractHolds, VERSION_HELD } from '../instance.ts';
 
 const opened: Beat = {
   when: { kind: 'fact', type: 'committed', data: { value: 'open' } },
-  text: 'The door is opened, and an event notifies the watchman that it has moved.',
+  text: 'The door is opened, and an event notifies the watchman that the door has moved.',
 };
 
 const closed: Beat = {
@@ -31,21 +31,23 @@ export const lesson: Lesson = {
   title: 'Two lookups in a row',
   alsoCalled: ['Reordered replies', 'out-of-order responses', 'stale response', 'race condition'],
   theme: 'notification',
-  question: 'You send two lookups and get two responses. Which one is newer?',
+  question: 'You look up a key twice and get two responses. Which response is newer?',
   source: { document: 'flux-core', where: 'kvs-watch.c, ordering note' },
   text: [
-    prose`A watchman looks up \`door\` whenever an event says that it has moved. It does not wait
-      for one response before sending the next lookup, because RFC 9 recommends asynchronous
-      requests. The KVS serves each lookup from the version that was current when it arrived.`,
-    prose`But it does not respond in order. A rank responds immediately if it has the objects, and
-      otherwise fetches them from its parent. *open* is new and has to be fetched. *closed* was
-      stored before, and objects are named by their hashes, so the rank finds it in its cache.`,
+    prose`A watchman looks up the key \`door\` whenever an event says that the door has moved. The
+      watchman does not wait for one response before sending the next lookup, because RFC 9
+      recommends asynchronous requests. The KVS serves each lookup from the version that was current
+      when the lookup arrived.`,
+    prose`But the KVS does not respond in order. A rank (broker) responds immediately if it has the
+      objects, and otherwise fetches them from its parent. The value *open* is new and has to be
+      fetched. The value *closed* was stored before, and objects are named by their hashes, so the
+      rank finds that value in its cache.`,
     prose`Every connection preserves order, and every response is correct for its version. The
       watchman can still end up believing that the door is open long after it was closed.`,
   ],
   advice: prose`Wait for the response before the next lookup, or put the responses in order. A watch
-    does this for you: \`kvs-watch\` keeps its lookups in a list in commit order and responds from
-    the head.`,
+    does this for you: \`kvs-watch\` keeps its lookups in a list in commit order and responds to the
+    oldest first.`,
   challenge: prose`Keep the door open for longer. When does the race become impossible? Which
     messages decide that?`,
   goal: {
@@ -74,7 +76,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'by-arrival',
-      title: 'in arrival order',
+      title: 'trust the last response',
       ends: 'open forever',
       expect: { ...allHold, 'older-after-newer': sometimes(16), 'learns-the-last': sometimes(16) },
       story: [
@@ -98,7 +100,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'wait',
-      title: 'one at a time',
+      title: 'one lookup at a time',
       ends: 'in order',
       expect: allHold,
       story: [
@@ -113,7 +115,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'by-number',
-      title: 'by sequence number',
+      title: 'number the lookups',
       ends: 'in order',
       expect: allHold,
       story: [

@@ -17,7 +17,7 @@ export const question: Question = {
 
   ask: () => ({
     text: prose`The door will be opened and soon closed again. Each time, the watchman is notified
-      and looks up its state. Which two responses will he get, and in which order?`,
+      and looks up the door’s state. Which two responses will he get, and in which order?`,
     choices: [
       { text: '*open*, then *closed*', because: 'That is the order of events.' },
       { text: '*closed*, then *open*', because: 'One response may take longer than the other.' },

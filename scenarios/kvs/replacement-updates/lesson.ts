@@ -12,8 +12,8 @@ const alwaysHold = { ...contractHolds, 'latest-known': holds };
 
 const submits: Beat = {
   when: { kind: 'begin', type: 'commit' },
-  text: prose`A client submits a job by writing its name to \`sched.submitted\`, which overwrites
-    the previous value.`,
+  text: prose`A client submits a job by writing the job’s name to \`sched.submitted\`, which
+    overwrites the previous value.`,
 };
 
 function missedValue(text: string): Beat {
@@ -51,13 +51,13 @@ export const lesson: Lesson = {
     'Three jobs are submitted through one key, and a scheduler watches it. How many will start?',
   source: { document: 'Flux RFC 9', where: 'Anti-Patterns, “KVS replacement updates”, L46–50' },
   text: [
-    prose`A, B and C each submit a job by writing its name to \`sched.submitted\`. The scheduler
-      watches that key and starts a job for each value that it receives. In a manual test, this
-      always works.`,
+    prose`Clients A, B and C each submit a job by writing the job’s name to the key
+      \`sched.submitted\`. The scheduler watches that key and starts a job for each value that it
+      receives. In a manual test, this always works.`,
     prose`**A key holds a value, not a history.** Changes between two reads are gone, and a watcher
-      can miss a value in several ways. Rank 0, the broker that creates all versions, merges waiting
-      commits. The scheduler restarts and receives only the latest value. Or it asks only for
-      changed values (\`WATCH_UNIQ\`), and two users submit the same job.`,
+      can miss a value in several ways. Rank 0, the broker that creates all versions, may merge
+      waiting commits. The scheduler may restart and receive only the latest value. Or the scheduler
+      may ask only for changed values (\`WATCH_UNIQ\`), while two users submit the same job.`,
     prose`If every value matters, values have to be *appended*. The flag \`FLUX_KVS_NO_MERGE\` only
       prevents merging: each commit gets its own version, but a scheduler that restarts still misses
       values. A counter that increases by one may be replaced, because if you see 3 and then 5, you
@@ -65,12 +65,12 @@ export const lesson: Lesson = {
   ],
   advice: prose`Services SHOULD NOT use replacement on the value of each update. Keys for which only
     the most recent value is useful MAY prefer replacement.`,
-  challenge: prose`In “appended” the scheduler also restarts, but misses nothing. Does it now make a
-    different mistake? Look at what it receives after the restart.`,
+  challenge: prose`In the variant *appended*, the scheduler also restarts, but misses nothing. Does
+    it now make a different mistake? Look at what it receives after the restart.`,
   goal: null,
   seed: 3,
   parameters: [
-    { name: 'think', title: 'Each submits within', unit: 'ms', least: 0, most: 500, usual: 30 },
+    { name: 'think', title: 'Clients submit within', unit: 'ms', least: 0, most: 500, usual: 30 },
     { name: 'busy', title: 'Storing takes up to', unit: 'ms', least: 0, most: 100, usual: 20 },
   ],
   picture: {
@@ -90,12 +90,12 @@ export const lesson: Lesson = {
         submits,
         missedValue(
           prose`This job was submitted and acknowledged. But its commit was merged with a later one,
-            which replaced it before it appeared in any version. The scheduler never sees the job,
-            so it never starts.`,
+            which replaced the job’s name before the name appeared in any version. The scheduler
+            never sees the job, so the job never starts.`,
         ),
       ],
-      otherwise: prose`No job was lost in a merge this time. That never happens with a single user
-        who waits for each response.`,
+      otherwise: prose`No job was lost in a merge this time. A single user who waits for each
+        response never loses a job that way.`,
     },
     {
       id: 'watcher-restarts',
@@ -114,7 +114,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'equal-values',
-      title: 'replaced, two of them equal',
+      title: 'replaced, two equal values',
       ends: 'treated as one',
       expect: { ...alwaysHold, 'value-never-seen': sometimes(65) },
       story: [
@@ -148,7 +148,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'counter-by-one',
-      title: 'a counter, by one',
+      title: 'a counter, steps of one',
       ends: 'missed, but harmless',
       expect: {
         ...alwaysHold,
@@ -167,7 +167,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'counter-by-any-step',
-      title: 'a counter, by any step',
+      title: 'a counter, steps of any size',
       ends: 'cannot be inferred',
       expect: {
         ...alwaysHold,

@@ -17,8 +17,8 @@ export const question: Question = {
   stop: { kind: 'begin', type: 'commit' },
 
   ask: () => ({
-    text: prose`A, B and C will each submit a job by writing its name to a key that the scheduler
-      watches. How many of the three jobs will it start?`,
+    text: prose`Clients A, B and C will each submit a job by writing the job’s name to a key that
+      the scheduler watches. How many of the three jobs will the scheduler start?`,
     choices: [
       { text: 'three', because: 'A watch reports every change.' },
       { text: 'two', because: 'One name may be replaced too soon.' },
@@ -94,7 +94,7 @@ const NOT_MERGED = 'By chance, each name was stored separately, and the schedule
 const SUCCESS_REASONS: Readonly<Record<string, string>> = {
   merged: NOT_MERGED,
   'equal-values': NOT_MERGED,
-  'watcher-restarts': 'By chance, no name was replaced while it was down.',
+  'watcher-restarts': 'By chance, no name was replaced while the scheduler was down.',
   appended: prose`Each name was appended, so the scheduler found all of them although it had been
     down.`,
 };

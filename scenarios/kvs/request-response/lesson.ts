@@ -32,27 +32,29 @@ export const lesson: Lesson = {
   title: 'Request and response',
   alsoCalled: ['at least once', 'duplicate processing', 'idempotency', 'crash recovery'],
   theme: 'notification',
-  question: 'The service restarts. Which requests does it serve now?',
+  question:
+    'A service takes its requests from a key-value store, and restarts. Which requests does it serve now?',
   source: { document: 'Flux RFC 9', where: 'Preferred Patterns, KVS request and response, L79–85' },
   text: [
-    prose`A and B write requests to the KVS. A clerk serves them and writes the responses. When the
-      clerk restarts, the KVS still has everything. What the clerk does next depends on *where* the
-      requests are, and on *what triggers a read*.`,
+    prose`Clients A and B write requests to the KVS. A service, the *clerk*, serves the requests and
+      writes the responses. When the clerk restarts, the KVS still has everything. What the clerk
+      does next depends on *where* the requests are, and on *what triggers a read*.`,
     prose`With one key per client, the clerk finds every request ever written there and serves it
-      again, because the responses are under other keys that it does not watch. With a single
-      *touch-point*, a log to which requests and responses are appended, it reads the whole log
-      first and resumes where it stopped.`,
-    prose`An external trigger can replace the watch. An event published while the clerk is down is
-      lost, and the client does not notice. An RPC fails, so the client notices and retries.`,
+      again, because the responses are under other keys that the clerk does not watch.
+      Alternatively, all requests and responses are appended to one log, which RFC 9 calls a single
+      *touch-point*. The clerk then reads the whole log first and resumes where it stopped.`,
+    prose`An external trigger, an event or an RPC, can replace the watch. An event published while
+      the clerk is down is lost, and the client does not notice. An RPC to a clerk that is down
+      fails, so the client notices and retries.`,
   ],
   footnote: prose`The clerk is at rank 0, the broker that has every version first. At any other
-    rank, the trigger SHOULD carry the version and the clerk should wait for it
-    (\`flux_kvs_wait_version\`). See “The trigger and the data”.`,
+    rank, the trigger SHOULD carry the version and the clerk should wait for that version
+    (\`flux_kvs_wait_version\`). See the lesson *The trigger and the data*.`,
   advice: prose`The service SHOULD provide either a single touch-point that it will watch in the KVS
     for requests or an event or request name to trigger the read of the data.`,
-  challenge: prose`In “triggered by an event”, what is the least that the clerk must do on startup
-    so that no request is forgotten? Then, in “one touch-point”, crash it yourself at the worst
-    moment.`,
+  challenge: prose`In the variant *triggered by an event*, what is the least that the clerk must do
+    on startup so that no request is forgotten? Then, in the variant *one log for all requests*,
+    crash the clerk yourself at the worst moment.`,
   goal: {
     variant: 'touch-point',
     by: 'hand',
@@ -62,7 +64,7 @@ export const lesson: Lesson = {
   },
   seed: 3,
   parameters: [
-    { name: 'think', title: 'Each asks within', unit: 'ms', least: 0, most: 1000, usual: 60 },
+    { name: 'think', title: 'Clients ask within', unit: 'ms', least: 0, most: 1000, usual: 60 },
   ],
   picture: {
     messages: [
@@ -97,7 +99,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'touch-point',
-      title: 'one touch-point',
+      title: 'one log for all requests',
       ends: 'served once',
       expect: allHold,
       story: [
@@ -110,8 +112,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', node: 'clerk', type: 'commit', why: 'ok', after: clerkCrash },
-          text: prose`It serves the pending requests. The response and its log entry are one commit,
-            so no crash can separate them.`,
+          text: prose`The clerk serves the pending requests. The response and its log entry are one
+            commit, so no crash can separate them.`,
         },
       ],
     },

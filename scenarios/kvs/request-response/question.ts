@@ -13,8 +13,8 @@ export const question: Question = {
   stop: { kind: 'crash', node: 'clerk' },
 
   ask: () => ({
-    text: prose`A and B each have one request for the clerk. The clerk is about to crash and will
-      soon restart. How many times in total will it serve a request?`,
+    text: prose`Clients A and B each have one request for a service, the clerk. The clerk is about
+      to crash and will soon restart. How many times in total will it serve a request?`,
     choices: [
       { text: 'twice', because: 'Once for each of them.' },
       { text: 'more than twice', because: 'It does not remember what it has done.' },
@@ -87,15 +87,15 @@ function explainForgotten(run: RunHistory, served: readonly TraceEvent[]) {
     right: 2,
     happened:
       names.length === 1 ? `It never served ${names[0] ?? ''}.` : 'It served neither of them.',
-    because: prose`It was down when the trigger event was published, and events are not stored. The
-      request is in the store, but the clerk does not know.`,
+    because: prose`The clerk was down when the trigger event was published, and events are not
+      stored. The request is in the store, but the clerk does not know.`,
     decides: call,
     label: 'the clerk is not listening',
     shows: null,
   };
 }
 
-const SINGLE_LOG = 'Requests and responses are in one log, so it sees what is left to do.';
+const SINGLE_LOG = 'Requests and responses are in one log, so the clerk sees what is left to do.';
 
 const ONCE_EACH: Readonly<Record<string, string>> = {
   scattered: 'By chance, it had served neither of them before it crashed.',

@@ -24,14 +24,16 @@ export const lesson: Lesson = {
   title: 'A slow handler',
   alsoCalled: ['head-of-line blocking', 'blocked event loop', 'long task'],
   theme: 'waiting',
-  question: 'A report takes 200 ms. Who has to wait for it?',
+  question: 'A service needs 200 ms to produce a report. Which of its clients have to wait?',
   source: { document: 'Flux RFC 9', where: 'General Guidelines, L60' },
   text: [
-    prose`\`jobs\` serves two requests: a job count, which takes no time, and a report, which takes
-      200 ms of work. It also receives every heartbeat, which tells the modules of an instance when
-      to clean up. It has one thread with one event loop for all of this.`,
-    prose`If the handler writes the report itself, everything that arrives meanwhile has to wait. B
-      only wants a count but waits for A’s report, and heartbeats are handled late.`,
+    prose`The service \`jobs\` serves two kinds of request: a job count, which takes no time, and a
+      report, which takes 200 ms of work. It also receives every heartbeat, which tells the modules
+      of a Flux instance when to clean up. The service has one thread with one event loop, its
+      *reactor*, for all of this.`,
+    prose`If the handler writes the report itself, everything that arrives meanwhile has to wait.
+      Client B only wants a count but waits for client A’s report, and heartbeats are handled
+      late.`,
     prose`The work can be cut into *slices*, with a return to the reactor after each. Other requests
       then wait for at most one slice, and the report takes a little longer. Alternatively, the
       handler sends the work to a worker *asynchronously* and forwards the response.`,
@@ -40,7 +42,7 @@ export const lesson: Lesson = {
     rule without an example, so the service is ours.`,
   advice: 'Services SHOULD NOT block the reactor any longer than necessary.',
   challenge:
-    'How long can a report take before B notices? And who waits longer with “in slices”? Does A?',
+    'How long can a report take before B notices? And does anyone wait longer in the variant *in slices*? Does A?',
   goal: {
     variant: 'inline',
     by: { work: [1, 199] },

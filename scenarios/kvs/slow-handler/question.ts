@@ -11,9 +11,9 @@ export const question: Question = {
   stop: { kind: 'begin' },
 
   ask: ({ parameters }) => ({
-    text: prose`A wants a report that takes the service ${String(parameters['work'] ?? 0)} ms to
-      produce. B asks the service twice for a number that is already available. What is the longest
-      that B will wait?`,
+    text: prose`Client A wants a report that takes the service ${String(parameters['work'] ?? 0)} ms
+      to produce. Client B asks the service twice for a number that is already available. What is
+      the longest that B will wait?`,
     choices: [
       { text: 'hardly at all', because: 'The number is ready.' },
       { text: 'about 10 ms', because: 'Its request may be handled between slices of work.' },

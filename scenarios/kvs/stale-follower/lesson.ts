@@ -17,8 +17,8 @@ const written: readonly Beat[] = [
   },
   {
     when: { kind: 'end', node: 'A', type: 'commit', why: 'ok' },
-    text: prose`A’s commit is acknowledged. That means that rank 0 and A’s own rank have it. It says
-      nothing about rank 2.`,
+    text: prose`A’s commit is acknowledged, which means that rank 0 and A’s own rank have the
+      commit. The ack says nothing about rank 2.`,
   },
 ];
 
@@ -41,26 +41,26 @@ export const lesson: Lesson = {
     'read your writes',
   ],
   theme: 'notification',
-  question: 'The put has been acknowledged. Who can read it now?',
+  question: 'A client’s write has been acknowledged. Which clients can read the new value now?',
   source: { document: 'flux-core', where: 'KVS guide, consistency; t1001-kvs-internals.t' },
   text: [
-    prose`Flux’s brokers are called ranks. A writes \`config\` at rank 1. After the write completes,
-      B looks it up at rank 2, on another machine. It is the same key in the same store, but B may
-      read *old*.`,
+    prose`Flux’s brokers are called ranks. Client A writes the key \`config\` at rank 1. After the
+      write completes, client B looks up the key at rank 2, on another machine. It is the same key
+      in the same store, but B may read *old*.`,
     prose`Every rank serves lookups from its local state. Only rank 0 creates versions, and the
       other ranks are caches that follow it. A commit is acknowledged when the new version has
       reached the rank **of the client that committed**. So A always reads its own writes, and no
       client goes back to an older version. These guarantees are per client. Between clients, the
       only guarantee is eventual consistency.`,
-    prose`B is missing one number. A’s rank knows which version has the new value, and B can wait
-      for that version if A sends it the number. Alternatively, A sends the root of that version and
-      B reads at that root, whatever version its own rank has.`,
+    prose`B only needs the version number. A’s rank knows which version has the new value, and B can
+      wait for that version if A sends B the number. Alternatively, A sends the root hash of that
+      version, and B reads from that snapshot, whatever version its own rank has.`,
   ],
   advice: prose`Pass the version along. Call \`flux_kvs_get_version\` at the writer and
     \`flux_kvs_wait_version\` at the reader.`,
-  challenge: prose`In “read at the root”, let B read again immediately from its local broker. Why
-    can it not see an older value? Consider what rank 2 had to fetch, and what came before that on
-    the same connection.`,
+  challenge: prose`In the variant *read at A’s root hash*, let B read again immediately from its
+    local broker. Why can B not see an older value? Consider what rank 2 had to fetch, and what came
+    before that on the same connection.`,
   goal: {
     variant: 'pinned-root',
     by: { again: [0, 0] },
@@ -136,8 +136,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'begin', node: 'B', type: 'wait_version' },
-          text: prose`B asks rank 2 to respond once it has version 1 or later. If it already does,
-            it responds immediately.`,
+          text: prose`B asks rank 2 to respond once the rank has version 1 or later. If rank 2
+            already has that version, it responds immediately.`,
         },
         {
           when: { kind: 'begin', node: 'B', type: 'lookup' },
@@ -147,7 +147,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'pinned-root',
-      title: 'read at the root',
+      title: 'read at A’s root hash',
       ends: 'new',
       expect: allHold,
       story: [

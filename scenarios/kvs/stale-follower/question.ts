@@ -7,8 +7,8 @@ export const question: Question = {
   stop: { kind: 'deliver', node: 'rank0', type: 'kvs.relaycommit' },
 
   ask: () => ({
-    text: prose`A is replacing *old* with *new*. Once the write is acknowledged, A and B both read
-      the key, each on its own machine. What will they read?`,
+    text: prose`Client A is replacing *old* with *new*. Once the write is acknowledged, clients A
+      and B both read the key, each on its own machine. What will they read?`,
     choices: [
       { text: 'both *new*', because: 'The ack means that the write is done.' },
       { text: 'A *new*, B *old*', because: 'B’s machine may not have the change yet.' },
@@ -28,8 +28,8 @@ export const question: Question = {
       right: values[0] === 'old' ? 2 : isOld ? 1 : 0,
       happened: isOld ? 'A read *new*, and B read *old*.' : 'Both read *new*.',
       because: isOld
-        ? prose`B asked ${by} before the change reached its machine. The ack only meant that it had
-          reached A’s.`
+        ? prose`B asked ${by} before the change reached its machine. The ack only meant that the
+          change had reached A’s machine.`
         : isEarly
           ? prose`B was ${by} early, but knew which version to read.`
           : prose`The change had reached B’s machine ${by} before B asked.`,

@@ -27,7 +27,8 @@ export const lesson: Lesson = {
   title: 'Write, then watch (historical)',
   alsoCalled: ['Two caches', 'read your writes', 'stale cache', 'cache coherence'],
   theme: 'notification',
-  question: 'You write 20 and get an ack. What do you read next, on the same machine?',
+  question:
+    'You write 20 to a key and get an ack. Which value do you read next, on the same machine?',
   source: { document: 'flux-core', where: 'issue 1838 and pull request 1863 (2018)' },
   text: [
     prose`A client changes \`queue.limit\` and starts watching it once the write is acknowledged.
@@ -41,11 +42,11 @@ export const lesson: Lesson = {
       \`kvs\`, and \`kvs.lookup-plus\` reports which version that is. Older events that arrive later
       are ignored.`,
   ],
-  footnote: prose`This is a historical bug, fixed in 2018. The issue argues that it could happen,
-    but nobody reported that it did. Here \`kvs-watch\` receives a new root a few milliseconds after
-    \`kvs\`. The real lag is not documented.`,
-  advice: prose`Keep one copy, and ask the module that has it. If there must be two, each response
-    has to state its version.`,
+  footnote: prose`This is a historical bug, fixed in 2018. The issue argues that the bug could
+    occur, but nobody reported a case. Here \`kvs-watch\` receives a new root a few milliseconds
+    after \`kvs\`. The real lag is not documented.`,
+  advice: prose`Keep one copy, and ask the module that has it. If there must be two copies, each
+    response has to state its version.`,
   challenge: prose`Make A wait before it watches. How long must it wait to avoid the race? Would you
     rely on that?`,
   goal: {
@@ -113,8 +114,8 @@ export const lesson: Lesson = {
         written,
         {
           when: { kind: 'fact', type: 'observed', data: { watcher: 'A.2' } },
-          text: prose`The watch starts from the state of \`kvs\`: the value 20 and its version. When
-            the event reaches \`kvs-watch\`, it contains nothing new for A.`,
+          text: prose`The watch starts from the state of \`kvs\`: the value 20 and its version. The
+            event that reaches \`kvs-watch\` later contains nothing new for A.`,
         },
       ],
     },

@@ -9,8 +9,8 @@ export const question: Question = {
   stop: { kind: 'deliver', node: 'rank0', type: 'kvs.commit' },
 
   ask: () => ({
-    text: prose`A is raising the limit from 10 to 20. Once the write is acknowledged, A starts
-      watching the limit on the same machine. What will it receive first?`,
+    text: prose`Client A is raising a limit from 10 to 20. Once the write is acknowledged, A starts
+      watching the limit on the same machine. What will A receive first?`,
     choices: [
       { text: '20', because: 'A has just written that.' },
       { text: '10', because: 'Some modules on that machine may not have the change yet.' },
@@ -61,6 +61,6 @@ export const question: Question = {
       : null,
   next: {
     ask: 'Which guarantee is violated if A receives 10?',
-    answer: 'The store’s: a client reads its own writes.',
+    answer: 'The store’s guarantee that a client reads its own writes.',
   },
 };

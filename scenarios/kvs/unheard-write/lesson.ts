@@ -26,11 +26,12 @@ export const lesson: Lesson = {
   title: 'Three watchers of one key',
   alsoCalled: ['A write without a notification', 'missed notification', 'stale value'],
   theme: 'notification',
-  question: 'A value changes. Which of its watchers are notified?',
+  question: 'A key’s value changes. Which of the clients that watch the key are notified?',
   source: { document: 'Flux RFC 9', where: 'General Guidelines, L67–68' },
   text: [
-    prose`Three clients watch \`queue.limit\`, each with a different flag. An administrator changes
-      it from 10 to 20. All three asked to be notified of changes, but they see different things.`,
+    prose`Three clients watch the key \`queue.limit\`, each with a different flag. An administrator
+      changes the limit from 10 to 20. All three clients asked to be notified of changes, but they
+      see different things.`,
     prose`Each new KVS version lists the keys that were *written*. \`WATCH\` and \`WATCH_UNIQ\` read
       their key again only if it is listed. If the administrator replaces the whole directory
       \`queue\`, then \`queue.limit\` changes without being listed. \`WATCH_FULL\` checks every
@@ -52,7 +53,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'directory-replaced',
-      title: 'its directory is replaced',
+      title: 'the directory is replaced',
       ends: 'no notification',
       expect: {
         ...allHold,
@@ -87,7 +88,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'made-again',
-      title: 'unlinked and recreated',
+      title: 'key deleted and recreated',
       ends: 'the watch ends',
       expect: { ...allHold, 'watch-ended': sometimes(82) },
       story: [
@@ -119,8 +120,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', type: 'commit', why: 'ok', nth: 2 },
-          text: prose`Then it is set to 20. Writing the key itself supports watches, so every
-            watcher is notified.`,
+          text: prose`Then the key is set to 20. This write names the key itself, so every watcher
+            is notified.`,
         },
       ],
     },

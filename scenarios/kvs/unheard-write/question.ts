@@ -9,13 +9,14 @@ export const question: Question = {
   stop: { kind: 'begin', node: 'admin' },
 
   ask: () => ({
-    text: prose`Three clients want to be notified when the limit changes. It is 10, and the admin is
-      about to set it to 20. How many of the three will eventually know?`,
+    text: prose`Three clients want to be notified when a limit changes. The limit is 10, and the
+      admin is about to set it to 20. How many of the three clients will eventually know the new
+      value?`,
     choices: [
       { text: 'three', because: 'All of them asked to be notified.' },
       { text: 'two', because: 'One of them misses the change.' },
       { text: 'one', because: 'Only the most thorough one notices.' },
-      { text: 'none', because: 'It may change in a way that is not announced.' },
+      { text: 'none', because: 'The limit may change in a way that is not announced.' },
     ],
   }),
 
@@ -26,7 +27,7 @@ export const question: Question = {
       right: misled.length,
       happened:
         misled.length === 0
-          ? 'All three know that it is 20.'
+          ? 'All three know that the limit is 20.'
           : `${misled.length === 3 ? 'None of them learned' : `${names} did not learn`} of the 20.`,
       because: (misled.length === 0 ? SUCCESS_REASONS : MISS_REASONS)[run.variant] ?? '',
       decides: run.first(commits()),
@@ -54,7 +55,7 @@ const SUCCESS_REASONS: Readonly<Record<string, string>> = {
 };
 
 const LABELS: Readonly<Record<string, string>> = {
-  'directory-replaced': 'its directory is replaced',
+  'directory-replaced': 'the directory is replaced',
   'made-again': 'the limit is removed',
   written: 'the limit itself is written',
 };

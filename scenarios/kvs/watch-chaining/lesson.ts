@@ -66,7 +66,7 @@ export const lesson: Lesson = {
   title: 'Watch chaining',
   alsoCalled: ['missed update', 'late subscriber', 'race condition'],
   theme: 'notification',
-  question: 'You learn of a new job and immediately watch its state. What do you see first?',
+  question: 'You learn of a new job and immediately watch its state. Which state do you see first?',
   source: { document: 'Flux RFC 9', where: 'Anti-Patterns, “Watch chaining”, L38–44' },
   text: [
     prose`A Flux instance has a broker, or *rank*, on every machine, and all ranks share a key-value
@@ -76,24 +76,25 @@ export const lesson: Lesson = {
       state.`,
     prose`**A watch reports the current value and later changes. It does not report earlier
       values.** The job continues while the callback waits for its turn. If the job has no state
-      yet, the watch ends immediately with \`ENOENT\`, and JSC never hears of that job again. If it
-      has one, the key holds only the latest state.`,
-    prose`With the flag \`WAITCREATE\`, a watch waits until its key exists. That fixes the first
-      problem and hides the second. Three designs fix both. The job can wait until it is watched.
-      Its states can be appended to one key that exists from the start. Or an event can announce
-      each state together with its version, which is immutable.`,
+      yet, the watch ends immediately with \`ENOENT\`, and JSC never hears of that job again. If the
+      job already has a state, JSC sees only the latest state and misses any earlier ones.`,
+    prose`With the flag \`WAITCREATE\`, a watch waits until its key exists. That prevents
+      \`ENOENT\`, but JSC can still miss states without any error. Three designs fix both problems.
+      The job can wait until JSC is watching. The job’s states can be appended to one key that
+      exists from the start (a “touch-point” in RFC 9). Or an event can announce each state with the
+      KVS version that holds it. That version never changes.`,
   ],
   footnote: prose`The programs and keys are from flux-core issue 206 (2015). Today a job’s states
     are appended to an eventlog (RFC 18).`,
   advice: 'Flux services SHOULD NOT employ a pattern of chained watches.',
   challenge: prose`Make JSC as fast as possible by letting its callbacks take no time. Does that
-    help the chained watches? Predict the result before you look.`,
+    help in the variant *chained watches*? Predict the result before you look.`,
   goal: {
     variant: 'chained',
     by: { busy: [0, 0] },
     shows: [{ violated: 'states-missed' }],
-    why: prose`It makes things worse. JSC is now so fast that the state key does not exist yet. Its
-      watch ends, and it never sees any state.`,
+    why: prose`Speed makes things worse. JSC is now so fast that the state key does not exist yet.
+      The watch ends, and JSC never sees any state.`,
   },
   seed: 28,
   parameters: [
@@ -198,7 +199,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'touch-point',
-      title: 'one touch-point',
+      title: 'all states in one key',
       ends: 'every state',
       expect: { ...allHold, 'watch-ended': holds },
       story: [
@@ -221,7 +222,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'event-with-version',
-      title: 'an event with the version',
+      title: 'events name the KVS version',
       ends: 'every state',
       expect: allHold,
       story: [
@@ -237,8 +238,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'fact', node: 'JSC', type: 'believes', data: { value: 'complete' } },
-          text: prose`JSC read every state in the version in which it was written. But it had to
-            subscribe before the first event, because events are not stored.`,
+          text: prose`JSC read every state in the version in which that state was written. But JSC
+            had to subscribe before the first event, because events are not stored.`,
         },
       ],
     },

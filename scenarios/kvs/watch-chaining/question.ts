@@ -13,7 +13,7 @@ export const question: Question = {
 
   ask: () => ({
     text: prose`A new job, number 7, will be *reserved*, then *starting*, *running* and *complete*.
-      JSC wants to see every state. Which one will it see first?`,
+      The job status service, JSC, wants to see every state. Which state will JSC see first?`,
     choices: [
       { text: '*reserved*', because: 'Every job starts in that state.' },
       { text: '*starting*', because: 'The job does not wait for JSC.' },
@@ -37,8 +37,8 @@ export const question: Question = {
         ...common,
         right: 3,
         happened: 'JSC never saw any state of job 7.',
-        because: prose`It asked ${before} before the job was *reserved*. The key did not exist yet,
-          which ended its watch.`,
+        because: prose`JSC asked ${before} before the job was *reserved*. The key did not exist yet,
+          which ended the watch.`,
         decides: asked,
         label: `JSC asks ${before} too early`,
         shows: null,
@@ -64,7 +64,8 @@ export const question: Question = {
       because:
         NO_RACE[run.variant] ??
         (isEarly
-          ? prose`It asked ${before} before the job was *reserved*, and its watch waited for that.`
+          ? prose`JSC asked ${before} before the job was *reserved*, and its watch waited for that
+            state.`
           : prose`By chance, it asked ${formatGap(asked, replaced)} before *reserved* was replaced
             by *starting*.`),
       decides: asked ?? run.first({ kind: 'end', node: 'wreck' }),
@@ -91,7 +92,7 @@ export const question: Question = {
 
 const NO_RACE: Readonly<Record<string, string>> = {
   handshake: 'The job did not start until JSC was watching.',
-  'touch-point': 'Its states are appended to one key, so none is ever overwritten.',
+  'touch-point': 'The job’s states are appended to one key, so none is ever overwritten.',
   'event-with-version': prose`An event named the version with that state, and JSC read that version.
     A version never changes.`,
 };

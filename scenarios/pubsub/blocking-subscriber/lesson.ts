@@ -23,21 +23,21 @@ export const lesson: Lesson = {
   title: 'Stopping a subscriber',
   alsoCalled: ['The blocking subscriber', 'blocking call', 'hanging shutdown', 'graceful shutdown'],
   theme: 'waiting',
-  question: 'B is waiting for a message that never comes. Does it stop when asked to?',
+  question: 'Subscriber B is waiting for a message that never comes. Does B stop when asked to?',
   source: {
     document: 'Summary of My Explorative Work on the RPC Library',
     where: 'Publisher and Subscriber',
   },
   text: [
-    prose`The library’s Subscriber has one method, which *blocks* until a message arrives. But B has
-      other work too. It sends a heartbeat every 100 ms, and M, the monitor, declares it dead after
-      300 ms without one. Eventually M asks B to stop.`,
+    prose`The library’s Subscriber has one method, which *blocks* until a message arrives. But
+      subscriber B has other work too. B sends a heartbeat every 100 ms, and M, the monitor,
+      declares B dead after 300 ms without a heartbeat. Eventually M asks B to stop.`,
     prose`If B receives *in the main loop*, all of this work depends on P, the publisher. You do not
       notice while messages keep arriving, because the loop runs often enough. When P stops
       publishing, B stops sending heartbeats.`,
-    prose`“So it can be run *in a thread*”, says the report. The heartbeats then continue. But
-      before the process can exit, its main thread has to wait for the receiving thread (\`join\`),
-      which checks its stop flag only between messages.`,
+    prose`“So it can be run *in a thread*”, says the library’s report about the Subscriber. The
+      heartbeats then continue. But before the process can exit, its main thread has to wait for the
+      receiving thread (\`join\`), which checks its stop flag only between messages.`,
     prose`There are two fixes. If B *terminates the context* of its sockets (\`zmq_ctx_term\`), the
       blocked call returns the error \`ETERM\`. The thread must then close its socket, or the
       context never terminates. Alternatively, B *polls*: it waits for at most 50 ms, gets the error
@@ -47,8 +47,8 @@ export const lesson: Lesson = {
     heartbeats, M and its timeouts are our additions. M gives up after half a second so that the run
     ends. B would wait forever.`,
   advice: '“The Subscriber is blocking, so it can be run in a thread.”',
-  challenge: prose`Make P publish more messages, until B sends its heartbeats on time and stops when
-    asked, even though it receives in the main loop. Which of your tests would find the bug?`,
+  challenge: prose`In the variant *receives in the main loop*, make P publish more messages, until B
+    sends its heartbeats on time and stops when asked. Which of your tests would find the bug?`,
   goal: {
     variant: 'main-loop',
     by: { news: [12, 30] },
@@ -67,7 +67,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'main-loop',
-      title: 'in the main loop',
+      title: 'receives in the main loop',
       ends: 'declared dead',
       expect: { ...fine, 'heartbeat-not-sent': breaks, 'shutdown-hangs': breaks },
       story: [
@@ -94,7 +94,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'thread',
-      title: 'in a thread',
+      title: 'receives in a thread',
       ends: 'never stops',
       expect: { ...fine, 'shutdown-hangs': breaks },
       story: [

@@ -15,8 +15,8 @@ export const question: Question = {
   },
 
   ask: () => ({
-    text: prose`B receives messages from P, and waits for more. Later M, its monitor, asks it to
-      stop. When will it stop?`,
+    text: prose`Subscriber B receives messages from publisher P, and waits for more. Later the
+      monitor, M, asks B to stop. When will B stop?`,
     choices: [
       { text: 'at once', because: 'It has nothing else to do.' },
       { text: 'a moment later', because: 'It checks from time to time.' },

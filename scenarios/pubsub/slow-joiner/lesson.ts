@@ -36,34 +36,35 @@ export const lesson: Lesson = {
   title: 'When a subscriber connects',
   alsoCalled: ['The slow joiner', 'late subscriber', 'lost first messages', 'Meerkat pattern'],
   theme: 'notification',
-  question: 'B connects, and P starts publishing: 1, 2, 3 … Which number does B receive first?',
+  question:
+    'Subscriber B connects, and the publisher starts sending 1, 2, 3 … Which number does B receive first?',
   source: {
     document: 'ZeroMQ guide, chapters 1 and 2',
     where: 'Getting the Message Out; Node Coordination',
   },
   text: [
-    prose`P publishes the numbers 1 to 10, and A and B want all of them. The library’s Publisher
-      uses a ZeroMQ *PUB* socket, which sends each message to the current subscribers and keeps no
-      copy for later ones. Subscribing takes three messages: B connects, P accepts, and B sends its
-      subscription. B misses everything that P publishes in the meantime, and neither side gets an
-      error.`,
+    prose`Publisher P sends the numbers 1 to 10, and subscribers A and B want all of them. The
+      library’s Publisher uses a ZeroMQ *PUB* socket, which sends each message to the current
+      subscribers and keeps no copy for later subscribers. Subscribing takes three messages: B
+      connects, P accepts, and B sends its subscription. B misses everything that P publishes in the
+      meantime, and neither side gets an error.`,
     prose`So P has to wait before it starts. But for what? A fixed *sleep* works until one process
       is slower than expected. Waiting for *a request from each* subscriber looks better, and is the
       guide’s own example. But the request and the subscription use different connections. If P was
       not running yet, each connection is retried after 100 to 200 ms. If the request arrives first,
       P starts too early. (The guide’s example also sleeps.)`,
     prose`The fix is to wait for the subscriptions themselves. P can publish *hello* until each
-      subscriber has replied, because only a subscriber can receive it. Or P *counts subscriptions*,
-      which its program can read from an *XPUB* socket.`,
+      subscriber has replied, because only a subscriber can receive a hello. Or P *counts
+      subscriptions*, which its program can read from an *XPUB* socket.`,
   ],
   footnote: prose`An XPUB socket passes on only the first subscription to a topic, unless
-    \`XPUB_VERBOSE\` is set. Without that option, P would count one and wait forever. In this model,
-    all messages from one node to another arrive in order. So the request can only arrive first if a
-    connection had to be retried.`,
+    \`XPUB_VERBOSE\` is set. Without that option, P would count one subscription and wait forever.
+    In this model, all messages from one node to another arrive in order. So the request can only
+    arrive first if a connection had to be retried.`,
   advice: prose`If no message may be missed, wait until you know that the subscribers are connected,
     not just for a fixed time.`,
-  challenge: prose`If P counts subscriptions, A and B miss nothing. Make one edit to that run, not
-    at P, so that nothing is ever published.`,
+  challenge: prose`In the variant *count subscriptions*, A and B miss nothing. Make one edit to the
+    run, anywhere but at P, so that nothing is ever published.`,
   goal: {
     variant: 'subscriptions',
     by: 'hand',
@@ -84,7 +85,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'sleep',
-      title: 'sleep',
+      title: 'sleep for a fixed time',
       ends: 'too early',
       expect: { ...allHold, 'first-messages-missed': sometimes(50) },
       story: [
@@ -99,7 +100,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'requests',
-      title: 'a request from each',
+      title: 'wait for a request from each',
       ends: 'too early',
       expect: { ...allHold, 'first-messages-missed': sometimes(31) },
       story: [
@@ -143,7 +144,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'subscriptions',
-      title: 'counts subscriptions',
+      title: 'count subscriptions',
       ends: 'in time',
       expect: allHold,
       story: [

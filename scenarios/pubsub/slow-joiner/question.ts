@@ -12,8 +12,9 @@ export const question: Question = {
   stop: (run) => run.first({ kind: 'timerFired', type: 'start' }) ?? run.first({ kind: 'begin' }),
 
   ask: ({ parameters }) => ({
-    text: prose`A, B and P will start within ${String(parameters['start'] || 1)} ms. Soon
-      afterwards, P starts publishing 1, 2, 3 and so on. Which number will B receive first?`,
+    text: prose`Subscribers A and B and publisher P will start within
+      ${String(parameters['start'] || 1)} ms. Soon afterwards, P starts publishing 1, 2, 3 and so
+      on. Which number will B receive first?`,
     choices: [
       { text: '1', because: 'B wants them all, and starts listening in time.' },
       { text: 'a later one', because: 'It takes B a moment to connect.' },
@@ -31,10 +32,10 @@ export const question: Question = {
       happened:
         number === '' ? 'B received no numbers at all.' : `B received number ${number} first.`,
       because: isLate
-        ? prose`B’s subscription reached P ${delay} after it had published number 1. P keeps nothing
+        ? prose`B’s subscription reached P ${delay} after P had published number 1. P keeps nothing
           for late subscribers.`
         : (IN_TIME[run.variant] ??
-          `By chance, B’s subscription reached P ${beforeOrAfter(knows, one)} it published ` +
+          `By chance, B’s subscription reached P ${beforeOrAfter(knows, one)} P published ` +
             'number 1.'),
       decides: knows,
       label: isLate ? `B subscribes ${delay} too late` : 'B’s subscription arrives',

@@ -30,16 +30,16 @@ export const lesson: Lesson = {
   title: 'The slow subscriber',
   alsoCalled: ['high-water mark', 'slow consumer', 'backpressure', 'Suicidal Snail pattern'],
   theme: 'notification',
-  question: 'B is slow, and its queue is full. What happens to the next message?',
+  question: 'Subscriber B is slow, and its queue is full. What happens to the next message?',
   source: {
     document: 'ZeroMQ guide, chapters 5 and 7',
     where: 'Slow Subscriber Detection; Transferring Files',
   },
   text: [
-    prose`P publishes the numbers 1 to 20, one every 10 ms. A takes 1 ms to process each. B is
-      slower, and takes 30 ms by default. Between P and each subscriber there is a queue with two
-      halves, one in each process. The capacity of each half is its *high-water mark*. ZeroMQ’s
-      default is 1,000 messages. Here it is 3, unless you change it.`,
+    prose`Publisher P sends the numbers 1 to 20, one every 10 ms. Subscriber A takes 1 ms to process
+      each number. Subscriber B is slower, and takes 30 ms by default. Between P and each subscriber
+      there is a queue with two halves, one in each process. The capacity of each half is its
+      *high-water mark*. ZeroMQ’s default is 1,000 messages. Here it is 3, unless you change it.`,
     prose`If the queue is full, a PUB socket *drops* the message for that subscriber, and P’s call
       still returns ok. So B gets the oldest numbers, not the newest. Its queue accepts messages
       again only after half of it has been read, so B misses several numbers in a row. A is not
@@ -57,8 +57,8 @@ export const lesson: Lesson = {
     option. P uses a ROUTER socket instead of PUB, and keeps a log.`,
   advice: prose`Make the subscriber faster. Until then, choose what a slow subscriber costs: gaps
     for itself, memory for the publisher, or time for everyone.`,
-  challenge: prose`How high must the high-water mark be for A to receive the whole burst? (0 means
-    no limit, and does not count.)`,
+  challenge: prose`In the variant *drop, sent in a burst*, how high must the high-water mark be for
+    A to receive all the numbers? (0 means no limit, and does not count.)`,
   goal: {
     variant: 'burst',
     by: { mark: [10, 50] },
@@ -99,8 +99,8 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'drop',
-      title: 'drop',
-      ends: 'the slow one has gaps',
+      title: 'drop when full',
+      ends: 'the slow subscriber has gaps',
       expect: { ...fine, 'slow-reader-has-gaps': breaks },
       story: [
         {
@@ -122,7 +122,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'burst',
-      title: 'a burst',
+      title: 'drop, sent in a burst',
       ends: 'all have gaps',
       expect: { ...fine, 'slow-reader-has-gaps': breaks, 'fast-reader-has-gaps': breaks },
       story: [
@@ -143,7 +143,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'block',
-      title: 'block',
+      title: 'block when full',
       ends: 'all are slow',
       expect: { ...fine, 'all-wait-for-the-slowest': breaks },
       story: [
@@ -160,7 +160,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'credit',
-      title: 'credit',
+      title: 'subscribers grant credit',
       ends: 'each at its own pace',
       expect: fine,
       story: [

@@ -8,9 +8,10 @@ export const question: Question = {
   stop: (run) => (isFull(run) ? run.first({ kind: 'begin', node: 'P' }) : null),
 
   ask: ({ variant, parameters }) => ({
-    text: prose`P publishes 20 numbers, ${variant === 'burst' ? 'all at once' : 'one every 10 ms'}.
-      B takes ${String(parameters['work'] ?? 0)} ms for each, and the queue between them holds only
-      a few. What happens when it is full?`,
+    text: prose`Publisher P sends 20 numbers,
+      ${variant === 'burst' ? 'all at once' : 'one every 10 ms'}. Subscriber B takes
+      ${String(parameters['work'] ?? 0)} ms for each, and the queue between P and B holds only a
+      few. What happens when the queue is full?`,
     choices: [
       { text: 'P waits until there is room', because: 'No message should be lost.' },
       { text: 'the newest number is dropped', because: 'A full queue accepts nothing more.' },
@@ -44,7 +45,7 @@ export const question: Question = {
         }
       : {
           right: 3,
-          happened: 'P kept them, and B received them all.',
+          happened: 'P kept the numbers, and B received them all.',
           because: prose`B says how many numbers it can accept, and P sends no more than that. A did
             not have to wait for B.`,
           decides: run.first({ kind: 'deliver', node: 'P', peer: 'B', type: 'more' }),

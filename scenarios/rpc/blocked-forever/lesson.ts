@@ -17,8 +17,8 @@ const crashBeats: readonly Beat[] = [
   },
   {
     when: { violated: 'waits-for-ever' },
-    text: prose`The server crashes, and C’s request is lost. C’s socket has already sent it and has
-      no copy.`,
+    text: prose`The server crashes, and C’s request is lost. C’s socket has already sent the request
+      and has no copy.`,
   },
 ];
 
@@ -31,23 +31,23 @@ const allHold = {
 
 const NO_VIOLATION = prose`The server crashed before it received C’s request, or after it had
   replied. In the first case, the request stayed in C’s socket and was served later. C waits forever
-  only if the crash falls between the two.`;
+  only if the server crashes between receiving the request and replying.`;
 
 export const lesson: Lesson = {
   id: 'rpc/blocked-forever',
   title: 'A restart during a call',
   alsoCalled: ['Blocked forever', 'hung RPC', 'recv without a timeout', 'lost request'],
   theme: 'waiting',
-  question: 'The server crashes and restarts. Does the client get its reply?',
+  question: 'A server crashes during a call and restarts. Does the client get its reply?',
   source: { document: 'Summary of My Explorative Work on the RPC Library', where: 'RPCClient' },
   text: [
-    prose`C sends a request over ZeroMQ’s \`REQ\` socket and waits. The server crashes and restarts.
-      ZeroMQ reconnects automatically, and sends any request that was still queued in C’s socket. So
-      it looks as if nothing can be lost.`,
+    prose`Client C sends a request over ZeroMQ’s \`REQ\` socket and waits. The server crashes and
+      restarts. ZeroMQ reconnects automatically, and sends any request that was still queued in C’s
+      socket. So it looks as if nothing can be lost.`,
     prose`But a request that the server *had already received* is lost in the crash, and **ZeroMQ
-      never resends a message**. C is blocked in \`recv\`. It cannot even retry: after a request,
-      \`REQ\` allows no other until the reply arrives (the error is \`EFSM\`). D sends a request a
-      moment later, and gets a reply.`,
+      never resends a message**. C is blocked in \`recv\`. C cannot even retry, because \`REQ\`
+      allows no second request until the reply arrives (the error is \`EFSM\`). Another client, D,
+      sends a request a moment later and gets a reply.`,
     prose`The client that the ZeroMQ guide calls the *Lazy Pirate* waits for 2.5 s, closes its
       socket, opens a new one and retries. It gives up after three attempts. At least the program
       then learns that there was no reply.`,
@@ -55,15 +55,15 @@ export const lesson: Lesson = {
   advice: prose`Instead of suspending and waiting for a response, it will poll the server for a set
     amount of time. If that fails, then it will reset its connection to the server and poll again up
     to a set number of times.`,
-  challenge: prose`How long can the server be down before the Lazy Pirate gives up? Move the slider
-    until C gets no reply.`,
+  challenge: prose`In the variant *Lazy Pirate*, how long can the server be down before C gives up?
+    Move the slider until C gets no reply.`,
   goal: {
     variant: 'lazy-pirate',
     by: { away: [8000, 12_000] },
     shows: [{ kind: 'end', node: 'C', why: 'info' }],
     keeps: ['waits-for-ever'],
     why: prose`C makes three attempts and waits 2.5 s for each, so it gives up after 7.5 s. If the
-      server restarts shortly before that, its reply may still arrive too late.`,
+      server restarts shortly before that, the reply may still arrive too late.`,
   },
   seed: 5,
   parameters: [
@@ -99,7 +99,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'missing-frame',
-      title: 'a request without its empty frame',
+      title: 'missing delimiter frame',
       ends: 'the request is dropped',
       expect: {
         'waits-for-ever': breaks,
@@ -110,8 +110,8 @@ export const lesson: Lesson = {
         {
           when: { kind: 'deliver', node: 'S', type: 'request' },
           text: prose`C uses a \`DEALER\` socket, which adds no frame in front of a message. The
-            server’s \`REP\` socket expects an empty frame there, and drops the request without an
-            error.`,
+            server’s \`REP\` socket expects an empty delimiter frame there, and drops the request
+            without an error.`,
         },
         {
           when: { kind: 'end', node: 'D', why: 'ok' },

@@ -14,8 +14,8 @@ export const question: Question = {
 
   ask: ({ parameters }) => ({
     text: prose`The server will soon crash, and restart after
-      ${String((parameters['away'] ?? 0) / 1000)} s. At about the same time, C sends it a request
-      and waits for the reply. What happens?`,
+      ${String((parameters['away'] ?? 0) / 1000)} s. At about the time of the crash, client C sends
+      a request and waits for the reply. What happens?`,
     choices: [
       { text: 'C gets its reply', because: 'ZeroMQ reconnects automatically.' },
       { text: 'C waits forever', because: 'The server may have forgotten C’s request.' },

@@ -21,32 +21,34 @@ export const lesson: Lesson = {
   title: 'Two services that call each other',
   alsoCalled: ['reentrant RPC', 'circular call', 'circular wait'],
   theme: 'waiting',
-  question: 'A calls B while B calls A. Which of them gets a reply?',
+  question: 'Service A calls service B while B calls A. Which of them gets a reply?',
   source: {
     document: 'Summary of My Explorative Work on the RPC Library',
     where: 'Should you use this?',
   },
   text: [
-    prose`A and B each offer two functions. \`g\` returns at once. \`f\` takes a while, and calls
-      the other service’s \`g\` halfway through. If you test them one at a time, both work.`,
+    prose`Services A and B each offer two functions. \`g\` returns at once. \`f\` takes a while, and
+      calls the other service’s \`g\` halfway through. If you test the services one at a time, both
+      work.`,
     prose`If both run \`f\` at the same time, each waits for a reply that only the other’s thread
       can send, and that thread is blocked too. **No message is lost, and no process is down.** This
       is why the library’s author calls its client and server “very deadlock prone”.`,
     prose`Timeouts end the wait, but they do not solve the problem. After 7.5 s the first service
-      gives up, and reads the requests that have arrived in the meantime. Their sender has abandoned
-      most of them by then. If both services retry at the same time, the deadlock repeats. The fix
-      is a thread that keeps reading requests while it waits for a reply. That takes sockets that
-      can send and receive in any order, \`DEALER\` and \`ROUTER\`, and one loop that serves both.`,
+      gives up, and reads the requests that have arrived in the meantime. By then the other service
+      has abandoned most of those requests. If both services retry at the same time, the deadlock
+      repeats. The fix is a thread that keeps reading requests while it waits for a reply. That
+      requires sockets that can send and receive in any order, \`DEALER\` and \`ROUTER\`, and one
+      loop that serves both sockets.`,
   ],
   advice: 'Blocking (the client/server model is very deadlock prone).',
-  challenge: prose`Find a run with *REQ and REP* in which both services call each other and both get
-    their replies.`,
+  challenge: prose`In the variant *REQ and REP*, find a run in which both services call each other
+    and both get their replies.`,
   goal: {
     variant: 'crossed',
     by: 'seed',
     keeps: ['deadlock', 'both-ask'],
-    why: prose`The outcome depends only on when they start. The deadlock never happens in a test
-      with one call at a time. Under load it happens every day.`,
+    why: prose`The outcome depends only on when the services start. The deadlock never happens in a
+      test with one call at a time. Under load it happens every day.`,
   },
   seed: 1,
   parameters: [],

@@ -8,8 +8,8 @@ export const question: Question = {
   stop: { kind: 'begin' },
 
   ask: () => ({
-    text: prose`A and B each have some work to do, and each has to call the other halfway through.
-      Which of them will finish?`,
+    text: prose`Services A and B each have some work to do, and each has to call the other halfway
+      through. Which of them will finish?`,
     choices: [
       { text: 'both', because: 'Each can serve the other’s request.' },
       { text: 'only the first to call', because: 'First come, first served.' },

@@ -50,29 +50,29 @@ export const lesson: Lesson = {
     'deduplication',
   ],
   theme: 'exactly-once',
-  question: 'No reply came, so the client retried. How many times was its request executed?',
+  question: 'A client got no reply, so it retried. How many times was its request executed?',
   source: { document: 'ZeroMQ guide, chapter 4', where: 'Idempotent Services' },
   text: [
     prose`A client retries when it gets no reply in time. But a missing reply does not mean that
       nothing was executed. The server may have crashed *after* the work, its reply may have been
       lost, or it may just be slow. The work is then done twice.`,
     prose`So each request gets a key that stays the same on every retry, and the server remembers
-      the key and the result. **What matters is when it writes the key to disk.** A key that is only
-      in memory is lost in a crash, exactly when it is needed. If the key is written before the
-      work, a crash in between leaves a request that looks executed but never was. Only a key that
-      is written *together with the effect*, in one atomic write, is always correct.`,
-    prose`Even that is enough only for one request at a time. With several threads, a retry can
-      arrive while another thread is still working on the first copy. There is no result yet, so the
-      key is not found. A multithreaded server has to record that it has started, and make the
-      second copy wait.`,
+      the key and the result. **What matters is when the server writes the key to disk.** A key that
+      is only in memory is lost in a crash, exactly when it is needed. If the key is written before
+      the work, a crash in between leaves a request that looks executed but never was. Only a key
+      that is written *together with the effect*, in one atomic write, is always correct.`,
+    prose`Even an atomic write is enough only for one request at a time. With several threads, a
+      retry can arrive while another thread is still working on the first copy. There is no result
+      yet, so the key is not found. A multithreaded server has to record that it has started, and
+      make the second copy wait.`,
   ],
   footnote: prose`The effect here is a counter on the server’s disk. An external effect, such as a
     letter or a payment, cannot be part of the same write as the key. In that case the external
     system has to know the key.`,
   advice: prose`To handle duplicates, the server stamps each client request with a unique number,
     stores its reply under that number, and checks for a stored reply before it does the work.`,
-  challenge: prose`With *a key in memory*, set the slider to 0, so that no request is slow and only
-    crashes remain. Find a run in which the key does not help.`,
+  challenge: prose`In the variant *a key in memory*, set the slider to 0, so that no request is slow
+    and only crashes remain. Find a run in which the key does not help.`,
   goal: {
     variant: 'key-in-memory',
     by: { slow: [0, 0] },
@@ -124,7 +124,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'key-with-the-effect',
-      title: 'a key with the effect',
+      title: 'key and effect in one write',
       ends: 'executed once',
       expect: { ...always, 'executed-twice': holds, 'never-executed': holds },
       story: [
@@ -150,7 +150,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', node: 'C', why: 'info' },
           text: prose`C has retried. The server recognises the request and will not execute it a
-            second time. So C never learns whether it was executed.`,
+            second time. So C never learns whether the request was executed.`,
         },
       ],
       otherwise: 'The server did not crash in the middle of a request.',

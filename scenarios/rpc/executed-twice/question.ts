@@ -10,11 +10,11 @@ export const question: Question = {
   stop: { kind: 'begin', node: 'C' },
 
   ask: () => ({
-    text: prose`C sends the server three jobs, one after the other. If it gets no reply for 2.5 s,
-      it retries. How many times will the server execute a job in total?`,
+    text: prose`Client C sends the server three jobs, one after the other. If C gets no reply for
+      2.5 s, it retries. How many times will the server execute a job in total?`,
     choices: [
       { text: 'three times', because: 'C retries only if it got no reply.' },
-      { text: 'more than three times', because: 'It may repeat a job.' },
+      { text: 'more than three times', because: 'The server may repeat a job.' },
       { text: 'fewer than three times', because: 'A job may be lost in transit.' },
     ],
   }),
@@ -86,15 +86,15 @@ function explainDuplicate(run: RunHistory, duplicate: TraceEvent): string {
     .all({ kind: 'crash' })
     .some((one) => one.index > before && one.index < duplicate.index);
   if (run.variant === 'two-at-a-time') {
-    return prose`One thread was still working on it when C retried. There was no result yet, so a
-      second thread started it too.`;
+    return prose`One thread was still working on the job when C retried. There was no result yet, so
+      a second thread started the job too.`;
   }
   if (!hasCrashed) return 'The server was just slow. C retried before the reply arrived.';
   return run.variant === 'key-in-memory'
     ? 'The server crashed before C got a reply, and forgot the job because the key was only in ' +
         'memory.'
-    : 'The server executed it, and crashed before C got a reply. To C, that looks like “not ' +
-        'executed”.';
+    : 'The server executed the job, and crashed before C got a reply. To C, that looks like ' +
+        '“not executed”.';
 }
 
 function findFirstExecution(run: RunHistory, duplicate: TraceEvent): TraceEvent | null {

@@ -32,20 +32,21 @@ export const lesson: Lesson = {
     'round robin',
   ],
   theme: 'waiting',
-  question: 'The server is working on A’s long request. When does B get the reply to a short one?',
+  question:
+    'A server is working on client A’s long request. When does client B get the reply to a short request?',
   source: {
     document: 'Summary of My Explorative Work on the RPC Library',
     where: 'Should you use this? Against',
   },
   text: [
     prose`An \`RPCServer\` has one thread and a \`REP\` socket. It receives a request, does the
-      work, replies, and only then receives the next request. A’s request takes a second by default,
-      and each of B’s takes 20 ms. If A comes first, B has to wait.`,
+      work, replies, and only then receives the next request. Client A’s request takes a second by
+      default, and each of client B’s requests takes 20 ms. If A comes first, B has to wait.`,
     prose`More workers help, but only if the request goes to an idle one. A *proxy* distributes
-      requests **round-robin**, as ZeroMQ’s sockets usually do. It does not know which workers are
-      busy. So sooner or later one of B’s requests goes to the worker that has A’s, even if another
-      worker is idle. With a *list of ready workers*, each worker reports when it has finished, and
-      only then gets the next request.`,
+      requests **round-robin**, as ZeroMQ’s sockets usually do. The proxy does not know which
+      workers are busy. So sooner or later one of B’s requests goes to the worker that has A’s
+      request, even if another worker is idle. With a *list of ready workers*, each worker reports
+      when it has finished, and only then gets the next request.`,
     prose`With a thread per request, as in a web server, no request waits for another. But the
       number of threads is unbounded. With ZeroMQ, those threads must not share a socket: a reply
       consists of several frames, and the frames of two threads would interleave.`,
@@ -54,8 +55,8 @@ export const lesson: Lesson = {
     Often the program just aborts. Interleaved frames are the mildest outcome. To make them visible,
     a thread here writes the address of its reply when it starts, and the result when it finishes.`,
   advice: 'Single threaded by default; annoying to multithread.',
-  challenge: prose`With *round-robin workers*, add workers until B never has to wait. How many does
-    it take, and why are two enough with a ready list?`,
+  challenge: prose`In the variant *round-robin workers*, add workers until B never has to wait. How
+    many does it take, and why are two enough in the variant *a list of ready workers*?`,
   goal: {
     variant: 'round-robin',
     by: { workers: [5, 8] },
@@ -96,7 +97,7 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'short-requests-wait' },
-          text: prose`B finally gets its reply. Its own work took 20 ms. For the rest of the time,
+          text: prose`B finally gets its reply. The work for B took 20 ms. For the rest of the time,
             the server was working for A.`,
         },
       ],
@@ -114,8 +115,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'short-requests-wait' },
-          text: prose`It was that worker’s turn again, so B’s request went there and had to wait for
-            A’s, whether or not another worker was idle.`,
+          text: prose`It was the turn of the worker with A’s request again. So B’s request went
+            there and had to wait, whether or not another worker was idle.`,
         },
       ],
       otherwise: prose`None of B’s requests went to the worker that was busy with A’s.`,

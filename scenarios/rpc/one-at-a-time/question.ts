@@ -12,8 +12,9 @@ export const question: Question = {
   stop: { kind: 'begin' },
 
   ask: ({ parameters }) => ({
-    text: prose`A has one request, which takes the server ${String(parameters['work'] ?? 0)} ms. B
-      has four, one after the other, and each takes 20 ms. What will happen to them?`,
+    text: prose`Client A has one request, which takes the server ${String(parameters['work'] ?? 0)}
+      ms. Client B has four requests, one after the other, and each takes 20 ms. What will happen to
+      the requests?`,
     choices: [
       {
         text: 'each gets its reply without waiting',

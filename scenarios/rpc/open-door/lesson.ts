@@ -23,18 +23,19 @@ export const lesson: Lesson = {
     'missing authentication',
   ],
   theme: 'membership',
-  question: prose`FlowAPI authenticates its users. What happens if a stranger calls the server
-    behind it directly?`,
+  question: prose`FlowAPI authenticates its users. What happens if a stranger bypasses FlowAPI and
+    calls the server behind it?`,
   source: {
     document: 'Interprocess Communication (IPC) Methods - zeromq and redis',
     where: 'Consequences',
   },
   text: [
     prose`FlowAPI, FlowKit’s web server, checks each user’s token and forwards the requests that are
-      allowed. FlowMachine, the server behind it, executes every request: its messages contain no
-      user and no token. **And it listens on every network address.** Its Docker compose file even
-      exposed the port to the outside. Anyone who can reach the port can run any query, and see what
-      others have queried. (They cannot get the results, which require the database password.)`,
+      allowed. FlowMachine, the server behind it, executes every request, because the messages
+      contain no user and no token. **And FlowMachine listens on every network address.** Its Docker
+      compose file even exposed the port to the outside. Anyone who can reach the port can run any
+      query, and see what others have queried. (They cannot get the results, which require the
+      database password.)`,
     prose`ZeroMQ can encrypt its connections with a mechanism called *CURVE*. Its keys prove to
       clients that they have reached the right **server**. They do not prove who the clients are:
       any client that knows the server’s public key gets in, with a key that it has just generated.
@@ -43,14 +44,15 @@ export const lesson: Lesson = {
       one wrong character in a key looks like an outage. Only a socket monitor reports the reason,
       and few programs have one.`,
   ],
-  footnote: prose`FlowKit’s decision record mentions this: it is “necessary to deal with securing
-    inter-container communication”. The requests and replies here are those of the RPC library. Both
-    random testing and model checking confirm that the list keeps strangers out.`,
+  footnote: prose`FlowKit’s decision record mentions the problem: it is “necessary to deal with
+    securing inter-container communication”. The requests and replies here are those of the RPC
+    library. Both random testing and model checking confirm that the allow list keeps strangers
+    out.`,
   advice:
     'The server’s key proves who the server is. An allow list of keys says which clients may call it.',
   isOurAdvice: true,
-  challenge: prose`Compare *a wrong key* with a server that is down. How could the client tell them
-    apart?`,
+  challenge: prose`Compare the variant *a wrong key* with a server that is down. How could the
+    client tell the two cases apart?`,
   goal: null,
   seed: 1,
   parameters: [],

@@ -50,7 +50,7 @@ export const lesson: Lesson = {
   title: 'A list of ready workers',
   alsoCalled: ['Simple Pirate', 'Paranoid Pirate', 'worker pool', 'heartbeats', 'zombie worker'],
   theme: 'membership',
-  question: 'There are enough workers, and a new job arrives. What happens to it?',
+  question: 'A queue has enough workers, and a new job arrives. What happens to the job?',
   source: { document: 'ZeroMQ guide', where: 'chapter 4, Paranoid Pirate Pattern' },
   text: [
     prose`Clients send their jobs to a queue, which gives each job to the worker that has been idle
@@ -62,10 +62,10 @@ export const lesson: Lesson = {
       So in the *Paranoid Pirate* pattern, both sides send a heartbeat every second. A worker that
       receives nothing for three seconds opens a new socket, and registers again under a new
       identity.`,
-    prose`That solves the problem, but allows three new ones. A **stale entry**: the queue lists a
-      socket that its worker no longer reads. A **busy worker on the list**: its heartbeat was in
-      flight when it got a job. And a **slow worker**: the client times out and retries, so its job
-      is executed twice.`,
+    prose`Heartbeats solve that problem, but allow three new ones. A **stale entry**: the queue
+      lists a socket that the worker no longer reads. A **busy worker on the list**: the worker’s
+      heartbeat was in flight when the worker got a job. And a **slow worker**: the client times out
+      and retries, so the job is executed twice.`,
   ],
   footnote: prose`Here a worker replies after it has done the work. The guide’s \`ppworker.py\`
     replies first, so it is listed as ready while it works. The guide does not say who should keep
@@ -73,8 +73,8 @@ export const lesson: Lesson = {
     sockets was sampled in 10,000 runs, not model-checked.`,
   advice: prose`Send heartbeats over the socket that carries the work, and treat any message as a
     heartbeat.`,
-  challenge: prose`Are more jobs lost if the queue is down for longer? With *Paranoid Pirate, the
-    same restart*, find a downtime of more than three seconds with which no job is lost.`,
+  challenge: prose`Are more jobs lost if the queue is down for longer? In the variant *Paranoid
+    Pirate, queue restarts*, find a downtime of more than three seconds with which no job is lost.`,
   goal: {
     variant: 'ghost',
     by: { away: [4000, 4500] },
@@ -104,7 +104,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'simple',
-      title: 'Simple Pirate, the queue restarts',
+      title: 'Simple Pirate, queue restarts',
       ends: 'workers wait forever',
       expect: { ...afterTheRestart, 'waits-for-ever': breaks },
       story: [
@@ -126,7 +126,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'ghost',
-      title: 'Paranoid Pirate, the same restart',
+      title: 'Paranoid Pirate, queue restarts',
       ends: 'a closed socket gets the job',
       expect: { ...afterTheRestart, 'job-given-to-a-ghost': sometimes(55) },
       story: [
@@ -134,8 +134,8 @@ export const lesson: Lesson = {
         {
           when: { violated: 'job-given-to-a-ghost' },
           text: prose`The queue gives B’s job to an old socket, which has been on the list longest.
-            Its worker has closed that socket, or will close it when it wakes up. The job is never
-            read, and B gets no reply for 2.5 s.`,
+            The worker has closed that socket, or will close it on waking up. The job is never read,
+            and B gets no reply for 2.5 s.`,
         },
       ],
       otherwise: prose`B’s job went to a socket that its worker still reads.`,
@@ -150,8 +150,8 @@ export const lesson: Lesson = {
         {
           when: { violated: 'job-given-to-a-ghost' },
           text: prose`With \`ROUTER_MANDATORY\`, the queue gets an error if a socket is gone. This
-            socket still exists, because its worker is asleep. The worker will close it when it
-            wakes up, and the job will be lost.`,
+            socket still exists, because its worker is asleep. On waking up, the worker will close
+            the socket, and the job will be lost.`,
         },
       ],
       otherwise: prose`A worker has executed B’s job. The queue either got an error for the old

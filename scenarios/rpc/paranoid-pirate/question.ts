@@ -49,9 +49,9 @@ const OFTEN: Readonly<Record<string, RateQuestion>> = {
 
 function askNextJob({ parameters }: RunHistory): QuestionPrompt {
   return {
-    text: prose`Two workers are waiting for jobs. After A’s job, the queue will crash, and restart
-      ${String((parameters['away'] ?? 0) / 1000)} s later. B has the next job, and makes at most
-      three attempts. What happens to it?`,
+    text: prose`Two workers are waiting for jobs. After client A’s job, the queue will crash, and
+      restart ${String((parameters['away'] ?? 0) / 1000)} s later. Client B then makes up to three
+      attempts to submit a job. What happens to B’s job?`,
     choices: [
       { text: 'it is executed at once', because: 'Both workers are idle.' },
       {
@@ -98,8 +98,8 @@ function explainOutcome(run: RunHistory, right: number): string {
 }
 
 const MANY_JOBS: QuestionPrompt = {
-  text: prose`A, B and C have four jobs each. A queue distributes them to two workers, one job per
-    worker at a time. What will happen to the jobs?`,
+  text: prose`Clients A, B and C have four jobs each. A queue distributes the jobs to two workers,
+    one job per worker at a time. What will happen to the jobs?`,
   choices: [
     {
       text: 'each is executed once, by an idle worker',
@@ -129,8 +129,8 @@ function explainManyJobs(run: RunHistory): Answer {
 const EXPLANATIONS: Readonly<Record<string, readonly [string, string]>> = {
   'heartbeats-list': [
     'By chance, no worker got a job while its heartbeat was in flight.',
-    prose`It sent a heartbeat before it got its first job. The queue read the heartbeat later, and
-      took it to mean “ready”.`,
+    prose`The worker sent a heartbeat before it got its first job. The queue read the heartbeat
+      later, and took it to mean “ready”.`,
   ],
   'heartbeats-renew': ['A worker is added to the list only when it registers or replies.', ''],
   slow: [

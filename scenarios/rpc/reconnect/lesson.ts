@@ -35,16 +35,17 @@ export const lesson: Lesson = {
   ],
   theme: 'exactly-once',
   question:
-    'C has lost its connection and reconnected. Which request does the next reply belong to?',
+    'A client has lost its connection and reconnected. Which request does the next reply belong to?',
   source: { document: 'Summary of My Explorative Work on the RPC Library', where: 'RPCClient' },
   text: [
     prose`The library’s author writes that one test is missing: does the client get a response after
-      reconnecting? **It does.** A request that C made while the server was down stays queued in C’s
-      socket, and is sent as soon as the socket reconnects.`,
+      reconnecting? **It does.** A request that client C made while the server was down stays queued
+      in C’s socket, and is sent as soon as the socket reconnects.`,
     prose`But by then C has abandoned that request and made another. A *relaxed* \`REQ\` socket
-      allows this, and accepts the next reply that arrives, which is the old one. From then on C may
-      always be one reply behind, and every reply looks fine. With the option \`REQ_CORRELATE\`, the
-      socket prefixes each request with a number, and drops replies that carry a different number.`,
+      allows the second request, and accepts the next reply that arrives, which is the old one. From
+      then on C may always be one reply behind, and every reply looks fine. With the option
+      \`REQ_CORRELATE\`, the socket prefixes each request with a number, and drops replies that
+      carry a different number.`,
     prose`Using a new socket for each attempt has the same effect, because a reply to the old socket
       is dropped. But the old socket must be closed with \`LINGER\` set to 0. By default, ZeroMQ
       still sends the messages that a closed socket had queued, and the server works on abandoned
@@ -52,8 +53,8 @@ export const lesson: Lesson = {
   ],
   advice:
     'Particularly, I think that testing if it can get a response after reconnecting is important.',
-  challenge: prose`How long can the server be down before C falls behind? Find a downtime with which
-    C never does.`,
+  challenge: prose`How long can the server be down before C falls one reply behind? Find a downtime
+    with which C never falls behind.`,
   goal: {
     variant: 'relaxed',
     by: { away: [100, 1500] },

@@ -9,7 +9,7 @@ export const question: Question = {
 
   ask: ({ parameters }) => ({
     text: prose`The server will be down for ${String((parameters['away'] ?? 0) / 1000)} s. Meanwhile
-      C abandons a request and sends the next one. Which reply will it get?`,
+      client C abandons a request and sends the next one. Which reply will C get?`,
     choices: [
       { text: 'the right one', because: 'Each request gets its own reply.' },
       {

@@ -24,7 +24,7 @@ const storm: readonly Beat[] = [
   },
   {
     when: { violated: 'done-too-late' },
-    text: 'The server has executed a request that its client had abandoned. It had no way of knowing.',
+    text: 'The server has executed a request that the client had abandoned. The server had no way of knowing.',
   },
 ];
 
@@ -32,7 +32,7 @@ const ALL_IN_TIME = 'Every client got its reply in time.';
 
 export const lesson: Lesson = {
   id: 'rpc/retry-storm',
-  title: 'All at once',
+  title: 'Many clients at once',
   alsoCalled: [
     'Retry storm',
     'thundering herd',
@@ -41,25 +41,26 @@ export const lesson: Lesson = {
     'retry amplification',
   ],
   theme: 'waiting',
-  question: 'A server can handle four clients at once. How does it cope with two more?',
+  question: 'A server can handle four clients at once. How does it cope with six?',
   source: { document: 'ZeroMQ guide, chapter 4', where: 'Lazy Pirate Pattern' },
   text: [
     prose`A request takes 0.9 s, and the server handles one at a time. Clients wait for 2.5 s,
       retry, and give up after the third attempt. Four simultaneous clients all get a reply. **With
-      six, usually only two do, and the server executes up to fourteen requests.**`,
+      six clients, usually only two get a reply, and the server executes up to fourteen
+      requests.**`,
     prose`Each retry adds work for a server that is already behind, and most of that work is for
       clients that have given up. So the service does not degrade gradually. With one client too
       many, the server spends its time on abandoned requests, although it had enough capacity for
       all clients.`,
     prose`If clients back off, waiting longer each time, the server can catch up. Jitter, a random
-      part of the wait, spreads out clients that started together. It makes almost no difference
-      here, because they all wait in one queue. It helps when simultaneous requests interfere with
-      each other. And if a request carries a deadline, the server can skip requests that would
-      finish too late. That requires synchronised clocks.`,
+      part of the wait, spreads out clients that started together. Jitter makes almost no difference
+      here, because all clients wait in one queue. It helps when simultaneous requests interfere
+      with each other. And if a request carries a deadline, the server can skip requests that would
+      finish too late. Deadlines require synchronised clocks.`,
   ],
   advice: 'An exponential timeout system can easily be added to this, but hasnt yet.',
-  challenge: prose`With *2.5 s each time*, how many clients can the server handle before one of them
-    gives up?`,
+  challenge: prose`In the variant *a fixed 2.5 s timeout*, how many clients can the server handle
+    before one of them gives up?`,
   goal: {
     variant: 'fixed',
     by: { clients: [4, 4] },
@@ -105,7 +106,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'fixed',
-      title: '2.5 s each time',
+      title: 'a fixed 2.5 s timeout',
       ends: 'most give up',
       expect: { ...always, 'client-gives-up': breaks, 'done-too-late': breaks },
       story: storm,

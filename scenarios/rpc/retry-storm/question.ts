@@ -47,8 +47,8 @@ function countClients({ parameters }: RunHistory): number {
 
 const WHY_ALL_SERVED: Readonly<Record<string, string>> = {
   fixed: 'No client had to wait so long that it gave up.',
-  backoff: 'They waited longer each time, so the server caught up.',
-  jitter: 'They waited longer each time, so the server caught up.',
+  backoff: 'The clients waited longer each time, so the server caught up.',
+  jitter: 'The clients waited longer each time, so the server caught up.',
   deadline:
     'Each request carried a deadline, so the server skipped those that would have finished ' +
     'too late.',

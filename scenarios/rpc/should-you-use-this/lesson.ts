@@ -21,36 +21,37 @@ const restarts: Beat = {
 
 export const lesson: Lesson = {
   id: 'rpc/should-you-use-this',
-  title: 'Should you use this?',
+  title: 'Choosing a server design',
   alsoCalled: ['exactly once', 'at least once'],
   theme: 'exactly-once',
-  question: 'Ten clients, one restart, and four ways to build the server. Which one would you use?',
+  question:
+    'Ten clients call a server that restarts once. Which of four server designs would you use?',
   source: {
     document: 'Summary of My Explorative Work on the RPC Library',
     where: 'Take Away: Should you use this?',
   },
   text: [
-    prose`The library’s author ends with this question, and thinks that a small web server built
-      with Flask would do the same job with less development time. Here, ten clients have one job
-      each. A job takes 0.2 s, but one in ten takes 3 s. The server restarts once, and connections
-      break occasionally. All four designs run under the same conditions.`,
-    prose`*REQ and REP* needs the least code, but a client whose request is lost waits forever. The
-      *Lazy Pirate*, a client that retries and gives up after three attempts, never waits forever.
-      But some jobs are executed twice, and a slow job delays all clients. With *a thread for each
-      request*, as in a web server, no client waits for another’s job, and a client gets an error as
-      soon as its connection breaks. Its program then decides what to do. If it retries, a job may
-      be executed twice.`,
-    prose`*Raft with sessions*, a log replicated on three servers, loses no job and executes none
-      twice. But it needs three servers. The author reaches the same conclusion: these jobs need the
-      guarantees of a consensus algorithm.`,
+    prose`The author of the RPC library ends by asking “Should you use this?”, and thinks that a
+      small web server built with Flask would do the same job with less development time. Here, ten
+      clients have one job each. A job takes 0.2 s, but one in ten takes 3 s. The server restarts
+      once, and connections break occasionally. All four designs run under the same conditions.`,
+    prose`The variant *REQ and REP* needs the least code, but a client whose request is lost waits
+      forever. The *Lazy Pirate*, a client that retries and gives up after three attempts, never
+      waits forever. But some jobs are executed twice, and a slow job delays all clients. In the
+      variant *a thread for each request*, as in a web server, no client waits for another’s job,
+      and a client gets an error as soon as its connection breaks. The client’s program then decides
+      what to do. If the program retries, a job may be executed twice.`,
+    prose`The variant *Raft with sessions*, a log replicated on three servers, loses no job and
+      executes none twice. But it needs three servers. The author reaches the same conclusion: these
+      jobs need the guarantees of a consensus algorithm.`,
   ],
   footnote: prose`Raft’s commands take no time here. Raft records a job but does not do the work, so
     its waiting times are not comparable. The author also mentions Rabit, which is an all-reduce
     library and does not serve requests.`,
   advice: prose`In my opinion, I think you could accomplish the same amount of work with flask in
     less time, and it would be more stable.`,
-  challenge: prose`Compare the measurements of all four. For which of your own systems would the
-    first be enough?`,
+  challenge: prose`Compare the measurements of all four variants. For which of your own systems
+    would the variant *REQ and REP* be enough?`,
   goal: null,
   seed: 1,
   parameters: [],
