@@ -18,11 +18,11 @@ const steppedDown = { kind: 'fact', type: 'resigns', node: 'S1' } as const;
 const contactLost: readonly Beat[] = [
   {
     when: partitioned,
-    text: 'A partition isolates S3. Leader S1 and S2 form a majority and continue without it.',
+    text: 'A partition isolates S3. The leader, S1, still has a majority with S2, so they continue without S3.',
   },
   {
     when: removed,
-    text: prose`An operator has removed S3. The others continue without it, and S3 never learns that
+    text: prose`An operator has removed S3. The others continue without S3, which never learns that
       its removal is committed.`,
   },
 ];
@@ -65,7 +65,7 @@ const deposed: readonly Beat[] = [
   {
     when: steppedDown,
     text: prose`S1 sees the higher term and must step down, although the others never stopped
-      following it.`,
+      following S1.`,
   },
   {
     when: { kind: 'fact', type: 'leads', after: steppedDown },
@@ -80,13 +80,13 @@ const preVotes: readonly Beat[] = [
   },
   {
     when: { kind: 'send', type: 'PreVoteReply', peer: 'S3', data: { voteGranted: true } },
-    text: prose`S3 has asked whether it would win. The reply is yes, because its log is as up to
+    text: prose`S3 has asked whether it would win. The reply is yes, because S3’s log is as up to
       date as the voter’s. The voter ignores whether there is a leader.`,
   },
   {
     when: { kind: 'send', type: 'PreVoteReply', peer: 'S3', data: { voteGranted: false } },
     unless: steppedDown,
-    text: 'S3 has asked whether it would win. The reply is no, so it does not start a new term.',
+    text: 'S3 has asked whether it would win. The reply is no, so S3 does not start a new term.',
   },
   {
     when: {
@@ -118,15 +118,15 @@ export const lesson: Lesson = {
     'term inflation',
   ],
   theme: 'consensus',
-  question: 'One server stops hearing from the leader. Does it disrupt the others?',
+  question: 'One Raft server stops hearing from the leader. Does that server disrupt the others?',
   source: raftThesis('Sections 4.2.3 and 9.6'),
   text: [
     prose`While S3 was isolated it heard from no leader, so it started one election after another,
       each in a higher term. A server that sees a higher term adopts it, and a leader steps down. So
       when S3 rejoins, S1 must step down although it was healthy.`,
-    prose`Servers can deny votes while they hear from a leader. That stops a removed server from
-      winning votes. It does not stop a server that rejoins: S3 rejects S1’s heartbeats because S1’s
-      term is lower than its own. S1 must step down, or S3 could never follow it again.`,
+    prose`Servers can deny votes while they hear from a leader. That rule stops a removed server
+      from winning votes. The rule does not stop a server that rejoins: S3 rejects S1’s heartbeats
+      because S1’s term is lower than S3’s. S1 must step down, or S3 could never follow S1 again.`,
     prose`With *PreVote*, a server first asks whether it would win, and keeps its term until it
       knows. If the others only compare logs, they say yes to any server whose log is up to date. If
       they also say no while they hear from a leader, S3 never disrupts them, however it lost
@@ -139,14 +139,14 @@ export const lesson: Lesson = {
     etcd.`,
   advice: prose`We recommend the Pre-Vote extension in deployments that would benefit from
     additional robustness.`,
-  challenge: prose`Servers *deny votes while they have a leader*, yet S1 is deposed. In which other
-    cases does this rule help?`,
+  challenge: prose`In the variant *no votes while there is a leader*, S1 is still deposed when S3
+    rejoins. In which other cases does denying votes help?`,
   goal: {
     variant: 'votes-refused',
     by: { story: [2, 3] },
     keeps: ['healthy-leader-deposed'],
     why: prose`A removed server receives no more heartbeats, so it has none to reject. It can only
-      request votes, and servers that hear from S1 do not even adopt its term.`,
+      request votes, and servers that hear from S1 do not even adopt the removed server’s term.`,
   },
   seed: 27,
   parameters: [

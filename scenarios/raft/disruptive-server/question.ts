@@ -20,7 +20,7 @@ export const question: Question = {
         : prose`S3 does not know that it was removed from the cluster. It hears from no leader and
           starts an election. S1 leads the others. Who will be leader in half a second?`,
       choices: [
-        { text: 'S1, undisturbed', because: 'The others have no reason to replace it.' },
+        { text: 'S1, undisturbed', because: 'The others have no reason to replace S1.' },
         { text: 'S3', because: 'It is the first to request votes.' },
         { text: 'S1 or S2, newly elected', because: 'S3 forces an election.' },
       ],
@@ -73,7 +73,7 @@ const RATE_QUESTIONS: Readonly<Record<string, RateQuestion>> = {
 
 function explainDeposed(run: RunHistory): string {
   return run.variant === 'pre-vote-by-logs'
-    ? prose`S3 sent its PreVote before it heard from S1. Its log was up to date, so the others said
+    ? prose`S3 sent its PreVote before it heard from S1. S3’s log was up to date, so the others said
       yes.`
     : prose`S3 started new terms while it had no leader. When S1 saw the latest term, it had to step
       down.`;

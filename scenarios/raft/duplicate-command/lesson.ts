@@ -32,7 +32,7 @@ const again: readonly Beat[] = [
   },
   {
     when: { violated: 'refused-by-own-lock' },
-    text: 'A gets the reply that the lock is taken. The holder is A itself.',
+    text: 'The reply tells A that the lock is taken. But the holder is A itself.',
   },
 ];
 
@@ -41,7 +41,8 @@ export const lesson: Lesson = {
   title: 'A lock and a lost reply',
   alsoCalled: ['Locked out by your own lock', 'exactly once', 'idempotence', 'duplicate request'],
   theme: 'consensus',
-  question: 'The reply is lost and the client retries. Who holds the lock?',
+  question:
+    'A client requests a lock, the reply is lost, and the client retries. Who holds the lock?',
   source: raftPaper('Section 8'),
   text: [
     prose`Raft keeps one log, and every server applies it in the same order. But Raft does *not*
@@ -55,8 +56,8 @@ export const lesson: Lesson = {
   advice: prose`The solution is for clients to assign unique serial numbers to every command. Then,
     the state machine tracks the latest serial number processed for each client, along with the
     associated response.`,
-  challenge: prose`Make A’s timeout ten times shorter. It sends many more commands twice. Why is it
-    hardly ever rejected more often?`,
+  challenge: prose`Make A’s timeout ten times shorter, so that A sends many more commands twice. Why
+    does the number of rejections hardly rise?`,
   goal: {
     variant: 'no-session',
     by: { patience: [10, 10] },
@@ -76,7 +77,7 @@ export const lesson: Lesson = {
     },
     {
       name: 'lost',
-      title: 'A’s messages are lost one in',
+      title: 'A’s messages: lose one in',
       unit: 'messages',
       least: 3,
       most: 50,

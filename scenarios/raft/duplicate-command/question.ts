@@ -8,8 +8,8 @@ export const question: Question = {
   stop: { kind: 'begin', node: 'A' },
 
   ask: ({ parameters }) => ({
-    text: prose`A has six commands. One in ${String(parameters['lost'])} of its messages is lost, so
-      it retries each command until it gets a reply. How many will be executed?`,
+    text: prose`Client A has six commands. One in ${String(parameters['lost'])} of its messages is
+      lost, so A retries each command until it gets a reply. How many commands will be executed?`,
     choices: [
       { text: 'six', because: 'A stops once it gets a reply.' },
       { text: 'more than six', because: 'Some are executed a second time.' },

@@ -26,7 +26,8 @@ const campaigns: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'stands', data: { term: 1 }, nth: 2 },
     text: prose`A second candidate appears in the same term: its timer fired before the first
-      candidate’s request arrived. It has voted for itself, and a server votes only once per term.`,
+      candidate’s request arrived. The second candidate has voted for itself, and a server votes
+      only once per term.`,
   },
   {
     when: { kind: 'send', type: 'RequestVoteReply', data: { term: 1, voteGranted: false } },
@@ -54,7 +55,8 @@ export const lesson: Lesson = {
   title: 'An election',
   alsoCalled: ['leader election', 'randomized timeouts'],
   theme: 'consensus',
-  question: 'Each server waits and then starts an election. What if they all wait equally long?',
+  question:
+    'Each server waits for a timeout and then starts an election. What if all the timeouts are equal?',
   source: raftPaper('Sections 5.2 and 9.3'),
   text: [
     prose`A server that hears from no leader for a while becomes a candidate: it starts a new
@@ -62,10 +64,10 @@ export const lesson: Lesson = {
       term, and a candidate with a majority becomes leader. Two candidates that start at almost the
       same time may split the vote. Then neither has a majority, and all servers wait again.`,
     prose`Timeouts that *differ* avoid split votes, provided that they differ by more than the
-      message latency. If they are all equal, every vote is split. If they differ by up to 10 ms and
-      messages take up to 20 ms, five runs in six have a split vote, and one in twenty has no leader
-      after 1.5 seconds. If they differ by up to 150 ms, two runs in a hundred have a split vote,
-      and every run elects a leader.`,
+      message latency. If the timeouts are all equal, every vote is split. If they differ by up to
+      10 ms and messages take up to 20 ms, five runs in six have a split vote, and one in twenty has
+      no leader after 1.5 seconds. If the timeouts differ by up to 150 ms, two runs in a hundred
+      have a split vote, and every run elects a leader.`,
     prose`*Long* timeouts keep the leader in place, because its heartbeats must arrive before a
       follower times out. When messages take up to 100 ms, timeouts of 150 to 300 ms depose a
       healthy leader within three seconds in 30 of 40 runs. Timeouts of 600 to 750 ms do so in
@@ -83,7 +85,7 @@ export const lesson: Lesson = {
     by: { travel: [50, 100], spread: [50, 300] },
     keeps: ['split-vote', 'one-leader'],
     why: prose`No vote was split. Timeouts that differ by several times the message latency hardly
-      ever split a vote. With a smaller spread it is down to chance.`,
+      ever split a vote. With a smaller spread, the outcome is down to chance.`,
   },
   seed: 3,
   parameters: [
@@ -113,7 +115,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'nearly-equal',
-      title: '150 to 160 ms',
+      title: 'timeouts of 150 to 160 ms',
       ends: 'split',
       expect: {
         ...safe,
@@ -126,7 +128,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'equal',
-      title: 'all the same',
+      title: 'equal timeouts',
       ends: 'never a leader',
       // The five safety properties are not exercised without a leader.
       expect: { 'split-vote': breaks, 'no-leader': holds, 'elections-are-held': holds },

@@ -32,7 +32,7 @@ export const question: Question = {
     const winner = candidates.find(({ node }) => node === leads?.node) ?? null;
     const whyFirstWon = second
       ? `${second.node} asked ${formatGap(first, second)} later and reached fewer servers first.`
-      : 'No other server timed out before it had a majority.';
+      : 'No other server timed out before the first candidate had a majority.';
     return {
       right: !leads ? 2 : winner === first ? 0 : 1,
       happened: leads

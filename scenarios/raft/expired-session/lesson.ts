@@ -38,7 +38,7 @@ const remembered: Beat = {
 
 const again: Beat = {
   when: { violated: 'applied-twice' },
-  text: prose`A server that has forgotten A treats it as a new client and executes its command a
+  text: prose`A server that has forgotten A treats A as a new client and executes the command a
     second time.`,
 };
 
@@ -50,15 +50,16 @@ export const lesson: Lesson = {
   title: 'A client that was silent',
   alsoCalled: ['session expiry', 'deduplication window', 'idempotency key', 'exactly once'],
   theme: 'consensus',
-  question: 'Servers cannot remember every client forever. When may they forget one?',
+  question:
+    'Servers remember each client’s last command to detect retries. When may they forget a client?',
   source: raftThesis('Section 6.3'),
   text: [
     prose`To avoid executing a command twice, each server remembers the last command of every
       client. Most clients never return, and no server can know which ones will. So sooner or later
-      it has to forget some.`,
-    prose`If each server uses *its own clock*, some forget a client that others remember. When the
-      client retries, some execute the command again and some do not. Their logs are equal, but
-      their states differ. Nothing in Raft ever detects this.`,
+      a server has to forget some clients.`,
+    prose`If each server uses *its own clock*, some servers forget a client that others remember.
+      When the client retries, some servers execute the command again and some do not. Their logs
+      are equal, but their states differ. Nothing in Raft ever detects the difference.`,
     prose`So the time must come from the *log*. The leader timestamps every entry, and all servers
       expire the same sessions at the same entry. That keeps their states equal. But if they treat a
       forgotten client as a new one, they all execute its command a second time.`,
@@ -69,8 +70,8 @@ export const lesson: Lesson = {
   ],
   advice: prose`Session expiry must be deterministic, just as normal state machine operations must
     be.`,
-  challenge: prose`Stay with *a new session* and make sessions last longer, until A’s command is
-    executed only once. How could a server know that this is long enough?`,
+  challenge: prose`In the variant *log time, then a new session*, make sessions last longer, until
+    A’s command is executed only once. How could a server know that a session lasts long enough?`,
   goal: {
     variant: 'a-new-session',
     by: { timeout: [1000, 3000] },
@@ -91,7 +92,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'own-clocks',
-      title: 'by each server’s clock',
+      title: 'each server’s own clock',
       ends: 'one log, two states',
       expect: {
         ...safe,
@@ -113,7 +114,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'a-new-session',
-      title: 'a new session',
+      title: 'log time, then a new session',
       ends: 'executed twice',
       expect: {
         ...safe,
@@ -126,7 +127,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'by-the-log',
-      title: 'by the log, and rejected',
+      title: 'log time, then rejection',
       ends: 'rejected as expired',
       expect: {
         ...safe,

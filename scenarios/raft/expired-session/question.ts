@@ -46,7 +46,7 @@ export const question: Question = {
       because: isForgotten
         ? explainExpiry(right)
         : prose`A’s session was still alive: while A was isolated, no other command arrived late
-          enough to expire it.`,
+          enough to expire the session.`,
       decides: findRetryOutcome(run),
       label: isForgotten ? 'A has been forgotten' : 'A is remembered',
       shows: run.last({ kind: 'fact', type: 'became' }),
@@ -62,11 +62,11 @@ export const question: Question = {
           counts: [1, 2],
           yes: 'executed it twice',
           no: 'executed it once',
-          by: { title: 'Time from A’s command to B’s last one before the retry', unit: 'ms' },
+          by: { title: 'Time from A’s command to B’s last command before A retries', unit: 'ms' },
         },
   next: {
     ask: 'Which guarantee is violated?',
-    answer: 'Raft’s: servers that apply the same log reach the same state.',
+    answer: 'Raft’s guarantee that servers that apply the same log reach the same state.',
   },
 };
 
@@ -76,7 +76,7 @@ function explainExpiry(right: number): string {
       again. S3 had restarted, so by its clock A was active a moment ago.`;
   }
   return right === 1
-    ? 'All servers had forgotten A at the same entry, and all treated it as a new client.'
+    ? 'All servers had forgotten A at the same entry, and all treated A as a new client.'
     : 'All servers had forgotten A and rejected its command. A learns that its session has ' +
         'expired.';
 }

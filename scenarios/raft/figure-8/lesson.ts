@@ -15,8 +15,8 @@ const leaders: readonly Beat[] = [
   },
   {
     when: { kind: 'fact', type: 'leads', nth: 2 },
-    text: prose`(b) A second leader is elected in a later term. If it lacks the previous term’s
-      entry, it puts its own at the same index. It will crash too.`,
+    text: prose`(b) A second leader is elected in a later term. If this leader lacks the previous
+      term’s entry, it puts its own entry at the same index. This leader will crash too.`,
   },
   {
     when: { kind: 'fact', type: 'leads', nth: 3 },
@@ -38,34 +38,34 @@ const settled: Beat = {
     entry and all earlier ones: a server without the entry can no longer win an election.`,
 };
 
-const NOTHING_REPLACED = prose`No committed entry was overwritten this time. It happens in about
-  three runs in a hundred.`;
+const NOTHING_REPLACED = prose`No committed entry was overwritten this time. An overwrite happens in
+  about three runs in a hundred.`;
 
 export const lesson: Lesson = {
   id: 'raft/figure-8',
   title: 'Figure 8',
   alsoCalled: ['overwritten log entry', 'commit rule'],
   theme: 'consensus',
-  question: 'An entry is on three of five servers. Can it still be lost?',
+  question: 'A log entry is stored on three of five servers. Can the entry still be lost?',
   source: raftPaper('Figure 8 and section 5.4.2'),
   text: [
     prose`An entry of the leader’s *own* term is safe once it is on a majority. An entry of an older
-      term is not. It can be on three of five servers, and a server without it can still win if its
-      last entry has a higher term than theirs. That leader then overwrites the index with its own
-      entry on all servers.`,
-    prose`So a leader counts replicas only for entries of its own term. Older entries are committed
-      along with these, because they come earlier in the log.`,
+      term is not. Such an entry can be on three of five servers, and a server that lacks it can
+      still win an election. The winner only needs a last entry with a higher term than the voters’
+      last entries. That leader then overwrites the index with its own entry on all servers.`,
+    prose`So a leader counts replicas only for entries of its own term. Committing such an entry
+      also commits the older entries, because they come earlier in the log.`,
     prose`Crashing servers at random did not trigger this bug in a thousand runs. So the faults here
       are targeted: each new leader reaches only a few of the others and crashes 120 ms later.`,
     prose`A leader that starts its term with a no-op *hides* the bug. Any message that carries an
-      old entry also carries the no-op after it, so the old entry is never on a majority alone.
-      Nothing breaks, but the rule is still wrong. It would fail as soon as messages had a size
-      limit.`,
+      old entry also carries the no-op after it, so the old entry never reaches a majority without
+      the no-op. Nothing breaks, but the rule is still wrong. The rule would fail as soon as
+      messages had a size limit.`,
   ],
   advice: prose`Raft never commits log entries from previous terms by counting replicas. Only log
     entries from the leader’s current term are committed by counting replicas.`,
-  challenge: prose`Find a run in which an entry is overwritten, and drop one message so that it
-    survives.`,
+  challenge: prose`Find a run in which an entry is overwritten, and drop one message so that the
+    entry survives.`,
   goal: {
     variant: 'counts-old-terms',
     by: 'hand',
@@ -79,7 +79,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'counts-old-terms',
-      title: 'counts old terms',
+      title: 'commits old-term entries',
       ends: 'overwritten',
       expect: {
         ...safe,
@@ -93,14 +93,14 @@ export const lesson: Lesson = {
     },
     {
       id: 'counts-its-own-term',
-      title: 'counts its own term',
+      title: 'commits own-term entries',
       ends: 'safe',
       expect: { ...safe, 'committed-entry-overwritten': holds, 'a-command-commits': holds },
       story: [...leaders, settled],
     },
     {
       id: 'counts-old-terms-behind-a-no-op',
-      title: 'counts old terms, with a no-op',
+      title: 'old-term entries, with a no-op',
       ends: 'hidden',
       expect: { ...safe, 'committed-entry-overwritten': holds, 'a-command-commits': holds },
       story: leaders,

@@ -55,8 +55,8 @@ export const question: Question = {
       : spread && findNextLeaderWith(spread, run);
     const name = winner?.node ?? '';
     const instead = logs.get(name)?.get(index)?.value ?? '';
-    const won = prose`${name} did not have it but was elected anyway, because its last entry had a
-      higher term.`;
+    const won = prose`${name} did not have the entry but was elected anyway, because its last entry
+      had a higher term.`;
     return {
       right: survives ? 0 : appliedCount === 0 ? 1 : 2,
       happened: survives
@@ -76,7 +76,9 @@ export const question: Question = {
 
   next: {
     ask: 'Which guarantee is violated?',
-    answer: 'Raft’s: once a server has applied an entry, no server ever replaces it.',
+    answer:
+      'Raft’s guarantee that once a server has applied an entry, no server ever replaces that ' +
+      'entry.',
   },
 };
 
@@ -84,12 +86,16 @@ const NONE: Entry = { index: 0, term: 0, value: '' };
 
 function explainSurvival(variant: string, isOld: boolean): string {
   if (variant === 'counts-old-terms-behind-a-no-op') {
-    return 'A newer entry was replicated with it. A server that has neither entry cannot win.';
+    return (
+      'A newer entry was replicated along with this one. A server that has neither entry cannot ' +
+      'win.'
+    );
   }
   return isOld
-    ? 'Every later leader happened to have it. As an entry of an older term, it could still ' +
-        'have been replaced.'
-    : 'It was from the leader’s own term. A server without it cannot win against these three.';
+    ? 'Every later leader happened to have the entry. As an entry of an older term, it could ' +
+        'still have been replaced.'
+    : 'The entry was from the leader’s own term. A server without the entry cannot win against ' +
+        'these three.';
 }
 
 /**

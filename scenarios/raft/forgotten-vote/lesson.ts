@@ -31,13 +31,14 @@ export const lesson: Lesson = {
   title: 'A voter restarts',
   alsoCalled: ['A forgotten vote', 'double vote', 'persistent state', 'amnesia'],
   theme: 'consensus',
-  question: 'A server votes, crashes and restarts. May it vote again?',
+  question:
+    'A server votes in an election, crashes and restarts. May it vote again in the same term?',
   source: raftPaper('Figure 2: persistent state'),
   text: [
-    prose`A term has at most one leader because no server votes twice in it. A vote held only in
-      memory is lost when the server crashes, but the candidate still counts it. The server
-      restarts, another candidate asks, and it votes again. Now one term has two majorities and two
-      leaders.`,
+    prose`A term has at most one leader because no server votes twice in one term. A vote held only
+      in memory is lost when the voter crashes, but the candidate still counts that vote. The voter
+      restarts, another candidate asks, and the voter votes again. Now one term has two majorities
+      and two leaders.`,
     prose`So the vote must be on disk *before* it is sent. A store that acknowledges a write before
       it is durable has the same bug.`,
     prose`Random crashes would hardly ever trigger this: a voter must crash in the few milliseconds
@@ -51,8 +52,8 @@ export const lesson: Lesson = {
     variant: 'in-memory',
     by: { down: [3, 100] },
     keeps: ['two-leaders-in-a-term'],
-    why: prose`By the time the voter restarted, that term’s election was over, so it could not vote
-      in it again.`,
+    why: prose`By the time the voter restarted, that term’s election was over, so the voter could
+      not vote a second time.`,
   },
   seed: 1,
   parameters: [

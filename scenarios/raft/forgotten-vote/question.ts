@@ -11,7 +11,7 @@ export const question: Question = {
     const request = run.last({ kind: 'deliver', type: 'RequestVote' });
     const down = String(run.parameters['down'] ?? 0);
     return {
-      text: prose`${request?.node ?? ''} is about to vote for ${request?.peer ?? ''}. It then
+      text: prose`${request?.node ?? ''} is about to vote for ${request?.peer ?? ''}. The voter then
         crashes and restarts after ${down} ms. How many servers will be elected in this term?`,
       choices: [
         { text: 'one', because: 'Each server has only one vote.' },
@@ -45,7 +45,7 @@ export const question: Question = {
               'restart.'
             : secondVote
               ? `${secondVote.node} voted twice, but that was not enough for a second majority.`
-              : 'No other server asked the voter while it could still have voted again.',
+              : 'No other candidate asked for a vote while the voter could still have voted again.',
       decides: leaders.length > 1 ? (secondVote ?? null) : vote,
       label:
         leaders.length > 1 ? `${secondVote?.node ?? ''} votes again` : `${vote?.node ?? ''} votes`,
@@ -61,6 +61,6 @@ export const question: Question = {
   },
   next: {
     ask: 'Which guarantee is violated?',
-    answer: 'Raft’s: at most one leader per term.',
+    answer: 'Raft’s guarantee of at most one leader per term.',
   },
 };

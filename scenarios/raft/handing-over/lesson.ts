@@ -25,13 +25,13 @@ export const lesson: Lesson = {
     'maintenance',
   ],
   theme: 'consensus',
-  question: 'Leader S1 needs an update. How long do its clients wait?',
+  question: 'The leader must restart for a software upgrade. How long do its clients wait?',
   source: raftThesis('Section 3.10'),
   text: [
-    prose`Raft continues without S1, but not immediately. The others cannot know that S1 is
-      restarting. They wait for an election timeout, as if it had crashed, and only then elect a new
-      leader. Until then no command is executed, and servers that still consider S1 the leader
-      redirect A to it.`,
+    prose`Raft continues without the leader, S1, but not immediately. The others cannot know that S1
+      is restarting. They wait for an election timeout, as if S1 had crashed, and only then elect a
+      new leader. Until then no command is executed, and servers that still consider S1 the leader
+      redirect client A to S1.`,
     prose`An operator who knows that S1 will restart can *transfer leadership* first. S1 stops
       accepting commands, brings S2’s log up to date and then asks S2 to start an election
       immediately. To the other servers it looks as if S2 had a very short timeout. So the election
@@ -41,8 +41,8 @@ export const lesson: Lesson = {
   ],
   advice: prose`This brief unavailability can be avoided by having the leader transfer its
     leadership to another server before it steps down.`,
-  challenge: prose`Just restart S1, but very quickly: in 20 ms. Why does A wait so much longer than
-    that?`,
+  challenge: prose`In the variant *just restart*, let S1 restart very quickly: in 20 ms. Why does A
+    wait so much longer than 20 ms?`,
   goal: {
     variant: 'restart',
     by: { down: [20, 50] },

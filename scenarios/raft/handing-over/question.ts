@@ -11,8 +11,8 @@ export const question: Question = {
   stop: findUpdateStart,
 
   ask: ({ parameters }) => ({
-    text: prose`Leader S1 has to restart for an update, which takes ${String(parameters['down'])}
-      ms. For how long will no command be executed?`,
+    text: prose`Leader S1 has to restart for a software upgrade, which takes
+      ${String(parameters['down'])} ms. For how long will no command be executed?`,
     choices: [
       { text: 'hardly at all', because: 'Another server takes over.' },
       { text: 'until the others time out', because: 'Only then do they elect a leader.' },

@@ -16,7 +16,7 @@ import { safe } from '../safe.ts';
 const silence: readonly Beat[] = [
   {
     when: { kind: 'step', node: 'W1', enters: 'working' },
-    text: 'W1 has claimed the job. It has ten steps.',
+    text: 'W1 has claimed the job, which has ten steps.',
   },
   {
     when: { kind: 'pause', node: 'W1' },
@@ -24,8 +24,8 @@ const silence: readonly Beat[] = [
   },
   {
     when: { kind: 'fact', node: 'Master', type: 'noticed', data: { about: 'W1' } },
-    text: prose`The Master has not heard from W1 for 150 ms and suspects that it has crashed. It
-      records this in the log, which reopens the job.`,
+    text: prose`The Master has not heard from W1 for 150 ms and suspects that W1 has crashed. The
+      Master records its suspicion in the log, which reopens the job.`,
   },
 ];
 
@@ -62,16 +62,16 @@ export const lesson: Lesson = {
     'Jobs through the log',
   ],
   theme: 'exactly-once',
-  question: prose`A worker goes silent in the middle of its job, and another takes over. What is
-    done twice?`,
+  question: prose`A worker goes silent in the middle of a job, and another worker takes over. Which
+    steps are done twice?`,
   source: { document: DOCUMENT, where: 'RPC Protocol' },
   text: [
-    prose`W1 has done some of a job’s ten steps when it goes silent, and the job passes to W2. If
-      only W1 knows its progress, W2 must start at step 1. But workers can also report their
-      progress to a log that several servers replicate with Raft. Then W2 continues after the last
-      reported step.`,
-    prose`However, W1 has not crashed. When it resumes, it continues a job that it no longer owns.
-      So each time the job is assigned, the log gives it a higher *assignment* number, also called a
+    prose`Worker W1 has done some of a job’s ten steps when it goes silent, and the job passes to
+      W2. If only W1 knows the job’s progress, W2 must start at step 1. But workers can also report
+      their progress to a log that several servers replicate with Raft. Then W2 continues after the
+      last reported step.`,
+    prose`However, W1 has not crashed. When W1 resumes, it continues a job that it no longer owns.
+      So each time the job is assigned, the log issues a higher *assignment* number, also called a
       *fencing token*. A report with a stale token is rejected, and W1 then stops. Without the
       token, the job gets two results.`,
     prose`Even so, some steps are done twice. **A silent worker is indistinguishable from a crashed
@@ -136,7 +136,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'with-the-worker',
-      title: 'progress with the worker',
+      title: 'progress kept by the worker',
       ends: 'the whole job is done twice',
       expect: {
         ...safe,
@@ -148,7 +148,7 @@ export const lesson: Lesson = {
         ...silence,
         {
           when: taken,
-          text: 'W2 gets the job. Only W1 knows its progress, so W2 starts at step 1.',
+          text: 'W2 gets the job. Only W1 knows how far the job got, so W2 starts at step 1.',
         },
         resumed,
         twice,

@@ -13,7 +13,7 @@ export const question: Question = {
     const done = parseStep(run.last({ ...STEP, node: 'W1' }));
     return {
       text: prose`W1 has done *${String(done)}* of the job’s ten steps and has gone silent. W2 is
-        about to take over. At which step will it start?`,
+        about to take over. At which step will W2 start?`,
       choices: [
         { text: `step ${done + 1}`, because: `The first ${done} are done.` },
         { text: 'step 1', because: 'Only W1 knows its progress.' },

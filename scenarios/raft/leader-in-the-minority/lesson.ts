@@ -32,13 +32,13 @@ const before: readonly Beat[] = [
   {
     when: { kind: 'begin', node: 'A', after: partitioned },
     unless: healed,
-    text: 'A writes 2. It sends the request to S1, the last leader it knows.',
+    text: 'A writes 2. It sends the request to S1, the last leader that it knows of.',
   },
   {
     when: accepted,
     unless: healed,
-    text: prose`S1 appends the command to its log and replicates it. Only S2 can receive it, and two
-      of five servers are not a majority.`,
+    text: prose`S1 appends the command to its log and replicates it. Only S2 can receive the
+      command, and two of five servers are not a majority.`,
   },
   {
     when: { kind: 'fact', type: 'leads', after: partitioned },
@@ -48,7 +48,7 @@ const before: readonly Beat[] = [
   },
   {
     when: { kind: 'end', node: 'B', why: 'ok' },
-    text: 'B gets an ack: its 3 is on a majority of the servers, so it is committed.',
+    text: 'B gets an ack: its write of 3 is on a majority of the servers, so the write is committed.',
   },
 ];
 
@@ -57,11 +57,11 @@ const after: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'truncated', node: 'S1', after: { ...healed, after: accepted } },
     text: prose`S1 hears from a leader with a higher term and deletes the entries that conflict with
-      that leader’s log. A’s 2 is gone.`,
+      that leader’s log. A’s write of 2 is gone.`,
   },
   {
     when: { kind: 'end', node: 'A', why: 'ok', after: healed },
-    text: 'A gets an ack after all: now that the partition has healed, its 2 is on a majority.',
+    text: 'A gets an ack after all: now that the partition has healed, A’s write of 2 is on a majority.',
   },
   {
     when: { kind: 'end', node: 'A', why: 'info' },
@@ -76,7 +76,7 @@ const stepsDown: Beat = {
   when: { kind: 'fact', type: 'noticed', node: 'A', after: partitioned },
   unless: healed,
   text: prose`S1 has not heard from a majority for an election timeout. It steps down and asks A to
-    try another server. It cannot say whether 2 will be written.`,
+    try another server. S1 cannot say whether 2 will be written.`,
 };
 
 const always = {
@@ -92,7 +92,8 @@ export const lesson: Lesson = {
   title: 'A leader in the minority',
   alsoCalled: ['split brain', 'network partition', 'stale leader'],
   theme: 'consensus',
-  question: 'The leader is partitioned with only one follower. What response does its client get?',
+  question:
+    'The leader and one follower are cut off from the other three servers. What response does the leader’s client get?',
   source: raftThesis('Section 6.2'),
   text: [
     prose`S1 remains leader: for all it knows, its followers are merely slow. It accepts A’s command
@@ -102,7 +103,8 @@ export const lesson: Lesson = {
       which does not mean that the write failed: if the partition heals before the others elect a
       leader, the same write is committed.`,
     prose`A leader that no longer hears from a majority can step down and ask its clients to try
-      another server. It does not report that the command failed, because it cannot know that.`,
+      another server. The leader does not report that the command failed, because the command may
+      still be committed.`,
     prose`Stepping down has a cost. S1 now starts one election after another, each in a higher term,
       and cannot win. When the partition heals, the others see that higher term, and their healthy
       leader must step down. There is no leader for about 200 ms.`,
@@ -129,7 +131,7 @@ export const lesson: Lesson = {
   picture: {
     messages: ['ClientRequest', 'ClientReply', 'AppendEntries'],
     holds: [
-      { name: 'last entry', part: 'raft', path: ['log', '-1', 'command', 'command', 'value'] },
+      { name: 'last value', part: 'raft', path: ['log', '-1', 'command', 'command', 'value'] },
     ],
   },
   claims: [
@@ -151,14 +153,14 @@ export const lesson: Lesson = {
         ...after,
         {
           when: { kind: 'fact', type: 'noticed', node: 'A', after: healed },
-          text: prose`Only now is A asked to try another server. This client never retries, so it
-            keeps waiting.`,
+          text: prose`Only now is A asked to try another server. But A never retries, so it keeps
+            waiting.`,
         },
       ],
     },
     {
       id: 'steps-down',
-      title: 'it steps down',
+      title: 'the leader steps down',
       ends: 'redirected',
       expect: { ...always, 'its-client-is-told-nothing': holds },
       story: [

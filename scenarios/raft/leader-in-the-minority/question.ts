@@ -6,13 +6,13 @@ export const question: Question = {
   stop: { kind: 'begin', node: 'A', nth: 2 },
 
   ask: () => ({
-    text: prose`Leader S1 is partitioned from three of the five servers. A asks S1 to write *2*.
+    text: prose`Leader S1 is cut off from three of the five servers. Client A asks S1 to write *2*.
       What response will A get during the partition?`,
     choices: [
       { text: 'ok', because: 'S1 is the leader.' },
       { text: 'failed', because: 'S1 has no majority.' },
       { text: 'no reply', because: 'S1 waits for the others.' },
-      { text: 'try another server', because: 'S1 notices that it is partitioned.' },
+      { text: 'try another server', because: 'S1 notices that it is cut off.' },
     ],
   }),
 
@@ -35,7 +35,7 @@ export const question: Question = {
       happened: ['Ok.', 'Failed.', 'No reply.', 'Try another server.'][right]!,
       because: redirect
         ? prose`S1 had not heard from a majority for too long and stepped down. It does not report
-          “failed”, because it cannot know that.`
+          “failed”, because the write may still be committed.`
         : prose`For all S1 knows, the others are merely slow, so it waits for them. A missing reply
           does not mean that the write failed.`,
       decides:

@@ -14,19 +14,19 @@ const healed = { kind: 'heal', nth: 2 } as const;
 
 const firstChange: Beat = {
   when: { kind: 'deliver', node: 'S1', type: 'RemoveServer' },
-  text: prose`S1 appends the new configuration to its log: S1, S3 and S4. It takes effect
-    immediately, although no other server has it yet.`,
+  text: prose`S1 appends the new configuration to its log: S1, S3 and S4. The configuration takes
+    effect immediately, although no other server has it yet.`,
 };
 
 const jointChange: Beat = {
   ...firstChange,
   text: prose`S1 appends a joint configuration that contains both the old and the new one. From now
-    on it needs three of the old four servers *and* two of S1, S3 and S4.`,
+    on S1 needs three of the old four servers *and* two of S1, S3 and S4.`,
 };
 
 const isolation: readonly Beat[] = [
   { when: { kind: 'partition' }, text: 'A partition isolates S1 from the other three servers.' },
-  { when: { kind: 'begin', node: 'O' }, text: 'O asks leader S1 to remove S2.' },
+  { when: { kind: 'begin', node: 'O' }, text: 'Operator O asks leader S1 to remove S2.' },
 ];
 
 const elected: readonly Beat[] = [
@@ -39,7 +39,7 @@ const elected: readonly Beat[] = [
     when: secondPartition,
     text: 'The partition shifts. Now S1 and S4 are on one side, and S2 and S3 on the other.',
   },
-  { when: { kind: 'begin', node: 'P' }, text: 'P asks leader S2 to remove S1.' },
+  { when: { kind: 'begin', node: 'P' }, text: 'Operator P asks leader S2 to remove S1.' },
 ];
 
 /** @param text how S2 handles the request */
@@ -79,19 +79,19 @@ export const lesson: Lesson = {
     'disjoint majorities',
   ],
   theme: 'consensus',
-  question: 'Two leaders each remove one of four servers. What can go wrong?',
+  question: 'Two leaders each remove a different server from a cluster of four. What can go wrong?',
   source: raftThesis('Sections 4.1 and 4.3'),
   text: [
     prose`Raft is safe because any two majorities share a server. That still holds when *one* server
-      is removed: two of the remaining three and three of the old four always overlap. But S1 and S4
-      are a majority of S1, S3 and S4, while S2 and S3 are a majority of S2, S3 and S4. These
-      majorities are disjoint.`,
+      is removed: two of the remaining three and three of the old four always overlap. But suppose
+      that S1 removes S2 while S2 removes S1. S1 and S4 are a majority of the first new cluster (S1,
+      S3, S4). S2 and S3 are a majority of the second (S2, S3, S4). These majorities are disjoint.`,
     prose`So only one change may be in progress at a time. In the published algorithm, a leader
-      checks this by looking at *its own* log. But the other change is in a log that it cannot
-      see.`,
+      checks for a pending change by looking at *its own* log. But the other change is in a log that
+      this leader cannot see.`,
     prose`The fix is one more condition: a leader makes no change until an entry of its own term is
-      committed. That entry is on three of the four servers, so no server without it can win an
-      election, whatever change its log contains.`,
+      committed. That entry is on three of the four servers, so a server that lacks the entry cannot
+      win an election, whatever change is in that server’s log.`,
     prose`With *joint consensus*, a change needs a majority of both the old and the new servers.
       Here each side has two of the old four, so neither can commit anything until the partition
       heals.`,
@@ -106,8 +106,8 @@ export const lesson: Lesson = {
     variant: 'as-published',
     by: { wall: [11, 20] },
     keeps: ['committed-on-both-sides', 'committed-entry-overwritten'],
-    why: prose`By then S4 had the first entry of S2’s term. S1 lacked it, so S4 did not vote for
-      S1.`,
+    why: prose`By then S4 had the first entry of S2’s term. S1 lacked that entry, so S4 did not vote
+      for S1.`,
   },
   seed: 1,
   parameters: [
@@ -151,7 +151,7 @@ export const lesson: Lesson = {
         firstChange,
         ...elected,
         secondChange(prose`S2 finds no pending change in its log and appends its own configuration:
-          S2, S3 and S4. With S3 it has two of three, enough to commit it.`),
+          S2, S3 and S4. S2 and S3 are two of these three, enough to commit the change.`),
         reelected,
         {
           when: { violated: 'committed-on-both-sides' },
@@ -165,7 +165,7 @@ export const lesson: Lesson = {
             that S2 and S3 committed are gone.`,
         },
       ],
-      otherwise: prose`S4 heard from S2 before the partition shifted. So it did not vote for S1, and
+      otherwise: prose`S4 heard from S2 before the partition shifted. So S4 did not vote for S1, and
         only S2 and S3 could commit.`,
     },
     {
@@ -193,8 +193,8 @@ export const lesson: Lesson = {
         ...isolation,
         jointChange,
         ...elected,
-        secondChange(prose`S2 also appends a joint configuration. It needs three of the old four
-          servers and two of S2, S3 and S4.`),
+        secondChange(prose`S2 also appends a joint configuration. From now on S2 needs three of the
+          old four servers and two of S2, S3 and S4.`),
         heals,
         recovers,
       ],

@@ -15,8 +15,8 @@ export const question: Question = {
   stop: { kind: 'deliver', node: 'S2', type: 'RemoveServer' },
 
   ask: () => ({
-    text: prose`Of four servers, S1 is removing S2, and S2 is asked to remove S1. A partition leaves
-      S1 with S4, and S2 with S3: who can still commit writes?`,
+    text: prose`In a cluster of four, S1 is removing S2, and S2 is asked to remove S1. A partition
+      separates S1 and S4 from S2 and S3. Which side can still commit writes?`,
     choices: [
       { text: 'neither side', because: 'Two of four are not a majority.' },
       { text: 'both sides', because: 'Each excludes one server.' },
@@ -60,7 +60,7 @@ export const question: Question = {
           no: 'had at most one',
         },
   next: {
-    ask: 'Could it also happen with five servers?',
+    ask: 'Could both sides also commit in a cluster of five?',
     answer: prose`No. Removing one server leaves four, and a majority of four is three. Two groups
       of three among five servers always overlap.`,
   },

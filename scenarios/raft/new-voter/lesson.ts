@@ -10,7 +10,7 @@ import { raftThesis, safe } from '../safe.ts';
 
 const added: Beat = {
   when: { kind: 'begin', node: 'O' },
-  text: 'O adds S4 to the three servers. S4 has an empty disk and a slow connection.',
+  text: 'Operator O adds S4 to the three servers. S4 has an empty disk and a slow connection.',
 };
 
 /** @param text what S1 does first */
@@ -37,18 +37,19 @@ export const lesson: Lesson = {
   title: 'A fourth server',
   alsoCalled: ['learner', 'non-voting member', 'add a server', 'availability gap', 'catch up'],
   theme: 'consensus',
-  question: 'A cluster gains a server. Can it tolerate a failure right away?',
+  question:
+    'A fourth server joins a cluster of three. Can the cluster tolerate a failure right away?',
   source: raftThesis('Section 4.2.1'),
   text: [
-    prose`With three servers a majority is two, so one may crash. With four it is three, so again
-      one may crash. But a newly added server does not have the log, and cannot accept a new entry
-      until it has all the earlier ones. Until then, the cluster is really three servers that must
-      *all* be up.`,
+    prose`With three servers a majority is two, so one server may crash. With four servers a
+      majority is three, so again one may crash. But a newly added server does not have the log, and
+      cannot accept a new entry until it has all the earlier ones. Until then, the cluster is really
+      three servers that must *all* be up.`,
     prose`So a new server starts as a *learner*: it receives the log but does not count towards any
-      majority. It becomes a voter only once it has caught up.`,
-    prose`In Raft the leader does this in rounds. A round ends when the new server has every entry
-      that was in the log at the start of the round. Each round is shorter than the last, and after
-      ten there is hardly anything left to send.`,
+      majority. The learner becomes a voter only once it has caught up.`,
+    prose`In Raft the leader sends the log to the learner in rounds. A round ends when the new
+      server has every entry that was in the log at the start of the round. Each round is shorter
+      than the last, and after ten there is hardly anything left to send.`,
   ],
   advice: prose`Raft introduces an additional phase before the configuration change, in which a new
     server joins the cluster as a non-voting member.`,
@@ -58,7 +59,8 @@ export const lesson: Lesson = {
     variant: 'a-voter-at-once',
     by: { dies: [400, 1000] },
     keeps: ['nothing-commits-meanwhile'],
-    why: prose`S4 had the log before S3 crashed. With S1 and S2 that makes three of four.`,
+    why: prose`S4 had the log before S3 crashed. S1, S2 and S4 are three of four servers, which is a
+      majority.`,
   },
   seed: 1,
   parameters: [

@@ -13,8 +13,8 @@ export const question: Question = {
   stop: (run) => run.events[(run.first(CRASH)?.index ?? Infinity) + 1] ?? null,
 
   ask: () => ({
-    text: prose`A fourth server, S4, has joined with an empty log. A sends a write and S3 crashes:
-      when is the write acknowledged?`,
+    text: prose`A fourth server, S4, has joined with an empty log. Client A sends a write, and S3
+      crashes. When is the write acknowledged?`,
     choices: [
       { text: 'as fast as ever', because: 'Two of the original three remain.' },
       { text: 'when S4 has caught up', because: 'S4 is needed for a majority.' },
@@ -39,15 +39,15 @@ export const question: Question = {
         : prose`S4 receives the log as a learner and does not vote yet. S1 and S2 are two of
           three.`,
       decides: copied ?? null,
-      label: 'S4 has it too',
+      label: 'S4 has the write too',
       shows: ack,
     };
   },
 
   next: {
     ask: 'Would it be better to add S4 before another server fails?',
-    answer: prose`Yes. Until a new server has the log, it can only make things worse, because it
-      increases the size of a majority.`,
+    answer: prose`Yes. Until a new server has the log, adding it can only make things worse, because
+      a majority becomes larger.`,
   },
 };
 

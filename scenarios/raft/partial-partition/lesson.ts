@@ -37,17 +37,18 @@ export const lesson: Lesson = {
     'CheckQuorum',
   ],
   theme: 'consensus',
-  question: 'Not every server can reach every other. Can they still agree on a leader?',
+  question: 'Some links between the servers are broken. Can the servers still agree on a leader?',
   source: raftThesis('Sections 4.2.3 and 6.2'),
   text: [
     prose`The remaining links connect the four servers in a chain. S2 and S3 each reach two others,
       so both have a majority. S1 and S4 reach only one. Any of them may be leader when the links
       break.`,
-    prose`Whichever server leads, some server cannot hear it. That server starts a new term, its
-      neighbour adopts the term, and the leader must step down. The next leader fares no better.
-      **Nothing has crashed, yet there are about two elections a second, forever.**`,
+    prose`Whichever server leads, some other server cannot hear the leader. That other server starts
+      a new term, its neighbour adopts the term, and the leader must step down. The next leader
+      fares no better. **Nothing has crashed, yet there are about two elections a second,
+      forever.**`,
     prose`If servers deny votes while they hear from a leader, S2 or S3 can stay leader. But so can
-      S1, which reaches only S2 and cannot commit anything. S2 hears from S1, so it votes for no
+      S1, which reaches only S2 and cannot commit anything. S2 hears from S1, so S2 votes for no
       other server, and no candidate gets a majority without S2.`,
     prose`So a leader must also step down when no majority replies to it. Both rules depend on
       timeouts, and neither is enough alone.`,
@@ -58,8 +59,8 @@ export const lesson: Lesson = {
   advice: prose`A leader in Raft steps down if an election timeout elapses without a successful
     round of heartbeats to a majority of its cluster; this allows clients to retry their requests
     with another server.`,
-  challenge: prose`Servers *deny votes while they have a leader*. Which links must remain so that no
-    leader is ever stuck?`,
+  challenge: prose`In the variant *no votes while there is a leader*, which links must remain so
+    that no leader is ever stuck?`,
   goal: {
     variant: 'votes-refused',
     by: { left: [1, 1] },
@@ -111,8 +112,8 @@ export const lesson: Lesson = {
         linksBreak,
         {
           when: steppedDown,
-          text: prose`The leader steps down. A server that cannot hear it has started a higher term,
-            and that term has spread to the leader.`,
+          text: prose`The leader steps down. A server that cannot hear the leader has started a
+            higher term, and that term has spread to the leader.`,
         },
         {
           when: { kind: 'fact', type: 'leads', after: steppedDown },
@@ -147,15 +148,15 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'leads-for-ever-without-a-majority' },
-          text: prose`The leader accepts this command but can never commit it. It reaches only one
-            other server, yet remains leader.`,
+          text: prose`The leader accepts this command but can never commit it. The leader reaches
+            only one other server, yet does not step down.`,
         },
       ],
       otherwise: 'This time the leader reached two other servers, which gave it a majority.',
     },
     {
       id: 'steps-down',
-      title: 'and leaders step down',
+      title: 'plus leaders step down',
       ends: 'stable',
       expect: {
         ...always,

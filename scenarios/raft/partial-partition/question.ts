@@ -32,7 +32,7 @@ export const question: Question = {
         },
         {
           text: 'A new leader is elected and stays',
-          because: 'They find one that reaches a majority.',
+          because: 'The servers find one that reaches a majority.',
         },
         { text: 'Elections never end', because: 'Some server never hears from the leader.' },
       ],
@@ -58,14 +58,14 @@ export const question: Question = {
       ][right]!,
       because: [
         prose`${leader} reaches two others, and they vote for no other server while they hear from
-          it.`,
-        prose`${leader} reaches only one other server. That server hears from it, so it votes for no
-          other.`,
+          ${leader}.`,
+        prose`${leader} reaches only one other server. That server hears from ${leader} and so votes
+          for no one else.`,
         prose`${leader} stepped down because no majority replied. ${last} reaches enough of the
           others.`,
         elected.length > 0
-          ? prose`Whichever server leads, another cannot hear it and starts a higher term. The
-            leader must then step down.`
+          ? prose`Whichever server leads, another server cannot hear the leader and starts a higher
+            term. The leader must then step down.`
           : prose`No candidate gets three votes: a server does not vote for one whose log is behind
             its own.`,
       ][right]!,

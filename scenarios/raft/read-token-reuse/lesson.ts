@@ -15,13 +15,13 @@ const healed = { kind: 'heal' } as const;
 const before: readonly Beat[] = [
   {
     when: { kind: 'begin', node: 'A' },
-    text: prose`A reads *x*. Before replying, S1 asks S2 and S3 to confirm that it is still leader.
+    text: prose`A reads *x*. Before replying, S1 asks S2 and S3 to confirm that S1 is still leader.
       One confirmation is enough.`,
   },
   {
     when: partitioned,
     text: prose`One follower has confirmed, and S1 has replied to A. Now a partition separates S1
-      from both followers. Messages in flight are delayed until it heals.`,
+      from both followers. Messages in flight are delayed until the partition heals.`,
   },
   {
     when: { kind: 'fact', type: 'leads', after: partitioned },
@@ -51,16 +51,17 @@ export const lesson: Lesson = {
   title: 'A read is retried',
   alsoCalled: ['ReadIndex', 'request ID reuse', 'etcd 20418'],
   theme: 'consensus',
-  question: 'A leader checks that it is still leader. Which check does a confirmation belong to?',
+  question:
+    'Before each read, a leader checks that it is still leader. Which check does a late reply confirm?',
   source: { document: 'etcd, issue 20418 (2025)', where: 'Stale reads caused by process pausing' },
   text: [
-    prose`A leader may have been replaced without knowing it. So before it serves a read, it sends
-      heartbeats and waits until a majority confirms that it is still leader. A confirmation sent
+    prose`A leader may have been replaced without knowing it. So before serving a read, the leader
+      sends heartbeats and waits until a majority confirms its leadership. A confirmation sent
       *before* the read arrived proves nothing.`,
     prose`etcd matched confirmations to reads by request ID, and the caller chose that ID. A caller
       that gets no reply retries with the same ID. A delayed confirmation of the first attempt then
-      counts for the retry, and also confirms every read that has waited longer. B’s read is one of
-      them.`,
+      counts for the retry, and also confirms every read that has waited longer. Here client A
+      retries, and client B’s read has waited longer.`,
     prose`The leader must number its checks *itself* and never reuse a number. Then it can recognise
       a stale confirmation. The bug was in etcd for nearly ten years and was found by pausing
       processes at random.`,
@@ -69,13 +70,14 @@ export const lesson: Lesson = {
     client. Here a partition delays the old confirmation, and clients contact the leader directly.`,
   advice: 'Number your own requests. An ID that others choose may arrive twice.',
   isOurAdvice: true,
-  challenge: 'Lengthen A’s timeout until B no longer reads a stale value. Why does A matter?',
+  challenge:
+    'Lengthen A’s timeout until B no longer reads a stale value. Why does A’s timeout affect B?',
   goal: {
     variant: 'named-by-the-caller',
     by: { patience: [400, 600] },
     keeps: ['read-older-than-acknowledged'],
-    why: prose`A does not retry, so no read with that ID is pending when the old confirmation
-      arrives. S1 discards it.`,
+    why: prose`A does not retry, so no read with A’s request ID is pending when the old confirmation
+      arrives. S1 discards the confirmation.`,
   },
   seed: 1,
   parameters: [
@@ -115,7 +117,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'numbered-by-the-leader',
-      title: 'numbered by the leader',
+      title: 'ID from the leader',
       ends: 'redirected',
       expect: { ...safe, 'read-older-than-acknowledged': holds, 'a-command-commits': holds },
       story: [

@@ -30,8 +30,8 @@ const before: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'appended', node: 'S1', after: partitioned },
     unless: healed,
-    text: prose`S1 appends A’s *2* to its log as entry 2. It will acknowledge the write when entry 2
-      is applied. But it cannot reach any other server.`,
+    text: prose`S1 appends A’s write of *2* to its log as entry 2. S1 will acknowledge the write
+      when entry 2 is applied, but cannot reach any other server.`,
   },
   {
     when: { kind: 'fact', type: 'leads', after: partitioned },
@@ -41,12 +41,12 @@ const before: readonly Beat[] = [
   {
     when: { kind: 'end', node: 'B', why: 'ok' },
     unless: healed,
-    text: 'B’s *3* is on two of three servers, and B gets an ack. In their logs it is entry 2.',
+    text: 'B’s write of *3* is on two of three servers, and B gets an ack. On those servers, B’s write is entry 2.',
   },
   { when: healed, text: 'The partition heals. The servers can reach each other again.' },
   {
     when: { kind: 'fact', type: 'truncated', node: 'S1', after: partitioned },
-    text: 'S1 replaces its entry 2 with the new leader’s.',
+    text: 'S1 replaces its entry 2 with the new leader’s entry 2.',
   },
 ];
 
@@ -55,18 +55,19 @@ export const lesson: Lesson = {
   title: 'Waiting for entry 2',
   alsoCalled: ['re-appearing indices', 'false acknowledgement', 'wrong reply', 'index reuse'],
   theme: 'consensus',
-  question: 'A leader acknowledges a write when entry 2 is applied. Whose entry is that?',
+  question:
+    'A leader logs a write as entry 2 and acknowledges it once entry 2 is applied. Is entry 2 still that write?',
   source: {
     document: 'Gjengset, Students’ Guide to Raft (2016)',
     where: 'Applying client operations; Re-appearing indices',
   },
   text: [
-    prose`A server appends a client’s command to the log and waits until it is applied. The simplest
-      way is to remember its *index*: when entry 2 is applied, the client waiting for it gets an
-      ack.`,
+    prose`A server appends a client’s command to the log and waits until the command is applied. The
+      simplest way is to remember the command’s *index*: when entry 2 is applied, the client waiting
+      for entry 2 gets an ack.`,
     prose`But an uncommitted entry can be replaced. Another leader assigns the same index to another
-      command, and that command is applied instead. A gets the ack for B’s write, while its own
-      write is in no log.`,
+      command, and that command is applied instead. Client A gets the ack for client B’s write,
+      while A’s own write is in no log.`,
     prose`This violates none of Raft’s own guarantees: the logs agree, and nothing committed is
       lost. The bug is in the layer above, so tests of the log alone do not find it.`,
     prose`An index and a *term* together identify one entry forever, because a term has one leader,
@@ -92,14 +93,14 @@ export const lesson: Lesson = {
   picture: {
     messages: ['ClientRequest', 'ClientReply', 'AppendEntries'],
     holds: [
-      { name: 'last entry', part: 'raft', path: ['log', '-1', 'command', 'command', 'value'] },
+      { name: 'last value', part: 'raft', path: ['log', '-1', 'command', 'command', 'value'] },
     ],
   },
   claims: [ANSWERED_FOR_ANOTHER_COMMAND, A_COMMAND_COMMITS, ...SAFETY],
   variants: [
     {
       id: 'by-index',
-      title: 'by its index',
+      title: 'checks the index only',
       ends: 'ack for another’s write',
       expect: {
         ...safe,
@@ -110,21 +111,21 @@ export const lesson: Lesson = {
         ...before,
         {
           when: { violated: 'answered-for-another-command' },
-          text: prose`A gets an ack, but *2* was never written: entry 2 is B’s *3*.`,
+          text: prose`A gets an ack, but *2* was never written: entry 2 is B’s write of *3*.`,
         },
       ],
       otherwise: 'This time A’s own write was applied before it was acknowledged.',
     },
     {
       id: 'by-index-and-term',
-      title: 'by index and term',
+      title: 'checks index and term',
       ends: 'redirected',
       expect: { ...safe, 'answered-for-another-command': holds, 'a-command-commits': holds },
       story: [
         ...before,
         {
           when: redirect,
-          text: prose`S1 is no longer leader and asks A to try another server. It cannot say what
+          text: prose`S1 is no longer leader and asks A to try another server. S1 cannot say what
             will happen to A’s write.`,
         },
         {

@@ -15,8 +15,8 @@ export const question: Question = {
   stop: (run) => findReplacement(run),
 
   ask: () => ({
-    text: prose`On S1 alone, entry 2 is A’s write. On the others it is B’s write, and S1 is about to
-      adopt that. To whom will S1 reply *ok*?`,
+    text: prose`On S1 alone, entry 2 is A’s write. On the others, entry 2 is B’s write, and S1 is
+      about to adopt their entry. To whom will S1 reply *ok*?`,
     choices: [
       { text: 'neither', because: 'A’s write is gone, and B never contacted S1.' },
       { text: 'A', because: 'A is waiting for entry 2.' },
@@ -33,7 +33,7 @@ export const question: Question = {
       right: ok ? (ok.peer === 'A' ? 1 : 2) : 0,
       happened: ok ? `${ok.peer}, whose write is gone.` : 'Neither.',
       because: ok
-        ? prose`S1 remembers that A is waiting for entry 2. It does not check whose write is there
+        ? prose`S1 remembers that A is waiting for entry 2. S1 does not check whose write is there
           now.`
         : prose`Entry 2 now has a different term, so it is not the entry that A was waiting for.`,
       decides: applied,

@@ -30,7 +30,7 @@ const leaderCrashes: Beat = {
 
 const elected: Beat = {
   when: { kind: 'fact', type: 'leads', after: { kind: 'crash', node: 'S1' } },
-  text: 'The new leader has A’s last write. It could not have been elected without it.',
+  text: 'The new leader has A’s last write. A server without that write could not have been elected.',
 };
 
 const leaderRestarts: Beat = {
@@ -57,28 +57,28 @@ export const lesson: Lesson = {
     'ephemeral storage',
   ],
   theme: 'consensus',
-  question: 'A server restarts with an empty disk. Can it simply carry on?',
+  question: 'A server restarts with an empty disk. Can the server simply carry on?',
   source: raftThesis('Section 3.8'),
   text: [
     prose`A write is acknowledged once it is on two of three servers, because any two servers then
-      include one that has it. A server that restarts with an empty disk breaks this rule. It keeps
-      its name and its right to vote, but has lost what it promised to store.`,
-    prose`The leader does not resend the log, because it has recorded that this server already has
-      it. So the write is on only one server until the third receives it. If the leader crashes
-      before then, the other two elect a leader without the write. At no point is more than one
-      server down.`,
+      include one that has the write. A server that restarts with an empty disk breaks this rule.
+      The server keeps its name and its right to vote, but has lost what it promised to store.`,
+    prose`The leader does not resend the log, because its records say that this server already has
+      the log. So the write is only on the leader until the third server receives it. If the leader
+      crashes before then, the other two elect a leader that lacks the write. At no point is more
+      than one server down.`,
     prose`A server that keeps its disk has the log as soon as it restarts. Its state is not on the
       disk, so it either replays the whole log, or loads its last *snapshot* and applies the entries
       after it.`,
-    prose`A server that loses its disk is lost too. The machine rejoins under a new name as a
-      learner, and then a single change swaps it for the old server. That takes longer, and
-      meanwhile the cluster cannot tolerate another failure. But it then waits rather than losing
-      data.`,
+    prose`A server that loses its disk must be replaced. The machine rejoins under a new name as a
+      learner, and then a single change swaps the learner for the old server. That takes longer, and
+      meanwhile the cluster cannot tolerate another failure. But after such a failure, the cluster
+      waits rather than losing data.`,
   ],
   advice: prose`If a server loses any of its persistent state, it cannot safely rejoin the cluster
     with its prior identity.`,
-  challenge: prose`Keep S1 up for longer. What must happen before it crashes for the write to be
-    safe?`,
+  challenge: prose`Keep S1 up for longer. For the write to be safe, what must happen before S1
+    crashes?`,
   goal: {
     variant: 'an-empty-disk',
     by: { lives: [100, 500] },
@@ -100,7 +100,7 @@ export const lesson: Lesson = {
   picture: {
     messages: ['ClientReply', 'RequestVote', 'RequestVoteReply', 'AppendEntries'],
     holds: [
-      { name: 'last entry', part: 'raft', path: ['log', '-1', 'command', 'command', 'value'] },
+      { name: 'last value', part: 'raft', path: ['log', '-1', 'command', 'command', 'value'] },
     ],
   },
   measures: [LOG_RECOVERY_TIME, APPLIED_AGAIN],
@@ -140,8 +140,8 @@ export const lesson: Lesson = {
         leaderCrashes,
         {
           when: { violated: 'committed-entry-lost' },
-          text: prose`S3 is elected without A’s last write. With that write, S2 would never have
-            voted for S3. With an empty log it does.`,
+          text: prose`S3 is elected without A’s last write. If S2 still had that write, it would
+            never have voted for S3. But S2’s log is empty.`,
         },
         leaderRestarts,
       ],
@@ -149,13 +149,13 @@ export const lesson: Lesson = {
     },
     {
       id: 'its-log',
-      title: 'its log',
+      title: 'the old disk, with its log',
       ends: 'nothing is lost',
       expect: always,
       story: [
         crashes,
         restarts(
-          'S2 restarts with its log. It has A’s write and will not vote for a server without it.',
+          'S2 restarts with its log. S2 has A’s write and will not vote for a server that lacks the write.',
         ),
         leaderCrashes,
         elected,
@@ -164,7 +164,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'snapshot-and-log',
-      title: 'a snapshot and its log',
+      title: 'the old disk, plus a snapshot',
       ends: 'less to replay',
       expect: always,
       story: [
@@ -192,7 +192,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'begin', node: 'O', type: 'AddLearner' },
-          text: prose`O adds S2’s machine as a learner, with a new disk and a new name: S4.`,
+          text: prose`Operator O adds S2’s machine as a learner, with a new disk and a new name:
+            S4.`,
         },
         {
           ...leaderRestarts,
@@ -200,7 +201,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'begin', node: 'O', type: 'ChangeConfiguration' },
-          text: 'O learns that S4 is now a learner. It replaces S2 with S4 in a single change.',
+          text: 'O learns that S4 is now a learner. O replaces S2 with S4 in a single change.',
         },
         {
           when: { kind: 'end', node: 'O', type: 'ChangeConfiguration', why: 'ok' },

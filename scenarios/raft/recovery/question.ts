@@ -41,9 +41,9 @@ export const question: Question = {
       right: isLost ? 2 : holders.length === 1 ? 1 : 0,
       happened: isLost ? `Neither: *${value}* is lost.` : `${holders.join(' and ')}.`,
       because: isLost
-        ? prose`S3 never had it, and S2 had lost it. So S2 voted for S3, and S3’s log is now
+        ? prose`S3 never had the write, and S2 had lost it. So S2 voted for S3, and S3’s log is now
           authoritative.`
-        : `${leader} had it when it was elected, and replicated it.`,
+        : `${leader} had the write when it was elected, and replicated the write.`,
       decides: leads,
       label: `${leader} is elected ${isLost ? 'without' : 'with'} ${value}`,
       shows: leads,
@@ -61,8 +61,8 @@ export const question: Question = {
       : null,
   next: {
     ask: 'Which guarantee is violated?',
-    answer: prose`S2’s. It had confirmed to S1 that the write was on its disk, and S1 acknowledged
-      it to A.`,
+    answer: prose`S2’s guarantee. S2 had confirmed to S1 that the write was on its disk, and S1 then
+      acknowledged the write to A.`,
   },
 };
 

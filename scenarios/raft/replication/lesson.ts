@@ -25,7 +25,7 @@ function leaderCrash(reason: string): readonly Beat[] {
     },
     {
       when: { kind: 'crash', after: cutOff },
-      text: 'The leader crashes. Any entry that only it had is gone.',
+      text: 'The leader crashes. Any entry that no other server had is gone.',
     },
     {
       when: newLeader,
@@ -44,24 +44,25 @@ export const lesson: Lesson = {
   title: 'How many replicas?',
   alsoCalled: ['quorum', 'replicated log', 'data loss'],
   theme: 'consensus',
-  question: 'The leader acknowledges a command and crashes. How many servers must have had it?',
+  question:
+    'The leader acknowledges a command and crashes. How many servers need a copy for the command to survive?',
   source: raftPaper('Sections 2 and 5.3'),
   text: [
-    prose`A leader appends a client’s command to its log and sends it to the others. When may it
-      acknowledge the command? Replying as soon as the *leader* has it is fast, but the client then
-      relies on a single machine. If that machine crashes before the others have the command, the
-      command is lost.`,
-    prose`If the leader waits until *all* servers have it, nothing is lost, but one crashed server
-      stops everything. A *majority* avoids both problems. Any two majorities share a server, so
-      every later leader has everything that was acknowledged, and a minority of the servers may be
-      down.`,
+    prose`A leader appends a client’s command to its log and sends the command to the others. When
+      may the leader acknowledge the command? Replying as soon as the *leader* has the command is
+      fast, but the client then relies on a single machine. If that machine crashes before the
+      others have the command, the command is lost.`,
+    prose`If the leader waits until *all* servers have the command, nothing is lost, but one crashed
+      server stops everything. Waiting for a *majority* avoids both problems. Any two majorities
+      share a server, so every later leader has everything that was acknowledged, and a minority of
+      the servers may be down.`,
     prose`So three servers tolerate one crash, five tolerate two, and seven tolerate three. Four
       tolerate only one, like three.`,
   ],
   advice: prose`The service is available while a majority of the servers run, and can talk to each
     other and to clients.`,
-  challenge: prose`With a majority, crash two leaders one after the other. What is the smallest
-    cluster in which A still gets replies?`,
+  challenge: prose`In the variant *ok after a majority*, crash two leaders one after the other. What
+    is the smallest cluster in which A still gets replies?`,
   goal: {
     variant: 'after-a-majority',
     by: { deaths: [2, 2], servers: [5, 5] },
@@ -79,7 +80,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'after-one',
-      title: 'ok after one',
+      title: 'ok after one server',
       ends: 'lost',
       expect: {
         'election-safety': holds,
@@ -91,7 +92,7 @@ export const lesson: Lesson = {
         'a-command-commits': holds,
       },
       story: [
-        ...leaderCrash('it has the command itself and does not wait for the others.'),
+        ...leaderCrash('the leader has the command itself and does not wait for the others.'),
         {
           when: { violated: 'committed-entry-lost' },
           text: prose`The new leader lacks a command that was acknowledged to A. That command is

@@ -14,7 +14,10 @@ export const question: Question = {
       choices: [
         { text: 'yes', because: 'The write was acknowledged.' },
         { text: 'no', because: 'Only the crashed server had it.' },
-        { text: 'not until the old leader restarts', because: 'It is still on its disk.' },
+        {
+          text: 'not until the old leader restarts',
+          because: 'The value is still on the old leader’s disk.',
+        },
       ],
     };
   },
@@ -32,10 +35,10 @@ export const question: Question = {
       happened: `${name} is now leader and ${hasValue ? 'has' : 'does not have'} *${value}*.`,
       because:
         run.variant !== 'after-one'
-          ? prose`The write was acknowledged only when enough servers had it. A server without it
-            can no longer win an election.`
+          ? prose`The write was acknowledged only when enough servers had it. A server without the
+            write can no longer win an election.`
           : count === 1
-            ? 'Only the crashed leader had it. It had not waited for the others.'
+            ? 'Only the crashed leader had the value. That leader had not waited for the others.'
             : hasValue
               ? `${count} servers had it, and ${name} was one of them.`
               : `${count} servers had it, but not ${name}, which was elected anyway.`,
@@ -53,14 +56,14 @@ export const question: Question = {
           counts: [1],
           yes: 'lost the value',
           no: 'kept the value',
-          by: { title: 'Servers that had it, including the crashed leader', unit: 'times' },
+          by: { title: 'Servers that had the value, including the crashed leader', unit: 'times' },
         }
       : null,
   next: {
     ask: 'Which guarantee is violated?',
     answer:
-      'Raft’s: every leader has everything that was acknowledged. This leader acknowledged ' +
-      'too early.',
+      'Raft’s guarantee that every leader has everything that was acknowledged. This leader ' +
+      'acknowledged too early.',
   },
 };
 

@@ -16,8 +16,8 @@ const replyLost = { kind: 'lose', node: 'B', type: 'ClientReply', data: { status
 const isolation: readonly Beat[] = [
   {
     when: { kind: 'partition' },
-    text: prose`S3 is isolated. Leader S1 and S2 are two of three and continue without it. When
-      their logs grow long, they replace old entries with a snapshot.`,
+    text: prose`S3 is isolated. The leader, S1, still has a majority with S2, so they continue
+      without S3. When their logs grow long, they replace old entries with a snapshot.`,
   },
   {
     when: healed,
@@ -32,7 +32,7 @@ const isolation: readonly Beat[] = [
       data: { success: false },
       after: healed,
     },
-    text: 'S3 rejects S1’s entries because it lacks some earlier ones.',
+    text: 'S3 rejects S1’s entries because S3 lacks some earlier ones.',
   },
 ];
 
@@ -44,7 +44,7 @@ const crashes: Beat = {
 const installed: Beat = {
   when: { kind: 'fact', type: 'installed', node: 'S3' },
   text: prose`S3 receives a snapshot: the state that the entries produced, not the entries
-    themselves. It can follow the leader again from here.`,
+    themselves. S3 can follow the leader again from here.`,
 };
 
 const repliesResume: Beat = {
@@ -75,7 +75,8 @@ export const lesson: Lesson = {
   title: 'A follower too far behind',
   alsoCalled: ['log compaction', 'InstallSnapshot', 'log truncation', 'snapshotting'],
   theme: 'consensus',
-  question: 'A server needs entry 4, which the others have discarded. What do they send?',
+  question:
+    'A server needs log entry 4, which the other servers have discarded. What do they send instead?',
   source: raftPaper('Section 7'),
   text: [
     prose`A log cannot grow forever. So each server replaces its oldest entries with a *snapshot* of
@@ -84,19 +85,20 @@ export const lesson: Lesson = {
     prose`If the others can send only entries, that server never catches up, although it is running
       and responding. Nothing seems wrong until another server fails. Then two of three servers are
       up, yet no more commands are executed.`,
-    prose`So the leader sends the snapshot. If the reply is slow it may send it twice, and the
-      second copy may arrive late. A server that discards its log for *every* snapshot also discards
-      the entries that it has acknowledged since. The leader relies on those acknowledgements and
-      does not resend the entries.`,
+    prose`So the leader sends the snapshot. If the reply is slow, the leader may send the snapshot
+      twice, and the second copy may arrive late. A server that discards its log for *every*
+      snapshot also discards the entries that it has acknowledged since the first copy. The leader
+      relies on those acknowledgements and does not resend the entries.`,
     prose`The state alone is not enough, either. The snapshot must also record which clients’
-      commands were executed. Otherwise a server that installs it executes a command again that the
-      others remember. They then have the same log but different states.`,
+      commands were executed. Otherwise a server that installs the snapshot executes a retried
+      command again, while the others recognise the duplicate. The servers then have the same log
+      but different states.`,
   ],
   advice: prose`If the follower receives a snapshot that describes a prefix of its log, then log
     entries covered by the snapshot are deleted but entries following the snapshot are still valid
     and must be retained.`,
-  challenge: prose`Stay with *log only* and let the servers keep longer logs. How long must the logs
-    be for the cluster to survive? Would that always be enough?`,
+  challenge: prose`In the variant *log only*, let the servers keep longer logs. How long must the
+    logs be for the cluster to survive? Would that length always be enough?`,
   goal: {
     variant: 'log-only',
     by: { after: [20, 40] },
@@ -169,8 +171,8 @@ export const lesson: Lesson = {
         crashes,
         {
           when: { violated: 'committed-entry-lost' },
-          text: prose`The new leader lacks an acknowledged command. S1 had it, and so did S3 for a
-            while.`,
+          text: prose`The new leader lacks an acknowledged command. S1 had the command, and so did
+            S3 for a while.`,
         },
         repliesResume,
       ],
@@ -179,7 +181,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'without-sessions',
-      title: 'without the sessions',
+      title: 'snapshot without sessions',
       ends: 'one log, two states',
       expect: {
         ...safe,
@@ -196,7 +198,7 @@ export const lesson: Lesson = {
         {
           when: { violated: 'same-log-other-state' },
           text: prose`The same entry produces two states: one server executes B’s command a second
-            time, while the other remembers it.`,
+            time, while the other recognises the duplicate.`,
         },
       ],
       otherwise: prose`All states are equal this time: either B got its reply, or no remaining
@@ -204,7 +206,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'state-and-sessions',
-      title: 'state and sessions',
+      title: 'snapshot with sessions',
       ends: 'caught up',
       expect: {
         ...safe,

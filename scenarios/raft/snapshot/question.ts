@@ -55,7 +55,8 @@ export const question: Question = {
       right: appended ? 1 : 0,
       happened: appended ? 'From the remaining entries.' : 'It does not.',
       because: appended
-        ? 'They included everything that S3 needed, because it had not been away for long.'
+        ? 'The remaining entries included everything that S3 needed, because S3 had not been ' +
+          'away for long.'
         : prose`The leader sends the remaining entries again and again. S3 must reject them because
           it lacks the earlier ones.`,
       decides: run.first({
@@ -72,6 +73,6 @@ export const question: Question = {
 
   next: {
     ask: 'At the end two of three servers are up. Why does no client get a reply?',
-    answer: 'Every command needs both of them, and S3 cannot catch up.',
+    answer: 'Every command needs both servers, and S3 cannot catch up.',
   },
 };

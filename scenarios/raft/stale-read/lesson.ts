@@ -50,7 +50,7 @@ const waits: Beat = {
   when: { kind: 'begin', node: 'A', after: partitioned },
   unless: healed,
   text: prose`A reads *x* again. S1 must first confirm with the others that it is still leader, and
-    gets no reply. So A gets none either.`,
+    gets no reply from them. So A gets no reply either.`,
 };
 
 const allHold = { ...safe, 'a-command-commits': holds, 'read-older-than-acknowledged': holds };
@@ -69,19 +69,21 @@ export const lesson: Lesson = {
     'split brain',
   ],
   theme: 'consensus',
-  question: 'S1 has been the leader so far. May it serve a read on its own?',
+  question:
+    'A leader has the latest value, as far as it knows. May it serve a read without asking the other servers?',
   source: raftThesis('Section 6.4'),
   text: [
-    prose`A read changes nothing, so a leader need not write it to the log. It could simply reply
-      from its own state. But *is it still the leader?* During a partition it cannot know. The
-      others may have elected a new leader and acknowledged a client’s write.`,
-    prose`With *ReadIndex*, the leader first sends a round of heartbeats. If a majority replies, it
-      was still leader when the read arrived, and what it had committed by then is recent enough.
-      Many reads can share a round, and nothing is written to disk.`,
-    prose`To save that round, a leader can rely on time. It is not enough to *step down* when it no
-      longer hears from a majority, because the others may be faster. A *lease* makes them wait. A
-      server that has just heard from the leader votes for no other server for a while, and the
-      leader relies on that for slightly less time.`,
+    prose`A read changes nothing, so a leader need not write the read to the log. The leader could
+      simply reply from its own state. But *is it still the leader?* During a partition it cannot
+      know. The others may have elected a new leader and acknowledged a client’s write.`,
+    prose`With *ReadIndex*, the leader first sends a round of heartbeats. If a majority replies, the
+      leader was still in charge when the read arrived, and what it had committed by then is recent
+      enough. Many reads can share a round, and nothing is written to disk.`,
+    prose`To save that round, a leader can rely on time. It is not enough for the leader to *step
+      down* when it no longer hears from a majority, because the others may elect a new leader
+      sooner. A *lease* makes the others wait. A server that has just heard from the leader votes
+      for no other server for a while, and the leader relies on that promise for slightly less
+      time.`,
     prose`A lease is only as reliable as the clocks. It must also end before the leader transfers
       leadership. And a server that restarts has forgotten which leader it heard from, so it must
       not vote for a while.`,
@@ -92,8 +94,8 @@ export const lesson: Lesson = {
   isOurAdvice: true,
   advice: prose`Check with a majority before each read, or once for a batch of reads. Use leases
     only where that is too slow, because they rely on clocks.`,
-  challenge: prose`In “a lease, its clock stops”, how long can S1 be paused without giving A a stale
-    value?`,
+  challenge: prose`In the variant *a lease, S1’s clock stops*, how long can S1 be paused without
+    giving A a stale value?`,
   goal: {
     variant: 'lease-clock-stops',
     by: { pause: [10, 100] },
@@ -147,7 +149,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'check-quorum',
-      title: 'until it steps down',
+      title: 'reply until stepping down',
       ends: 'sometimes a stale value',
       expect: { ...allHold, 'read-older-than-acknowledged': sometimes(16) },
       story: [
@@ -157,7 +159,7 @@ export const lesson: Lesson = {
         {
           when: stale,
           text: prose`A reads *x* after that write and gets 1. S1 will step down because it hears
-            nothing from the others, but they were faster.`,
+            nothing from the others, but they elected a new leader first.`,
         },
         {
           when: { kind: 'fact', type: 'resigns', node: 'S1', after: partitioned },
@@ -172,7 +174,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'lease-clock-stops',
-      title: 'a lease, its clock stops',
+      title: 'a lease, S1’s clock stops',
       ends: 'sometimes a stale value',
       expect: { ...allHold, 'read-older-than-acknowledged': sometimes(39) },
       story: [
@@ -249,8 +251,8 @@ export const lesson: Lesson = {
             data: { voteGranted: false },
             after: { kind: 'restart' },
           },
-          text: prose`S3 denies its vote. It may have heard from a leader just before it crashed,
-            and that leader may be relying on it.`,
+          text: prose`S3 denies its vote. S3 may have heard from a leader just before the crash, and
+            that leader may be relying on S3.`,
         },
         {
           when: { kind: 'end', node: 'A', why: 'ok', data: { value: '1' }, after: partitioned },

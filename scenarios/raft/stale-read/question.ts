@@ -13,7 +13,7 @@ export const question: Question = {
   stop: secondRead,
 
   ask: (run) => ({
-    text: prose`Leader S1 and A have been partitioned from the rest. On the other side B
+    text: prose`Leader S1 and client A are cut off from the rest. On the other side B
       ${run.first(written) ? 'has changed' : 'is changing'} *x* from 1 to 2. A reads *x* at S1. What
       does S1 reply?`,
     choices: [
@@ -78,7 +78,7 @@ export const question: Question = {
 
   next: {
     ask: 'S1 checks with the others before each read. What does that cost?',
-    answer: prose`One round trip and no disk write. Concurrent reads can share it.`,
+    answer: prose`One round trip and no disk write. Concurrent reads can share the round trip.`,
   },
 };
 

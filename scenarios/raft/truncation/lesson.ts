@@ -27,15 +27,17 @@ export const lesson: Lesson = {
   alsoCalled: ['log truncation', 'stale AppendEntries', 'reordered messages', 'outdated RPC'],
   theme: 'consensus',
   question:
-    'An old message arrives late, with fewer entries than the log has. What happens to the rest?',
+    'An old message reaches a follower whose log already has newer entries. What happens to those entries?',
   source: raftPaper('Figure 2: AppendEntries RPC'),
   text: [
-    prose`\`AppendEntries\` says: these entries follow that one. It is tempting to delete everything
-      after that entry and insert what the message carries. That works as long as messages arrive in
-      order, because each carries everything that was deleted, and more.`,
-    prose`But a message can be late. It lacks the entries that were sent after it, so these are
-      deleted. The server had acknowledged them, and the leader relied on that when it acknowledged
-      A’s write. Nor does the leader resend them, because it believes that the server has them.`,
+    prose`An \`AppendEntries\` message carries new entries and names the entry that they follow. It
+      is tempting to delete everything after the named entry and insert what the message carries.
+      That works as long as messages arrive in order, because each message carries everything that
+      was deleted, and more.`,
+    prose`But a message can be late. A late message lacks the entries that were sent after it, so
+      the server deletes those entries. The server had acknowledged them, and the leader relied on
+      that acknowledgement when it acknowledged A’s write. Nor does the leader resend the entries,
+      because it believes that the server has them.`,
     prose`If the leader crashes now, a server without these entries can be elected, and an
       acknowledged write is lost.`,
     prose`The paper says *if*: an entry and all that follow it are deleted only if it *conflicts*
@@ -44,14 +46,14 @@ export const lesson: Lesson = {
   ],
   advice: prose`If an existing entry conflicts with a new one (same index but different terms),
     delete the existing entry and all that follow it.`,
-  challenge: prose`A late message costs A a write. Drop one of the leader’s messages so that no
-    write is lost.`,
+  challenge: prose`A late message causes one of A’s writes to be lost. Drop one of the leader’s
+    messages so that no write is lost.`,
   goal: {
     variant: 'always',
     by: 'hand',
     keeps: ['committed-entry-lost'],
     why: prose`A message that never arrives does no harm here, because its entries come with the
-      next one. A message that arrives late does.`,
+      next one. The harm comes from a message that arrives late.`,
   },
   seed: 24,
   parameters: [
@@ -67,7 +69,7 @@ export const lesson: Lesson = {
   picture: {
     messages: ['AppendEntries', 'ClientReply'],
     holds: [
-      { name: 'last entry', part: 'raft', path: ['log', '-1', 'command', 'command', 'value'] },
+      { name: 'last value', part: 'raft', path: ['log', '-1', 'command', 'command', 'value'] },
     ],
   },
   claims: [COMMITTED_ENTRY_LOST, A_COMMAND_COMMITS, ...SAFETY],

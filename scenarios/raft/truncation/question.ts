@@ -22,7 +22,7 @@ export const question: Question = {
       text: prose`${node} has ${entries(1, last)}. Now an old message from ${peer} arrives late,
         with only ${entries(first, end)}. ${rule} What does ${node} have afterwards?`,
       choices: [
-        { text: entries(1, last), because: 'It already has all of that.' },
+        { text: entries(1, last), because: 'The log already has those entries.' },
         { text: entries(1, end), because: 'That is where the leader’s message ends.' },
         {
           text: `${entries(1, last)}, then ${entries(first, end)} again`,
@@ -44,8 +44,8 @@ export const question: Question = {
       return {
         right: 1,
         happened: `It has ${entries(1, has)} and has lost ${gone}.`,
-        because: prose`The message was sent before the later entries existed. ${node} treated it as
-          the rest of the log, and ${peer} will not notice.`,
+        because: prose`The message was sent before the later entries existed. ${node} treated the
+          message as the end of the log, and ${peer} will not notice.`,
         decides: next.find(({ type }) => type === 'truncated') ?? null,
         label: `${gone} deleted`,
         shows: reply,

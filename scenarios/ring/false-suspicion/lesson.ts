@@ -20,7 +20,7 @@ import { LIST } from '../diagram.ts';
 
 const partitioned: Beat = {
   when: { kind: 'partition' },
-  text: prose`The Master and A are partitioned. A does not notice, because it has jobs and its
+  text: prose`A partition cuts A off from the Master. A does not notice, because it has jobs and its
     results are still recorded.`,
 };
 
@@ -28,8 +28,8 @@ const suspected = { kind: 'fact', type: 'noticed', data: { value: 'A' } } as con
 
 const dropped: Beat = {
   when: suspected,
-  text: prose`The Master has not heard from A for a second. It drops A and starts a new round
-    without it.`,
+  text: prose`The Master has not heard from A for a second. The Master drops A and starts a new
+    round without A.`,
 };
 
 const rejoins: Beat = {
@@ -48,27 +48,27 @@ export const lesson: Lesson = {
   title: 'A live member is declared dead',
   alsoCalled: ['zombie', 'fencing', 'split brain'],
   theme: 'membership',
-  question: 'The Master declares A dead, but A is alive and keeps working. What can go wrong?',
+  question:
+    'The Master declares member A dead, but A is alive and keeps working. What can go wrong?',
   source: masterServer('the last paragraph'),
   text: [
-    prose`A Master assigns numbered jobs to the members A, B, C and D. If it hears nothing from A,
-      it cannot tell whether A is dead, slow or partitioned. It cannot wait forever, so it drops A
-      from the member list and reassigns its jobs. If A is alive, it does not know this. It keeps
-      using the old list while the others use the new one.`,
-    prose`One solution is to *reject its results*. The server that records results knows the members
+    prose`A Master assigns numbered jobs to the members A, B, C and D. If the Master hears nothing
+      from A, it cannot tell whether A is dead, slow or cut off. The Master cannot wait forever, so
+      it drops A from the member list and reassigns A’s jobs. If A is alive, A does not know that it
+      was dropped. A keeps using the old list while the others use the new one.`,
+    prose`One solution is to *reject A’s results*. The server that records results knows the members
       of each round, so it rejects A’s next result. A then stops and rejoins as a new member. Each
       job has only one result, but the job that A was working on runs twice.`,
     prose`The other solution is *a lease*. A stops itself unless it knows that the Master has heard
       from it in the last 600 ms. (Hearing from the Master is not enough, because a message may be
-      stale when it arrives.) The Master waits longer than the lease plus the longest job. A has
-      therefore stopped before the others take over its jobs, even though no message could reach
-      it.`,
+      stale when it arrives.) The Master waits longer than the lease plus the longest job. So A
+      stops before the others take over its jobs, even though no message could reach A.`,
   ],
   footnote: prose`A lease assumes that clocks run at about the same rate. The claim that members
     never use two different lists was therefore sampled over many seeds, not model-checked.`,
   advice: prose`We can also send periodic pings to all clients to check their livelihood.`,
-  challenge: prose`How long can the partition last before the Master drops A? In *drop it*, find a
-    duration for which A is not dropped.`,
+  challenge: prose`How long can the partition last before the Master drops A? In the variant *drop
+    A*, find a duration for which A is not dropped.`,
   goal: {
     variant: 'drop',
     by: { wall: [100, 700] },
@@ -97,7 +97,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'drop',
-      title: 'drop it',
+      title: 'drop A',
       ends: 'two member lists in use',
       expect: {
         'living-member-dropped': breaks,
@@ -123,7 +123,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'refuse-results',
-      title: 'and reject its results',
+      title: 'drop A, reject its results',
       ends: 'one result, but some work is done twice',
       expect: {
         'living-member-dropped': breaks,
@@ -150,7 +150,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'lease',
-      title: 'and a lease',
+      title: 'drop A, with a lease',
       ends: 'A stops itself',
       expect: {
         'living-member-dropped': observed(breaks),

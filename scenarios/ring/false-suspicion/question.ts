@@ -17,8 +17,9 @@ export const question: Question = {
   },
 
   ask: ({ parameters }) => ({
-    text: prose`The Master and A are partitioned for ${formatSeconds(parameters['wall'])}, so the
-      Master cannot tell whether A is alive. What will A do?`,
+    text: prose`A partition cuts member A off from the Master for
+      ${formatSeconds(parameters['wall'])}, so the Master cannot tell whether A is alive. What will
+      A do?`,
     choices: [
       { text: 'It stops.', because: 'It no longer hears from the Master.' },
       { text: 'It keeps working, and its results count.', because: 'No one has told it to stop.' },
@@ -71,10 +72,10 @@ export const question: Question = {
       label: rejected ? 'This result is rejected' : 'A keeps working',
       happened: rejected ? 'A kept working, and its result was rejected.' : 'A kept working.',
       because: !drop
-        ? 'The Master heard from A again in time and did not drop it.'
+        ? 'The Master heard from A again in time and did not drop A.'
         : rejected
           ? `${late} The record shows that A is no longer a member.`
-          : `${late} Another member also ran it, and both results were recorded.`,
+          : `${late} Another member also ran the job, and both results were recorded.`,
     };
   },
 

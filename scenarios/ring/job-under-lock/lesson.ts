@@ -39,10 +39,10 @@ export const lesson: Lesson = {
       the list cannot change. Writing a new list takes the **write lock**. The writer waits for the
       current job, and no other job may start ahead of it. Otherwise a steady stream of jobs could
       block the new list forever.`,
-    prose`Now suppose that a job reads the list twice. Partway through, it needs to know which
-      member owns the next job, so it takes the read lock again. It already holds that lock, so this
-      looks harmless. But if a new list has arrived in between, the second read waits for the new
-      list to be written. **And the new list waits for the job.** Neither can continue. B never
+    prose`Now suppose that a job reads the list twice. Partway through, the job needs to know which
+      member owns the next job, so it takes the read lock again. The job already holds that lock, so
+      this looks harmless. But if a new list has arrived in between, the second read waits for the
+      new list to be written. **And the new list waits for the job.** Neither can continue. B never
       replies, the Master waits for all replies, and so A, C and D stay stopped too.`,
     prose`Some locks count read acquisitions per thread. A thread that is already reading may then
       read again, even if a writer is waiting. The new list waits for the whole job, as it should.
@@ -51,12 +51,12 @@ export const lesson: Lesson = {
   footnote: prose`In the document, a member has one thread and no lock. We added the second thread,
     and the lock comes from a library published in 2004. Here the new list applies after the last
     job that all members have completed, so no member has to catch up. A later job that is already
-    complete may therefore be run again by another member. “A ring is resized” makes the opposite
-    choice.`,
+    complete may therefore be run again by another member. The lesson *A ring is resized* makes the
+    opposite choice.`,
   advice: 'If a lock gives waiting writers priority, do not nest read locks.',
   isOurAdvice: true,
-  challenge: prose`In *a job reads the list again*, find a run in which the new list has to wait and
-    the ring still resumes.`,
+  challenge: prose`In the variant *a job reads the list again*, find a run in which the new list has
+    to wait and the ring still resumes.`,
   goal: {
     variant: 'reads-again',
     by: 'seed',
@@ -99,7 +99,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'reads-once',
-      title: 'it reads the list once',
+      title: 'a job reads the list once',
       ends: 'the new list waits for a job',
       expect: {
         deadlock: holds,
@@ -117,7 +117,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'reentrant-reads',
-      title: 'reads are counted',
+      title: 'reentrant read lock',
       ends: 'the job may read again',
       expect: {
         deadlock: holds,

@@ -22,10 +22,10 @@ export const question: Question = {
   ask: ({ variant }) => ({
     text:
       variant === 'reads-once'
-        ? prose`B’s next job read-locks the member list until it finishes. If a new list arrives
-          meanwhile, how long must it wait?`
-        : prose`B’s next job read-locks the member list, and later reads it again. If a new list
-          arrives meanwhile, how long must it wait?`,
+        ? prose`B’s next job read-locks the member list until the job finishes. If a new list
+          arrives meanwhile, how long must the new list wait?`
+        : prose`B’s next job read-locks the member list, and later reads the list again. If a new
+          list arrives meanwhile, how long must the new list wait?`,
     choices: [
       { text: 'until the job is done', because: 'Then the list is free.' },
       { text: 'not at all', because: 'A job that only reads blocks no one.' },
@@ -45,8 +45,9 @@ export const question: Question = {
         shows: again,
         measure,
         happened: 'The new list waits forever, and so does the whole ring.',
-        because: prose`The list arrived ${formatGap(comes, again)} before the job’s second read,
-          which now waits for it. The list waits for the job, so neither can continue.`,
+        because: prose`The new list arrived ${formatGap(comes, again)} before the job’s second read,
+          which now waits for the new list. The new list waits for the job, so neither can
+          continue.`,
       };
     }
     const isImmediate = written.at === comes?.at;
@@ -54,7 +55,9 @@ export const question: Question = {
       right: isImmediate ? 1 : 0,
       decides: again ?? comes,
       shows: written,
-      happened: isImmediate ? 'It did not have to wait.' : 'It waited until the job was done.',
+      happened: isImmediate
+        ? 'The new list did not have to wait.'
+        : 'The new list waited until the job was done.',
       because: explain(run, `It had to wait for ${formatGap(comes, done)}`),
       label: again ? 'The job reads again' : 'The new list arrives',
       measure,

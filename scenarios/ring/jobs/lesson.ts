@@ -48,38 +48,39 @@ export const lesson: Lesson = {
     'Jobs that are lost, or run twice',
   ],
   theme: 'exactly-once',
-  question: prose`D leaves the ring in the middle of its work. Does every job still run exactly
-    once?`,
+  question: prose`A member leaves the ring in the middle of its work. Does every job still run
+    exactly once?`,
   source: { document: DOCUMENT, where: 'RPC Protocol' },
   text: [
     prose`“First off, you dont want to lose any jobs.” A Master assigns numbered jobs to the
-      members. When the membership changes, all members stop, each at a different job, and get a new
-      list. From which job does the new list apply? It can start after the last job that *all*
-      members have passed. Then no member waits, but some later jobs are already complete, and their
-      new owner runs them again. Or it can start after the last job that *any* member has completed.
-      Then no job runs twice, but the slow members must catch up while the others stay stopped.`,
+      members. When the membership changes, all members stop, each at a different job number, and
+      get a new list. From which job number does the new list apply? The list can start after the
+      last job that *all* members have passed. Then no member waits, but some later jobs are already
+      complete, and their new owner runs them again. Or the list can start after the last job that
+      *any* member has completed. Then no job runs twice, but the slow members must catch up while
+      the others stay stopped.`,
     prose`A job can also be submitted twice. The Master has one thread and handles no requests
       during a resize. The client waits 2.5 s and resends its request. After the resize, the Master
       finds both requests. Without an idempotency *key*, they become two jobs with two numbers. With
       a key, the Master recognises them as the same job.`,
-    prose`Raft replicates a log across several servers, and the author expects that with it “each
+    prose`Raft replicates a log across several servers, and the author expects that with Raft “each
       operation that is executed is not lost, or duplicated”. That is true of what is *in the log*:
       a job gets one result. It does not mean that the work is done only once. If A runs a job and
-      is partitioned before it can report the result, another member must run the job again. To the
-      others, it looks exactly like a job that never ran.`,
+      is cut off before it can report the result, another member must run the job again. To the
+      others, that job looks exactly like one that never ran.`,
   ],
   footnote: prose`Job assignment, the meaning of \`sync_to\` and the client’s behaviour are our
     interpretation. The document describes the client only as “Barely started”. Jobs take longer
     here than in the other lessons, so that a resize can outlast the client’s timeout.`,
   advice: prose`In raft you can replicate each delta with up to n redundant versions. Overall, it
     promises that each operation that is executed is not lost, or duplicated.`,
-  challenge: prose`In *submitted twice*, find a run in which the client’s job is run under two
-    numbers. When was it submitted?`,
+  challenge: prose`In the variant *submitted twice*, find a run in which the client’s job is run
+    under two numbers. When was the job submitted?`,
   goal: {
     variant: 'handed-in-twice',
     by: 'seed',
     shows: [{ violated: 'handed-in-once-run-twice' }],
-    why: 'The resize had just started, and it lasted more than another 2.5 s.',
+    why: 'The resize had just started, and the client’s 2.5 s timeout expired before the resize ended.',
   },
   seed: 1,
   parameters: [],
@@ -172,7 +173,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'partition' },
-          text: prose`A has just run a job. Its result is in flight when A is partitioned.`,
+          text: prose`A has just run a job. The result is in flight when a partition cuts A off.`,
         },
         {
           when: { kind: 'fact', type: 'noticed', data: { value: 'A' } },
@@ -181,7 +182,7 @@ export const lesson: Lesson = {
         {
           when: { violated: 'executed-twice' },
           text: prose`This job has therefore run again. When A reconnects and sends its own result,
-            it is rejected, because the job already has one.`,
+            that result is rejected, because the job already has one.`,
         },
       ],
       otherwise: 'No job ran twice in this run.',

@@ -12,13 +12,13 @@ export const question: Question = {
   stop: cut,
 
   ask: (run) => ({
-    text: prose`D has run *${findLastJobOfD(run)}* and leaves the ring, so the others get its jobs.
+    text: prose`D has run *${findLastJobOfD(run)}* and leaves the ring, so the others get D’s jobs.
       Will *${findLastJobOfD(run)}* run again?`,
     choices: [
       { text: 'no', because: 'It is done, and the Master has its result.' },
       {
         text: 'yes, but only one result counts',
-        because: 'The Master knows that it has a result.',
+        because: 'The Master knows that the job has a result.',
       },
       {
         text: 'yes, and it gets two results',

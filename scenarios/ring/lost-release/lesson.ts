@@ -36,7 +36,8 @@ export const lesson: Lesson = {
   title: 'The last message of a resize',
   alsoCalled: ['lost wake-up', 'two generals', 'last acknowledgement', 'The last message is lost'],
   theme: 'membership',
-  question: 'The Master sends “resume”, but the message to A is lost. Will the Master notice?',
+  question:
+    'The Master tells all members to resume, but the message to member A is lost. Will the Master notice?',
   source: masterServer('phase 3, and the advice below it'),
   text: [
     prose`A Master assigns jobs to the members A, B, C and D. To change the member list, it sends
@@ -46,23 +47,23 @@ export const lesson: Lesson = {
       waiting for these replies. Then the Master believes that the ring is running, A stays stopped
       with its jobs, and *no one notices*.`,
     prose`The advice is partly right: no member needs to wait for these replies. But the Master must
-      read them. In our repaired protocol, the Master returns to normal operation and keeps
-      resending SYNC 3 to members that have not replied. This is safe because the message carries
-      its round number. A member that has already resumed just replies again.`,
+      read the replies. In our repaired protocol, the Master returns to normal operation and keeps
+      resending SYNC 3 to members that have not replied. Resending is safe because the message
+      carries its round number. A member that has already resumed just replies again.`,
     prose`The Master cannot roll back at this point. As soon as one member is told to resume, it
       uses the new list. If the Master aborted now, members would use two different lists.`,
   ],
   advice: prose`Only the first phase needs to be managed this way. This only needs to be done up to
     phase 2.`,
-  challenge: prose`In *resends*, drop the second SYNC 3 to A as well. How many times can it be lost
-    before a job is skipped?`,
+  challenge: prose`In the variant *the Master resends*, drop the second SYNC 3 to A as well. How
+    many times can SYNC 3 be lost before a job is skipped?`,
   goal: {
     variant: 'repeated',
     by: 'hand',
     shows: [{ ...loss, nth: 2 }],
     keeps: ['the-ring-resumes'],
-    why: prose`Any number of times: the Master resends it until A replies. If A is silent for too
-      long, the next round starts without it.`,
+    why: prose`Any number of times: the Master resends SYNC 3 until A replies. If A is silent for
+      too long, the next round starts without A.`,
   },
   seed: 1,
   parameters: [],
@@ -76,7 +77,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'as-written',
-      title: 'waits for replies',
+      title: 'the Master waits for replies',
       ends: 'A stays stopped, and the Master waits',
       expect: {
         ...allHold,
@@ -95,7 +96,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'the-advice',
-      title: 'does not wait',
+      title: 'the Master does not wait',
       ends: 'A stays stopped, and no one notices',
       expect: {
         ...allHold,
@@ -115,7 +116,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'repeated',
-      title: 'resends',
+      title: 'the Master resends',
       ends: 'all resume',
       expect: allHold,
       story: [

@@ -38,8 +38,8 @@ export const question: Question = {
         label: 'resent',
         shows: resumes,
         happened: 'A resumed a little later.',
-        because: prose`The message was lost. A did not reply, so the Master resent it, and it
-          arrived ${formatGap(lost, delivery)} later.`,
+        because: prose`The message was lost. A did not reply, so the Master resent the message,
+          which arrived ${formatGap(lost, delivery)} later.`,
       };
     }
     return {

@@ -24,8 +24,8 @@ const crashes: Beat = { when: CRASH, text: 'The Master crashes.' };
 
 const partitioned: Beat = {
   when: PARTITION,
-  text: prose`The Master and its standby are partitioned from each other. The members can reach
-    both. No process has crashed.`,
+  text: prose`A partition separates the Master from its standby. The members can reach both. No
+    process has crashed.`,
 };
 
 const allHold = {
@@ -44,7 +44,7 @@ export const lesson: Lesson = {
   alsoCalled: ['two-phase commit', 'standby', 'failover', 'split brain'],
   theme: 'consensus',
   question:
-    'The Master stops all members to change their list, then crashes. Who tells them to resume?',
+    'The Master stops all members so that it can change the member list, then crashes. Who tells the members to resume?',
   source: masterServer('Protocol Phases'),
   text: [
     prose`To change the member list, the Master tells all members to stop, and later to resume. If
@@ -53,15 +53,16 @@ export const lesson: Lesson = {
       commit has the same problem: a participant that has promised to wait cannot decide on its
       own.`,
     prose`A simple *standby* (the node Deputy) takes over after 300 ms without a message from the
-      Master. That is correct if the Master has crashed. But if the two are only partitioned, the
-      Master is alive. Two Masters then command the same members, which cannot tell which one to
-      obey. One Master resumes a member that the other has just stopped, or assigns a job that has
-      since been completed.`,
+      Master. That is correct if the Master has crashed. But if a partition merely separates the
+      two, the Master is alive. Two Masters then command the same members, which cannot tell which
+      Master to obey. One Master resumes a member that the other has just stopped, or assigns a job
+      that has since been completed.`,
     prose`The fix is to store the Master’s decisions in a *record* on three Raft servers (R1, R2 and
-      R3), a majority of which must agree. The Master acts on a decision only after it is recorded.
-      It also regularly asks the record whether it is still the Master. While it does so, the record
-      rejects any takeover by the standby. Once the standby is accepted, the old Master is rejected.
-      The new Master either resends SYNC 3 (resume), if that was decided, or starts a new round.`,
+      R3), a majority of which must agree. The Master acts on a decision only after the decision is
+      recorded. The Master also regularly checks in the record that it is still the Master. As long
+      as these checks continue, the record rejects any takeover by the standby. Once the standby is
+      accepted, the old Master is rejected. The new Master either resends SYNC 3 (resume), if that
+      was decided, or starts a new round.`,
   ],
   footnote: prose`The document has one Master and does not consider its failure, so all of this is
     our addition. Raft is the same as in the Raft lessons, and the Master, standby and members are
@@ -69,8 +70,8 @@ export const lesson: Lesson = {
     seeds. The other claims were also model-checked on a ring of two.`,
   advice: prose`The guarantees that are needed to make this work are consistent with that of a
     consensus algorithm.`,
-  challenge: prose`In *on Raft*, also crash one of the three Raft servers. Does the ring still
-    resume? Then crash two.`,
+  challenge: prose`In the variant *on Raft*, also crash one of the three Raft servers. Does the ring
+    still resume? Then crash two.`,
   goal: {
     variant: 'on-raft',
     by: 'hand',
@@ -120,8 +121,8 @@ export const lesson: Lesson = {
         crashes,
         {
           when: { kind: 'fact', type: 'leads', node: 'Deputy' },
-          text: prose`The standby has not heard from the Master for 300 ms. It takes over and
-            repeats the resize to be safe.`,
+          text: prose`The standby has not heard from the Master for 300 ms. The standby takes over
+            and repeats the resize to be safe.`,
         },
       ],
     },
@@ -139,13 +140,14 @@ export const lesson: Lesson = {
         partitioned,
         {
           when: { violated: 'two-masters' },
-          text: prose`The standby has not heard from the Master for 300 ms. It takes over although
-            the Master is alive.`,
+          text: prose`The standby has not heard from the Master for 300 ms. The standby takes over
+            although the Master is alive.`,
         },
         {
           when: { violated: 'sync_to-below-done' },
-          text: prose`Both Masters asked the members for their progress. One told them to resume,
-            and they ran more jobs. The other now assigns some of those jobs again.`,
+          text: prose`Both Masters asked the members for their progress. One Master told the members
+            to resume, and they ran more jobs. The other Master now assigns some of those jobs
+            again.`,
         },
       ],
     },
@@ -159,8 +161,8 @@ export const lesson: Lesson = {
         crashes,
         {
           when: { kind: 'fact', type: 'leads', node: 'Deputy' },
-          text: prose`The record has not heard from the Master either. It lets the standby take over
-            and returns what was decided.`,
+          text: prose`The Raft servers have not heard from the Master either. They let the standby
+            take over and return the recorded decisions.`,
         },
       ],
     },
@@ -173,8 +175,8 @@ export const lesson: Lesson = {
         partitioned,
         {
           when: { kind: 'send', node: 'Deputy', type: 'ClientRequest', after: PARTITION },
-          text: prose`The standby tries to take over. The record rejects it, because the Master is
-            still in contact.`,
+          text: prose`The standby tries to take over. The Raft servers reject the takeover, because
+            the Master is still in contact with them.`,
         },
       ],
     },

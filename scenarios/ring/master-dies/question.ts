@@ -64,8 +64,8 @@ function explainResume(run: RunHistory): Answer {
         label: 'The standby takes over',
         shows: resume,
         happened: 'The standby told them.',
-        because: prose`It stopped hearing from the Master, and took over ${formatGap(crash, leads)}
-          after the crash.`,
+        because: prose`The standby stopped hearing from the Master, and took over
+          ${formatGap(crash, leads)} after the crash.`,
       }
     : {
         right: 2,
@@ -79,8 +79,8 @@ function explainResume(run: RunHistory): Answer {
 }
 
 const WHO_COMMANDS: QuestionPrompt = {
-  text: prose`The Master and its standby are partitioned from each other, but the members can reach
-    both. Who will command the members?`,
+  text: prose`A partition separates the Master from its standby, but the members can reach both. Who
+    will command the members?`,
   choices: [
     { text: 'only the Master', because: 'It is alive and has always been in charge.' },
     { text: 'only the standby', because: 'It takes over when the Master is silent.' },
@@ -99,8 +99,8 @@ function explainCommand(run: RunHistory): Answer {
       label: 'The standby may not take over',
       shows: asks,
       happened: 'Only the Master commands them.',
-      because: prose`The standby asked the record for permission to take over. The record was still
-        in contact with the Master, so it rejected the request.`,
+      because: prose`The standby asked the Raft servers for permission to take over. They were still
+        in contact with the Master, so they rejected the request.`,
     };
   }
   return {
@@ -109,7 +109,7 @@ function explainCommand(run: RunHistory): Answer {
     label: 'The standby takes over',
     shows: standby,
     happened: master ? 'Both of them command the members.' : 'Only the standby commands them.',
-    because: prose`The standby heard nothing from the Master for 300 ms and assumed that it had
-      crashed. The members obey both, because they cannot tell which is legitimate.`,
+    because: prose`The standby heard nothing from the Master for 300 ms and assumed that the Master
+      had crashed. The members obey both, because they cannot tell which is legitimate.`,
   };
 }

@@ -21,7 +21,7 @@ const noticed: Pattern = { kind: 'fact', type: 'noticed', data: { value: 'A' }, 
 const dropped: Beat = {
   when: noticed,
   text: prose`A has missed several health checks. The Master drops A and starts a new round without
-    it.`,
+    A.`,
 };
 
 const resumes: Beat = {
@@ -49,7 +49,7 @@ export const lesson: Lesson = {
   title: 'A member crashes',
   alsoCalled: ['failure detector', 'heartbeat', 'ping', 'health check'],
   theme: 'membership',
-  question: 'A member crashes during a resize. When does the Master notice?',
+  question: 'A member crashes while the ring is being resized. When does the Master notice?',
   source: masterServer('the last paragraph'),
   text: [
     prose`A Master assigns jobs to the members A, B, C and D. To change the member list, it tells
@@ -57,23 +57,23 @@ export const lesson: Lesson = {
       can stop the whole ring forever. The author calls this “one glaring issue that I didnt have
       time to engineer a solution to”. If A crashes later, the others keep working, and only A’s
       jobs are never run.`,
-    prose`He suggests health checks, “a slow option”, or periodic pings. These are the same
+    prose`The author suggests health checks, “a slow option”, or periodic pings. These are the same
       mechanism at two speeds, and speed has a cost. A member has one thread and replies only
-      between jobs. If the Master’s timeout is shorter than a job, it drops members that are merely
-      busy. They rejoin and are dropped again.`,
+      between jobs. If the Master’s timeout is shorter than a job, the Master drops members that are
+      merely busy. They rejoin and are dropped again.`,
     prose`The timeout must therefore cover the longest job plus one health check. Detecting the
       crash is the easier part. The Master must then start a new round without A and reassign those
-      of A’s jobs that have no result. It must also ensure that A does not continue if it is alive
-      after all. *A live member is declared dead* covers that case.`,
+      of A’s jobs that have no result. The Master must also ensure that A does not continue if A is
+      alive after all. See the lesson *A live member is declared dead*.`,
   ],
-  footnote: prose`Even in the repaired ring, a job that a member was running when it crashed may run
-    twice, but it has only one result. All of this depends on timing, so it was sampled over many
-    seeds, not model-checked.`,
+  footnote: prose`Even in the repaired ring, a job may run twice if its member crashed while running
+    it, but the job has only one result. The claims in this lesson depend on timing, so they were
+    sampled over many seeds, not model-checked.`,
   advice: prose`We can use the health checks to prevent any deadlocks in this protocol. But this
     would be a slow option. So, we can also send periodic pings to all clients to check their
     livelihood.`,
-  challenge: prose`In *repaired: waits longer than a job takes*, crash B as well. Are all jobs still
-    run, and by which members?`,
+  challenge: prose`In the variant *repaired: waits longer than a job takes*, crash B as well. Are
+    all jobs still run, and by which members?`,
   goal: {
     variant: 'repaired',
     by: 'hand',

@@ -41,8 +41,8 @@ export const question: Question = {
         decides: crash,
         label: `A has not replied to ${pendingSync}`,
         happened: 'The others stay stopped forever.',
-        because: prose`When A crashed, the Master had no reply from it to ${pendingSync}. It will
-          wait for that reply forever.`,
+        because: prose`When A crashed, the Master had no reply from A to ${pendingSync}. The Master
+          will wait for that reply forever.`,
       };
     }
     if (noticed && (!resumes || noticed.index < resumes.index)) {

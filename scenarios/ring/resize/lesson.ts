@@ -64,8 +64,8 @@ const staysStopped: Beat = {
 /** Occurs only if the user crashes a member. */
 const dropped: Beat = {
   when: { kind: 'fact', type: 'noticed', after: { kind: 'crash' } },
-  text: prose`A member has not replied for a second. The Master drops it and starts a new round
-    without it. The others take over its jobs.`,
+  text: prose`A member has not replied for a second. The Master drops that member and starts a new
+    round. The others take over the dropped member’s jobs.`,
 };
 
 const stopped: Pattern = { kind: 'fact', type: 'believes', data: { value: 'stands still' } };
@@ -101,22 +101,24 @@ export const lesson: Lesson = {
   title: 'A ring is resized',
   alsoCalled: ['rebalancing', 'resharding', 'membership change', 'stop the world'],
   theme: 'membership',
-  question: prose`A fourth member joins a ring of three. In which phases must the Master wait for
-    all replies?`,
+  question: prose`A fourth member joins a ring of three, in three phases. In which phases must the
+    Master wait for all replies?`,
   source: masterServer('Protocol Phases'),
   text: [
-    prose`A, B and C divide numbered jobs according to a member list, and D is about to join. All
-      must switch to the new list at the same job. Otherwise some job has two owners or none. The
-      author’s protocol has three phases, each with a message called SYNC. In phase 1, all members
-      stop and report their \`current_job\` to the Master. In phase 2, each finishes its jobs up to
-      \`sync_to\` and installs the new list. In phase 3, they resume. The Master waits for all
-      replies in every phase. The author calls that “a bad way” and says that waiting is needed only
-      in the first phase, or the first two.`,
+    prose`Members A, B and C divide numbered jobs among themselves according to a member list, and D
+      is about to join. All must use the new list from the same job number onward. Otherwise some
+      job has two owners or none. The author’s protocol has three phases, each with a message called
+      SYNC. In phase 1, all members stop and report their \`current_job\` to the Master. In phase 2,
+      each member finishes its jobs up to the number \`sync_to\` and installs the new list. In phase
+      3, the members resume. The Master waits for all replies in every phase. The author calls that
+      “a bad way”. He says in one sentence that only phase 1 needs the wait, and in another that
+      phases 1 and 2 do.`,
     prose`If no message is lost, waiting in the first phase is indeed enough. But if A’s connection
-      breaks and a single SYNC is lost, both choices fail. *If the Master waits* for the reply, it
-      waits forever, and so does the whole ring. *If it does not wait*, it does not notice the loss.
-      A then stays stopped forever, or it continues with the old list and jobs run twice. The
-      missing piece is retransmission, which the *repaired* Master adds.`,
+      breaks and a single SYNC is lost, the protocol fails whether or not the Master waits. *If the
+      Master waits* for the reply, it waits forever, and so does the whole ring. *If it does not
+      wait*, it does not notice the loss. A then stays stopped forever, or A continues with the old
+      list and some jobs run twice. The missing piece is retransmission, which the variant
+      *repaired* adds.`,
     prose`But why should all members stop? Only A gives up jobs, and only D gains any. If these two
       agree, B and C need not stop at all. Real systems work this way. Kafka’s consumers used to
       give up all their work at every change, and now give up only what has to move. Redis Cluster
@@ -126,15 +128,15 @@ export const lesson: Lesson = {
   ],
   footnote: prose`The document describes the phases, the messages and their field names. The program
     itself is lost, so the meaning of the names is our interpretation. Jobs and members have
-    positions on a circle, and a job belongs to the first member at or after its position.
+    positions on a circle, and a job belongs to the first member at or after the job’s position.
     \`sync_to\` is the last job that any member has finished. The document does not say how SYNC is
-    sent. Here it travels over connections to the members that have subscribed. A Master that does
-    not wait for replies in phase 2 waits for up to half a second instead.`,
+    sent. Here SYNC travels over connections to the members that have subscribed. In variants that
+    skip the phase 2 replies, the Master lets up to half a second pass before phase 3.`,
   advice: prose`Only the first phase needs to be managed this way. This only needs to be done up to
     phase 2. Once every server is stopped and synchronized, then the server should resume normal
     operation.`,
-  challenge: prose`The variant *waits in 1 only* works as long as no message is lost. Drop one
-    message so that a job runs twice.`,
+  challenge: prose`Waiting only in phase 1 works until a message is lost. In the variant *waits in
+    phase 1 only*, drop one message so that a job runs twice.`,
   goal: {
     variant: 'first-only',
     by: 'hand',
@@ -170,7 +172,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'as-written-lossy',
-      title: 'waits in 1, 2 and 3; a SYNC is lost',
+      title: 'waits in all phases; SYNC lost',
       ends: 'stuck forever',
       expect: {
         ...allHold,
@@ -182,7 +184,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'the-advice-lossy',
-      title: 'waits in 1 and 2; a SYNC is lost',
+      title: 'waits in phases 1, 2; SYNC lost',
       ends: 'stuck forever, perhaps unnoticed',
       expect: {
         ...allHold,
@@ -204,7 +206,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'first-only-lossy',
-      title: 'waits in 1 only; a SYNC is lost',
+      title: 'waits in phase 1; SYNC lost',
       ends: 'two member lists in use',
       expect: {
         ...allHold,
@@ -238,7 +240,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'what-moves-lossy',
-      title: 'only A and D stop; a SYNC is lost',
+      title: 'only A and D stop; SYNC lost',
       ends: 'two of four are stuck forever',
       expect: {
         ...onlySomeStop,
@@ -261,7 +263,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'repaired-lossy',
-      title: 'repaired; a SYNC is lost',
+      title: 'repaired; SYNC lost',
       ends: 'resized anyway',
       expect: allHold,
       story: [
@@ -269,29 +271,29 @@ export const lesson: Lesson = {
         ...loses,
         {
           when: { kind: 'fact', node: 'A', type: 'believes', data: { value: 'is at work' } },
-          text: prose`A has the new list and resumes. If it missed a message, the Master resent it
-            with this round’s number.`,
+          text: prose`A has the new list and resumes. If A missed a message, the Master resent that
+            message with this round’s number.`,
         },
         dropped,
       ],
     },
     {
       id: 'as-written',
-      title: 'waits in 1, 2 and 3',
+      title: 'waits in all phases',
       ends: 'resized',
       expect: allHold,
       story: [begins, cuts, resumes],
     },
     {
       id: 'the-advice',
-      title: 'waits in 1 and 2',
+      title: 'waits in phases 1 and 2',
       ends: 'resized',
       expect: allHold,
       story: [begins, cuts, resumes],
     },
     {
       id: 'first-only',
-      title: 'waits in 1 only',
+      title: 'waits in phase 1 only',
       ends: 'resized, but only by chance',
       expect: { ...allHold, 'resumed-meets-unsynchronised': sometimes(46) },
       story: [

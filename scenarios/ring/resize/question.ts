@@ -65,7 +65,7 @@ const LOST: Readonly<Record<string, string>> = {
 function explain({ variant }: RunHistory, phase: string, right: number): string {
   const missed = `A did not get ${LOST[phase] ?? ''}.`;
   if (variant === REPAIRED) return `${missed} So the Master resent it.`;
-  if (right === 0) return `${missed} It was told to resume anyway, and uses the old list.`;
+  if (right === 0) return `${missed} A was told to resume anyway, and uses the old list.`;
   if (right === 1) return `${missed} The Master does not resend it.`;
   return `${missed} The Master waits for A’s reply, and the others wait for the Master.`;
 }

@@ -33,27 +33,29 @@ export const lesson: Lesson = {
     'A member that subscribes too late',
   ],
   theme: 'waiting',
-  question: prose`Three members have stopped, and the Master waits for the fourth. Why does it not
-    reply?`,
+  question: prose`Three members have stopped, and the Master waits for the fourth. Why does the
+    fourth member not reply?`,
   source: masterServer('which “is dependant on all the classes described before”'),
   text: [
-    prose`D is about to join the members A, B and C. The Master publishes SYNC 1, which tells all
-      members to stop. A, B and C stop and reply. The Master waits for D’s reply. D is running and
-      connected, and waits for its first SYNC. But the Master published it before D subscribed.`,
+    prose`Members A, B and C are about to be joined by D. The Master publishes SYNC 1, which tells
+      all members to stop. A, B and C stop and reply. The Master waits for D’s reply. D is running
+      and connected, and waits for its first SYNC. But the Master published that SYNC before D
+      subscribed.`,
     prose`A publisher sends messages only to its current subscribers. A subscription is itself a
       message and takes time to arrive. Anything published earlier is lost, and neither side gets an
       error. A common workaround is to *sleep* for a while after starting D. That works until D
       takes longer to start than the sleep lasts.`,
     prose`The Master knows which members it expects, so it can wait until each has subscribed before
-      it starts. The repaired ring (see *A member crashes*) uses another approach: it resends SYNC 1
-      to members that have not replied.`,
+      starting the resize. The repaired ring uses another approach: the Master resends SYNC 1 to
+      members that have not replied. See the lesson *A member crashes*.`,
   ],
   footnote: prose`The document says that the Master depends on “Publisher and Subscriber”, but not
     why. We assume that SYNC is published. Here D takes 100 to 600 ms to subscribe, and the Master
     sleeps for 500 ms.`,
   advice: prose`The Subscriber is blocking, so it can be run in a thread, and will block until it
     receives data.`,
-  challenge: prose`In *sleep*, make D subscribe in time. What is the latest moment that works?`,
+  challenge: prose`In the variant *sleep*, make D subscribe in time. What is the latest moment that
+    works?`,
   goal: {
     variant: 'sleep',
     by: 'hand',

@@ -53,14 +53,15 @@ export const lesson: Lesson = {
     'An old reply counts for a new request',
   ],
   theme: 'membership',
-  question: prose`The Master times out and sends its request again. Now a reply arrives. Which
-    request does it belong to?`,
+  question: prose`The Master times out and sends its request again. Now a reply arrives. Is that the
+    reply to the first request or the second?`,
   source: masterServer('Protocol UML Diagram'),
   text: [
     prose`To change the member list, the Master sends SYNC 1 (stop) and waits for all replies. To
-      avoid waiting forever, it could time out after a second, tell all members to resume, and retry
-      a little later. But a late reply may still be in flight. It might say that A stopped after job
-      9, which was true when A sent it. Since then, A has resumed and run more jobs.`,
+      avoid waiting forever, the Master could time out after a second, tell all members to resume,
+      and retry a little later. But a late reply may still be in flight. The reply might say that
+      member A stopped after job 9, which was true at the time. Since then, A has resumed and run
+      more jobs.`,
     prose`A SYNC message has a name and a phase, but nothing that identifies its round. The old
       reply is therefore counted for the new request. The Master believes that A stopped after job 9
       and reassigns the later jobs, so those that A has already completed run again. A Master that
@@ -71,20 +72,20 @@ export const lesson: Lesson = {
       resumes everyone, members use two different lists. So a member must not use the new list until
       it is told to resume, and it must ignore a SYNC with an old epoch.`,
     prose`The variant *an epoch, over two rounds* shows the fix. D joins and leaves again, and A’s
-      reply from round 1 arrives in round 2. Only the epoch tells the Master to ignore it. In *an
-      epoch, and its rules*, the Master resends its request and needs just one round, so there is no
-      reply from an earlier round.`,
+      reply from round 1 arrives in round 2. Only the epoch tells the Master to ignore that reply.
+      In the variant *an epoch, and its rules*, the Master resends its request and needs just one
+      round, so there is no reply from an earlier round.`,
   ],
   footnote: prose`On one connection, replies arrive in order. But when the author’s client gets no
     reply, it closes its connection and resends on a new one, so here each reply may take any amount
     of time. One in three of A’s replies is about a second late, and one in three is duplicated. In
-    the variants where the Master can time out, one in four SYNC 2 messages to A is lost. In *an
-    epoch, over two rounds*, a script instead delays A’s first reply in every run. The repaired ring
-    was sampled over many seeds with all four members, and model-checked with two.`,
+    the variants where the Master can time out, one in four SYNC 2 messages to A is lost. In the
+    variant *an epoch, over two rounds*, a script instead delays A’s first reply in every run. The
+    repaired ring was sampled over many seeds with all four members, and model-checked with two.`,
   advice: prose`If that fails, then it will reset its connection to the server and poll again up to
     a set number of times.`,
-  challenge: prose`In *a timeout, no epoch*, find a run in which members use two different lists.
-    Which message was lost?`,
+  challenge: prose`In the variant *a timeout, no epoch*, find a run in which members use two
+    different lists. Which message was lost?`,
   goal: {
     variant: 'no-number',
     by: 'seed',
@@ -172,7 +173,7 @@ export const lesson: Lesson = {
             before one has caught up.`,
         },
       ],
-      otherwise: 'That was harmless in this run.',
+      otherwise: 'No duplicated reply did any harm in this run.',
     },
     {
       id: 'number-alone',

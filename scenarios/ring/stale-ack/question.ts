@@ -17,11 +17,14 @@ export const question: Question = {
 
   ask: () => ({
     text: prose`The Master waits one second for A’s reply, then times out and retries later. What
-      will it do with the reply that A sends now?`,
+      will the Master do with the reply that A sends now?`,
     choices: [
       { text: 'count it for this request', because: 'It is the reply to this request.' },
-      { text: 'count it for a later request', because: 'By then it expects another reply.' },
-      { text: 'ignore it', because: 'By then it has timed out.' },
+      {
+        text: 'count it for a later request',
+        because: 'By then the Master expects another reply.',
+      },
+      { text: 'ignore it', because: 'By then the Master has timed out.' },
     ],
   }),
 
@@ -35,7 +38,7 @@ export const question: Question = {
         right: 0,
         label: `after ${late}: in time`,
         happened: 'The Master counted it for this request.',
-        because: `It arrived ${late} after the request, while the Master was still waiting for it.`,
+        because: `The reply arrived ${late} after the request, while the Master was still waiting.`,
       };
     }
     if (outcome === 'taken for another') {
@@ -44,8 +47,9 @@ export const question: Question = {
         right: 1,
         label: 'counts for the new request',
         happened: 'The Master counted it for its next request.',
-        because: prose`It arrived ${late} after the request, when the Master had timed out and
-          retried. Nothing identifies the request that it belongs to, and A has resumed by now.`,
+        because: prose`The reply arrived ${late} after the request, when the Master had timed out
+          and retried. Nothing identifies the request that the reply belongs to, and A has resumed
+          by now.`,
       };
     }
     return {
@@ -70,10 +74,10 @@ export const question: Question = {
 };
 
 const BECAUSE_IGNORED: Readonly<Record<string, string>> = {
-  'not awaited': 'When it arrived, the Master was not waiting for such a reply.',
-  'newer there': 'When it arrived, the Master already had a newer reply from A.',
-  'another number': prose`When it arrived, the Master had retried. But each round has an epoch, and
-    this reply has the old one.`,
+  'not awaited': 'When the reply arrived, the Master was not waiting for such a reply.',
+  'newer there': 'When the reply arrived, the Master already had a newer one from A.',
+  'another number': prose`When the reply arrived, the Master had retried. But each round has an
+    epoch, and this reply has the old one.`,
 };
 
 /** Finds A’s first reply and classifies it by what the Master was waiting for when it arrived. */
