@@ -11,9 +11,9 @@ export const aFriendFreesIt: EditChallenge = {
     kind: 'make',
     level: 2,
     minutes: 5,
-    title: 'A friend frees it',
-    ask: prose`A and B take turns using one entry as a lock. Neither client crashes or cheats.
-      Change what happens to one message so that A removes the lock while B holds it.`,
+    title: 'Releasing another client’s lock',
+    ask: prose`Clients A and B take turns using one entry as a lock. Neither client crashes or
+      cheats. Change what happens to one message so that A removes the lock while B holds it.`,
     par: 1,
     play: {
       by: 'hand',

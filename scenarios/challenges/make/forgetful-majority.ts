@@ -10,9 +10,9 @@ export const forgetfulMajority: EditChallenge = {
     level: 4,
     minutes: 10,
     title: 'The forgetful majority',
-    ask: prose`Three nodes store a lock, and a majority must agree before a client gets it. So only
-      one client can hold it, even during a partition. Give the lock two owners anyway, with all
-      nodes up at the end.`,
+    ask: prose`Three nodes store a lock, and a majority must agree before a client gets the lock. So
+      only one client can hold it, even during a partition. Give the lock two owners anyway, with
+      all nodes up at the end.`,
     par: 1,
     play: {
       by: 'hand',
@@ -35,17 +35,19 @@ export const forgetfulMajority: EditChallenge = {
     },
     {
       like: ({ tool, at }) => tool === 'crash for' && at < ms(372),
-      hint: prose`N2 forgot the lock, but N1 copied the entry back in time. When is it too late for
-        that?`,
+      hint: prose`N2 forgot the lock, but N1 copied the entry back in time to stop the second
+        client. When would that copy come too late?`,
     },
     {
       like: ({ tool }) => tool === 'crash for',
-      hint: 'Right node, but too late. Before which event must it forget the lock?',
+      hint:
+        'That is the right node, but it crashed too late. Before which event must it forget the ' +
+        'lock?',
     },
   ],
   hint:
-    'Two of the three nodes granted the lock to the first client. Can one of them take that ' +
-    'back?',
+    'Two of the three nodes granted the lock to the first client. Can one of them take back its ' +
+    'grant?',
   idea: prose`A majority is a set of promises, and a node that restarts with empty memory forgets
     what it promised. That is why a Raft server writes its vote to disk before it replies.`,
 };

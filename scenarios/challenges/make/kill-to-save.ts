@@ -11,10 +11,10 @@ export const killToSave: EditChallenge = {
     kind: 'make',
     level: 4,
     minutes: 8,
-    title: 'Kill to save',
-    ask: prose`Leader S1 is partitioned with S2 and client A. A’s second write exists only on their
-      side and will be discarded when the partition heals. Save the write: make a server apply it.
-      You cannot change the partition.`,
+    title: 'Rescue a write with a crash',
+    ask: prose`Leader S1, follower S2 and client A are cut off from the other servers. Only S1 and
+      S2 have A’s second write, so it will be discarded when the partition heals. Save the write:
+      make a server apply it. You cannot change the partition.`,
     par: 1,
     play: {
       by: 'hand',
@@ -28,8 +28,8 @@ export const killToSave: EditChallenge = {
   known: [
     {
       like: ({ tool, node }) => tool.startsWith('crash') && /S[12]/.test(node),
-      hint: prose`That server has the write. Which server makes it discard the write, and how did
-        that server become leader?`,
+      hint: prose`The server that you crashed has the write. Which server makes it discard the
+        write, and how did that other server become leader?`,
     },
     {
       like: ({ tool }) => tool === 'crash for',
@@ -39,7 +39,9 @@ export const killToSave: EditChallenge = {
     },
     {
       like: ({ tool }) => tool === 'crash',
-      hint: 'That is the correct side. By when must that server have crashed?',
+      hint:
+        'You crashed a server on the correct side of the partition. By when must it have ' +
+        'crashed?',
     },
   ],
   hint: 'The partition does not destroy the write. Which server does, and who voted for it?',

@@ -9,8 +9,8 @@ export const lostBooking: EditChallenge = {
     level: 1,
     minutes: 2,
     title: 'The lost booking',
-    ask: prose`One seat is left, and B gets it. Drop one message by resetting its connection, so
-      that both A and B get a ticket for that seat.`,
+    ask: prose`One seat is left, and client B gets it. Reset a connection to drop one message, so
+      that clients A and B both get a ticket for that seat.`,
     par: 1,
     play: {
       by: 'hand',
@@ -27,10 +27,12 @@ export const lostBooking: EditChallenge = {
     },
     {
       like: ({ node }) => node === 'server',
-      hint: 'By then the server knew that the seat was taken. Which earlier message could be lost?',
+      hint:
+        'By then the server knew that the seat was taken. ' +
+        'Which earlier message could you drop?',
     },
   ],
-  hint: 'When does the server learn that B takes the seat? What if that happened later?',
-  idea: prose`A lost request is not the end of it. The client resends the request later, without
+  hint: 'When does the server learn that B takes the seat? What if the server learned that later?',
+  idea: prose`A lost request can still take effect. The client resends the request later, without
     checking the seat again.`,
 };

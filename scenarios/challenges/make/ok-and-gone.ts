@@ -12,8 +12,8 @@ export const okAndGone: EditChallenge = {
     level: 3,
     minutes: 6,
     title: 'Acknowledged and gone',
-    ask: prose`Five servers replicate a log. The leader replies *ok* as soon as it has stored a
-      command itself. It crashes after its second *ok*, yet the command survives. Was that chance?
+    ask: prose`Five servers replicate a log. The leader replies *ok* as soon as a command is in its
+      own log. The leader crashes after its second *ok*, yet the command survives. Was that chance?
       Drop one message so that the command is lost.`,
     par: 1,
     play: {
@@ -36,6 +36,7 @@ export const okAndGone: EditChallenge = {
   ],
   hint: prose`Which servers had the command when the leader crashed? Could a server be elected
     without their votes?`,
-  idea: prose`Two copies happened to be enough. None of the four remaining servers could win without
-    the vote of a server that had the command. With a single copy, such a win is possible.`,
+  idea: prose`Two copies happened to be enough. None of the four remaining servers could win an
+    election without the vote of a server that had the command. With a single copy, a server without
+    the command can win.`,
 };

@@ -9,7 +9,7 @@ export const oldPriceWins: EditChallenge = {
     level: 2,
     minutes: 4,
     title: 'The old price wins',
-    ask: prose`A writes the prices *501*, *502* and *503* over one connection, which delivers
+    ask: prose`Client A writes the prices *501*, *502* and *503* over one connection, which delivers
       messages in order. Change what happens to one message so that A reads *502* at the end.`,
     par: 1,
     play: {

@@ -11,10 +11,10 @@ export const rightVictim: EditChallenge = {
     kind: 'make',
     level: 3,
     minutes: 6,
-    title: 'The right victim',
-    ask: prose`D joins A, B and C, which share numbered jobs. The Master sends each member three
-      \`SYNC\` messages: *stop*, *here is the new list* and *resume*. Drop one of them so that a job
-      is executed twice.`,
+    title: 'Which member must not miss a message?',
+    ask: prose`Members A, B and C divide numbered jobs among themselves. Then D joins. The Master
+      sends each member three \`SYNC\` messages: *stop*, *here is the new list* and *resume*. Drop
+      one of these messages so that a job is executed twice.`,
     par: 1,
     play: {
       by: 'hand',

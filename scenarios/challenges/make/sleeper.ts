@@ -12,9 +12,9 @@ export const sleeper: EditChallenge = {
     kind: 'make',
     level: 3,
     minutes: 5,
-    title: 'The sleeper',
-    ask: prose`In 200 runs, this lock never had two owners. If its owner crashes, it expires after
-      *500 ms*. Crash or pause one client so that both clients hold the lock. You choose when the
+    title: 'Two owners of an expiring lock',
+    ask: prose`A lock expires after *500 ms* if its owner crashes. In 200 runs, the lock never had
+      two owners. Crash or pause one client so that both clients hold the lock. You choose when the
       client restarts or resumes.`,
     par: 1,
     play: {
@@ -38,7 +38,7 @@ export const sleeper: EditChallenge = {
     },
   ],
   hint: 'Which client holds the lock, and during which interval?',
-  idea: prose`A crashed owner does no harm. A paused owner does, because it still believes that it
-    holds the lock when it resumes. Only the protected resource can reject it, by checking a fencing
-    token that increases with each owner.`,
+  idea: prose`A crashed owner does no harm. A paused owner does, because it resumes and still
+    believes that it holds the lock. Only the protected resource can reject that owner, by checking
+    a fencing token that increases with each owner.`,
 };

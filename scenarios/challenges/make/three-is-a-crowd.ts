@@ -10,7 +10,7 @@ export const threeIsACrowd: EditChallenge = {
     kind: 'make',
     level: 3,
     minutes: 5,
-    title: 'Three’s a crowd',
+    title: 'An election with no winner',
     ask: prose`Three servers elect a leader. A server becomes a candidate when its
       \`electionTimeout\` fires. Spoil the first election so that it has candidates but no winner.`,
     par: 2,
@@ -26,8 +26,8 @@ export const threeIsACrowd: EditChallenge = {
     {
       like: ({ tool }) => tool === 'collide',
       hint:
-        'There are two candidates, and the third server decides between them. What if it is not ' +
-        'free to vote?',
+        'There are two candidates, and the third server decides between them. What if the third ' +
+        'server cannot vote for either?',
     },
     {
       like: ({ tool }) => tool === 'fire',
@@ -36,5 +36,5 @@ export const threeIsACrowd: EditChallenge = {
   ],
   hint: 'A candidate votes for itself. How many votes remain?',
   idea: prose`With three servers, two candidates cannot split the vote, because the third server
-    decides. If it becomes a candidate too, no vote remains.`,
+    decides. If the third server becomes a candidate too, no vote remains.`,
 };

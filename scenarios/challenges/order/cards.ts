@@ -14,8 +14,8 @@ export const WHERE_THE_LOCK_GOES: ChallengeCard = {
   minutes: 4,
   par: 4,
   title: 'Where does the lock go?',
-  ask: prose`A counter holds 10, and A and B each add one to it. Both follow the steps that you
-    choose here. Order the steps so that the counter always ends at 12.`,
+  ask: prose`A counter holds 10, and clients A and B each add one to it. Both follow the steps that
+    you choose here. Order the steps so that the counter always ends at 12.`,
   play: tiles({
     get: '`get` the counter',
     unlock: '`remove` the lock',
@@ -32,10 +32,10 @@ export const TIDY_UP: ChallengeCard = {
   minutes: 5,
   par: 3,
   title: 'Tidy up',
-  ask: prose`A publishes a new pair twice. A pair is a car and a motorbike with the same number. B
-    reads the number in \`newest\`, then gets the car and the motorbike with that number. Which
-    steps should A take for each pair, and in which order, so that B always finds both? You need not
-    use every step.`,
+  ask: prose`Client A publishes two pairs, one after the other. A pair is a car and a motorbike with
+    the same number. Client B reads a number from the key \`newest\`, then gets the car and the
+    motorbike with that number. Which steps should A take for each pair, and in which order, so that
+    B always finds both? You need not use every step.`,
   play: tiles({
     newest: '`update` *newest* to the new number',
     tidy: '`remove` the old car and the old motorbike',
@@ -50,11 +50,11 @@ export const READ_BACKWARDS: ChallengeCard = {
   level: 4,
   minutes: 8,
   par: 4,
-  title: 'Which one first?',
-  ask: prose`For each new pair, A updates four entries in this order: \`begun\`, \`car\`,
-    \`motorbike\`, \`done\`. The first and last are set to the pair’s number. B reads all four and
-    trusts the result if *begun* equals *done*. In which order must B read them so that it never
-    mixes two pairs?`,
+  title: 'Which entry should you read first?',
+  ask: prose`Client A publishes numbered pairs, each a car and a motorbike. For each pair, A updates
+    four entries in this order: \`begun\`, \`car\`, \`motorbike\`, \`done\`. It writes the pair’s
+    number to both \`begun\` and \`done\`. Client B reads all four entries and trusts the result if
+    \`begun\` equals \`done\`. In which order must B read them so that it never mixes two pairs?`,
   play: tiles({
     begun: '`get` *begun*',
     motorbike: '`get` the motorbike',
@@ -70,9 +70,10 @@ export const KEY_AND_EFFECT: ChallengeCard = {
   minutes: 6,
   par: 3,
   title: 'Exactly once, nearly',
-  ask: prose`C requests a payment and retries with the same key if it gets no reply. The server may
-    crash between any two steps, and restarts with only what is on disk. Order its steps so that C
-    gets a reply and each payment is made once. You need not use every step.`,
+  ask: prose`Client C requests a payment. If it gets no reply, it retries with the same idempotency
+    key. The server may crash between any two steps, and restarts with only what is on disk. Order
+    the server’s steps so that C gets a reply and each payment is made once. You need not use every
+    step.`,
   play: tiles({
     answer: 'send the reply',
     key: 'write the key to disk',
@@ -88,11 +89,11 @@ export const STATE_LAST: ChallengeCard = {
   level: 3,
   minutes: 5,
   par: 3,
-  title: 'Half a machine',
+  title: 'A half-initialised query',
   ask: prose`Several processes share queries in Redis. A process that finds no state for a query
-    initialises it by writing the state and the transition rules. A process that finds a state
-    assumes that the rules exist. The first process may crash at any time. In which order should it
-    write, so that every accepted query runs?`,
+    initialises the query by writing its state and its transition rules. A process that finds a
+    state assumes that the rules exist. The initialising process may crash at any time. In which
+    order should it write the state and the rules, so that every accepted query runs?`,
   play: tiles({
     state: 'write the state: *known*',
     execute: 'write the rules for `execute` and all later events',

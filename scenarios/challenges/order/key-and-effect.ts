@@ -119,7 +119,7 @@ const words: Feedback<readonly string[]> = {
       like: (tiles) => !tiles.includes('look'),
       hint:
         'C sends the request a second time. How could the server know that it has already ' +
-        'executed it?',
+        'executed this request?',
     },
     {
       like: comesBefore('answer', 'work'),
@@ -131,14 +131,18 @@ const words: Feedback<readonly string[]> = {
     },
     {
       like: comesBefore('work', 'key'),
-      hint: 'Suppose the server crashes right after the payment. What does it find when C retries?',
+      hint:
+        'Suppose the server crashes right after the payment. What does the server find when C ' +
+        'retries?',
     },
     {
       like: comesBefore('key', 'work'),
       hint: 'Suppose the server crashes right after it writes the key. What is missing?',
     },
   ],
-  hint: 'Imagine a crash after each of the server’s steps. What does it find on disk?',
+  hint:
+    'Imagine a crash after each of the server’s steps. What does the restarted server find on ' +
+    'disk?',
   idea: prose`A server can crash between any two steps. If the payment comes first, it may be made
     twice. If the key comes first, the payment may never be made. So do both in one atomic step.`,
 };

@@ -26,7 +26,7 @@ const ENTRIES = ['begun', 'car', 'motorbike', 'done'] as const;
 const CONTENTS = ['tourer', 'roadster', 'racer', 'cruiser'] as const;
 
 const tooFew = gradeUnsolved(
-  'B cannot tell whether it has a pair. It needs both numbers and both halves.',
+  'B cannot tell whether it has a pair. It needs both numbers, the car and the motorbike.',
   'Add all four steps first. Then consider what may change while B is reading.',
 );
 
@@ -47,8 +47,8 @@ export function trial(tiles: readonly string[]): Trial {
       {
         when: { violated: 'torn-pair-accepted' },
         text:
-          'The two numbers are equal, so B trusts the halves. But they belong to different ' +
-          'pairs.',
+          'The two numbers are equal, so B trusts the car and the motorbike. But they belong to ' +
+          'different pairs.',
       },
     ],
     build: (mode) => ({
@@ -95,16 +95,18 @@ const words: Feedback<readonly string[]> = {
     {
       like: ([first]) => first === 'begun',
       hint:
-        '*begun* is already stale when B reads *done*. Which pair may A have started in the ' +
-        'meantime?',
+        'The number in *begun* is already stale when B reads *done*. Which pair may A have ' +
+        'started in the meantime?',
     },
     {
       like: ([first, ...rest]) => first !== 'done' || rest.at(-1) !== 'begun',
-      hint: 'One half is read before the first number or after the last. Could it have changed?',
+      hint:
+        'B reads the car or the motorbike before the first number or after the last number. ' +
+        'Could that entry have changed?',
     },
   ],
   hint: 'Which number shows that a pair is complete, and which shows that no new pair has started?',
-  idea: prose`Read in the reverse of the writer’s order. *Done* shows that the whole pair had been
-    written. *Begun*, read afterwards, shows that the next pair had not been started. Many other
-    orders pass 200 runs and are still wrong.`,
+  idea: prose`Read in the reverse of the writer’s order. The number in *done* shows that the whole
+    pair had been written. The number in *begun*, read afterwards, shows that the next pair had not
+    been started. Many other orders pass 200 runs and are still wrong.`,
 };

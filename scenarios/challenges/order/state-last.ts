@@ -103,7 +103,9 @@ const words: Feedback<readonly string[]> = {
     },
     {
       like: (tiles) => tiles[0] === 'state' || tiles[0] === 'again',
-      hint: 'Suppose the first process crashes after one step. What does the second assume?',
+      hint:
+        'Suppose the first process crashes after one step. ' +
+        'What does the second process assume?',
     },
     {
       like: comesBefore('state', 'queue'),
@@ -113,10 +115,11 @@ const words: Feedback<readonly string[]> = {
     },
     {
       like: comesBefore('state', 'execute'),
-      hint: 'The query is now queued. Which transition is rejected when its turn comes?',
+      hint: 'The query is now queued. Which transition is rejected when the query is due to run?',
     },
   ],
   hint: 'Stop after each step. Would a process that finds a state also find all the rules?',
-  idea: prose`Write the value that others check last, as in *Tidy up*. While the state is missing,
-    no process assumes that the rules exist, so an incomplete set of rules does no harm.`,
+  idea: prose`Write last the value that other processes check, as in the challenge *Tidy up*. While
+    the state is missing, no process assumes that the rules exist, so an incomplete set of rules
+    does no harm.`,
 };

@@ -53,9 +53,14 @@ export function trial(tiles: readonly string[]): Trial {
     story: [
       {
         when: { kind: 'end', node: 'B', type: 'get' },
-        text: 'B knows which pair is the newest and requests its two halves.',
+        text:
+          'B knows which pair is the newest and requests its two halves, the car and the ' +
+          'motorbike.',
       },
-      { when: { violated: 'the-reader-finds-both-halves' }, text: 'One half is missing.' },
+      {
+        when: { violated: 'the-reader-finds-both-halves' },
+        text: 'One half of the pair is missing.',
+      },
     ],
     build: (mode) => ({
       nodes: [
@@ -146,7 +151,7 @@ const words: Feedback<readonly string[]> = {
     },
   ],
   hint: 'Stop A after each of its steps. Would B find everything?',
-  idea: prose`Write the value that others check last. Removing the old pair is also a write, and a
-    reader may still need that pair. With *newest* in the middle, 200 runs pass, but the order is
-    still wrong.`,
+  idea: prose`Write last the value that readers check. Removing the old pair is also a write, and a
+    reader may still need that pair. If A updates *newest* between the two puts, 200 runs pass, but
+    the order is still wrong.`,
 };

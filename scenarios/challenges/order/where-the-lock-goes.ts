@@ -83,7 +83,7 @@ const words: Feedback<readonly string[]> = {
     },
     {
       like: (tiles) => !tiles.includes('lock'),
-      hint: 'Both may read 10. What would make one wait until the other is done?',
+      hint: 'Both may read 10. What would make one client wait until the other is done?',
     },
     {
       like: (tiles) => !tiles.includes('unlock'),
@@ -95,7 +95,7 @@ const words: Feedback<readonly string[]> = {
     },
     {
       like: comesBefore('lock', 'look'),
-      hint: 'A client holds the lock and waits until there is none. Who would remove it?',
+      hint: 'A client holds the lock and waits until there is no lock. Who would remove it?',
     },
     {
       like: comesBefore('get', 'lock'),
@@ -108,7 +108,7 @@ const words: Feedback<readonly string[]> = {
         'now?',
     },
   ],
-  hint: 'Follow both clients until the second one writes. What had it read?',
+  hint: 'Follow both clients until the second one writes. Which value had that client read?',
   idea: prose`A lock protects only what happens while you hold it. Reading before locking loses more
     updates than using no lock at all, because the clients queue up to write stale values.`,
 };

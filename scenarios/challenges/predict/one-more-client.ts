@@ -14,10 +14,10 @@ export const oneMoreClient: Prediction = {
     level: 2,
     minutes: 3,
     title: 'One more client',
-    ask: prose`A server handles one request at a time, and each takes *0.9 s*. A client waits *2.5
-      s*, retries, and gives up after its third attempt. When four clients send requests at once,
-      all four get a reply. Now a fifth client joins. How many of the five get a reply in most
-      runs?`,
+    ask: prose`A server handles one request at a time, and each request takes *0.9 s*. A client
+      waits *2.5 s* for a reply, retries, and gives up after its third attempt. When four clients
+      send requests at once, all four get a reply. Now a fifth client joins. How many of the five
+      get a reply in most runs?`,
     par: 1,
     play: {
       by: 'guess',
@@ -51,7 +51,8 @@ export const oneMoreClient: Prediction = {
       hint: 'How long does a client wait, and what does it then add to the queue?',
     },
   ],
-  hint: prose`The first two get a reply in time. What do the others send when they time out?`,
+  hint: prose`The first two clients get a reply in time. What do the others send when they time
+    out?`,
   idea: prose`A retry adds work to a server that is already overloaded. The server then works for
     clients that have stopped waiting.`,
 };

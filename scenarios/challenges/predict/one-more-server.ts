@@ -39,9 +39,9 @@ export const oneMoreServer: Prediction = {
     level: 2,
     minutes: 2,
     title: 'One more server',
-    ask: prose`A majority of the servers must store a command before it is acknowledged to A.
-      *Three* servers survive one crash, but not two. *Five* survive two, but not three. You buy one
-      more server. Does that help?`,
+    ask: prose`A majority of the servers must store a command before it is acknowledged to client A.
+      *Three* servers survive one crash, but not two. *Five* survive two, but not three. You add one
+      server to each cluster. Does either cluster survive one more crash?`,
     par: 1,
     play: {
       by: 'guess',

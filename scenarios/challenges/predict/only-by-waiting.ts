@@ -5,12 +5,12 @@ import type { Prediction } from '../../../sim-core/teaching/prediction.ts';
 import { prose } from '../../vocabulary.ts';
 
 const STRATEGIES = {
-  'both-update': 'Both `update` it',
-  'a-put-b-update': 'A puts it, and B updates it',
-  'a-update-b-put': 'A updates it, and B puts it',
-  'both-put': 'Both `put` it',
-  'compare-and-swap': 'Both swap it if it is *free*',
-  'get-then-compare-and-swap': 'Both read it, and swap it if it has not changed',
+  'both-update': 'Both `update` the entry',
+  'a-put-b-update': 'A uses `put`, and B uses `update`',
+  'a-update-b-put': 'A uses `update`, and B uses `put`',
+  'both-put': 'Both `put` the entry',
+  'compare-and-swap': 'Both swap the value if it is *free*',
+  'get-then-compare-and-swap': 'Both read the value, and swap it if it has not changed',
 };
 
 export const onlyByWaiting: Prediction = {
@@ -20,10 +20,10 @@ export const onlyByWaiting: Prediction = {
     level: 3,
     minutes: 5,
     title: 'Delays only',
-    ask: prose`A and B each write their own car to the same entry and then read it. No message is
-      lost and no client crashes, but messages may be delayed for any time. In which of these
-      programs can a client get *ok* and then read the other’s car? \`put\` creates an entry and
-      fails if it already exists.`,
+    ask: prose`Clients A and B each write a different value to the same entry and then read the
+      entry. No message is lost and no client crashes, but messages may be delayed for any time. In
+      which of these programs can a client get *ok* and then read the other client’s value? \`put\`
+      creates an entry and fails if the entry already exists.`,
     par: 1,
     play: {
       by: 'guess',
@@ -62,9 +62,9 @@ export const onlyByWaiting: Prediction = {
       hint: 'What does the second client see if it reads late?',
     },
   ],
-  hint: 'Suppose B starts after A has finished. Which programs then overwrite A’s car?',
+  hint: 'Suppose B starts after A has finished. Which programs then overwrite A’s value?',
   idea: prose`A compare-and-swap is only as safe as the value that it expects. A client that reads
-    first accepts whatever is there, including the other client’s car.`,
+    first accepts whatever is there, including the other client’s value.`,
 };
 
 function isTicked(

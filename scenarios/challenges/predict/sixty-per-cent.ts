@@ -37,8 +37,8 @@ export const sixtyPerCent: Prediction = {
     level: 2,
     minutes: 2,
     title: 'Sixty per cent',
-    ask: prose`A master has sent work to its workers. It should act as soon as *60%* of them have
-      replied. After how many replies does it actually act?`,
+    ask: prose`A master has sent work to its workers. The master should act as soon as *60%* of them
+      have replied. After how many replies does it actually act?`,
     par: 1,
     play: {
       by: 'guess',

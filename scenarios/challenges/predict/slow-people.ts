@@ -11,16 +11,21 @@ export const slowPeople: Prediction = {
     level: 1,
     minutes: 3,
     title: 'Slow people',
-    ask: prose`Two programs each have a race. In the first, A and B each read a counter and write it
-      back plus one. In the second, they each look at the last seat, think, and book it if it was
-      free. In your tests, everything happens within *10 ms*. The counter is wrong in *90* of 100
-      runs, and the seat is sold twice in *19*. Real users arrive and think within *a second*. How
-      often does each program fail then?`,
+    ask: prose`Two programs each have a race. In the first, clients A and B each read a counter, add
+      one and write the result. In the second, they each look at the last seat, think, and book the
+      seat if it was free. In your tests, everything happens within *10 ms*. The counter is wrong in
+      *90* of 100 runs, and the seat is sold twice in *19*. Real users are slower: their arrivals
+      and think times are spread over *a full second*. How often does each program fail with real
+      users?`,
     par: 1,
     play: {
       by: 'guess',
       guesses: [
-        { ...rate, id: 'counter', ask: 'A and B arrive within a second and increment at once' },
+        {
+          ...rate,
+          id: 'counter',
+          ask: 'A and B each arrive within a second, then increment immediately',
+        },
         { ...rate, id: 'seat', ask: 'A and B each think for up to a second, then book' },
       ],
     },
@@ -50,11 +55,11 @@ export const slowPeople: Prediction = {
       like: ({ counter, seat }) => Number(counter) >= 50 && Number(seat) >= 50,
       hint:
         'How long is the gap between the read and the write in each program? Does a slow user ' +
-        'change it?',
+        'change that gap?',
     },
   ],
   hint: 'In which program does the time between the read and the write grow?',
   idea: prose`With the counter, users merely arrive at different times. With the seat, they think
-    between reading and booking. Only that widens the window in which the other client can
+    between reading and booking. Only the thinking widens the window in which the other client can
     interfere.`,
 };

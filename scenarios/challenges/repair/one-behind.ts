@@ -104,5 +104,5 @@ const words: Feedback<string> = {
   hint: 'C has closed its socket. What happens to the request that is still queued in it?',
   idea: prose`You cannot discard a reply that has not arrived yet. A request ID keeps the replies
     apart, but the server still works on requests that no client is waiting for. Only a socket that
-    is closed with *LINGER* 0 drops them.`,
+    is closed with *LINGER* 0 drops those requests.`,
 };

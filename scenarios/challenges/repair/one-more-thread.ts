@@ -67,6 +67,6 @@ const words: Feedback<string> = {
     },
   ],
   hint: 'Every thread waits for D. Where in the queue would D have to be?',
-  idea: prose`Adding a thread only moves the limit. The right order removes it: if D is stored
-    before the queries that need it, D gets a thread first.`,
+  idea: prose`Adding a thread only moves the limit. The right order removes the limit: if D is
+    submitted before the queries that need it, D gets a thread first.`,
 };

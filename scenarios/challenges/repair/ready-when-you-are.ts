@@ -37,7 +37,7 @@ const words: Feedback<string> = {
   hint:
     'The trigger and the data take different routes. How could B know that the data has ' +
     'arrived?',
-  idea: prose`Waiting for a version works only with the right version. A’s rank replies to the
-    commit with its old version and adopts the new one afterwards. This is our reading of the
-    source, and we have not tested it on a real Flux.`,
+  idea: prose`Waiting for a version works only with the right version. A’s rank (its local broker)
+    replies to the commit with the old version and adopts the new one afterwards. This is our
+    reading of the source code, and we have not tested it on a real Flux.`,
 };

@@ -104,7 +104,9 @@ const words: Feedback<string> = {
   known: [
     {
       like: (does) => does === 'same' || does === 'writes',
-      hint: 'The store compares with 10. What value would it need to hold to accept the request?',
+      hint:
+        'The store compares the counter with 10. What value would the counter need to hold for ' +
+        'the store to accept the request?',
     },
     {
       like: (does) => does === 'expects',
@@ -115,7 +117,7 @@ const words: Feedback<string> = {
       hint: 'The stored 11 is the other client’s increment. What happens to it?',
     },
   ],
-  hint: 'The store has just returned the current value. How should the retry use it?',
+  hint: 'The store has just returned the current value. How should the retry use that value?',
   idea: prose`A compare-and-swap checks the value that you expect, not the value that you computed
     from it. If you expect a new value, recompute what to write.`,
 };

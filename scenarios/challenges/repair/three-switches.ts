@@ -87,11 +87,13 @@ const story: readonly Beat[] = [
   },
   {
     when: { violated: 'refused-by-own-put' },
-    text: 'This client is rejected because of its own lock. It does not know that it holds it.',
+    text:
+      'This client is rejected because of its own lock. It does not know that it holds the ' +
+      'lock.',
   },
   {
     when: { violated: 'removed-anothers-lock' },
-    text: 'This removes the lock, which now belongs to the other client.',
+    text: 'This request removes the lock, which now belongs to the other client.',
   },
   { when: { violated: 'two-holders' }, text: 'Two clients now hold the lock.' },
   {
@@ -104,7 +106,7 @@ const words: Feedback<Switches> = {
   known: [
     {
       like: ({ expires }) => expires === 'never',
-      hint: 'An owner crashes while it holds the lock. Who removes it?',
+      hint: 'An owner crashes while it holds the lock. Who removes the lock?',
     },
     {
       like: ({ expires }) => expires === 'soon',

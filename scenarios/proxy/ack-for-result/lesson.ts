@@ -32,17 +32,18 @@ export const lesson: Lesson = {
       \`reply(message, ack_reply=True)\` when it receives the task, and \`reply(message, …)\` when
       it finishes.`,
     prose`The master’s \`send\` call waits for *one* reply. It counts replies and ignores their
-      stage. **So it returns on the acknowledgement, and the master continues as if the task were
-      done.** The result arrives later, when no call is waiting for it.`,
-    prose`In v0.3 the same worker also crashes. There, \`reply\` does not create a new message but
-      swaps the sender and receiver of the one it received. The second \`reply\` swaps them back, so
-      the worker sends to itself. It has no socket for that, and its process exits with code 64.`,
+      stage. **So the call returns on the acknowledgement, and the master continues as if the task
+      were done.** The result arrives later, when no call is waiting for it.`,
+    prose`In MARO v0.3 the same worker also crashes. In that version, \`reply\` does not create a
+      new message but swaps the sender and receiver of the received message. The second \`reply\`
+      swaps them back, so the worker sends to itself. The worker has no socket for that, and its
+      process exits with code 64.`,
   ],
   footnote: prose`You can also pass the session ID twice, so that the call waits for two replies.
     That works only if the worker sends exactly two.`,
   advice: prose`Wait for the \`task_complete\` stage, not just for any reply.`,
   isOurAdvice: true,
-  challenge: prose`In *until the stage is complete*, crash the worker after it sends the
+  challenge: prose`In the variant *until the stage is complete*, crash the worker after it sends the
     acknowledgement. What does the master do?`,
   goal: {
     variant: 'by-stage',

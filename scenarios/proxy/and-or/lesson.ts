@@ -19,24 +19,25 @@ export const lesson: Lesson = {
   text: [
     prose`In MARO, a toolkit for multi-process simulations, a table lists the messages that a
       process should act on. The documentation shows six conditions: a message count, a percentage,
-      an \`AND\`, an \`OR\`, a nested combination and a simple one. Here all six are in one table,
-      exactly as printed. Three of them wait for individual workers. For example,
+      an \`AND\`, an \`OR\`, a nested combination and a simple one. Here all six are rules in one
+      table, exactly as printed. Three of them wait for individual workers. For example,
       \`worker_01:update:2\` means two updates from worker_01.`,
-    prose`The table accepts all six. When the first message arrives, it looks up the number of
-      processes of type \`worker_01\`. That type does not exist (the type is \`worker\`), so the
+    prose`The table accepts all six. When the first message arrives, the table looks up the number
+      of processes of type \`worker_01\`. That type does not exist (the type is \`worker\`), so the
       lookup raises a \`KeyError\`. **One invalid rule makes the check fail for all rules, on every
       message.** So no rule works.`,
     prose`The documentation promises “the longest-prefix matching”: a rule gets the messages of all
-      senders whose names start with its source, and if several rules match, the longest source
-      wins. With that implementation, the rules for individual workers would work. The two rules for
-      any \`worker\` would get the remaining messages, of which there are none here.`,
+      senders whose names start with the rule’s first field, its *source*. If several rules match,
+      the longest source wins. With that implementation, the rules for individual workers would
+      work. The two rules for any \`worker\` would get the remaining messages, of which there are
+      none here.`,
   ],
-  footnote: prose`Here the program catches the error and continues. In the original, the loop stops
-    at the first error (\`proxy/distributed-worker\`). The choice between several matching rules is
-    our interpretation, because the documentation has no example.`,
+  footnote: prose`Here the program catches the error and continues. In MARO, the loop stops at the
+    first error (see the lesson \`proxy/distributed-worker\`). The choice between several matching
+    rules is our interpretation, because the documentation has no example.`,
   advice: prose`Reject an invalid rule when it is registered, not when it is used.`,
   isOurAdvice: true,
-  challenge: prose`In *as built, v0.3*, type a condition that works.`,
+  challenge: prose`In the variant *as built, v0.3*, type a condition that works.`,
   goal: {
     variant: 'built',
     by: 'text',
@@ -62,7 +63,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'fact', type: 'noticed', nth: 4 },
-          text: 'The same happens with every message.',
+          text: 'The check fails in the same way for every message.',
         },
       ],
     },

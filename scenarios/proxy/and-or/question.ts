@@ -14,8 +14,8 @@ export const question: Question = {
   },
 
   ask: () => ({
-    text: prose`Three of the learner’s six rules name a single worker. A message for one of the
-      other three is now in flight. What will the learner do?`,
+    text: prose`Three of the learner’s six rules name a single worker. A message that matches one of
+      the other three rules is now in flight. What will the learner do?`,
     choices: [
       { text: 'act on it', because: 'That rule is valid.' },
       { text: 'nothing: the whole table fails', because: 'One invalid rule is enough.' },
@@ -41,7 +41,7 @@ export const question: Question = {
           decides: acts,
           label: 'The rule is met',
           shows: acts,
-          happened: 'The learner acted on it.',
+          happened: 'The learner acted on the message.',
           because: prose`Here a rule may name a single worker, as documented, so all six are
             valid.`,
         };

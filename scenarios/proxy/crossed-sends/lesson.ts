@@ -12,16 +12,17 @@ export const lesson: Lesson = {
   title: 'Two processes that call each other',
   alsoCalled: ['deadlock', 'call cycle', 'MPI_Send deadlock', 'circular wait'],
   theme: 'waiting',
-  question: 'A has sent B a request, and B has sent A one. Which of them gets a reply?',
+  question: 'Processes A and B have each sent the other a request. Which of them gets a reply?',
   source: { document: COMMUNICATION, where: 'Communication Primitives' },
   text: [
     prose`In MARO, a process sends its messages through a *proxy*. The \`send\` call is “a blocking,
-      one-to-one sending mode. It will watch and collect the reply message from the remote peer.” A
-      sends B a request with \`send\`. Once it has the reply, it serves requests from others. B does
-      the same.`,
-    prose`If one sends its request while the other is serving, all is well. But if both send at
-      about the same time, **both requests arrive and neither gets a reply**. Each proxy waits for
-      the reply to its own request and puts the other’s request into a cache. Both wait forever.`,
+      one-to-one sending mode. It will watch and collect the reply message from the remote peer.”
+      Process A sends a request to process B with \`send\`. Once A has the reply, it serves requests
+      from others. B does the same.`,
+    prose`If one process sends its request while the other is serving, all is well. But if both send
+      at about the same time, **both requests arrive and neither gets a reply**. Each proxy waits
+      for the reply to its own request and puts the other’s request into a cache. Both wait
+      forever.`,
     prose`It looks better to send with the non-blocking \`isend\`, serve messages until no more
       arrive, and then fetch the reply with \`receive_by_id\`. But the serving loop reads every
       message, including the reply that the program wants to fetch afterwards. With two processes,
@@ -32,13 +33,13 @@ export const lesson: Lesson = {
     keep serving until you see the reply that you are waiting for.`,
   advice: prose`Do not block on a reply while others are waiting for yours.`,
   isOurAdvice: true,
-  challenge: 'In *both use send*, find a run in which both get a reply.',
+  challenge: 'In the variant *both use send*, find a run in which both processes get a reply.',
   goal: {
     variant: 'crossed',
     by: 'seed',
     keeps: ['deadlock', 'waits-for-ever', 'all-ask'],
-    why: prose`One process replied to the other before sending its own request. The busier they are,
-      the more often they send at the same time, so this fails under load.`,
+    why: prose`One process replied to the other before sending its own request. The busier the
+      processes are, the more often they send at the same time, so the program fails under load.`,
   },
   seed: 1,
   parameters: [

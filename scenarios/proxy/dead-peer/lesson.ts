@@ -24,8 +24,8 @@ export const lesson: Lesson = {
   title: 'The dead worker on the list',
   alsoCalled: ['stale registration', 'ephemeral node', 'time to live', 'heartbeat', 'zombie entry'],
   theme: 'membership',
-  question: prose`worker_1 was killed, but its name is still on the list. What happens to the
-    master’s task for it?`,
+  question: prose`worker_1 was killed, but it is still on the list of workers. What happens to the
+    task that the master sends it?`,
   source: { document: SOURCE, where: 'proxy.py, _register_redis' },
   text: [
     prose`In MARO, workers register in a list in Redis, a small database, and remove their entry
@@ -34,7 +34,7 @@ export const lesson: Lesson = {
     prose`The master needs two workers and finds three names. It takes the two that registered
       first. **So it picks the dead worker instead of a live one.** The master distributes its tasks
       with \`scatter\`, which waits for all results. The dead worker’s task stays in the master’s
-      socket, and the call waits forever, although the other result has arrived.`,
+      socket, and the call waits forever, although the live worker’s result has arrived.`,
     prose`With a timeout, that call returns. But then the master cannot exit: \`close()\` waits
       until all messages have been sent, and the one to the dead worker never will be. The fix is to
       make entries expire, so that a live worker has to keep renewing its entry.`,
@@ -43,7 +43,8 @@ export const lesson: Lesson = {
     name. The fix depends on timing, so it was sampled with many seeds and not model-checked.`,
   advice: prose`Do not trust an entry that is never renewed.`,
   isOurAdvice: true,
-  challenge: prose`In *entries that expire*, kill a worker so that the master still waits for it.`,
+  challenge: prose`In the variant *entries that expire*, kill a worker so that the master still
+    waits for that worker.`,
   goal: {
     variant: 'expiring',
     by: 'hand',

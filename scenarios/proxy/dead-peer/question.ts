@@ -7,7 +7,7 @@ export const question: Question = {
 
   ask: () => ({
     text: prose`worker_1 was killed a while ago and could not deregister. The master now looks for
-      two workers to give tasks to. Which will it pick?`,
+      two workers to give tasks to. Which workers will it pick?`,
     choices: [
       { text: 'worker_2 and worker_3', because: 'They are alive.' },
       { text: 'worker_1 and worker_2', because: 'They registered first.' },

@@ -26,30 +26,32 @@ export const lesson: Lesson = {
   title: 'Peer discovery',
   alsoCalled: ['service discovery', 'rendezvous', 'exponential backoff', 'membership'],
   theme: 'membership',
-  question: prose`The master needs two workers and gives up after 3.1 s. The second worker starts
-    after 2 s. Does the master find it?`,
+  question: prose`The master needs two workers and gives up looking after 3.1 s. The second worker
+    starts after 2 s. Does the master find that worker?`,
   source: { document: SOURCE, where: 'proxy.py, _join' },
   text: [
     prose`In MARO, each process has a *proxy* for its messages. The proxy registers in a list in
       Redis, a small database, and checks whether all the peers it needs are there. If not, it
-      sleeps for 0.1 s and checks again, then for 0.2 s, 0.4 s and 0.8 s. Once there are enough
-      peers, it reads their names and addresses, connects to them, and sleeps for 3 s to be safe.`,
-    prose`In v0.1 it checks five times, the last time after 1.5 s. **It then sleeps once more and
-      gives up without checking again.** A worker that starts after 2 s still finds the master’s
-      entry, connects to it and assumes that all is well.`,
-    prose`An extra worker has the same problem. The master connects to the first two workers. The
-      third connects to the master and sends it a message. To reply, the master needs a socket for
-      that worker, and it has none. In v0.3 this terminates the master’s process. There is also a
-      third bug: the proxy first counts the names and then reads them. If a worker leaves in
-      between, the master starts with too few.`,
+      sleeps and checks again. The sleeps last 0.1 s, 0.2 s, 0.4 s and 0.8 s. Once there are enough
+      peers, the proxy reads their names and addresses, connects to them, and sleeps for 3 s to be
+      safe.`,
+    prose`In v0.1 the proxy checks five times, the last time after 1.5 s. **It then sleeps once more
+      and gives up without checking again.** A worker that starts after 2 s still finds the master’s
+      entry, connects to the master and assumes that all is well.`,
+    prose`An extra worker also wrongly assumes that all is well. The master connects to the first
+      two workers. The third worker connects to the master and sends it a message. To reply, the
+      master needs a socket for that worker, and it has none. In v0.3 this terminates the master’s
+      process. There is also a third bug: the proxy first counts the names and then reads them. If a
+      worker leaves in between, the master starts with too few workers.`,
   ],
   footnote: prose`Since v0.2, the proxy checks ten times, the last time after 51.1 s, and gives up
-    after 102.3 s. The claim that processes that start in time are found was sampled with many seeds
+    after 102.3 s. Processes that start in time are found. That claim was sampled with many seeds
     and not model-checked.`,
   advice: prose`Check once more before giving up, and tell an unknown process that it is not a
     member.`,
   isOurAdvice: true,
-  challenge: prose`In *one too many (v0.3)*, save the master with a single edit.`,
+  challenge: prose`In the variant *an extra worker (v0.3)*, make a single edit so that the master
+    does not exit.`,
   goal: {
     variant: 'one-too-many',
     by: 'hand',
@@ -73,7 +75,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'late',
-      title: 'one starts late (v0.1)',
+      title: 'a late worker (v0.1)',
       ends: 'gives up',
       expect: { ...allHold, 'gives-up': breaks },
       story: [
@@ -95,14 +97,14 @@ export const lesson: Lesson = {
     },
     {
       id: 'one-too-many',
-      title: 'one too many (v0.3)',
+      title: 'an extra worker (v0.3)',
       ends: 'the master exits',
       expect: { ...allHold, 'master-exits': breaks },
       story: [
         {
           when: { kind: 'end', type: 'Proxy', node: 'worker_3' },
-          text: prose`worker_3 has connected to the master. It does not know that the master has
-            connected only to the other two.`,
+          text: prose`worker_3 has connected to the master. worker_3 does not know that the master
+            has connected only to the other two workers.`,
         },
         {
           when: { violated: 'master-exits' },
@@ -113,7 +115,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'leaves',
-      title: 'one leaves meanwhile (v0.3)',
+      title: 'a worker leaves (v0.3)',
       ends: 'starts with one worker',
       expect: { ...allHold, 'gives-up': sometimes(15), 'starts-with-fewer': sometimes(17) },
       story: [
@@ -135,7 +137,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'in-time',
-      title: 'all in time',
+      title: 'all workers start in time',
       ends: 'all find each other',
       expect: allHold,
       story: [

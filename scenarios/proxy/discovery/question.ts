@@ -24,11 +24,11 @@ export const question: Question = {
           ],
         }
       : {
-          text: prose`The master needs two workers and has found two. Now a third sends it a
-            message. What will the master do?`,
+          text: prose`The master needs two workers and has found two. Now a third worker sends the
+            master a message. What will the master do?`,
           choices: [
-            { text: 'reply', because: 'It is a worker like the others.' },
-            { text: 'ignore it', because: 'It has all the workers that it needs.' },
+            { text: 'reply', because: 'The sender is a worker like the others.' },
+            { text: 'ignore the message', because: 'It has all the workers that it needs.' },
             { text: 'exit', because: 'It cannot reply to an unknown peer.' },
           ],
         },
@@ -51,8 +51,8 @@ function explainLateWorker(run: RunHistory): Answer {
     happened: hasBoth ? 'The master started with both.' : 'The master gave up.',
     because: hasBoth
       ? 'worker_2 had registered when the master checked again.'
-      : prose`It made its last check ${formatGap(last, late)} before worker_2 started. It then slept
-        and gave up without checking again.`,
+      : prose`The master made its last check ${formatGap(last, late)} before worker_2 started. The
+        master then slept and gave up without checking again.`,
   };
 }
 
@@ -65,7 +65,7 @@ function explainExtraWorker(run: RunHistory): Answer {
     shows: ends ?? answer,
     label: 'no socket for worker_3',
     happened: ends ? 'The master’s process exited.' : 'The master continued.',
-    because: prose`It tried to reply, but it is connected only to the two workers that it found. In
-      v0.3, a missing socket terminates the process.`,
+    because: prose`The master tried to reply, but it is connected only to the two workers that it
+      found. In v0.3, a missing socket terminates the process.`,
   };
 }

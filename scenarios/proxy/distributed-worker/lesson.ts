@@ -28,8 +28,8 @@ export const lesson: Lesson = {
       calls the handlers whose events are complete.`,
     prose`Of the releases that we ran, the documented example works only in 0.2.0a1. In v0.1, the
       dictionary’s keys and values have to be swapped, and then the first message of any kind raises
-      a \`TypeError\`. In v0.3, the first message that completes an event raises it. **The loop
-      catches no errors, so the process exits and its callers wait forever.**`,
+      a \`TypeError\`. In v0.3, the first message that completes an event raises the same error.
+      **The loop catches no errors, so the process exits and its callers wait forever.**`,
     prose`Where the example works, it handles one message at a time. No message is read while a slow
       handler runs. Messages queue up in the socket, and their senders wait for replies.`,
   ],
@@ -37,8 +37,8 @@ export const lesson: Lesson = {
     same.`,
   advice: prose`Run the examples in your manual as tests.`,
   isOurAdvice: true,
-  challenge: prose`In *as documented, in 0.2.0a1*, can the second request be handled before the
-    first? Try it.`,
+  challenge: prose`In the variant *as documented, in 0.2.0a1*, can the second request be handled
+    before the first? Try it.`,
   goal: null,
   seed: 1,
   parameters: [],

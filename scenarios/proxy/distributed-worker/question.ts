@@ -9,8 +9,8 @@ export const question: Question = {
   stop: { kind: 'send', node: 'master', type: 'hello' },
 
   ask: () => ({
-    text: prose`worker_1 runs the example from the manual. It will get a hello and then two
-      requests. How many of the two will it reply to?`,
+    text: prose`worker_1 runs the example from the manual. It will get a “hello” message and then
+      two requests. How many of the two requests will it reply to?`,
     choices: [
       { text: 'both', because: 'It handles them in turn.' },
       { text: 'one', because: 'While it works on one, it misses the other.' },
@@ -32,7 +32,7 @@ export const question: Question = {
         label: 'TypeError',
         shows: null,
         happened: 'It replied to neither.',
-        because: prose`Its handler was called with the wrong arguments when ${fatal} arrived.
+        because: prose`worker_1’s handler was called with the wrong arguments when ${fatal} arrived.
           Nothing catches that error, so the process exited and the master waits forever.`,
       };
     }
@@ -42,8 +42,8 @@ export const question: Question = {
       label: 'now the second one',
       shows: next,
       happened: 'It replied to both.',
-      because: prose`The example works in this release. It reads no messages while a handler runs,
-        so the second request waited for ${formatGap(second, next)}.`,
+      because: prose`The example works in this release. worker_1 reads no messages while a handler
+        runs, so the second request waited for ${formatGap(second, next)}.`,
     };
   },
 };

@@ -9,21 +9,21 @@ import { COMMUNICATION } from '../documents.ts';
 
 export const lesson: Lesson = {
   id: 'proxy/driver',
-  title: 'The same calls over another network',
+  title: 'One interface, two transports',
   alsoCalled: ['TCP and UDP', 'leaky abstraction', 'delivery guarantee', 'transport'],
   theme: 'notification',
-  question: prose`worker_1 is unreachable for 50 ms while the master sends it tasks. Will it get
-    them?`,
+  question: prose`worker_1 is unreachable for 50 ms while the master sends it tasks. Will worker_1
+    get the tasks?`,
   source: { document: COMMUNICATION, where: 'Proxy' },
   text: [
     prose`MARO’s manual says: “Proxy provides a uniformed communication interface, the underlying
       driver is pluggable based on the real requirements.” So far there is only one driver, which
       uses ZeroMQ. Here the same program also runs over a second driver that uses plain datagrams,
       as in UDP.`,
-    prose`The calls and their return values are the same. But **programs rely on more than that.**
-      ZeroMQ queues messages that it cannot deliver yet, reconnects, and sends them in order. A
-      datagram is sent only once. It is lost if the receiver is unreachable, and it may overtake an
-      earlier datagram.`,
+    prose`Both drivers have the same calls and return values. But **programs rely on more than
+      that.** ZeroMQ queues messages that it cannot deliver yet, reconnects, and sends them in
+      order. A datagram is sent only once. It is lost if the receiver is unreachable, and it may
+      overtake an earlier datagram.`,
     prose`\`isend\` returns the same value in both cases. So if you change the driver, you lose
       tasks without getting an error.`,
   ],
@@ -33,7 +33,7 @@ export const lesson: Lesson = {
     reachable.`,
   advice: prose`Document an interface’s guarantees, not only its calls.`,
   isOurAdvice: true,
-  challenge: prose`In *ZeroMQ*, make one edit so that a task is lost.`,
+  challenge: prose`In the variant *ZeroMQ*, make one edit so that a task is lost.`,
   goal: {
     variant: 'zeromq',
     by: 'hand',

@@ -8,9 +8,9 @@ export const question: Question = {
   stop: { kind: 'send', node: 'master', type: 'task' },
 
   ask: ({ variant, parameters }) => ({
-    text: prose`The master sends worker_1 tasks 1 to 6
+    text: prose`The master sends tasks 1 to 6 to worker_1
       ${variant === 'zeromq' ? 'over ZeroMQ' : 'as datagrams'}, but worker_1 will soon be
-      unreachable for ${String(parameters['away'])} ms. What will it get?`,
+      unreachable for ${String(parameters['away'])} ms. Which tasks will worker_1 get?`,
     choices: [
       { text: 'all six, in order', because: 'Undelivered messages are queued.' },
       { text: 'only some, but in order', because: 'Undelivered messages are lost.' },

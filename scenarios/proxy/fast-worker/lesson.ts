@@ -20,27 +20,28 @@ export const lesson: Lesson = {
   alsoCalled: ['straggler', 'gradient aggregation', 'quorum counts votes'],
   theme: 'gathering',
   question:
-    'A master with three workers waits for three updates. Which workers will they come from?',
+    'A master with three workers waits for three updates. Which workers will the updates come from?',
   source: { document: COMMUNICATION, where: 'Conditional Event Register Table' },
   text: [
     prose`Three workers train a model. One is three times as fast as the others, and each sends the
       master an \`update\` whenever it has learned something. The master needs an update from each
-      worker before it continues. In MARO, it registers a handler in a table for the condition
-      \`*:update:3\`, which means three updates from any process.`,
+      worker before it continues. In MARO, the master registers a handler in a table for the
+      condition \`*:update:3\`, which means three updates from any process.`,
     prose`**The table counts messages and ignores who sent them.** The fast worker can send its
       second and third updates before another worker sends its first. The handler gets three
       updates, as the condition says. The slow workers’ updates wait for the next batch.`,
     prose`A condition can also require one update from each worker. The documentation’s own example
-      does that: \`("worker_01:update:2", "worker_02:update:3", "AND")\`. But a source has to be a
-      process *type*, not a process name. So here each worker was started with its own type.`,
+      does that: \`("worker_01:update:2", "worker_02:update:3", "AND")\`. But a condition identifies
+      a sender by its process *type*, not by its name. So here each worker was started with its own
+      type.`,
   ],
   footnote: prose`Counting senders is our fix and not part of MARO. It requires the senders to be
-    identifiable. In v0.3, a reply to a broadcast has only the *type* as its source, so three
-    replies appear to come from one sender. Send each worker its own request, or have the workers
-    put their names in the reply.`,
+    identifiable. In MARO v0.3, a reply to a broadcast names only the sender’s process *type*, so
+    three replies appear to come from one sender. Send each worker its own request, or have the
+    workers put their names in the reply.`,
   advice: prose`If every worker has to reply, count senders, not replies.`,
   isOurAdvice: true,
-  challenge: prose`In *three updates*, type a condition that never misses a worker.`,
+  challenge: prose`In the variant *count updates*, type a condition that never misses a worker.`,
   goal: {
     variant: 'count',
     by: 'text',
@@ -55,20 +56,20 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'count',
-      title: 'three updates',
+      title: 'count updates',
       ends: 'one worker counts up to three times',
       expect: { ...allHold, 'fired-without-everyone': breaks },
       story: [
         {
           when: { violated: 'fired-without-everyone' },
           text: prose`The handler gets its updates. The fast worker sent more than one of them, and
-            another worker is missing.`,
+            the batch has no update from one of the other workers.`,
         },
       ],
     },
     {
       id: 'senders',
-      title: 'three senders',
+      title: 'count senders',
       ends: 'one from each',
       expect: allHold,
       story: [
@@ -81,14 +82,14 @@ export const lesson: Lesson = {
     },
     {
       id: 'of-a-broadcast',
-      title: 'three senders, asked by broadcast',
+      title: 'count senders, after a broadcast',
       ends: 'never acts',
       expect: { ...allHold, 'handler-is-called': breaks },
       story: [
         {
           when: { kind: 'deliver', node: 'master', type: 'update' },
-          text: prose`A reply to a broadcast arrives. Its source is not the worker’s name but its
-            type, \`worker\`.`,
+          text: prose`A reply to a broadcast arrives. It names only the sender’s type, \`worker\`,
+            and not the worker itself.`,
         },
         {
           when: { kind: 'deliver', node: 'master', type: 'update', nth: 3 },

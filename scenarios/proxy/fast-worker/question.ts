@@ -14,8 +14,8 @@ export const question: Question = {
   ask: ({ variant }) => ({
     text:
       variant === 'count'
-        ? prose`Three workers send updates at their own rates, and the master acts when it has
-          three. How many workers will they come from?`
+        ? prose`Three workers send updates at their own rates, and the master acts when it has three
+          updates. How many workers will those updates come from?`
         : prose`The master has three workers and acts when three senders have sent an update. How
           many workers will the updates come from?`,
     choices: [

@@ -30,8 +30,8 @@ export const lesson: Lesson = {
   title: 'Six ways to distribute work',
   alsoCalled: ['blocking and non-blocking', 'scatter gather', 'map reduce', 'MPI_Isend'],
   theme: 'gathering',
-  question: prose`A master has a task for each of three workers. How long does it take to get all
-    three results?`,
+  question: prose`A master has one task for each of three workers. How long does the master wait for
+    all three results?`,
   source: { document: COMMUNICATION, where: 'Communication Primitives' },
   text: [
     prose`In MARO, a toolkit for multi-process simulations, each process sends its messages through
@@ -45,15 +45,15 @@ export const lesson: Lesson = {
       worker. With the *i* forms, the master can do useful work in the meantime.`,
     prose`\`broadcast\` is no faster than \`scatter\` here, because each worker is sent a copy
       anyway. It only saves serialization: the message is turned into bytes once instead of three
-      times. But it waits for one reply per name on its list. If one of the workers is dead, it
-      waits forever.`,
+      times. But \`broadcast\` waits for one reply per worker on the master’s list. If one of the
+      workers is dead, the call waits forever.`,
   ],
-  footnote: prose`Here the proxies know each other from the start. \`proxy/discovery\` shows how
-    they find each other. The documentation says that \`broadcast\` performs better, which can only
-    be due to serialization.`,
+  footnote: prose`Here the proxies know each other from the start. The lesson \`proxy/discovery\`
+    shows how they find each other. The documentation says that \`broadcast\` performs better, which
+    can only be due to serialization.`,
   advice: prose`If the message you want to send is the same for all, use \`broadcast\`.`,
-  challenge: prose`In *scatter*, make one edit while all three are working so that the master waits
-    forever.`,
+  challenge: prose`In the variant *scatter*, make one edit while all three workers are working, so
+    that the master waits forever.`,
   goal: {
     variant: 'scatter',
     by: 'hand',
@@ -130,7 +130,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'broadcast',
-      title: 'broadcast, and one is dead',
+      title: 'broadcast, one worker dead',
       ends: 'waits forever',
       expect: { ...atOnce, 'waits-for-the-dead': breaks },
       story: [

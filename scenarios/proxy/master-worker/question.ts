@@ -30,8 +30,8 @@ export const question: Question = {
         label: 'the last result',
         shows: null,
         happened: 'The master never gets all three.',
-        because: prose`There are three workers on its list, but worker_2 is dead. The call waits for
-          three replies and gets no error.`,
+        because: prose`There are three workers on the master’s list, but worker_2 is dead. The call
+          waits for three replies and gets no error.`,
       };
     }
     const isInTurn = (second?.index ?? 0) > (firstResult?.index ?? 0);

@@ -12,23 +12,25 @@ export const lesson: Lesson = {
   title: 'A message that needs no reply',
   alsoCalled: ['fire and forget', 'one-way message', 'missing acknowledgement'],
   theme: 'notification',
-  question: prose`The master notifies worker_1 and needs no reply. When does it continue with its
-    own work?`,
+  question: prose`The master notifies worker_1 and needs no reply. When does the master continue
+    with its own work?`,
   source: { document: COMMUNICATION, where: 'Session Message' },
   text: [
     prose`In MARO, each process has a *proxy* for its messages, and there are two kinds of session.
       A *task* has three stages: request, acknowledgement and result. A *notification* has two: sent
       and received. The documentation says: “The stages of each session are maintained internally by
       the proxy.”`,
-    prose`That suggests that the receiver’s proxy acknowledges a notification automatically. **It
-      does not: a stage is only a label on a message, and the program has to send that message.**
-      \`send\` also ignores the kind of session. It always waits for a reply, and has no timeout
-      unless you set one.`,
+    prose`That suggests that the receiver’s proxy acknowledges a notification automatically. **The
+      proxy does not: a stage is only a label on a message, and the program has to send that
+      message.** \`send\` also ignores the kind of session. It always waits for a reply, and has no
+      timeout unless you set one.`,
     prose`So send a notification with \`isend\`, or with \`ibroadcast\` to reach all workers. If the
-      sender needs to know that it was read, the receiver’s program must call \`reply\`.`,
+      sender needs to know that the notification was read, the receiver’s program must call
+      \`reply\`.`,
   ],
   advice: prose`\`isend\`: the non-blocking version of \`send\`.`,
-  challenge: 'In *isend*, stop worker_1 from ever getting the message. Does the master notice?',
+  challenge:
+    'In the variant *isend*, stop worker_1 from ever getting the message. Does the master notice?',
   goal: {
     variant: 'isend',
     by: 'hand',

@@ -15,7 +15,8 @@ export const question: Question = {
   stop: notifies,
 
   ask: ({ variant }) => ({
-    text: prose`The master notifies ${HOW[variant] ?? ''}. When will it start its own work?`,
+    text: prose`The master notifies ${HOW[variant] ?? ''}. When will the master start its own
+      work?`,
     choices: [
       { text: 'immediately', because: 'There is nothing to wait for.' },
       {

@@ -38,7 +38,8 @@ export const lesson: Lesson = {
   footnote: prose`As long as tasks keep arriving, the stop message is never read.`,
   advice: prose`Send messages that must be read in order through the same socket.`,
   isOurAdvice: true,
-  challenge: prose`In *stop by broadcast*, find a run in which the stop message is read in time.`,
+  challenge: prose`In the variant *stop by broadcast*, find a run in which the stop message is read
+    in time.`,
   goal: {
     variant: 'broadcast',
     by: 'seed',
@@ -59,7 +60,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', node: 'worker_1', type: 'stop' },
-          text: 'The stop message arrives. If worker_1 is busy, it does not read it yet.',
+          text: 'The stop message arrives. If worker_1 is busy, the message stays unread for now.',
         },
         {
           when: { violated: 'works-after-stop' },
@@ -71,7 +72,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'unicast',
-      title: 'stop by unicast, to each',
+      title: 'stop by unicast',
       ends: 'stops',
       expect: allHold,
       story: [

@@ -11,7 +11,7 @@ export const question: Question = {
 
   ask: () => ({
     text: prose`worker_1 is getting a task. The master will soon send “stop” to all workers, and
-      then one more task to worker_1. Will it do that one too?`,
+      then one more task to worker_1. Will worker_1 do the extra task too?`,
     choices: [
       { text: 'no', because: '“stop” was sent first.' },
       { text: 'yes, and then it stops', because: 'That task is for worker_1 alone.' },
@@ -32,8 +32,8 @@ export const question: Question = {
         ? 'It did one more task after “stop”.'
         : 'It stopped and did not do the task.',
       because: again
-        ? prose`It stayed busy for ${by} after “stop” arrived. By then two messages were waiting,
-          and a unicast message is read before a broadcast.`
+        ? prose`worker_1 stayed busy for ${by} after “stop” arrived. By then two messages were
+          waiting, and a unicast message is read before a broadcast.`
         : !isBusy
           ? `It had been idle for ${by} when “stop” arrived, and read it immediately.`
           : run.variant === 'unicast'

@@ -34,8 +34,8 @@ export const lesson: Lesson = {
     'stale cache',
   ],
   theme: 'membership',
-  question: prose`worker_1 is down for a while, and the master has three tasks for it. How many of
-    them will be done?`,
+  question: prose`worker_1 is down for a while, and the master has three tasks for that worker. How
+    many of the tasks will be done?`,
   source: { document: SOURCE, where: 'proxy.py, _rejoin (v0.2)' },
   text: [
     prose`In MARO, workers register in a list in Redis, a small database. A restarted worker has new
@@ -43,12 +43,13 @@ export const lesson: Lesson = {
       go to the old address, where no process is listening.`,
     prose`With the \`enable_rejoin\` option, the master rereads the list before sending if its copy
       is more than 10 s old. It then notices that the worker has left and **drops the task**: it
-      only logs a line, and \`send\` returns without a reply. With the *message cache*, it keeps the
-      task and sends it with the next one once the worker is back. One call then returns the replies
-      to three tasks.`,
-    prose`All this works only if the worker removes its entry. If it is *killed*, the entry stays,
-      and the master sends its tasks to a dead process. If no task may be lost, the program itself
-      has to retry. A task may then be executed twice, because perhaps only the reply was lost.`,
+      only logs a line, and \`send\` returns without a reply. With the *message cache*, the master
+      keeps the task and sends it together with the next task once the worker is back. One call then
+      returns the replies to three tasks.`,
+    prose`All this works only if the worker removes its entry. If the worker is *killed*, the entry
+      stays, and the master sends its tasks to a dead process. If every task must be done, the
+      program itself has to retry. A task may then be executed twice, because perhaps only the reply
+      was lost.`,
   ],
   footnote: prose`For the first 10 s the master notices nothing, whatever the options. In v0.3,
     rejoining does not work with the process names that MARO generates: the first send makes the
@@ -56,7 +57,8 @@ export const lesson: Lesson = {
     and not model-checked.`,
   advice: prose`Give each task an ID, and have the worker remember which ones it has done.`,
   isOurAdvice: true,
-  challenge: prose`In *killed, with a retry*, find a run in which the task is done only once.`,
+  challenge: prose`In the variant *killed, with a retry*, find a run in which the task is done only
+    once.`,
   goal: {
     variant: 'asks-again',
     by: 'seed',
@@ -103,7 +105,7 @@ export const lesson: Lesson = {
         leaves,
         {
           when: { kind: 'end', type: 'send', nth: 2 },
-          text: 'worker_1 is not on the list. The master keeps the task for it.',
+          text: 'worker_1 is not on the list. The master keeps the task until worker_1 is back.',
         },
         {
           when: { kind: 'end', type: 'send', nth: 4 },

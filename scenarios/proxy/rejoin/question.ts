@@ -26,8 +26,8 @@ export const question: Question = {
 };
 
 const HOW_MANY: QuestionPrompt = {
-  text: prose`worker_1 goes down now and restarts after 11 s. The master has two tasks for it
-    meanwhile, and one later. How many of the three will be done?`,
+  text: prose`worker_1 goes down now and restarts after 11 s. The master has two tasks for it during
+    the outage, and one afterwards. How many of the three tasks will be done?`,
   choices: [
     { text: 'all three', because: 'The first two wait until it is back.' },
     { text: 'only the last', because: 'By then worker_1 is back.' },

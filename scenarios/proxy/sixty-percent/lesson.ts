@@ -13,11 +13,11 @@ const allHold = { 'fires-too-early': holds, 'never-fires': holds, 'work-is-done'
 
 export const lesson: Lesson = {
   id: 'proxy/sixty-percent',
-  title: 'When 60% have replied',
+  title: 'When 60% of workers have replied',
   alsoCalled: ['quorum', 'rounding', 'off by one', 'k of n'],
   theme: 'gathering',
-  question: prose`The master acts when 60% of its workers have replied, and each replies once. How
-    many times does it act?`,
+  question: prose`The master acts when 60% of its workers have replied, and each worker replies
+    once. How many times does the master act?`,
   source: { document: COMMUNICATION, where: 'Conditional Event Register Table' },
   text: [
     prose`In MARO, a handler is called when its condition is met. \`worker:update:60%\` means an
@@ -25,25 +25,26 @@ export const lesson: Lesson = {
       stores the messages, converts the percentage to a number, and compares it with the number of
       messages that have arrived.`,
     prose`60% of four is 2.4, and **the table rounds that down** to two. So the handler is called
-      when only half of the workers have replied. The other two replies form the next batch, so it
-      is called again. With one worker, 60% is 0.6, which rounds down to 0. A handler is never
-      called with 0 messages, so it is never called at all.`,
-    prose`In an \`OR\`, a 0 does even more harm: that part is always met, so the table never checks
-      the other part. And if a condition requires more messages than there are workers, the table
-      silently lowers the number. With two workers, \`worker:update:10\` is met by two updates.`,
+      when only half of the workers have replied. The other two replies form the next batch, so the
+      handler is called again. With one worker, 60% is 0.6, which rounds down to 0. A handler is
+      never called with 0 messages, so this handler is never called at all.`,
+    prose`In an \`OR\` condition, a part that needs 0 messages does even more harm: that part is
+      always met, so the table never checks the other part. And if a condition requires more
+      messages than there are workers, the table silently lowers the number. With two workers,
+      \`worker:update:10\` is met by two updates.`,
   ],
   footnote: prose`Rounding up is our fix and not a MARO option. The number of workers is read when
     the table is created. If three of five crash, 60% is still three.`,
   advice: prose`Test a rule with one worker, and with none.`,
   isOurAdvice: true,
-  challenge: prose`In *as built: rounded down*, choose a number of workers for which rounding does
-    no harm.`,
+  challenge: prose`In the variant *as built: rounded down*, choose a number of workers for which
+    rounding does no harm.`,
   goal: {
     variant: 'rounded-down',
     by: { workers: [5, 10] },
     keeps: ['fires-too-early', 'never-fires'],
     why: prose`60% of five and 60% of ten are whole numbers. A test with five workers misses the
-      bug, but it appears with eight.`,
+      bug, which appears with eight workers.`,
   },
   seed: 1,
   parameters: [
@@ -105,7 +106,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'all',
-      title: 'all of them',
+      title: 'wait for all workers',
       ends: 'waits for the slowest',
       expect: allHold,
       story: [
@@ -117,7 +118,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'zero-first',
-      title: 'an OR that begins with 0',
+      title: 'an OR whose first count is 0',
       ends: 'never acts',
       expect: {
         ...allHold,

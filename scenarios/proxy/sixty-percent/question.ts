@@ -27,7 +27,7 @@ export const question: Question = {
 
   ask: ({ variant, parameters }) => ({
     text: prose`The master acts ${RULES[variant]?.(parameters['workers'] ?? 0) ?? ''}. Each worker
-      replies once. How many times will it act?`,
+      replies once. How many times will the master act?`,
     choices: [
       { text: 'once', because: 'The condition is met only once.' },
       { text: 'more than once', because: 'It starts counting again afterwards.' },

@@ -27,14 +27,16 @@ export const lesson: Lesson = {
     master broadcasts a message. Will every worker get it?`,
   source: { document: SOURCE, where: 'proxy.py, _join' },
   text: [
-    prose`A subscriber that has just connected misses the first messages (\`pubsub/slow-joiner\`).
-      MARO’s source says “TODO: Handle slow joiner for PUB/SUB” and sleeps for 3 s. Each process has
-      a *proxy* for its messages, which connects, sleeps, and only then lets the program start.`,
+    prose`A subscriber that has just connected misses the first messages (see the lesson
+      \`pubsub/slow-joiner\`). MARO’s source code says “TODO: Handle slow joiner for PUB/SUB” and
+      sleeps for 3 s. Each process has a *proxy* for its messages, which connects, sleeps, and only
+      then lets the program start.`,
     prose`But the workers’ proxies sleep too, and a worker subscribes only when its program first
       reads a message, which is after the sleep. **Both sides sleep for the same time, so the sleep
       does not help.** The outcome depends on which process discovers the others first. That is
       usually the one that starts last, because it finds all its peers immediately while they have
-      to poll again. If it is the master, it broadcasts to workers that are still asleep.`,
+      to poll again. If that process is the master, it broadcasts to workers that are still
+      asleep.`,
     prose`For the same reason, sleeping longer does not help. The fix is to broadcast a *hello*
       repeatedly until every worker has replied. A worker that replies has subscribed.`,
   ],
@@ -42,7 +44,8 @@ export const lesson: Lesson = {
     queued until they are read.`,
   advice: prose`Wait for a reply from each peer, not for a fixed time.`,
   isOurAdvice: true,
-  challenge: prose`In *all sleep 3 s*, find a run in which both workers get the broadcast.`,
+  challenge: prose`In the variant *all sleep 3 s*, find a run in which both workers get the
+    broadcast.`,
   goal: {
     variant: 'sleep',
     by: 'seed',
@@ -73,7 +76,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'handshake',
-      title: 'hello until all have replied',
+      title: 'repeat hello until all reply',
       ends: 'all get it',
       expect: allHold,
       story: [

@@ -11,8 +11,8 @@ export const question: Question = {
   ask: ({ variant }) => ({
     text:
       variant === 'handshake'
-        ? prose`The master sends hellos until both workers have replied, and then broadcasts its
-          message. How many of the two will get it?`
+        ? prose`The master repeats “hello” until both workers have replied, and then broadcasts its
+          message. How many of the two workers will get the message?`
         : prose`The master and two workers start at about the same time, and each sleeps for
           ${variant === 'sleep' ? '3' : '10'} s. Then the master broadcasts a message. How many
           workers will get it?`,

@@ -20,8 +20,8 @@ export const lesson: Lesson = {
     'A late reply counts for the next round',
   ],
   theme: 'gathering',
-  question: prose`Two replies were enough for round 1, and round 2 has started. Now the third reply
-    to round 1 arrives. What happens to it?`,
+  question: prose`A master needed only two of three replies to finish round 1, and has started round
+    2. What happens to the late third reply to round 1?`,
   source: { document: COMMUNICATION, where: 'Conditional Event Register Table' },
   text: [
     prose`The master trains a model in rounds. In each round it sends a task to three workers and
@@ -29,7 +29,7 @@ export const lesson: Lesson = {
       the master does not wait for the slowest worker, the *straggler*. But that worker still
       replies a little later.`,
     prose`**The table that counts the replies knows nothing about rounds.** It keeps the late reply.
-      Together with the first reply of the new round that makes two, so the handler is called
+      The late reply and the first reply of the new round make two, so the handler is called
       although one of them is stale. The master continues too early and gets no error.`,
     prose`Does it help to \`clear()\` the table between rounds? That removes only the replies that
       have already arrived, **and late ones may arrive afterwards.** The fix is to put the round
@@ -37,14 +37,14 @@ export const lesson: Lesson = {
   ],
   advice: prose`Make each reply identify its request.`,
   isOurAdvice: true,
-  challenge: prose`In *clear() between rounds*, find a run in which no reply counts for the wrong
-    round.`,
+  challenge: prose`In the variant *clear() between rounds*, find a run in which no reply counts for
+    the wrong round.`,
   goal: {
     variant: 'clear',
     by: 'seed',
     keeps: ['batch-mixes-rounds'],
-    why: prose`All late replies arrived while the handler was still running, and were removed. Under
-      light load that always happens, so tests pass.`,
+    why: prose`All late replies arrived while the handler was still running, and \`clear()\` removed
+      them. Under light load that always happens, so tests pass.`,
   },
   seed: 3,
   parameters: [],
@@ -53,7 +53,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'untagged',
-      title: 'no round in the reply',
+      title: 'replies have no round number',
       ends: 'old and new replies mixed',
       expect: { ...allHold, 'batch-mixes-rounds': breaks },
       story: [
@@ -87,7 +87,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'tagged',
-      title: 'the round in the tag',
+      title: 'round number in the tag',
       ends: 'each counts for its round',
       expect: allHold,
       story: [

@@ -55,7 +55,7 @@ export const question: Question = {
   often: (variant) =>
     variant === 'clear'
       ? {
-          ask: 'In how many of 100 runs does it count for round 2?',
+          ask: 'In how many of 100 runs does the third reply count for round 2?',
           counts: [1],
           yes: 'counted for round 2',
           no: 'was removed in time',

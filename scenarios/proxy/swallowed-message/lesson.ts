@@ -32,9 +32,9 @@ export const lesson: Lesson = {
       \`update\` from worker_1 needs more data. So it calls \`send\`, which sends worker_1 a request
       and waits for the reply.`,
     prose`While \`send\` waits, it reads every incoming message until it finds its reply. It puts
-      the others into a cache. **Only a call that asks for that exact message would take it out
-      again, and the master does not know that it is there.** So worker_2’s message arrives but is
-      never handled, and worker_2 waits forever.`,
+      the other messages into a cache. **A cached message is taken out only by a call that asks for
+      that exact message, and the master does not know that the message is there.** So worker_2’s
+      message arrives but is never handled, and worker_2 waits forever.`,
     prose`The fix is to let only one loop read messages. The handler sends its request with the
       non-blocking \`isend\` and returns. The reply arrives like any other message and has its own
       handler.`,
@@ -42,7 +42,8 @@ export const lesson: Lesson = {
   footnote: prose`MARO has no call that drains the cache.`,
   advice: prose`If a loop reads messages, let nothing else read them.`,
   isOurAdvice: true,
-  challenge: prose`In *send inside a handler*, find a run in which worker_2 gets its reply.`,
+  challenge: prose`In the variant *send inside a handler*, find a run in which worker_2 gets its
+    reply.`,
   goal: {
     variant: 'nested',
     by: 'seed',
@@ -89,15 +90,15 @@ export const lesson: Lesson = {
             type: 'send',
             after: { kind: 'fact', node: 'master', type: 'dropped' },
           },
-          text: prose`The reply has arrived, and the loop continues. It never checks the cache, so
-            worker_2 waits forever.`,
+          text: prose`The reply has arrived, and the loop continues. The loop never checks the
+            cache, so worker_2 waits forever.`,
         },
       ],
       otherwise: 'worker_2’s message arrived while the master was in its loop.',
     },
     {
       id: 'one-loop',
-      title: 'one loop for all',
+      title: 'one loop reads all messages',
       ends: 'all get a reply',
       expect: allHold,
       story: [

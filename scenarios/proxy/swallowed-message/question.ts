@@ -55,7 +55,7 @@ export const question: Question = {
           ? 'Here one loop reads all messages and has a handler for each.'
           : prose`The request arrived
             ${isEarly ? 'before the master started waiting for' : 'after the reply from'} worker_1.
-            During the wait, it would have been cached.`,
+            If it had arrived during the wait, it would have been cached.`,
     };
   },
 

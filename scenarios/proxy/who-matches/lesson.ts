@@ -15,29 +15,30 @@ export const lesson: Lesson = {
   title: 'Which messages does a rule match?',
   alsoCalled: ['prefix match', 'substring match', 'topic matching', 'routing'],
   theme: 'gathering',
-  question: prose`A rule waits for two updates from “worker”. Does an update from coworker_9
-    count?`,
+  question: prose`A rule waits for two updates from “worker”. Does an update from a process named
+    coworker_9 count?`,
   source: { document: COMMUNICATION, where: 'Conditional Event Register Table' },
   text: [
-    prose`In MARO, rules specify the messages that a process should act on. The master has two:
-      \`worker:update:2\` waits for two updates from its workers, and \`worker_eval:update:1\` for
-      one from the evaluator. The documentation says that “the longest-prefix matching is
-      supported”: a rule matches all senders whose names start with its source, and if several rules
-      match, the longest source wins.`,
-    prose`**But the code checks whether the source occurs anywhere in the name.** \`worker\` occurs
-      in \`worker_1\`, but also in \`worker_eval_1\` and \`coworker_9\`. All of them count, so the
-      workers’ handler may get an update from another process. A single process named \`old_worker\`
-      is enough.`,
+    prose`In MARO, rules specify the messages that a process should act on. The master has two
+      rules: \`worker:update:2\` waits for two updates from its workers, and
+      \`worker_eval:update:1\` for one from the evaluator. The first field of a rule is called its
+      *source*. The documentation says that “the longest-prefix matching is supported”: a rule
+      matches all senders whose names start with its source, and if several rules match, the longest
+      source wins.`,
+    prose`**But the code checks whether the source occurs anywhere in the sender’s name.**
+      \`worker\` occurs in \`worker_1\`, but also in \`worker_eval_1\` and \`coworker_9\`. All of
+      them count, so the workers’ handler may get an update from another process. A single process
+      named \`old_worker\` is enough to cause the bug.`,
     prose`The master knows the type of each process. If it compares the source with the type, it
       does not need to match names at all.`,
   ],
   footnote: prose`The choice between several matching rules is our interpretation, because the
-    documentation has no example. A source must also be a type that the master knows, or every
-    message fails (\`proxy/and-or\`).`,
+    documentation has no example. A rule’s source must also be a type that the master knows, or
+    every message fails (see the lesson \`proxy/and-or\`).`,
   advice: prose`Compare types, not parts of names.`,
   isOurAdvice: true,
-  challenge: prose`In *as built: anywhere in the name*, no condition matches only the two workers.
-    What would the other types have to be called?`,
+  challenge: prose`In the variant *as built: anywhere in the name*, no condition matches only the
+    two workers. What would the other types have to be called?`,
   goal: null,
   seed: 1,
   parameters: [CONDITION],
@@ -75,7 +76,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'type',
-      title: 'by type',
+      title: 'match by process type',
       ends: 'two workers',
       expect: allHold,
       story: [

@@ -10,7 +10,7 @@ export const question: Question = {
   stop: { kind: 'deliver', node: 'master', type: 'update' },
 
   ask: () => ({
-    text: prose`A rule counts updates from *worker*. Which of these will it count:
+    text: prose`A rule counts updates from *worker*. Which of these senders will it count:
       ${SENDERS.join(', ')}?`,
     choices: [
       { text: 'worker_1 and worker_2', because: 'The others are of another type.' },

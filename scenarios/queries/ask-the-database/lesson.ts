@@ -30,8 +30,8 @@ export const lesson: Lesson = {
     'read committed',
   ],
   theme: 'notification',
-  question: prose`A is writing its result into a new table. B checks whether the table exists. What
-    does B find?`,
+  question: prose`Process A is writing a query’s result into a new table. Process B checks whether
+    the table exists. What does B find?`,
   source: { document: DECISION, where: 'Context' },
   text: [
     prose`“The backend needs to know whether a particular query is in the process of being
@@ -39,18 +39,20 @@ export const lesson: Lesson = {
       reason is that the table is created inside a transaction. **No other client can see the table
       until that transaction commits.** For minutes the table does not exist, and then suddenly it
       does.`,
-    prose`A row with a unique key can mean *I am working on Q*. A inserts it in the same
-      transaction. B cannot see the row either, but if B inserts the same row, its \`INSERT\` blocks
-      until A’s transaction ends. If A crashes, the database removes A’s row automatically.`,
+    prose`A row with a unique key can mean *I am working on query Q*. A inserts the row in the
+      transaction that creates the table. B cannot see the row either, but if B inserts the same
+      row, its \`INSERT\` blocks until A’s transaction ends. If A crashes, the database removes A’s
+      row automatically.`,
     prose`A key in Redis, a small database next to the main one, is visible at once and puts no load
       on the main database. But nothing removes the key when its owner crashes. FlowKit chose Redis
-      and later hit that problem: see *A query whose process crashes*.`,
+      and later hit that problem. See the lesson *A query whose process crashes*.`,
   ],
-  footnote: prose`The way PostgreSQL blocks a second \`INSERT\` and removes the row of a broken
-    connection follows its manual. The variant in which the row’s owner crashes was sampled over
+  footnote: prose`We follow the PostgreSQL manual for how a second \`INSERT\` blocks and how the row
+    of a broken connection is removed. The variant in which the row’s owner crashes was sampled over
     many seeds, not checked in every interleaving.`,
   advice: '“… hence a method of indicating what is currently running is required.”',
-  challenge: 'What does the row cost that the key does not? Count connections, not messages.',
+  challenge:
+    'What does a row in the database cost that a key in Redis does not? Count connections, not messages.',
   goal: null,
   seed: 1,
   parameters: [],
@@ -96,7 +98,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'row-owner-dies',
-      title: 'a row, and A crashes',
+      title: 'row as a lock, A crashes',
       ends: 'B takes over',
       expect: allHold,
       story: [
@@ -122,7 +124,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'redis-owner-dies',
-      title: 'a key, and A crashes',
+      title: 'key in Redis, A crashes',
       ends: 'B waits forever',
       expect: { 'paid-twice': holds, 'waits-for-ever': breaks, 'another-asks': holds },
       story: [

@@ -21,7 +21,10 @@ export const question: Question = {
       result and looks for it. What does B find?`,
     choices: [
       { text: 'A’s table, half full', because: 'A is writing it right now.' },
-      { text: 'A sign that A is working on it', because: 'Otherwise both would do the same work.' },
+      {
+        text: 'A sign that A is working on the query',
+        because: 'Otherwise both would do the same work.',
+      },
       { text: 'Nothing', because: 'A has not finished.' },
     ],
   }),
@@ -32,7 +35,7 @@ export const question: Question = {
     const begins = run.first({ kind: 'begin', node: 'FlowDB', type: 'SELECT', nth: 2 });
     return {
       right: waits ? 1 : 2,
-      happened: waits ? 'B found that A was working on it.' : 'B found nothing.',
+      happened: waits ? 'B found that A was working on the query.' : 'B found nothing.',
       because: WHY[run.variant] ?? '',
       decides: waits ?? look,
       label: waits ? 'B has to wait' : 'B finds no table',

@@ -20,8 +20,8 @@ export const lesson: Lesson = {
     'A cancelled run reports back',
   ],
   theme: 'conflicts',
-  question: prose`A’s run was cancelled, and B reruns the query. Now A reports a failure. What state
-    is recorded?`,
+  question: prose`Process B cancels process A’s run of a query and reruns the query. Now A reports a
+    failure. What state is recorded for the query?`,
   source: { document: FLOWKIT, where: 'query_state.py, finish and error' },
   text: [
     prose`FlowKit keeps the state of each query in a registry in Redis. Cancelling a query only
@@ -30,25 +30,28 @@ export const lesson: Lesson = {
     prose`**The registry does not record which process is executing the query.** When A finishes or
       loses its connection, it reports that. The registry accepts the report, because an *executing*
       query may finish or fail. If A failed, the state is now *errored*. B creates the table and
-      reports that it has finished. That report is rejected, because a failed query cannot finish.`,
+      reports that the query has finished. That report is rejected, because a failed query cannot
+      finish.`,
     prose`The fix is to number the runs. \`execute\` returns a new number, and \`finish\` and
       \`error\` must include it. A’s number is stale, so its report is rejected. The table needs
       care too: the second \`CREATE TABLE\` waits for the first and then fails because the table
       exists.`,
   ],
-  footnote: prose`Users cannot cancel a query over HTTP. An administrator can with the library, as B
-    does here. The way PostgreSQL treats the second table follows its manual. The numbered variant
-    was sampled over many seeds, and model-checked for runs in which no connection breaks.`,
+  footnote: prose`Users cannot cancel a query over HTTP. An administrator can cancel one with the
+    library, as B does here. We follow the PostgreSQL manual for how the second table is treated.
+    The variant *numbered runs* was sampled over many seeds, and model-checked for runs in which no
+    connection breaks.`,
   advice: 'Only the current owner of a query may report its outcome.',
   isOurAdvice: true,
-  challenge: 'With *as built*, find a run in which A ends B’s run without doing harm.',
+  challenge:
+    'In the variant *as built*, find a run in which A’s report ends B’s run of the query without doing harm.',
   goal: {
     variant: 'as-built',
     by: 'seed',
     shows: [{ violated: 'old-owner-ends-the-new-run' }],
     keeps: ['failed-though-there'],
-    why: prose`A finished without an error, so *completed* was true, only slightly early. The bug
-      does harm only if A fails.`,
+    why: prose`A finished without an error, so the state *completed* was correct, only slightly
+      early. The bug does harm only if A fails.`,
   },
   seed: 1,
   parameters: [],
@@ -74,7 +77,7 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'old-owner-ends-the-new-run' },
-          text: 'A reports the outcome of its run. The registry applies it to B’s run.',
+          text: 'A reports the outcome of its run. The registry applies the report to B’s run.',
         },
         {
           when: { violated: 'failed-though-there' },

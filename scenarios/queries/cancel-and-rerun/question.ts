@@ -12,8 +12,8 @@ export const question: Question = {
   stop: { kind: 'begin', node: 'FlowDB' },
 
   ask: () => ({
-    text: prose`A is running Q, but B will cancel it and rerun Q itself. What is the recorded state
-      of Q at the end?`,
+    text: prose`A is running query Q, but B will cancel that run and rerun Q itself. What is the
+      recorded state of Q at the end?`,
     choices: [
       { text: '*completed*', because: 'B will have finished it.' },
       { text: '*errored*', because: 'One of the two may fail.' },

@@ -10,11 +10,11 @@ import { FLOWKIT } from '../documents.ts';
 
 export const lesson: Lesson = {
   id: 'queries/check-then-wait',
-  title: 'Is it running? Is it queued?',
+  title: 'Two checks of a query’s state',
   alsoCalled: ['check-then-act', 'TOCTOU', 'non-atomic read', 'Neither running nor waiting'],
   theme: 'exactly-once',
-  question: prose`The query is not running, and it is not queued. Does that mean that no process is
-    working on it?`,
+  question: prose`You check that a query is not running, and then that it is not queued. Does that
+    mean that no process is working on it?`,
   source: { document: FLOWKIT, where: 'query_state.py, wait_until_complete' },
   text: [
     prose`A job that needs a query’s result checks the query registry to decide whether to wait. *Is

@@ -17,7 +17,7 @@ export const question: Question = {
   stop: (run) => pickEarlier(run.first({ kind: 'begin', type: 'get' }), run.first(BEGINS)),
 
   ask: () => ({
-    text: prose`D is queued and about to run. Four users ask *is it running?* and then *is it
+    text: prose`Query D is queued and about to run. Four users ask *is it running?* and then *is it
       queued?* Will any of them get *no* both times?`,
     choices: [
       { text: 'No', because: 'It is always one of the two.' },

@@ -20,24 +20,25 @@ export const lesson: Lesson = {
     'deadlock',
   ],
   theme: 'waiting',
-  question: 'B is reading A’s table, and a cleaner wants to drop it. Who waits for whom?',
+  question:
+    'Query B is reading the table of query A, and a cache cleaner wants to drop that table. Who waits for whom?',
   source: { document: FLOWKIT, where: 'issue 5463' },
   text: [
     prose`Query B reads the table of query A in a transaction. To free space, the cleaner marks A as
       *resetting* in Redis and then drops A’s table. PostgreSQL blocks the drop, because B is
       reading. So far, nothing is wrong.`,
     prose`When B finishes, it writes a record of what it ran. To do so, it rebuilds its SQL text,
-      which means asking Redis about A. A is *resetting*, so B waits for the reset to end. **The
-      cleaner waits for B in PostgreSQL, and B waits for the cleaner in Redis.** Each system sees
-      only one of the two waits and detects no problem.`,
+      which means asking Redis about A. The state of A is *resetting*, so B waits for the reset to
+      end. **The cleaner waits for B in PostgreSQL, and B waits for the cleaner in Redis.** Each
+      system sees only one of the two waits and detects no problem.`,
     prose`PostgreSQL breaks the deadlocks that it detects, but it cannot detect this one. The fix is
       simple: B keeps the SQL text that it ran, so it does not need to ask again.`,
   ],
   footnote: prose`This bug was reported for FlowKit and fixed in this way. The last step, B’s second
-    check, comes from the code and is not in the report.`,
+    check, comes from the code and is not in the bug report.`,
   advice: 'Do not wait for another system while you hold a lock.',
   isOurAdvice: true,
-  challenge: 'With *rebuilds its SQL*, find a run without a deadlock.',
+  challenge: 'In the variant *B rebuilds its SQL*, find a run without a deadlock.',
   goal: {
     variant: 'built-again',
     by: 'seed',
@@ -54,14 +55,14 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'built-again',
-      title: 'rebuilds its SQL',
+      title: 'B rebuilds its SQL',
       ends: 'both wait forever',
       expect: { deadlock: sometimes(44), 'is-accepted': holds, 'a-result-is-there': holds },
       story: [
         {
           when: { kind: 'fact', type: 'wants', data: { in: 'PostgreSQL' } },
-          text: prose`The cleaner has marked A. It must wait for B to finish reading before it can
-            drop the table.`,
+          text: prose`The cleaner has marked A as *resetting*. The cleaner must wait for B to finish
+            reading before it can drop the table.`,
         },
         {
           when: { violated: 'deadlock' },
@@ -72,7 +73,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'kept',
-      title: 'keeps the SQL it ran',
+      title: 'B keeps the SQL that it ran',
       ends: 'one after the other',
       expect: { deadlock: holds, 'is-accepted': holds, 'a-result-is-there': holds },
       story: [

@@ -8,7 +8,7 @@ export const question: Question = {
 
   ask: () => ({
     text: prose`Query B is about to read the table of query A, and a cleaner will try to drop that
-      table. How does it end?`,
+      table. What happens?`,
     choices: [
       {
         text: 'B finishes, and the table is dropped',
@@ -32,7 +32,7 @@ export const question: Question = {
         right: 2,
         happened: 'Both wait forever.',
         because: prose`The cleaner arrived ${gap} before B finished reading, and marked A in Redis.
-          Now it waits for B in the database, and B waits for it in Redis.`,
+          Now the cleaner waits for B in the database, and B waits for the cleaner in Redis.`,
         decides: stuck,
         label: 'B checks A again and has to wait',
         shows: stuck,

@@ -16,24 +16,25 @@ export const lesson: Lesson = {
   alsoCalled: ['connection pool exhaustion', 'hold and wait', 'One connection short', 'deadlock'],
   theme: 'waiting',
   question:
-    'Three jobs share three connections. Each needs a second one to finish. How many finish?',
+    'Three jobs each hold one of three connections. Each job needs a second connection before it can finish. How many jobs finish?',
   source: { document: FLOWKIT, where: 'pull request 5520' },
   text: [
     prose`A job creates its table over one database connection and holds that connection until it
       commits. It writes a record of its work over a second connection. **If the jobs hold every
       connection, none is left for the records.** There is no timeout, so the jobs wait forever
       while the database is idle.`,
-    prose`FlowKit has five threads and six connections, so the jobs take turns using the spare one.
-      But other users share the pool. If a colleague opens a transaction and waits for the result of
-      one of the jobs, the spare connection is taken and the jobs deadlock again.`,
+    prose`FlowKit has five threads and six connections, so the jobs take turns using the spare
+      connection. But other users share the pool. If a colleague opens a transaction and waits for
+      the result of one of the jobs, the spare connection is taken and the jobs deadlock again.`,
     prose`A job does not need a second connection. It can write its record over the one that it
       holds. Then the number of connections does not matter.`,
   ],
-  footnote: prose`The report says that clearing and storing could hang, and the pull request fixed
-    that. We inferred from the code how the pool is exhausted.`,
+  footnote: prose`The bug report says that clearing and storing could hang, and the pull request
+    fixed that. We inferred from the code how the pool is exhausted.`,
   advice: 'Acquire everything that you need at once, or never wait while you hold a resource.',
   isOurAdvice: true,
-  challenge: 'With *one spare*, find a run in which the colleague causes no deadlock.',
+  challenge:
+    'In the variant *one spare connection*, find a run in which the colleague causes no deadlock.',
   goal: {
     variant: 'one-more',
     by: 'seed',
@@ -51,7 +52,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'as-many-as-jobs',
-      title: 'one per job',
+      title: 'one connection per job',
       ends: 'none finishes',
       expect: { deadlock: breaks, 'is-accepted': holds, 'a-result-is-there': holds },
       story: [
@@ -62,13 +63,13 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'deadlock' },
-          text: 'Now the last job needs a second connection too. No job will release its first.',
+          text: 'Now the last job needs a second connection too. No job will release its first connection.',
         },
       ],
     },
     {
       id: 'one-more',
-      title: 'one spare',
+      title: 'one spare connection',
       ends: 'works until the spare is taken',
       expect: { deadlock: sometimes(52), 'is-accepted': holds, 'a-result-is-there': holds },
       story: [

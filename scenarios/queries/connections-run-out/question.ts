@@ -12,8 +12,8 @@ export const question: Question = {
   ask(run) {
     const connections = run.variant === 'one-more' ? 'four' : 'three';
     return {
-      text: prose`Three jobs share ${connections} database connections. Each creates a table and
-        then writes a record of it. How many of them finish?`,
+      text: prose`Three jobs share ${connections} database connections. Each job creates a table and
+        then writes a record of its work. How many jobs finish?`,
       choices: [
         { text: 'All three', because: 'There are enough connections.' },
         { text: 'One or two', because: 'The last jobs find no free connection.' },

@@ -19,25 +19,27 @@ export const lesson: Lesson = {
   title: 'A query whose process crashes',
   alsoCalled: ['orphaned job', 'heartbeat', 'stuck job', 'Executing forever'],
   theme: 'waiting',
-  question: prose`A marks a query as executing and then crashes. How long does the query stay in
-    that state?`,
+  question: prose`Process A marks a query as executing and then crashes. How long does the query
+    stay in that state?`,
   source: { document: FLOWKIT, where: 'issue 4053' },
   text: [
-    prose`FlowKit’s registry in Redis holds the state of each query. Only the process that executes
-      a query updates its state when it ends. **If that process crashes, the state stays
-      *executing*.** Submitting the query again starts nothing, because it appears to be running. A
-      process that needs the result polls every second, forever.`,
+    prose`FlowKit’s registry in Redis holds the state of each query. When a query ends, only the
+      process that executed it updates the state. **If that process crashes, the state stays
+      *executing*.** Submitting the query again starts nothing, because the query appears to be
+      running. A process that needs the result polls every second, forever.`,
     prose`Could a process reset all *executing* queries at startup? It would also reset queries that
       another process is still running, and that work would be done twice. The registry cannot tell
       a crashed process from a slow one.`,
-    prose`With a *lease*, it usually can. The state *executing* expires after 1.5 seconds, and the
-      process renews it while it is alive. Once the state has expired, another process may run the
-      query. The first process may only have been slow and may still be working. So each run has a
-      number, and reports from old runs are rejected.`,
+    prose`With a *lease*, the registry usually can tell them apart. The state *executing* expires
+      after 1.5 seconds unless the process renews it, which a live process keeps doing. Once the
+      state has expired, another process may run the query. The first process may only have been
+      slow and may still be working. So each run has a number, and reports from old runs are
+      rejected.`,
   ],
   footnote: prose`This bug was reported for FlowKit as “Stuck executing” and is open at the time of
-    writing. A later version resets queries when a process shuts down, which does not help if it is
-    killed. The lease variant was sampled over many seeds, not checked in every interleaving.`,
+    writing. A later version resets queries when a process shuts down, which does not help if the
+    process is killed. The lease variant was sampled over many seeds, not checked in every
+    interleaving.`,
   advice: 'A marker that means “I am working on it” must expire automatically.',
   challenge: prose`How long should the lease be? What are the costs of a short lease and of a long
     one?`,

@@ -10,8 +10,8 @@ export const question: Question = {
   stop: (run) => run.events[(run.first(CRASH)?.index ?? -2) + 1] ?? null,
 
   ask: () => ({
-    text: prose`The registry says that A is executing Q, but A has just crashed. How long will it
-      keep saying so?`,
+    text: prose`The registry says that A is executing query Q, but A has just crashed. How long will
+      the registry keep saying so?`,
     choices: [
       { text: 'Until the database notices the crash', because: 'A’s connection is broken.' },
       { text: 'Until A restarts', because: 'A cleans up at startup.' },
@@ -39,8 +39,8 @@ export const question: Question = {
       right: isExpired ? 2 : 1,
       happened: `It said so for another ${after}.`,
       because: isExpired
-        ? prose`The entry expires unless A keeps renewing it. A crashed process cannot, so another
-          process may now run Q.`
+        ? prose`The entry expires unless A keeps renewing it. A crashed process cannot renew it, so
+          another process may now run Q.`
         : prose`At startup, A resets all executing queries. But B was running one of them, and that
           query will be computed twice.`,
       decides: changes,

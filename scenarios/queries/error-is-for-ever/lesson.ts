@@ -26,8 +26,8 @@ export const lesson: Lesson = {
     'retry',
   ],
   theme: 'exactly-once',
-  question: prose`A connection broke briefly, and your query failed. You submit it again. Does it
-    run?`,
+  question: prose`A connection broke briefly, and your query failed. You submit the query again.
+    Does it run?`,
   source: { document: FLOWKIT, where: 'action_handlers.py, run_query; issue 2035' },
   text: [
     prose`The query registry saves database work, because a registered query is not run again. But a
@@ -77,7 +77,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'like-cancelled',
-      title: 'treated as cancelled',
+      title: 'rerun failed queries',
       ends: 'the retry runs',
       expect: {
         'never-run-again': holds,

@@ -11,7 +11,7 @@ export const question: Question = {
       C submits the same query. What does C get?`,
     choices: [
       { text: 'The result', because: 'The fault is over.' },
-      { text: 'The same error again', because: 'The server may remember that it failed.' },
+      { text: 'The same error again', because: 'The server may remember that the query failed.' },
       { text: 'An immediate rejection', because: 'This query does not work.' },
     ],
   }),

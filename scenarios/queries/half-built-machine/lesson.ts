@@ -17,28 +17,28 @@ export const lesson: Lesson = {
     'A half-written entry',
   ],
   theme: 'waiting',
-  question: prose`A is still writing a new query’s registry entry. B finds the entry and tries to
-    start the query. What happens?`,
+  question: prose`Process A is still writing a new query’s registry entry. Process B finds the entry
+    and tries to start the query. What happens?`,
   source: { document: FLOWKIT, where: 'query_state.py and Finist' },
   text: [
     prose`FlowKit’s registry in Redis holds each query’s state and its transition table, which says
       which event leads from which state to which. The first process to access a query writes both
       with a dozen commands: first the state, then the table.`,
-    prose`**B finds a state and assumes that the table exists too.** It sends the event \`queue\`,
-      which is rejected if it is not in the table yet. B submits its job anyway and reports the
-      query as accepted. Later the job sends the event \`execute\`, which is rejected because the
-      query is not queued. So the query never runs, and no user is notified.`,
+    prose`**B finds a state and assumes that the table exists too.** B sends the event \`queue\`,
+      which is rejected if that event is not in the table yet. B submits its job anyway and reports
+      the query as accepted. Later the job sends the event \`execute\`, which is rejected because
+      the query is not queued. So the query never runs, and no user is notified.`,
     prose`If A crashes between two of its commands, the entry stays incomplete, because no process
       completes an entry that appears to exist. The query then cannot run until someone deletes its
       key manually.`,
-    prose`Write the state last. While it is missing, the entry does not exist, and two processes can
-      safely write the same table. Or do not store the table at all, since it is already in the
-      code.`,
+    prose`Write the state last. While the state is missing, the entry does not exist, and two
+      processes can safely write the same table. Or do not store the table at all, since it is
+      already in the code.`,
   ],
-  advice: 'Write the value that others check last.',
+  advice: 'If other processes check one value, write that value last.',
   isOurAdvice: true,
   challenge:
-    'With *state first*, find a run in which the query runs. How many runs do you have to try?',
+    'In the variant *state first*, find a run in which the query runs. How many runs do you have to try?',
   goal: {
     variant: 'state-first',
     by: 'seed',

@@ -7,8 +7,8 @@ export const question: Question = {
   stop: { kind: 'begin' },
 
   ask: () => ({
-    text: prose`A and B encounter the same new query. Registering it takes a dozen commands, and
-      either of them may do that. Will the query run?`,
+    text: prose`A and B encounter the same new query. Registering the query takes a dozen commands,
+      and either process may do that. Will the query run?`,
     choices: [
       { text: 'Yes, one registers it and the other finds it', because: 'They share the registry.' },
       {

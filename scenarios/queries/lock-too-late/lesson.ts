@@ -13,23 +13,24 @@ export const lesson: Lesson = {
   title: 'The fourth query has to wait',
   alsoCalled: ['lock acquired too late', 'task queue', 'Queued but not registered'],
   theme: 'exactly-once',
-  question: prose`Query 4 has been submitted and is waiting for a thread. A colleague needs it too.
-    What does the colleague see?`,
+  question: prose`A query has been submitted and is waiting for a thread. A colleague needs the same
+    query. What does the colleague see?`,
   source: { document: FLOWKIT, where: 'issues 280 and 283' },
   text: [
-    prose`Three queries can run at a time, and four are submitted. Each takes its lock when its job
-      starts. The fourth has no lock yet, because its job is waiting for a thread. **A colleague who
-      needs the same query finds no lock and computes it at once.** When the job gets a thread, the
-      query is computed again.`,
+    prose`Three queries can run at a time, and four are submitted. Each query takes its lock when
+      its job starts. The fourth has no lock yet, because its job is waiting for a thread. **A
+      colleague who needs the same query finds no lock and computes the query at once.** When the
+      job gets a thread, the query is computed again.`,
     prose`The lock is correct, but it is taken too late. A query may wait in the queue for a long
-      time before its job starts. So it needs one more state, *queued*, which the submitting process
-      writes immediately.`,
+      time before its job starts. So a query needs one more state, *queued*, which the submitting
+      process writes immediately.`,
     prose`This bug was reported for FlowKit in 2019: of 50 queries submitted to a pool of five
       threads, 45 had no lock. That is why FlowKit now has a registry of query states.`,
   ],
   advice: 'Take the lock when the work is submitted, not when it starts.',
   isOurAdvice: true,
-  challenge: 'With *lock when the job starts*, find a run in which the lock is taken in time.',
+  challenge:
+    'In the variant *lock when the job starts*, find a run in which the lock is taken in time.',
   goal: {
     variant: 'when-it-starts',
     by: 'seed',
@@ -62,7 +63,7 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'paid-twice' },
-          text: prose`There was no lock, so the colleague computed Q4 at once. Now it has been
+          text: prose`There was no lock, so the colleague computed Q4 at once. Now Q4 has been
             computed a second time.`,
         },
       ],

@@ -11,7 +11,7 @@ export const question: Question = {
     text: prose`All three threads are busy, so the fourth query, Q4, has to wait. A colleague will
       soon need the result of Q4 too. What happens?`,
     choices: [
-      { text: 'The colleague gets it when Q4 is done', because: 'It has been submitted.' },
+      { text: 'The colleague gets the result when Q4 is done', because: 'Q4 has been submitted.' },
       {
         text: 'Q4 is computed for the colleague at once',
         because: 'No thread has started it.',

@@ -37,20 +37,21 @@ export const lesson: Lesson = {
       authors chose ZeroMQ because it is lightweight: it is a library and needs no broker. If
       FlowMachine is down when FlowAPI sends, **the request is queued in FlowAPI** and gets its
       reply later. That does no harm.`,
-    prose`But once FlowMachine has received the request, it exists only in FlowMachine’s memory, and
-      a restart loses it. FlowAPI waits for a reply, its socket cannot send again until it has one,
-      and there is no timeout. So FlowAPI waits forever, and so does the HTTP client.`,
+    prose`But once FlowMachine has received the request, the request exists only in FlowMachine’s
+      memory, and a restart loses it. FlowAPI waits for a reply, with no timeout, and its socket
+      cannot send again until the reply arrives. So FlowAPI waits forever, and so does the HTTP
+      client.`,
     prose`There are two fixes. FlowAPI can time out and retry over a new socket. That is safe,
-      because the same query has the same id and is not run twice. Or a *broker* between the two can
-      store each request and redeliver it until it is acknowledged. That covers all clients at once,
-      but it adds a process that can crash.`,
+      because the same query has the same id and is not run twice. Or a *broker* between FlowAPI and
+      FlowMachine can store each request and redeliver it until it is acknowledged. A broker covers
+      all clients at once, but it is one more process that can crash.`,
   ],
   footnote: prose`A FlowKit user reported a request that was still open after 23 hours. For a query
-    that was *running* during the restart, see “A query whose process crashes”. The fixes were
-    sampled over many seeds, not checked in every interleaving.`,
+    that was *running* during the restart, see the lesson *A query whose process crashes*. The fixes
+    were sampled over many seeds, not checked in every interleaving.`,
   advice: 'The sender must keep a request until it gets a reply.',
   isOurAdvice: true,
-  challenge: 'With *restart after receiving it*, find a run in which no harm is done.',
+  challenge: 'In the variant *request, then restart*, find a run in which no harm is done.',
   goal: {
     variant: 'after-taking-it',
     by: 'seed',
@@ -67,7 +68,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'after-taking-it',
-      title: 'restart after receiving it',
+      title: 'request, then restart',
       ends: 'waits forever',
       expect: { 'waits-for-ever': sometimes(66), 'paid-twice': holds, 'a-result-is-there': holds },
       story: [
@@ -84,7 +85,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'before-taking-it',
-      title: 'restart before receiving it',
+      title: 'restart, then request',
       ends: 'a late reply',
       expect: { 'waits-for-ever': holds, 'paid-twice': holds, 'client-has-the-result': holds },
       story: [

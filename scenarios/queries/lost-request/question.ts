@@ -9,8 +9,8 @@ export const question: Question = {
   stop: (run) => pickEarlier(run.first(REQUEST), run.first(CRASH)),
 
   ask: () => ({
-    text: prose`FlowAPI forwards C’s request to A, which restarts at about the same time. Will C get
-      a reply?`,
+    text: prose`FlowAPI forwards client C’s request to server A, which restarts at about the same
+      time. Will C get a reply?`,
     choices: [
       { text: 'Yes, once A has restarted', because: 'The request is queued for A.' },
       { text: 'Yes, after a retry', because: 'The missing reply may be noticed.' },

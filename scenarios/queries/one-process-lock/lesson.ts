@@ -33,15 +33,16 @@ export const lesson: Lesson = {
     prose`“\`RLock\` is used to ensure that while a query is being written to cache other queries
       using it will wait until the cached version is available, instead of running it again.” That
       worked as long as there was only one process.`,
-    prose`The lock alone is not enough. A thread that has waited for it must **check for the table
-      again**. Otherwise the query is still computed twice, one run after the other.`,
+    prose`The lock alone is not enough. A thread that has waited for the lock must **check again
+      whether the result’s table exists**. Otherwise the query is still computed twice, one run
+      after the other.`,
     prose`With two processes, each has its own \`RLock\`. **Both locks are free, so the query runs
-      twice at the same time.** A lock in one process is invisible to the other. Both processes can
-      see only shared storage, such as the database or a separate registry.`,
+      twice at the same time.** A lock in one process is invisible to the other. Only shared
+      storage, such as the database or a separate registry, is visible to both processes.`,
   ],
   advice:
     '“This has some limitations – `RLock` functions only with threads, and within a single instance of a program.”',
-  challenge: 'With *two processes*, find a run in which the query is computed only once.',
+  challenge: 'In the variant *two processes*, find a run in which the query is computed only once.',
   goal: {
     variant: 'two-processes',
     by: 'seed',

@@ -8,9 +8,10 @@ const EXECUTED = { kind: 'fact', type: 'executed' } as const;
 /** Explanations by variant, for runs in which the second user asked before the result existed. */
 const WHY: Readonly<Record<string, string>> = {
   'no-lock': 'Nothing showed that the query was already running.',
-  rlock: prose`Its thread waited for the lock, checked again and found the table.`,
-  'no-second-look': prose`Its thread waited for the lock, but did not check for the table again.`,
-  'two-processes': 'Its process has its own lock, which was free.',
+  rlock: prose`That user’s thread waited for the lock, checked again and found the table.`,
+  'no-second-look': prose`That user’s thread waited for the lock, but did not check for the table
+    again.`,
+  'two-processes': 'That user’s process has its own lock, which was free.',
   'state-machine': prose`But the registry, which both processes can read, said that the query was
     executing.`,
 };

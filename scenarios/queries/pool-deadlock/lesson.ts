@@ -16,8 +16,8 @@ const deadlockBeat: Beat = {
 
 const twice: Beat = {
   when: { violated: 'paid-twice' },
-  text: prose`A query needed D before D was stored. So it computed D itself, and D was computed
-    twice.`,
+  text: prose`A query needed D before D was submitted. So that query computed D itself, and D was
+    computed twice.`,
 };
 
 const NO_RACE = 'D got a thread in time.';
@@ -33,25 +33,25 @@ export const lesson: Lesson = {
     'deadlock',
   ],
   theme: 'waiting',
-  question: prose`Every thread is held by a query that needs the result of another query. When does
-    that other query run?`,
+  question: prose`Every thread of a pool is held by a query that needs the result of another query.
+    When does that other query run?`,
   source: { document: FLOWKIT, where: 'issue 2390' },
   text: [
-    prose`Q1 and Q2 each need the result of D. A job holds its thread until it finishes, even while
-      it waits for another query. **If such queries hold every thread, D can never start.** No
-      thread makes progress.`,
+    prose`Queries Q1 and Q2 each need the result of a third query, D. A job holds its thread until
+      it finishes, even while it waits for another query. **If such queries hold every thread, D can
+      never start.** No thread makes progress.`,
     prose`One more thread does not fix this, because one more query that needs D causes the deadlock
       again. Tests pass as long as there are fewer queries than threads. There is also a second
-      outcome. If a query needs D before D has been stored, it finds nothing and computes D itself.
-      There is then no deadlock, but D is computed twice.`,
-    prose`The fix is the right order. If a query’s dependencies are stored before the query itself,
-      D is ahead of it in the queue and gets a thread first. This bug was reported for FlowKit and
-      fixed in version 1.9.`,
+      outcome. If a query needs D before D has been submitted, that query finds nothing and computes
+      D itself. There is then no deadlock, but D is computed twice.`,
+    prose`The fix is the right order. If a query’s dependencies are submitted before the query
+      itself, D is ahead of Q1 and Q2 in the queue and gets a thread first. This bug was reported
+      for FlowKit and fixed in version 1.9.`,
   ],
-  advice: 'Store a query’s dependencies before the query itself.',
+  advice: 'Submit a query’s dependencies before the query itself.',
   isOurAdvice: true,
-  challenge: prose`With *in any order*, add threads until there is no deadlock. Does that solve the
-    problem?`,
+  challenge: prose`In the variant *in any order*, add threads until there is no deadlock. Does that
+    solve the problem?`,
   goal: {
     variant: 'any-order',
     by: { threads: [3, 8] },
@@ -103,7 +103,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'fact', type: 'executed', data: { request: 'D' } },
-          text: prose`D has been computed. The first query that needed D stored it first.`,
+          text: prose`D has been computed. The first query that needed D submitted D first.`,
         },
       ],
     },

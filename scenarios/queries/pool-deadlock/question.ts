@@ -12,8 +12,9 @@ export const question: Question = {
     const isMore = run.variant === 'one-more-thread';
     const threads = (run.parameters['threads'] ?? 0) + (isMore ? 1 : 0);
     return {
-      text: prose`A pool has ${count(threads, 'thread')}, and each runs one query at a time.
-        ${isMore ? 'Q1, Q2 and Q3' : 'Q1 and Q2'} need the result of D. When does D run?`,
+      text: prose`A pool has ${count(threads, 'thread')}, and a thread runs one query at a time.
+        Queries ${isMore ? 'Q1, Q2 and Q3' : 'Q1 and Q2'} need the result of query D. When does D
+        run?`,
       choices: [
         { text: 'Before the others are done', because: 'They have to wait for it.' },
         { text: 'When one of the others is done', because: 'Then a thread is free.' },
@@ -32,8 +33,8 @@ export const question: Question = {
       right: isLate ? 1 : 0,
       happened: isLate ? `D ran when ${by} was done.` : 'D ran before the others were done.',
       because: isLate
-        ? prose`${by} needed D before D was submitted, so it computed D itself. When it finished, D
-          ran again on the freed thread.`
+        ? prose`${by} needed D before D was submitted, so ${by} computed D itself. When ${by}
+          finished, D ran again on the freed thread.`
         : run.variant === 'dependencies-first'
           ? prose`Here a query submits its dependencies first, so D was ahead of the others in the
             queue.`

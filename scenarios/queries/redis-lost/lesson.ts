@@ -25,14 +25,14 @@ export const lesson: Lesson = {
   title: 'The query registry is lost',
   alsoCalled: ['cache loss', 'failover', 'split state', 'source of truth', 'amnesia'],
   theme: 'membership',
-  question: prose`A registry records which process is running which query. It is lost while A is
-    working. What does B do?`,
+  question: prose`A registry records which process is running which query. The registry is lost
+    while process A runs a query that process B also needs. What does B do?`,
   source: { document: DECISION, where: 'Consequences' },
   text: [
-    prose`FlowKit keeps its query registry in Redis, a small database. Its decision record names one
-      consequence: “to manage an additional docker container for redis”. The registry decides which
-      process runs which query. For a time, this was the only container that was not restarted
-      automatically, and it saved nothing to disk.`,
+    prose`FlowKit keeps its query registry in Redis, a small database. FlowKit’s decision record
+      names one consequence: “to manage an additional docker container for redis”. The registry
+      decides which process runs which query. For a time, Redis was the only container that was not
+      restarted automatically, and it saved nothing to disk.`,
     prose`**The state of a query now lives in two places: its table and the registry.** If the
       registry is emptied, a finished query looks as if it had never run, and a running query may be
       started again. Failing over to a stale replica is no better, because the registry then shows
@@ -47,8 +47,8 @@ export const lesson: Lesson = {
     sampled over many seeds, not checked in every interleaving.`,
   advice: 'Keep one source of truth, so that everything else can be rebuilt from it.',
   isOurAdvice: true,
-  challenge: prose`Should the tables or the registry be the source of truth? What would it have to
-    contain?`,
+  challenge: prose`Should the tables or the registry be the source of truth? What would that source
+    of truth have to contain?`,
   goal: null,
   seed: 16,
   parameters: [],
@@ -60,7 +60,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'flushed',
-      title: 'emptied',
+      title: 'emptied while A works',
       ends: 'two owners',
       expect: {
         'two-owners': sometimes(57),
@@ -82,7 +82,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'note', node: 'copy' },
-          text: 'The replica takes over. It had been partitioned, so it knows nothing about Q.',
+          text: 'The replica takes over. It had been cut off from the primary, so it knows nothing about Q.',
         },
         twoOwners,
       ],
@@ -90,7 +90,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'down',
-      title: 'down, not restarted',
+      title: 'Redis stays down',
       ends: 'errors for everyone',
       expect: { 'error-for-a-result': breaks, 'two-owners': holds, 'a-result-is-there': holds },
       story: [
@@ -108,13 +108,13 @@ export const lesson: Lesson = {
     },
     {
       id: 'forgotten',
-      title: 'emptied afterwards',
+      title: 'emptied after A finishes',
       ends: 'computed again',
       expect: { 'two-owners': holds, 'paid-twice': breaks, 'a-result-is-there': holds },
       story: [
         {
           when: { kind: 'restart', node: 'Redis' },
-          text: 'Q has been computed and its table exists, but it is no longer in the registry.',
+          text: 'Q has been computed and its table exists, but Q is no longer in the registry.',
         },
         {
           when: { violated: 'paid-twice' },

@@ -25,7 +25,7 @@ export const question: Question = {
         the result of Q. What will B do?`,
       choices: [
         { text: 'It will get A’s result', because: 'The registry is lost, but A’s work is not.' },
-        { text: 'It will run Q itself', because: 'Nothing shows that A is running it.' },
+        { text: 'It will run Q itself', because: 'Nothing shows that A is running Q.' },
         { text: 'It will get an error', because: 'Nothing works without the registry.' },
       ],
     };
@@ -41,7 +41,8 @@ export const question: Question = {
         right: 2,
         happened: 'B got an error, although A was still working.',
         because:
-          'B checks the registry first, and it is unavailable because Redis was not restarted.',
+          'B checks the registry first, and the registry is unavailable because Redis was not ' +
+          'restarted.',
         label: 'B cannot reach the registry',
         shows: fails,
         ...moment,

@@ -15,7 +15,7 @@ const twice: Beat = {
 
 export const lesson: Lesson = {
   id: 'queries/run-it-again',
-  title: 'Just run it again',
+  title: 'Just run the query again',
   alsoCalled: ['idempotency', 'duplicate work', 'thundering herd', 'cache stampede'],
   theme: 'exactly-once',
   question: prose`Five people request the same query, which takes five seconds. How long does the
@@ -23,12 +23,12 @@ export const lesson: Lesson = {
   source: { document: DECISION, where: 'Context' },
   text: [
     prose`“One might argue for idempotency (i.e. just run the query again).” That is correct as far
-      as results go: a query that runs five times returns the same result five times. **But it costs
-      time.** A query that keeps the database busy for minutes should run only once.`,
+      as results go: a query that runs five times returns the same result five times. **But each run
+      costs time.** A query that keeps the database busy for minutes should run only once.`,
     prose`Without a lock, the query runs once for each of the five users. With an \`RLock\`, it runs
       once per process, because only threads of the same process wait for each other. With a
-      registry that all processes share, the first user creates the table and the others wait for
-      it.`,
+      registry that all processes share, the first user creates the table and the other users wait
+      for that table.`,
     prose`The registry has a cost too: count the messages. It also guarantees only one run *at a
       time*. If a run is cancelled, the database keeps working on it.`,
   ],

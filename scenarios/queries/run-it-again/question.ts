@@ -18,7 +18,7 @@ export const question: Question = {
 
   ask: () => ({
     text: prose`Five users in two processes want the same result, which takes the database 5 s to
-      compute. How much work is that in total?`,
+      compute. How long does the database work in total?`,
     choices: [
       { text: '5 s', because: 'One result serves everyone.' },
       { text: '10 s', because: 'Each process needs it once.' },

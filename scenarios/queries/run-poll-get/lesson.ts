@@ -33,18 +33,18 @@ export const lesson: Lesson = {
   ],
   theme: 'waiting',
   question:
-    'One process runs your query. You ask another process for its status. What does it reply?',
+    'One process runs your query. You ask another process for the query’s status. What does the second process reply?',
   source: { document: DECISION, where: 'Communication between the API and the backend' },
   text: [
     prose`A query takes minutes, and an HTTP request should not stay open that long. So the client
       submits the query and gets *202* Accepted. It then polls every second until it gets *303*, and
       fetches the result.`,
     prose`For each HTTP request, the web server opens a ZeroMQ socket to the processes that run
-      queries. For a poll, it sends two messages: may this user see the query, and what is its
-      status? With two processes, ZeroMQ distributes the messages **round-robin**. If each process
-      keeps its query states in its own memory, the other one does not know the query, and the
-      client gets *404* Not Found. With a shared registry, here in Redis, either process can
-      reply.`,
+      queries. For a poll, the web server sends two messages: may this user see the query, and what
+      is its status? With two processes, ZeroMQ distributes the messages **round-robin**. If each
+      process keeps its query states in its own memory, only one process knows the query, and the
+      client gets *404* Not Found from the other. With a shared registry, here in Redis, either
+      process can reply.`,
     prose`Two identical requests run the query only once. But if the second arrives while the first
       is still being submitted, there are two jobs. The second job occupies a thread and only waits
       for the first to finish. A later request finds the id and starts nothing.`,
@@ -53,9 +53,10 @@ export const lesson: Lesson = {
     against doing so. Queries take minutes in FlowKit and seconds here. The Redis variant was
     sampled over many seeds, and model-checked for three polls.`,
   advice:
-    'If several processes serve requests about the same state, store it where all of them can read it.',
+    'If several processes serve requests about the same state, store the state where all of them can read it.',
   isOurAdvice: true,
-  challenge: 'Find a run in which *two identical requests* occupy only one thread.',
+  challenge:
+    'In the variant *two identical requests*, find a run in which the requests occupy only one thread.',
   goal: {
     variant: 'equal-requests',
     by: 'seed',
@@ -84,8 +85,8 @@ export const lesson: Lesson = {
         accepted,
         {
           when: { violated: 'unknown-to-the-other-backend' },
-          text: prose`The poll went to the other process. It does not know the query, so the client
-            gets 404.`,
+          text: prose`The poll went to the other process. That process does not know the query, so
+            the client gets 404.`,
         },
       ],
     },

@@ -8,8 +8,8 @@ export const question: Question = {
   stop: POLL,
 
   ask: () => ({
-    text: prose`C’s query has been accepted and is running. C polls for its status. What response
-      does C get?`,
+    text: prose`Client C’s query has been accepted and is running. C polls for the query’s status.
+      What response does C get?`,
     choices: [
       { text: 'The query’s status', because: 'It was accepted, so it is known.' },
       { text: 'There is no such query', because: 'The poll may reach another process.' },
