@@ -124,7 +124,7 @@ test.describe('on a phone', () => {
     await expect(page.getByRole('grid', { name: 'Events' })).toBeVisible();
     await page.getByRole('button', { name: 'Story', exact: true }).tap();
     const story = page.getByRole('dialog', { name: 'Story' });
-    await expect(story).toContainText('Who owns it?');
+    await expect(story).toContainText('Whose value does the key hold?');
     await story.getByRole('button', { name: 'Close' }).tap();
     await expect(page.getByRole('button', { name: 'Story', exact: true })).toBeFocused();
     await page.getByRole('button', { name: 'Story', exact: true }).tap();

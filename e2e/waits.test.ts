@@ -50,7 +50,7 @@ test('a paused holder overwrites a newer value, and a fencing token prevents it'
   await expect(story).toContainText('A overwrote an update to file without reading it.');
   await expect(story).toContainText('A wrote after B, which got the lock later.');
 
-  await page.getByRole('radio', { name: 'the file checks reads too' }).click();
+  await page.getByRole('radio', { name: 'fenced reads and writes' }).click();
   await waitForIdle(page);
   await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:exercised )?claim holds/);
   await page.keyboard.press('End');

@@ -27,7 +27,7 @@ export const SYNONYMS: readonly Synonym[] = [
   },
   {
     typed: ['lease', 'ttl', 'expiration', 'expiry', 'fencing token'],
-    phrases: ['it expires', 'lock never free'],
+    phrases: ['lock expires', 'lock never free'],
   },
   {
     typed: ['mutual exclusion', 'mutex', 'critical section', 'distributed lock', 'semaphore'],

@@ -14,8 +14,8 @@ export const lesson: Lesson = {
   title: 'From reader to writer',
   alsoCalled: ['lock upgrade', 'promote'],
   theme: 'conflicts',
-  question: prose`Two threads read 10, and each adds 1. They write one after the other. What is the
-    result?`,
+  question: prose`Two threads each read 10 from a counter and add 1. They write one after the other.
+    What is the final value?`,
   source: { document: RWLOCK, where: 'promote' },
   text: [
     prose`P1 and P2 each read a counter under a read lock, do some computation, and add 1. To write,
@@ -27,11 +27,12 @@ export const lesson: Lesson = {
       guarantees, yet an update is lost.`,
     prose`Releasing the read lock and then acquiring the write lock has the same effect. There are
       two fixes. A thread can read again once it holds the write lock. Or the lock can allow only
-      one pending promotion, which goes ahead of all other writers. A second promotion is rejected,
-      and that thread must release its lock and read again.`,
+      one pending promotion, which goes ahead of all other writers. A thread that requests a second
+      promotion is rejected, and must release its read lock and read again.`,
   ],
   advice: 'promote: “Promote an already-acquired read lock to a write lock.”',
-  challenge: 'In *promote*, find a run in which both threads are promoted and no update is lost.',
+  challenge:
+    'In the variant *promote*, find a run in which both threads are promoted and no update is lost.',
   goal: {
     variant: 'promote',
     by: 'seed',
@@ -66,14 +67,14 @@ export const lesson: Lesson = {
     },
     {
       id: 'release-first',
-      title: 'release, then acquire to write',
+      title: 'release, then take write lock',
       ends: 'an update is lost',
       expect: { 'update-lost': sometimes(47), deadlock: holds, 'every-thread-ends': holds },
       story: [
         {
           when: { violated: 'update-lost' },
           text: prose`The counter changed while the thread held neither lock. The thread should have
-            read it again.`,
+            read the counter again.`,
         },
       ],
       otherwise: NOT_VIOLATED,
@@ -96,7 +97,7 @@ export const lesson: Lesson = {
             nth: 2,
             after: { kind: 'step', enters: 'refused' },
           },
-          text: 'The thread read the first thread’s value and adds 1 to it.',
+          text: 'The rejected thread has now read the first thread’s value, and adds 1 to it.',
         },
       ],
       otherwise: 'The reads did not overlap, so both updates were applied.',

@@ -30,11 +30,11 @@ export const question: Question = {
       right: RESULTS.indexOf(result),
       happened: isLost ? 'The result is *11*: an update is lost.' : `The result is *${result}*.`,
       because: isLost
-        ? prose`${last} read *10* ${by} wrote *11*. It waited for the write lock, but did not read
-          again.`
+        ? prose`${last} read *10* ${by} wrote *11*. ${last} waited for the write lock, but did not
+          read again.`
         : refused
-          ? prose`${first} was already waiting to write, so ${last} was rejected. It had to read
-            again and got *11*.`
+          ? prose`${first} was already waiting to write, so ${last} was rejected. ${last} had to
+            read again and got *11*.`
           : `${last} read the counter ${by} wrote, and got *11*.`,
       decides: refused ?? read,
       label: refused ? `${last} is rejected` : `${last} reads ${by} writes`,

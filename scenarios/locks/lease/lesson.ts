@@ -27,32 +27,35 @@ export const lesson: Lesson = {
   title: 'A lock that expires',
   alsoCalled: ['lease', 'distributed lock', 'Redlock', 'fencing token', 'GC pause', 'SET NX PX'],
   theme: 'conflicts',
-  question: 'A’s lock expires while A is paused. Who may write then?',
+  question:
+    'Process A is paused, and its lock expires during the pause. Which process may write now?',
   source: { document: DECISION, where: 'Decision' },
   text: [
     prose`Processes that share no memory can use a key in Redis, a small database, as a lock: \`SET
       lock A NX\` succeeds for only one of them. If that process crashes, the key remains and the
-      others wait forever. The key therefore gets a time limit. With \`PX 100\` it expires after 100
-      ms, whatever its owner does. Such a lock is called a *lease*.`,
-    prose`**The owner is not notified.** A process can be paused between any two lines of its
-      program. When it resumes, it no longer holds the lock, but it takes its next step and
-      overwrites the next owner’s update. Checking the clock first only narrows the window.`,
-    prose`Only the storage can prevent this. Each lock owner gets a *fencing token*, a number higher
-      than the previous owner’s, and the file rejects any token lower than one it has seen. The file
-      must check reads too. Otherwise it accepts a late write between the next owner’s read and
-      write. The token must also be issued atomically with the lock. If a second command fetches it,
-      a delayed process can get the higher token, and the real owner is rejected.`,
+      others wait forever. The key therefore gets a time limit. With \`PX 100\` the key expires
+      after 100 ms, whatever its owner does. Such a lock is called a *lease*.`,
+    prose`**The owner is not notified when its lease expires.** A process can be paused between any
+      two lines of its program. When it resumes, it no longer holds the lock, but it takes its next
+      step and overwrites the next owner’s update. Checking the clock before writing makes this less
+      likely, but does not prevent it.`,
+    prose`Only the storage, here a file, can prevent the late write. Each lock owner gets a *fencing
+      token*, a number higher than the previous owner’s, and the file rejects any token lower than
+      one it has seen. Reads must be fenced too. Otherwise the old owner can still write after the
+      new owner has read the file but before the new owner writes. The token must also be issued
+      atomically with the lock. If the token is fetched in a separate step, a delayed process can
+      get the higher token, and the real owner is rejected.`,
     prose`**A Redis restart breaks the tokens.** This Redis has no persistence, so a restart erases
       the lock and the counter, and the next token is 1 again. Two owners can then have the same
       token, and the file accepts writes from both. Tokens need a counter that survives a crash.`,
   ],
-  footnote: prose`FlowKit’s decision record says that Redis mediates, but does not mention crashed
-    owners or expiry. The implementation has no lease: see *A query whose process crashes*.
-    *Redlock* requests the lock from several servers and needs a majority. A pause is just as
-    harmful there.`,
+  footnote: prose`FlowKit’s decision record says that Redis mediates between processes, but does not
+    mention crashed owners or expiry. FlowKit’s implementation has no lease. See the lesson *A query
+    whose process crashes*. The Redlock algorithm requests the lock from several servers and needs a
+    majority. A pause is just as harmful with Redlock.`,
   advice: '“IPC in the backend will be mediated by redis.”',
-  challenge: prose`Lengthen the lease until no update is lost. What does that cost when an owner
-    crashes?`,
+  challenge: prose`Lengthen the lease until no update is lost. What is the drawback of a long lease
+    when an owner crashes?`,
   goal: {
     variant: 'lease',
     by: { lease: [260, 1000] },
@@ -129,7 +132,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'writes-checked',
-      title: 'the file checks writes',
+      title: 'fenced writes',
       ends: 'an update is sometimes lost',
       expect: {
         'update-lost': sometimes(12),
@@ -142,7 +145,8 @@ export const lesson: Lesson = {
         {
           when: { violated: 'update-lost' },
           text: prose`The next owner had read the file but not yet written. The file had seen no
-            higher token, so it accepted the late write. The next owner then overwrote it.`,
+            higher token, so it accepted the old owner’s late write. The next owner then overwrote
+            that update.`,
         },
       ],
       otherwise: prose`No write was late, or the late write followed the next owner’s write and was
@@ -150,7 +154,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'all-checked',
-      title: 'the file checks reads too',
+      title: 'fenced reads and writes',
       ends: 'the late process is rejected',
       expect: {
         'update-lost': holds,

@@ -92,7 +92,7 @@ function explainRejection(
         ? prose`${first} was still working when its lock expired. By then the file had seen
           ${other}’s higher token, so it knew that ${first} was late.`
         : prose`But ${rejected} held the lock. ${first} was delayed and fetched its token last, so
-          it got the higher one.`,
+          ${first} got the higher token.`,
     decides: run.first({ kind: 'deliver', node: rejected, data: { error: 'number too low' } }),
     label: `${rejected} is rejected`,
   };

@@ -19,25 +19,27 @@ export const lesson: Lesson = {
     'deadlock',
   ],
   theme: 'waiting',
-  question: 'A and B each need two locks, and each holds one of them. Which of them can continue?',
+  question:
+    'Threads A and B need the same two locks, and each holds one of them. Which thread can continue?',
   source: { document: PYTHON, where: 'Lock objects' },
   text: [
-    prose`A transfers money from one account to another, and B transfers some back. Each locks the
-      source account, then the destination account. Each thread is correct on its own.`,
+    prose`Thread A transfers money from one account to another, and thread B transfers some back.
+      Each locks the source account, then the destination account. Each thread is correct on its
+      own.`,
     prose`If both hold their first lock, each waits for the other’s. **Nothing has failed, yet
-      neither can ever continue.** An \`RLock\` does not help: it admits only its owner, which here
-      is the other thread.`,
+      neither can ever continue.** An \`RLock\` does not help: it admits only its owner, and each
+      thread is waiting for a lock that the other owns.`,
     prose`If all threads acquire locks in the same order, such as the lower account number first, no
       cycle of waiting threads can form. If you cannot agree on an order, do not block on one lock
       while holding another. Try the second lock, and if it is taken, release the first and retry
       after a random delay. With equal delays, the threads would collide again.`,
   ],
-  footnote: prose`Retrying after a random delay depends on timing. Completion of both threads was
-    therefore sampled over many seeds. Freedom from deadlock was model-checked.`,
+  footnote: prose`Retrying after a random delay depends on timing. The claim that both threads
+    finish was therefore sampled over many seeds. Freedom from deadlock was model-checked.`,
   advice: 'Acquire locks in the same order everywhere.',
   isOurAdvice: true,
-  challenge: prose`With the locks acquired in opposite order, find a run in which both threads
-    finish all their transfers.`,
+  challenge: prose`In the variant *in opposite order*, find a run in which both threads finish all
+    their transfers.`,
   goal: {
     variant: 'unordered',
     by: 'seed',
@@ -94,7 +96,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'step', enters: 'lettingGo' },
-          text: prose`The second lock is taken. The thread releases the first and retries later.`,
+          text: prose`The other thread holds the second lock. This thread releases its first lock
+            and retries later.`,
         },
       ],
       otherwise: 'The second lock was free each time.',

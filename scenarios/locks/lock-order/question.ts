@@ -18,7 +18,7 @@ export const question: Question = {
 
   ask: () => ({
     text: prose`A makes five transfers from one account to another, and B makes five back. Each
-      transfer locks both accounts. How does it end?`,
+      transfer locks both accounts. Which threads finish?`,
     choices: [
       { text: 'Both finish', because: 'The locks make them take turns.' },
       { text: 'Only one of them finishes', because: 'The faster one gets both locks.' },
@@ -37,8 +37,8 @@ export const question: Question = {
       right: 2,
       happened: 'Neither finished: each waits for the other.',
       because: prose`${takes?.part ?? ''} took its first lock ${formatShortGap(takes, asks)} before
-        ${asks?.part ?? ''} requested the same lock. Now each holds what the other needs, and
-        neither releases it.`,
+        ${asks?.part ?? ''} requested the same lock. Now each holds the lock that the other needs,
+        and neither releases its own.`,
       decides: takes,
       label: 'Now each holds one lock',
       shows: run.last({ kind: 'fact', type: 'wants' }),
@@ -71,8 +71,8 @@ function explainSuccess(run: RunHistory): Answer {
   if (run.variant === 'ordered' && waits) {
     return {
       ...finished,
-      because: prose`Both lock the same account first. The second thread blocks before it holds any
-        lock, so it cannot block the first.`,
+      because: prose`Both threads lock the same account first. The second thread blocks before it
+        holds any lock, so it cannot block the first thread.`,
       decides: waits,
       label: 'waits, holding no lock',
     };

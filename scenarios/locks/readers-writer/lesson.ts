@@ -22,24 +22,26 @@ export const lesson: Lesson = {
   title: 'Readers and writers',
   alsoCalled: ['torn read', 'starvation', 'shared lock', 'RWLock'],
   theme: 'waiting',
-  question: 'Many threads read a file, and a few write it. Who has to wait for whom?',
+  question:
+    'Many threads read a file, and a few write to it. Which threads have to wait for which?',
   source: { document: RWLOCK, where: 'acquire_read, acquire_write' },
   text: [
     prose`The file has two lines, which a writer writes one after the other. Without a lock, a
-      reader may read between the two writes. **It gets one line of the old file and one of the
-      new**, and no error is reported.`,
+      reader may read between the two writes. **The reader gets one line of the old file and one of
+      the new**, and no error is reported.`,
     prose`Readers do not interfere with each other, so they can share the lock. But if new readers
       are admitted while others are reading, the lock may never be free for a writer, and the writer
       *starves*. The library’s \`RWLock\` does the opposite: a waiting writer blocks new readers.
       Readers then starve for as long as writers keep arriving.`,
-    prose`No thread starves if the lock is occasionally free, but under load it may never be. A fair
-      lock has one queue. The readers at its head, up to the next writer, enter together. This costs
-      a little time, because some readers wait when they could have read.`,
+    prose`No thread starves if the lock is occasionally free, but under load the lock may never be
+      free. A fair lock has one queue. The readers at the head of the queue, up to the next writer,
+      enter together. This costs a little time, because some readers wait when they could have
+      read.`,
   ],
   advice: 'Give a waiting writer priority over new readers.',
   isOurAdvice: true,
-  challenge: prose`In *readers first*, increase the time between turns until no writer starves. What
-    would a test have to do to find this bug?`,
+  challenge: prose`In the variant *readers first*, increase the time between turns until no writer
+    starves. What would a test have to do to find the starvation?`,
   goal: {
     variant: 'readers-first',
     by: { rest: [60, 200] },
@@ -80,10 +82,10 @@ export const lesson: Lesson = {
         {
           when: { violated: 'half-a-file-read' },
           text: prose`The reader gets one line of the old file and one of the new, and cannot detect
-            it.`,
+            the mix.`,
         },
       ],
-      otherwise: 'No reader read the file between a writer’s two lines.',
+      otherwise: 'No reader read the file while a writer was between its two writes.',
     },
     {
       id: 'readers-first',

@@ -17,20 +17,20 @@ export const lesson: Lesson = {
   title: 'The same lock, twice',
   alsoCalled: ['RLock', 'recursive lock', 'non-reentrant lock'],
   theme: 'waiting',
-  question: 'A thread holds a lock and acquires it again. What happens?',
+  question: 'A thread tries to acquire a lock that it already holds. What happens?',
   source: { document: DECISION, where: 'Context' },
   text: [
     prose`Thread A holds a lock and calls a function that acquires the same lock. Each piece of code
       is correct on its own. But with Python’s \`Lock\`, **A now waits for A to release the lock.**
-      That never happens, so a single thread is enough for a deadlock.`,
-    prose`An \`RLock\` (reentrant lock) records which thread owns it. A may acquire it again, and
-      the lock keeps a count: it is free once A has released it as many times as it acquired it. If
-      a rarely used branch misses one release, A continues, but all other threads wait forever.
-      \`with lock:\` always releases the lock.`,
-    prose`A \`Lock\` has no owner, so any thread may release it. An \`RLock\` rejects that with a
-      \`RuntimeError\`. Both work only within one process. The authors of FlowKit, a server for long
-      database queries, therefore needed something else when they moved from threads to multiple
-      processes.`,
+      A never does, so a single thread is enough for a deadlock.`,
+    prose`An \`RLock\` (reentrant lock) records which thread owns it. The owner may acquire it
+      again, and the lock keeps a count: the lock is free once every acquisition has been matched by
+      a release. If a rarely used branch misses one release, the owner continues, but all other
+      threads wait forever. Python’s \`with lock:\` statement always releases the lock.`,
+    prose`A \`Lock\` has no owner, so any thread may release it. An \`RLock\` raises a
+      \`RuntimeError\` if a thread other than its owner releases it. Both kinds of lock work only
+      within one process. The authors of FlowKit, a server for long database queries, therefore
+      needed something else when they moved from threads to multiple processes.`,
   ],
   advice: '“This restriction is relaxed with an `RLock`.”',
   challenge: prose`Why can’t a tool find the missing release by watching A alone?`,
@@ -80,7 +80,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'fact', type: 'holds', data: { by: 'B' } },
-          text: 'A has released the lock twice, so it is free. B gets it.',
+          text: 'A has released the lock twice, so the lock is free. B acquires it.',
         },
       ],
     },

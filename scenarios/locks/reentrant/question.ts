@@ -42,7 +42,7 @@ function explainDeadlock(run: RunHistory): Answer {
     right: 2,
     happened: 'A waited for itself, and B waits behind it.',
     because: prose`A \`Lock\` records only that it is taken, not by which thread. So A waits for A
-      to release it, which never happens.`,
+      to release the lock, which never happens.`,
     decides: run.first({ kind: 'fact', type: 'wants', data: { by: 'A' } }),
     label: 'A waits for A',
     shows: null,

@@ -15,28 +15,30 @@ export const lesson: Lesson = {
   title: 'Look, think, buy',
   alsoCalled: ['The same word, another car', 'ABA problem'],
   theme: 'conflicts',
-  question: 'A saw a roadster, and the entry still says roadster. Is it the same car?',
+  question:
+    'Client A read “roadster” from a key, and the key still holds “roadster”. Is the car the same one?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Conflicts resolution, L88' },
   text: [
-    prose`A reads \`car\` and sees a *roadster*. It thinks for a while, then buys with
-      \`compare_and_swap\` so that it only gets the car it saw. Meanwhile B replaces the roadster
-      with a *sedan*, and C replaces the sedan with another roadster.`,
+    prose`Client A reads the entry \`car\` and sees a *roadster*. A thinks for a while, then buys
+      with \`compare_and_swap\` so that it only gets the car it saw. Meanwhile B replaces the
+      roadster with a *sedan*, and C replaces the sedan with another roadster.`,
     prose`\`compare_and_swap\` only compares values, and the values are equal. It cannot see the
       changes in between: roadster, sedan, roadster. Call these values A, B and A, and you have the
-      name *ABA problem*. It is harmless for a counter. It matters when the value identifies a
-      particular thing, such as a car, a list node, or a shift that a colleague took over and gave
-      back.`,
+      name *ABA problem*. The problem is harmless for a counter. It matters when the value
+      identifies a particular thing, such as a car, a list node, or a shift that a colleague took
+      over and gave back.`,
     prose`The fix is to include a version number in the value and increment it on every change. The
       same value then never appears twice.`,
   ],
   footnote: UNMATCHED_CONTENT,
   advice: 'compare_and_swap updates the value if it matches and return the old/unchanged value.',
-  challenge: 'Let A think for up to a second. How often is it fooled now, and why not every time?',
+  challenge:
+    'Let A think for up to a second. How often does A now buy a car that it never saw, and why not every time?',
   goal: {
     variant: 'value-only',
     by: { think: [1000, 1000] },
     shows: [{ violated: 'fooled' }],
-    why: 'A was fooled. That does not happen if the first roadster is still there, or if the second has not arrived yet.',
+    why: 'A bought a car that it never saw. That does not happen if the first roadster is still there, or if the second has not arrived yet.',
   },
   seed: 3,
   parameters: [
@@ -95,14 +97,14 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', node: 'A', type: 'compare_and_swap', why: 'fail' },
-          text: 'The swap is rejected with `unmatched_content`. A learns that this is not the car it wanted.',
+          text: 'The swap is rejected with `unmatched_content`. A learns that the entry no longer holds the car that it saw.',
         },
         {
           when: { kind: 'end', node: 'A', type: 'compare_and_swap', why: 'ok' },
           text: 'The version matches, so A has bought the car that it saw.',
         },
       ],
-      otherwise: 'The car changed before A read it, so A did not try to buy it.',
+      otherwise: 'The car changed before A read the entry, so A did not try to buy.',
     },
   ],
 };

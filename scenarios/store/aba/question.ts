@@ -7,8 +7,8 @@ export const question: Question = {
   stop: { kind: 'begin', node: 'A', type: 'get' },
 
   ask: () => ({
-    text: prose`A wants a roadster. It reads \`car\`, thinks for a while, and buys the car if it is
-      still there. What will A get?`,
+    text: prose`Client A wants a roadster. A reads \`car\`, thinks for a while, and buys if the
+      roadster is still there. What will A get?`,
     choices: [
       { text: 'the car that it saw', because: 'The store compares before it sells.' },
       { text: 'another roadster', because: 'One roadster looks like another.' },
@@ -39,7 +39,7 @@ export const question: Question = {
     by: { title: 'Changes to the car between A’s read and its swap', unit: 'times' },
   },
   next: {
-    ask: 'Which single message could you delay to prevent this?',
+    ask: 'Which single message could you delay so that A does not get a different car?',
     answer: 'C’s swap, by 10 ms. A’s swap is then rejected.',
     change: { ...drop('C', 'server', 'compare_and_swap'), do: 'delay', by: ms(10) },
   },
@@ -66,7 +66,10 @@ function describeOutcome(hasCar: boolean, changes: number | null) {
   }
   const noCar = { right: 2, happened: 'A got no car.', label: 'not the car that A wants' };
   if (changes === null) {
-    return { ...noCar, because: 'B had already taken it. A saw that and did not try to buy.' };
+    return {
+      ...noCar,
+      because: 'B had already taken the roadster. A saw that and did not try to buy.',
+    };
   }
   return {
     ...noCar,

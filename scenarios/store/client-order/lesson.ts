@@ -31,37 +31,38 @@ const reads503: Beat = {
 
 export const lesson: Lesson = {
   id: 'store/client-order',
-  title: 'One after the other',
+  title: 'Three writes in a row',
   alsoCalled: ['message reordering', 'FIFO order', 'pipelining'],
   theme: 'conflicts',
-  question: 'A writes 501, 502 and 503, and all three writes succeed. What does it read?',
+  question:
+    'Client A writes 501, 502 and 503 to one key, and all three writes succeed. Which value does A read back?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Guarantees, L35' },
   text: [
-    prose`A writes each new price of \`stock3\` as it comes in. The manual promises that the
-      *synchronous* requests of one client are executed in order. That is easy to guarantee: a
-      client that waits for each reply never has two requests in flight, so nothing can be
-      reordered.`,
-    prose`This client does not wait. It uses a separate handle and connection for every call, as a
-      thread pool would. Now 502 can arrive after 503 and overwrite it. All three calls return ok,
-      and the store is correct: it is *linearizable*, because concurrent calls may be executed in
-      any order. **Only A knew which price was the newest.**`,
+    prose`Client A writes each new price of \`stock3\` as the price comes in. The manual promises
+      that the *synchronous* requests of one client are executed in order. That is easy to
+      guarantee: a client that waits for each reply never has two requests in flight, so nothing can
+      be reordered.`,
+    prose`Here A does not wait for replies. It uses a separate handle and connection for every call,
+      as a thread pool would. Now 502 can arrive after 503 and overwrite it. All three calls return
+      ok, and the store is correct: it is *linearizable*, because concurrent calls may be executed
+      in any order. **Only A knew which price was the newest.**`,
     prose`On a *single* connection the calls stay in order even though A does not wait for replies.
-      The result is the same in half the time. Calls from two different clients are executed in the
-      order in which they reach the server.`,
+      A gets the same result as if it had waited, in half the time. Calls from two different clients
+      are executed in the order in which they reach the server.`,
   ],
   footnote: prose`This server executes the calls for one entry one at a time. A server that
     dispatches the calls from one connection to several threads may also reorder them.`,
   advice: prose`Synchronous clients requests are executed in order. However multiple requests coming
     from multiple clients are executed in an arbitrary order.`,
   challenge: prose`Make new prices come in more slowly. At what point does the reordering stop, and
-    would you rely on that? What would the entry have to contain for the newest price to win in any
-    order?`,
+    would you rely on that? What would the entry have to contain for the newest price to win,
+    whatever the order of arrival?`,
   goal: {
     variant: 'pipelined',
     by: { gap: [10, 100] },
     keeps: ['overtaken', 'program-order'],
-    why: prose`No price was overtaken, because they came in slowly enough in this run. The program
-      does not guarantee that.`,
+    why: prose`No price was overtaken, because the prices came in slowly enough in this run. The
+      program does not guarantee that timing.`,
   },
   seed: 2,
   parameters: [
@@ -112,8 +113,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: second,
-          text: prose`A writes 502 without waiting. It follows 501 on the same connection, so it
-            cannot overtake it.`,
+          text: prose`A writes 502 without waiting. 502 follows 501 on the same connection, so it
+            cannot arrive first.`,
         },
         reads503,
       ],
@@ -139,7 +140,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'fact', type: 'committed', data: { value: '602' } },
-          text: prose`B writes 602 after its own 601. Its position among A’s prices is random.`,
+          text: prose`B writes 602 after its own 601. Where 602 falls among A’s prices is random.`,
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok' },

@@ -38,7 +38,8 @@ export const question: Question = {
       happened: `A read *${found}*${isNewest ? ', its last price' : ''}.`,
       because: isNewest
         ? (WHY_IN_ORDER[run.variant] ??
-          `503 reached the server last, by ${by}. A did not wait, so this was not guaranteed.`)
+          `503 reached the server last, by ${by}. A did not wait for replies, so this order ` +
+            'was not guaranteed.')
         : `*${found}* reached the server ${by} after 503 and overwrote it. All three writes ` +
           'succeeded.',
       decides: last,

@@ -34,15 +34,16 @@ export const lesson: Lesson = {
   title: 'A counter',
   alsoCalled: ['lost update', 'read-modify-write', 'race condition'],
   theme: 'conflicts',
-  question: 'Two clients each add one, using atomic calls. Is the sum right?',
+  question: 'Two clients each add one to a counter, using atomic calls. Is the sum right?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Conflicts resolution, L88' },
   text: [
-    prose`The entry holds 10. A and B each read it, add one and write it back. Every call is atomic,
-      but the counter can still end at 11, because the *two calls together* are not atomic.`,
+    prose`The entry holds 10. Clients A and B each read the value, add one and write the result
+      back. Every call is atomic, but the counter can still end at 11, because the *read and the
+      write together* are not atomic.`,
     prose`The three ways to write differ in what the client learns. With \`update\` the loss is
-      *silent*. \`get_update\` loses just as many updates, but it returns the overwritten value, so
-      the client can *notice*. A \`compare_and_swap\` that comes too late is *rejected*, and the
-      client retries with the new value, so nothing is lost.`,
+      *silent*. With \`get_update\` just as many updates are lost, but the call returns the
+      overwritten value, so the client can *notice*. A \`compare_and_swap\` that comes too late is
+      *rejected*, and the client retries with the new value, so nothing is lost.`,
   ],
   footnote: UNMATCHED_CONTENT,
   advice: prose`It is possible to create more complex scenarii thanks to the get_update and
@@ -116,7 +117,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'noticed' },
           text: prose`\`get_update\` returns the value it replaced, 11, but this client had read 10.
-            The other client’s increment is lost, and this client can detect that.`,
+            The other client’s increment is lost, and this client can detect the loss.`,
         },
       ],
       otherwise: 'No update was lost in this run. Each client had read the value that it replaced.',

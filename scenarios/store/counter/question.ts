@@ -10,7 +10,9 @@ export const question: Question = {
   stop: { kind: 'deliver', node: 'server' },
 
   ask: () => ({
-    text: 'The counter holds 10, and A and B each add one. What is its final value?',
+    text:
+      'The counter holds 10, and clients A and B each add one. What is the counter’s final ' +
+      'value?',
     choices: [
       { text: '*12*', because: 'Ten plus one plus one.' },
       { text: '*11*', because: 'Both may start from 10.' },
@@ -32,12 +34,15 @@ export const question: Question = {
       : 'Each call was atomic, but the read and write together were not.';
     const whyLost = prose`${later} read the counter ${readTiming} ${writer}’s 11 arrived, and also
       wrote 11. ${detail}`;
-    const whyRejected = prose`${later} also read 10, but its write of 11 was rejected. It then added
-      one to the stored 11.`;
+    const whyRejected = prose`${later} also read 10, but its write of 11 was rejected. ${later} then
+      added one to the stored 11.`;
     const whySequential = `${later} read the counter ${readTiming} ${writer}’s 11 arrived.`;
     return {
       right,
-      happened: right === 0 ? 'It holds *12*.' : 'It holds *11*, so one increment was lost.',
+      happened:
+        right === 0
+          ? 'The counter holds *12*.'
+          : 'The counter holds *11*, so one increment was lost.',
       because: right > 0 ? whyLost : rejected ? whyRejected : whySequential,
       decides: rejected ?? read,
       label: rejected ? `${later}’s swap is rejected` : `${readTiming} the first write`,

@@ -50,17 +50,18 @@ export const lesson: Lesson = {
   title: 'The last seat',
   alsoCalled: ['check-then-act', 'TOCTOU', 'time of check to time of use', 'double booking'],
   theme: 'conflicts',
-  question: 'One seat is left, and two clients are looking at it. Who gets it?',
+  question: 'One seat is left, and two clients both see that it is free. Who gets the seat?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Things to consider, L121' },
   text: [
-    prose`Seat 14c is the last one. A and B each see that it is *free*, think for a while, and book
-      it. Both bookings succeed, and both passengers turn up at the gate.`,
-    prose`The seat can be taken while a client is thinking, so the booking itself has to do the
-      check. If only booked seats have entries, the second client’s \`put\` fails. If free seats
-      also have entries, its \`compare_and_swap\` fails because the seat is no longer *free*.`,
+    prose`Seat 14c is the last one. Clients A and B each see that it is *free*, think for a while,
+      and book it. Both bookings succeed, and both passengers turn up at the gate.`,
+    prose`The seat can be taken while a client is thinking, so the booking itself has to check that
+      the seat is free. If only booked seats have entries, the second client’s \`put\` fails. If
+      free seats also have entries, the second client’s \`compare_and_swap\` fails because the seat
+      is no longer *free*.`,
     prose`A rejection can also mislead. If the reply to a booking is lost and the client retries,
       the retry is rejected because of the client’s own first booking. Both clients may then
-      conclude that the seat is taken, and it stays empty.`,
+      conclude that the seat is taken, and the seat stays empty.`,
   ],
   footnote: UNMATCHED_CONTENT,
   advice: prose`There is always an update delay, whatever system you’re using. The question is, what
@@ -72,7 +73,7 @@ export const lesson: Lesson = {
     by: { think: [1000, 1000] },
     shows: [{ violated: 'booked-twice' }],
     why: prose`Both clients booked the seat, as they do in nearly every run with this much thinking
-      time. With 10 ms it happens in about one run in five.`,
+      time. With 10 ms, both book it in about one run in five.`,
   },
   seed: 2,
   parameters: [
@@ -129,7 +130,7 @@ export const lesson: Lesson = {
         ...forEachClient((client) => ({
           when: { kind: 'end', node: client, type: 'compare_and_swap', why: 'fail' },
           text: prose`${client}’s swap is rejected with \`unmatched_content\` because the seat is no
-            longer free. The reply says who has it.`,
+            longer free. The reply says who has the seat.`,
         })),
       ],
       otherwise: ONE_SAW,
@@ -153,8 +154,8 @@ export const lesson: Lesson = {
         })),
         {
           when: { violated: 'refused-by-own-booking' },
-          text: prose`The client that booked the seat retries, and the store replies that it is
-            taken. If the other client got the same reply, the seat stays empty.`,
+          text: prose`The client that booked the seat retries, and the store replies that the seat
+            is taken. If the other client got the same reply, the seat stays empty.`,
         },
       ],
       otherwise: 'In this run the client that booked the seat got its reply.',

@@ -52,8 +52,8 @@ export const question: Question = {
       return {
         right: 2,
         happened: 'Neither got a confirmation, so the seat stays empty.',
-        because: prose`${first} booked it, but the reply was lost. Its retry was rejected because of
-          its own booking.`,
+        because: prose`${first} booked the seat, but the reply was lost. ${first}’s retry was
+          rejected because of its own booking.`,
         decides: run.first({ kind: 'lose', node: first, type: 'reply' }),
         label: 'the reply is lost',
         shows,

@@ -44,24 +44,24 @@ export const lesson: Lesson = {
   title: 'No reply',
   alsoCalled: ['two generals', 'lost acknowledgement', 'exactly once', 'idempotence'],
   theme: 'exactly-once',
-  question: 'A puts an entry and gets no reply. Did the put happen?',
+  question: 'Client A sends a put to create an entry and gets no reply. Was the entry created?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Principles, L22; L122' },
   text: [
-    prose`A and B both want the \`car\`, and A’s connection breaks now and then. Everything in
-      flight is then lost, and A cannot tell whether that was the request or the reply. Both cases
-      look the same to A, but in one of them the car is already A’s. A call therefore has three
-      possible outcomes: *succeeded*, *rejected* and *unknown*.`,
+    prose`Clients A and B both want the \`car\`, and A’s connection breaks now and then. Everything
+      in flight is then lost, and A cannot tell whether the request or the reply was lost. Both
+      cases look the same to A, but in one of them the car is already A’s. A call therefore has
+      three possible outcomes: *succeeded*, *rejected* and *unknown*.`,
     prose`The obvious reaction is to retry. But a second \`put\` is rejected because of the first,
       and A gives up a car that it owns. A second \`update\` always succeeds, which is no better: it
-      undoes whatever B wrote in between.`,
+      undoes whatever B wrote between A’s two attempts.`,
     prose`The fix is to write a value that only A uses. After each timeout A reads the entry and
       checks whether the value is its own. The \`get\` must arrive after the \`put\`. A single
-      connection guarantees that. With datagrams, the \`put\` could still arrive after A has read
-      the entry and found nothing.`,
+      connection guarantees that order. With datagrams, the \`put\` could still arrive after A has
+      read the entry and found nothing.`,
   ],
-  footnote: prose`The product’s timeout is one minute. Here it is 100 ms, so that a run fits on the
-    screen. The product’s clients may also get the error \`connection_reset\`, which leaves the
-    outcome just as unknown.`,
+  footnote: prose`The timeout in wrpme is one minute. Here it is 100 ms, so that a run fits on the
+    screen. Real wrpme clients may also get the error \`connection_reset\`, which leaves the outcome
+    just as unknown.`,
   advice: prose`When the client receives a reply from the server, the request is guaranteed to have
     been carried out by the server, as specified by the answer.`,
   challenge: prose`Set the clients’ timeout to 10 ms. Now A can be wrong even though nothing was
@@ -70,8 +70,8 @@ export const lesson: Lesson = {
     variant: 'token-and-get',
     by: { patience: [10, 10] },
     keeps: ['client-knows-in-the-end', 'retry-undoes-another'],
-    why: prose`This variant works. A reads the entry to see who owns it, and infers nothing from a
-      timeout.`,
+    why: prose`The variant *read to check the owner* works. A reads the entry to see who owns it,
+      and infers nothing from a timeout.`,
   },
   seed: 6,
   parameters: [
@@ -150,7 +150,7 @@ export const lesson: Lesson = {
         ...timeoutBeats('update'),
         {
           when: { violated: 'retry-undoes-another' },
-          text: prose`A’s \`update\` is executed a second time. B changed the entry in between. Its
+          text: prose`A’s \`update\` is executed a second time. B changed the entry in between. B’s
             *sedan* is overwritten, and B is not notified.`,
         },
       ],

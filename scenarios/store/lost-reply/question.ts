@@ -18,8 +18,8 @@ export const question: Question = {
   stop: (run) => run.events.find(({ kind }) => DELIVERY_OUTCOMES.includes(kind)) ?? null,
 
   ask: () => ({
-    text: prose`A and B both want the \`car\`, and A’s connection breaks now and then. How will it
-      end for A?`,
+    text: prose`Clients A and B both want the \`car\`, and A’s connection breaks now and then. Who
+      gets the car, and does A know?`,
     choices: [
       { text: 'A has the car and knows it.', because: 'A reply arrives eventually.' },
       {
@@ -77,10 +77,10 @@ function explainOutcome(run: RunHistory, right: number): string {
   const reaction = run.variant === 'token-and-get' ? 'read the entry' : 'retried';
   switch (right) {
     case 0:
-      if (!lost) return 'Its call was executed, and the reply arrived.';
+      if (!lost) return 'A’s call was executed, and the reply arrived.';
       return isReply
         ? `Only the reply was lost. A ${reaction} and learned the outcome.`
-        : `Its request was lost. A ${reaction}, and the car was still free.`;
+        : `A’s request was lost. A ${reaction}, and the car was still free.`;
     case 1:
       return 'Only the reply was lost. A retried and was rejected because of its own `put`.';
     case 2:

@@ -56,29 +56,30 @@ export const lesson: Lesson = {
   title: 'While data moves',
   alsoCalled: ['A hole while data moves', 'rebalancing', 'resharding', 'live migration'],
   theme: 'membership',
-  question: 'An entry moves from one node to another. Where is it in between?',
+  question: 'An entry moves from one node to another. Which node serves the entry during the move?',
   source: { document: 'wrpme manual, “Distribution” (2012)', where: 'Data migration' },
   text: [
-    prose`N3 joins a hive (wrpme’s term for a cluster) and becomes the owner of four entries. All
-      nodes and clients must learn about the new owner, and N3 must *fetch* the entries. These two
-      steps cannot happen at the same moment. Which should come first?`,
+    prose`Node N3 joins a hive (wrpme’s term for a cluster) and becomes the owner of four entries.
+      All nodes and clients must learn about the new owner, and N3 must *fetch* the entries. These
+      two steps cannot happen at the same moment. Which should come first?`,
     prose`If N3 *joins first*, it gets requests for entries that it does not have yet, and replies
-      “not found”. A client may then \`put\` the entry successfully, until the original arrives and
-      overwrites it. If N3 *copies first*, writes between the copy and the join are lost instead.`,
+      “not found”. A client’s \`put\` of such an entry then succeeds, but the original arrives later
+      and overwrites the client’s value. If N3 *copies first*, writes between the copy and the join
+      are lost instead.`,
     prose`There are two fixes. N3 can join and reject requests until it has all its entries. Or it
       can copy first, join, and reject requests only until it has the changes made since the copy.
       Both are correct. They differ in how long clients have to wait.`,
   ],
   footnote: prose`The manual admits that an entry may not be found for a while, and adds that this
-    “cannot result in a data loss”. We inferred from the steps it describes that a \`put\` or
+    “cannot result in a data loss”. We inferred from the steps in the manual that a \`put\` or
     \`update\` of such an entry is lost. A later manual says on one page that data is copied before
-    the node joins, and on another that it is copied afterwards. Copying first also leaves a window
-    in which an entry that was just created on N1 can be put again on N3. Here that window is so
-    short that it affects hardly any run, and the lesson does not check it.`,
+    the node joins, and on another that data is copied afterwards. Copying first also leaves a
+    window in which an entry that was just created on N1 can be put again on N3. Here that window is
+    so short that it affects hardly any run, and the lesson does not check for this case.`,
   advice: prose`A node will not remove an entry until the peer has fully acknowledged the migration.
     To reduce the chance of unavailable data, add nodes when the traffic is at its lowest point.`,
-  challenge: prose`In “join and reject”, crash N1 while its entries are in flight. What should N3
-    reply then, and for how long?`,
+  challenge: prose`In the variant *join and reject*, crash N1 while its entries are in flight. What
+    should N3 reply then, and for how long?`,
   goal: {
     variant: 'try-again',
     by: 'hand',
@@ -92,7 +93,7 @@ export const lesson: Lesson = {
         after: { kind: 'crash', node: 'N1' },
       },
     ],
-    why: prose`While N1 is down, N3 cannot fetch the missing entries. It can only reply
+    why: prose`While N1 is down, N3 cannot fetch the missing entries. N3 can only reply
       \`try_again\` until N1 restarts.`,
   },
   seed: 32,
@@ -160,7 +161,7 @@ export const lesson: Lesson = {
         {
           when: { violated: 'acknowledged-update-lost' },
           text: prose`N3 replies with its stale copy. N1 had the new value, but deleted it when N3
-            confirmed that it had \`car\`.`,
+            confirmed receipt of \`car\`.`,
         },
       ],
       otherwise: prose`In this run no client wrote between the copy and the join, or no client read
@@ -176,8 +177,8 @@ export const lesson: Lesson = {
         joins,
         {
           when: { kind: 'deliver', node: 'N1', type: 'migrate', nth: 2 },
-          text: prose`N3 sends N1 the versions that it has. N1 sends only the entries that have
-            changed since, and N3 rejects requests until they arrive.`,
+          text: prose`N3 tells N1 which versions it has copied. N1 sends only the entries that have
+            changed since, and N3 rejects requests until those entries arrive.`,
         },
         retries,
         complete,

@@ -19,8 +19,8 @@ export const question: Question = {
   stop: { kind: 'begin', node: 'B', type: 'put' },
 
   ask: () => ({
-    text: prose`N1 already has a \`car\`, and a new node, N3, is taking it over. B puts another
-      \`car\`. What reply will B get?`,
+    text: prose`N1 already has the entry \`car\`, and a new node, N3, is taking it over. Client B
+      puts another \`car\`. What reply will B get?`,
     choices: [
       { text: 'it already exists', because: 'The store has it, on one node or the other.' },
       { text: 'ok', because: 'The new node may not have it yet.' },
@@ -46,7 +46,7 @@ export const question: Question = {
             ? prose`B’s \`put\` reached N3 ${formatGap(put, car)} before the \`car\` did. N3 has to
               overwrite one of the two.`
             : (WHY_N3_KNOWS[run.variant] ??
-              `B’s \`put\` reached N3 ${formatGap(put, car)} after a \`car\`.`),
+              `B’s \`put\` reached N3 ${formatGap(put, car)} after N3 had received a \`car\`.`),
       decides: put,
       label: `${put?.node ?? ''} gets B’s put`,
       shows: end,

@@ -17,8 +17,8 @@ const written: Beat = {
 
 const gone: Beat = {
   when: { violated: 'present-entry-not-found' },
-  text: prose`A gets \`alias_not_found\`. The ring has repaired itself and this is the right node to
-    ask, but it has no copy of \`car\`.`,
+  text: prose`A gets \`alias_not_found\`. The ring has repaired itself and A asked the right node,
+    but that node has no copy of \`car\`.`,
 };
 
 const survives: Beat = {
@@ -38,7 +38,8 @@ export const lesson: Lesson = {
   title: 'How many copies are enough?',
   alsoCalled: ['replication factor', 'data loss', 'redundancy'],
   theme: 'membership',
-  question: 'The store acknowledges a write, and then the node crashes. Is the entry still there?',
+  question:
+    'The store acknowledges a write, and then the node that holds the entry crashes. Is the entry still there?',
   source: {
     document: 'wrpme manual, “Concurrency” (2012) and “Distribution”',
     where: 'Guarantees, L33; Data replication',
@@ -46,14 +47,15 @@ export const lesson: Lesson = {
   text: [
     prose`“All requests are durable”, says the manual, and refers to another page for the details.
       An entry is stored on *one* node. If that node crashes, the entry is unavailable until the
-      machine is repaired. The ring closes the gap, and the next node takes over without the
+      machine is repaired. The ring closes the gap, and the next node takes over without having the
       entry.`,
     prose`With replication, the next node already has a copy and serves it. But there is now one
       copy fewer. The ring makes a new copy only after it has detected the crash and is stable
-      again. Two copies therefore survive two crashes only if the crashes are *far enough apart*.`,
+      again. An entry with two copies therefore survives two crashes only if the crashes are *far
+      enough apart*.`,
     prose`Each copy makes writes slower, because the reply waits until all copies are written. If a
-      replica has crashed and the ring has not detected it yet, the write waits. The alternative
-      would be to acknowledge a write that exists on only one node.`,
+      replica has crashed and the ring has not detected the crash yet, the write waits. The
+      alternative would be to acknowledge a write that exists on only one node.`,
   ],
   footnote: prose`Here a write waits until the ring has found another node for the replica. The
     manual only says that a call does not return before the entry is “fully replicated across the

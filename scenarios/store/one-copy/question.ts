@@ -3,7 +3,7 @@ import { formatGap, getField } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const FIXED_REASONS: Readonly<Record<string, string>> = {
-  'one-copy': 'Only N1 had it.',
+  'one-copy': 'Only N1 had the entry.',
   'four-copies': 'N3 and N4 also had copies.',
 };
 
@@ -32,7 +32,7 @@ export const question: Question = {
     const read = run.last({ kind: 'end', node: 'A', type: 'get' });
     const found = getField(read, 'value');
     const last = copy
-      ? `N2 made a new copy on N3 ${formatGap(copy, secondCrash)} before it crashed.`
+      ? `N2 made a new copy on N3 ${formatGap(copy, secondCrash)} before N2 crashed.`
       : 'N2 had the only other copy, and crashed before N3 got one.';
     return {
       right: found === 'sedan' ? 0 : found === '' ? 1 : 2,

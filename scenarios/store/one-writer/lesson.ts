@@ -26,20 +26,21 @@ const oldList = { kind: 'end', type: 'get', data: { value: 'tea 2, milk 1' } } a
 
 export const lesson: Lesson = {
   id: 'store/one-writer',
-  title: 'Whose entry is it?',
+  title: 'Two prices in one entry',
   alsoCalled: ['lost update', 'single-writer principle'],
   theme: 'conflicts',
-  question: 'A sets the price of tea, and B sets the price of milk. What does the till read?',
+  question:
+    'Client A sets the price of tea, and client B sets the price of milk. Does the shop’s till get both new prices?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Things to consider, L120' },
   text: [
-    prose`Both prices are stored in one entry. Each client reads the list, changes one price and
-      writes the list back. A never changes milk and B never changes tea, but one of the new prices
-      can still be lost. The last writer writes back the list that it *read*, which contains the
-      other client’s old price.`,
+    prose`The prices of tea and milk are stored as a list in one entry. Each client reads the list,
+      changes one price and writes the list back. A never changes milk and B never changes tea, but
+      one of the new prices can still be lost. The last writer writes back the list that it *read*,
+      which contains the other client’s old price.`,
     prose`The manual advises giving each client a single purpose: some update content, and others
-      only consume it. So tea and milk each get their own entry with *one producer*, and the till
-      reads both. A producer does not need to read before it writes, and it cannot overwrite another
-      client’s change.`,
+      only consume it. So tea and milk each get their own entry with *one producer*, and the shop’s
+      till reads both entries. A producer does not need to read before it writes, and it cannot
+      overwrite another client’s change.`,
     prose`A lost reply is harmless too. The producer retries and overwrites its own price with the
       same price.`,
   ],
@@ -92,8 +93,8 @@ export const lesson: Lesson = {
           text: 'The till reads the list, and one of the prices is old.',
         },
       ],
-      otherwise: prose`In this run one client wrote before the other read the list, so it has both
-        new prices.`,
+      otherwise: prose`In this run one client wrote before the other read the list, so the list has
+        both new prices.`,
     },
     {
       id: 'one-producer',

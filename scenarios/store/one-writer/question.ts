@@ -15,8 +15,8 @@ export const question: Question = {
   stop: { kind: 'deliver', node: 'server' },
 
   ask: () => ({
-    text: prose`A changes the price of tea, and B changes the price of milk. The till reads both a
-      little later. How many new prices will it find?`,
+    text: prose`Client A changes the price of tea, and B changes the price of milk. The shop’s till
+      fetches both prices a little later. How many new prices will the till find?`,
     choices: [
       { text: 'both', because: 'They change different things.' },
       { text: 'one', because: 'One client may overwrite the other’s change.' },
@@ -38,8 +38,8 @@ export const question: Question = {
       right: 2 - prices.length,
       happened:
         prices.length === 2
-          ? 'It found both new prices.'
-          : `It found only one: *${prices.join('')}*.`,
+          ? 'The till found both new prices.'
+          : `The till found only one new price: *${prices.join('')}*.`,
       because: isOwn
         ? 'Each price has its own entry, and only one client writes it.'
         : prices.length === 2

@@ -66,20 +66,21 @@ export const lesson: Lesson = {
   title: 'An entry as a lock',
   alsoCalled: ['distributed lock', 'fencing token'],
   theme: 'waiting',
-  question: 'A client takes a lock with a put. Who releases it if that client does not?',
+  question:
+    'A client acquires a lock by creating an entry. Who releases the lock if that client never does?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Things to consider, L123' },
   text: [
     prose`\`put\` fails if the entry exists, so an entry can serve as a lock. The client whose
-      \`put\` succeeds holds the lock, and removes the entry when it has finished. This works as
-      long as no client crashes and no reply is lost.`,
+      \`put\` succeeds holds the lock, and removes the entry after finishing its work. This scheme
+      works as long as no client crashes and no reply is lost.`,
     prose`If the owner crashes, the lock is never released. An expiring entry fixes that, but now a
-      *slow* owner also loses the lock, without being notified. It keeps working alongside the next
-      owner, and then removes that owner’s lock. \`remove_if\` prevents the wrong removal, but two
-      clients have still held the lock at once.`,
-    prose`Replies can also be lost. A retried put is rejected because of the client’s own lock. A
-      retried remove may release a lock that another client has taken since. A new token for each
-      acquisition fixes both problems: the client can read who holds the lock, and \`remove_if\`
-      only removes its own.`,
+      *slow* owner also loses the lock, without being notified. The slow owner keeps working
+      alongside the next owner, and then removes the next owner’s lock. \`remove_if\` prevents the
+      wrong removal, but two clients have still held the lock at once.`,
+    prose`Replies can also be lost. A retried \`put\` is rejected because of the client’s own lock.
+      A retried \`remove\` may release a lock that another client has taken since. A new token for
+      each acquisition fixes both problems: the client can read who holds the lock, and its
+      \`remove_if\` removes the lock only if the token matches.`,
   ],
   footnote: prose`The manual is from 2012. \`remove_if\` was added in version 1.0, and expiry in
     1.1. In this model an entry no longer expires after a server restart. The store cannot protect
@@ -126,7 +127,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'owner-dies',
-      title: 'its owner crashes',
+      title: 'the owner crashes',
       ends: 'locked forever',
       expect: { ...exclusive, 'lock-never-free': sometimes(32) },
       story: [
@@ -169,7 +170,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'expiry-and-remove',
-      title: 'it expires',
+      title: 'the lock expires',
       ends: 'two owners',
       expect: {
         'two-holders': sometimes(30),
@@ -196,8 +197,8 @@ export const lesson: Lesson = {
         ...expired,
         ...forEachClient((owner) => ({
           when: { kind: 'end', node: owner, type: 'remove_if', why: 'fail', after: expires },
-          text: prose`${owner} finishes. \`remove_if\` does not find its token and removes nothing.
-            ${owner} learns that it lost the lock only after doing its work.`,
+          text: prose`${owner} finishes. \`remove_if\` does not find ${owner}’s token and removes
+            nothing. ${owner} learns that it lost the lock only after doing its work.`,
         })),
       ],
       otherwise: NO_OVERLAP,
@@ -220,13 +221,13 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'refused-by-own-put' },
-          text: prose`A client that got no reply retries its put, and is rejected because of its own
-            lock. It does not know that it holds the lock.`,
+          text: prose`A client that got no reply retries its \`put\`, and is rejected because of its
+            own lock. The client does not know that it holds the lock.`,
         },
         {
           when: { violated: 'removed-anothers-lock' },
-          text: prose`A client that got no reply retries its remove. The first remove had succeeded,
-            and the lock now belongs to the other client.`,
+          text: prose`A client that got no reply retries its \`remove\`. The first \`remove\` had
+            succeeded, and the lock now belongs to the other client.`,
         },
         {
           when: { violated: 'two-holders' },

@@ -27,8 +27,8 @@ export const question: Question = {
     const mayCrash = run.variant === 'put-and-remove' ? '' : `, and ${owner} may crash`;
     return {
       text:
-        `${owner} holds the lock. ${other} also wants it${mayCrash}. When will ${other} get ` +
-        'it?',
+        `${owner} holds the lock. ${other} also wants it${mayCrash}. When will ${other} get the ` +
+        'lock?',
       choices: [
         { text: `when ${owner} releases it`, because: 'That is what locks are for.' },
         { text: `while ${owner} still holds it`, because: 'No client can wait forever.' },
@@ -57,11 +57,11 @@ export const question: Question = {
       ][right]!,
       because: [
         `${owner} had finished by then, so ${other}’s next \`put\` succeeded.`,
-        `The lock expired, but ${owner} kept working. Both held it for ` +
+        `The lock expired, but ${owner} kept working. Both clients held the lock for ` +
           `${formatGap(turn, finalRelease)}.`,
         `${owner} crashed while holding the lock. The lock then expired, and ${other} took it.`,
-        prose`${owner} crashed while holding the lock. The store treats it like any other entry, and
-          no other client removes it.`,
+        prose`${owner} crashed while holding the lock. The store treats the lock like any other
+          entry, and no other client removes it.`,
       ][right]!,
       decides: crash ?? release ?? expiry,
       label: crash ? `${owner} crashes` : release ? `${owner} finishes` : 'the lock expires',

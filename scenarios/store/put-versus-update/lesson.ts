@@ -112,34 +112,36 @@ export const lesson: Lesson = {
   title: 'Put versus update',
   alsoCalled: ['last write wins', 'race condition'],
   theme: 'conflicts',
-  question: 'Two clients write the same key, and both writes succeed. Who owns it?',
+  question:
+    'Two clients write to the same key, and both writes succeed. Whose value does the key hold?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Conflicts resolution, L42–76' },
   text: [
-    prose`A sets \`car\` to *roadster*, and B sets it to *sedan*. Later each client reads the entry
-      back.`,
+    prose`Client A sets \`car\` to *roadster*, and client B sets it to *sedan*. Later each client
+      reads the entry back.`,
     prose`The store is correct, because some sequential order of the calls explains every reply. But
-      the client that reads the other’s value has lost its write without being notified. **Both are
-      true in the same run.**`,
+      the client that reads the other’s value has lost its write without being notified. **In the
+      same run, the store is correct and a write is lost.**`,
     prose`The choice of call determines whether the client finds out. \`update\` always succeeds, so
       a conflict is *silent*. \`put\` fails if the entry exists, and \`compare_and_swap\` fails if
       the entry does not hold the expected value, so the conflicting write is *rejected*.`,
     prose`The manual advises against mixing \`put\` and \`update\`. Mixing is no worse than
-      \`update\` alone: with the default settings it causes a silent conflict in 40% of runs, and
-      \`update\` alone in 81%. But \`put\` protects a client only if *all* clients use it. Then
-      there are no silent conflicts.`,
+      \`update\` alone. With the default settings, a silent conflict occurs in 40% of runs when the
+      calls are mixed, and in 81% with \`update\` alone. But \`put\` protects a client only if *all*
+      clients use it. Then there are no silent conflicts.`,
   ],
-  footnote: prose`The manual’s own example has a mistake: after B’s \`put\` is rejected, it has A
-    read *sedan*. A actually reads *roadster*, as it does here, and the manual was corrected sixteen
-    days later. The manual has included the error \`unmatched_content\` only since 2016.`,
+  footnote: prose`The manual’s own example has a mistake: it says that A reads *sedan* after B’s
+    \`put\` is rejected. A actually reads *roadster*, as in this lesson, and the manual was
+    corrected sixteen days later. The manual has included the error \`unmatched_content\` only since
+    2016.`,
   advice: 'Do not mix put and update calls.',
-  challenge: prose`In “both put” no conflict is silent. Drop one message so that a client still
-    cannot know whether it owns the car.`,
+  challenge: prose`In the variant *both put*, no conflict is silent. Drop one message so that a
+    client still cannot know whether it owns the car.`,
   goal: {
     variant: 'both-put',
     by: 'hand',
     shows: [{ kind: 'end', type: 'put', why: 'info' }],
-    why: prose`A client never got a reply. Its put may or may not have been first, so it cannot know
-      whether it owns the car.`,
+    why: prose`A client never got a reply. Its \`put\` may or may not have been first, so the client
+      cannot know whether it owns the car.`,
   },
   seed: 19,
   parameters: [
@@ -214,8 +216,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', type: 'put', why: 'info' },
-          text: prose`A \`put\` times out after a minute. The client cannot know whether it was
-            executed.`,
+          text: prose`A \`put\` times out after a minute. The client cannot know whether the \`put\`
+            was executed.`,
         },
         {
           when: { ...reads('A', 'roadster'), after: returns('A', 'put', 'ok') },

@@ -18,7 +18,7 @@ export const question: Question = {
   ask(run) {
     const { first, own, others } = findWriters(run);
     return {
-      text: `${first} has stored *${own}*. What will it get when it reads \`car\` later?`,
+      text: `${first} has stored *${own}*. What will ${first} get when it reads \`car\` later?`,
       choices: [
         { text: `*${own}*`, because: 'What is stored stays stored.' },
         { text: `*${others}*`, because: 'The last write wins.' },

@@ -24,24 +24,26 @@ const caughtUp: Beat = {
 
 export const lesson: Lesson = {
   id: 'store/replica-read',
-  title: 'A replica that was away',
+  title: 'A replica that was down',
   alsoCalled: ['A replica from before', 'stale read', 'monotonic reads', 'eventual consistency'],
   theme: 'membership',
-  question: 'The update was acknowledged and stored on two nodes. Why does B read the old value?',
+  question:
+    'An update was acknowledged and stored on two nodes. Why does client B still read the old value?',
   source: {
-    document: 'wrpme manual, “Distribution” (2012), and that of quasardb 2.0 (2014)',
+    document: 'wrpme manual, “Distribution” (2012); quasardb 2.0 manual (2014)',
     where: 'Data replication',
   },
   text: [
     prose`If an entry is stored on two nodes, both can serve reads. A write returns only when every
-      replica has it, so both nodes then have the newest value. This holds as long as all nodes
-      agree on *which two nodes these are*.`,
-    prose`N2 is down for a quarter of a second. N3 correctly replaces it and receives the update.
-      Then N2 restarts, returns to its old position, and immediately becomes one of the two nodes
-      for \`car\` again. But its neighbours have not yet sent it the writes that it missed.`,
+      replica has it, so both nodes then have the newest value. This works as long as all nodes
+      agree on *which two nodes store the entry*.`,
+    prose`Node N2 is down for a quarter of a second. N3 correctly replaces N2 and receives an update
+      to \`car\`. Then N2 restarts, returns to its old position, and immediately becomes one of the
+      two nodes for \`car\` again. But its neighbours have not yet sent it the writes that it
+      missed.`,
     prose`A node therefore recovers in two steps: first it is *in the ring*, and later it is *up to
-      date*. Its replicas must not be read before the second step. Until then N2 replies that it is
-      the wrong node, and B has to retry.`,
+      date*. Its replicas must not be read before the second step. Until then N2 replies “wrong
+      node”, and client B has to retry.`,
   ],
   footnote: prose`The manual contradicts itself on a single page. It says that a client may read a
     replica during data migration, and also that replicas are not read until the ring is stable
@@ -50,7 +52,7 @@ export const lesson: Lesson = {
   advice: prose`When the original is unavailable due to data migration and the client sends a write
     request, the cluster will respond with “unavailable” until the migration is complete.`,
   challenge: prose`B reads *sedan* and then the older *roadster*. Which single message would have to
-    be faster to prevent that?`,
+    be faster to prevent the stale read?`,
   goal: {
     variant: 'balanced',
     by: 'hand',
@@ -93,15 +95,15 @@ export const lesson: Lesson = {
     },
     {
       id: 'after-restabilisation',
-      title: 'only when it is up to date',
+      title: 'read only current replicas',
       ends: 'always the newest',
       expect: { 'reads-the-newest': holds, found: holds, 'everyone-is-answered': holds },
       story: [
         ...outage,
         {
           when: { kind: 'deliver', node: 'B', type: 'reply', data: { error: 'wrong_peer' } },
-          text: prose`N2 replies \`wrong_peer\`. It has a replica, but does not yet know whether it
-            is up to date. B asks N1 instead.`,
+          text: prose`N2 replies \`wrong_peer\`. It has a replica, but does not yet know whether the
+            replica is up to date. B asks N1 instead.`,
         },
         caughtUp,
       ],

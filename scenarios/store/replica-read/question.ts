@@ -34,12 +34,12 @@ export const question: Question = {
       happened: `B read *${values.join('*, *')}*.`,
       because:
         right > 0
-          ? `B asked N2 ${by} before the change reached it.`
+          ? `B asked N2 ${by} before the change reached N2.`
           : request && !isLate
-            ? 'N2 replied that it was the wrong node until it was up to date.'
+            ? 'Until N2 was up to date, it replied “wrong node”.'
             : request
-              ? `B asked N2 only ${by} after the change had reached it.`
-              : 'B never asked N2. The other nodes served its reads.',
+              ? `B did not ask N2 until ${by} after the change had reached N2.`
+              : 'B never asked N2. The other nodes served B’s reads.',
       decides: request ?? catchUp,
       label: request ? `${by} ${isLate ? 'after' : 'before'} the change` : 'N2 is up to date',
       shows: right > 0 ? (reads[old] ?? null) : (reads.at(-1) ?? null),

@@ -34,10 +34,10 @@ export const lesson: Lesson = {
   question: 'The store acknowledges a write, and then the power fails. Is the entry still there?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Guarantees, L33–34' },
   text: [
-    prose`A puts \`car\`, B puts \`bike\`, and the power fails for ten milliseconds. Later both
-      clients read their entries. The manual says that requests are durable, and that a request has
-      been fully executed once the server replies. That is only true if the daemon waits for its
-      disk before it replies.`,
+    prose`Client A puts \`car\`, client B puts \`bike\`, and the power fails for ten milliseconds.
+      Later both clients read their entries. The manual says that requests are durable, and that a
+      request has been fully executed once the server replies. That is only true if the server
+      process (the daemon) waits for its disk before it replies.`,
     prose`With the *write cache*, which is on by default, the daemon replies first. The entry exists
       only in memory until the disk has synced. If only the daemon’s process crashes, nothing is
       lost, because the operating system still writes the buffered data. A test that only kills
@@ -51,14 +51,14 @@ export const lesson: Lesson = {
   ],
   footnote: prose`The manual contradicts itself. Its page on persistence says that a processed put
     has been fully acknowledged by the disk layer. Its page on the daemon says that data may not be
-    on disk yet when a request completes. It does not say how an entry larger than the memory is
-    rejected, so this model replies \`no_memory\`. The product uses statistics to choose what to
-    evict. This model evicts the least recently used entry.`,
+    on disk yet when a request completes. The manual does not say how an entry larger than the
+    memory is rejected, so this model replies \`no_memory\`. The real wrpme uses statistics to
+    choose what to evict. This model evicts the least recently used entry.`,
   advice: prose`Should you need every write to be synced to disk, you can do so with the --sync
     option.`,
-  challenge: prose`Choose \`--sync\` and crash the server manually before A gets its reply. Find one
-    crash time after which \`car\` exists and one after which it does not. How could A find out
-    which happened?`,
+  challenge: prose`In the variant *--sync*, crash the server manually before A gets its reply. Find
+    one crash time after which \`car\` exists and one after which it does not. How could A find out
+    whether \`car\` exists?`,
   goal: {
     variant: 'sync',
     by: 'hand',
@@ -71,8 +71,9 @@ export const lesson: Lesson = {
         after: { kind: 'end', node: 'A', type: 'put', why: 'info' },
       },
     ],
-    why: prose`\`car\` exists, although A never got a reply. After a crash at another time it does
-      not exist, and A gets no reply either. A has to read the entry to find out.`,
+    why: prose`\`car\` exists, although A never got a reply. After a crash at another time, \`car\`
+      does not exist, and A gets no reply either. A has to read the entry to tell the two cases
+      apart.`,
   },
   seed: 14,
   parameters: [
@@ -132,7 +133,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', type: 'put', why: 'info' },
-          text: 'A client never got a reply. Its entry may or may not exist, so it has to read it.',
+          text: 'A client never got a reply. Its entry may or may not exist, so the client has to read the entry to find out.',
         },
       ],
     },
@@ -150,7 +151,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok' },
-          text: 'A client reads its entry and finds it. The daemon is the same, and only the failure differs.',
+          text: 'A client reads its entry and finds it. The daemon is the same as in the variant *write cache*, and only the failure differs.',
         },
       ],
     },
@@ -184,7 +185,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok', after: secondWrite },
-          text: 'A client reads its entry. If it is not in memory, it is loaded from disk.',
+          text: 'A client reads its entry. If the entry is not in memory, the daemon loads it from disk.',
         },
       ],
       otherwise: 'There were never two entries in this run.',

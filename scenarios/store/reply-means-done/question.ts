@@ -12,7 +12,7 @@ const SAFE: Readonly<Record<string, string>> = {
   'process-dies': 'The operating system kept running and wrote the buffered data.',
   'no-memory':
     'The reply waits for the disk, and a `car` that is too large is rejected immediately.',
-  evicted: 'The reply waits for the disk, and evicted entries are reloaded from it.',
+  evicted: 'The reply waits for the disk, and evicted entries are reloaded from disk.',
 };
 
 export const question: Question = {
@@ -44,8 +44,9 @@ export const question: Question = {
       right: losers.length === 2 ? 3 : 1 + CLIENTS.indexOf(losers[0] ?? ''),
       happened:
         losers.length === 0
-          ? 'Yes, each of them did.'
-          : `No: ${losers.length === 2 ? 'neither of them did' : `${losers[0] ?? ''} did not`}.`,
+          ? 'Yes, each such client found its entry.'
+          : `No: ${losers.length === 2 ? 'both entries are' : `${losers[0] ?? ''}’s entry is`} ` +
+            'gone.',
       because: !isCached
         ? (SAFE[run.variant] ?? '')
         : losers.length > 0
@@ -72,8 +73,8 @@ export const question: Question = {
         }
       : null,
   next: {
-    ask: 'Who turns out to be wrong this time?',
-    answer: 'The store. It said that the entry was stored, and it was not.',
+    ask: 'Who turns out to be wrong?',
+    answer: 'The store. It said that the entry was stored, but the entry was lost.',
   },
 };
 

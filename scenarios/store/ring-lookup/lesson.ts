@@ -41,27 +41,29 @@ export const lesson: Lesson = {
   title: 'The right node, or an error',
   alsoCalled: ['consistent hashing', 'Chord', 'distributed hash table', 'DHT'],
   theme: 'membership',
-  question: 'The entry exists and all nodes are running. Why does the client get an error?',
+  question:
+    'An entry exists and all nodes are running. Why does a client that reads the entry get an error?',
   source: {
     document: 'wrpme manual, “Concurrency” (2012) and “Network protocol”',
     where: 'Principles, Client, L24',
   },
   text: [
     prose`A *hive* (wrpme’s term for a cluster) has no master and no directory of entries. Nodes and
-      entries have ids on one ring, and an entry belongs to its successor, the next node after it. A
-      client can therefore find any entry by asking any node for the successor of the entry’s id.`,
-    prose`But the result may already be stale. A joining node takes over part of the ring, so a
-      request sent to the right node can arrive when it is the wrong one. That node rejects the
-      request, and the client repeats the lookup. After *three failures in a row*, the client
-      library gives up.`,
+      entries have ids on one ring, and an entry belongs to its successor, the next node on the
+      ring. A client can therefore find any entry by asking any node for the successor of the
+      entry’s id.`,
+    prose`But the result of the lookup may already be stale. A joining node takes over part of the
+      ring, so the right node can become the wrong one while a request is in flight. That node
+      rejects the request, and the client repeats the lookup. After *three failures in a row*, the
+      client library gives up.`,
     prose`If three nodes are added quickly because the load is high, clients therefore get errors
-      for entries that existed all along. An immediate fourth attempt would hardly help. A short
-      *delay* between attempts does.`,
+      for entries that existed all along. An immediate fourth attempt would hardly help, but a short
+      *delay* between attempts does help.`,
   ],
-  footnote: prose`Ids have 16 bits here to keep them readable. The product uses 256 bits. Each new
-    node is positioned between \`car\` and its owner. With random positions the error would take
-    more nodes. The manual calls the errors “unstable” and “wrong node”. The C API uses the names
-    \`wrong_peer\` (21) and \`try_again\` (23).`,
+  footnote: prose`Ids have 16 bits here to keep them readable. The real wrpme uses 256 bits. Each
+    new node is positioned between \`car\` and the current owner of \`car\`. With random positions,
+    more nodes would have to join to cause the error. The manual calls the errors “unstable” and
+    “wrong node”. The C API uses the names \`wrong_peer\` (21) and \`try_again\` (23).`,
   advice: prose`Add nodes when the traffic is at its lowest point.`,
   challenge: prose`Let a new node join every 60 ms instead of every 20. The same nodes join, and A
     never gets an error. Find the gap at which errors begin.`,
@@ -84,7 +86,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'joins-in-a-row',
-      title: 'three join in a row',
+      title: 'three nodes join in a row',
       ends: 'an error',
       expect: {
         [GET_GIVES_UP.name]: sometimes(10),
@@ -125,7 +127,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'one-join',
-      title: 'one joins',
+      title: 'one node joins',
       ends: 'found on the second try',
       expect: {
         [GET_GIVES_UP.name]: holds,

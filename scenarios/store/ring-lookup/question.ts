@@ -4,10 +4,10 @@ import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const HAPPENED = [
-  'Never. The first node had it.',
-  'Once. Then it got its car.',
-  'Twice. Then it got its car.',
-  'Three times. Then it got an error.',
+  'Never. The first node that A asked had the car.',
+  'Once. Then A got its car.',
+  'Twice. Then A got its car.',
+  'Three times. Then A got an error.',
 ];
 
 export const question: Question = {
@@ -16,12 +16,12 @@ export const question: Question = {
   stop: { kind: 'begin', node: 'A' },
 
   ask: ({ variant }) => ({
-    text: prose`A reads \`car\`, which exists the whole time. Meanwhile
+    text: prose`Client A reads \`car\`, which exists the whole time. Meanwhile
       ${variant === 'one-join' ? 'a new node joins' : 'three nodes join, one after the other'}. How
       often will A’s request be rejected?`,
     choices: [
       { text: 'never', because: 'Any node can say where the car is.' },
-      { text: 'once', because: 'Then it knows the new node.' },
+      { text: 'once', because: 'Then A knows the new node.' },
       { text: 'twice', because: 'The car may have moved again by then.' },
       { text: 'three times or more', because: 'Each new node may take over the car.' },
     ],

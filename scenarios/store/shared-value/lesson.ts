@@ -20,11 +20,11 @@ const story: readonly Beat[] = [
   },
   {
     when: { ...committed('504.5'), after: committed('503.5') },
-    text: 'B overwrites it: 504.5 replaces 503.5. `update` always succeeds.',
+    text: 'B overwrites A’s price: 504.5 replaces 503.5. `update` always succeeds.',
   },
   {
     when: { ...committed('503.5'), after: committed('504.5') },
-    text: 'A overwrites it: 503.5 replaces 504.5. `update` always succeeds.',
+    text: 'A overwrites B’s price: 503.5 replaces 504.5. `update` always succeeds.',
   },
 ];
 
@@ -43,14 +43,15 @@ export const lesson: Lesson = {
   title: 'A shared value',
   alsoCalled: ['last write wins', 'race condition'],
   theme: 'conflicts',
-  question: 'The same run again. Is it a conflict?',
+  question: 'Two clients overwrite a price that they share. Is that a conflict?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Conflicts resolution, L80–86' },
   text: [
-    prose`A and B both \`update\` the price of \`stock3\`, and each reads it later. With the same
-      seed, every message is the same as in *both update* of “Put versus update”.`,
-    prose`The run alone does not show whether this is a conflict. A client that expects its *own*
-      price back gets the wrong one. A client that wants the *newest* price always gets the right
-      one. **It is a conflict only if a client expects its own price.**`,
+    prose`Clients A and B both \`update\` the price of \`stock3\`, and each reads the price later.
+      With the same seed, every message is the same as in the variant *both update* of the lesson
+      *Put versus update*.`,
+    prose`The run alone does not show whether the two writes conflict. A client that expects its
+      *own* price back gets the wrong one. A client that wants the *newest* price always gets the
+      right one. **The writes conflict only if a client expects its own price.**`,
   ],
   advice:
     'As you can see, what was previously considered a conflict is now the expected behaviour.',

@@ -53,7 +53,7 @@ export const question: Question = {
       because: isReplaced
         ? prose`${other}’s \`update\` arrived ${by} before ${first}’s \`get\`, so ${first} read the
           newest price, *${getField(reply, 'value')}*. ${moral}`
-        : `${first} read the entry ${by} before ${other}’s price overwrote its own.`,
+        : `${first} read the entry ${by} before ${other}’s price overwrote ${first}’s.`,
       decides: write,
       label: `${isReplaced ? other : first} was first, by ${by}`,
       shows: laterEvent(reply, write),

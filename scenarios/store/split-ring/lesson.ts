@@ -15,8 +15,8 @@ const healed = { kind: 'heal' } as const;
 
 const partitionBeat: Beat = {
   when: partitioned,
-  text: prose`The network partitions. N1, N2 and client A are on one side, and N3 and client B are
-    on the other. N3 owns \`lock\`.`,
+  text: prose`A partition starts. N1, N2 and client A are on one side, and N3 and client B are on
+    the other. N3 owns the entry \`lock\`.`,
 };
 
 const healBeat: Beat = { when: healed, text: 'The partition heals.' };
@@ -26,30 +26,31 @@ export const lesson: Lesson = {
   title: 'A partitioned ring',
   alsoCalled: ['Two rings, one lock', 'split brain', 'network partition', 'quorum'],
   theme: 'membership',
-  question: 'The network partitions, and both sides keep working. Who holds the lock?',
+  question:
+    'A network partition splits a cluster, and both sides keep serving requests for one lock. Who holds the lock?',
   source: { document: 'wrpme manual, “Distribution” (2012)', where: 'Fault tolerance' },
   text: [
     prose`A ring repairs itself. A node that does not respond is dropped, and its neighbour takes
-      over its range. That is correct if the node has *crashed*. But a partitioned node does not
-      respond either, and from its side the other nodes appear to have crashed. The result is two
-      rings that both serve requests.`,
-    prose`Both clients put \`lock\`, and both succeed because neither ring has that entry. When the
-      partition heals, the two rings merge, because each node remembers the nodes that it lost. Only
-      one \`lock\` remains, and the client whose entry was overwritten still thinks that it holds
-      the lock.`,
+      over its range of ids. That is correct if the node has *crashed*. But a node that is cut off
+      by a partition does not respond either, and from its side the other nodes appear to have
+      crashed. The result is two rings that both serve requests.`,
+    prose`Both clients put the entry \`lock\`, and both succeed because neither ring has that entry
+      yet. When the partition heals, the two rings merge, because each node remembers the nodes that
+      it lost. Only one \`lock\` remains, and the client whose entry was overwritten still thinks
+      that it holds the lock.`,
     prose`The fix is to execute a write only if a *majority* of all nodes agrees, with unreachable
       nodes included in the total. At most one side of the partition can then make progress. The
       other side has to reject writes, and that is unavoidable.`,
   ],
-  footnote: prose`The manual says that the hive may “sacrifice availability for consistency”, but
-    only during data migration. It does not say what happens when an entry has two originals. Here
-    the migrated one overwrites the other. The “majority” variant is our addition, and the product
-    had nothing like it. Only writes need a majority here. A node serves a \`get\` locally until it
-    notices that it is cut off.`,
+  footnote: prose`The manual says that the hive (wrpme’s term for a cluster) may “sacrifice
+    availability for consistency”, but only during data migration. The manual does not say what
+    happens when an entry has two originals. Here the migrated one overwrites the other. The variant
+    *majority* is our addition, and wrpme had nothing like it. Only writes need a majority here. A
+    node serves a \`get\` locally until it notices that it is cut off.`,
   advice: prose`It is paramount to make sure that rings are not disjoint, that is, that all nodes
     will eventually join the same large ring.`,
-  challenge: prose`In “majority”, partition all three nodes from each other. Who can still put the
-    lock, and what replies do the clients get?`,
+  challenge: prose`In the variant *majority*, partition all three nodes from each other. Who can
+    still put the lock, and what replies do the clients get?`,
   goal: {
     variant: 'quorum',
     by: 'hand',
@@ -58,7 +59,7 @@ export const lesson: Lesson = {
       { kind: 'end', type: 'put', why: 'ok', after: { kind: 'heal' } },
     ],
     why: prose`No client could put the lock during the partition, because no node could reach a
-      majority of the ring. The first put succeeded after it healed.`,
+      majority of the ring. The first put succeeded after the partition healed.`,
   },
   seed: 2,
   parameters: [
@@ -106,8 +107,8 @@ export const lesson: Lesson = {
         healBeat,
         {
           when: { kind: 'deliver', type: 'migrant', node: 'N3', after: healed },
-          text: prose`The two rings have merged. N1 sends N3 the entries in N3’s range, which
-            overwrites N3’s own \`lock\`.`,
+          text: prose`The two rings have merged. N1 sends N3 the entries in N3’s range, and N1’s
+            \`lock\` overwrites N3’s.`,
         },
         {
           when: { violated: 'acknowledged-put-overwritten' },

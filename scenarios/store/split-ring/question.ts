@@ -4,8 +4,8 @@ import { prose, type Question } from '../../vocabulary.ts';
 import { otherClient } from '../arrivals.ts';
 
 const WHY_FIRST_LOSES: Readonly<Record<string, string>> = {
-  A: 'N3 owns the lock, and it is on the other side.',
-  B: 'There is only one node on its side.',
+  A: 'N3 owns the lock, and N3 is on the other side.',
+  B: 'There is only one node on B’s side.',
 };
 
 const PUT_BEGINS = { kind: 'begin', type: 'put' } as const;
@@ -68,10 +68,10 @@ function explainOutcome(run: RunHistory, loser: string): string {
     return 'But one client got no reply, because its side could not reach enough nodes in time.';
   }
   if (run.variant === 'quorum') {
-    return prose`Only a majority of the nodes can grant the lock. It therefore has one owner, and
-      the other client is rejected.`;
+    return prose`Only a majority of the nodes can grant the lock. The lock therefore has one owner,
+      and the other client is rejected.`;
   }
   return loser === ''
     ? 'N1 and N2 had given up on N3, and N1 took over its range. Each side granted the lock.'
-    : `Both puts reached N3. The lock was already taken when ${loser}’s arrived.`;
+    : `Both puts reached N3. The lock was already taken when ${loser}’s put arrived.`;
 }

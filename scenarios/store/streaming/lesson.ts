@@ -41,31 +41,32 @@ export const lesson: Lesson = {
   title: 'A film that changes while it plays',
   alsoCalled: ['torn read', 'resumed download', 'optimistic concurrency'],
   theme: 'conflicts',
-  question: 'A is watching a film when it is replaced by another cut. What does A see?',
+  question:
+    'Client A is streaming a film when another client replaces the film with a different cut. What does A see?',
   source: {
     document: 'wrpme manual, “Concurrency” (2012)',
     where: 'Guarantees, L37: the notable exception; “Streaming”, Conflicts',
   },
   text: [
-    prose`A film is too large to fetch at once, and A wants to play it as it arrives. For this the
-      store has *streams*, one of the few exceptions to its guarantees. A stream does not lock its
-      entry, because a client that forgot to close one would block all others. B can therefore
-      replace the film with another cut while A is watching.`,
+    prose`A film is too large to fetch at once, and client A wants to play it as it arrives. For
+      this the store has *streams*, one of the few exceptions to its guarantees. A stream does not
+      lock its entry, because a client that forgot to close its stream would block all other
+      clients. B can therefore replace the film with another cut while A is watching.`,
     prose`A’s next read then fails with \`conflict\`, which ends the stream. The manual advises
-      opening a new stream and, if necessary, setting its offset to the previous position. A does
-      that. It skips no scene and repeats none, but it sees **the beginning of one film and the end
-      of another**. The error was a warning about exactly this.`,
-    prose`Whether A can safely resume depends on the entry. For an append-only log it can. For a
-      film it has two choices: *stop*, or *start over* and see some scenes again.`,
+      opening a new stream and, if necessary, setting its offset to the previous position. A follows
+      this advice. It skips no scene and repeats none, but it sees **the beginning of one film and
+      the end of another**. The \`conflict\` error was a warning that the film had changed.`,
+    prose`Whether A can safely resume depends on the entry. For an append-only log, resuming is
+      safe. For a film, A has two choices: *stop*, or *start over* and see some scenes again.`,
   ],
   footnote: prose`The manual’s stream tracker has a token, which the manual does not explain. Here
-    the token is the entry’s version. The product’s buffers hold 1 KiB to 10 MiB. Ours holds one
-    scene.`,
+    the token is the entry’s version. The buffers in wrpme hold 1 KiB to 10 MiB. The buffer in this
+    model holds one scene.`,
   advice: prose`The client must therefore close its streaming handle and reopen a new one to resume
     streaming.`,
   challenge: prose`Make the scenes longer, until A hardly ever sees the film without an
-    interruption. What could A ask the new stream before it resumes, and how long would the reply
-    stay true?`,
+    interruption. What could A ask the new stream before resuming, and how long would the reply stay
+    true?`,
   goal: {
     variant: 'starts-over',
     by: { scene: [50, 200] },

@@ -24,8 +24,8 @@ export const question: Question = {
     pickEarlier(run.first({ kind: 'begin', node: 'A' }), firstArrival(run, 'B', 'update')),
 
   ask: () => ({
-    text: prose`A is about to stream a film, scene by scene. B may replace it with another cut at
-      any moment. What will A have seen in the end?`,
+    text: prose`Client A is about to stream a film, scene by scene. B may replace the film with
+      another cut at any moment. What will A have seen in the end?`,
     choices: [
       { text: 'the old film', because: 'A started before B’s update.' },
       { text: 'the new film', because: 'The store keeps only the newest value.' },

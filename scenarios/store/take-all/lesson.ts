@@ -16,8 +16,8 @@ const lost: Pattern = { kind: 'lose', node: 'A', type: 'reply' };
 
 const posted: Beat = {
   when: { kind: 'fact', type: 'believes' },
-  text: prose`A sender’s write succeeds. It added its letter with \`compare_and_swap\`, which cannot
-    overwrite another letter.`,
+  text: prose`A sender’s write succeeds. The sender added its letter with \`compare_and_swap\`,
+    which cannot overwrite another letter.`,
 };
 
 export const lesson: Lesson = {
@@ -25,12 +25,13 @@ export const lesson: Lesson = {
   title: 'A mailbox',
   alsoCalled: ['lost update', 'read-modify-write', 'atomic exchange'],
   theme: 'conflicts',
-  question: 'A takes the letters and empties the box. What if another letter arrives just then?',
+  question:
+    'Client A reads the letters in a mailbox and then empties it. What if another letter arrives in between?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Conflicts resolution, L88' },
   text: [
-    prose`An entry serves as A’s mailbox, and B and C append their letters to it. A fetches the
-      letters, reads them, and empties the box with an \`update\`. A letter that arrives while A is
-      reading is thrown away unread.`,
+    prose`An entry serves as client A’s mailbox, and clients B and C append their letters to it. A
+      fetches the letters, reads them, and empties the box with an \`update\`. A letter that arrives
+      while A is reading is thrown away unread.`,
     prose`\`get_update\` and \`get_remove\` return the letters and empty the box in one call, so no
       letter can arrive in between. But if the reply is lost, the letters have left the box and
       never reach A, which cannot fetch them again.`,
@@ -40,8 +41,8 @@ export const lesson: Lesson = {
   ],
   footnote: `\`get_remove\` and \`remove_if\` were added in version 1.0, in 2013. ${UNMATCHED_CONTENT}`,
   advice: 'get_update atomically gets the previous value of an entry and updates it to a new one.',
-  challenge: prose`In “get, then remove_if” no letter is lost. Can A read a letter twice? Delay or
-    drop any message.`,
+  challenge: prose`In the variant *get, then remove_if*, no letter is lost. Can A read a letter
+    twice? Delay or drop any message.`,
   goal: {
     variant: 'get-and-remove-if',
     by: 'hand',
@@ -150,7 +151,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', node: 'A', type: 'remove_if', why: 'ok' },
-          text: 'The box held only the letters that A had read, so it is emptied.',
+          text: 'The box held only the letters that A had read, so `remove_if` empties the box.',
         },
       ],
     },

@@ -53,7 +53,7 @@ export const question: Question = {
         right,
         happened,
         because: broken
-          ? 'A’s call took them out of the box, and then the reply was lost.'
+          ? 'A’s call took the letters out of the box, and then the reply was lost.'
           : (SAFE[run.variant] ?? ''),
         decides: broken ?? emptied,
         label: broken ? 'the reply is lost' : 'A empties the box',
@@ -68,8 +68,8 @@ export const question: Question = {
       because:
         right === 0
           ? 'No letter arrived between A’s `get` and its `update`.'
-          : prose`A letter arrived after A’s \`get\` and ${came} its \`update\`. Its sender got
-            ok.`,
+          : prose`A letter arrived after A’s \`get\` and ${came} A’s \`update\`. The letter’s sender
+            got ok.`,
       decides: next ?? emptied,
       label: next ? `a letter, ${came} A’s update` : 'A empties the box',
       shows: laterEvent(emptied, next),

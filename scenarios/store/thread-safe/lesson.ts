@@ -30,30 +30,31 @@ export const lesson: Lesson = {
   alsoCalled: ['race condition', 'critical section', 'atomicity'],
   theme: 'conflicts',
   question:
-    'The API is thread safe. Two threads share a handle and each add one. Is the sum right?',
+    'A client API is thread safe. Two threads share a handle, and each adds one to a counter. Is the sum right?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Client, L20' },
   text: [
-    prose`A web server counts page views in an entry that holds 10. Its two threads share one
-      handle, which is opened once and kept open, as the manual advises. Each thread reads the
-      counter, adds one and writes it back.`,
-    prose`“All API are thread safe” is true here. The threads can call concurrently, each gets the
-      reply to its own call, and each call is atomic. But *thread safe* applies to a single call.
-      The other thread can make its own calls between one thread’s \`get\` and \`update\`.`,
+    prose`A web server counts page views in an entry that holds 10. The server’s two threads share
+      one handle, which is opened once and kept open, as the manual advises. Each thread reads the
+      counter, adds one and writes the result back.`,
+    prose`The manual’s promise that “All API are thread safe” is true here. The threads can call
+      concurrently, each gets the reply to its own call, and each call is atomic. But *thread safe*
+      applies to a single call. Between one thread’s \`get\` and its \`update\`, the other thread
+      can make its own calls.`,
     prose`A *mutex* around the two calls keeps the other thread out, and the sum is right until the
       program also runs on a second machine. **A mutex only works within one process, but the entry
       is shared between processes.** With \`compare_and_swap\` the store itself checks, for every
       process, that the entry has not changed.`,
   ],
-  footnote: prose`The manual does not say how a shared handle separates concurrent calls. Here it
+  footnote: prose`The manual does not say how a shared handle separates concurrent calls. This model
     opens a separate handle for each call, so no call waits for another.`,
   advice: 'All API are thread safe. All calls are synchronous unless otherwise noted.',
-  challenge: prose`Choose the mutex with two processes, and find a run in which the sum is right.
-    Would a test on your own machine have found the bug?`,
+  challenge: prose`In the variant *with a mutex, in two processes*, find a run in which the sum is
+    right. Would a test on your own machine have found the bug?`,
   goal: {
     variant: 'second-process',
     by: 'seed',
     keeps: ['increment-lost'],
-    why: prose`No two threads happened to read the same number. Nothing in the program guarantees
+    why: prose`By chance, no two threads read the same number. Nothing in the program guarantees
       that.`,
   },
   seed: 8,
@@ -127,7 +128,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'end', type: 'compare_and_swap', why: 'fail' },
-          text: 'The swap is rejected because the counter changed after this thread read it. It retries.',
+          text: 'The swap is rejected because the counter changed after this thread read it. The thread retries.',
         },
         {
           when: { kind: 'fact', type: 'committed', data: { value: '14' } },

@@ -6,8 +6,9 @@ import { prose, type Question } from '../../vocabulary.ts';
 const WHY_STALE: Readonly<Record<string, string>> = {
   'two-calls': prose`The handle isolates single calls. It does not stop a thread from running
     between another thread’s \`get\` and \`update\`.`,
-  'second-process': 'It runs in the other process, which has its own mutex.',
-  'compare-and-swap': 'That is harmless, because its swap is rejected and it retries.',
+  'second-process': 'That thread runs in the other process, which has its own mutex.',
+  'compare-and-swap':
+    'That is harmless, because the thread’s swap is rejected and the thread retries.',
 };
 
 export const question: Question = {

@@ -30,24 +30,26 @@ export const lesson: Lesson = {
   title: 'Two entries that must match',
   alsoCalled: ['A torn pair', 'torn read', 'read skew', 'seqlock'],
   theme: 'conflicts',
-  question: 'A changes two related entries. Can B see only half of the change?',
+  question: 'Client A changes two related entries. Can client B see only half of the change?',
   source: {
     document: 'wrpme manual, “Concurrency” (2012)',
     where: 'Updating multiple entries at a time, L97–109',
   },
   text: [
-    prose`The car and the motorbike must match. A changes both to *roadster* in two calls, and B
-      reads both in two calls. Every call is atomic, but the pair is not. Between A’s two calls one
-      half is new and the other is old, and B may read them at that moment.`,
+    prose`The entries \`car\` and \`motorbike\` are two halves of a pair and must match. Client A
+      changes both to *roadster* in two calls, and client B reads both in two calls. Every call is
+      atomic, but the change to the pair is not. Between A’s two calls one half is new and the other
+      is old, and B may read them at that moment.`,
     prose`A and B can agree on a fix without help from the store. One fix looks right but is wrong:
-      A writes a *version* last, and B trusts its reads if the version is the same before and after
-      them. The store can execute these seven calls in 35 orders. In 5 of them the version does not
-      change, yet B reads two halves that do not match.`,
-    prose`Two of the fixes make B read again, two need extra calls from A, and one makes B wait. The
-      manual therefore asks why you would have two entries at all.`,
+      A writes a *version* last, and B trusts its two reads if the version is the same before and
+      after them. The store can execute A’s three writes and B’s four reads in 35 orders. In 5 of
+      these orders the version does not change, yet B reads two halves that do not match.`,
+    prose`The other variants show fixes that work. Two of them make B read again, two need extra
+      calls from A, and one makes B wait. The manual therefore asks why you would have two entries
+      at all.`,
   ],
-  footnote: prose`The product’s later batches would not help, because each call in a batch is atomic
-    but the batch is not. Its transactions, added in version 2.0, would.`,
+  footnote: prose`The batches that wrpme added later would not help, because each call in a batch is
+    atomic but the batch is not. Transactions, added in version 2.0, would help.`,
   advice: prose`If you always need to update several entries and have them consistent, why have
     several entries?`,
   challenge: prose`Let A write the pair three times. One more fix then fails. Which one, and what
@@ -100,9 +102,9 @@ export const lesson: Lesson = {
           text: prose`The two halves do not match. B can detect that, because it knows what a valid
             pair looks like. It will read again a little later.`,
         },
-        { when: { ...believes, after: noticesMismatch }, text: 'Now they match.' },
+        { when: { ...believes, after: noticesMismatch }, text: 'Now the two halves match.' },
       ],
-      otherwise: 'In this run they matched on the first read.',
+      otherwise: 'In this run the two halves matched on the first read.',
     },
     {
       id: 'version-last',

@@ -57,7 +57,7 @@ export const question: Question = {
     const [inner, outer] = isAround ? ['A', 'B'] : ['B', 'A'];
     const between = prose`Both of ${inner}’s calls arrived between ${outer}’s two calls. A never
       wrote these two values together.`;
-    const inTurn = `It read each of them ${right === 0 ? 'after' : 'before'} A changed it.`;
+    const inTurn = `B read each entry ${right === 0 ? 'after' : 'before'} A changed it.`;
     return {
       right,
       happened: isTorn

@@ -8,7 +8,7 @@ import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabular
 
 const half: Beat = {
   when: { violated: 'half-done' },
-  text: prose`B has already seen one entry changed, and now sees another unchanged. It sees a fleet
+  text: prose`B has already seen one entry changed, and now sees another unchanged. B sees a fleet
     in two colours, which A never asked for.`,
 };
 
@@ -18,19 +18,19 @@ export const lesson: Lesson = {
   alsoCalled: ['partial update', 'dirty read', 'atomicity'],
   theme: 'conflicts',
   question:
-    'All requests are atomic, unless otherwise noted. Where is it noted, and what does it cost?',
+    'A manual says that all requests are atomic, unless otherwise noted. Which requests are the exceptions, and what goes wrong?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Guarantees, L30' },
   text: [
-    prose`A changes a whole fleet with *one call* and gets one reply: ok. The call looks just like
-      the atomic ones. The only difference is one line in another part of the manual: “this call is
-      not atomic”.`,
+    prose`Client A changes a whole fleet of vehicles with *one call* and gets one reply: ok. The
+      call looks just like an atomic call. The only difference is one line in another part of the
+      manual: “this call is not atomic”.`,
     prose`An entry is stored on one node, which can change it in one step. Several entries are
       stored on several nodes, and no single step changes them all. \`remove_all\` travels round the
       ring and skips any unreachable node. A batch executes its operations one at a time. Other
       clients can read in between.`,
-    prose`The unit of atomicity is *one entry*. If the whole fleet has to change at once, it must be
-      a single entry, and \`compare_and_swap\` then writes all of it or nothing. Data that must be
-      consistent has to be stored together.`,
+    prose`The unit of atomicity is *one entry*. If the whole fleet has to change at once, the fleet
+      must be a single entry, and \`compare_and_swap\` then writes all of it or nothing. Data that
+      must be consistent has to be stored together.`,
   ],
   footnote: prose`Batches were added a year later, in version 1.1. The manual does not specify the
     order of their operations. Here they run in list order. The manual says both that \`remove_all\`
@@ -38,8 +38,8 @@ export const lesson: Lesson = {
     be reached.`,
   advice:
     'If you always need to update several entries and have them consistent, why have several entries?',
-  challenge: prose`In “remove all”, A gets ok although \`bike\` is still there. Suppose that A calls
-    it again. What can A learn from the reply?`,
+  challenge: prose`In the variant *remove all*, A gets ok although \`bike\` is still there. Suppose
+    that A calls \`remove_all\` again. What can A learn from the reply?`,
   goal: null,
   seed: 3,
   parameters: [

@@ -53,7 +53,7 @@ export const question: Question = {
       return {
         right: 1,
         happened: 'Yes, for a moment: a blue `car` and a red `bike`.',
-        because: prose`A batch executes one operation at a time. It reached the \`bike\`
+        because: prose`A batch executes one operation at a time. This batch reached the \`bike\`
           ${formatGap(old, changed)} after B’s read.`,
         decides: run.first({ kind: 'fact', type: 'committed' }),
         label: 'only the car is blue',

@@ -21,7 +21,7 @@ const priceRead: Beat = {
 
 const boughtAtAnOldPrice: Beat = {
   when: { violated: 'acted-on-an-old-price' },
-  text: prose`A buys at the price that it saw, although B has since changed it. The write is
+  text: prose`A buys at the price that it saw, although B has since changed the price. A’s order is
     accepted because \`update\` always succeeds. Neither client is notified.`,
 };
 
@@ -29,15 +29,16 @@ const STILL_THE_PRICE = 'In this run the price had not changed since A read it.'
 
 export const lesson: Lesson = {
   id: 'store/update-delay',
-  title: 'How old is that price?',
+  title: 'Buying at an old price',
   alsoCalled: ['stale cache', 'TOCTOU', 'polling'],
   theme: 'conflicts',
-  question: 'A has seen 501 and buys. Is 501 still the price?',
+  question: 'Client A reads a price of 501 and places an order. Is the price still 501?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Things to consider, L121' },
   text: [
-    prose`B writes a series of prices to \`offer\`. A polls it every 50 ms, decides at some point,
-      and buys at the last price that it saw. The manual says that there is always an update delay.
-      Here you can measure it: how *old* is the price when it is used?`,
+    prose`Client B writes a series of prices to the entry \`offer\`. Client A polls the entry every
+      50 ms, decides at some point to buy, and orders at the last price that it saw. The manual says
+      that there is always an update delay. Here you can measure that delay: how *old* is the price
+      when A uses it?`,
     prose`Polling five times as often makes the price fresher, and more than doubles the number of
       reads. Reading again just before buying makes it fresher still, and costs only one extra read.
       But the reply has to reach A, and the order has to reach the store. **The price that you act

@@ -8,12 +8,12 @@ export const question: Question = {
   stop: { kind: 'deliver', node: 'server' },
 
   ask: () => ({
-    text: prose`A polls the price and will buy at the last one that it saw. Meanwhile B changes it.
-      Will A buy at the current price?`,
+    text: prose`Client A polls a price and will buy at the last price that it saw. Meanwhile B
+      changes the price. Will A buy at the current price?`,
     choices: [
-      { text: 'yes', because: 'It has only just read it.' },
-      { text: 'no, and it is not notified', because: 'The store cannot know what A has seen.' },
-      { text: 'not at first: it is rejected', because: 'The store checks every order.' },
+      { text: 'yes', because: 'A has only just read the price.' },
+      { text: 'no, and A is not notified', because: 'The store cannot know what A has seen.' },
+      { text: 'not at first: the order is rejected', because: 'The store checks every order.' },
     ],
   }),
 
