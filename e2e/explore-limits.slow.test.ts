@@ -90,7 +90,7 @@ test('a passing run links to a failing one', async ({ page }) => {
   const shortest = section(page, 'The shortest run');
   await expect(shortest.getByText(/^Seed \d+ of “vote in memory” violates it/)).toBeVisible();
   await shortest.getByRole('link').click();
-  await expect(shortest.getByRole('heading')).toHaveText(/Eight\ssteps are enough/);
+  await expect(shortest.getByRole('heading')).toHaveText(/Eight\ssteps reproduce the result/);
 });
 
 test('coverage is shown as a curve, a table and a fraction of the state space', async ({
@@ -99,7 +99,7 @@ test('coverage is shown as a curve, a table and a fraction of the state space', 
   await explore(page, FAILS);
   const coverage = section(page, 'Coverage');
   await coverage.evaluate(stopAfterThousandRuns);
-  await coverage.getByRole('button', { name: /^Count the states/ }).click();
+  await coverage.getByRole('button', { name: /^Count distinct states/ }).click();
   await expect(coverage.getByRole('rowheader', { name: /^1,000$/ })).toBeVisible();
   const heading = /^\d,\d{3} runs covered \d\d% of the minimal model’s 94 states/;
   await expect(coverage.getByRole('heading')).toHaveText(heading);

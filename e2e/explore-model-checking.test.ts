@@ -12,7 +12,7 @@ test('a failing run is shrunk, and its fix model-checked', { tag: '@smoke' }, as
 
   const shortest = section(page, 'The shortest run');
   await expect(shortest.getByRole('heading')).toHaveText(
-    /^The failing run has 446 events\. \w+\ssteps are enough\.$/,
+    /^The failing run has 446 events\. \w+\ssteps reproduce the result\.$/,
   );
   const steps = await shortest.getByRole('list', { name: 'Steps' }).getByRole('listitem').count();
   expect(steps).toBeLessThan(30);
@@ -20,7 +20,7 @@ test('a failing run is shrunk, and its fix model-checked', { tag: '@smoke' }, as
 
   const orders = section(page, 'Other orders');
   await expect(orders.getByRole('heading', { level: 2 })).toHaveText(
-    /could have been reordered\. \d+ changes? the verdict\.$/,
+    /could have been reordered\. Of these, \d+ changes? the verdict\.$/,
   );
   await expect(orders.getByRole('link').first()).toBeVisible();
 
@@ -74,7 +74,7 @@ test('a vacuous claim is not green, and an observation is not red', async ({ pag
 test('the lab shows how the safety claims of a fix were checked', async ({ page }) => {
   await open(page, `#/${LESSON}?variant=senders&seed=3`);
   const never = page.getByText(/^never happens \(model-checked, \d+ states\)$/).first();
-  await expect(page.getByText('(on record)').first()).toBeVisible();
+  await expect(page.getByText('(stored result)').first()).toBeVisible();
   await never.click();
   await expect(page.getByText(/^Budgets: no crash, no message loss/).first()).toBeVisible();
   await open(page, '#/store/split-ring?variant=quorum&seed=2');

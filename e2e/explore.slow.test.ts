@@ -11,10 +11,10 @@ test('a race that decides the verdict opens as a comparison', async ({ page }) =
   await expect(page).toHaveURL(/#\/explore\/store\/aba\?.*seed=3/);
   const orders = section(page, 'Other orders');
   await expect(orders.getByRole('heading', { level: 2 })).toHaveText(
-    '5 pairs of messages could have been reordered. 5 change the verdict.',
+    '5 pairs of messages could have been reordered. Of these, 5 change the verdict.',
   );
   await expect(orders.getByText('racing deliveries')).toBeVisible();
-  await expect(orders.getByText('Not a pure swap')).toHaveCount(2);
+  await expect(orders.getByText('The swap also moves')).toHaveCount(2);
   await orders.getByRole('link').first().press('Enter');
   await waitForIdle(page);
   await expect(page.getByRole('region', { name: /^Above: / })).toBeVisible();
@@ -26,7 +26,7 @@ test('the probability is shown, and each of 10,000 dots opens a run', async ({ p
   await page.goto(`./#/explore/${RUN}`);
   const orders = section(page, 'Other orders');
   await expect(orders.getByText(/^The probability starts at \d+% and ends at 100%/)).toBeVisible();
-  await expect(orders.getByText(/set its timer/).first()).toBeVisible();
+  await expect(orders.getByText(/set its “.+” timer/).first()).toBeVisible();
   const seeds = section(page, 'Other seeds');
   const title = /^A silent conflict occurred \(8,\d{3} of 10,000 runs\)/;
   await expect(seeds.getByRole('heading')).toHaveText(title);

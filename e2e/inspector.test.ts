@@ -12,10 +12,10 @@ const SENT = '#/store/put-versus-update?variant=both-update&seed=1&selected=36';
 test('a user follows a message through the statecharts of both ends', async ({ page }) => {
   await open(page, SENT);
   await expect(statechart(page, 'A’s store: in waiting')).toBeVisible();
-  await expect(executed(page)).toContainText('took invoke in idle → waiting');
+  await expect(executed(page)).toContainText('state idle → waiting, trigger invoke');
   await page.keyboard.press(']');
   await expect(statechart(page, 'server’s store: in serving')).toBeVisible();
-  await expect(executed(page)).toContainText('took update in serving');
+  await expect(executed(page)).toContainText('state serving, trigger update');
   const highlighted = page.locator('text[data-ran]', { hasText: 'update' });
   await expect(highlighted.first()).toBeVisible();
   await inspector(page).getByRole('button', { name: '50.422 ms' }).first().click();
@@ -24,7 +24,9 @@ test('a user follows a message through the statecharts of both ends', async ({ p
   await expect(inspector(page)).toContainText('A received reply');
   await inspector(page).getByRole('tab', { name: 'store' }).click();
   await expect(statechart(page, 'A’s store: in idle')).toBeVisible();
-  await expect(executed(page)).toContainText('took reply in waiting → idle with guard isAwaited');
+  await expect(executed(page)).toContainText(
+    'state waiting → idle, trigger reply, guard isAwaited',
+  );
 });
 
 test('the executed rule and the changed state are shown', { tag: '@smoke' }, async ({ page }) => {

@@ -22,7 +22,9 @@ test('the links in docs/lessons.md open as described', async ({ page }) => {
   expect(more).toEqual([]);
 
   await page.goto(`/${explored}`);
-  const shortest = { name: /^The failing run has 1,\d{3} events\. Eight steps are enough/ };
+  const shortest = {
+    name: /^The failing run has 1,\d{3} events\. Eight steps reproduce the result/,
+  };
   await expect(page.getByRole('heading', shortest)).toBeVisible();
 
   await open(page, duplicated);

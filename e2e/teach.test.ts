@@ -76,7 +76,9 @@ test('a lesson in a course omits what the teacher has hidden', async ({ page }) 
   await expect(page.getByRole('img', { name: /^Space-time/ })).toBeVisible();
   await expect(verdict(page, /^Verdict:/)).toBeHidden();
   await expect(story).toContainText('This course hides the story');
-  await expect(story.getByRole('button', { name: 'Find a seed that shows it' })).toBeHidden();
+  await expect(
+    story.getByRole('button', { name: 'Find a seed where the race occurs' }),
+  ).toBeHidden();
   await expect(story.getByRole('heading', { name: 'Your turn' })).toBeHidden();
 
   await open(page, '#/teach');

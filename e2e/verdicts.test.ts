@@ -44,7 +44,7 @@ test('a request executed twice is drawn as one thread before it is selected', as
   await open(page, VIOLATED);
   await legend(page, 'request path').click();
   await expect(inspector(page)).toContainText(
-    'A#1: sent once, duplicated once in flight, executed twice, replied to twice',
+    'A#1 was sent once, duplicated once in flight, executed twice, replied to twice',
   );
 });
 
@@ -126,7 +126,7 @@ test('the story reports the claims that an edit violated', async ({ page }) => {
     /^A silent conflict occurred\./,
     /^The store is not linearizable\./,
     /^server executed A#1 twice:/,
-    /^each client reads its own writes, in order:/,
+    /^Holds: each client reads its own writes, in order\./,
   ]);
   const warning = 'You edited this run, and it shows something that the lesson says never happens:';
   await expect(story).toContainText(`${warning} The store is not linearizable,`);

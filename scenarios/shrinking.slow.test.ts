@@ -77,7 +77,7 @@ describe('shrinking', () => {
     const described = describeSteps(openGuidedTrace(scenario, replayLink(scenario, spec)));
     const text = described.map(({ sentence }) => sentence).join('\n');
     expect(text).toMatch(/(S\d) votes for S\d\n\1 crashes\n\1 restarts\n(?:.*\n)?\1 votes for S\d/);
-    expect(text).toMatch(/receives S\d’s vote: it becomes leader in term \d$/);
+    expect(text).toMatch(/(S\d) receives S\d’s vote: \1 becomes leader in term \d$/);
     expect(steps.filter((step) => 'at' in step || 'fate' in step)).toEqual([]);
     const found = extractSteps(openGuidedTrace(scenario, replayLink(scenario, long)));
     expect(found.filter(({ event }) => keptEvents.includes(event))).toHaveLength(steps.length);

@@ -76,7 +76,7 @@ function Confidence({ canPlay, isRepeat }: ConfidenceProps) {
         <span>
           {isRepeat
             ? 'You have already answered. Your first answer counts.'
-            : 'Pick one to see what happens.'}
+            : 'Choosing a level submits your answer.'}
         </span>
       </p>
       <div role="group" aria-labelledby="how-sure" className={styles['levels']}>

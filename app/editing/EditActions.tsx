@@ -41,7 +41,7 @@ export function EditActions({ run, event }: EditActionsProps) {
 }
 
 const RESET_NOTE =
-  'These links are connections, so a single message cannot be lost. A reset drops everything ' +
+  'As with TCP, you cannot drop just one message here. A connection reset drops everything ' +
   'in flight between the two nodes.';
 
 function EditButton({ edit, of }: { readonly edit: Edit; readonly of: string }) {

@@ -63,7 +63,13 @@ it('appends the verdict’s sentence without repeating the headline', () => {
   );
   expect(describeVerdictFully(createVerdict({ kind: 'always' }))).toBe(createVerdict({}).sentence);
   const holding = createVerdict({ ...held, kind: 'always', sentence: '4 calls.' });
-  expect(splitVerdict(describeVerdict(holding), holding)).toEqual(['some claim:', ' 4 calls.']);
+  expect(splitVerdict(describeVerdict(holding), holding)).toEqual([
+    'Holds: some claim.',
+    ' 4 calls.',
+  ]);
+  expect(describeVerdictFully({ ...holding, kind: 'eventually' })).toBe(
+    'Holds: some claim. (4 calls.)',
+  );
 });
 
 it('labels a never claim positively if it holds', () => {

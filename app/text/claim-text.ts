@@ -52,9 +52,14 @@ export function labelVerdict(verdict: DisplayVerdict): readonly [outcome: string
 }
 
 /** Splits a verdict into the headline and the rest of its sentence, without repetition. */
-export function splitVerdict(words: string, { sentence }: VerdictText): readonly [string, string] {
+export function splitVerdict(words: string, verdict: VerdictText): readonly [string, string] {
+  const { sentence, outcome, kind } = verdict;
   if (sentence.startsWith(words)) return [words, sentence.slice(words.length)];
-  return [`${words}${/^[a-z]/.test(words) ? ':' : '.'}`, ` ${sentence}`];
+  if (outcome === 'holds' && words === formatClaimName(verdict)) {
+    // The sentence of an `eventually` claim often restates the claim, so it is set apart.
+    return [`Holds: ${words}.`, kind === 'eventually' ? ` (${sentence})` : ` ${sentence}`];
+  }
+  return [words.endsWith('?') ? words : `${words}.`, ` ${sentence}`];
 }
 
 /**

@@ -17,7 +17,7 @@ const events = Array.from({ length: trace.length }, (_, index) => trace.event(in
 
 it('uses display names in event sentences', () => {
   const text = events.map(describeEvent).join('\n');
-  expect(text).toContain('timer think time fired');
+  expect(text).toContain('“think time” timer fired');
   expect(text).toContain('put failed: key exists');
   expect(text).toContain('reply (error key exists)');
   expect(text).not.toMatch(/timer pause|alias_already_exists/);

@@ -124,8 +124,15 @@ export function formatTimerName(name: string, words?: DisplayNames): string {
 
 /** Returns the display name of an event kind. */
 export function formatKind(kind: string): string {
-  return kind === 'weather' ? 'network conditions' : kind;
+  return KIND_NAMES.get(kind) ?? kind;
 }
+
+const KIND_NAMES = new Map([
+  ['weather', 'network conditions'],
+  ['begin', 'start of a call'],
+  ['end', 'end of a call'],
+  ['fact', 'fact reported by a node'],
+]);
 
 /** Returns an operation with display names in its arguments, result and error. */
 export function displayOperation(operation: Operation, words?: DisplayNames): Operation {

@@ -36,7 +36,7 @@ it('labels reads, rejections and unknown outcomes', () => {
   const get = { ...put, name: 'get', args: { alias: 'car' } };
   expect(getOperationLabels({ ...get, value: 'sedan' })[0]).toBe('get car → sedan');
   const write = { ...put, name: 'write', key: 'state machine', args: { value: 3 }, value: 3 };
-  expect(getOperationLabels(write)).toEqual(['write 3 → 3', 'write 3 → 3', 'write → 3', '→ 3']);
+  expect(getOperationLabels(write)).toEqual(['write 3  ok', 'write 3  ok', 'write  ok', 'ok']);
   const asked = { ...put, name: 'acquire', key: '', args: { owner: 'A' } };
   const granted = { ...asked, value: { granted: true, owner: 'A' } };
   expect(getOperationLabels(granted)[0]).toBe('acquire owner A → granted true, owner A');

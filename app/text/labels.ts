@@ -203,12 +203,13 @@ function formatIfPresent(value: Json | undefined): string | null {
  * Formats an operation's outcome. A swap shows only `ok`, because its label already has the old
  * value. A write shows the previous value, and a read shows the current one.
  */
-function formatOutcome({ outcome, error, value, args, ended }: Operation): string {
+function formatOutcome({ name, outcome, error, value, args, ended }: Operation): string {
   // The run was stopped before the operation ended.
   if (ended < 0) return '';
   if (outcome === 'info') return error === '' ? 'unknown' : `unknown: ${error}`;
   if (outcome === 'fail') return error === '' ? 'failed' : error;
-  if (value === null || isSwap(args)) return 'ok';
+  const isEcho = name === 'write' && value === args['value'];
+  if (value === null || isSwap(args) || isEcho) return 'ok';
   // For numbered requests, show which request the reply belongs to.
   const answers = isObject(value) && 'number' in args ? formatIfPresent(value['number']) : null;
   if (answers !== null) return `→ reply ${answers}`;

@@ -38,7 +38,7 @@ it.each<[string, Partial<DisplayEvent>]>([
   ['A’s put succeeded', { kind: 'end', type: 'put', why: 'ok', data: {} }],
   ['A’s get returned sedan', { kind: 'end', type: 'get', why: 'ok', data: { value: 'sedan' } }],
   [
-    'A’s acquire returned granted false, owner B',
+    'A’s acquire returned (granted false, owner B)',
     {
       kind: 'end',
       type: 'acquire',
@@ -67,7 +67,7 @@ it.each<[string, Partial<DisplayEvent>]>([
     { kind: 'end', type: 'put', why: 'info', data: { error: 'timeout' } },
   ],
   [
-    'A set its timer timeout for 60 s',
+    'A set its “timeout” timer for 60 s',
     { kind: 'timerSet', type: 'timeout', data: { length: 60_000_000 } },
   ],
   [
@@ -132,7 +132,7 @@ it.each<[string, Partial<DisplayEvent>]>([
   ],
   ['A restarts with its disk intact', { kind: 'restart' }],
   ['A restarts with an empty disk', { kind: 'restart', data: { disk: 'empty' } }],
-  ['A’s timer timeout fired', { kind: 'timerFired', type: 'patience' }],
+  ['A’s “timeout” timer fired', { kind: 'timerFired', type: 'patience' }],
   ['A calls add (1)', { kind: 'begin', type: 'add', data: { args: { by: 1 } } }],
   ['A is paused', { kind: 'pause' }],
   ['A resumes', { kind: 'resume' }],

@@ -87,9 +87,9 @@ const SENTENCES: Readonly<Record<EventKind, (event: DisplayEvent) => string>> = 
   duplicate: (event) => `${describeRoute(event)} was duplicated${byYou(event.why)}`,
   delay: (event) => `${describeRoute(event)} is delayed: ${describeReason(event.why)}`,
   timerSet: (event) =>
-    `${event.node} set its timer ${nameTimer(event)}${describeLength(event.data)}`,
-  timerFired: (event) => `${event.node}’s timer ${nameTimer(event)} fired`,
-  timerCancelled: (event) => `${event.node} cancelled its timer ${nameTimer(event)}`,
+    `${event.node} set its “${nameTimer(event)}” timer${describeLength(event.data)}`,
+  timerFired: (event) => `${event.node}’s “${nameTimer(event)}” timer fired`,
+  timerCancelled: (event) => `${event.node} cancelled its “${nameTimer(event)}” timer`,
   persist: (event) => `${describePart(event)} writes to disk`,
   synced: (event) => `${describePart(event)} is synced to disk`,
   open: ({ node, peerPart }) => `${node} opens its ${peerPart}`,
@@ -160,7 +160,7 @@ function describeSlowSync(node: string, data: Json): string {
 
 /** `put (alias car)`, `RequestVoteReply (vote: no, term 3)`. */
 function describeMessage(event: DisplayEvent): string {
-  const fields = formatFields((event.said ?? event).data);
+  const fields = formatFields((event.said ?? event).data).replace(/^value /, 'value: ');
   const words = nameMessage(event);
   if (fields === '') return words;
   return words.endsWith(')') ? `${words.slice(0, -1)}, ${fields})` : `${words} (${fields})`;
@@ -196,7 +196,11 @@ function describeOutcome({ why, data, said }: DisplayEvent): string {
   const returned = value === undefined || value === null ? '' : formatResult(value);
   switch (why) {
     case 'ok':
-      return returned === '' ? 'succeeded' : `returned ${returned}`;
+      if (returned === '') return 'succeeded';
+      // Without parentheses, several fields would read as prose: "returned number 1, result 1".
+      return formatFields(value ?? null).includes(', ')
+        ? `returned (${returned})`
+        : `returned ${returned}`;
     case 'fail':
       return `failed: ${formatValue(error ?? 'no reason given')}`;
     default:

@@ -15,7 +15,7 @@ it('counts retries, repeated executions and replies', () => {
     replyAt(7),
   ];
   expect(summarise(events)).toBe(
-    'A#1: sent 3 times, executed twice, served from cache once, replied to once',
+    'A#1 was sent 3 times, executed twice, served from cache once, replied to once',
   );
 });
 
@@ -23,13 +23,13 @@ it('does not count a network duplicate as a retry', () => {
   const copy: EventSpec = { ms: 2, kind: 'duplicate', node: 'S1', peer: 'A', request: 'A#1' };
   expect(
     summarise([sendAt(1), { ...copy, cause: 0, copy: 1 }, executeAt(3), executeAt(4), replyAt(5)]),
-  ).toBe('A#1: sent once, duplicated once in flight, executed twice, replied to once');
+  ).toBe('A#1 was sent once, duplicated once in flight, executed twice, replied to once');
 });
 
 it('reports the number of replicas that executed the request', () => {
   const all = ['S1', 'S2', 'S3'].map((node) => ({ ...executeAt(2), node }));
   expect(summarise([sendAt(1), ...all])).toBe(
-    'A#1: sent once, executed on 3 servers, never replied to',
+    'A#1 was sent once, executed on 3 servers, never replied to',
   );
 });
 
@@ -42,11 +42,11 @@ it('does not count the result of a server-initiated job as a request', () => {
       { ...executeAt(5), node: 'S2' },
       { ...result, node: 'S2', ms: 6 },
     ]),
-  ).toBe('A#1: executed on 2 servers');
+  ).toBe('A#1 was executed on 2 servers');
 });
 
 it('omits executions if the servers do not report them', () => {
-  expect(summarise([sendAt(1), replyAt(5)])).toBe('A#1: sent once, replied to once');
+  expect(summarise([sendAt(1), replyAt(5)])).toBe('A#1 was sent once, replied to once');
 });
 
 it('has a short form, and no summary for a request that was never sent', () => {

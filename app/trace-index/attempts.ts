@@ -66,7 +66,7 @@ export function summariseAttempts({ sent, executed, replies }: Attempts): string
   return [`sent ${sent}×`, ...executionCounts, `replied ${replies}×`].join(', ');
 }
 
-/** "C#1: sent 3 times, executed twice, replied to once" */
+/** "C#1 was sent 3 times, executed twice, replied to once" */
 export function describeAttempts(attempts: Attempts): string {
   const { request, sent, duplicated, recalled, replies } = attempts;
   const parts = [
@@ -76,7 +76,7 @@ export function describeAttempts(attempts: Attempts): string {
     recalled === 0 ? '' : `served from cache ${formatTimes(recalled)}`,
     sent === 0 ? '' : describeCount('replied to', replies),
   ];
-  return `${request}: ${parts.filter((words) => words !== '').join(', ')}`;
+  return `${request} was ${parts.filter((words) => words !== '').join(', ')}`;
 }
 
 function describeExecutions({ executed, servers }: Attempts): string {

@@ -2,9 +2,9 @@
  * Step descriptions. Each step of a run gets one short sentence with its cause and effects. The
  * sentence is derived from operations and facts, and uses the display names in the trace's guide.
  *
- *     S3’s electionTimeout fires: it becomes a candidate in term 1
+ *     S3’s “electionTimeout” timer fires: S3 becomes a candidate in term 1
  *     S2 votes for S3
- *     server receives update from A: it stores car = roadster
+ *     server receives update from A: server stores car = roadster
  */
 import { assert } from '../base/assert.ts';
 import { getFields, isObject, type Fields } from '../base/fields.ts';
@@ -74,10 +74,9 @@ function describeStep(
     ? `${node}’s ${describeEnd(completed)}`
     : describeCause(trace, first, guide.gets);
   const copy = step.fate === 'duplicate' ? ', and a duplicate is in flight' : '';
-  const subject = cause.startsWith(node) ? 'it' : node;
   return actions.length === 0
     ? `${cause}${copy}`
-    : `${cause}${copy}: ${subject} ${formatList(actions)}`;
+    : `${cause}${copy}: ${node} ${formatList(actions)}`;
 }
 
 /** Returns the event's thread if threads are shown separately, and otherwise its node. */
@@ -102,7 +101,7 @@ function describeCause(trace: Trace, event: DisplayEvent, gets: Names | undefine
     case 'delay':
       return `${what} is delayed`;
     case 'timerFired':
-      return `${node}’s timer ${event.said?.type ?? displayTimer(type)} fires`;
+      return `${node}’s “${event.said?.type ?? displayTimer(type)}” timer fires`;
     case 'synced':
       return `${node}’s write is synced to disk`;
     case 'linkUp':
@@ -116,8 +115,8 @@ function describeCause(trace: Trace, event: DisplayEvent, gets: Names | undefine
 
 const LOSS_REASONS: Names = {
   partition: ' in a partition',
-  down: 'because the recipient is down',
-  closed: 'because the recipient is closed',
+  down: ' because the recipient is down',
+  closed: ' because the recipient is closed',
 };
 
 /** Returns the guide's phrase for sending or receiving this message. */

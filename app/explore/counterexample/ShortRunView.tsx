@@ -108,7 +108,7 @@ function Verdict({ verdict, hasWitness }: VerdictProps) {
       <span>
         <strong>{words}</strong>
         {rest}
-        {hasWitness && <small> Square steps are the witness.</small>}
+        {hasWitness && <small> Squares mark the steps that show this (the witness).</small>}
       </span>
     </p>
   );

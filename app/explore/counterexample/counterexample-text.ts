@@ -16,8 +16,8 @@ export function describeLengths(
   if (steps === null) return `${whole} How many steps are needed?`;
   if (steps >= before) return `${whole} None of its ${count(before, 'step')} could be removed.`;
   if (steps === 0) return `${whole} It fails before the first step.`;
-  if (steps === 1) return `${whole} One step is enough.`;
-  return `${whole} ${NUMBERS[steps - 2] ?? steps}\u00a0steps are enough.`;
+  if (steps === 1) return `${whole} One step reproduces the result.`;
+  return `${whole} ${NUMBERS[steps - 2] ?? steps}\u00a0steps reproduce the result.`;
 }
 
 /** Number words from 2. Digits right after the event count would read as one number. */
@@ -28,7 +28,7 @@ export function describeHighlights(
   { keptEvents, seed, seedsTried }: MinimizeReport,
   own: number,
 ): string {
-  if (keptEvents.length > 0) return 'The remaining steps are highlighted.';
+  if (keptEvents.length > 0) return 'The steps that are needed are highlighted.';
   const marked = 'The witness is highlighted.';
   if (seed === own) return `${marked} The shorter run takes different steps.`;
   return (

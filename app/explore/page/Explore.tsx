@@ -110,7 +110,7 @@ function Heading({ run, verdict }: ExploreTarget) {
 
 function formatOption(verdict: ExploreTarget['verdict']): string {
   const [outcome, claim] = labelVerdict(verdict);
-  return `${claim} (${outcome})`;
+  return `${claim} (${outcome} in this run)`;
 }
 
 function Choices({ run, verdict }: ExploreTarget) {

@@ -82,9 +82,9 @@ function explainSampling({ runs }: ProbabilityCurve): string {
   // Two standard errors in the worst case.
   const error = Math.ceil(100 / Math.sqrt(runs));
   return (
-    'Each point keeps the random choices made so far and resamples the rest ' +
-    `${formatNumber(runs)} times (at most ±\u00a0${error} percentage points, with 95% ` +
-    'confidence). A message’s delay or a timer’s length is chosen when it starts, so the ' +
+    'For each point, the run is replayed to that moment and continued at random ' +
+    `${formatNumber(runs)} times. The margin of error is at most ${error} percentage points ` +
+    '(95% confidence). A message’s delay or a timer’s length is chosen when it starts, so the ' +
     'probability can jump before anything visible happens.'
   );
 }

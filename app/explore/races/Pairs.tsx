@@ -78,9 +78,9 @@ function List({ run: { trace }, deciding, onShow }: PairsProps) {
                 title="Show in the diagram"
                 onClick={() => onShow([first, second])}
               >
-                {`At ${formatDuration(trace.at(first))}`}
+                {`One arrived at ${formatDuration(trace.at(first))}`}
               </button>
-              {`, ${formatDuration(trace.at(second) - trace.at(first))} apart. ${note}`}
+              {`, the other ${formatDuration(trace.at(second) - trace.at(first))} later. ${note}`}
             </p>
           </div>
         </li>

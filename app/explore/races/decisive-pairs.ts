@@ -4,6 +4,7 @@ import { isExercised, type Verdict } from '../../../sim-core/checkers/claim.ts';
 import type { DecisiveRace, RaceReport } from '../../../sim-core/explore/races.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { DiagramRace } from '../../timeline/plot/drawing.ts';
+import { formatClaimName } from '../../text/claim-text.ts';
 import { summariseMessage } from '../../text/sentences.ts';
 import { labLink, type ExploreTarget } from '../target.ts';
 import { fitViewToEvents } from './focus.ts';
@@ -11,7 +12,7 @@ import { fitViewToEvents } from './focus.ts';
 export interface DecisivePair extends DiagramRace {
   /** The swap: "If S1 receives put from A before get from B". */
   readonly swap: string;
-  /** The claim's outcome after the swap: "it does not happen". */
+  /** The claim's outcome after the swap: "the claim holds". */
   readonly outcome: string;
   /** The verdict's sentence after the swap. */
   readonly verdictSentence: string;
@@ -62,7 +63,7 @@ export function findDecisivePairs(
   });
 }
 
-/** "108 pairs of messages could have been reordered. 4 change the verdict." */
+/** "108 pairs of messages could have been reordered. Of these, 4 change the verdict." */
 export function formatRacesTitle(races: RaceReport | null, deciding: number): string {
   if (!races) return 'Which messages could have been reordered?';
   if (races.races === 0) return 'No two messages could have been reordered.';
@@ -70,18 +71,19 @@ export function formatRacesTitle(races: RaceReport | null, deciding: number): st
   const could = `${pairs} of messages could have been reordered.`;
   const change = `${deciding === 1 ? 'changes' : 'change'} the verdict`;
   const found = deciding === 0 ? 'none changes the verdict' : `${formatNumber(deciding)} ${change}`;
-  if (races.tried < races.races)
-    return `${could} Of ${formatNumber(races.tried)} tested, ${found}.`;
-  return `${could} ${found.charAt(0).toUpperCase()}${found.slice(1)}.`;
+  if (races.races === 1 && races.tried === 1)
+    return `${could} The swap ${deciding === 0 ? 'does not change' : 'changes'} the verdict.`;
+  const tested = races.tried < races.races ? `${formatNumber(races.tried)} tested` : 'these';
+  return `${could} Of ${tested}, ${found}.`;
 }
 
 /** Explains which pairs could not be swapped. Returns '' if all could. */
 export function describeUnswapped({ races, unturned, inLine }: RaceReport): string {
-  const why = 'while the first message was delayed, it was lost or the second did not arrive first';
+  const why = 'Either the delayed message was lost, or the other message did not overtake it';
   const noun = inLine === 1 ? 'pair' : 'pairs';
   const more = `${formatNumber(inLine)} ${races > 0 ? 'more ' : ''}${noun}`;
   return [
-    ...(unturned > 0 ? [`${count(unturned, 'pair')} could not be reordered: ${why}.`] : []),
+    ...(unturned > 0 ? [`${count(unturned, 'pair')} could not be swapped. ${why}.`] : []),
     ...(inLine > 0 ? [`${more} used a single connection, which keeps messages in order.`] : []),
   ].join(' ');
 }
@@ -97,15 +99,16 @@ function describeSwap(trace: Trace, { first, second }: DecisiveRace): string {
   return `If ${late.node} receives ${one} before ${before}`;
 }
 
-function describeSwappedOutcome({ kind, outcome, premises }: Verdict): string {
+function describeSwappedOutcome(verdict: Verdict): string {
+  const { kind, outcome, premises } = verdict;
   if (outcome === 'unknown') return 'the verdict is unknown';
   if (!isExercised({ outcome, premises })) return 'the claim is not exercised';
   if (kind === 'always') return outcome === 'holds' ? 'the claim holds' : 'the claim is violated';
-  return (kind === 'never') === (outcome === 'violated') ? 'it happens' : 'it does not happen';
+  const happens = (kind === 'never') === (outcome === 'violated');
+  return `“${formatClaimName(verdict)}” ${happens ? 'happens' : 'does not happen'}`;
 }
 
 function describeSideEffects({ between }: DecisiveRace): string {
   if (between === 0) return '';
-  const others = between === 1 ? 'message or timer' : 'messages or timers';
-  return `Not a pure swap: the delayed message is also overtaken by ${between} more ${others}.`;
+  return `The swap also moves the delayed message after ${count(between, 'other event')}.`;
 }

@@ -38,7 +38,7 @@ export function Coverage({ run }: ExploreTarget) {
           className={controls['button']}
           onClick={() => setSearch({ for: 'coverage', spec, seeds: SEEDS })}
         >
-          {`Count the states of ${formatNumber(SEEDS)} runs`}
+          {`Count distinct states in ${formatNumber(SEEDS)} runs`}
         </button>
       </p>
       {is === 'running' && (

@@ -23,7 +23,7 @@ export function ModelChecking({ run, verdict }: ExploreTarget) {
       name="All states"
       title="Model checking: can it happen at all?"
       note={
-        'Many clean runs do not prove that it cannot happen. The model checker runs the same ' +
+        'A violation may be possible even if many runs pass. The model checker runs the same ' +
         'code through every order of messages, timeouts and faults until it finds no new ' +
         'state.'
       }

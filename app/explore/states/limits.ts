@@ -41,7 +41,9 @@ export function getLimits(
   const [depth, empty] = isMinimalModel ? [null, 'any'] : [DEFAULT_DEPTH, null];
   const memory = toMegabytes(DEFAULT_SEARCH_BYTES);
   return [
-    ...timers.map(([timer, most]) => budget(TIMER + timer, `Timeouts of ${display(timer)}`, most)),
+    ...timers.map(([timer, most]) =>
+      budget(TIMER + timer, `Max. timeouts (${display(timer)})`, most),
+    ),
     budget(`${TIMER}*`, timers.length > 0 ? 'Other timeouts' : 'Timeouts', others),
     budget('crashes', 'Crashes', budgets.crashes),
     budget('losses', 'Losses', budgets.losses),

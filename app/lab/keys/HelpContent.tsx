@@ -24,6 +24,12 @@ export function HelpContent({ keys = KEYS }: { readonly keys?: readonly Key[] })
         zoom, and click an event to select it. The tables below the diagram contain the same
         information.
       </p>
+      <p className={styles['words']}>
+        A <b>claim</b> is a property that is checked in every run.
+        <br />A <b>verdict</b> says whether a claim held in this run.
+        <br />A <b>witness</b> is the set of events that a verdict is based on.
+        <br />A <b>story step</b> is one of the lesson’s notes on this run.
+      </p>
       <h3 className={controls['heading']}>Keyboard shortcuts</h3>
       <dl className={styles['keys']}>
         {keys.map(({ shown, words }) => (

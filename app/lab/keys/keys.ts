@@ -77,7 +77,7 @@ export const KEYS: readonly Key[] = [
   { shown: 'A', keys: ['a'], words: 'pan earlier', act: () => panBy(-0.25) },
   { shown: 'D', keys: ['d'], words: 'pan later', act: () => panBy(0.25) },
   { shown: 'F', keys: ['f'], words: 'fit the selection, or the whole run', act: fitSelection },
-  { shown: '.', keys: ['.'], words: 'next verdict, with its evidence', act: nextVerdict },
+  { shown: '.', keys: ['.'], words: 'go to the next verdict and its witness', act: nextVerdict },
   {
     shown: 'N',
     keys: ['n'],
@@ -88,7 +88,7 @@ export const KEYS: readonly Key[] = [
   {
     shown: 'Page ↑ ↓',
     keys: ['pageup', 'pagedown'],
-    words: 'previous or next story step (for clickers)',
+    words: 'previous or next story step (works with a presentation remote)',
     needsSpec: true,
     press: ({ key }) => stepInStory(key === 'PageUp' ? -1 : 1),
   },

@@ -94,8 +94,8 @@ function ConeCounts({ run: { trace }, event, cause }: ConeCountsProps) {
     <>
       <ul className={styles['standing']}>
         <li data-relation="past">{counted(past, 'event')} could have caused it</li>
-        <li data-relation="future">{future} it could affect</li>
-        <li data-relation="concurrent">{concurrent} concurrent</li>
+        <li data-relation="future">it could affect {counted(future, 'event')}</li>
+        <li data-relation="concurrent">{counted(concurrent, 'concurrent event')}</li>
       </ul>
       {hasSelection && (
         <label className={styles['check']}>

@@ -75,7 +75,7 @@ function AnotherSeed() {
   return (
     <p className={styles['another']}>
       <button type="button" className={controls['button']} onClick={() => void search()}>
-        Find a seed that shows it
+        Find a seed where the race occurs
       </button>
       <span role="status">{status}</span>
     </p>

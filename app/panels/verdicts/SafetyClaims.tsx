@@ -52,13 +52,15 @@ function SafetyClaim({
   readonly coverage: Coverage;
 }) {
   const isSampled = coverage.on === 'seeds';
+  const noun = verdict.kind === 'never' ? 'failure' : 'claim';
+  const subject = `The ${noun} “${formatClaimName(verdict)}”`;
   if (isVacuous(coverage)) {
     return (
       <details className={styles['never']} data-exercised="false">
         <summary>
           <UntestedIcon />
           <span>
-            {`${formatClaimName(verdict)}: `}
+            {`The claim “${formatClaimName(verdict)}” was `}
             <strong>not exercised.</strong> <u>Why?</u>
           </span>
         </summary>
@@ -71,10 +73,10 @@ function SafetyClaim({
       <summary>
         <CoverageIcon on={coverage.on} />
         <span>
-          {`${formatClaimName(verdict)}: `}
+          {`${subject}${coverage.on === 'depth' ? ':' : ''} `}
           <strong>{describeCheckedClaim(coverage, verdict.kind)}</strong>
-          {isSampled ? '. ' : ' in the minimal model (on record). '}
-          <u>{isSampled ? 'Why only sampled?' : 'Within which budgets?'}</u>
+          {isSampled ? '. ' : ' in the minimal model (stored result). '}
+          <u>{isSampled ? 'Why only sampled?' : 'Show the limits of this check'}</u>
         </span>
       </summary>
       {!isSampled && <p>{ON_RECORD}</p>}

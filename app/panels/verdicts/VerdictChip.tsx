@@ -32,7 +32,13 @@ export function VerdictChip({ run }: { readonly run: OpenRecording }) {
       className={styles['verdict']}
       data-tone={worst.tone}
       title={solved ?? worst.sentence}
-      aria-label={['Verdict:', splitVerdict(words, worst).join(''), solved]
+      aria-label={[
+        'Verdict:',
+        splitVerdict(words, worst)
+          .join('')
+          .replace(/^Holds: /, ''),
+        solved,
+      ]
         .filter(Boolean)
         .join(' ')}
       onClick={() => showVerdict(worst)}

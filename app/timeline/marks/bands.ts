@@ -72,8 +72,8 @@ export const bands = {
   legend: [
     {
       kind: 'leads',
-      label: 'leader; colour is the term',
-      getLabel: ({ bands }) => `leader; colour is the ${bands[0]?.termName ?? 'term'}`,
+      label: 'leader (one colour per term)',
+      getLabel: ({ bands }) => `leader (one colour per ${bands[0]?.termName ?? 'term'})`,
       swatch: [{ path: BAR, color: 'term0', fill: 'term0Soft' }],
       isPresent: ({ bands }) => bands.some(({ stance }) => stance === 'leads'),
       findEvents: ({ states }) => findEntrySteps(states, ({ stance }) => stance === 'leads'),

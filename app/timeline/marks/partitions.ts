@@ -197,6 +197,7 @@ function describePartition(partition: Json): string {
   const spec = asPartition(partition);
   switch (spec.type) {
     case 'groups':
+      if (spec.groups.length === 1) return `${spec.groups.flat().join(', ')} cut off`;
       return `partition ${spec.groups.map((group) => group.join(', ')).join(' | ')}`;
     case 'oneWay':
       return `one-way partition ${spec.from.join(', ')} → ${spec.to.join(', ')}`;

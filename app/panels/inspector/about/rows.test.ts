@@ -30,7 +30,7 @@ it('shows an operation’s outcome and where its request was executed', () => {
   const operation = spans.operations.find(({ name }) => name === 'update')!;
   const { begun, ended } = operation;
   const { rows } = topic(begun, 'Operation');
-  expect(rows.find(({ name }) => name === 'ok')?.event).toBe(ended);
+  expect(rows.find(({ name }) => name === 'succeeded')?.event).toBe(ended);
   const [executed] = rows.filter(({ name }) => name === 'executed');
   expect(trace.event(executed!.event)).toMatchObject({ kind: 'fact', type: 'executed' });
   expect(topic(ended, 'Operation').rows).toEqual(rows);

@@ -2,7 +2,6 @@
  * Event details as rows, for the event's message, operation or timer. A row can link to another
  * event.
  */
-import { count as counted } from '../../../../sim-core/base/format.ts';
 import { formatTime, type Micros } from '../../../../sim-core/base/time.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { MessageSpan, Operation, TimerSpan } from '../../../../sim-core/trace/spans.ts';
@@ -61,8 +60,9 @@ function getMessageDetails({ trace, spans }: OpenRecording, event: number): Deta
     title: 'Message',
     rows: [
       row('type', type),
-      row('from', `${node} to ${peer}${peerPart === '' ? '' : `’s ${peerPart}`}`),
-      ...(n + copy === 0 ? [] : [row('number', formatNumber(n, copy))]),
+      row('from', node),
+      row('to', peerPart === '' ? peer : `${peer} (part: ${peerPart})`),
+      ...(n + copy === 0 ? [] : [row('number', formatNumber(type, n, copy))]),
       ...(request === '' ? [] : [row('request', describeRequest(trace, sent))]),
       row('sent', formatTime(trace.at(sent)), sent),
       ...span.delays.map((delay) =>
@@ -82,8 +82,8 @@ function getMessageDetails({ trace, spans }: OpenRecording, event: number): Deta
 }
 
 /** Formats the message number as edits use it (`update 3`), and the copy number. */
-function formatNumber(n: number, copy: number): string {
-  return `${n + 1} of its type on this link${copy === 0 ? '' : `, copy ${copy}`}`;
+function formatNumber(type: string, n: number, copy: number): string {
+  return `${type} no. ${n + 1} on this link${copy === 0 ? '' : `, copy ${copy}`}`;
 }
 
 function getOutcomeRows(
@@ -144,8 +144,9 @@ function getOperationDetails({ trace, spans }: OpenRecording, event: number): De
   return {
     title: 'Operation',
     rows: [
-      row('call', `${name} by ${getSubject(trace.event(begun))}`),
-      ...(argsText === '' ? [] : [row('with', argsText)]),
+      row('name', name),
+      row('caller', getSubject(trace.event(begun))),
+      ...(argsText === '' ? [] : [row('arguments', argsText)]),
       row('invoked', formatTime(trace.at(begun)), begun),
       row(outcomeName(operation), formatTime(trace.at(ended)), ended),
       row('took', duration(trace, operation)),
@@ -161,7 +162,7 @@ function duration(trace: Trace, { begun, ended }: Operation): string {
 }
 
 function outcomeName({ outcome }: Operation): string {
-  return { ok: 'ok', fail: 'failed', info: 'unknown' }[outcome];
+  return { ok: 'succeeded', fail: 'failed', info: 'unknown' }[outcome];
 }
 
 function getResultRows({ outcome, value, error }: Operation): readonly DetailRow[] {
@@ -181,8 +182,8 @@ function getThreadRows(trace: Trace, request: string): readonly DetailRow[] {
   return [
     row('request', describeRequest(trace, thread.begun < 0 ? (sends[0] ?? -1) : thread.begun)),
     row(
-      'sent in',
-      counted(sends.length, 'message') +
+      'messages',
+      `${sends.length} in total` +
         (copies.length === 0 ? '' : `, ${copies.length} duplicated by the network`),
     ),
     ...at('executed', executed),
@@ -191,12 +192,14 @@ function getThreadRows(trace: Trace, request: string): readonly DetailRow[] {
 }
 
 /**
- * Summarizes a request as the diagram does: "C#1: sent 3 times, executed twice, replied to once".
+ * Summarizes a request as the diagram does: "C#1 was sent twice, replied to once".
  */
 function describeRequest(trace: Trace, event: number): string {
   const attempts = countAttempts(trace, requestEvents(trace, event));
   return attempts ? describeAttempts(attempts) : trace.event(event).request;
 }
+
+const WAIT_LABELS: Readonly<Record<string, string>> = { by: 'waiting', of: 'waiting for' };
 
 /** Returns the fields of a fact, a fault or a note. */
 function getDataDetails(
@@ -204,13 +207,15 @@ function getDataDetails(
   event: number,
   operation: DetailGroup | null,
 ): DetailGroup | null {
-  const { data, request } = trace.event(event);
+  const { type, data, request } = trace.event(event);
   const displayed = displayValues(data, trace.data.guide?.words);
   const fields = Object.entries(getFields(displayed)).filter(([, value]) => value !== null);
   const rows = [
     // The operation's rows already show the request.
     ...(request === '' || operation ? [] : [row('request', request)]),
-    ...fields.map(([name, value]) => row(name, formatData(value))),
+    ...fields.map(([name, value]) =>
+      row((type === 'awaits' && WAIT_LABELS[name]) || name, formatData(value)),
+    ),
   ];
   return rows.length === 0 ? null : { title: 'Details', rows, data: null };
 }

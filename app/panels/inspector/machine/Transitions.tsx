@@ -65,13 +65,14 @@ function MicrostepRow({ diagram, microstep, use, onUse }: MicrostepRowProps) {
         return (
           <div key={number}>
             <p>
-              took <code>{formatTrigger(transition)}</code> in{' '}
+              state{' '}
               <code>
                 {transition.from || diagram.part}
                 {target}
               </code>
+              , trigger <code>{formatTrigger(transition)}</code>
               {transition.guard && (
-                <> with guard {rule({ verb: 'when', rule: transition.guard }, transition.guard)}</>
+                <>, guard {rule({ verb: 'when', rule: transition.guard }, transition.guard)}</>
               )}
             </p>
             <Actions acts={transition.actions} rule={rule} />
@@ -143,11 +144,11 @@ function FailedGuards({ diagram, refused, rule }: FailedGuardsProps) {
   const guards = new Set(refused.map((number) => diagram.transitions[number]?.guard ?? ''));
   return (
     <p className={styles['refused']}>
-      failed guards:{' '}
+      guards that failed:{' '}
       {[...guards].map((guard, place) => (
         <span key={guard}>
           {place > 0 && ', '}
-          {guard === '' ? 'a guard' : rule({ verb: 'when', rule: guard }, guard)}
+          {guard === '' ? '(unnamed)' : rule({ verb: 'when', rule: guard }, guard)}
         </span>
       ))}
     </p>

@@ -41,7 +41,7 @@ export function formatTrigger({ on }: Pick<DiagramTransition, 'on'>): string {
 
 /** Returns `[canVoteFor]`, or '' if there is no guard. */
 export function formatGuard({ guard }: Pick<DiagramTransition, 'guard'>): string {
-  return guard === null ? '' : `[${guard || 'a guard'}]`;
+  return guard === null ? '' : `[${guard || 'unnamed'}]`;
 }
 
 /** Returns `setTimer electionTimeout`, `reply(grantVote)` or `persist`. */

@@ -86,7 +86,7 @@ function Buttons({ isReady, isSet, onReset }: ButtonsProps) {
   return (
     <p className={styles['ways']}>
       <button type="submit" className={controls['button']} disabled={!isReady}>
-        Run with it
+        Run this condition
       </button>
       {isSet && (
         <button type="button" className={controls['button']} onClick={onReset}>

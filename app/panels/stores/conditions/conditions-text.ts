@@ -76,7 +76,7 @@ export function describeCap({ cutFrom, need }: UnitView): string {
 export function describeNoFiring(messages: number, isOver: boolean): string {
   const arrived = `${count(messages, 'message')} arrived`;
   if (!isOver) return `It would not have fired in this run: ${arrived}.`;
-  return `${arrived} before the process exited. Run with it to see when it fires.`;
+  return `${arrived} before the process exited. Run this condition to see when it fires.`;
 }
 
 const NUMBER_NAMES: readonly string[] = [

@@ -76,7 +76,7 @@ class ElectionSafety implements Monitor {
     if (this.broken) return { ...this.broken, premises: this.wins };
     const terms = count(this.winners.size, 'term');
     return holds(
-      this.wins ? `${terms} won, each by one server.` : 'There was no leader.',
+      this.wins ? `${terms} had a leader, and no term had two.` : 'There was no leader.',
       this.wins,
     );
   }
