@@ -55,7 +55,7 @@ test('the lane list shows every lane, and resets the arrangement', async ({ page
 
 test('stepping and zooming work on every axis', async ({ page }) => {
   await open(page, RACE);
-  for (const axis of ['Logical', 'Fitted', 'Time']) {
+  for (const axis of ['Logical', 'Compact', 'Time']) {
     await page.getByRole('radio', { name: axis, exact: true }).click();
     await page.getByRole('img', { name: /^Space-time diagram/ }).focus();
     await page.keyboard.press('w');

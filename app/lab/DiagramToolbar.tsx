@@ -19,11 +19,11 @@ import { hasSpec, isEditable, type OpenRecording } from '../run/open-run.ts';
 import styles from './diagram-bar.module.css';
 
 const VIEW_LABELS = { timeline: 'Timeline', topology: 'Topology' } as const;
-const AXIS_LABELS = { physical: 'Time', logical: 'Logical', warped: 'Fitted' } as const;
+const AXIS_LABELS = { physical: 'Time', logical: 'Logical', warped: 'Compact' } as const;
 const AXIS_HINTS = {
   physical: 'Real time: an arrow’s slope shows its latency',
   logical: 'Logical time: events are evenly spaced',
-  warped: 'Fitted time: gaps are stretched or compressed so that labels fit',
+  warped: 'Compressed time: idle gaps shrink and busy ones stretch, so that labels fit',
 } as const;
 
 /** Minimum toolbar width, in CSS pixels, at which each control is shown inline. */
