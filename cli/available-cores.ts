@@ -82,7 +82,9 @@ function readQuotaV2(read: FileReader, folder: string): number {
 
 /** Reads the quota under cgroup version 1. */
 function readQuotaV1(read: FileReader, folder: string): number {
-  const [quota, period] = ['quota', 'period'].map((what) => read(`${folder}/cpu.cfs_${what}_us`));
+  const [quota, period] = ['quota', 'period'].map((setting) =>
+    read(`${folder}/cpu.cfs_${setting}_us`),
+  );
   return Number(quota) / Number(period);
 }
 

@@ -123,13 +123,13 @@ async function buildRows(
     ...batch,
     tally: tallies[index] ?? NO_RUNS,
   }));
-  const each = selected.map(async ({ lesson: { id } }) => {
+  const rowsByLesson = selected.map(async ({ lesson: { id } }) => {
     const scenario = (await loadMatchingScenarios(id)).find(({ lesson }) => lesson.id === id);
     assert(scenario !== undefined, 'every checked lesson has a scenario');
     const own = batches.filter((batch) => batch.scenario === id);
     return withCoverage(lessonRows(scenario.lesson, own), scenario);
   });
-  return (await Promise.all(each)).flat();
+  return (await Promise.all(rowsByLesson)).flat();
 }
 
 function toResult(
@@ -166,7 +166,7 @@ function selectVariants(
     const specs =
       named === undefined ? [] : matching.map((lesson) => resolveVariant(lesson, named));
     const [first] = specs;
-    if (first && !first.ok && specs.every(({ ok: isRight }) => !isRight)) return first;
+    if (first && !first.ok && specs.every(({ ok: isResolved }) => !isResolved)) return first;
   }
   return ok(
     selected.value.map((lesson) => {
@@ -234,8 +234,8 @@ function describeRow(row: CheckRow, lessons: readonly Lesson[]): string {
   if (!row.ok || row.expect !== 'holds' || kind === undefined) return row.sentence;
   const coverage = row.footing ?? { on: 'seeds', seeds: row.runs, why: '' };
   const verdict = describeVerdict(kind, coverage);
-  const saysAll = coverage.on === 'seeds' && row.tested === row.runs && row.unknown === 0;
-  return saysAll ? verdict : `${verdict}. ${row.sentence}`;
+  const isVerdictComplete = coverage.on === 'seeds' && row.tested === row.runs && row.unknown === 0;
+  return isVerdictComplete ? verdict : `${verdict}. ${row.sentence}`;
 }
 
 /**

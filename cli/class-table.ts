@@ -63,24 +63,28 @@ function formatMarks(
   { ink, width }: Terminal,
 ): readonly string[] {
   const names = labelStudents(students);
-  const sums = students.map((student) => {
+  const scores = students.map((student) => {
     const { right, of } = computeScore(student);
     return `${right} of ${of}`;
   });
   const cell = String(asked.length).length + 1;
-  const left = Math.max(...names.map(countCharacters)) + Math.max(...sums.map(countCharacters)) + 6;
-  const fit = Math.max(5, Math.floor((width - left) / cell));
-  const starts = Array.from({ length: Math.ceil(asked.length / fit) }, (_, block) => block * fit);
+  const labelWidth =
+    Math.max(...names.map(countCharacters)) + Math.max(...scores.map(countCharacters)) + 6;
+  const columnsPerBlock = Math.max(5, Math.floor((width - labelWidth) / cell));
+  const starts = Array.from(
+    { length: Math.ceil(asked.length / columnsPerBlock) },
+    (_, block) => block * columnsPerBlock,
+  );
   return starts.map((start) => {
-    const shown = asked.slice(start, start + fit);
+    const shown = asked.slice(start, start + columnsPerBlock);
     const numbers = shown.map((_, index) => String(start + index + 1).padStart(cell));
     const rows = students.map(({ marks }, index) => {
-      const symbols = marks.slice(start, start + fit).map((marked) => {
+      const symbols = marks.slice(start, start + columnsPerBlock).map((marked) => {
         const sign = labelMark(marked);
         const written = SYMBOLS.find(([one]) => one === sign)?.[1] ?? '';
         return ink[INKS[sign]](written.padStart(cell));
       });
-      return [names[index] ?? '', sums[index] ?? '', symbols.join('')];
+      return [names[index] ?? '', scores[index] ?? '', symbols.join('')];
     });
     // `formatTable` wraps its last column at spaces, so the marks use non-breaking spaces.
     const heads = ['', 'right', ink.soft(numbers.join(''))];
@@ -129,9 +133,9 @@ function formatMisconceptions({ commonest }: GradedClass, { width }: Terminal): 
 /** Formats the free-text answers to each question. */
 function formatFreeText({ asked, students }: GradedClass, { width }: Terminal): readonly string[] {
   const names = labelStudents(students);
-  return asked.flatMap((_, place) => {
+  return asked.flatMap((_, questionIndex) => {
     const texts = students.flatMap((student, index) => {
-      const marked = student.marks[place];
+      const marked = student.marks[questionIndex];
       const isText = marked?.mark === 'unread' && marked.said !== '';
       return isText ? [{ marked, name: names[index] ?? '' }] : [];
     });
@@ -144,7 +148,7 @@ function formatFreeText({ asked, students }: GradedClass, { width }: Terminal): 
       width - 2,
     );
     return [
-      `Free-text answers to question ${place + 1}: ` +
+      `Free-text answers to question ${questionIndex + 1}: ` +
         `${printable(first.ask)}\n${indent(formatted, 2)}`,
     ];
   });

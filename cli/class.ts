@@ -152,16 +152,18 @@ function listPackQuestions(
   students: readonly Student[],
   catalogue: Catalogue,
 ): readonly GradedQuestion[] {
-  let part = 0;
+  let section = 0;
   const all = pack.steps.flatMap((step) => {
-    if ('heading' in step) part++;
+    if ('heading' in step) section++;
     const asked = toQuestion(pack, step, catalogue);
-    return asked ? [{ question: asked, part }] : [];
+    return asked ? [{ question: asked, part: section }] : [];
   });
   const isAnswered = (asked: GradedQuestion) =>
     students.some(({ answers }) => asked.findAnswer(answers));
-  const begun = new Set(all.filter(({ question }) => isAnswered(question)).map((one) => one.part));
-  return all.filter((one) => begun.has(one.part)).map(({ question }) => question);
+  const startedSections = new Set(
+    all.filter(({ question }) => isAnswered(question)).map((one) => one.part),
+  );
+  return all.filter((one) => startedSections.has(one.part)).map(({ question }) => question);
 }
 
 function toQuestion(
@@ -177,8 +179,8 @@ function toQuestion(
   const lesson = 'lesson' in step && lessons.find(({ id }) => id === step.lesson);
   // A lesson that does not exist yet has no answers.
   if (!lesson) return null;
-  const isAlone = pack.steps.every((one) => one === step || !isAbout(one, lesson));
-  const seedSuffix = isAlone || step.seed === undefined ? '' : `, seed ${step.seed}`;
+  const isOnlyStepOfLesson = pack.steps.every((one) => one === step || !isAbout(one, lesson));
+  const seedSuffix = isOnlyStepOfLesson || step.seed === undefined ? '' : `, seed ${step.seed}`;
   return {
     id: lesson.id,
     variant: step.variant ?? null,

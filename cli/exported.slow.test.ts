@@ -45,13 +45,13 @@ test("an exported store history gets the verdict of the run's own claim", () => 
     fc.assert(
       fc.property(ofVariant, ({ scenario, spec }) => {
         const { verdicts } = runScenario(scenario, spec);
-        const own = verdicts.find(({ claim }) => claim === 'store-is-linearizable');
+        const runVerdict = verdicts.find(({ claim }) => claim === 'store-is-linearizable');
         const parsed = parseHistory(exportHistory(spec));
         expect(parsed).toMatchObject({ ok: true });
         if (!parsed.ok) return;
         const { model, initial, operations } = parsed.value;
         const { outcome } = judgeHistory(model, operations, { initial });
-        expect(outcome).toBe(own?.outcome);
+        expect(outcome).toBe(runVerdict?.outcome);
         // The only possible warning is that dropped messages left nothing to check. Every error
         // name is recognised.
         const { exercised, warnings } = reviewHistory(parsed.value, outcome);
@@ -155,14 +155,14 @@ function arbitrarySpecs(
   scenarios: readonly Scenario[],
   isSelected: (nodes: readonly NodeSpec[]) => boolean = () => true,
 ) {
-  const cluster = scenarios.flatMap((scenario) =>
+  const configurations = scenarios.flatMap((scenario) =>
     scenario.lesson.variants.filter(checksLinearizability).map(({ id }) => {
-      const spec = { ...PLAIN, scenario: scenario.lesson.id, variant: id };
+      const spec = { ...BASE_SPEC, scenario: scenario.lesson.id, variant: id };
       const { nodes } = buildCluster(scenario, spec);
       return { scenario, spec, nodes };
     }),
   );
-  return cluster
+  return configurations
     .filter(({ nodes }) => isSelected(nodes))
     .map(({ scenario, spec, nodes }) =>
       fc
@@ -182,4 +182,10 @@ function hasOneHandle(nodes: readonly NodeSpec[]): boolean {
   return nodes.every(({ parts }) => parts.every(({ instances }) => !instances));
 }
 
-const PLAIN: RunSpec = { scenario: '', variant: '', parameters: {}, seed: 1, interventions: [] };
+const BASE_SPEC: RunSpec = {
+  scenario: '',
+  variant: '',
+  parameters: {},
+  seed: 1,
+  interventions: [],
+};

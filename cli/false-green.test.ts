@@ -25,11 +25,11 @@ describe('a claim that was not exercised', () => {
 
   test.each(['', ' --seeds 2'])(
     'is marked in explore%s, which exits with 2 if it was requested',
-    (how) => {
-      const all = call(explore, `kvs/two-caches --variant ${caches.lesson.variants[1].id}${how}`);
+    (flags) => {
+      const all = call(explore, `kvs/two-caches --variant ${caches.lesson.variants[1].id}${flags}`);
       expect(all.out).toMatch(new RegExp(`– +${IDLE} +not exercised\\. `));
       expect(all.exit).toBe(0);
-      const asked = call(explore, `kvs/two-caches --claim ${IDLE}${how} --json`);
+      const asked = call(explore, `kvs/two-caches --claim ${IDLE}${flags} --json`);
       expect(JSON.parse(asked.out).claims).toMatchObject([{ claim: IDLE, exercised: false }]);
       expect(asked).toMatchObject({ exit: 2, errors: [`${IDLE} was not exercised.`] });
     },
@@ -61,14 +61,17 @@ describe('a claim that was not exercised', () => {
 });
 
 describe('an observation', () => {
-  test.each(['', ' --seeds 10', ' --claim conflict-refused'])('does not fail explore%s', (how) => {
-    const { out, exit } = call(explore, FIX + how);
-    expect(out).toMatch(/○ +conflict-refused +observation: does not happen in /);
-    expect(out).not.toContain('✕');
-    expect(exit).toBe(0);
-    const claim = asJson(explore, FIX + how).claims.find(named('conflict-refused'));
-    expect(claim.observation).toBe(true);
-  });
+  test.each(['', ' --seeds 10', ' --claim conflict-refused'])(
+    'does not fail explore%s',
+    (flags) => {
+      const { out, exit } = call(explore, FIX + flags);
+      expect(out).toMatch(/○ +conflict-refused +observation: does not happen in /);
+      expect(out).not.toContain('✕');
+      expect(exit).toBe(0);
+      const claim = asJson(explore, FIX + flags).claims.find(named('conflict-refused'));
+      expect(claim.observation).toBe(true);
+    },
+  );
 
   test('does not fail a run, and cannot be shrunk', () => {
     expect(call(run, `${FIX} --seed 3`).out).toMatch(/○ not observed +conflict-refused/);

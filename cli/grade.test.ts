@@ -19,9 +19,9 @@ import { grade } from './grade.ts';
 
 const LESSON = 'store/put-versus-update';
 /** B writes before A reads, so A's value is overwritten. */
-const GONE = { lesson: LESSON, variant: 'both-update', seed: 19, parameters: {} };
+const OVERWRITTEN_RUN = { lesson: LESSON, variant: 'both-update', seed: 19, parameters: {} };
 const answerWith = (choice: number, sure: 'sure' | 'guess' = 'guess') => ({
-  ...GONE,
+  ...OVERWRITTEN_RUN,
   choice,
   sure,
 });
@@ -134,7 +134,7 @@ test('a solved challenge is graded the same if its file states points', async ()
 test('a course that repeats a lesson has a column for each run', async () => {
   const other = await findSeed(0);
   const steps = [
-    { lesson: LESSON, seed: GONE.seed },
+    { lesson: LESSON, seed: OVERWRITTEN_RUN.seed },
     { lesson: LESSON, seed: other },
   ];
   const folder = writeClass({

@@ -22,12 +22,17 @@ const NODE_RANDOM = ['randomUUID', 'randomBytes', 'randomInt', 'randomFill', 'ra
  * @param inspect runs before each call, and throws to forbid it
  */
 export function interceptNondeterminism(inspect: (call: NondeterministicCall) => void): void {
-  const intercept = (home: object, owner: string, key: string, reads: 'clock' | 'random'): void => {
+  const intercept = (
+    holder: object,
+    owner: string,
+    key: string,
+    reads: 'clock' | 'random',
+  ): void => {
     const apply = (target: Callable, _self: unknown, args: unknown[]): unknown => {
       inspect({ name: `${owner}.${key}`, reads, stack: captureStack(apply) });
-      return Reflect.apply(target, home, args);
+      return Reflect.apply(target, holder, args);
     };
-    replace(home, key, new Proxy(Reflect.get(home, key) as Callable, { apply }));
+    replace(holder, key, new Proxy(Reflect.get(holder, key) as Callable, { apply }));
   };
   intercept(Math, 'Math', 'random', 'random');
   for (const key of ['randomUUID', 'getRandomValues']) intercept(crypto, 'crypto', key, 'random');
@@ -42,11 +47,11 @@ export function interceptNondeterminism(inspect: (call: NondeterministicCall) =>
 
 /** `new Date(2012, 5, 12)` and `Date.UTC` are deterministic. Only the current time is not. */
 function interceptDate(inspect: (call: NondeterministicCall) => void): DateConstructor {
-  const construct = (target: DateConstructor, args: unknown[], made: Callable): object => {
+  const construct = (target: DateConstructor, args: unknown[], newTarget: Callable): object => {
     if (args.length === 0) {
       inspect({ name: 'new Date()', reads: 'clock', stack: captureStack(construct) });
     }
-    return Reflect.construct(target, args, made) as object;
+    return Reflect.construct(target, args, newTarget) as object;
   };
   const apply = (target: DateConstructor): string => {
     inspect({ name: 'Date()', reads: 'clock', stack: captureStack(apply) });
@@ -67,6 +72,6 @@ function captureStack(below: (...args: never[]) => unknown): readonly NodeJS.Cal
   return stack;
 }
 
-function replace(home: object, key: string, value: unknown): void {
-  Object.defineProperty(home, key, { value, configurable: true, writable: true });
+function replace(holder: object, key: string, value: unknown): void {
+  Object.defineProperty(holder, key, { value, configurable: true, writable: true });
 }

@@ -91,10 +91,10 @@ test.each([
   const page = readFileSync(new URL('../public/404.html', import.meta.url), 'utf8');
   const script = /<script>([^]*?)<\/script>/.exec(page)?.[1] ?? '';
   const host = 'https://example.org/lightcone/';
-  const went: string[] = [];
-  const replace = (address: string) => void went.push(address);
+  const redirects: string[] = [];
+  const replace = (address: string) => void redirects.push(address);
   runInNewContext(script, { location: { href: `${host}${path}`, replace } });
-  expect(went).toEqual(run === null ? [] : [`${host}${run}`]);
+  expect(redirects).toEqual(run === null ? [] : [`${host}${run}`]);
 });
 
 test('the next free port is used if the requested one is taken', async () => {

@@ -33,16 +33,16 @@ export function replayLink(
   if (!prepared.ok) return inputError(prepared.error);
   const { scenario, cluster, spec, skipped } = prepared.value;
   const result = runCluster(cluster, spec, { record: needsTrace(format.value) });
-  const made = { result, lesson: scenario.lesson, links: cluster.network.links };
+  const reported = { result, lesson: scenario.lesson, links: cluster.network.links };
   const replay = compareReplay(link, result.fingerprint, where);
-  const answer = report(made, format.value, terminal, replay);
+  const answer = report(reported, format.value, terminal, replay);
   const correction = replay.same ? null : explainCorrection(link, prepared.value);
   const notices = [...(link.notices ?? []), ...skipped.map(({ sentence }) => sentence)];
   // If an edit was skipped, later edits may not apply either. That is not invalid input.
   const isExcused = skipped.length > 0 && getExceededBound(result) === null && answer.out !== '';
   const exit = isExcused ? (replay.same === false ? 1 : 0) : answer.exit;
-  const noted = { ...answer, exit, errors: [...notices, ...answer.errors] };
-  return addChanges(noted, { correction, skipped }, format.value, terminal);
+  const withNotices = { ...answer, exit, errors: [...notices, ...answer.errors] };
+  return addChanges(withNotices, { correction, skipped }, format.value, terminal);
 }
 
 /** Changes to a run since its link was released. */

@@ -31,12 +31,15 @@ export function listWarnings(
   { port, exposed }: Pick<PageServer, 'port' | 'exposed'>,
   requestedPort: number,
 ): readonly string[] {
-  const moved =
+  const portWarning =
     `Port ${requestedPort} is in use, so Lightcone took port ${port}. Answers, courses and ` +
     `drafts that your browser saved belong to port ${requestedPort} and do not appear here. ` +
     'To see them, stop the program that uses that port and start Lightcone again.';
-  const open =
+  const exposureWarning =
     `Lightcone listens on ${exposed.join(' and ')}, so other machines can open the page and ` +
     'read every file in its folder. Omit --host to serve only this machine.';
-  return [...(port === requestedPort ? [] : [moved]), ...(exposed.length === 0 ? [] : [open])];
+  return [
+    ...(port === requestedPort ? [] : [portWarning]),
+    ...(exposed.length === 0 ? [] : [exposureWarning]),
+  ];
 }

@@ -46,22 +46,22 @@ export function shrink(
   if (!prepared.ok) return inputError(prepared.error);
   const { scenario, skipped } = prepared.value;
   const errors = skipped.map(({ sentence }) => sentence);
-  const begin = (more: MinimizeOptions) => {
+  const startShrinking = (more: MinimizeOptions) => {
     return startMinimizing(scenario, prepared.value.spec, { ...more, ...options.value });
   };
   // Prefers the claim that is selected in the link, if the run violates it.
-  const selected = view.claim === undefined ? null : begin({ claim: view.claim });
-  const begun = selected?.ok ? selected : begin({});
-  if (!begun.ok) {
+  const selected = view.claim === undefined ? null : startShrinking({ claim: view.claim });
+  const minimizer = selected?.ok ? selected : startShrinking({});
+  if (!minimizer.ok) {
     return {
       out: '',
-      errors: [...errors, begun.error],
-      exit: begun.error === NOTHING_FAILS ? 1 : 2,
+      errors: [...errors, minimizer.error],
+      exit: minimizer.error === NOTHING_FAILS ? 1 : 2,
     };
   }
-  while (begun.value.advance()) terminal.progress(describeProgress(begun.value.report()));
+  while (minimizer.value.advance()) terminal.progress(describeProgress(minimizer.value.report()));
   terminal.progress('');
-  const shortest = begun.value.report();
+  const shortest = minimizer.value.report();
   if (!read.value.switches.has('test')) {
     const report = buildReport(scenario, shortest);
     const out = read.value.switches.has('json') ? toJson(report) : formatText(report, terminal);
@@ -139,11 +139,11 @@ function formatText(report: ShrinkReport, { ink, width }: Terminal): string {
   const rows = formatSteps(report, ink);
   const size = (steps: number, events: number) => `${count(steps, 'step')}, ${events} events`;
   const seeds = `the best of ${count(report.seedsTried, 'failing seed')}`;
-  const help = shorter.isGivenUp ? ` ${ADVICE}` : '';
+  const advice = shorter.isGivenUp ? ` ${ADVICE}` : '';
   const facts = [
     [ink.soft('before'), size(before.steps, before.events)],
     [ink.soft('after'), `${size(steps.length, report.events)} (${seeds}); * marks the witness`],
-    [ink.soft('shorter'), shorter.sentence + help],
+    [ink.soft('shorter'), shorter.sentence + advice],
     [ink.soft('link'), report.link],
   ];
   const tables = [
@@ -165,9 +165,10 @@ const MAX_ROWS = 70;
 function formatSteps({ steps, verdict }: ShrinkReport, ink: Ink): string[][] {
   const marked = steps.map((one, index) => {
     const until = steps[index + 1]?.event ?? Infinity;
-    const shows = verdict?.witness.some((event) => one.event <= event && event < until) ?? false;
-    const isListed = steps.length <= MAX_ROWS || shows || (one.step && isPerturbed(one.step));
-    return { ...one, shows, isTold: isListed };
+    const isWitness =
+      verdict?.witness.some((event) => one.event <= event && event < until) ?? false;
+    const isListed = steps.length <= MAX_ROWS || isWitness || (one.step && isPerturbed(one.step));
+    return { ...one, shows: isWitness, isTold: isListed };
   });
   return marked.flatMap(({ sentence, at, shows, isTold }, index) => {
     const number = `${index + 1}.`.padStart(String(steps.length).length + 1);

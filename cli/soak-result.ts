@@ -36,7 +36,7 @@ export interface SoakProgress {
   readonly wrong: { readonly stage: number; readonly task: number; readonly text: string } | null;
 }
 
-export type Counts = { readonly [what: string]: number };
+export type Counts = { readonly [name: string]: number };
 
 export function reportSoak(
   plan: SoakPlan,
@@ -61,10 +61,10 @@ export function describeSeed({ seed }: SoakPlan): string {
 }
 
 export function describeStage({ sentence }: PlannedStage, counts: Counts): string {
-  return sentence.replace(/\{(\w+)\}/g, (_, what: string) => String(counts[what] ?? 0));
+  return sentence.replace(/\{(\w+)\}/g, (_, name: string) => String(counts[name] ?? 0));
 }
 
 export function addCounts(a: Counts, b: Counts): Counts {
   const names = Object.keys({ ...a, ...b });
-  return Object.fromEntries(names.map((what) => [what, (a[what] ?? 0) + (b[what] ?? 0)]));
+  return Object.fromEntries(names.map((name) => [name, (a[name] ?? 0) + (b[name] ?? 0)]));
 }

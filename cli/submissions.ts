@@ -190,9 +190,9 @@ function toSubmission(
   const listed = entry.owner.name ?? '';
   // If a row has the links of several students, its owner applies only to the student that the row
   // names.
-  const isGuest =
+  const isOtherStudent =
     !isOnePerson(listTypedNames(entry.handIns)) && !isSimilarName(listed, typedName ?? listed);
-  const owner = isGuest ? {} : { ...path.owner, ...entry.owner };
+  const owner = isOtherStudent ? {} : { ...path.owner, ...entry.owner };
   const { name = '', saved, pack, engine, answers } = handed;
   return {
     ...handed,
@@ -221,8 +221,8 @@ function isCopy({ file }: Source): boolean {
  * with any other name gets none, because it may be another student's.
  */
 function findSeries({ file }: Source, { owner, folder }: PathOwner): string | undefined {
-  const own = splitWords(owner.alias ?? '');
-  const isOwn = (word: string) => isGenericLabel(word) || own.includes(word);
+  const aliasWords = splitWords(owner.alias ?? '');
+  const isOwn = (word: string) => isGenericLabel(word) || aliasWords.includes(word);
   if (folder === '' || !splitWords(parse(file).name).every(isOwn)) return undefined;
   const parents = dirname(folder).split(/[\\/]/);
   // Class A and class B may each have a folder “Alex”. Week 1 and week 2 have the same Alex.

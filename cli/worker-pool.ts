@@ -23,12 +23,12 @@ export interface Job extends ScenarioBatch {
 const SEEDS_PER_JOB = 25;
 
 export function splitIntoJobs(batches: readonly ScenarioBatch[], seeds: number): Job[] {
-  return batches.flatMap(({ scenario, variant, parameters }, place) => {
+  return batches.flatMap(({ scenario, variant, parameters }, batchIndex) => {
     const starts = Array.from({ length: Math.ceil(seeds / SEEDS_PER_JOB) }, (_, n) => n);
     return starts.map((n) => {
       const last = Math.min(seeds, (n + 1) * SEEDS_PER_JOB);
       return {
-        place,
+        place: batchIndex,
         scenario,
         variant,
         parameters,
@@ -44,16 +44,16 @@ export async function tallyJobs(
   cores: number,
   onProgress: (done: number, of: number) => void,
 ): Promise<readonly Tally[]> {
-  const all = jobs.reduce((sum, { seeds }) => sum + countRuns(seeds), 0);
+  const totalRuns = jobs.reduce((sum, { seeds }) => sum + countRuns(seeds), 0);
   const done = Array.from(jobs, () => NO_RUNS);
   const queue = jobs.entries();
   let runs = 0;
-  onProgress(runs, all);
+  onProgress(runs, totalRuns);
   const workers = Array.from({ length: Math.min(cores, jobs.length) }, () => {
     return runWorker(queue, (index, tally) => {
       done[index] = tally;
       runs += tally.runs;
-      onProgress(runs, all);
+      onProgress(runs, totalRuns);
     });
   });
   await Promise.all(workers);

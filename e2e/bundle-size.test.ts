@@ -47,8 +47,8 @@ interface Chunk {
  */
 function findInitialScripts(route: string): string[] {
   const chunks = manifest();
-  const isFirst = ({ isEntry, name = '' }: Chunk) => isEntry || ['page', route].includes(name);
-  const keys = new Set(Object.keys(chunks).filter((key) => chunks[key] && isFirst(chunks[key])));
+  const isInitial = ({ isEntry, name = '' }: Chunk) => isEntry || ['page', route].includes(name);
+  const keys = new Set(Object.keys(chunks).filter((key) => chunks[key] && isInitial(chunks[key])));
   for (const key of keys) for (const each of chunks[key]?.imports ?? []) keys.add(each);
   const files = [...keys].map((key) => chunks[key]?.file ?? '');
   return [...new Set(files)].filter((file) => file.endsWith('.js'));

@@ -51,15 +51,15 @@ for (const colorScheme of ['light', 'dark'] as const) {
 async function expectReadable(page: Page): Promise<void> {
   const selected = await findSelectedControls(page);
   expect(selected.length).toBeGreaterThan(0);
-  for (const one of selected) {
-    const before = await one.evaluate(getBackground);
-    await one.hover({ force: true });
-    const hovered = await one.evaluate(getBackground);
+  for (const control of selected) {
+    const before = await control.evaluate(getBackground);
+    await control.hover({ force: true });
+    const hovered = await control.evaluate(getBackground);
     // If a control has its own background, that background marks it as selected and must not change
     // on hover.
     if (before !== TRANSPARENT)
       expect.soft(hovered, 'the control still looks selected').toBe(before);
-    for (const { what, ratio, kind } of await one.evaluate(measureContrasts)) {
+    for (const { what, ratio, kind } of await control.evaluate(measureContrasts)) {
       expect.soft(ratio, what).toBeGreaterThanOrEqual(MIN_CONTRAST[kind]);
     }
   }
@@ -72,17 +72,17 @@ async function expectReadable(page: Page): Promise<void> {
 async function findSelectedControls(page: Page): Promise<readonly Locator[]> {
   const styles = new Set<string>();
   const found: Locator[] = [];
-  for (const one of await page.locator(SELECTED).all()) {
-    const style = await one.evaluate((element) => {
+  for (const control of await page.locator(SELECTED).all()) {
+    const style = await control.evaluate((element) => {
       element.scrollIntoView({ block: 'nearest' });
       const { x, y, width, height } = element.getBoundingClientRect();
-      const there = document.elementFromPoint(x + width / 2, y + height / 2);
-      const isVisible = there !== null && element.contains(there);
+      const topElement = document.elementFromPoint(x + width / 2, y + height / 2);
+      const isVisible = topElement !== null && element.contains(topElement);
       return isVisible ? `${element.parentElement?.className} ${element.className}` : '';
     });
     if (style === '' || styles.has(style)) continue;
     styles.add(style);
-    found.push(one);
+    found.push(control);
   }
   return found;
 }

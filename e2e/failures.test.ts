@@ -42,8 +42,8 @@ test('a menu, list or comparison that fails to load breaks nothing else', async 
   page,
   browserErrors,
 }) => {
-  const lost = /(?:LaneMenu|LanesList|EditMenu|Compare)-.*\.js$/;
-  await page.route(lost, (route) => route.abort());
+  const blockedScripts = /(?:LaneMenu|LanesList|EditMenu|Compare)-.*\.js$/;
+  await page.route(blockedScripts, (route) => route.abort());
   const actions: readonly (() => Promise<void>)[] = [
     () => page.getByRole('list', { name: 'Nodes' }).getByRole('button').first().click(),
     () => page.getByRole('button', { name: 'Lanes', exact: true }).click(),
@@ -86,9 +86,9 @@ test('uncaught errors are shown if they come from the app, and ignored otherwise
   await expect(page.getByRole('alert')).toHaveCount(0);
   await page.evaluate(
     (home) => {
-      const ours = new Error('a rule was broken');
-      ours.stack = `Error: a rule was broken\n    at step (${home}:1:2)`;
-      reportError(ours);
+      const appError = new Error('a rule was broken');
+      appError.stack = `Error: a rule was broken\n    at step (${home}:1:2)`;
+      reportError(appError);
     },
     await page.locator('script[src]').evaluate((script: HTMLScriptElement) => script.src),
   );

@@ -121,8 +121,8 @@ test('a user selects an event in the table, and sees its light cone', async ({ p
   const withCone = await page.getByRole('img', { name: /^Space-time/ }).screenshot();
   await inspector(page).getByRole('checkbox', { name: 'Show the light cone' }).uncheck();
   await waitForIdle(page);
-  const plain = await page.getByRole('img', { name: /^Space-time/ }).screenshot();
-  expect(withCone.equals(plain)).toBe(false);
+  const withoutCone = await page.getByRole('img', { name: /^Space-time/ }).screenshot();
+  expect(withCone.equals(withoutCone)).toBe(false);
 });
 
 test('a user switches the variant with the same seed, and goes back', async ({ page }) => {

@@ -138,9 +138,9 @@ function getSmallestFontSize(page: Page): Promise<number> {
 /** Returns the page's text, accessibility tree, HTML, title and URL. */
 async function getAllPageText(page: Page): Promise<string> {
   const body = page.locator('body');
-  const hidden = await body.evaluate((element) => element.outerHTML);
+  const html = await body.evaluate((element) => element.outerHTML);
   const tree = await body.ariaSnapshot();
-  return [await body.innerText(), tree, hidden, await page.title(), page.url()].join('\n');
+  return [await body.innerText(), tree, html, await page.title(), page.url()].join('\n');
 }
 
 /** Returns the run's verdict texts, as the automation API reports them. */

@@ -55,15 +55,15 @@ for (const { lesson, violation, cure, fixedVerdict } of RACES) {
     await expect(verdict(page, fixedVerdict)).toBeVisible();
     const fixedRun = await shareRun(page);
     expect(fixedRun.fingerprint).not.toBe(race.fingerprint);
-    const friend = await context.newPage();
-    for (const [{ link, fingerprint }, ending] of [
+    const otherTab = await context.newPage();
+    for (const [{ link, fingerprint }, expectedVerdict] of [
       [race, violation],
       [fixedRun, fixedVerdict],
     ] as const) {
-      await friend.goto('about:blank');
-      await friend.goto(link);
-      expect(await getFingerprint(friend)).toBe(fingerprint);
-      await expect(verdict(friend, ending)).toBeVisible();
+      await otherTab.goto('about:blank');
+      await otherTab.goto(link);
+      expect(await getFingerprint(otherTab)).toBe(fingerprint);
+      await expect(verdict(otherTab, expectedVerdict)).toBeVisible();
     }
   });
 }
@@ -75,9 +75,9 @@ async function shareRun(page: Page) {
 
 /** Selects a variant. The control is a radio group, or a select if the variants do not fit. */
 async function choose(page: Page, variant: string): Promise<void> {
-  const all = page.getByRole('banner').getByLabel('Variant');
-  const list = await all.evaluate((element) => element instanceof HTMLSelectElement);
-  if (list) await all.selectOption({ label: variant });
-  else await all.getByRole('radio', { name: variant }).click();
+  const control = page.getByRole('banner').getByLabel('Variant');
+  const isSelect = await control.evaluate((element) => element instanceof HTMLSelectElement);
+  if (isSelect) await control.selectOption({ label: variant });
+  else await control.getByRole('radio', { name: variant }).click();
   await waitForIdle(page);
 }

@@ -9,20 +9,20 @@ import { waitForIdle, open, test, verdict } from './page-actions.ts';
 const LAB = '#/store/put-versus-update?variant=both-update&seed=19';
 
 test('a translated lab shows the same text as an untranslated one', async ({ page, context }) => {
-  const plain = await context.newPage();
+  const untranslated = await context.newPage();
   await page.addInitScript(translate);
   await open(page, LAB);
-  await open(plain, LAB);
-  const pages = [page, plain];
+  await open(untranslated, LAB);
+  const pages = [page, untranslated];
   await expect(page.locator('font').first()).toBeAttached();
-  for (const [what, act] of Object.entries(ACTIONS)) {
-    await test.step(what, async () => {
+  for (const [actionName, act] of Object.entries(ACTIONS)) {
+    await test.step(actionName, async () => {
       for (const each of pages) {
         await act(each);
         await waitForIdle(each);
       }
       const [translated, original] = await Promise.all(pages.map(getPageText));
-      expect(translated, what).toBe(original);
+      expect(translated, actionName).toBe(original);
     });
   }
 });
@@ -54,7 +54,7 @@ function getPageText(page: Page): Promise<string> {
 
 /** Imitates Chrome's translator, translating into the same language. */
 function translate(): void {
-  const into = (text: ChildNode): void => {
+  const translateText = (text: ChildNode): void => {
     const parent = text.parentNode;
     if (!parent || parent.nodeName === 'FONT' || !text.textContent?.trim()) return;
     if (parent instanceof SVGElement || parent.nodeName === 'OPTION') return;
@@ -64,18 +64,18 @@ function translate(): void {
     outer.append(inner);
     text.replaceWith(outer);
   };
-  const all = (root: Node): void => {
+  const translateTree = (root: Node): void => {
     const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
     const texts = [walker.currentNode];
     while (walker.nextNode()) texts.push(walker.currentNode);
-    for (const text of texts) if (text instanceof Text) into(text);
+    for (const text of texts) if (text instanceof Text) translateText(text);
   };
   addEventListener('DOMContentLoaded', () => {
-    all(document.body);
+    translateTree(document.body);
     new MutationObserver((changes) => {
       for (const { target, addedNodes } of changes) {
-        for (const node of addedNodes) if (node.nodeName !== 'FONT') all(node);
-        if (target instanceof Text) into(target);
+        for (const node of addedNodes) if (node.nodeName !== 'FONT') translateTree(node);
+        if (target instanceof Text) translateText(target);
       }
     }).observe(document.body, { childList: true, subtree: true, characterData: true });
   });

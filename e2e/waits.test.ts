@@ -9,10 +9,10 @@ test('a user sees a pool deadlock, adds a thread, and runs dependencies first', 
   page,
 }) => {
   await open(page, POOL);
-  await expect(finding(page)).toHaveText('Nothing is blocked');
+  await expect(graphHeading(page)).toHaveText('Nothing is blocked');
   await page.getByRole('combobox', { name: 'Speed' }).selectOption('4');
   await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await expect(finding(page)).toHaveText('D, Q1 and Q2 wait in a cycle');
+  await expect(graphHeading(page)).toHaveText('D, Q1 and Q2 wait in a cycle');
   await expect(graph(page).getByRole('listitem')).toHaveText([
     'D waits for a thread of A, which Q1 and Q2 hold.',
     'Q1 waits for a reply from D.',
@@ -32,13 +32,13 @@ test('a user sees a pool deadlock, adds a thread, and runs dependencies first', 
     /^Q\d \(waiting\)$/,
   ]);
   await page.getByRole('tab', { name: 'Waits' }).click();
-  await expect(finding(page)).toHaveText(/^D, Q\d, Q\d and Q\d wait in a cycle$/);
+  await expect(graphHeading(page)).toHaveText(/^D, Q\d, Q\d and Q\d wait in a cycle$/);
 
   await page.getByRole('radio', { name: 'dependencies first' }).click();
   await waitForIdle(page);
   await page.keyboard.press('End');
   await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:exercised )?claim holds/);
-  await expect(finding(page)).toHaveText('Nothing is blocked');
+  await expect(graphHeading(page)).toHaveText('Nothing is blocked');
 });
 
 test('a paused holder overwrites a newer value, and a fencing token prevents it', async ({
@@ -63,7 +63,7 @@ test('two blocking sends wait for each other', { tag: '@smoke' }, async ({ page 
   await open(page, '#/proxy/crossed-sends?seed=1&tab=waits');
   await page.keyboard.press('End');
   await expect(verdict(page, 'deadlock')).toBeVisible();
-  await expect(finding(page)).toHaveText('A and B wait for each other');
+  await expect(graphHeading(page)).toHaveText('A and B wait for each other');
   await expect(graph(page).getByRole('listitem')).toHaveText([
     'A waits for a reply from B.',
     'B waits for a reply from A.',
@@ -73,13 +73,13 @@ test('two blocking sends wait for each other', { tag: '@smoke' }, async ({ page 
   await waitForIdle(page);
   await page.keyboard.press('End');
   await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:exercised )?claim holds/);
-  await expect(finding(page)).toHaveText('Nothing is blocked');
+  await expect(graphHeading(page)).toHaveText('Nothing is blocked');
 });
 
 function graph(page: Page) {
   return page.getByRole('region', { name: 'Who waits for whom' });
 }
 
-function finding(page: Page) {
+function graphHeading(page: Page) {
   return graph(page).getByRole('heading');
 }

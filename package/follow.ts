@@ -62,9 +62,9 @@ export async function followSteps(
     (among as readonly Scenario[] | undefined) ?? (await loadScenarios(request.scenario));
   const { cluster, spec, scenario, skipped } = unwrap(prepareRun(scenarios, request));
   const { followed, notApplied } = runCluster(cluster, spec, { fuzzySteps: true });
-  const own = findSteps(spec);
+  const stepList = findSteps(spec);
   const found = followed?.taken.flatMap((one) => one?.step ?? []) ?? [];
-  const exact = own ? withSteps(spec, found, own) : spec;
+  const exact = stepList ? withSteps(spec, found, stepList) : spec;
   const result = runCluster(cluster, exact);
   const run = toRun({ spec: exact, view: {} }, result, scenario.lesson);
   const verdict = result.verdicts.find((one) => one.claim === claim);
@@ -78,19 +78,21 @@ export async function followSteps(
   const missedNames = [...skipped.map((one) => one.intervention), ...notApplied].flatMap(
     listStepNames,
   );
-  const doFit = areAllListed(missedNames, mayMiss);
+  const areMissesAccepted = areAllListed(missedNames, mayMiss);
   const sentences = [
     `${claim}: ${verdict.outcome}.`,
     verdict.sentence,
     ...notApplied.map(describeNotApplied),
-    ...(doFit ? [] : [adviseOnMissed(missedNames)]),
-    ...(isExercised ? [] : [own && !own.goesOn ? `${UNEXERCISED} ${GO_ON}` : UNEXERCISED]),
+    ...(areMissesAccepted ? [] : [adviseOnMissed(missedNames)]),
+    ...(isExercised
+      ? []
+      : [stepList && !stepList.goesOn ? `${UNEXERCISED} ${GO_ON}` : UNEXERCISED]),
     `The run: ${run.link}`,
   ];
   return {
     isViolated,
     isExercised,
-    isConclusive: isExercised && doFit,
+    isConclusive: isExercised && areMissesAccepted,
     sentence: sentences.join(' '),
     missed: findSteps({ interventions: notApplied })?.steps ?? [],
     run,

@@ -36,7 +36,7 @@ describe.concurrent.each([
   ['a git URL', 'git'],
 ])('installed from %s', (_, source) => {
   const home = join(folder, source);
-  const here = join(home, 'node_modules/lightcone');
+  const packageFolder = join(home, 'node_modules/lightcone');
   const command = join(home, 'node_modules/.bin/lightcone');
 
   test('it installs six dependencies and every exported file', () => {
@@ -52,11 +52,13 @@ describe.concurrent.each([
       'xstate',
       'zod',
     ]);
-    const { exports } = JSON.parse(readFileSync(join(here, 'package.json'), 'utf8')) as Manifest;
+    const { exports } = JSON.parse(
+      readFileSync(join(packageFolder, 'package.json'), 'utf8'),
+    ) as Manifest;
     const files = Object.values(exports).flatMap((entry) => {
       return typeof entry === 'string' ? [entry] : Object.values(entry);
     });
-    expect(files.filter((file) => !existsSync(join(here, file)))).toEqual([]);
+    expect(files.filter((file) => !existsSync(join(packageFolder, file)))).toEqual([]);
   });
 
   test('it gets the version of XState that the page was built with', () => {
@@ -76,7 +78,7 @@ describe.concurrent.each([
   });
 
   test('its command serves the page', async () => {
-    const server = spawn(process.execPath, [join(here, 'lightcone.js'), 'serve']);
+    const server = spawn(process.execPath, [join(packageFolder, 'lightcone.js'), 'serve']);
     const [line] = (await once(server.stdout, 'data')) as [Buffer];
     const [address = ''] = /http:\S+/.exec(line.toString()) ?? [];
     const page = await fetch(address);
@@ -87,7 +89,7 @@ describe.concurrent.each([
 
     const { port } = new URL(address);
     const args = ['serve', '--host', '127.0.0.1', '--port', port];
-    const second = spawn(process.execPath, [join(here, 'lightcone.js'), ...args]);
+    const second = spawn(process.execPath, [join(packageFolder, 'lightcone.js'), ...args]);
     const warning = text(second.stderr);
     expect(String(await once(second.stdout, 'data'))).toContain('http://127.0.0.1:');
     second.kill('SIGINT');
@@ -148,12 +150,12 @@ async function commitTree(): Promise<string> {
   return `git+${pathToFileURL(repository).href}`;
 }
 
-async function install(way: string, source: string): Promise<void> {
-  const home = join(folder, way);
+async function install(method: string, source: string): Promise<void> {
+  const home = join(folder, method);
   mkdirSync(home);
   writeFileSync(join(home, 'package.json'), '{}');
   // The opt-in that docs/install.md gives for npm 12.
-  if (way === 'git') writeFileSync(join(home, '.npmrc'), 'allow-git=root\n');
+  if (method === 'git') writeFileSync(join(home, '.npmrc'), 'allow-git=root\n');
   await runOrThrow('npm', ['install', '--prefer-offline', '--no-audit', '--no-fund', source], home);
 }
 

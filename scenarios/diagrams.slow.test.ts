@@ -12,13 +12,13 @@ describe.each(withHints)('$lesson.id', (scenario) => {
 
   it('has the highlighted messages and the values shown on its lanes', () => {
     const [first = '', ...others] = scenario.lesson.variants.map(({ id }) => id);
-    const own = recordRun(scenario, first);
-    const hasMessages = messages.every((type) => own.types.includes(type));
-    const hasValues = holds.every((held) => findValueIntervals(own, held).length > 0);
+    const firstTrace = recordRun(scenario, first);
+    const hasMessages = messages.every((type) => firstTrace.types.includes(type));
+    const hasValues = holds.every((held) => findValueIntervals(firstTrace, held).length > 0);
     // A few lessons highlight something that occurs only in another variant.
-    const more =
+    const otherTraces =
       hasMessages && hasValues ? [] : others.map((variant) => recordRun(scenario, variant));
-    const traces = [own, ...more];
+    const traces = [firstTrace, ...otherTraces];
     const types = traces.flatMap((data) => data.types);
     expect(types).toEqual(expect.arrayContaining([...messages]));
     for (const held of holds) {

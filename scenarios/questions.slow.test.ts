@@ -56,12 +56,12 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
     expect(found.filter((run) => run.isGivenAway).map(({ seed }) => seed)).toEqual([]);
     // If all runs end alike, the question is about a rule and no outcome rate is shown.
     if (!posed.often) return;
-    const times = posed.choices.map((_, choice) => {
+    const rates = posed.choices.map((_, choice) => {
       return found.filter(({ right }) => right === choice).length / found.length;
     });
-    expect(Math.max(...times)).toBeLessThan(RARE_RACE_RATES[lesson.id] ?? MAX_CORRECT_RATE);
+    expect(Math.max(...rates)).toBeLessThan(RARE_RACE_RATES[lesson.id] ?? MAX_CORRECT_RATE);
     expect(posed.often.counts.every((choice) => posed.choices[choice])).toBe(true);
-    const counted = posed.often.counts.reduce((sum, choice) => sum + (times[choice] ?? 0), 0);
+    const counted = posed.often.counts.reduce((sum, choice) => sum + (rates[choice] ?? 0), 0);
     expect(counted).toBeGreaterThan(0.02);
     expect(counted).toBeLessThan(0.98);
   });
@@ -97,8 +97,8 @@ it.each(FAMILIES)('$title asks a different question in each lesson', ({ id }) =>
 
 function createDefaultSpec({ lesson, question }: Scenario) {
   const variant = lesson.variants[0]?.id ?? '';
-  const plain = { scenario: lesson.id, variant, parameters: {}, interventions: [] };
-  return withQuestionParameters(question, { ...plain, seed: lesson.seed });
+  const baseSpec = { scenario: lesson.id, variant, parameters: {}, interventions: [] };
+  return withQuestionParameters(question, { ...baseSpec, seed: lesson.seed });
 }
 
 interface Outcome {

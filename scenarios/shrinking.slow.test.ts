@@ -101,18 +101,21 @@ describe('shrinking', () => {
     expect(claim).toBe('waits-for-ever');
     expect(limit).toContain('depends on how the run ends');
     expect(replayLink(scenario, spec).ended).toBe('quiet');
-    const asked = steps.findIndex((step) => 'fault' in step || 'fate' in step);
-    expect(asked).toBeGreaterThan(0);
-    const stopped = run(scenario, withSteps(spec, steps.slice(0, asked)));
+    const firstFaultIndex = steps.findIndex((step) => 'fault' in step || 'fate' in step);
+    expect(firstFaultIndex).toBeGreaterThan(0);
+    const stopped = run(scenario, withSteps(spec, steps.slice(0, firstFaultIndex)));
     expect(getOutcome(stopped, claim)).not.toBe('violated');
   });
 
   it('removes faults for an end-of-run claim, but keeps their recovery', () => {
-    const [scenario, plain] = getFailingRun('store/put-versus-update');
+    const [scenario, baseSpec] = getFailingRun('store/put-versus-update');
     const lost = { do: 'drop', from: 'server', to: 'A', type: 'reply', n: 0, copy: 0 } as const;
     const faultOnB = (type: 'pause' | 'resume', at: number) =>
       ({ do: 'fault', at, fault: { type, node: 'B' } }) as const;
-    const long = { ...plain, interventions: [lost, faultOnB('pause', 1), faultOnB('resume', 2)] };
+    const long = {
+      ...baseSpec,
+      interventions: [lost, faultOnB('pause', 1), faultOnB('resume', 2)],
+    };
     const claim = 'both-clients-read-back';
     const { steps } = shrinkRun([scenario, long], { claim, seeds: 1 });
     expect(steps.filter((step) => 'fault' in step)).toEqual([]);

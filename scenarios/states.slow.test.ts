@@ -33,24 +33,24 @@ describe('state paths and interleavings agree in number and in violations', () =
 });
 
 describe('the counterexamples of a minimal model', () => {
-  const all = SCENARIOS.flatMap((one) =>
+  const variants = SCENARIOS.flatMap((one) =>
     one.lesson.variants.flatMap(({ id }) => (one.smallest?.(id) ? [[one.lesson.id, id, one]] : [])),
   );
   const lengths = ({ findings }) => findings.map(({ outcome, steps }) => steps?.length ?? outcome);
 
-  it.each(all)('%s, %s', (id, variant, one) => {
+  it.each(variants)('%s, %s', (id, variant, one) => {
     const config = one.smallest(variant);
     const options = { seed: 1, endsAtViolation: true, depth: 12 };
     const report = searchAll(config, { ...options, symmetry: true });
     for (const { claim, steps } of report.findings.filter((found) => found.steps)) {
-      const plain = { scenario: id, variant, parameters: {}, seed: 1, interventions: [] };
+      const baseSpec = { scenario: id, variant, parameters: {}, seed: 1, interventions: [] };
       // Each minimal counterexample must also violate its claim in a real, timed run, with both
       // exact and fuzzy step matching. Saved tests use fuzzy matching.
       for (const isLoose of [false, true]) {
-        const spec = withSteps(plain, steps, { smallest: true });
+        const spec = withSteps(baseSpec, steps, { smallest: true });
         const { verdicts, notApplied } = run(one, spec, { fuzzySteps: isLoose });
         expect(notApplied).toEqual([]);
-        expect(verdicts.find((its) => its.claim === claim)).toMatchObject({
+        expect(verdicts.find((verdict) => verdict.claim === claim)).toMatchObject({
           outcome: 'violated',
         });
       }

@@ -9,31 +9,33 @@ import { SECTIONS } from './bench/sections.ts';
 const NAME_WIDTH = 64;
 
 const args = readArguments(process.argv.slice(2), { switches: ['json'], values: [] });
-const known = Object.keys(SECTIONS);
-const unknown = args.ok ? args.value.names.find((name) => !known.includes(name)) : undefined;
+const sectionNames = Object.keys(SECTIONS);
+const unknown = args.ok ? args.value.names.find((name) => !sectionNames.includes(name)) : undefined;
 if (args.ok && unknown === undefined) {
   const { names, switches } = args.value;
-  await runSections(names.length > 0 ? names : known, switches.has('json'));
+  await runSections(names.length > 0 ? names : sectionNames, switches.has('json'));
 } else {
   const problem = args.ok ? `Unknown section "${unknown}".` : 'The only option is --json.';
-  process.stderr.write(`${problem} Usage: npm run bench -- [${known.join('|')}]... [--json]\n`);
+  process.stderr.write(
+    `${problem} Usage: npm run bench -- [${sectionNames.join('|')}]... [--json]\n`,
+  );
   process.exitCode = 2;
 }
 
 async function runSections(names: readonly string[], asJson: boolean): Promise<void> {
-  const all: Record<string, number> = {};
+  const allFigures: Record<string, number> = {};
   const progress = asJson ? process.stderr : process.stdout;
   for (const [section, measure] of Object.entries(SECTIONS)) {
     if (!names.includes(section)) continue;
     const started = performance.now();
     for await (const figures of measure()) {
       for (const [name, value] of Object.entries(figures)) {
-        all[name] = roundFigure(value);
-        progress.write(`${name.padEnd(NAME_WIDTH)}  ${all[name].toLocaleString('en-GB')}\n`);
+        allFigures[name] = roundFigure(value);
+        progress.write(`${name.padEnd(NAME_WIDTH)}  ${allFigures[name].toLocaleString('en-GB')}\n`);
       }
     }
     const seconds = Math.round((performance.now() - started) / 1000);
     process.stderr.write(`The ${section} section took ${seconds} s.\n`);
   }
-  if (asJson) process.stdout.write(`${JSON.stringify(all, null, 2)}\n`);
+  if (asJson) process.stdout.write(`${JSON.stringify(allFigures, null, 2)}\n`);
 }

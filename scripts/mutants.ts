@@ -10,14 +10,14 @@ import { readMutants } from './mutants/list.ts';
 import { createMutantCopy } from './mutants/copy.ts';
 
 const words = process.argv.slice(2);
-const wanted = readMutants().filter(
+const selectedMutants = readMutants().filter(
   ({ name }) => words.length === 0 || words.some((word) => name.includes(word)),
 );
 
 const copy = createMutantCopy();
 let survived = 0;
 try {
-  for (const mutant of wanted) {
+  for (const mutant of selectedMutants) {
     const test = await copy.caught(mutant);
     if (test === null) survived++;
     const verdict = test === null ? 'SURVIVED' : `caught by “${test}”`;
@@ -26,5 +26,5 @@ try {
 } finally {
   copy.remove();
 }
-process.stdout.write(`${wanted.length - survived} caught, ${survived} survived\n`);
-process.exitCode = survived === 0 && wanted.length > 0 ? 0 : 1;
+process.stdout.write(`${selectedMutants.length - survived} caught, ${survived} survived\n`);
+process.exitCode = survived === 0 && selectedMutants.length > 0 ? 0 : 1;

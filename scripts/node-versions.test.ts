@@ -12,15 +12,15 @@ interface Manifest {
 
 type Version = readonly [major: number, minor: number];
 
-const own = readManifest('.');
-const packages = Object.keys({ ...own.dependencies, ...own.devDependencies });
+const rootManifest = readManifest('.');
+const packages = Object.keys({ ...rootManifest.dependencies, ...rootManifest.devDependencies });
 
 /** Every minor version from 18.0 to 30.29, including some that do not exist. */
 const versions = Array.from({ length: 13 * 30 }, (_, n): Version => [
   18 + Math.floor(n / 30),
   n % 30,
 ]);
-const allowed = versions.filter((version) => runsOn(own, version));
+const allowed = versions.filter((version) => runsOn(rootManifest, version));
 
 test('version ranges are parsed as npm parses them', () => {
   const listMatching = (node: string) =>

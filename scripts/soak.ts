@@ -52,11 +52,11 @@ async function runSoak(args: readonly string[]): Promise<CommandResult> {
   const options = read.value;
   if (options.minutes !== null) return runTimed(options, options.minutes);
   const { lessons, faultRuns, seed } = options;
-  const all =
+  const plannedStages =
     faultRuns > 0
       ? stages.faultStages(lessons, faultRuns, seed)
       : options.stages.map((name) => createStage(name, options));
-  if (all.length > 0) return runCounted(all, options);
+  if (plannedStages.length > 0) return runCounted(plannedStages, options);
   return commandResult(
     'No variant of these lessons has a claim that must hold under all faults.',
     1,
@@ -75,23 +75,23 @@ function createStage(name: StageName, { seed, each, runs }: SoakOptions): Stage 
 }
 
 async function runCounted(
-  all: readonly Stage[],
+  plannedStages: readonly Stage[],
   { seed, sharding, isJson }: SoakOptions,
 ): Promise<CommandResult> {
-  const plan = { seed, stages: all.map(toPlannedStage) };
+  const plan = { seed, stages: plannedStages.map(toPlannedStage) };
   if (sharding === null && !isJson) {
     print(describeSeed(plan));
-    return runAndPrint(all);
+    return runAndPrint(plannedStages);
   }
-  const found = await runStages(all, sharding?.shard ?? ONE_MACHINE, createProgress());
+  const found = await runStages(plannedStages, sharding?.shard ?? ONE_MACHINE, createProgress());
   if (sharding === null) return reportSoak(plan, [found], isJson);
   return writeShard(sharding, { command: 'soak', asked: plan, found });
 }
 
 /** Prints each stage's result as soon as it passes. Returns the first failure, if any. */
-async function runAndPrint(all: readonly Stage[]): Promise<CommandResult> {
+async function runAndPrint(plannedStages: readonly Stage[]): Promise<CommandResult> {
   const onStage = (stage: Stage, counts: Counts) => print(describeStage(stage, counts));
-  const { wrong } = await runStages(all, ONE_MACHINE, { ...createProgress(), onStage });
+  const { wrong } = await runStages(plannedStages, ONE_MACHINE, { ...createProgress(), onStage });
   return wrong === null ? commandResult('') : commandResult(wrong.text, 1);
 }
 

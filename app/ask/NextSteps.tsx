@@ -19,12 +19,12 @@ export interface NextStepsProps extends Pick<PredictionViewProps, 'asking' | 'mo
 
 export function NextSteps({ asking, mode, isRateShown, onShowRate }: NextStepsProps) {
   const { often } = asking.question;
-  const asks = often !== null && !isRateShown;
+  const offersRate = often !== null && !isRateShown;
   if (mode === 'large')
-    return <PresenterSteps asking={asking} offersRate={asks} onShowRate={onShowRate} />;
+    return <PresenterSteps asking={asking} offersRate={offersRate} onShowRate={onShowRate} />;
   return (
     <div className={styles['onwards']}>
-      {asks ? (
+      {offersRate ? (
         <Guess ask={often.ask} lesson={asking.whole.lesson.id} onShowRate={onShowRate} />
       ) : (
         <YourTurn asking={asking} />

@@ -30,7 +30,7 @@ export function OutcomeRate({ asking, guess, onClose }: OutcomeRateProps) {
   const [parameters, setParameters] = useState(whole.spec.parameters);
   const [over, setOver] = useState<NumberParameter | null>(null);
   const spec = useMemo(() => ({ ...whole.spec, parameters }), [whole, parameters]);
-  const wanted = useMemo(() => [{ spec, seeds }], [spec, seeds]);
+  const jobs = useMemo(() => [{ spec, seeds }], [spec, seeds]);
   const { often } = question;
   if (!often) return null;
   return (
@@ -40,7 +40,7 @@ export function OutcomeRate({ asking, guess, onClose }: OutcomeRateProps) {
           asking={asking}
           often={often}
           guess={guess}
-          wanted={wanted}
+          wanted={jobs}
           isOwnRun={isSame(parameters, whole.spec.parameters)}
         />
       ) : (
@@ -88,9 +88,9 @@ interface RateResultProps {
   readonly isOwnRun: boolean;
 }
 
-function RateResult({ asking, often, guess: made, wanted, isOwnRun }: RateResultProps) {
+function RateResult({ asking, often, guess: initialGuess, wanted, isOwnRun }: RateResultProps) {
   // The guess applies only to the parameters of the user's own run.
-  const guess = isOwnRun ? made : null;
+  const guess = isOwnRun ? initialGuess : null;
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const outcomes = useOutcomes(wanted);
@@ -169,9 +169,9 @@ function isSame(a: Settings, b: Settings): boolean {
 
 function describeResult(yes: number, of: number, guess: number | null): string {
   if (guess === null) return `${yes} of ${of}.`;
-  const share = of > 0 ? Math.round((100 * yes) / of) : 0;
-  const near = Math.abs(share - guess) <= 5 ? 'Good guess:' : 'You guessed';
-  return `${yes} of ${of}. ${near} ${guess}${of === 100 ? '' : ' of 100'}.`;
+  const rate = of > 0 ? Math.round((100 * yes) / of) : 0;
+  const prefix = Math.abs(rate - guess) <= 5 ? 'Good guess:' : 'You guessed';
+  return `${yes} of ${of}. ${prefix} ${guess}${of === 100 ? '' : ' of 100'}.`;
 }
 
 /** Shows the guess and the measured rate on one scale. */

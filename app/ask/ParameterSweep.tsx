@@ -23,12 +23,12 @@ const VALUES = 9;
 export function ParameterSweep({ spec, often, parameter, onChoose }: ParameterSweepProps) {
   const { name } = parameter;
   const values = useMemo(() => sampleValues(parameter), [parameter]);
-  const wanted = useMemo(() => {
+  const jobs = useMemo(() => {
     return values.map((value) => {
       return { spec: { ...spec, parameters: { ...spec.parameters, [name]: value } }, seeds: SEEDS };
     });
   }, [spec, name, values]);
-  const { found, done, of, isRunning, trouble, stop } = useOutcomes(wanted);
+  const { found, done, of, isRunning, trouble, stop } = useOutcomes(jobs);
   return (
     <>
       <h2>

@@ -78,11 +78,11 @@ function layOutRows(runs: readonly Run[], { width, height }: Size): DotLayout {
 function layOutCells(runs: readonly Run[], { width, height }: Size): DotLayout {
   const values = [...new Set(runs.map(({ measure }) => measure ?? 0))].sort((a, b) => a - b);
   const cells = values.map((value) => runs.filter(({ measure }) => measure === value));
-  const ground = height - LABEL_HEIGHT;
+  const baseline = height - LABEL_HEIGHT;
   const cell = width / values.length;
   const dotsPerRow = (size: number) => Math.max(1, Math.floor((0.86 * cell) / size));
-  const most = Math.max(...cells.map(({ length }) => length));
-  const radius = findRadius((size) => Math.ceil(most / dotsPerRow(size)) * size <= ground);
+  const maxDots = Math.max(...cells.map(({ length }) => length));
+  const radius = findRadius((size) => Math.ceil(maxDots / dotsPerRow(size)) * size <= baseline);
   const size = 2 * radius * SPACING;
   const across = dotsPerRow(size);
   const dots = cells.flatMap((inside, index) => {
@@ -91,21 +91,21 @@ function layOutCells(runs: readonly Run[], { width, height }: Size): DotLayout {
     return inside.map((run, number) => ({
       ...run,
       x: left + ((number % across) + 0.5) * size,
-      y: ground - (Math.floor(number / across) + 0.55) * size,
+      y: baseline - (Math.floor(number / across) + 0.55) * size,
     }));
   });
   const labels = values.map((value, index) => ({ x: (index + 0.5) * cell, text: String(value) }));
-  return { dots, radius, ticks: labels, zero: null, baseline: ground };
+  return { dots, radius, ticks: labels, zero: null, baseline };
 }
 
 /** Stacks dots along an axis. Runs without a measure get a separate column on the left. */
 function layOutAxis(runs: readonly Run[], unit: string, { width, height }: Size): DotLayout {
   const values = runs.flatMap(({ measure }) => measure ?? []);
   const [low, high] = [Math.min(...values), Math.max(...values)];
-  const without = runs.length > values.length;
-  const ground = height - LABEL_HEIGHT;
+  const hasUnmeasured = runs.length > values.length;
+  const baseline = height - LABEL_HEIGHT;
   const computeColumns = (size: number) => {
-    const left = without ? 2.5 * size : 0;
+    const left = hasUnmeasured ? 2.5 * size : 0;
     const columns = Math.max(1, Math.floor((width - left) / size) - 1);
     const scale = scaleLinear([low, Math.max(high, low + 1)], [0, columns - 1]);
     const columnOf = (value: number) => {
@@ -126,7 +126,7 @@ function layOutAxis(runs: readonly Run[], unit: string, { width, height }: Size)
     }
     return Math.max(1, ...stacks.values());
   };
-  const radius = findRadius((size) => maxStack(size) * size <= ground);
+  const radius = findRadius((size) => maxStack(size) * size <= baseline);
   const size = 2 * radius * SPACING;
   const { left, scale, columnOf } = computeColumns(size);
   const heights = new Map<number, number>();
@@ -136,14 +136,14 @@ function layOutAxis(runs: readonly Run[], unit: string, { width, height }: Size)
     const column = run.measure === null ? -1 : columnOf(run.measure);
     const level = heights.get(column) ?? 0;
     heights.set(column, level + 1);
-    return { ...run, x: xOf(column), y: ground - (level + 0.55) * size };
+    return { ...run, x: xOf(column), y: baseline - (level + 0.55) * size };
   });
   const zero = low < 0 && high >= 0 ? left + Math.ceil(scale(0)) * size : null;
   const labels = ticks(low, high, Math.max(2, Math.floor(width / 110))).map((value) => {
     const x = value === 0 && zero !== null ? zero : xOf(scale(value));
     return { x, text: formatMeasure(value, unit) };
   });
-  return { dots, radius, ticks: labels, zero, baseline: ground };
+  return { dots, radius, ticks: labels, zero, baseline };
 }
 
 /** Returns the largest radius at which the dots fit. */

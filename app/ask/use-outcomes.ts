@@ -22,12 +22,12 @@ interface State extends Omit<Outcomes, 'done' | 'of' | 'stop'> {
 }
 
 /** @param wanted a new list cancels the pending runs and starts again */
-export function useOutcomes(wanted: readonly SeedJob[]): Outcomes {
-  const [state, setState] = useState<State>({ wanted, ...INITIAL });
-  if (state.wanted !== wanted) setState({ wanted, ...INITIAL });
+export function useOutcomes(jobs: readonly SeedJob[]): Outcomes {
+  const [state, setState] = useState<State>({ wanted: jobs, ...INITIAL });
+  if (state.wanted !== jobs) setState({ wanted: jobs, ...INITIAL });
   const pool = useRef<WorkerPool>(null);
   useEffect(() => {
-    const started = runSeeds('often', wanted, {
+    const started = runSeeds('often', jobs, {
       onResult: (index, { outcomes }) => {
         setState((before) => ({ ...before, found: addOutcomes(before.found, index, outcomes) }));
       },
@@ -35,11 +35,11 @@ export function useOutcomes(wanted: readonly SeedJob[]): Outcomes {
     });
     pool.current = started;
     return started.stop;
-  }, [wanted]);
+  }, [jobs]);
   return {
     ...state,
     done: state.found.reduce((sum, outcomes) => sum + (outcomes?.length ?? 0), 0),
-    of: wanted.reduce((sum, { seeds }) => sum + seeds, 0),
+    of: jobs.reduce((sum, { seeds }) => sum + seeds, 0),
     stop: () => {
       pool.current?.stop();
       setState((before) => ({ ...before, isRunning: false }));

@@ -20,16 +20,16 @@ export interface IdlePeriods {
 /** @param times event times, in order */
 export function findIdlePeriods(times: Uint32Array, ends: number): IdlePeriods {
   const { longest, count, minGap } = findGaps(times, ends);
-  let quiet = 0;
+  let idle = 0;
   let busy = times.at(-1) ?? 0;
   for (let taken = 0; taken < MAX_BREAKS && taken < count / 3; taken++) {
     const gap = longest[taken];
     if (!gap || busy === 0) break;
-    quiet += duration(gap);
+    idle += duration(gap);
     busy -= duration(gap);
     const next = longest[taken + 1];
-    const apart = !next || duration(gap) > 4 * duration(next);
-    if (apart && quiet > MIN_IDLE_RATIO * busy) {
+    const standsOut = !next || duration(gap) > 4 * duration(next);
+    if (standsOut && idle > MIN_IDLE_RATIO * busy) {
       return { minGap, quiet: longest.slice(0, taken + 1).sort((a, b) => a.from - b.from) };
     }
   }
@@ -46,19 +46,19 @@ interface Gaps {
 /** Collects the non-zero gaps between consecutive events. */
 function findGaps(times: Uint32Array, ends: number): Gaps {
   const longest: Break[] = [];
-  let least = ends;
+  let minGap = ends;
   let count = 0;
   let from = 0;
   for (const until of times) {
     if (until <= from) continue;
     count++;
     const length = until - from;
-    if (length < least) least = length;
+    if (length < minGap) minGap = length;
     const last = longest[MAX_BREAKS];
     if (!last || length > duration(last)) insert(longest, { from, until });
     from = until;
   }
-  return { longest, count, minGap: least };
+  return { longest, count, minGap };
 }
 
 function insert(longest: Break[], gap: Break): void {

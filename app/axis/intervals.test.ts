@@ -9,10 +9,10 @@ const intervalList = fc.array(interval as fc.Arbitrary<[number, number]>, { maxL
 
 it('finds and counts the intervals that overlap a window', () => {
   fc.assert(
-    fc.property(intervalList, fc.nat(1200), fc.nat(500), (all, from, length) => {
+    fc.property(intervalList, fc.nat(1200), fc.nat(500), (pairs, from, length) => {
       const until = from + length;
-      const expected = findOverlapping(all, from, until);
-      const intervals = buildIndex(all);
+      const expected = findOverlapping(pairs, from, until);
+      const intervals = buildIndex(pairs);
       expect(intervals.count(from, until)).toBe(expected.length);
       expect(intervals.longest({ from, until }, 1000).sort((a, b) => a - b)).toEqual(expected);
     }),
@@ -21,15 +21,15 @@ it('finds and counts the intervals that overlap a window', () => {
 
 it('returns the longest intervals up to the limit, and none that is too short', () => {
   fc.assert(
-    fc.property(intervalList, fc.nat(200), fc.nat(8), (all, minLength, limit) => {
+    fc.property(intervalList, fc.nat(200), fc.nat(8), (pairs, minLength, limit) => {
       const lengthOf = (member: number): number =>
-        (all[member]?.[1] ?? 0) - (all[member]?.[0] ?? 0);
-      const found = buildIndex(all)
+        (pairs[member]?.[1] ?? 0) - (pairs[member]?.[0] ?? 0);
+      const found = buildIndex(pairs)
         .longest({ from: 0, until: 2000, minLength }, limit)
         .map(lengthOf);
-      const byLength = all.map((_, member) => lengthOf(member)).sort((a, b) => b - a);
+      const byLength = pairs.map((_, member) => lengthOf(member)).sort((a, b) => b - a);
       const long = byLength.filter((length) => length >= minLength);
-      const enough = all.length <= limit ? long : long.slice(0, limit);
+      const enough = pairs.length <= limit ? long : long.slice(0, limit);
       expect(found.sort((a, b) => b - a)).toEqual(enough);
     }),
   );
@@ -37,15 +37,17 @@ it('returns the longest intervals up to the limit, and none that is too short', 
 
 it('returns the longest visible intervals when most of the run is off screen', () => {
   // Groups of three simultaneous intervals with varying lengths.
-  const all = Array.from({ length: 300 }, (_, i): [number, number] => {
+  const pairs = Array.from({ length: 300 }, (_, i): [number, number] => {
     const start = Math.floor(i / 3) * 1000;
     return [start, start + 10 + ((i * 7) % 90)];
   });
   const window = { from: 50_000, until: 51_500 };
-  const seen = findOverlapping(all, window.from, window.until);
-  const longest = seen.toSorted((a, b) => all[b]![1] - all[b]![0] - (all[a]![1] - all[a]![0]));
-  expect(seen).toHaveLength(6);
-  expect(buildIndex(all).longest(window, 2)).toEqual(longest.slice(0, 2));
+  const overlapping = findOverlapping(pairs, window.from, window.until);
+  const longest = overlapping.toSorted(
+    (a, b) => pairs[b]![1] - pairs[b]![0] - (pairs[a]![1] - pairs[a]![0]),
+  );
+  expect(overlapping).toHaveLength(6);
+  expect(buildIndex(pairs).longest(window, 2)).toEqual(longest.slice(0, 2));
 });
 
 it('counts each value once, in the bin between its edges', () => {
@@ -57,11 +59,15 @@ it('counts each value once, in the bin between its edges', () => {
   expect([...counts]).toEqual([1, 3, 2]);
 });
 
-function buildIndex(all: readonly (readonly [number, number])[]) {
-  const [starts, ends] = [all.map(([start]) => start), all.map(([, end]) => end)];
+function buildIndex(pairs: readonly (readonly [number, number])[]) {
+  const [starts, ends] = [pairs.map(([start]) => start), pairs.map(([, end]) => end)];
   return indexIntervals(Float64Array.from(starts), Float64Array.from(ends));
 }
 
-function findOverlapping(all: readonly (readonly [number, number])[], from: number, until: number) {
-  return all.flatMap(([start, end], member) => (start <= until && end >= from ? [member] : []));
+function findOverlapping(
+  pairs: readonly (readonly [number, number])[],
+  from: number,
+  until: number,
+) {
+  return pairs.flatMap(([start, end], member) => (start <= until && end >= from ? [member] : []));
 }

@@ -56,9 +56,9 @@ export function indexIntervals(starts: Float64Array, ends: Float64Array): Interv
     ends,
     count,
     longest(window, limit) {
-      const touching = count(window.from, window.until);
-      if (touching <= limit) return findOverlapping(data, window);
-      if (touching * SPARSE_RATIO < starts.length)
+      const overlapCount = count(window.from, window.until);
+      if (overlapCount <= limit) return findOverlapping(data, window);
+      if (overlapCount * SPARSE_RATIO < starts.length)
         return pickLongest(data, findOverlapping(data, window), limit);
       byLength ??= sortByLength(starts, ends);
       return scanByLength(data, byLength, window, limit);

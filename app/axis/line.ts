@@ -27,9 +27,9 @@ export function addMargins({ x, y }: PiecewiseLine): PiecewiseLine {
 
 function padValues(values: Float64Array): Float64Array {
   const last = Math.max(1, values.at(-1) ?? 0);
-  const all = new Float64Array(values.length + 2);
-  all.set([-last]);
-  all.set(values, 1);
-  all.set([2 * last], values.length + 1);
-  return all;
+  const padded = new Float64Array(values.length + 2);
+  padded.set([-last]);
+  padded.set(values, 1);
+  padded.set([2 * last], values.length + 1);
+  return padded;
 }

@@ -23,9 +23,9 @@ export function createLogicalScale({ data, length, ends }: TimedRun): TimeScale 
     breaks: [],
     minSpan: MIN_SPAN,
     toAxis: (at) => interpolate(x, y, at),
-    at: (shown) => interpolate(y, x, shown),
+    at: (axisPosition) => interpolate(y, x, axisPosition),
     position: (event) => positions[event] ?? interpolate(x, y, ends),
-    firstEvent: (shown) => before(positions, shown),
+    firstEvent: (axisPosition) => before(positions, axisPosition),
   };
 }
 
@@ -47,15 +47,15 @@ function computePositions(kinds: Uint8Array, length: number): Uint32Array {
 function computeBreakpoints(times: Uint32Array, positions: Uint32Array, ends: number) {
   const { length } = positions;
   const [x, y] = [new Float64Array(length + 2), new Float64Array(length + 2)];
-  let corner = 0;
+  let breakpoint = 0;
   for (let event = 0; event < length; event++) {
     const [at = 0, position = 0] = [times[event], positions[event]];
-    if (position > (y[corner] ?? 0) && at > (x[corner] ?? 0)) x[++corner] = at;
-    if (at === x[corner]) y[corner] = position;
+    if (position > (y[breakpoint] ?? 0) && at > (x[breakpoint] ?? 0)) x[++breakpoint] = at;
+    if (at === x[breakpoint]) y[breakpoint] = position;
   }
-  if (ends > (x[corner] ?? 0)) {
-    x[++corner] = ends;
-    y[corner] = (y[corner - 1] ?? 0) + 1;
+  if (ends > (x[breakpoint] ?? 0)) {
+    x[++breakpoint] = ends;
+    y[breakpoint] = (y[breakpoint - 1] ?? 0) + 1;
   }
-  return { x: x.subarray(0, corner + 1), y: y.subarray(0, corner + 1) };
+  return { x: x.subarray(0, breakpoint + 1), y: y.subarray(0, breakpoint + 1) };
 }

@@ -18,42 +18,42 @@ const BOOKKEEPING: ReadonlySet<EventKind> = new Set<EventKind>([
   'unblocked',
 ]);
 
-export function isShown(kind: EventKind, all: boolean): boolean {
-  return all || !BOOKKEEPING.has(kind);
+export function isShown(kind: EventKind, showAll: boolean): boolean {
+  return showAll || !BOOKKEEPING.has(kind);
 }
 
 /** Returns the indices of the visible events, in order. */
-export function listVisibleEvents(trace: Trace, all: boolean): readonly number[] {
-  const shown: number[] = [];
+export function listVisibleEvents(trace: Trace, showAll: boolean): readonly number[] {
+  const visible: number[] = [];
   for (let index = 0; index < trace.length; index++) {
-    if (isShown(trace.kind(index), all)) shown.push(index);
+    if (isShown(trace.kind(index), showAll)) visible.push(index);
   }
-  return shown;
+  return visible;
 }
 
 export type Direction = 1 | -1;
 
 /** Returns the next or previous visible event, or null at either end of the run. */
 export function findNeighbour(
-  shown: readonly number[],
+  visible: readonly number[],
   from: number,
   by: Direction,
 ): number | null {
-  const index = countUpTo(shown, by === 1 ? from : from - 1);
-  return shown[by === 1 ? index : index - 1] ?? null;
+  const index = countUpTo(visible, by === 1 ? from : from - 1);
+  return visible[by === 1 ? index : index - 1] ?? null;
 }
 
 /** Like `findNeighbour`, but stays on the event's lane. */
 export function findNeighbourOnLane(
   trace: Trace,
-  shown: readonly number[],
+  visible: readonly number[],
   from: number,
   by: Direction,
 ): number | null {
   const lane = trace.lane(from);
-  for (let next = findNeighbour(shown, from, by); next !== null;) {
+  for (let next = findNeighbour(visible, from, by); next !== null;) {
     if (trace.lane(next) === lane) return next;
-    next = findNeighbour(shown, next, by);
+    next = findNeighbour(visible, next, by);
   }
   return null;
 }
@@ -67,8 +67,8 @@ export function findOtherEnd(
 ): number | null {
   const kind = trace.kind(from);
   if (by === -1) {
-    const carried = kind === 'deliver' || isInTransit(kind);
-    return carried && trace.cause(from) >= 0 ? trace.cause(from) : null;
+    const hasMessage = kind === 'deliver' || isInTransit(kind);
+    return hasMessage && trace.cause(from) >= 0 ? trace.cause(from) : null;
   }
   const message = messages.find(({ sent, from: set }) => sent === from || set === from);
   return message && message.until >= 0 ? message.until : null;

@@ -47,8 +47,8 @@ it('stays linear before a run that starts with an idle period', () => {
 it('finds the first event at a position, to the microsecond', () => {
   const times = fc.uniqueArray(fc.nat(900_000), { minLength: 1 });
   fc.assert(
-    fc.property(times, (some) => {
-      const sorted = Uint32Array.from(some).sort();
+    fc.property(times, (eventTimes) => {
+      const sorted = Uint32Array.from(eventTimes).sort();
       const timeScale = createScaleWithBreaks(
         1_000_000,
         [{ from: 100_003, until: 400_001 }],

@@ -64,12 +64,15 @@ it('stays within the run and non-empty after any sequence of zooms and pans', ()
     fc.record({ pan: fc.double({ min: -10, max: 10, noNaN: true }) }),
   );
   fc.assert(
-    fc.property(timeScale, fc.array(edit, { maxLength: 30 }), (of, edits) => {
-      let view = fit(of);
-      for (const one of edits) {
-        view = 'pan' in one ? pan(view, one.pan, of) : zoom(view, one.about, one.zoom, of);
+    fc.property(timeScale, fc.array(edit, { maxLength: 30 }), (scale, edits) => {
+      let view = fit(scale);
+      for (const action of edits) {
+        view =
+          'pan' in action
+            ? pan(view, action.pan, scale)
+            : zoom(view, action.about, action.zoom, scale);
         expect(view.from).toBeLessThan(view.until);
-        expect(clamp(view, of).from).toBeCloseTo(view.from, 3);
+        expect(clamp(view, scale).from).toBeCloseTo(view.from, 3);
       }
     }),
   );

@@ -48,7 +48,7 @@ export function fitTo(times: readonly number[], timeScale: TimeScale): TimeView 
 /** Multiplies the view's span by `factor`, keeping `anchorTime` fixed on screen. */
 export function zoom(
   view: TimeView,
-  about: number,
+  anchorTime: number,
   factor: number,
   timeScale: TimeScale,
 ): TimeView {
@@ -57,7 +57,7 @@ export function zoom(
   const longest = whole.until - whole.from;
   const by =
     Math.max(timeScale.minSpan, Math.min(longest, (until - from) * factor)) / (until - from);
-  const anchor = timeScale.toAxis(about);
+  const anchor = timeScale.toAxis(anchorTime);
   const zoomed = { from: anchor + (from - anchor) * by, until: anchor + (until - anchor) * by };
   return toTimeView(clampRange(zoomed, timeScale), timeScale);
 }

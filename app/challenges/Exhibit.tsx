@@ -15,7 +15,7 @@ export function Exhibit({ shown }: { readonly shown: RunPayload }) {
   const [view, setView] = useState<TimeView | null>(null);
   const worst = verdicts.find(({ outcome }) => outcome === 'violated') ?? verdicts[0];
   const [claim, setClaim] = useState(worst?.claim ?? null);
-  const argument = useMemo(
+  const highlights = useMemo(
     () => computeHighlights(run, { selected, claim, order: 0, cone: true }),
     [run, selected, claim],
   );
@@ -28,7 +28,7 @@ export function Exhibit({ shown }: { readonly shown: RunPayload }) {
           spans={spans}
           verdicts={verdicts}
           view={view}
-          {...argument}
+          {...highlights}
           playhead={trace.ends}
           selection={selected}
           axis="physical"

@@ -55,7 +55,7 @@ function Field({ guess, value, onGuess }: FieldProps) {
   const chosen = Array.isArray(value) ? value : [String(value)];
   const choose = ({ id }: Option, isOn: boolean): void => {
     if (guess.of === 'one') onGuess(id);
-    else onGuess(isOn ? [...chosen, id] : chosen.filter((one) => one !== id));
+    else onGuess(isOn ? [...chosen, id] : chosen.filter((chosenId) => chosenId !== id));
   };
   return (
     <fieldset className={styles['options']}>

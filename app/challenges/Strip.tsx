@@ -66,9 +66,9 @@ function Banner({ run, card }: BannerProps) {
 function useAutoGrade(
   link: string | null,
   { id }: ChallengeCard,
-  tryIt: ReturnType<typeof useGrade>['submit'],
+  submit: ReturnType<typeof useGrade>['submit'],
 ): void {
-  const attempt = useEffectEvent((tried: string) => tryIt({ challenge: id, link: tried }));
+  const attempt = useEffectEvent((tried: string) => submit({ challenge: id, link: tried }));
   useEffect(() => {
     if (link !== null) attempt(link);
   }, [link]);

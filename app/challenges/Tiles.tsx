@@ -79,7 +79,7 @@ interface OrderedTileProps {
 
 function OrderedTile({ tile, place, isLast, onMove, onDropped, onRemove }: OrderedTileProps) {
   const { id, text } = tile;
-  const plain = stripMarkup(text);
+  const label = stripMarkup(text);
   return (
     <li
       draggable
@@ -95,7 +95,7 @@ function OrderedTile({ tile, place, isLast, onMove, onDropped, onRemove }: Order
       </span>
       <button
         type="button"
-        aria-label={`Earlier: ${plain}`}
+        aria-label={`Earlier: ${label}`}
         disabled={place === 0}
         onClick={() => onMove(place - 1)}
       >
@@ -103,13 +103,13 @@ function OrderedTile({ tile, place, isLast, onMove, onDropped, onRemove }: Order
       </button>
       <button
         type="button"
-        aria-label={`Later: ${plain}`}
+        aria-label={`Later: ${label}`}
         disabled={isLast}
         onClick={() => onMove(place + 1)}
       >
         ↓
       </button>
-      <button type="button" aria-label={`Remove: ${plain}`} onClick={onRemove}>
+      <button type="button" aria-label={`Remove: ${label}`} onClick={onRemove}>
         ✕
       </button>
     </li>

@@ -5,7 +5,7 @@ import type { ChallengeCard } from '../../sim-core/teaching/challenge.ts';
 import type { Notebook } from '../session/notebook.ts';
 
 export function findAnswer({ answers }: Notebook, challenge: string): ChallengeAnswer | null {
-  const found = answers.find((one) => 'challenge' in one && one.challenge === challenge);
+  const found = answers.find((answer) => 'challenge' in answer && answer.challenge === challenge);
   return found && 'challenge' in found ? found : null;
 }
 

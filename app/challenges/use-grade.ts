@@ -32,20 +32,20 @@ export function useGrade({ id }: Pick<ChallengeCard, 'id'>): Grading {
     pending.current?.stop();
     setState(IDLE);
   };
-  const tryIt = (attempt: Attempt): void => {
+  const submit = (attempt: Attempt): void => {
     pending.current?.stop();
-    const given = hints > 0 ? { ...attempt, hints } : attempt;
-    const question = requestGrade(given);
-    pending.current = question;
+    const attemptWithHints = hints > 0 ? { ...attempt, hints } : attempt;
+    const request = requestGrade(attemptWithHints);
+    pending.current = request;
     setState({ ...IDLE, isRunning: true });
-    question.answer
+    request.answer
       .then((answer) => {
         if (!answer.ok) return setState({ ...IDLE, error: answer.error });
         setState({ ...IDLE, grade: answer.value });
         const { solved, points } = answer.value;
-        setIsFirst(noteAttempt(solved ? { ...given, points } : given));
+        setIsFirst(noteAttempt(solved ? { ...attemptWithHints, points } : attemptWithHints));
       })
       .catch(reportRunFailure);
   };
-  return { ...state, isFirst, submit: tryIt, showHint: () => setHints(hints + 1), clear };
+  return { ...state, isFirst, submit, showHint: () => setHints(hints + 1), clear };
 }

@@ -69,7 +69,7 @@ interface StepsProps {
 function Steps({ pair, differences }: StepsProps) {
   const first = differences[0];
   const { looked } = pair;
-  const here = useStore(player, ({ selected }) => {
+  const selectedIndex = useStore(player, ({ selected }) => {
     return selected === null ? -1 : differences.findIndex((one) => one[looked] === selected);
   });
   const step = (name: string, keys: string, by: Direction) => (
@@ -94,7 +94,9 @@ function Steps({ pair, differences }: StepsProps) {
       </button>
       {step('Previous difference', 'Shift N', -1)}
       <span className={styles['here']}>
-        {here < 0 ? `${differences.length} in total` : `${here + 1} of ${differences.length}`}
+        {selectedIndex < 0
+          ? `${differences.length} in total`
+          : `${selectedIndex + 1} of ${differences.length}`}
       </span>
       {step('Next difference', 'N', 1)}
     </div>

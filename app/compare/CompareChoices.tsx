@@ -19,29 +19,29 @@ export interface CompareChoicesProps {
 }
 
 export function CompareChoices({ run, onChosen }: CompareChoicesProps) {
-  const compares = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
-  const all = useRef<HTMLDivElement>(null);
+  const isComparing = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
+  const container = useRef<HTMLDivElement>(null);
   // Focus the first control. The menu opened before this component loaded and found nothing to
   // focus.
-  useEffect(() => all.current?.querySelector<HTMLElement>('button, input')?.focus(), []);
-  const choose = (beside: ComparedSpec): void => {
+  useEffect(() => container.current?.querySelector<HTMLElement>('button, input')?.focus(), []);
+  const choose = (compared: ComparedSpec): void => {
     onChosen();
-    void compareWith(beside);
+    void compareWith(compared);
   };
   return (
-    <div ref={all} className={styles['choices']}>
+    <div ref={container} className={styles['choices']}>
       <Variants run={run} onChoose={choose} />
       <WithoutEdits run={run} onChoose={choose} />
       <Seed key={run.spec.seed} run={run} onChoose={choose} />
       <LinkChoice run={run} onChoose={choose} />
-      {compares && <Stop onStop={onChosen} />}
+      {isComparing && <Stop onStop={onChosen} />}
     </div>
   );
 }
 
 interface ChoiceProps {
   readonly run: OpenRun;
-  readonly onChoose: (beside: ComparedSpec) => void;
+  readonly onChoose: (compared: ComparedSpec) => void;
 }
 
 function Group({ title, children }: { readonly title: string; readonly children: ReactNode }) {
@@ -76,7 +76,7 @@ function Variants({ run: { lesson, variant }, onChoose }: ChoiceProps) {
 function WithoutEdits({ run: { spec, links }, onChoose }: ChoiceProps) {
   const { interventions, variant } = spec;
   if (interventions.length === 0) return null;
-  const without = (words: string, remaining: typeof interventions, key: string) => (
+  const renderChoice = (words: string, remaining: typeof interventions, key: string) => (
     <button
       key={key}
       type="button"
@@ -88,11 +88,11 @@ function WithoutEdits({ run: { spec, links }, onChoose }: ChoiceProps) {
   );
   return (
     <Group title="The same run, without">
-      {interventions.length > 1 && without(`All ${interventions.length} changes`, [], 'all')}
+      {interventions.length > 1 && renderChoice(`All ${interventions.length} changes`, [], 'all')}
       {interventions.map((one, index) => {
         const words = formatIntervention(one, links);
         const remaining = interventions.filter((other) => other !== one);
-        return without(`“${words}”`, remaining, `${index} ${words}`);
+        return renderChoice(`“${words}”`, remaining, `${index} ${words}`);
       })}
     </Group>
   );
@@ -135,9 +135,9 @@ function TextChoice({ title, what, field, read, onChoose }: TextChoiceProps) {
   const [problem, setProblem] = useState('');
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
-    const beside = read(String(new FormData(event.currentTarget).get(what)));
-    if (beside.ok) onChoose(beside.value);
-    else setProblem(beside.error);
+    const compared = read(String(new FormData(event.currentTarget).get(what)));
+    if (compared.ok) onChoose(compared.value);
+    else setProblem(compared.error);
   };
   return (
     <Group title={title}>

@@ -13,10 +13,10 @@ const Choices = lazyComponent(async () => (await import('./CompareChoices.tsx'))
 
 export function CompareMenu({ run }: { readonly run: OpenRun }) {
   const [open, setOpen] = useState(false);
-  const compares = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
+  const isComparing = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
   return (
     <Popover.Root open={open} onOpenChange={setOpen}>
-      <Popover.Trigger className={controls['button'] ?? ''} data-on={compares || undefined}>
+      <Popover.Trigger className={controls['button'] ?? ''} data-on={isComparing || undefined}>
         Compare
       </Popover.Trigger>
       <Popup className={styles['menu']} aria-label="Compare with" align="end">

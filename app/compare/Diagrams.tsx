@@ -12,8 +12,8 @@ import type { OpenRun } from '../run/open-run.ts';
 const Compare = lazy(load(() => import('./Compare.tsx')));
 
 export function Diagrams({ run }: { readonly run: OpenRun }) {
-  const compares = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
-  if (!compares) return <Diagram run={run} />;
+  const isComparing = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
+  if (!isComparing) return <Diagram run={run} />;
   return (
     <OverlayBoundary instead={<Diagram run={run} />} onFail={stopComparing}>
       <Suspense

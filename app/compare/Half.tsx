@@ -21,13 +21,13 @@ export interface HalfProps {
 
 export function Half({ pair, place }: HalfProps) {
   const run = pair[place];
-  const looked = pair.looked === place;
+  const isActive = pair.looked === place;
   const half = useHalf(pair, place);
   return (
     <section
       className={styles['half']}
       aria-label={`${place === 'upper' ? 'Above' : 'Below'}: ${describeRun(run)}`}
-      data-looked={looked || undefined}
+      data-looked={isActive || undefined}
       style={{ gridTemplateRows: `auto minmax(${computeHeight(run)}px, 1fr)` }}
     >
       {/* Any click in a run's header activates that run. */}
@@ -35,8 +35,8 @@ export function Half({ pair, place }: HalfProps) {
         <Title run={run} other={pair[place === 'upper' ? 'lower' : 'upper']} />
         <VerdictChip run={run} />
         <span className={styles['space']} />
-        <button type="button" className={styles['look']} aria-pressed={looked}>
-          {looked ? 'Inspected' : 'Inspect'}
+        <button type="button" className={styles['look']} aria-pressed={isActive}>
+          {isActive ? 'Inspected' : 'Inspect'}
         </button>
       </header>
       <Diagram run={run} half={half} />
@@ -95,16 +95,16 @@ function Title({ run, other }: TitleProps) {
 }
 
 function useHalf(pair: RunPair, place: HalfName): ComparedDiagram {
-  const looked = pair.looked === place;
+  const isActive = pair.looked === place;
   const { first, differsA, differsB } = pair.comparison;
   // If the runs are identical, no event is faded.
   const differs = first && (place === 'upper' ? differsA : differsB);
-  const other = !looked;
+  const other = !isActive;
   const selected = useStore(player, ({ selected: event }) => {
     return event !== null && other ? findCounterpart(pair, pair.looked, event) : event;
   });
-  const there = useStore(player, ({ apart }) => apart && other);
-  const view = useStore(player, (state) => (there ? state.viewThere : state.view));
+  const hasOwnView = useStore(player, ({ apart }) => apart && other);
+  const view = useStore(player, (state) => (hasOwnView ? state.viewThere : state.view));
   const axis = useStore(player, (state) => state.axis);
   const timeScale = useMemo(() => sharedTimeScale(pair, place, axis), [pair, place, axis]);
   const span = getMergedRun(pair);
@@ -115,12 +115,12 @@ function useHalf(pair: RunPair, place: HalfName): ComparedDiagram {
       differs,
       pace: timeScale,
       span,
-      isActive: looked,
-      onView: (next) => player.setState(there ? setOtherView(next) : setView(next)),
+      isActive,
+      onView: (next) => player.setState(hasOwnView ? setOtherView(next) : setView(next)),
       activate: () => {
         if (other) swapRuns(selected);
       },
     }),
-    [selected, view, differs, timeScale, span, looked, there, other],
+    [selected, view, differs, timeScale, span, isActive, hasOwnView, other],
   );
 }

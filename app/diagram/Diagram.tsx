@@ -66,9 +66,9 @@ export function Diagram({ run, half = null }: DiagramProps) {
   const claim = useStore(player, (state) => state.claim);
   const order = useStore(player, (state) => state.order);
   const axis = useStore(player, (state) => state.axis);
-  const all = useStore(player, (state) => state.all);
+  const showAll = useStore(player, (state) => state.all);
   const lanes = useStore(player, (state) => state.lanes);
-  const argument = useMemo(
+  const highlights = useMemo(
     () => computeHighlights(run, { selected, claim, order, cone }),
     [run, selected, claim, order, cone],
   );
@@ -86,14 +86,14 @@ export function Diagram({ run, half = null }: DiagramProps) {
       selection={selected}
       // Verdicts would give away the outcome.
       verdicts={covered ? NO_VERDICTS : verdicts}
-      {...argument}
+      {...highlights}
       axis={axis}
       timeScale={half?.pace ?? timeScale}
       covered={covered}
       decided={decided}
       arrangement={lanes?.lanes.length === trace.nodes.length ? lanes : null}
       previousRun={before?.previousRun ?? null}
-      picture={getDiagramSettings(run, all)}
+      picture={getDiagramSettings(run, showAll)}
       differs={half?.differs ?? before?.comparison.differsB ?? null}
       causes={causes}
       aim={aim}

@@ -4,12 +4,12 @@ import { player, toggleAll } from '../session/player.ts';
 import styles from './diagram.module.css';
 
 export function ShowAllToggle() {
-  const all = useStore(player, (state) => state.all);
+  const showAll = useStore(player, (state) => state.all);
   return (
     <button
       type="button"
       className={styles['everything']}
-      aria-pressed={all}
+      aria-pressed={showAll}
       aria-description={DESCRIPTION}
       title={DESCRIPTION}
       onClick={() => player.setState(toggleAll)}

@@ -14,11 +14,11 @@ export interface EditActionsProps {
 }
 
 export function EditActions({ run, event }: EditActionsProps) {
-  const [offer] = getLocalEditGroups(run, { on: 'event', event });
-  const aboutMessage = offer?.about === 'message';
+  const [group] = getLocalEditGroups(run, { on: 'event', event });
+  const aboutMessage = group?.about === 'message';
   const node = run.trace.event(event).node;
   const subject = aboutMessage ? 'this message' : node === '' ? 'the network' : node;
-  const commonEdits = offer?.sections[0]?.slice(0, aboutMessage ? 3 : 2) ?? [];
+  const commonEdits = group?.sections[0]?.slice(0, aboutMessage ? 3 : 2) ?? [];
   return (
     <div role="group" aria-label={`Actions on ${subject}`} className={styles['hand']}>
       {commonEdits.map((edit) => (

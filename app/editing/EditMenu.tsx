@@ -18,9 +18,9 @@ export interface EditMenuProps {
 
 /** The first group of edits is expanded. The others are submenus. */
 export default function EditMenu({ menu: { run, target, at } }: EditMenuProps) {
-  const offers = getEditGroups(run, withPlayhead(target), laneOrder(run));
-  const first = target.on === 'network' ? null : (offers[0] ?? null);
-  const others = first ? offers.slice(1) : offers;
+  const groups = getEditGroups(run, withPlayhead(target), laneOrder(run));
+  const first = target.on === 'network' ? null : (groups[0] ?? null);
+  const others = first ? groups.slice(1) : groups;
   const phone = useMedia(PHONE);
   useRestoreFocus();
   return (
@@ -47,21 +47,21 @@ export default function EditMenu({ menu: { run, target, at } }: EditMenuProps) {
           onContextMenu={(event) => event.preventDefault()}
           onCloseAutoFocus={(event) => event.preventDefault()}
         >
-          <Offers first={first} others={others} showKeys={isInspected(run, target)} />
+          <EditGroups first={first} others={others} showKeys={isInspected(run, target)} />
         </DropdownMenu.Content>
       </DropdownMenu.Portal>
     </DropdownMenu.Root>
   );
 }
 
-interface OffersProps {
+interface EditGroupsProps {
   readonly first: EditGroup | null;
   readonly others: readonly EditGroup[];
   readonly showKeys: boolean;
 }
 
 /** The menu's edit groups. A submenu opens beside the menu, or replaces the menu on a phone. */
-function Offers({ first, others, showKeys }: OffersProps) {
+function EditGroups({ first, others, showKeys }: EditGroupsProps) {
   const phone = useMedia(PHONE);
   const [opened, open] = useState<EditGroup | null>(null);
   const nonEmpty = others.filter(({ sections }) => sections.some((edits) => edits.length > 0));

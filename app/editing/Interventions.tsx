@@ -24,12 +24,12 @@ export function Interventions({ run }: { readonly run: OpenRun }) {
     <section aria-label="Your interventions" className={styles['list']}>
       <h3 className={controls['heading']}>Your interventions</h3>
       <ol className={styles['done']}>
-        {interventions.map((one, place) => (
+        {interventions.map((intervention, index) => (
           <Row
-            key={`${place} ${formatIntervention(one, run.links)}`}
+            key={`${index} ${formatIntervention(intervention, run.links)}`}
             run={run}
-            intervention={one}
-            index={place}
+            intervention={intervention}
+            index={index}
           />
         ))}
       </ol>

@@ -9,11 +9,11 @@ import controls from '../style/controls.module.css';
 
 export function PreviousRunChip({ run }: { readonly run: OpenRun }) {
   const previous = useStore(current, (state) => state.previousRun);
-  const all = useStore(player, (state) => state.all);
+  const showAll = useStore(player, (state) => state.all);
   if (!previous) return null;
   return (
     <div className={styles['chip']} role="note" aria-label="Before your change">
-      {describeDifferences(previous, run, all)}
+      {describeDifferences(previous, run, showAll)}
       <span aria-hidden="true"> · </span>
       <button
         type="button"

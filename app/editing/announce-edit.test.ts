@@ -42,10 +42,10 @@ describe('effect lookup', () => {
   const kinds = new Map(edits.map(({ id, interventions }) => [id, interventions]));
   it.each([...kinds].filter(([id]) => !['collide', 'loseReplies'].includes(id)))(
     'finds an event for %s',
-    (_id, make) => {
-      const changed = sampleRun({ interventions: make });
+    (_id, interventions) => {
+      const changed = sampleRun({ interventions });
       const matchedNothing = changed.notApplied.length > 0;
-      const event = findEffectEvent(changed.trace, make[0]!);
+      const event = findEffectEvent(changed.trace, interventions[0]!);
       expect(event === null).toBe(matchedNothing);
     },
   );

@@ -29,10 +29,12 @@ export function describeListChange(
   links: LinkKind,
   words?: DisplayNames,
 ): string {
-  const added = missingFrom(before, now).map((one) =>
-    toPastTense(formatIntervention(one, links, words)),
+  const added = missingFrom(before, now).map((intervention) =>
+    toPastTense(formatIntervention(intervention, links, words)),
   );
-  const removed = missingFrom(now, before).map((one) => formatIntervention(one, links, words));
+  const removed = missingFrom(now, before).map((intervention) =>
+    formatIntervention(intervention, links, words),
+  );
   if (added.length > 0) return `${added.join('. ')}.`;
   return removed.length > 0 ? `Removed: ${removed.join('; ')}.` : '';
 }
@@ -61,5 +63,5 @@ function toPastTense(words: string): string {
 
 function missingFrom(list: Interventions, others: Interventions): Interventions {
   const present = new Set(list.map(interventionKey));
-  return others.filter((one) => !present.has(interventionKey(one)));
+  return others.filter((intervention) => !present.has(interventionKey(intervention)));
 }

@@ -61,8 +61,8 @@ export function inspectedTarget(run: OpenRecording): EditTarget {
   const event = inspectedEvent(state, trace);
   const at = Math.floor(state.at);
   if (event < 0) return { on: 'network', at };
-  const here = trace.at(event) === at || messageAt(trace, event) !== null;
-  if (here) return { on: 'event', event, now: at };
+  const isAtEvent = trace.at(event) === at || messageAt(trace, event) !== null;
+  if (isAtEvent) return { on: 'event', event, now: at };
   const lane = trace.lane(event);
   return lane < 0 ? { on: 'network', at } : { on: 'lane', lane, at };
 }

@@ -27,13 +27,13 @@ export function usePreviousRun(run: OpenRun | null): PreviousRunDiff | null {
 }
 
 /** Returns a summary such as "12 events and 1 verdict differ from before". */
-export function describeDifferences(previous: OpenRun, run: OpenRun, all: boolean): string {
+export function describeDifferences(previous: OpenRun, run: OpenRun, showAll: boolean): string {
   const { differsA, differsB } = compareWithPrevious(previous, run).comparison;
   const removed = differsA.reduce((count, status, event) => {
-    return count + Number(status === ABSENT && isShown(previous.trace.kind(event), all));
+    return count + Number(status === ABSENT && isShown(previous.trace.kind(event), showAll));
   }, 0);
   const events = differsB.reduce((count, status, event) => {
-    return count + Number(status !== SAME && isShown(run.trace.kind(event), all));
+    return count + Number(status !== SAME && isShown(run.trace.kind(event), showAll));
   }, removed);
   const verdicts = findChangedVerdicts(previous, run).length;
   const parts = [
@@ -47,8 +47,8 @@ export function describeDifferences(previous: OpenRun, run: OpenRun, all: boolea
 /** Returns the verdicts of the new run whose outcome has changed. */
 export function findChangedVerdicts(previous: OpenRun, run: OpenRun): readonly DisplayVerdict[] {
   return run.verdicts.filter(({ claim, outcome }) => {
-    const was = previous.verdicts.find((one) => one.claim === claim);
-    return was !== undefined && was.outcome !== outcome;
+    const previousVerdict = previous.verdicts.find((one) => one.claim === claim);
+    return previousVerdict !== undefined && previousVerdict.outcome !== outcome;
   });
 }
 

@@ -8,7 +8,7 @@ import { trackPending } from '../page/loads.ts';
  * Starts a task, which calls `onDone` when it finishes. Returns a function that stops the task
  * early.
  */
-export type Task = (over: () => void) => () => void;
+export type Task = (onDone: () => void) => () => void;
 
 /** Queues a task. Returns an effect cleanup that cancels it, whether or not it has started. */
 export function enqueueTask(work: Task): () => void {

@@ -65,10 +65,10 @@ interface SectionErrorProps extends FallbackProps {
 }
 
 function SectionError({ name, error, resetErrorBoundary }: SectionErrorProps) {
-  const missing = error instanceof FetchError;
+  const isLoadFailure = error instanceof FetchError;
   return (
     <div role="alert" className={styles['failed']}>
-      {missing ? (
+      {isLoadFailure ? (
         <p>{`${name} failed to load. ${FETCH_ERROR_HINT}`}</p>
       ) : (
         <>
@@ -79,9 +79,9 @@ function SectionError({ name, error, resetErrorBoundary }: SectionErrorProps) {
       <button
         type="button"
         className={controls['button']}
-        onClick={missing ? () => location.reload() : resetErrorBoundary}
+        onClick={isLoadFailure ? () => location.reload() : resetErrorBoundary}
       >
-        {missing ? 'Reload the page' : 'Try again'}
+        {isLoadFailure ? 'Reload the page' : 'Try again'}
       </button>
     </div>
   );

@@ -24,8 +24,8 @@ export interface CardProps {
 export function Card({ lesson, claim }: CardProps) {
   const { id, title, question, source, variants } = lesson;
   const card = useRef<HTMLLIElement>(null);
-  const isKnown = useStore(notebook, (notes) => isSkippingQuestions() || hasPlayed(notes, id));
-  const { run, failure } = useFirstRun(lesson, card, isKnown);
+  const showsOutcome = useStore(notebook, (notes) => isSkippingQuestions() || hasPlayed(notes, id));
+  const { run, failure } = useFirstRun(lesson, card, showsOutcome);
   return (
     <li className={styles['card']} ref={card}>
       <div className={styles['picture']} aria-hidden="true">
@@ -42,13 +42,13 @@ export function Card({ lesson, claim }: CardProps) {
           </a>
         </h3>
         <p className={styles['question']}>{question}</p>
-        {claim && isKnown && (
+        {claim && showsOutcome && (
           <p className={styles['claim']}>
             <strong>{formatClaimId(claim.name)}:</strong> {claim.sentence}
           </p>
         )}
         {failure && <p className={styles['failed']}>{describeFailure(failure)}</p>}
-        {isKnown ? (
+        {showsOutcome ? (
           <Variants lesson={lesson} />
         ) : (
           <p className={styles['unplayed']}>Predict the outcome first.</p>
@@ -114,11 +114,11 @@ interface FirstRun {
 const NOT_YET: FirstRun = { run: null, failure: null };
 
 /** Computes the run in the worker when the card nears the viewport. Cancels on unmount. */
-/** @param isKnown true if the outcome may be shown; otherwise only the start is drawn */
+/** @param showsOutcome true if the outcome may be shown; otherwise only the start is drawn */
 function useFirstRun(
   lesson: LessonCard,
   card: React.RefObject<HTMLElement | null>,
-  isKnown: boolean,
+  showsOutcome: boolean,
 ): FirstRun {
   const [first, setFirst] = useState(NOT_YET);
   useEffect(() => {
@@ -130,7 +130,7 @@ function useFirstRun(
         release();
         if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
         observer.disconnect();
-        stop = showFirstRun(lesson, isKnown, setFirst);
+        stop = showFirstRun(lesson, showsOutcome, setFirst);
       },
       { rootMargin: '200px' },
     );
@@ -140,19 +140,19 @@ function useFirstRun(
       release();
       stop();
     };
-  }, [lesson, card, isKnown]);
+  }, [lesson, card, showsOutcome]);
   return first;
 }
 
 function showFirstRun(
   lesson: LessonCard,
-  isKnown: boolean,
+  showsOutcome: boolean,
   show: (first: FirstRun) => void,
 ): () => void {
   const { id: scenario, seed } = lesson;
   const variant = lesson.variants[0]?.id ?? '';
   const spec = { scenario, variant, seed, parameters: {}, interventions: [] };
-  const request = requestRun(spec, !isKnown);
+  const request = requestRun(spec, !showsOutcome);
   // The card works without a thumbnail. The lab reports the error when the run is opened.
   const draw = (response: Awaited<typeof request.answer>) => {
     if (!response.ok) return;

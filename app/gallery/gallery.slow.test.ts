@@ -93,8 +93,8 @@ it('suggests queries that have results when nothing matches', () => {
 
 it.each(SYNONYMS.flatMap(({ phrases }) => phrases))(
   'has a lesson that matches the synonym “%s”',
-  (said) => {
-    expect(idsFor(said)).not.toEqual([]);
+  (phrase) => {
+    expect(idsFor(phrase)).not.toEqual([]);
   },
 );
 

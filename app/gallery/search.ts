@@ -111,9 +111,9 @@ interface SearchField {
 
 function getSearchFields(lesson: LessonCard): readonly SearchField[] {
   const { id, title, alsoCalled = [], question, source, theme, variants, claims } = lesson;
-  const isAtStake = (claim: string, by: readonly string[]): boolean =>
+  const hasExpectation = (claim: string, by: readonly string[]): boolean =>
     variants.some(({ expect }) => by.includes(expect[claim]?.is ?? ''));
-  const isRace = claims.some(({ name }) => isAtStake(name, ['sometimes']));
+  const isRace = claims.some(({ name }) => hasExpectation(name, ['sometimes']));
   return [
     { text: title, weight: 10 },
     ...alsoCalled.map((text) => ({ text, weight: 8 })),
@@ -121,7 +121,7 @@ function getSearchFields(lesson: LessonCard): readonly SearchField[] {
     { text: id, weight: 6 },
     ...variants.map((variant) => ({ text: `${variant.title}, ${variant.ends}`, weight: 5 })),
     ...claims.flatMap((claim) => {
-      const weight = isAtStake(claim.name, ['sometimes', 'breaks']) ? 6 : 2;
+      const weight = hasExpectation(claim.name, ['sometimes', 'breaks']) ? 6 : 2;
       return [
         { text: claim.name, weight, claim },
         { text: claim.sentence, weight: weight / 2, claim },

@@ -21,13 +21,13 @@ export interface DiagramOverlayProps {
 }
 
 export function DiagramOverlay({ run, children }: DiagramOverlayProps) {
-  const drawn = useStore(player, ({ show }) => show === 'timeline');
-  const alone = useStore(current, ({ comparedSpec }) => comparedSpec === null);
+  const showsTimeline = useStore(player, ({ show }) => show === 'timeline');
+  const isSingleRun = useStore(current, ({ comparedSpec }) => comparedSpec === null);
   return (
     <div className={styles['over']}>
       <div className={styles['chips']}>
         {isEditable(run) && <ToolHint />}
-        {drawn && alone && hasSpec(run) && <PreviousRunChip run={run} />}
+        {showsTimeline && isSingleRun && hasSpec(run) && <PreviousRunChip run={run} />}
       </div>
       {children}
     </div>

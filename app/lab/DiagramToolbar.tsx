@@ -46,17 +46,17 @@ export interface DiagramToolbarProps {
 export function DiagramToolbar({ run, start, end }: DiagramToolbarProps) {
   const box = useRef<HTMLDivElement>(null);
   const width = (useSize(box)?.width ?? 0) - (end ? 0 : LABEL_WIDTH);
-  const drawn = useStore(player, (state) => state.show === 'timeline');
+  const showsTimeline = useStore(player, (state) => state.show === 'timeline');
   const arranged = useStore(player, ({ lanes }) => lanes !== null);
   const hasTool = useStore(editorStore, ({ tool }) => tool !== null);
   const lanes = <LanesList run={run} />;
-  const edited = isEditable(run) ? run : null;
+  const editableRun = isEditable(run) ? run : null;
   return (
     <div className={styles['bar']} role="toolbar" aria-label="Diagram" ref={box}>
       <AfterDiagram>
         {start}
         {width >= MIN_WIDTH.show && <ViewSwitch />}
-        {width >= MIN_WIDTH.axis && drawn && (
+        {width >= MIN_WIDTH.axis && showsTimeline && (
           <>
             <AxisSwitch />
             <BarMenu name="Lanes" highlighted={arranged}>
@@ -64,17 +64,17 @@ export function DiagramToolbar({ run, start, end }: DiagramToolbarProps) {
             </BarMenu>
           </>
         )}
-        {width < MIN_WIDTH.axis && (drawn || width < MIN_WIDTH.show) && (
+        {width < MIN_WIDTH.axis && (showsTimeline || width < MIN_WIDTH.show) && (
           <BarMenu name="View" highlighted={arranged}>
             {width < MIN_WIDTH.show && <ViewSwitch />}
-            {drawn && <AxisSwitch />}
-            {drawn && lanes}
+            {showsTimeline && <AxisSwitch />}
+            {showsTimeline && lanes}
           </BarMenu>
         )}
-        {edited && width >= MIN_WIDTH.tools && <EditToolbar run={edited} />}
-        {edited && width < MIN_WIDTH.tools && (
+        {editableRun && width >= MIN_WIDTH.tools && <EditToolbar run={editableRun} />}
+        {editableRun && width < MIN_WIDTH.tools && (
           <BarMenu name="Tools" highlighted={hasTool} closesOnChoice>
-            <EditToolbar run={edited} named />
+            <EditToolbar run={editableRun} named />
           </BarMenu>
         )}
         <EditMenus run={run} />

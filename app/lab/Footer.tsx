@@ -28,9 +28,12 @@ export function Footer({ run }: { readonly run: OpenRecording }) {
   const size = useSize(box);
   const small = useMedia(SMALL);
   // A link that names a table opens the panel.
-  const named = useStore(player, ({ tab, find }) => tab !== START.tab || find !== START.find);
+  const isTableRequested = useStore(
+    player,
+    ({ tab, find }) => tab !== START.tab || find !== START.find,
+  );
   // A comparison needs the space for its two diagrams.
-  const compares = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
+  const isComparing = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
   // Graphical tabs need more height: a ring, a wait-for graph or a state machine.
   const tall = useStore(player, (state) => {
     const tab = getActiveTab(state, run.trace);
@@ -39,7 +42,10 @@ export function Footer({ run }: { readonly run: OpenRecording }) {
       (tab === 'store' && GRAPHICAL_SHAPES.has(findStoredData(run.trace)?.shape ?? ''))
     );
   });
-  const open = useStore(panels, ({ tables }) => tables.open ?? (named || !(small || compares)));
+  const open = useStore(
+    panels,
+    ({ tables }) => tables.open ?? (isTableRequested || !(small || isComparing)),
+  );
   return (
     <footer className={styles['foot']}>
       {open && <Splitter panel="tables" label="Height of the tables" box={box} size={size} />}

@@ -22,9 +22,9 @@ const Majorities = lazyComponent(
 
 export function Presentation({ run }: { readonly run: OpenRun }) {
   useEffect(startPresentingKeys, []);
-  const now = useStore(player, (state) => stepAt(run, state));
+  const currentStep = useStore(player, (state) => stepAt(run, state));
   const steps = getStorySteps(run);
-  const number = now ? steps.indexOf(now) + 1 : 0;
+  const number = currentStep ? steps.indexOf(currentStep) + 1 : 0;
   return (
     <div className={styles['presented']}>
       <h1>{run.lesson.question}</h1>
@@ -39,7 +39,9 @@ export function Presentation({ run }: { readonly run: OpenRun }) {
         )}
       </main>
       <footer>
-        <p role="status">{now ? <Prose text={now.text} /> : <span>{run.variant.title}</span>}</p>
+        <p role="status">
+          {currentStep ? <Prose text={currentStep.text} /> : <span>{run.variant.title}</span>}
+        </p>
         <Steps number={number} of={steps.length} />
       </footer>
     </div>
@@ -83,8 +85,8 @@ function startPresentingKeys(): () => void {
   const listening = new AbortController();
   const onKeyDown = (event: KeyboardEvent): void => {
     const name = keyName(event);
-    const isPressed = name === ' ' && event.target instanceof HTMLButtonElement;
-    const act = isPressed ? undefined : KEYS[name];
+    const activatesButton = name === ' ' && event.target instanceof HTMLButtonElement;
+    const act = activatesButton ? undefined : KEYS[name];
     if (!act) return;
     event.preventDefault();
     act();

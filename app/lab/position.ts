@@ -14,11 +14,11 @@ const UNITS: readonly Unit[] = [
 
 /** Returns "40.4 / 60.0 ms", or "73.8 ms / 60.1 s" while the end is far away. */
 export function formatPosition(at: number, ends: number): string {
-  const whole = unitFor(ends / 3);
-  const far = ends > 100 * at && at > 0;
-  const here = far ? unitFor(at) : whole;
-  const unit = here === whole ? '' : ` ${here.name}`;
-  return `${inUnit(at, here)}${unit} / ${inUnit(ends, whole)} ${whole.name}`;
+  const endUnit = unitFor(ends / 3);
+  const isEndFar = ends > 100 * at && at > 0;
+  const playheadUnit = isEndFar ? unitFor(at) : endUnit;
+  const unit = playheadUnit === endUnit ? '' : ` ${playheadUnit.name}`;
+  return `${inUnit(at, playheadUnit)}${unit} / ${inUnit(ends, endUnit)} ${endUnit.name}`;
 }
 
 function unitFor(micros: number): Unit {

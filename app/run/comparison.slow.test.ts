@@ -28,11 +28,11 @@ describe('comparing two runs', () => {
           runTrace(one),
           runTrace({ ...other, scenario: one.scenario, variant: one.variant }),
         ];
-        const [there, back] = [compareRuns(a, b), compareRuns(b, a)];
-        expect(back.differsA).toEqual(there.differsB);
-        expect(back.differsB).toEqual(there.differsA);
-        expect(back.first).toEqual(there.first && [there.first[1], there.first[0]]);
-        expect(invertPairs(back.pairs, a.length)).toEqual([...there.pairs]);
+        const [forward, backward] = [compareRuns(a, b), compareRuns(b, a)];
+        expect(backward.differsA).toEqual(forward.differsB);
+        expect(backward.differsB).toEqual(forward.differsA);
+        expect(backward.first).toEqual(forward.first && [forward.first[1], forward.first[0]]);
+        expect(invertPairs(backward.pairs, a.length)).toEqual([...forward.pairs]);
       }),
       FEW_RUNS,
     );
@@ -157,11 +157,11 @@ function firstDifferent(differs: Uint8Array): number {
 
 /** Inverts a pairing. */
 function invertPairs(pairs: Int32Array, length: number): readonly number[] {
-  const back = new Array<number>(length).fill(-1);
+  const backward = new Array<number>(length).fill(-1);
   pairs.forEach((other, index) => {
-    if (other >= 0) back[other] = index;
+    if (other >= 0) backward[other] = index;
   });
-  return back;
+  return backward;
 }
 
 function silentStatuses(trace: Trace, { differsA }: Comparison): ReadonlySet<number | undefined> {

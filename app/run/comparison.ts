@@ -131,10 +131,10 @@ function computeIdentities(
   for (let index = start; index < trace.length; index++) {
     const origin = getOrigin(trace, index);
     const from = origin < start ? 2 * before(origin) + 3 : 2 * (found[origin - start] ?? 0);
-    const where = interner.couple(place(data.place, index), place(data.peer, index));
-    const type = interner.couple(where, types?.[data.type[index] ?? 0] ?? 0);
-    const what = interner.couple(type, (data.kind[index] ?? 0) * MAX_COPIES + trace.copy(index));
-    const identity = interner.couple(what, getOwnKey(trace, index, interner) ?? from);
+    const locationKey = interner.couple(place(data.place, index), place(data.peer, index));
+    const type = interner.couple(locationKey, types?.[data.type[index] ?? 0] ?? 0);
+    const kindKey = interner.couple(type, (data.kind[index] ?? 0) * MAX_COPIES + trace.copy(index));
+    const identity = interner.couple(kindKey, getOwnKey(trace, index, interner) ?? from);
     const count = counts.get(identity) ?? 0;
     counts.set(identity, count + 1);
     found[index - start] = interner.couple(identity, count);

@@ -81,19 +81,19 @@ export function getFileNameParts(recording: OpenRecording): readonly (string | n
   return [scenario, variant, seed];
 }
 
-export function openRun(shown: RunPayload): OpenRun {
-  const { lesson, spec, fingerprint, links, measured, beats, notApplied } = shown;
+export function openRun(payload: RunPayload): OpenRun {
+  const { lesson, spec, fingerprint, links, measured, beats, notApplied } = payload;
   const variant = lesson.variants.find(({ id }) => id === spec.variant);
   assert(variant !== undefined, "the run's variant must exist in its lesson");
-  const trace = openTrace(shown.trace);
+  const trace = openTrace(payload.trace);
   const spans = computeSpans(trace);
   const momentAt = openMoments(trace, spans);
-  const verdicts = annotateVerdicts(shown.verdicts, lesson, variant, shown.trace.guide);
-  const conflict = classifyConflict(lesson.claims, shown.verdicts);
+  const verdicts = annotateVerdicts(payload.verdicts, lesson, variant, payload.trace.guide);
+  const conflict = classifyConflict(lesson.claims, payload.verdicts);
   return {
     title: `${lesson.title}: ${variant.title}`,
     claims: lesson.claims,
-    protocols: shown.protocols,
+    protocols: payload.protocols,
     recorded: null,
     spec,
     lesson,
@@ -107,7 +107,7 @@ export function openRun(shown: RunPayload): OpenRun {
     measured,
     conflict,
     beats,
-    solved: shown.solved ? (lesson.goal?.why ?? null) : null,
+    solved: payload.solved ? (lesson.goal?.why ?? null) : null,
     notApplied,
   };
 }

@@ -81,8 +81,13 @@ export function viewForQuestion({ question, whole }: QuestionState, axis: Axis):
   const first = stop <= EVENTS_BEFORE ? 0 : stop - EVENTS_BEFORE;
   const from = scale.toAxis(first === 0 ? 0 : trace.at(first));
   const now = scale.toAxis(trace.at(stop));
-  const past = Math.max(now - from, scale.minSpan);
-  const ahead = scale.toAxis(trace.at(answer.shows)) - now;
-  const until = now + Math.max(RESERVED.least * past, Math.min(ahead * 1.15, RESERVED.most * past));
+  const spanBefore = Math.max(now - from, scale.minSpan);
+  const spanToAnswer = scale.toAxis(trace.at(answer.shows)) - now;
+  const until =
+    now +
+    Math.max(
+      RESERVED.least * spanBefore,
+      Math.min(spanToAnswer * 1.15, RESERVED.most * spanBefore),
+    );
   return fitTo([scale.at(from), scale.at(until)], scale);
 }

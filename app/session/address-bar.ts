@@ -13,9 +13,9 @@ export type WriteOutcome = 'written' | 'too soon' | 'refused';
 
 export function writeHash(mode: HistoryMode, hash: string): WriteOutcome {
   const now = performance.now();
-  written = written.filter((at) => now - at < WINDOW);
-  if (!canWrite(written, now)) return 'too soon';
-  written.push(now);
+  writeTimes = writeTimes.filter((at) => now - at < WINDOW);
+  if (!canWrite(writeTimes, now)) return 'too soon';
+  writeTimes.push(now);
   try {
     if (mode === 'push') history.pushState(null, '', hash);
     else history.replaceState(null, '', hash);
@@ -34,7 +34,7 @@ const BURST = 60;
  */
 export const MIN_WRITE_INTERVAL = 300;
 
-let written: number[] = [];
+let writeTimes: number[] = [];
 
 /** @param times the times of the writes in the last ten seconds, oldest first */
 export function canWrite(times: readonly number[], now: number): boolean {

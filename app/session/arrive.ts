@@ -23,9 +23,11 @@ export interface Arrival {
 export function arriveByLink(run: OpenRecording, view: LinkView, reducedMotion: boolean): Arrival {
   const { trace } = run;
   const notices: string[] = [];
-  const event = (number: number | undefined, what: string): number | null => {
+  const event = (number: number | undefined, phrase: string): number | null => {
     if (number === undefined || number < trace.length) return number ?? null;
-    notices.push(`The link ${what} event ${number}, but this run has only ${trace.length} events.`);
+    notices.push(
+      `The link ${phrase} event ${number}, but this run has only ${trace.length} events.`,
+    );
     return null;
   };
   const stepped = event(view.at, 'points at');
@@ -64,11 +66,11 @@ export function arriveByLink(run: OpenRecording, view: LinkView, reducedMotion: 
   function oneOf<T extends string>(
     options: readonly [T, ...T[]],
     requested: string | undefined,
-    what: string,
+    phrase: string,
   ): T {
     const found = options.find((one) => one === requested);
     if (requested !== undefined && !found) {
-      notices.push(`The link ${what} “${requested}”. The options are ${options.join(', ')}.`);
+      notices.push(`The link ${phrase} “${requested}”. The options are ${options.join(', ')}.`);
     }
     return found ?? options[0];
   }

@@ -29,8 +29,8 @@ export function arriveAsking(
   const view = viewForQuestion(asking, START.axis);
   const from = Math.max(0, Math.floor(view.from));
   const { ends } = run.trace;
-  const moves = reducedMotion ? { at: ends } : { at: Math.min(from, ends), playing: true };
-  return { asking, run, player: { ...START, view, ...moves } };
+  const playback = reducedMotion ? { at: ends } : { at: Math.min(from, ends), playing: true };
+  return { asking, run, player: { ...START, view, ...playback } };
 }
 
 /** Records the user's prediction, and plays the run until the answer is visible. */
@@ -45,11 +45,11 @@ export function predict(given: GivenChoice, reducedMotion: boolean): void {
   const recorded = earlier ? { ...given, firstChoice: earlier.choice } : given;
   const until = whole.trace.at(question.answer.shows);
   const at = whole.trace.at(question.stop);
-  const moves =
+  const playback =
     reducedMotion || until <= at ? { at: until } : { at, playing: true, pauseAt: until };
   // Update the player first, so that its state never refers to a different run than the one shown.
   player.setState(({ view, axis }) => {
-    return { ...START, view: view && viewForAnswer(asking, view, axis), axis, ...moves };
+    return { ...START, view: view && viewForAnswer(asking, view, axis), axis, ...playback };
   });
   current.setState({ run: withoutVerdicts(whole), asking: { ...asking, given: recorded } });
   revealWhenReached();

@@ -106,8 +106,8 @@ function findOutdatedLink({ spec }: OpenRun): Link | null {
 /** Omits the default variant and seed, because a variant's name may reveal the outcome. */
 function withoutAnswer({ spec, view }: Link, { lesson }: OpenRun): ParsedLink {
   const { scenario, parameters, interventions, variant, seed } = spec;
-  const isFirst = variant === lesson.variants[0]?.id && seed === lesson.seed;
-  const named = isFirst ? {} : { variant, seed };
+  const isDefaultRun = variant === lesson.variants[0]?.id && seed === lesson.seed;
+  const named = isDefaultRun ? {} : { variant, seed };
   return { spec: { scenario, parameters, interventions, ...named }, view };
 }
 

@@ -15,8 +15,8 @@ import { openRun, type OpenRun, hasSpec } from '../run/open-run.ts';
 /** The fields in which the compared run differs from the active run. */
 export type ComparedSpec = Pick<ComparedRun, 'variant' | 'seed' | 'interventions'>;
 
-export function resolveComparedSpec(spec: RunSpec, beside: ComparedSpec): RunSpec {
-  return { ...spec, ...beside };
+export function resolveComparedSpec(spec: RunSpec, compared: ComparedSpec): RunSpec {
+  return { ...spec, ...compared };
 }
 
 /**
@@ -39,19 +39,19 @@ export function diffSpecs(spec: RunSpec, other: RunSpec): ComparedSpec {
  */
 export function nextComparedSpec(
   spec: RunSpec,
-  beside: ComparedSpec,
+  compared: ComparedSpec,
   previous: RunSpec,
 ): ComparedSpec {
-  const other = resolveComparedSpec(spec, beside);
+  const other = resolveComparedSpec(spec, compared);
   const isSame = other.variant === spec.variant && other.seed === spec.seed;
-  return isSame && beside.interventions === undefined ? diffSpecs(spec, previous) : beside;
+  return isSame && compared.interventions === undefined ? diffSpecs(spec, previous) : compared;
 }
 
 /** Resolves when the compared run has loaded or an error is shown. */
-export async function compareWith(beside: ComparedSpec): Promise<void> {
+export async function compareWith(compared: ComparedSpec): Promise<void> {
   // The light cone is off by default, because a comparison highlights differences.
   player.setState({ ...DEFAULT_VIEW, cone: false, show: 'timeline' });
-  current.setState({ comparedSpec: beside });
+  current.setState({ comparedSpec: compared });
   await loadComparedRun();
 }
 

@@ -45,10 +45,10 @@ test('a repeated lesson continues from the step that matches the open run', () =
     ],
   });
   const seed = CARDS.find(({ id }) => id === lesson)!.seed;
-  const again = 'Put versus update';
-  expect(at({ variant: 'a-put-b-update', seed })).toEqual([1, again]);
-  expect(at({ seed })).toEqual([2, again]);
-  expect(at({ seed: 2 })).toEqual([3, again]);
+  const sameTitle = 'Put versus update';
+  expect(at({ variant: 'a-put-b-update', seed })).toEqual([1, sameTitle]);
+  expect(at({ seed })).toEqual([2, sameTitle]);
+  expect(at({ seed: 2 })).toEqual([3, sameTitle]);
   expect(at({ seed: 2, parameters: { think: 80 } })).toEqual([4, 'The last seat']);
 });
 
@@ -64,12 +64,12 @@ test('a course hides parts of a run, and leaving the course restores them', () =
   const { scenario: lesson } = SAMPLE;
   expect(applyCourseHiding(shown)).toBe(shown);
   enterCourse({ ...PACK, steps: [{ lesson, hide: ['text'] }] });
-  const told = JSON.stringify([
+  const visibleText = JSON.stringify([
     applyCourseHiding(shown).beats,
     applyCourseHiding(shown).lesson.text,
   ]);
   for (const text of [...shown.lesson.text, ...shown.beats.map((beat) => beat.text)]) {
-    expect(told).not.toContain(text);
+    expect(visibleText).not.toContain(text);
   }
   expect(applyCourseHiding(shown).verdicts).toBe(shown.verdicts);
   expect(applyCourseHiding(shown)).toMatchObject({

@@ -118,11 +118,13 @@ export function findMissedStep(spec: RunSpec, answers: readonly StudentAnswer[])
   const card = CARDS.find(({ id }) => id === spec.scenario);
   const stops = course.getState().open?.stops.filter(({ lesson }) => lesson === card?.id) ?? [];
   if (!card || stops.some((stop) => matchesStep(spec, parseStopRun(stop), card))) return null;
-  const given = answers.flatMap((one) => ('lesson' in one && one.lesson === card.id ? [one] : []));
+  const lessonAnswers = answers.flatMap((one) =>
+    'lesson' in one && one.lesson === card.id ? [one] : [],
+  );
   const missed = stops.find((stop) => {
     const link = parseLink(stop.href);
     if (!link.ok || !startsWithQuestion(link.value)) return false;
-    return !given.some((answer) => matchesStep(answer, link.value.spec, card));
+    return !lessonAnswers.some((answer) => matchesStep(answer, link.value.spec, card));
   });
   return missed?.href ?? null;
 }
@@ -142,16 +144,16 @@ export function applyCourseHiding(shown: RunPayload): RunPayload {
   const base = { ...shown, question, lesson: { ...plain, challenge: '' } };
   const { footnote: _, ...words } = base.lesson;
   const variants = lesson.variants.map(({ otherwise: __, ...variant }) => variant);
-  const silent = hide.includes('text')
+  const withTextHidden = hide.includes('text')
     ? { ...base, beats: HIDDEN_TEXT.beats, lesson: { ...words, ...HIDDEN_TEXT.lesson, variants } }
     : base;
-  if (!hide.includes('verdicts')) return silent;
+  if (!hide.includes('verdicts')) return withTextHidden;
   const unclaimed = variants.map((variant) => ({ ...variant, expect: {} }));
   return {
-    ...silent,
+    ...withTextHidden,
     verdicts: [],
     solved: false,
-    lesson: { ...silent.lesson, claims: [], variants: unclaimed },
+    lesson: { ...withTextHidden.lesson, claims: [], variants: unclaimed },
   };
 }
 

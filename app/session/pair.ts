@@ -64,15 +64,15 @@ export function findCounterpart(
  */
 export function listDifferences(pair: RunPair, all: boolean): readonly RunDifference[] {
   const { upper, lower, comparison } = pair;
-  const isOn = (trace: Trace, event: number) => isShown(trace.kind(event), all);
+  const isVisible = (trace: Trace, event: number) => isShown(trace.kind(event), all);
   const differences: RunDifference[] = [];
   comparison.differsA.forEach((differs, event) => {
-    if (differs === SAME || !isOn(upper.trace, event)) return;
+    if (differs === SAME || !isVisible(upper.trace, event)) return;
     const counterpart = comparison.pairs[event] ?? -1;
     differences.push({ upper: event, lower: counterpart, at: upper.trace.at(event) });
   });
   comparison.differsB.forEach((differs, event) => {
-    if (differs !== ABSENT || !isOn(lower.trace, event)) return;
+    if (differs !== ABSENT || !isVisible(lower.trace, event)) return;
     differences.push({ upper: -1, lower: event, at: lower.trace.at(event) });
   });
   if (differences.length === 0 && !all && comparison.first) return listDifferences(pair, true);

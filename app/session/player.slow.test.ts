@@ -43,9 +43,9 @@ it('restarts from the beginning when played at the end', () => {
 });
 
 it('clears the selection on play and keeps it on pause', () => {
-  const judged = after(START, showWitness('silent-conflict', [3, 9], trace));
-  const playing = after(judged, playOrPause(trace));
-  expect(playing).toMatchObject({ playing: true, at: judged.at, claim: null, selected: null });
+  const withVerdict = after(START, showWitness('silent-conflict', [3, 9], trace));
+  const playing = after(withVerdict, playOrPause(trace));
+  expect(playing).toMatchObject({ playing: true, at: withVerdict.at, claim: null, selected: null });
   const chosen = after({ ...playing, selected: 3 }, playOrPause(trace));
   expect(chosen).toMatchObject({ playing: false, selected: 3 });
 });
@@ -56,11 +56,11 @@ it('clamps the playhead to the run', () => {
 });
 
 it('distinguishes simultaneous events after stepping to one', () => {
-  const together = shown.find((event) => trace.at(event) === trace.at(event + 1)) ?? -1;
-  const there = after(START, goTo(together, trace));
-  expect(currentEvent(there, trace)).toBe(together);
-  expect(currentEvent(after(there, seek(trace.at(together), trace)), trace)).toBeGreaterThan(
-    together,
+  const simultaneous = shown.find((event) => trace.at(event) === trace.at(event + 1)) ?? -1;
+  const there = after(START, goTo(simultaneous, trace));
+  expect(currentEvent(there, trace)).toBe(simultaneous);
+  expect(currentEvent(after(there, seek(trace.at(simultaneous), trace)), trace)).toBeGreaterThan(
+    simultaneous,
   );
 });
 

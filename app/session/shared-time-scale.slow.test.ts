@@ -23,7 +23,7 @@ describe.each(AXES)('the %s axis of two runs', (axis) => {
         expect(positions).toEqual([...positions].sort((a, b) => a - b));
         expect(above!.ends).toBe(Math.max(pair.upper.trace.ends, pair.lower.trace.ends));
       }),
-      few,
+      FEW_RUNS,
     );
   });
 
@@ -37,12 +37,12 @@ describe.each(AXES)('the %s axis of two runs', (axis) => {
         const same = [...pair.comparison.pairs.entries()].filter(
           ([event, counterpart]) => counterpart >= 0 && pair.comparison.differsA[event] === SAME,
         );
-        const loud = same.filter(([event]) => !isSilent(pair.upper.trace.kind(event)));
-        expect(loud.map(([, counterpart]) => below![counterpart])).toEqual(
-          loud.map(([event]) => above![event]),
+        const visible = same.filter(([event]) => !isSilent(pair.upper.trace.kind(event)));
+        expect(visible.map(([, counterpart]) => below![counterpart])).toEqual(
+          visible.map(([event]) => above![event]),
         );
       }),
-      few,
+      FEW_RUNS,
     );
   });
 
@@ -56,12 +56,12 @@ describe.each(AXES)('the %s axis of two runs', (axis) => {
           expect(scale.firstEvent(at)).toBe(positions.findIndex((one) => one >= at));
         }
       }),
-      few,
+      FEW_RUNS,
     );
   });
 });
 
-const few = { numRuns: 8 };
+const FEW_RUNS = { numRuns: 8 };
 
 /** Caches the runs, which the tests of all axes share. */
 const cache = new Map<string, OpenRun>();

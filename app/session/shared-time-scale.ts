@@ -55,14 +55,14 @@ function merge(a: Trace, b: Trace, pairs: Int32Array, back: Int32Array): MergedR
   };
   while (i < a.length || j < b.length) {
     const order = j >= b.length ? -1 : i >= a.length ? 1 : a.at(i) - b.at(j);
-    const both = order === 0 && pairs[i] === j;
+    const isPaired = order === 0 && pairs[i] === j;
     // Among simultaneous events, one with no counterpart ahead in the other run goes first.
-    const first =
-      both || order < 0 || (order === 0 && !((pairs[i] ?? -1) > j && (back[j] ?? -1) < i));
-    if (first) take(a.data, i);
+    const takesUpper =
+      isPaired || order < 0 || (order === 0 && !((pairs[i] ?? -1) > j && (back[j] ?? -1) < i));
+    if (takesUpper) take(a.data, i);
     else take(b.data, j);
-    if (first) numbers.upper[i++] = length;
-    if (both || !first) numbers.lower[j++] = length;
+    if (takesUpper) numbers.upper[i++] = length;
+    if (isPaired || !takesUpper) numbers.lower[j++] = length;
     length++;
   }
   const data = { at: at.subarray(0, length), kind: kind.subarray(0, length) };

@@ -100,7 +100,7 @@ async function followLink(hash: string, place: RunRoute): Promise<void> {
   const asks =
     place === 'lab' && parsed.ok && startsWithQuestion(parsed.value) && !isSkippingQuestions();
   // Only a link that names its seed or its fingerprint can be from an earlier release.
-  const mayBeOld = parsed.ok && (parsed.value.spec.seed ?? link.fingerprint) !== undefined;
+  const mayBeOutdated = parsed.ok && (parsed.value.spec.seed ?? link.fingerprint) !== undefined;
   const before = current.getState().run?.fingerprint;
   const arrive = (shown: RunPayload) => {
     showLinkedRun(shown, link, place);
@@ -109,7 +109,7 @@ async function followLink(hash: string, place: RunRoute): Promise<void> {
     // If a link has the fingerprint of the run on the screen, the user edited it in the address
     // bar.
     const isCurrent = [before, shown.fingerprint].includes(link.fingerprint ?? '');
-    const isSuspect = mayBeOld && !isCurrent;
+    const isSuspect = mayBeOutdated && !isCurrent;
     const hasSkipped = (shown.skipped ?? []).length > 0;
     const outdated = { link, spec: shown.spec };
     current.setState({ outdated: isSuspect || hasSkipped ? outdated : null });

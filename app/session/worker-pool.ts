@@ -57,7 +57,7 @@ export function runSeeds<RequestKind extends Kind>(
 ): WorkerPool {
   const release = trackPending();
   const batches = jobs.flatMap(splitIntoBatches);
-  let left = batches.length;
+  let remaining = batches.length;
   const limit = matchMedia('(pointer: coarse)').matches ? MAX_PHONE_WORKERS : MAX_WORKERS;
   const size = Math.min(navigator.hardwareConcurrency || 1, limit, batches.length);
   const workers = Array.from({ length: size }, nextWorker);
@@ -78,8 +78,8 @@ export function runSeeds<RequestKind extends Kind>(
       if (data.tell === 'wrong' || data.tell === 'broken') return end(data.error);
       if (!isResult(data) || !batch) return;
       callbacks.onResult(batch.jobIndex, data);
-      left--;
-      if (left === 0) return end(null);
+      remaining--;
+      if (remaining === 0) return end(null);
       batch = batches.shift();
       if (batch) worker.postMessage(toRequest(ask, batch));
     });

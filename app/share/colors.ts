@@ -28,9 +28,9 @@ function rootRules(): readonly CSSStyleRule[] {
 }
 
 /** Reading a cross-origin style sheet, such as an extension's, throws. Such sheets are skipped. */
-function readRules(plot: CSSStyleSheet): readonly CSSRule[] {
+function readRules(sheet: CSSStyleSheet): readonly CSSRule[] {
   try {
-    return [...plot.cssRules];
+    return [...sheet.cssRules];
   } catch {
     return [];
   }

@@ -11,7 +11,7 @@ const run = sampleRun({ seed: 1 });
 const colors = fallbackPalette();
 
 it('contains the nodes, calls, title and legend as text', () => {
-  const svg = svg1({ of: 'run', title: true, legend: true });
+  const svg = toSvg({ of: 'run', title: true, legend: true });
   for (const words of ['A', 'server', 'B', 'Put versus update: both update', 'message', 'reply']) {
     expect(svg).toContain(`>${words}</text>`);
   }
@@ -22,15 +22,15 @@ it('is shorter without title and legend', () => {
   const whole = createImage(run, START, { of: 'run', title: true, legend: true });
   const bare = createImage(run, START, { of: 'run', title: false, legend: false });
   expect(bare.height).toBeLessThan(whole.height - 60);
-  expect(svg1({ of: 'run', title: false, legend: false })).not.toContain('>request</text>');
+  expect(toSvg({ of: 'run', title: false, legend: false })).not.toContain('>request</text>');
 });
 
 it('shows the visible range or the whole run', () => {
   const state = { ...START, view: { from: 40_000, until: 60_000 } };
-  const seen = svg1({ of: 'screen', title: false, legend: false }, state);
+  const seen = toSvg({ of: 'screen', title: false, legend: false }, state);
   expect(seen).toContain('>50 ms</text>');
   expect(seen).not.toContain('>90 ms</text>');
-  expect(svg1({ of: 'run', title: false, legend: false }, state)).toContain('>90 ms</text>');
+  expect(toSvg({ of: 'run', title: false, legend: false }, state)).toContain('>90 ms</text>');
 });
 
 it('wraps the legend when it does not fit', () => {
@@ -40,7 +40,7 @@ it('wraps the legend when it does not fit', () => {
   expect(new Set(placed.map(({ y }) => y)).size).toBeGreaterThan(3);
 });
 
-function svg1(choice: Parameters<typeof createImage>[2], state = START): string {
+function toSvg(choice: Parameters<typeof createImage>[2], state = START): string {
   return renderSvg(createImage(run, state, choice), colors);
 }
 

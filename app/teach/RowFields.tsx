@@ -99,10 +99,12 @@ const HIDE_LABELS: Readonly<Record<HiddenSection, string>> = {
 function RunFields({ step, set }: StepFieldsProps<LessonStep>) {
   const variants = CARDS.find(({ id }) => id === step.lesson)?.variants ?? [];
   const { hide = [] } = step;
-  const toggle = (what: HiddenSection) => {
+  const toggle = (section: HiddenSection) => {
     const { hide: _, ...bare } = step;
-    const next = hide.includes(what) ? hide.filter((one) => one !== what) : [...hide, what];
-    set(next.length === 0 ? bare : { ...bare, hide: next }, `hide ${what}`);
+    const next = hide.includes(section)
+      ? hide.filter((one) => one !== section)
+      : [...hide, section];
+    set(next.length === 0 ? bare : { ...bare, hide: next }, `hide ${section}`);
   };
   const setVariant = (variant: string) => {
     // The fingerprint does not apply to another variant.
@@ -125,10 +127,14 @@ function RunFields({ step, set }: StepFieldsProps<LessonStep>) {
           ))}
         </select>
       </label>
-      {(['text', 'verdicts'] as const).map((what) => (
-        <label key={what} className={styles['check']}>
-          <input type="checkbox" checked={hide.includes(what)} onChange={() => toggle(what)} />{' '}
-          {HIDE_LABELS[what]}
+      {(['text', 'verdicts'] as const).map((section) => (
+        <label key={section} className={styles['check']}>
+          <input
+            type="checkbox"
+            checked={hide.includes(section)}
+            onChange={() => toggle(section)}
+          />{' '}
+          {HIDE_LABELS[section]}
         </label>
       ))}
       <a href={writeStepLink(step)}>See the run</a>
@@ -181,10 +187,11 @@ function ChoiceFields({ row, step, set, choices }: ChoiceFieldsProps) {
   };
   const remove = (index: number) => {
     const { choice = -1, ...bare } = row.solution ?? {};
-    const left = choice < 0 || choice === index ? {} : { choice: choice - Number(choice > index) };
+    const remainingChoice =
+      choice < 0 || choice === index ? {} : { choice: choice - Number(choice > index) };
     const next = { ...step, choices: choices.toSpliced(index, 1) };
     updateDraft((draft) =>
-      replaceRow(draft, { ...row, step: next, solution: { ...bare, ...left } }),
+      replaceRow(draft, { ...row, step: next, solution: { ...bare, ...remainingChoice } }),
     );
   };
   return (

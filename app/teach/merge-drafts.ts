@@ -67,10 +67,10 @@ function renumberRows(base: Draft, mine: Draft, theirs: Draft): Draft {
   for (const row of mine.rows) {
     const isNew = !base.rows.some(({ key }) => key === row.key);
     const name = questionName(row);
-    const rival = theirs.rows.find((other) => {
+    const colliding = theirs.rows.find((other) => {
       return other.key === row.key || (name !== null && questionName(other) === name);
     });
-    if (!isNew || !rival || isSameData(rival, row)) {
+    if (!isNew || !colliding || isSameData(colliding, row)) {
       rows.push(row);
       continue;
     }

@@ -133,8 +133,8 @@ export function countUnreadable(files: Files): number {
 }
 
 function newestCopies(files: Files): readonly Pack[] {
-  const all = parseFiles(files);
-  return all.filter((pack) => all.find(({ id }) => id === pack.id) === pack);
+  const parsedPacks = parseFiles(files);
+  return parsedPacks.filter((pack) => parsedPacks.find(({ id }) => id === pack.id) === pack);
 }
 
 /**

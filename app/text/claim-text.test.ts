@@ -23,7 +23,7 @@ const createVerdict = (change: Partial<DisplayVerdict>): DisplayVerdict => {
   };
   return { ...verdict, tone: 'violated', ...change };
 };
-const [held, unmet] = [{ outcome: 'holds' }, { outcome: 'holds', premises: 0 }] as const;
+const [held, unexercised] = [{ outcome: 'holds' }, { outcome: 'holds', premises: 0 }] as const;
 
 it.each<[string, Partial<DisplayVerdict>]>([
   ['Observed: some claim', {}],
@@ -35,12 +35,12 @@ it.each<[string, Partial<DisplayVerdict>]>([
     { ...held, happened: 'A seat was taken', didNotHappen: 'No seat was taken' },
   ],
   ['A seat was taken', { happened: 'A seat was taken', didNotHappen: 'No seat was taken' }],
-  ['not exercised in this run: some claim', { ...unmet, didNotHappen: 'No seat was taken' }],
+  ['not exercised in this run: some claim', { ...unexercised, didNotHappen: 'No seat was taken' }],
   ['Not observed: a seat was taken', { ...held, happened: 'A seat was taken' }],
   ['Not observed: WATCH was deaf', { ...held, happened: 'WATCH was deaf' }],
-  ['not exercised in this run: some claim', unmet],
+  ['not exercised in this run: some claim', unexercised],
   ['some claim', { ...held, kind: 'always' }],
-  ['not exercised in this run: some claim', { ...unmet, kind: 'always' }],
+  ['not exercised in this run: some claim', { ...unexercised, kind: 'always' }],
   ['every call is answered', { ...held, kind: 'always', words: 'every call is answered' }],
   ['A read 1 after 1.5 ms', { kind: 'always', words: 'every call is answered' }],
   ['A read 1 after 1.5 ms', { kind: 'eventually' }],
@@ -83,7 +83,7 @@ it('labels a never claim positively if it holds', () => {
   expect(labelVerdict(createVerdict(holds))).toEqual(['not observed', 'some claim']);
 });
 
-const right = createVerdict({
+const linearizable = createVerdict({
   claim: 'store-is-linearizable',
   kind: 'always',
   ...held,
@@ -92,9 +92,9 @@ const right = createVerdict({
 
 it('calls the store correct if it is linearizable and only never claims fail', () => {
   const twice = createVerdict({ claim: 'booked-twice' });
-  expect(describeCorrectStore([twice, right])).toBe('The store did nothing wrong');
-  expect(describeCorrectStore([right])).toBe(null);
+  expect(describeCorrectStore([twice, linearizable])).toBe('The store did nothing wrong');
+  expect(describeCorrectStore([linearizable])).toBe(null);
   expect(describeCorrectStore([twice])).toBe(null);
-  expect(describeCorrectStore([twice, { ...right, tone: 'untested' }])).toBe(null);
-  expect(describeCorrectStore([twice, createVerdict({ kind: 'always' }), right])).toBe(null);
+  expect(describeCorrectStore([twice, { ...linearizable, tone: 'untested' }])).toBe(null);
+  expect(describeCorrectStore([twice, createVerdict({ kind: 'always' }), linearizable])).toBe(null);
 });

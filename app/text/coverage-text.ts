@@ -7,15 +7,15 @@ import type { Coverage } from '../../sim-core/lesson/coverage.ts';
  * Returns the text that follows a claim's name, such as "never happens (model-checked, 212
  * states)". Only an exhaustive search justifies the present tense.
  */
-export function describeCheckedClaim(footing: Coverage, kind: ClaimKind): string {
+export function describeCheckedClaim(checked: Coverage, kind: ClaimKind): string {
   const isNever = kind === 'never';
-  if (footing.on === 'depth') {
-    return `${isNever ? 'not' : 'no violation'} found up to depth ${formatNumber(footing.depth)}`;
+  if (checked.on === 'depth') {
+    return `${isNever ? 'not' : 'no violation'} found up to depth ${formatNumber(checked.depth)}`;
   }
-  if (footing.on === 'seeds') {
-    return `${isNever ? 'never happened' : 'always held'} ${describeSample(footing.seeds)}`;
+  if (checked.on === 'seeds') {
+    return `${isNever ? 'never happened' : 'always held'} ${describeSample(checked.seeds)}`;
   }
-  const coverage = `(model-checked, ${formatCount(footing.states, 'state')})`;
+  const coverage = `(model-checked, ${formatCount(checked.states, 'state')})`;
   return `${isNever ? 'never happens' : 'always holds'} ${coverage}`;
 }
 

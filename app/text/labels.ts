@@ -161,11 +161,11 @@ export function getDelayLabel(why: string): string {
 /** Returns a call in full, without its key, and as its name only. */
 function getCallLabels(name: string, fields: Fields): string[] {
   const { alias, key, number, ...args } = fields;
-  const which = formatIfPresent(number) ?? '';
-  const what = formatIfPresent(alias) ?? formatIfPresent(key) ?? which;
+  const requestNumber = formatIfPresent(number) ?? '';
+  const subject = formatIfPresent(alias) ?? formatIfPresent(key) ?? requestNumber;
   const value = formatValues(args);
-  const separator = what === '' || value === '' ? '' : isPlainWrite(args) ? '=' : ' ';
-  const pieces = [`${what}${separator}${value}`, value || which, ''];
+  const separator = subject === '' || value === '' ? '' : isPlainWrite(args) ? '=' : ' ';
+  const pieces = [`${subject}${separator}${value}`, value || requestNumber, ''];
   return pieces.map((words) => `${name} ${words}`.trim());
 }
 
@@ -254,17 +254,17 @@ function isStringList(value: Json): value is readonly string[] {
 
 /** Formats the fields that fit: `granted true, owner A`. Long ones, such as hashes, are omitted. */
 function formatRecord(record: Fields): string {
-  const all = Object.entries(record).flatMap(([field, fieldValue]) =>
+  const formatted = Object.entries(record).flatMap(([field, fieldValue]) =>
     formatField(field, fieldValue),
   );
   let room = MAX_VALUE_LENGTH;
   const fitting = new Set<string>();
-  for (const words of all.toSorted((a, b) => a.length - b.length)) {
+  for (const words of formatted.toSorted((a, b) => a.length - b.length)) {
     if (fitting.size > 0 && words.length > room) break;
     fitting.add(words);
     room -= words.length + 2;
   }
-  return all.filter((words) => fitting.has(words)).join(', ');
+  return formatted.filter((words) => fitting.has(words)).join(', ');
 }
 
 function formatField(field: string, fieldValue: Json): string[] {

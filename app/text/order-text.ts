@@ -22,8 +22,8 @@ const PAGE_SIZE = 100;
 /**
  * Returns the index of the first listed step after the user has asked for more `extraPages` times.
  */
-export function getFirstListed(steps: number, asked: number): number {
-  const first = steps - INITIAL_STEPS - asked * PAGE_SIZE;
+export function getFirstListed(steps: number, extraPages: number): number {
+  const first = steps - INITIAL_STEPS - extraPages * PAGE_SIZE;
   // Never hide a single step behind a button.
   return first <= 1 ? 0 : first;
 }

@@ -18,13 +18,13 @@ const PLAYHEAD_ITEM: LegendItem = {
 
 export function DiagramLegend(props: TimelineProps & { readonly scene: Scene }) {
   const { trace, spans, scene, isInset, onSelect } = props;
-  const shown = useDisplayState(props);
+  const display = useDisplayState(props);
   const items = useMemo(
     () => [...buildLegend(scene), ...(isInset ? [] : [PLAYHEAD_ITEM])],
     [scene, isInset],
   );
   const selectNext = (item: LegendItem): void => {
-    const event = findNextMark(getTraceIndex(trace, spans), shown, item);
+    const event = findNextMark(getTraceIndex(trace, spans), display, item);
     if (event !== null) onSelect(event);
   };
   return <Legend items={items} onNext={selectNext} />;

@@ -48,8 +48,8 @@ export function Example({ trace, spans, selection }: ExampleProps) {
       furniture: 'whole',
       gutter: GUTTER,
     } as const;
-    const shown = { ...DEFAULT_DISPLAY, selection, cone: lightCone(trace, selection) };
-    return computeLayout(getTraceIndex(trace, spans), options, shown);
+    const display = { ...DEFAULT_DISPLAY, selection, cone: lightCone(trace, selection) };
+    return computeLayout(getTraceIndex(trace, spans), options, display);
   }, [trace, spans, selection, size]);
   const legend = new Map(buildLegend(scene).map((item) => [item.kind, item]));
   return (

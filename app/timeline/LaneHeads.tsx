@@ -93,7 +93,7 @@ function Head({ row, drag, ...props }: HeadProps) {
   const { lane, name, pinned } = row;
   const { arrangement, onArrange } = props;
   const [open, setOpen] = useState(false);
-  const [[, about] = []] = findTerms(name, props.trace.data.guide?.terms);
+  const [[, definition] = []] = findTerms(name, props.trace.data.guide?.terms);
   const onKeyDown = (event: KeyboardEvent): void => {
     const by = event.altKey ? KEY_DIRECTIONS[event.key] : undefined;
     if (by === undefined) return;
@@ -110,8 +110,8 @@ function Head({ row, drag, ...props }: HeadProps) {
         data-lane={lane}
         aria-haspopup="menu"
         aria-expanded={open}
-        aria-description={about}
-        title={about ? undefined : `${name}: ${LANE_KEYS}`}
+        aria-description={definition}
+        title={definition ? undefined : `${name}: ${LANE_KEYS}`}
         onKeyDown={onKeyDown}
         onPointerDown={(event) => drag.begin(event, row)}
         onClick={() => {
@@ -121,9 +121,9 @@ function Head({ row, drag, ...props }: HeadProps) {
         <LaneName name={name} />
         {pinned && <span className={styles['pinned']} aria-label="pinned" role="img" />}
       </button>
-      {about && (
+      {definition && (
         <span className={styles['about']}>
-          {about} <small>{LANE_KEYS}</small>
+          {definition} <small>{LANE_KEYS}</small>
         </span>
       )}
       {open && (

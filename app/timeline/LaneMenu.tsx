@@ -16,7 +16,7 @@ export interface LaneMenuProps {
 
 export default function LaneMenu({ lane, trace, arrangement, onArrange, onClose }: LaneMenuProps) {
   const { name = '' } = trace.nodes[lane] ?? {};
-  const [[, about] = []] = findTerms(name, trace.data.guide?.terms);
+  const [[, definition] = []] = findTerms(name, trace.data.guide?.terms);
   return (
     <DropdownMenu.Root open modal={false} onOpenChange={(open) => !open && onClose()}>
       <DropdownMenu.Trigger asChild>
@@ -34,8 +34,8 @@ export default function LaneMenu({ lane, trace, arrangement, onArrange, onClose 
             document.querySelector<HTMLElement>(`button[data-lane="${lane}"]`)?.focus();
           }}
         >
-          {about && (
-            <DropdownMenu.Label className={styles['told'] ?? ''}>{about}</DropdownMenu.Label>
+          {definition && (
+            <DropdownMenu.Label className={styles['told'] ?? ''}>{definition}</DropdownMenu.Label>
           )}
           {listLaneEdits(arrangement, lane, trace).map(({ id, label, next }) => (
             <DropdownMenu.Item

@@ -69,11 +69,11 @@ export function Surface(props: SurfaceProps) {
     const mark = layOutPlayhead(scene, playhead, stepped);
     return (brush: Brush) => paintPlayhead(brush, mark, colors);
   }, [scene, playhead, stepped, covered, colors]);
-  const [passed, setPassed] = useState<'not yet' | 'now' | 'once'>('not yet');
-  const markSeen = useCallback(() => setPassed('once'), []);
+  const [scrollHint, setScrollHint] = useState<'not yet' | 'now' | 'once'>('not yet');
+  const markSeen = useCallback(() => setScrollHint('once'), []);
   useGestures(element, props, {
     hover: setPointer,
-    wheelIgnored: () => setPassed((before) => (before === 'not yet' ? 'now' : before)),
+    wheelIgnored: () => setScrollHint((before) => (before === 'not yet' ? 'now' : before)),
   });
   const { width, height } = scene.plot;
   const hit = pointer && hitTest(scene, pointer);
@@ -95,7 +95,7 @@ export function Surface(props: SurfaceProps) {
         <TargetHighlight scene={scene} pointer={pointer} playhead={playhead} aim={props.aim} />
       )}
       <Hint {...props} pointer={pointer} />
-      {passed === 'now' && <ScrollHint onSeen={markSeen} />}
+      {scrollHint === 'now' && <ScrollHint onSeen={markSeen} />}
     </div>
   );
 }

@@ -37,9 +37,9 @@ export function Timeline(props: TimelineProps) {
   const lanes = useMemo(() => defaultArrangement(trace), [trace]);
   const arrangement = props.arrangement ?? lanes;
   const [scrolled, setScrolled] = useState(0);
-  const pins = arrangement.lanes.some(({ pinned }) => pinned);
+  const hasPinned = arrangement.lanes.some(({ pinned }) => pinned);
   const logs = size && !props.isInset ? logsWidth(trace, size.width) : 0;
-  const scene = useScene(props, size, { logs, scrolled: pins ? scrolled : 0 });
+  const scene = useScene(props, size, { logs, scrolled: hasPinned ? scrolled : 0 });
   const minHeight = computeMinHeight(traceIndex, arrangement);
   return (
     <figure ref={figure} className={styles.timeline}>
@@ -107,8 +107,8 @@ function useScene(
   { logs, scrolled }: Viewport,
 ): Scene | null {
   const { trace, spans, view, arrangement, axis, timeScale = null } = props;
-  const shown = useDisplayState(props);
-  const asks = props.covered === 'asked';
+  const display = useDisplayState(props);
+  const hasQuestion = props.covered === 'asked';
   return useMemo(() => {
     if (!size || size.width === 0 || size.height === 0) return null;
     const gutter = computeGutter(trace, size.width);
@@ -122,10 +122,22 @@ function useScene(
       axis,
       timeScale,
       scrolled,
-      hasQuestion: asks,
+      hasQuestion,
     } as const;
-    return computeLayout(getTraceIndex(trace, spans), plot, shown);
-  }, [trace, spans, view, shown, size, logs, arrangement, axis, timeScale, scrolled, asks]);
+    return computeLayout(getTraceIndex(trace, spans), plot, display);
+  }, [
+    trace,
+    spans,
+    view,
+    display,
+    size,
+    logs,
+    arrangement,
+    axis,
+    timeScale,
+    scrolled,
+    hasQuestion,
+  ]);
 }
 
 /**

@@ -15,7 +15,7 @@ export function listLaneEdits(arrangement: Arrangement, lane: number, trace: Tra
   const current = findLane(arrangement, lane);
   const strands = getStrands(trace.nodes[lane] ?? { name: '', group: '', parts: [], threads: [] });
   const flip = (flag: Flag): Arrangement => toggleFlag(arrangement, lane, flag);
-  const shown = arrangement.lanes.filter(({ hidden }) => !hidden).length;
+  const visibleCount = arrangement.lanes.filter(({ hidden }) => !hidden).length;
   const splitLabel = current.unfolded && !current.folded ? 'Show as one lane' : 'Split into parts';
   return [
     { id: 'fold', label: current.folded ? 'Expand' : 'Collapse', next: flip('folded') },
@@ -34,7 +34,7 @@ export function listLaneEdits(arrangement: Arrangement, lane: number, trace: Tra
     {
       id: 'hide',
       label: current.hidden ? 'Show' : 'Hide',
-      next: canToggleHidden(current, shown) ? flip('hidden') : null,
+      next: canToggleHidden(current, visibleCount) ? flip('hidden') : null,
     },
   ];
 }
@@ -65,11 +65,11 @@ export function moveLaneBefore(
   lane: number,
   before: number | null,
 ): Arrangement {
-  const taken = lanes.filter((one) => one.lane === lane);
+  const moved = lanes.filter((one) => one.lane === lane);
   const others = lanes.filter((one) => one.lane !== lane);
   const found = others.findIndex((one) => one.lane === before);
   const index = found < 0 ? others.length : found;
-  return { lanes: [...others.slice(0, index), ...taken, ...others.slice(index)] };
+  return { lanes: [...others.slice(0, index), ...moved, ...others.slice(index)] };
 }
 
 /** Unhides all lanes. */
@@ -85,8 +85,8 @@ function findPeers(arrangement: Arrangement, lane: number): readonly number[] {
 }
 
 /** The last visible lane cannot be hidden. */
-function canToggleHidden({ hidden }: ArrangedLane, shown: number): boolean {
-  return hidden || shown > 1;
+function canToggleHidden({ hidden }: ArrangedLane, visibleCount: number): boolean {
+  return hidden || visibleCount > 1;
 }
 
 function findLane({ lanes }: Arrangement, lane: number): ArrangedLane {

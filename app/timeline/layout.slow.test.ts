@@ -52,11 +52,11 @@ it('dims what two runs share after they diverge, but not their common past', () 
   const [first = 0, , third = 0] = sends;
   const differs = Uint8Array.from({ length: trace.length }, (_none, at) => Number(at === third));
   const weights = (hasPrevious: boolean) => {
-    const behind = hasPrevious ? { trace, spans: computeSpans(trace), differs } : null;
+    const previous = hasPrevious ? { trace, spans: computeSpans(trace), differs } : null;
     const { arrows } = computeLayout(traceIndex, plotOptions(traceIndex), {
       ...DEFAULT_DISPLAY,
       differs,
-      previousRun: behind,
+      previousRun: previous,
     });
     return [first, sends.at(-1)].map((one) => arrows.find(({ sent }) => sent === one)?.weight);
   };
@@ -74,8 +74,8 @@ it('dims messages that the lesson does not name, unless they are a witness', () 
       picture,
       witness,
     });
-    const asides = arrows.filter(({ isBackground }) => isBackground);
-    return asides.map(({ sent, label }) => [traceIndex.trace.type(sent), label]);
+    const background = arrows.filter(({ isBackground }) => isBackground);
+    return background.map(({ sent, label }) => [traceIndex.trace.type(sent), label]);
   };
   expect(replies([])).toEqual([['reply', null]]);
   expect(replies([6])).toEqual([]);
@@ -149,8 +149,8 @@ it('tints the cone of an event, and dims what is concurrent with it', async () =
   const traceIndex = buildIndex(calls());
   const event = 7;
   const cone = lightCone(traceIndex.trace, event);
-  const shown = { ...DEFAULT_DISPLAY, selection: event, cone };
-  const text = formatScene(computeLayout(traceIndex, plotOptions(traceIndex), shown));
+  const display = { ...DEFAULT_DISPLAY, selection: event, cone };
+  const text = formatScene(computeLayout(traceIndex, plotOptions(traceIndex), display));
   await expect(text).toMatchFileSnapshot('testdata/cone.txt');
   expect(text).toMatch(/^ring selection .* #7$/m);
 });
@@ -164,12 +164,12 @@ it('rings a witness, and marks violated and holding claims on the axis', () => {
     { ...holds, claim: 'store-is-right', kind: 'always' },
     { ...holds, claim: 'it-came-to-that', kind: 'eventually' },
   ] as const;
-  const shown = { ...DEFAULT_DISPLAY, verdicts, witness: [3, 13], tone: 'violated' } as const;
+  const display = { ...DEFAULT_DISPLAY, verdicts, witness: [3, 13], tone: 'violated' } as const;
   const {
     rings,
     verdicts: marks,
     arrows,
-  } = computeLayout(traceIndex, plotOptions(traceIndex), shown);
+  } = computeLayout(traceIndex, plotOptions(traceIndex), display);
   expect(rings.map(({ event }) => event)).toEqual([3, 13]);
   expect(rings.map(({ tone }) => tone)).toEqual(['violated', 'violated']);
   expect(marks.map(({ claim }) => claim)).toEqual(['store-is-right', 'nothing-lost']);
@@ -187,12 +187,12 @@ it('draws one named verdict mark per tone and position, within the axis', () => 
     { ...bad, claim: 'second-law' },
     { ...at, claim: 'third-law', outcome: 'holds', tone: 'holds' },
   ] as DisplayVerdict[];
-  const shown = { ...DEFAULT_DISPLAY, verdicts };
+  const display = { ...DEFAULT_DISPLAY, verdicts };
   for (const width of [1140, 390]) {
     const { verdicts: marks, plot } = computeLayout(
       traceIndex,
       { ...plotOptions(traceIndex), width },
-      shown,
+      display,
     );
     const names = marks.map(({ label }) => label?.text);
     expect(names).toEqual(['third law', 'first law · second law']);
@@ -215,11 +215,11 @@ it('places no verdict label over another verdict’s mark', () => {
       const verdicts = claims.map((claim, i) => {
         return { ...at, claim, witness: [i === 2 ? 3 : event] };
       });
-      const shown = { ...DEFAULT_DISPLAY, verdicts };
+      const display = { ...DEFAULT_DISPLAY, verdicts };
       const { verdicts: marks } = computeLayout(
         traceIndex,
         { ...plotOptions(traceIndex), width },
-        shown,
+        display,
       );
       for (const { x, label } of marks) {
         const { left, right } = label ? labelBox(label.text, 'words', label) : NO_BOX;
@@ -329,8 +329,8 @@ it('still draws the selected message when most messages are omitted', () => {
     return until >= 0 && traceIndex.trace.at(until) - traceIndex.trace.at(sent) < 1100;
   });
   const event = traceIndex.spans.messages[shortest]?.sent ?? -1;
-  const shown = { ...DEFAULT_DISPLAY, selection: event };
-  const { arrows, dots, rings } = computeLayout(traceIndex, plotOptions(traceIndex), shown);
+  const display = { ...DEFAULT_DISPLAY, selection: event };
+  const { arrows, dots, rings } = computeLayout(traceIndex, plotOptions(traceIndex), display);
   expect(arrows.map(({ message }) => message)).toContain(shortest);
   expect(dots.map(({ events }) => events)).toEqual([[event]]);
   expect(rings).toHaveLength(1);

@@ -91,13 +91,13 @@ export function buildLegend(scene: Scene): readonly LegendItem[] {
  */
 export function findNextMark(
   traceIndex: TraceIndex,
-  shown: DisplayState,
+  display: DisplayState,
   { findEvents }: Pick<LegendItem, 'findEvents'>,
 ): number | null {
-  const from = shown.selection ?? -1;
+  const from = display.selection ?? -1;
   let first: number | null = null;
   let next: number | null = null;
-  for (const event of findEvents?.(traceIndex, shown) ?? []) {
+  for (const event of findEvents?.(traceIndex, display) ?? []) {
     if (event < 0) continue;
     if (first === null || event < first) first = event;
     if (event > from && (next === null || event < next)) next = event;

@@ -34,7 +34,7 @@ export function countAttempts(trace: Trace, events: readonly number[]): Attempts
   const executions = getExecutions(trace).filter((one) => one.request === request);
   // If the first send comes after the execution, that message is a result and not a request.
   const isRequested = (executions[0]?.event ?? first) >= first;
-  const own = isRequested ? events.filter((event) => trace.lane(event) === lane) : [];
+  const requesterEvents = isRequested ? events.filter((event) => trace.lane(event) === lane) : [];
   // Replaying a log after a crash is not a second execution. `nth` accounts for that.
   const executionCounts = new Map<number, number>();
   for (const { event, nth, kind } of executions) {
@@ -49,13 +49,13 @@ export function countAttempts(trace: Trace, events: readonly number[]): Attempts
     duplicated: events.filter((event) => {
       return trace.kind(event) === 'duplicate' && trace.peerLane(event) === lane;
     }).length,
-    sent: own.filter((event) => trace.kind(event) === 'send').length,
+    sent: requesterEvents.filter((event) => trace.kind(event) === 'send').length,
     executed: reportsExecutions
       ? [...executionCounts.values()].reduce((sum, one) => sum + one, 0)
       : null,
     servers: executionCounts.size,
     recalled: executions.filter(({ kind }) => kind === 'recalled').length,
-    replies: own.filter((event) => trace.kind(event) === 'deliver').length,
+    replies: requesterEvents.filter((event) => trace.kind(event) === 'deliver').length,
   };
 }
 
@@ -85,8 +85,8 @@ function describeExecutions({ executed, servers }: Attempts): string {
   return `executed ${executed === servers ? '' : `${formatTimes(executed)} `}on ${servers} servers`;
 }
 
-function describeCount(what: string, number: number): string {
-  return number === 0 ? `never ${what}` : `${what} ${formatTimes(number)}`;
+function describeCount(verb: string, number: number): string {
+  return number === 0 ? `never ${verb}` : `${verb} ${formatTimes(number)}`;
 }
 
 function formatTimes(number: number): string {

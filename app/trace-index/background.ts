@@ -34,7 +34,7 @@ export function getBackground(
 }
 
 function computeBackground(
-  { trace, spans, idle, messages: all }: TraceIndex,
+  { trace, spans, idle, messages: messageIntervals }: TraceIndex,
   named: ReadonlySet<string>,
 ) {
   const { type, types, length } = trace.data;
@@ -52,5 +52,9 @@ function computeBackground(
   });
   const isSignificant = (span: number): boolean =>
     messageFlags[span] === 0 && idle.messages[span] === 0;
-  return { messages: messageFlags, events, significant: filterIntervals(all, isSignificant) };
+  return {
+    messages: messageFlags,
+    events,
+    significant: filterIntervals(messageIntervals, isSignificant),
+  };
 }

@@ -48,8 +48,8 @@ function hasId(message: Json): boolean {
 
 /** Returns the last delivery of this message id to a lane before an event, or -1. */
 export function findArrival(run: TraceWithSpans, lane: number, id: string, before: number): number {
-  const all = indexArrivals(run).get(`${lane} ${id}`);
-  return all?.findLast((event) => event < before) ?? -1;
+  const deliveries = indexArrivals(run).get(`${lane} ${id}`);
+  return deliveries?.findLast((event) => event < before) ?? -1;
 }
 
 const arrivals = new WeakMap<Spans, ReadonlyMap<string, readonly number[]>>();

@@ -17,14 +17,14 @@ export interface Causes {
 }
 
 /** Returns an event's immediate predecessors. Skips bookkeeping events unless they are shown. */
-export function findCauses(trace: Trace, event: number, all: boolean): Causes {
+export function findCauses(trace: Trace, event: number, showAll: boolean): Causes {
   let cause = getDirectCause(trace, event);
-  while (cause >= 0 && !isShown(trace.kind(cause), all) && trace.cause(cause) >= 0) {
+  while (cause >= 0 && !isShown(trace.kind(cause), showAll) && trace.cause(cause) >= 0) {
     cause = trace.cause(cause);
   }
   if (cause < 0) return { cause: null, before: null };
   const isRemote = trace.lane(cause) !== trace.lane(event) && !isInTransit(trace.kind(event));
-  return { cause, before: isRemote ? findPreviousVisible(trace, event, all) : null };
+  return { cause, before: isRemote ? findPreviousVisible(trace, event, showAll) : null };
 }
 
 /**
@@ -37,10 +37,10 @@ function getDirectCause(trace: Trace, event: number): number {
 }
 
 /** Returns the previous visible event on the same lane. */
-function findPreviousVisible(trace: Trace, event: number, all: boolean): number | null {
+function findPreviousVisible(trace: Trace, event: number, showAll: boolean): number | null {
   for (let index = event - 1; index >= 0; index--) {
     if (trace.lane(index) !== trace.lane(event) || isInTransit(trace.kind(index))) continue;
-    if (isShown(trace.kind(index), all)) return index;
+    if (isShown(trace.kind(index), showAll)) return index;
   }
   return null;
 }

@@ -45,8 +45,8 @@ function computeExecutions(trace: Trace): Execution[] {
     const life = incarnations[lane] ?? 0;
     const key = `${lane} ${request}`;
     const before = executed.get(key);
-    const counts = before && (before.life === life || isCausedByRequest(trace, event, request));
-    const times = counts ? before.times + 1 : 1;
+    const isRepeat = before && (before.life === life || isCausedByRequest(trace, event, request));
+    const times = isRepeat ? before.times + 1 : 1;
     executed.set(key, { life, times });
     executions.push({ event, kind: times > 1 ? 'again' : 'first', request, nth: times });
   }

@@ -19,10 +19,10 @@ export function getFieldChanges(
   field: string,
 ): readonly MachineChange[] {
   const fields = memoize(cache, trace, () => new Map<string, readonly MachineChange[]>());
-  const all = memoize(fields, field, () =>
+  const fieldChanges = memoize(fields, field, () =>
     listMachineChanges(trace.data, new Set([field])).filter((change) => change.field === field),
   );
-  return all.filter(({ lane, part }) => lane === location.lane && part === location.part);
+  return fieldChanges.filter(({ lane, part }) => lane === location.lane && part === location.part);
 }
 
 /** Returns the last step up to `until` that changed the field, or null if there is none. */

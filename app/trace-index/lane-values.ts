@@ -80,13 +80,15 @@ function findVisibleCause(trace: Trace, step: number): number {
 function computeLaneValues({ trace, states }: TraceIndex, holds: readonly HeldValue[]): LaneValues {
   const changes = holds.flatMap((source, order) => getChanges(trace.data, source, order));
   const stays = trace.nodes.flatMap((node, lane): StepInterval[] => {
-    const own = changes.filter((change) => change.lane === lane);
+    const laneChanges = changes.filter((change) => change.lane === lane);
     const strands = getStrands(node).flatMap((strand) =>
-      toIntervals(own.filter(({ part }) => findStrand(node, part) === strand)).map((interval) => {
-        return { ...interval, strand };
-      }),
+      toIntervals(laneChanges.filter(({ part }) => findStrand(node, part) === strand)).map(
+        (interval) => {
+          return { ...interval, strand };
+        },
+      ),
     );
-    return [...toIntervals(own), ...strands];
+    return [...toIntervals(laneChanges), ...strands];
   });
   const styles = new Map<string, number>();
   for (const { text } of [...stays].sort((a, b) => a.step - b.step)) {
@@ -150,8 +152,8 @@ function toIntervals(changes: readonly Change[]): StepInterval[] {
   inOrder.forEach((change, source) => {
     const { lane, step } = change;
     now.set(change.order, change);
-    const left = inOrder[source + 1]?.step ?? -1;
-    if (left === step) return;
+    const endStep = inOrder[source + 1]?.step ?? -1;
+    if (endStep === step) return;
     const present = [...now.values()].filter(({ text }) => text !== '');
     if (present.length === 0) return;
     const text = present
@@ -161,7 +163,7 @@ function toIntervals(changes: readonly Change[]): StepInterval[] {
     // With several values, the short form keeps the name to tell them apart.
     const changed = present.find((one) => one.step === step)?.text ?? '';
     const brief = present.length === 1 ? (present[0]?.value ?? '') : changed;
-    intervals.push({ lane, strand: null, step, endStep: left, text, brief });
+    intervals.push({ lane, strand: null, step, endStep, text, brief });
   });
   return intervals;
 }

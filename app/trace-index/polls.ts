@@ -38,11 +38,11 @@ export function findIdlePolls(
     const { node, peer, text } = trace.event(sent);
     const poll = requests.get(request);
     if (!poll) {
-      const says = `${node} ${peer} ${text}`;
+      const requestKey = `${node} ${peer} ${text}`;
       requests.set(request, {
         message: span,
         timer: findCausingTimer(trace, sent, timers),
-        key: says,
+        key: requestKey,
       });
       return;
     }
@@ -50,9 +50,9 @@ export function findIdlePolls(
     lastReplies.set(poll.key, text);
     if (!isUnchanged || poll.timer < 0) return;
     events.add(poll.timer);
-    for (const one of [poll.message, span]) {
-      idle.add(one);
-      const { sent: from = 0, until = -1 } = spans[one] ?? {};
+    for (const spanIndex of [poll.message, span]) {
+      idle.add(spanIndex);
+      const { sent: from = 0, until = -1 } = spans[spanIndex] ?? {};
       events.add(from).add(until);
     }
   });

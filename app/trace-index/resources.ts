@@ -60,11 +60,11 @@ function computeResources(trace: Trace): Pick<Resources, 'holdings' | 'queueings
     resources.set(id, resource);
     resource.see(fact, { ...use, by: use.by });
   }
-  const all = [...resources.values()];
-  for (const resource of all) resource.end(trace.ends);
+  const resourceList = [...resources.values()];
+  for (const resource of resourceList) resource.end(trace.ends);
   return {
-    holdings: all.flatMap(({ holdings }) => holdings),
-    queueings: all.flatMap(({ queueings }) => queueings),
+    holdings: resourceList.flatMap(({ holdings }) => holdings),
+    queueings: resourceList.flatMap(({ queueings }) => queueings),
   };
 }
 

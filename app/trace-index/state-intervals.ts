@@ -52,8 +52,8 @@ export function computeStateIntervals(data: TraceData): StateInterval[] {
     const stance = stances?.get(step) ?? null;
     lanes[lane]?.change({ at: data.at[step] ?? 0, changes: changes.slice(from, next), stance });
   }
-  const stays = lanes.flatMap((lane) => lane.close(data.ends));
-  return stays.flatMap((interval) => withDisplayNames(interval, names));
+  const stateRanges = lanes.flatMap((lane) => lane.close(data.ends));
+  return stateRanges.flatMap((interval) => withDisplayNames(interval, names));
 }
 
 /**

@@ -77,7 +77,7 @@ export function findSpanByEvent(trace: Trace, spans: Spans, event: number): Mess
 }
 
 function buildTraceIndex(trace: Trace, spans: Spans): TraceIndex {
-  const stays = computeStateIntervals(trace.data);
+  const stateRanges = computeStateIntervals(trace.data);
   const rows = assignRows(spans.operations);
   const end = (event: number): number => (event < 0 ? trace.ends : trace.at(event));
   const found = buildTracks(trace);
@@ -104,9 +104,9 @@ function buildTraceIndex(trace: Trace, spans: Spans): TraceIndex {
       ({ ended }) => end(ended),
     ),
     rows,
-    states: stays,
+    states: stateRanges,
     stateIntervals: indexBy(
-      stays,
+      stateRanges,
       ({ from }) => from,
       ({ until }) => until,
     ),
@@ -127,8 +127,8 @@ type Tracks = Pick<TraceIndex, 'tracks' | 'trackByPlace'>;
 
 function buildTracks({ nodes, data, length }: Trace): Tracks {
   const strands = nodes.flatMap((node, lane) => {
-    const own = getStrands(node);
-    return (own.length > 0 ? own : ['']).map((strand) => ({ lane, strand }));
+    const nodeStrands = getStrands(node);
+    return (nodeStrands.length > 0 ? nodeStrands : ['']).map((strand) => ({ lane, strand }));
   });
   const lanes = new Map(nodes.map(({ name }, lane) => [name, lane]));
   const trackOf = Int16Array.from(data.places, (name) => {
@@ -219,9 +219,9 @@ function mapEventsToSpans(trace: Trace, { messages }: Spans): Int32Array {
 /** Flags messages within one group of nodes, if the run has more than one group. */
 function flagQuiet({ nodes, lane, peerLane }: Trace, { messages }: Spans): Uint8Array {
   const groups = nodes.map(({ group }) => group);
-  const some = new Set(groups).size > 1;
+  const hasSeveralGroups = new Set(groups).size > 1;
   const quiet = ({ sent }: MessageSpan): boolean => groups[lane(sent)] === groups[peerLane(sent)];
-  return flagSpans(messages, (span) => some && quiet(span));
+  return flagSpans(messages, (span) => hasSeveralGroups && quiet(span));
 }
 
 /** Matches message types that are named as replies. */

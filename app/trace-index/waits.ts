@@ -101,10 +101,10 @@ class Inbox {
   }
 
   empty(): OpenWait[] {
-    const left = [...this.waiting.values()];
+    const remaining = [...this.waiting.values()];
     this.waiting.clear();
     this.slots.length = 0;
-    return left;
+    return remaining;
   }
 
   private leave({ event, slot }: OpenWait): void {

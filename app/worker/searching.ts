@@ -159,8 +159,8 @@ function* streamCoverage(
   { spec, seeds }: SearchRequest<'coverage'>,
 ): Chunks<'coverage'> {
   const coverage = measureCoverage(scenario, spec);
-  let left = seeds;
-  for (const _ of inChunks(() => coverage.advance(1) && --left > 0)) {
+  let seedsLeft = seeds;
+  for (const _ of inChunks(() => coverage.advance(1) && --seedsLeft > 0)) {
     yield { report: coverage.report() };
   }
 }

@@ -164,15 +164,15 @@ function readBudgets(
     }
     timeouts[timer] = max.value;
   }
-  const own = '*' in timeouts ? {} : config.budgets?.timeouts;
-  const named = typed.length > 0 ? { timeouts: { ...own, ...timeouts } } : {};
+  const configuredTimeouts = '*' in timeouts ? {} : config.budgets?.timeouts;
+  const named = typed.length > 0 ? { timeouts: { ...configuredTimeouts, ...timeouts } } : {};
   return ok({ ...Object.fromEntries(faults), ...named });
 }
 
 function listTimers({ nodes, disabled }: MinimalModel): string[] {
   const parts = nodes.flatMap((node) => node.parts);
-  const all = parts.flatMap(({ name, timers }) =>
+  const timers = parts.flatMap(({ name, timers }) =>
     Object.keys(timers).map((one) => `${name}/${one}`),
   );
-  return [...new Set(all)].filter((timer) => !disabled.includes(timer)).sort();
+  return [...new Set(timers)].filter((timer) => !disabled.includes(timer)).sort();
 }

@@ -88,9 +88,9 @@ function formatRow(one: SampledClaim, seeds: number, { ink }: Terminal) {
     return [ink.unsure('–'), claim, 'not exercised. Its premise occurred in no run.'];
   }
   const verdict = describeVerdict(kind, { on: 'seeds', seeds: tested - unknown, why: '' });
-  const open = unknown > 0 ? `; unknown in ${formatNumber(unknown)}` : '';
-  const idle = tested < seeds ? '; not exercised in the other runs' : '';
-  return [ink.unsure('≈'), claim, `${verdict}${open}${idle}`];
+  const unknownNote = unknown > 0 ? `; unknown in ${formatNumber(unknown)}` : '';
+  const notExercisedNote = tested < seeds ? '; not exercised in the other runs' : '';
+  return [ink.unsure('≈'), claim, `${verdict}${unknownNote}${notExercisedNote}`];
 }
 
 function describeVisited(
@@ -110,10 +110,10 @@ function describeVisited(
 }
 
 function formatCurve({ seeds, fresh, known }: CoverageReport): string[][] {
-  const each = Math.ceil(fresh.length / MAX_ROWS);
-  const rows = Array.from({ length: Math.ceil(fresh.length / each) }, (_, row) => {
-    const end = Math.min(fresh.length, (row + 1) * each);
-    return { end, found: fresh.slice(row * each, end).reduce((sum, one) => sum + one, 0) };
+  const pointsPerRow = Math.ceil(fresh.length / MAX_ROWS);
+  const rows = Array.from({ length: Math.ceil(fresh.length / pointsPerRow) }, (_, row) => {
+    const end = Math.min(fresh.length, (row + 1) * pointsPerRow);
+    return { end, found: fresh.slice(row * pointsPerRow, end).reduce((sum, one) => sum + one, 0) };
   });
   const max = Math.max(1, ...rows.map(({ found }) => found));
   return rows.map(({ end, found }) => [
@@ -125,6 +125,6 @@ function formatCurve({ seeds, fresh, known }: CoverageReport): string[][] {
 }
 
 /** Formats a percentage without rounding up to 100%. */
-function formatPercent(some: number, all: number): string {
-  return `${some < all ? Math.min(99, Math.round((100 * some) / all)) : 100}%`;
+function formatPercent(count: number, all: number): string {
+  return `${count < all ? Math.min(99, Math.round((100 * count) / all)) : 100}%`;
 }

@@ -73,10 +73,25 @@ function formatJson(
 ): string {
   const { id: scenario, variant, size } = context.asked;
   const { reach, states, depth, widths, budgets, isSymmetric, hasReadings, hasPrompt } = found;
-  const what = { scenario, variant, ...(size === null ? {} : { size }) };
-  const how = { smallest: context.subject.isMinimalModel, isSymmetric, hasReadings, hasPrompt };
+  const identity = { scenario, variant, ...(size === null ? {} : { size }) };
+  const searchFlags = {
+    smallest: context.subject.isMinimalModel,
+    isSymmetric,
+    hasReadings,
+    hasPrompt,
+  };
   const { disabled } = context.subject.config;
-  const all = { ...what, reach, states, depth, widths, budgets, endless: disabled, ...how, claims };
+  const all = {
+    ...identity,
+    reach,
+    states,
+    depth,
+    widths,
+    budgets,
+    endless: disabled,
+    ...searchFlags,
+    claims,
+  };
   return toJson({ ...all, asymmetry: found.asymmetry });
 }
 
@@ -99,8 +114,8 @@ function buildClaimReport(
     const doubt = canDoubt ? getStoredDoubts(scenario, variant)[finding.claim] : undefined;
     return { ...finding, kind, ...flags, ...(doubt === undefined ? {} : { doubt }) };
   }
-  const plain = { scenario: id, variant, parameters: {}, seed, interventions: [] };
-  const spec = withSteps(plain, finding.steps, isMinimalModel ? { smallest: true } : {});
+  const baseSpec = { scenario: id, variant, parameters: {}, seed, interventions: [] };
+  const spec = withSteps(baseSpec, finding.steps, isMinimalModel ? { smallest: true } : {});
   const { trace, verdicts, fingerprint } = runCluster(config, spec, { record: true });
   const verdict = verdicts.find(({ claim }) => claim === finding.claim);
   assert(
@@ -108,14 +123,16 @@ function buildClaimReport(
     'a minimal counterexample has a trace and a verdict',
   );
   const guide = scenario?.family ? { guide: scenario.family.guide } : {};
-  const told = describeSteps(openTrace({ ...trace, ...guide })).map(({ sentence }) => sentence);
+  const stepTexts = describeSteps(openTrace({ ...trace, ...guide })).map(
+    ({ sentence }) => sentence,
+  );
   const link = scenario && writeLink({ spec, view: {}, fingerprint, format: ENGINE_FORMAT });
   const sentence = verdict.outcome === 'violated' ? verdict.sentence : ONLY_WITH_STOPPED_CLOCKS;
   return {
     ...finding,
     kind,
     ...flags,
-    run: { told, sentence, witness: verdict.witness, link },
+    run: { told: stepTexts, sentence, witness: verdict.witness, link },
   };
 }
 
@@ -238,9 +255,9 @@ function formatCounterexample(
   run: Counterexample,
   terminal: Terminal,
 ): string {
-  const { told, sentence, link } = run;
+  const { told: stepTexts, sentence, link } = run;
   const { ink, width } = terminal;
-  const steps = told.map((step, index) => [ink.soft(String(index + 1).padStart(2)), step]);
+  const steps = stepTexts.map((step, index) => [ink.soft(String(index + 1).padStart(2)), step]);
   const mark = observation ? ink.soft(' ○') : ink.bad(' ✕');
   const lines = [formatTable([...steps, [mark, sentence]], width - 2), ...(link ? [link] : [])];
   return `${claim}\n${indent(lines.join('\n'), 2)}`;

@@ -171,8 +171,8 @@ function identify(record: Fields): Owner {
     const people = entries.flatMap(([key, value]) => {
       return PERSON.test(key) && isObject(value) ? flatten(value) : [];
     });
-    const plain = entries.filter(([, value]) => typeof value !== 'object');
-    return [...people, ...plain.map(([key, value]) => [renameKey(key), toText(value)] as const)];
+    const scalars = entries.filter(([, value]) => typeof value !== 'object');
+    return [...people, ...scalars.map(([key, value]) => [renameKey(key), toText(value)] as const)];
   };
   return findOwner(flatten(record));
 }

@@ -37,8 +37,8 @@ export function readText(file: string): Result<string> {
     return err('This is not a text file. Ask for the file or the link under “Submit”.');
   }
   // Fixed-width exports pad with NUL, and text copied from a chat may be in a Markdown fence.
-  const plain = text.replaceAll('\0', '').replaceAll(/\r\n?/g, '\n');
-  return ok(plain.replaceAll(/^```\w*$/gm, ''));
+  const cleaned = text.replaceAll('\0', '').replaceAll(/\r\n?/g, '\n');
+  return ok(cleaned.replaceAll(/^```\w*$/gm, ''));
 }
 
 /** True if the text is a single Lightcone file, and not an export that contains such files. */
@@ -115,11 +115,11 @@ const WINDOWS_1252 = '€\ufffd‚ƒ„…†‡ˆ‰Š‹Œ\ufffdŽ\ufffd\ufffd
 function detectEncoding(bytes: Buffer): string {
   const stated = detectBomEncoding(bytes);
   if (stated !== 'utf-8') return stated;
-  const zeros = (parity: number) => {
+  const countZeros = (parity: number) => {
     return bytes.subarray(0, 400).filter((byte, index) => byte === 0 && index % 2 === parity)
       .length;
   };
-  const [even, odd] = [zeros(0), zeros(1)];
+  const [even, odd] = [countZeros(0), countZeros(1)];
   if (even + odd <= FEW_ZEROS) return 'utf-8';
   return odd > 10 * even ? 'utf-16le' : even > 10 * odd ? 'utf-16be' : 'utf-8';
 }

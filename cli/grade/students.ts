@@ -16,9 +16,9 @@ export function groupByStudent(submissions: readonly Submission[]): readonly Sub
   // Well-identified submissions go first, so that a vague one cannot merge two students.
   for (const one of submissions.toSorted((a, b) => rank(a) - rank(b))) {
     const keys = listKeys(one);
-    const near = [...new Set(keys.flatMap((key) => [...(groupsByKey.get(key) ?? [])]))];
-    const certain = near.find((group) => group.some((other) => hasSameId(one, other)));
-    const likely = near
+    const candidates = [...new Set(keys.flatMap((key) => [...(groupsByKey.get(key) ?? [])]))];
+    const certain = candidates.find((group) => group.some((other) => hasSameId(one, other)));
+    const likely = candidates
       .filter((group) => group.some((other) => isLinked(one, other)))
       .filter((group) => !group.some((other) => conflicts(one, other)));
     const group = certain ?? chooseGroup(one, likely) ?? [];
@@ -50,7 +50,7 @@ function chooseGroup(one: Submission, groups: readonly Submission[][]): Submissi
   if (groups.length <= 1) return groups[0];
   const copies = groups.filter((group) => group.some(({ content }) => content === one.content));
   const pool = copies.length > 0 ? copies : groups;
-  const named = pool.filter((group) => group.some((other) => isNamed(one, other)));
+  const named = pool.filter((group) => group.some((other) => hasMatchingName(one, other)));
   if (named.length === 1) return named[0];
   return copies[0] ?? groups.find((group) => group.every((other) => rank(other) === rank(one)));
 }
@@ -62,7 +62,7 @@ function hasSameId(a: Submission, b: Submission): boolean {
     return false;
   }
   if (differ(x.id, y.id) && differ(x.email, y.email)) return false;
-  if (!isNamed(a, b) && !isOnePerson([a.typedName ?? '', b.typedName ?? ''])) return false;
+  if (!hasMatchingName(a, b) && !isOnePerson([a.typedName ?? '', b.typedName ?? ''])) return false;
   const isSameLocally = a.scope === b.scope && isSameName(x.localId, y.localId);
   return isSameName(x.email, y.email) || isSameName(x.id, y.id) || isSameLocally;
 }
@@ -73,11 +73,11 @@ function conflicts(a: Submission, b: Submission): boolean {
   // Anyone may repost a link that has its author's name in it.
   const isRepost = a.content === b.content && a.typedName !== undefined;
   if (differ(x.speaker, y.speaker) ? !isRepost : differ(x.account, y.account)) return true;
-  if (!isNamed(a, b) && !isOnePerson([findLabel(a), findLabel(b)])) return true;
+  if (!hasMatchingName(a, b) && !isOnePerson([findLabel(a), findLabel(b)])) return true;
   if (isAnonymous(a) && isAnonymous(b) && a.content === b.content) return !isLinked(a, b);
   const typed = [a.typedName ?? '', b.typedName ?? ''];
   if (a.scope === b.scope) return differ(x.localId, y.localId) || !isOnePerson(typed);
-  return !isOnePerson(typed) && !isNamed(a, b);
+  return !isOnePerson(typed) && !hasMatchingName(a, b);
 }
 
 /** The part of a listed name, folder or login that may identify a student; '' if none. */
@@ -92,7 +92,7 @@ function isAnonymous({ typedName, owner }: Submission): boolean {
 }
 
 function isLinked(a: Submission, b: Submission): boolean {
-  if (isNamed(a, b) || isSameName(a.typedName, b.typedName)) return true;
+  if (hasMatchingName(a, b) || isSameName(a.typedName, b.typedName)) return true;
   if (isSameName(a.owner.speaker, b.owner.speaker)) return true;
   if (a.series !== undefined && a.series === b.series) return true;
   return a.content === b.content && isCopy(a, b);
@@ -101,7 +101,7 @@ function isLinked(a: Submission, b: Submission): boolean {
 /**
  * True if the name listed by the platform for one submission is the other's listed or typed name.
  */
-function isNamed(a: Submission, b: Submission): boolean {
+function hasMatchingName(a: Submission, b: Submission): boolean {
   const [x, y] = [a.owner.name, b.owner.name];
   return isSameName(x, y) || isSameName(x, b.typedName) || isSameName(a.typedName, y);
 }

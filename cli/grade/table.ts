@@ -29,12 +29,12 @@ export function readTable(all: readonly Row[], separator = ' '): readonly Entry[
   });
   const isIgnored = columns.map((column) => body.length > 1 && describesTask(column, columns));
   const entries = body.map(({ where, cells }): Entry => {
-    const own = cells.map((cell, index) => (isIgnored[index] ? '' : cell));
-    const owner = findOwner(headings.map((heading, index) => [heading, own[index] ?? '']));
+    const ownerCells = cells.map((cell, index) => (isIgnored[index] ? '' : cell));
+    const owner = findOwner(headings.map((heading, index) => [heading, ownerCells[index] ?? '']));
     const labels = cells.filter((cell) => cell.trim() !== '' && !hasSubmissionLink(cell));
     return {
       where,
-      owner: Object.keys(owner).length > 0 ? withStudentNumber(owner) : guessOwner(own),
+      owner: Object.keys(owner).length > 0 ? withStudentNumber(owner) : guessOwner(ownerCells),
       row: labels.length > 0 ? labels.join() : where,
       handIns: readCells(cells, separator, isExpected),
     };

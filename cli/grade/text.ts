@@ -25,10 +25,14 @@ export function splitLines(text: string): readonly Line[] {
 export function readLines(lines: readonly Line[]): readonly Entry[] {
   const links = findLinks(lines.map(({ text }) => text));
   const owners = findOwners(lines);
-  const enter = (index: number, handIns: Entry['handIns']): Entry => {
+  const createEntry = (index: number, handIns: Entry['handIns']): Entry => {
     // A message with several submissions is forwarding other students' work.
-    const own = links.filter(({ first, read }) => read.ok && owners[first] === owners[index]);
-    const owner = own.every(({ text }) => text === own[0]?.text) ? owners[index] : undefined;
+    const ownerLinks = links.filter(
+      ({ first, read }) => read.ok && owners[first] === owners[index],
+    );
+    const owner = ownerLinks.every(({ text }) => text === ownerLinks[0]?.text)
+      ? owners[index]
+      : undefined;
     return { where: `line ${lines[index]?.number}`, owner: owner ?? {}, handIns };
   };
   const entries = [
@@ -40,7 +44,7 @@ export function readLines(lines: readonly Line[]): readonly Entry[] {
     }),
   ]
     .toSorted((a, b) => a.index - b.index)
-    .map(({ index, read }) => enter(index, [read]));
+    .map(({ index, read }) => createEntry(index, [read]));
   const posters = links.map(({ first }) => owners[first] ?? {});
   return entries.length === 0 ? [] : [...entries, ...noteSilentSpeakers(owners, posters)];
 }

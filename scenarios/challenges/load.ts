@@ -86,13 +86,14 @@ const LOADERS: { readonly [id: string]: () => Promise<{ readonly challenge: Chal
 };
 
 async function loadChallenge(id: string): Promise<Challenge> {
-  const hand = MAKE.find(({ card }) => card.id === id);
-  if (hand) return createEditChallenge(hand, await loadScenario(getScenarioId(hand)));
-  const guess = PREDICT.find(({ card }) => card.id === id);
-  if (guess)
+  const editChallenge = MAKE.find(({ card }) => card.id === id);
+  if (editChallenge)
+    return createEditChallenge(editChallenge, await loadScenario(getScenarioId(editChallenge)));
+  const prediction = PREDICT.find(({ card }) => card.id === id);
+  if (prediction)
     return createPredictionChallenge(
-      guess,
-      await Promise.all(listScenarios(guess).map(loadScenario)),
+      prediction,
+      await Promise.all(listScenarios(prediction).map(loadScenario)),
     );
   const load = LOADERS[id];
   assert(load !== undefined, `the challenge ${id} can be loaded`);

@@ -135,11 +135,11 @@ describe.each(MAKE.map((one) => [one.card.id, one] as const))('%s', (id, challen
 
   // If none of the single edits solves the challenge, par is two.
   it('is solved by few of the possible single edits', () => {
-    const counts = Object.keys(single).map((tool) => [
+    const solutionCounts = Object.keys(single).map((tool) => [
       tool,
       countSolutions(challenge, tool as ToolId),
     ]);
-    expect(Object.fromEntries(counts)).toEqual(single);
+    expect(Object.fromEntries(solutionCounts)).toEqual(single);
   });
 });
 

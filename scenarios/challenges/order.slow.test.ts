@@ -88,12 +88,12 @@ const WRONG = {
 
 describe.each(Object.entries(WRONG))('%s', (name, rows) => {
   it.each(rows)('rejects %s, which fails in %i of 200 runs', (tiles, runs, hint) => {
-    const found = gradeTiles(`order/${name}`, tiles);
-    expect(found).toMatchObject({ solved: false, points: 0, idea: null });
-    const [, wrong = ''] = /^(?:All )?(\d+) (?:of 200 )?runs failed\./.exec(found.sentence);
+    const result = gradeTiles(`order/${name}`, tiles);
+    expect(result).toMatchObject({ solved: false, points: 0, idea: null });
+    const [, wrong = ''] = /^(?:All )?(\d+) (?:of 200 )?runs failed\./.exec(result.sentence);
     expect(Number(wrong)).toBe(runs);
-    expect(found.hint).toContain(hint);
-    expect(found.shownBy.spec.scenario).toBe(`order/${name}`);
+    expect(result.hint).toContain(hint);
+    expect(result.shownBy.spec.scenario).toBe(`order/${name}`);
   });
 });
 
@@ -101,10 +101,10 @@ it.each([
   ['tidy-up', 'car newest motorbike', 30],
   ['read-backwards', 'done car begun motorbike', 48],
   ['read-backwards', 'car done motorbike begun', 59],
-])('%s: %s passes 200 runs but fails one interleaving in %i', (name, tiles, each) => {
+])('%s: %s passes 200 runs but fails one interleaving in %i', (name, tiles, oneIn) => {
   const { solved, sentence, shownBy } = gradeTiles(`order/${name}`, tiles);
   expect(solved).toBe(false);
-  const beginning = `200 runs passed. One interleaving in ${each} fails. B `;
+  const beginning = `200 runs passed. One interleaving in ${oneIn} fails. B `;
   expect(sentence.slice(0, beginning.length)).toBe(beginning);
   expect(shownBy.spec.variant).toBe('late');
 });
@@ -140,16 +140,16 @@ it.each(INTERLEAVING_COUNTS)(
   '$tiles fails in $wrong of $orders interleavings',
   ({ trial, tiles, wrong, orders }) => {
     const { scenario, variant } = trial(tiles.split(' '));
-    const tried = checkInterleavings(scenario, variant, 3000);
-    expect(tried).toMatchObject({ wrong, orders, complete: true });
+    const result = checkInterleavings(scenario, variant, 3000);
+    expect(result).toMatchObject({ wrong, orders, complete: true });
   },
 );
 
 const MODULES = [whereTheLockGoes, tidyUp, readBackwards, keyAndEffect, stateLast];
 
 it('lists every ordering challenge in MODULES', () => {
-  const all = challenges.filter(({ card }) => card.kind === 'order');
-  expect(new Set(MODULES.map(({ challenge }) => challenge))).toEqual(new Set(all));
+  const orderChallenges = challenges.filter(({ card }) => card.kind === 'order');
+  expect(new Set(MODULES.map(({ challenge }) => challenge))).toEqual(new Set(orderChallenges));
 });
 
 it.each(MODULES.map(({ challenge, trial }) => [challenge.card, challenge.grade, trial]))(

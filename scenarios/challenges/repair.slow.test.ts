@@ -50,11 +50,11 @@ const LOCKS = [
 ];
 
 describe('three-switches', () => {
-  const all = LOCKS.flatMap(([release, onSilence, runs]) =>
+  const cases = LOCKS.flatMap(([release, onSilence, runs]) =>
     ['never', 'soon', 'late'].map((expires, n) => [expires, release, onSilence, runs[n]]),
   );
 
-  it.each(all)(
+  it.each(cases)(
     'expires %s, %s, %s: fails in %i of 200 runs',
     (expires, release, onSilence, wrong) => {
       const { solved, sentence } = gradeSwitches('repair/three-switches', {

@@ -25,7 +25,7 @@ const RESET = 'the connection of ranks 0 and 1 is reset';
 const PERMANENT_CRASH = 'rank 1 is down permanently';
 
 /** In this lesson no broker notices a broken connection, so a commit may get no response. */
-const UNNOTICED = 'kvs/lost-setroot';
+const EXCLUDED_LESSON = 'kvs/lost-setroot';
 
 type FaultPlan = (at: Micros, ranks: readonly string[]) => readonly Intervention[];
 
@@ -44,7 +44,7 @@ function faultAt(at: Micros, fault: Fault): Intervention {
   return { do: 'fault', at, fault };
 }
 
-const scenarios = SCENARIOS.filter(({ lesson }) => lesson.id !== UNNOTICED);
+const scenarios = SCENARIOS.filter(({ lesson }) => lesson.id !== EXCLUDED_LESSON);
 
 /** Some lessons have only one broker. */
 function hasRank1(scenario: Scenario): boolean {
@@ -64,7 +64,9 @@ describe.each(Object.keys(FAULT_PLANS))('if %s', (name) => {
       // The descendants of a permanently crashed broker notice after 300 s. Other brokers notice
       // quickly.
       const limit = name === PERMANENT_CRASH ? seconds(700) : seconds(10);
-      expect(runs.filter((one) => getExceededBound(one) !== null || one.ends > limit)).toEqual([]);
+      expect(
+        runs.filter((result) => getExceededBound(result) !== null || result.ends > limit),
+      ).toEqual([]);
       expect(runs.filter(({ notApplied }) => notApplied.length > 0)).toEqual([]);
     },
   );

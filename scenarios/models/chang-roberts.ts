@@ -46,25 +46,26 @@ const correctness = invariant<{ readonly id: number; readonly state: Process['st
     source: 'Correctness in ChangRoberts.tla',
   },
   (initiators) => {
-    const all = Object.entries(initiators);
-    const [winner, won] = all.find(([, { state }]) => state === 'won') ?? [];
+    const entries = Object.entries(initiators);
+    const [winner, won] = entries.find(([, { state }]) => state === 'won') ?? [];
     if (won === undefined) return null;
     const [rival] =
-      all.find(([name, { id, state }]) => name !== winner && (state !== 'lost' || id < won.id)) ??
-      [];
+      entries.find(
+        ([name, { id, state }]) => name !== winner && (state !== 'lost' || id < won.id),
+      ) ?? [];
     return rival ? `${winner} has won, although ${rival} has not lost or has a smaller id.` : null;
   },
 );
 
-function node(name: string, own: number, succ: string, forwardsAll: boolean): NodeSpec {
+function node(name: string, ownId: number, succ: string, forwardsAll: boolean): NodeSpec {
   const pass = (id: number) => ({ to: `${succ}/node`, type: 'id', payload: { id } });
-  const announce = ({ initiator }: Process) => (initiator ? [pass(own)] : []);
+  const announce = ({ initiator }: Process) => (initiator ? [pass(ownId)] : []);
   const forward = ({ state }: Process, { id }: Token) =>
-    state === 'lost' || id < own || (forwardsAll && own < id) ? [pass(id)] : [];
+    state === 'lost' || id < ownId || (forwardsAll && ownId < id) ? [pass(id)] : [];
   const compare = ({ state }: Process, { id }: Token): Partial<Process> =>
-    state === 'lost' || own < id ? {} : { state: id < own ? 'lost' : 'won' };
+    state === 'lost' || ownId < id ? {} : { state: id < ownId ? 'lost' : 'won' };
   const reportState = ({ initiator, state }: Process) =>
-    initiator ? [becomes(name, { id: own, state })] : [];
+    initiator ? [becomes(name, { id: ownId, state })] : [];
   const n1 = [send(forward), update(compare), fact(reportState)];
   const machine = defineMachine<Process, Token>()('initiate', 'n0').createMachine({
     context: { initiator: false, state: 'lost' },

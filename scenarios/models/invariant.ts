@@ -27,32 +27,32 @@ export function becomes(owner: string, value: Json): Fact {
  * @param findViolation returns a message if these values violate the invariant, otherwise null
  */
 export function invariant<Value extends Json>(
-  words: Pick<Claim, 'name' | 'sentence' | 'source'>,
+  claimInfo: Pick<Claim, 'name' | 'sentence' | 'source'>,
   findViolation: (variable: Variable<Value>) => string | null,
 ): Claim {
   return {
-    ...words,
+    ...claimInfo,
     kind: 'always',
     memory: { eventKinds: ['believes'] },
     monitor() {
       const variable: Record<string, Value> = {};
       const statedAt = new Map<string, number>();
-      let broken: Judgement | null = null;
+      let violation: Judgement | null = null;
       return {
         see(event) {
           const fact = readFact(event, 'believes');
-          if (fact === null || broken !== null) return;
+          if (fact === null || violation !== null) return;
           if (fact.value === null) delete variable[fact.about];
           // The cast is safe because a model reports only one variable, the one that its invariants
           // check.
           else variable[fact.about] = fact.value as Value;
           statedAt.set(fact.about, event.index);
           const sentence = findViolation(variable);
-          if (sentence !== null) broken = violated(sentence, toWitness(statedAt.values()));
+          if (sentence !== null) violation = violated(sentence, toWitness(statedAt.values()));
         },
-        state: () => (broken === null ? { ...variable } : 'violated'),
+        state: () => (violation === null ? { ...variable } : 'violated'),
         verdict: () =>
-          broken ?? holds('The invariant holds in every state of this run.', statedAt.size),
+          violation ?? holds('The invariant holds in every state of this run.', statedAt.size),
       };
     },
   };

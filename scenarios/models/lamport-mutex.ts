@@ -52,14 +52,14 @@ export const lamportMutex: Model = {
   size: { of: 'processes', usual: 3 },
   published: { states: 724_274, depth: 60, by: `TLC, MCLamportMutex.cfg in ${EXAMPLES}` },
   build(variant, size = 3) {
-    const all = numberedNames('p', size);
+    const processes = numberedNames('p', size);
     return {
       ...MODEL_DEFAULTS,
       network: {
         ...MODEL_DEFAULTS.network,
         links: variant === 'overtaking' ? 'unordered' : 'ordered',
       },
-      nodes: all.map((name) => node(name, all)),
+      nodes: processes.map((name) => node(name, processes)),
       claims: [mutex],
       messages: 'queued',
       stateConstraint: isNotEnabled,
@@ -79,12 +79,16 @@ const mutex = invariant<true>(
   },
 );
 
-function node(p: string, all: readonly string[]): NodeSpec {
-  const others = all.filter((q) => q !== p);
+function node(p: string, processes: readonly string[]): NodeSpec {
+  const others = processes.filter((q) => q !== p);
   const to = others.map((q) => `${q}/process`);
   const beats = ({ req }: Process, q: string) => {
-    const [own = 0, theirs = 0] = [req[p], req[q]];
-    return theirs === 0 || own < theirs || (own === theirs && all.indexOf(p) < all.indexOf(q));
+    const [ownClock = 0, otherClock = 0] = [req[p], req[q]];
+    return (
+      otherClock === 0 ||
+      ownClock < otherClock ||
+      (ownClock === otherClock && processes.indexOf(p) < processes.indexOf(q))
+    );
   };
   const mayEnter = (me: Process) => others.every((q) => q in me.ack && beats(me, q));
   const mustWait = (me: Process) => !mayEnter(me);
@@ -98,7 +102,7 @@ function node(p: string, all: readonly string[]): NodeSpec {
     'Enter',
     'Exit',
   ).createMachine({
-    context: { clock: 1, req: Object.fromEntries(all.map((q) => [q, 0])), ack: {} },
+    context: { clock: 1, req: Object.fromEntries(processes.map((q) => [q, 0])), ack: {} },
     on: {
       req: [
         { guard: when(keepsConstraint), actions: [update(receiveRequest), reply(acknowledge)] },

@@ -102,12 +102,12 @@ export const paxos: Model = {
 type Votes = Acceptor['votes'];
 
 function oneValueChosen(quorum: number) {
-  const words = {
+  const claimInfo = {
     name: 'one-value-chosen',
     sentence: 'At most one value is chosen, that is, voted for by a quorum in one ballot.',
     source: 'Consensus.tla',
   };
-  return invariant<Votes>(words, (acceptors) => {
+  return invariant<Votes>(claimInfo, (acceptors) => {
     const votes = Object.values(acceptors).flatMap((one) => Object.entries(one));
     const isChosen = ([ballot]: readonly string[]) =>
       votes.filter(([other]) => other === ballot).length >= quorum;

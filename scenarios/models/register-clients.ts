@@ -98,13 +98,13 @@ function readResult(_: object, { value }: GetOk) {
  * call began.
  */
 function isLinearizable(): Claim {
-  const words = {
+  const claimInfo = {
     name: 'linearizable',
     kind: 'always',
     sentence: 'One sequential order of the calls explains every response.',
     source: 'Herlihy and Wing, Linearizability (1990)',
   } as const;
-  const claim = linearizable(words, toAnyModel(register));
+  const claim = linearizable(claimInfo, toAnyModel(register));
   const monitor = (): ReturnType<Claim['monitor']> => {
     const checker = claim.monitor();
     const calls: Record<string, readonly Json[]> = {};

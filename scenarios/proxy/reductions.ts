@@ -15,10 +15,10 @@ export function connectionMessages(others: readonly NodeId[], to: NodeId): reado
 /** Returns model options under which the master and its workers connect immediately. */
 export function eagerConnections(
   workers: readonly NodeId[],
-  ...prompt: readonly string[]
+  ...extraEager: readonly string[]
 ): Reduction {
-  const all = [...connectionMessages(workers, MASTER), ...prompt];
-  return { disabled: [], whenIdle: [], eager: all, keepsEager: true };
+  const eager = [...connectionMessages(workers, MASTER), ...extraEager];
+  return { disabled: [], whenIdle: [], eager, keepsEager: true };
 }
 
 /** Eager timer that brings all proxies online before anything else happens. */

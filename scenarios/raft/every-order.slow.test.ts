@@ -283,8 +283,8 @@ describe.each(RACES)('raft/$lesson: $race', ({ lesson, breaks, cures, ...race })
     const { parameters = {}, before = WITH_LEADER, moves, wrong } = race;
     const nodes = race.servers?.(variant) ?? build(variant, parameters).nodes;
     const servers = nodes.filter(({ group }) => group === 'servers');
-    const own = typeof moves === 'function' ? moves(variant) : moves;
-    return searchInterleavings({ servers, before, moves: own, wrong });
+    const variantMoves = typeof moves === 'function' ? moves(variant) : moves;
+    return searchInterleavings({ servers, before, moves: variantMoves, wrong });
   };
 
   it.each(Object.entries(breaks))('fails in some interleaving: %s', (variant, property) => {

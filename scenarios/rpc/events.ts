@@ -7,7 +7,7 @@ import type { TraceEvent } from '../../sim-core/trace/event.ts';
 export const EXECUTED: Pattern = { kind: 'fact', type: 'executed' };
 
 /** True if the call returned neither a reply nor an error. */
-export function isOpen(end: TraceEvent | null): boolean {
+export function isStillOpen(end: TraceEvent | null): boolean {
   return getField(end, 'error').startsWith('still open');
 }
 

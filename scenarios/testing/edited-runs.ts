@@ -50,9 +50,9 @@ export function testClaimsWithEdits(
       for (const { id } of scenario.lesson.variants) {
         const spec = createSpec(scenario, id);
         const { nodes } = scanRun(scenario, spec);
-        const dead = { ...spec, interventions: nodes.map((node) => fault(1, crash(node))) };
-        if (!prepareRun([scenario], dead).ok || hasActivity(scenario, dead)) continue;
-        const { verdicts } = run(scenario, dead);
+        const allCrashed = { ...spec, interventions: nodes.map((node) => fault(1, crash(node))) };
+        if (!prepareRun([scenario], allCrashed).ok || hasActivity(scenario, allCrashed)) continue;
+        const { verdicts } = run(scenario, allCrashed);
         const judged = verdicts.filter(({ kind, outcome, premises }) => {
           return kind !== 'eventually' && (outcome !== 'holds' || premises > 0);
         });

@@ -7,12 +7,12 @@ const SEEDS = Array.from({ length: 60 }, (_, index) => index + 1);
 
 /** Returns a failing run of the first variant that has one. Tries the lesson's seed first. */
 export function findFailingRun(scenario: Scenario): RunSpec | null {
-  const { id, seed: own, variants } = scenario.lesson;
+  const { id, seed: lessonSeed, variants } = scenario.lesson;
   for (const { id: variant, expect } of variants) {
     if (Object.values(expect).every(({ is }) => is === 'holds')) continue;
-    const spec = { scenario: id, variant, parameters: {}, seed: own, interventions: [] };
+    const spec = { scenario: id, variant, parameters: {}, seed: lessonSeed, interventions: [] };
     const runSeed = createSeedRunner(scenario, spec, { skipFingerprint: true });
-    const seed = [own, ...SEEDS].find((one) => {
+    const seed = [lessonSeed, ...SEEDS].find((one) => {
       return runSeed(one).verdicts.some(({ outcome }) => outcome === 'violated');
     });
     if (seed !== undefined) return { ...spec, seed };

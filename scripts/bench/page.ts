@@ -137,11 +137,11 @@ class FrameTimer implements FrameTimes {
       let last = 0;
       let work = 0;
       onEveryFrame((now) => {
-        const late = takeDeferredTime();
+        const deferred = takeDeferredTime();
         const started = performance.now();
         if (frame > SETTLING_FRAMES) {
           this.intervals.push(now - last);
-          this.work.push(work + late);
+          this.work.push(work + deferred);
         }
         last = now;
         edit(frame);

@@ -27,10 +27,10 @@ describe('the reducer matches the state machine at every step', () => {
     ['without no-op, sessions or saved votes', bare],
   ])('%s', (_, options) => {
     const servers = ['S1', 'S2', 'S3'];
-    const all = untimedOptions(servers, options);
+    const serverOptions = untimedOptions(servers, options);
     let steps = 0;
     for (let seed = 1; seed <= 20; seed++) {
-      const logs = [standardStepper(), reducerStepper(all)].map((stepper) => {
+      const logs = [standardStepper(), reducerStepper(serverOptions)].map((stepper) => {
         const lines: string[] = [];
         runUntimed({ seed, steps: 500, servers: 3, options, stepper: withLogging(stepper, lines) });
         return lines;
@@ -44,7 +44,7 @@ describe('the reducer matches the state machine at every step', () => {
 
 it('the reducer and the state machine give the same fingerprint', () => {
   for (let seed = 1; seed <= 20; seed++) {
-    const [standard, reduced] = [standardStepper(), reducerStepper(options)].map((stepper) => {
+    const [standard, fromReducer] = [standardStepper(), reducerStepper(options)].map((stepper) => {
       const fingerprint = recordFingerprint();
       const { events } = runWorld({
         ...faultyWorld,
@@ -54,7 +54,7 @@ it('the reducer and the state machine give the same fingerprint', () => {
       });
       return { digest: fingerprint.digest(), events };
     });
-    expect(reduced).toEqual(standard);
+    expect(fromReducer).toEqual(standard);
     expect(standard?.events).toBeGreaterThan(1000);
   }
 });

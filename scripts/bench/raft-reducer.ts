@@ -94,8 +94,8 @@ function step(settings: Settings, before: MachineState, input: Input): StepResul
 }
 
 /** Casts a state to the snapshot type that the kernel expects. */
-function asSnapshot(made: State): MachineState {
-  return made as unknown as MachineState;
+function asSnapshot(reducerState: State): MachineState {
+  return reducerState as unknown as MachineState;
 }
 
 function handle(draft: PendingStep, input: Input): void {

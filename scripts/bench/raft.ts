@@ -57,9 +57,9 @@ const ROWS = 1_000_000;
 const MOMENTS = 2000;
 
 export function benchRaft(): Figures {
-  const all = createRunners(SECONDS);
-  const speeds = measureSpeeds(all);
-  const eventsPerSimulatedSecond = all.standard(1) / SECONDS;
+  const runners = createRunners(SECONDS);
+  const speeds = measureSpeeds(runners);
+  const eventsPerSimulatedSecond = runners.standard(1) / SECONDS;
   const named = Object.entries(speeds).map(([name, speed]) => [
     `kernel.raft.${name}.eventsPerSecond`,
     speed,
@@ -70,7 +70,7 @@ export function benchRaft(): Figures {
     'kernel.raft.standard.ofReducer': speeds.standard / speeds.reducer,
     'kernel.raft.standard.ofReference': speeds.standard / speeds.reference,
     'kernel.raft.fingerprinted.ofStandard': speeds.fingerprinted / speeds.standard,
-    ...profileWork('kernel.raft.standard', () => void all.standard(2)),
+    ...profileWork('kernel.raft.standard', () => void runners.standard(2)),
   };
 }
 

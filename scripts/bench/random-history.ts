@@ -24,21 +24,21 @@ export function generateHistory({
   values,
   crashes = 0,
 }: HistoryOptions): HistoryOperation[] {
-  const all = Array.from({ length: clients }, (_, number) => createClient(`C${number}`));
+  const activeClients = Array.from({ length: clients }, (_, number) => createClient(`C${number}`));
   const history: HistoryOperation[] = [];
-  let held: Json = null;
+  let registerValue: Json = null;
   let crashed = 0;
-  for (let moment = 0; all.length > 0; moment++) {
-    const position = draw('client', moment, all.length);
-    const client = all[position]!;
+  for (let moment = 0; activeClients.length > 0; moment++) {
+    const position = draw('client', moment, activeClients.length);
+    const client = activeClients[position]!;
     const { pending } = client;
     if (pending === null) {
-      if (history.length === operations) all.splice(position, 1);
+      if (history.length === operations) activeClients.splice(position, 1);
       else history.push(begin(client, moment, values));
     } else if (pending.point < 0) {
       pending.point = moment;
-      if (pending.name === 'write') held = pending.args['value'] ?? null;
-      else pending.value = held;
+      if (pending.name === 'write') registerValue = pending.args['value'] ?? null;
+      else pending.value = registerValue;
     } else {
       const isLost = pending.name === 'write' && crashed < crashes;
       if (isLost) crashed++;

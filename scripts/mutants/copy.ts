@@ -79,7 +79,8 @@ async function findFailingTest(folder: string, tests: readonly string[]): Promis
   const vitest = tool('vitest', 'run', '--root', folder, ...reports, ...tests);
   await runCommand({ ...vitest, env: { CI: 'true' } });
   const { testResults } = JSON.parse(readFileSync(file, 'utf8')) as Report;
-  const all = testResults.flatMap((result) => result.assertionResults);
-  if (all.length === 0) throw new Error(`no test ran: ${testResults[0]?.message ?? tests.join()}`);
-  return all.find(({ status }) => status === 'failed')?.fullName ?? null;
+  const testCases = testResults.flatMap((result) => result.assertionResults);
+  if (testCases.length === 0)
+    throw new Error(`no test ran: ${testResults[0]?.message ?? tests.join()}`);
+  return testCases.find(({ status }) => status === 'failed')?.fullName ?? null;
 }

@@ -66,15 +66,15 @@ const BATCH = 25;
  * Yields a batch of runs, each with its own seed and faults. Throws if the spec throws even without
  * faults.
  */
-function* runBatch(scenario: Scenario, plain: RunSpec, pick: Picker): Generator<RunResult> {
-  const cluster = buildCluster(scenario, plain);
+function* runBatch(scenario: Scenario, baseSpec: RunSpec, pick: Picker): Generator<RunResult> {
+  const cluster = buildCluster(scenario, baseSpec);
   const options = { stepper: standardStepper(), skipFingerprint: true };
-  const contents = scanRun(scenario, plain);
-  if (contents === null) throw new Error(`This run throws: ${JSON.stringify(plain)}`);
+  const contents = scanRun(scenario, baseSpec);
+  if (contents === null) throw new Error(`This run throws: ${JSON.stringify(baseSpec)}`);
   for (let n = 0; n < BATCH; n++) {
     const interventions = randomFaults(contents, pick);
     if (interventions.length === 0 || emptiesDisks(interventions)) continue;
     if (!checkInterventions(interventions, cluster.nodes, cluster.script).ok) continue;
-    yield runCluster(cluster, { ...plain, seed: pick.below(2 ** 32), interventions }, options);
+    yield runCluster(cluster, { ...baseSpec, seed: pick.below(2 ** 32), interventions }, options);
   }
 }

@@ -68,6 +68,6 @@ export function emptiesDisks(faults: readonly (ScriptedFault | Intervention)[]):
   return faults.some(emptiesDisk);
 }
 
-function emptiesDisk(one: ScriptedFault | Intervention): boolean {
-  return 'fault' in one && one.fault.type === 'restart' && one.fault.disk === 'empty';
+function emptiesDisk(entry: ScriptedFault | Intervention): boolean {
+  return 'fault' in entry && entry.fault.type === 'restart' && entry.fault.disk === 'empty';
 }

@@ -88,8 +88,8 @@ function editTimer({ timers, ends }: RunContents, pick: Picker): Intervention[] 
 }
 
 function swarm({ ends }: RunContents, pick: Picker): Intervention[] {
-  const some = SWARM_KINDS.filter(() => pick([true, false]));
-  const kinds = some.length > 0 ? some : [pick(SWARM_KINDS)];
+  const subset = SWARM_KINDS.filter(() => pick([true, false]));
+  const kinds = subset.length > 0 ? subset : [pick(SWARM_KINDS)];
   const on = ratio(1 + pick.below(4), 4);
   return [{ do: 'swarm', kinds, on, until: 1 + pick.below(ends + 1) }];
 }
@@ -167,11 +167,11 @@ function randomConditions({ ends }: RunContents, pick: Picker): Intervention[] {
     { type: 'capacity', messages: 2 + pick.below(8), whenFull: pick(WHEN_FULL) },
     { type: 'latency', latency: { shape: 'bimodal', usual: by, tail: by, chance } },
   ];
-  const some = rules.filter(() => pick([true, false]));
+  const subset = rules.filter(() => pick([true, false]));
   return faultInterval(
     ends,
     pick,
-    { type: 'weather', rules: some },
+    { type: 'weather', rules: subset },
     { type: 'weather', rules: [] },
   );
 }

@@ -29,13 +29,13 @@ const TRAINING_RUNS = 60;
 /** Returns each variant's default spec, followed by random specs. */
 export function listTrainingSpecs(scenario: Scenario, seed: number): RunSpec[] {
   const { id, variants } = scenario.lesson;
-  const plain = variants.map(({ id: variant }) => {
+  const defaultSpecs = variants.map(({ id: variant }) => {
     return { scenario: id, variant, parameters: {}, seed, interventions: [] };
   });
   const random = Array.from({ length: TRAINING_RUNS }, (_, n) =>
     randomSpec(scenario, createPicker(seed, `heard ${n}`)),
   );
-  return [...plain, ...random];
+  return [...defaultSpecs, ...random];
 }
 
 /** @param training the runs of each scenario from which its machines' inputs are learned */

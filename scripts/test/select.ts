@@ -2,9 +2,9 @@
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
 import type { Tier } from './stages.ts';
 
-export function selectTiers(args: readonly string[], all: readonly Tier[]): Result<Tier[]> {
+export function selectTiers(args: readonly string[], allTiers: readonly Tier[]): Result<Tier[]> {
   const wanted = args.includes('slow') ? 'slow' : 'quick';
-  const tiers = all.filter(({ name }) => args.includes('long') || name === wanted);
+  const tiers = allTiers.filter(({ name }) => args.includes('long') || name === wanted);
   const words = args.filter((word) => word !== 'long' && word !== 'slow');
   const names = tiers.flatMap(({ stages }) => stages.map(({ name }) => name));
   const unknown = words.find((word) => !names.some((name) => name.includes(word)));

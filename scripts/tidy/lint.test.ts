@@ -6,14 +6,14 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ROOT, runCommand, tool } from '../command.ts';
 
 /** A temporary repository of violations, with our lint configuration. */
-let broken = '';
+let badRepository = '';
 
 beforeAll(() => {
-  broken = mkdtempSync(join(tmpdir(), 'lightcone-tidy-'));
-  cpSync(join(ROOT, '.oxlintrc.json'), join(broken, '.oxlintrc.json'));
+  badRepository = mkdtempSync(join(tmpdir(), 'lightcone-tidy-'));
+  cpSync(join(ROOT, '.oxlintrc.json'), join(badRepository, '.oxlintrc.json'));
 });
 
-afterAll(() => rmSync(broken, { recursive: true, force: true }));
+afterAll(() => rmSync(badRepository, { recursive: true, force: true }));
 
 describe('lint', () => {
   const LONG = 'say();\n'.repeat(80);
@@ -60,15 +60,15 @@ describe('lint', () => {
 
   beforeAll(async () => {
     for (const [path, source] of MISTAKES) {
-      mkdirSync(dirname(join(broken, path)), { recursive: true });
-      writeFileSync(join(broken, path), source);
+      mkdirSync(dirname(join(badRepository, path)), { recursive: true });
+      writeFileSync(join(badRepository, path), source);
     }
     const lint = tool(
       'oxlint',
       '--format=json',
       '--config',
-      join(broken, '.oxlintrc.json'),
-      broken,
+      join(badRepository, '.oxlintrc.json'),
+      badRepository,
     );
     const { diagnostics } = JSON.parse((await runCommand(lint)).output) as Report;
     for (const { filename, code, message, help } of diagnostics) {
@@ -97,7 +97,7 @@ describe('the compiler', () => {
   ] as const;
 
   it.each(['sim-core', 'scenarios'])('rejects host APIs in %s', async (folder) => {
-    const project = join(broken, `leak-${folder}`);
+    const project = join(badRepository, `leak-${folder}`);
     mkdirSync(project);
     const lines = UNKNOWN.map(([line]) => line);
     writeFileSync(join(project, 'leak.ts'), `export {};\n${lines.join('\n')}\n`);

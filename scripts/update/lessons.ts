@@ -27,8 +27,8 @@ export function findMistakes(): string[] {
       .map(({ id }) => `scenarios/${id}/lesson.ts: another lesson has the same title.`);
     if (misnamed.length > 0) return misnamed;
     if (repeated.length > 0) return repeated;
-    const own = SCENARIOS.filter((scenario) => scenario.family === family);
-    return validateFamily(family, own, FAMILIES.slice(0, index));
+    const familyScenarios = SCENARIOS.filter((scenario) => scenario.family === family);
+    return validateFamily(family, familyScenarios, FAMILIES.slice(0, index));
   });
 }
 

@@ -26,24 +26,24 @@ export function coerceInteger<Value>(value: Value): Value | number {
  */
 export function coerceKeyword<Value>(value: Value, words: readonly string[]): Value | string {
   if (typeof value !== 'string' || words.includes(value)) return value;
-  const plain = value.trim().toLowerCase();
-  return words.find((word) => word.toLowerCase() === plain) ?? value;
+  const normalized = value.trim().toLowerCase();
+  return words.find((word) => word.toLowerCase() === normalized) ?? value;
 }
 
 /**
  * Returns the first field that is a misspelt or misplaced field of the format, or null. Other
  * unknown fields are treated as the author's notes and passed to `ignore`.
- * @param ours all field names that the format uses anywhere in the file
+ * @param formatFields all field names that the format uses anywhere in the file
  */
 export function findMisspeltField(
   fields: Fields,
   known: readonly string[],
-  ours: readonly string[],
+  formatFields: readonly string[],
   ignore: (field: string) => void,
 ): string | null {
   for (const field of Object.keys(fields)) {
     if (known.includes(field)) continue;
-    const near = nearest(field, ours);
+    const near = nearest(field, formatFields);
     if (near !== null && near[0] === field[0]?.toLowerCase()) return field;
     ignore(field);
   }

@@ -65,12 +65,12 @@ function parse(visitor: Visitor): Result<JsonText> {
 }
 
 function applyEdits(text: string, edits: readonly Edit[]): string {
-  let [plain, end] = ['', 0];
+  let [edited, end] = ['', 0];
   for (const { offset, length, content = ' ' } of edits.toSorted((a, b) => a.offset - b.offset)) {
-    plain += text.slice(end, offset) + content;
+    edited += text.slice(end, offset) + content;
     end = offset + length;
   }
-  return plain + text.slice(end);
+  return edited + text.slice(end);
 }
 
 /** A replacement that makes the text acceptable to `JSON.parse`. */

@@ -68,8 +68,10 @@ function isMutation(model: AnyModel, { name, outcome }: HistoryOperation): boole
  * Returns the object's history up to the culprit's return. Operations still open become pending.
  */
 function truncateAtReturn({ model, culprit, history }: BlameInput): HistoryOperation[] {
-  const own = filterInformative(model, history).filter(({ key, begun }) => {
+  const objectHistory = filterInformative(model, history).filter(({ key, begun }) => {
     return key === culprit.key && begun < culprit.ended;
   });
-  return own.map((one) => (one.ended > culprit.ended ? { ...one, ended: Infinity } : one));
+  return objectHistory.map((one) =>
+    one.ended > culprit.ended ? { ...one, ended: Infinity } : one,
+  );
 }

@@ -95,11 +95,11 @@ function requestClaim(
   };
 }
 
-/** @param what the thing that happened to none of the requests, such as "lost" */
-function summarizeRequests(requests: RequestLedger, what: string): Judgement {
+/** @param failure the thing that happened to none of the requests, such as "lost" */
+function summarizeRequests(requests: RequestLedger, failure: string): Judgement {
   const asked = requests.all.filter((record) => record.asked >= 0).length;
   const none = asked === 1 ? 'The request was not' : `None of the ${asked} requests was`;
-  return holds(asked === 0 ? 'There were no requests.' : `${none} ${what}.`, asked);
+  return holds(asked === 0 ? 'There were no requests.' : `${none} ${failure}.`, asked);
 }
 
 // At most once.

@@ -24,8 +24,10 @@ export function describePast(model: AnyModel, operation: HistoryOperation): stri
       return `${node}'s ${noun} found nothing (${error})`;
     return `${node}'s ${noun} failed (${error})`;
   }
-  const what = hasNoResult ? `${node} called ${name}` : `${node} ${past} ${object(operation)}`;
-  return outcome === 'info' ? `${what} (outcome unknown)` : what;
+  const description = hasNoResult
+    ? `${node} called ${name}`
+    : `${node} ${past} ${object(operation)}`;
+  return outcome === 'info' ? `${description} (outcome unknown)` : description;
 }
 
 /** Describes the operation: "A's write of 2". */

@@ -93,12 +93,14 @@ function groupByNode(
   const nodes = new Map<NodeId, MonitorState[]>();
   for (const operation of operations) {
     const { node, name, key, args, request, outcome, value, error, begun, point } = operation;
-    const own = operations.filter((one) => one.node === node);
-    const before = (scope === 'all' ? operations : own).filter(({ ended }) => ended < begun);
+    const nodeOperations = operations.filter((one) => one.node === node);
+    const before = (scope === 'all' ? operations : nodeOperations).filter(
+      ({ ended }) => ended < begun,
+    );
     const after = new Set(before.map((one) => `${one.node} ${findIndexInNode(one, operations)}`));
-    const done = own.filter((one) => 0 <= one.point && one.point <= point).length;
-    const kept = { name, key, args, request, outcome, value, error, after, done };
-    nodes.set(node, [...(nodes.get(node) ?? []), kept]);
+    const done = nodeOperations.filter((one) => 0 <= one.point && one.point <= point).length;
+    const entry = { name, key, args, request, outcome, value, error, after, done };
+    nodes.set(node, [...(nodes.get(node) ?? []), entry]);
   }
   return nodes;
 }

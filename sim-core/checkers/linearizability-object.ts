@@ -91,13 +91,13 @@ export class ObjectChecker {
     // For a partition, describe only the part of the state that concerns the due operation.
     const about = this.object.isPart ? due : null;
     const states = found.states.map((state) => model.words(problem.states.get(state), about));
-    const all = [...new Set(states)];
+    const distinctStates = [...new Set(states)];
     return {
       answer: 'not linearizable',
       key,
       culprit: due,
       longest,
-      states: all,
+      states: distinctStates,
       conflictsWith: null,
     };
   }

@@ -21,9 +21,9 @@ export function* projectPartitions(
   for (const [part, [about]] of parts) {
     if (part === null || !about) continue;
     yield operations.flatMap((one) => {
-      const own = model.part?.(one) ?? null;
-      if (own === null) return [{ ...one, ...model.project?.(one, about) }];
-      return own === part ? [one] : [];
+      const callPart = model.part?.(one) ?? null;
+      if (callPart === null) return [{ ...one, ...model.project?.(one, about) }];
+      return callPart === part ? [one] : [];
     });
   }
 }

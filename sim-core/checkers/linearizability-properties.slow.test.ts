@@ -116,7 +116,7 @@ describe.each(models.filter(([, { plain }]) => plain))('a %s', (_, model) => {
     const style = { ...SMALL, operations, wrongResults: 4, losses: 6, values: 'unique' } as const;
     const methods = new Set<string>();
     const property = fc.property(
-      anyHistory(restrictToPlain(model), style),
+      anyHistory(restrictToPlainCalls(model), style),
       ({ history, initial }) => {
         const quick = checkLinearizability(model, history, { initial });
         const slow = checkLinearizability(searched, history, { initial });
@@ -135,7 +135,7 @@ describe.each(models.filter(([, { plain }]) => plain))('a %s', (_, model) => {
 });
 
 /** Restricts the model to the operations that a register or a queue also has. */
-function restrictToPlain(model: AnyModel): AnyModel {
+function restrictToPlainCalls(model: AnyModel): AnyModel {
   const operations = Object.entries(model.operations).filter(([name]) => {
     const call = { name, args: {}, outcome: 'ok', value: null, error: '' } as const;
     return model.plain?.(call);

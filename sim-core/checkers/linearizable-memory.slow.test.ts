@@ -61,9 +61,9 @@ describe('the monitor state for a register', () => {
   });
 
   it('includes both values of two concurrent writes, whichever began first', () => {
-    const kept = getState(write('A', 1, 0, 2), write('B', 2, 1, 3));
-    expect(getState(write('A', 1, 1, 3), write('B', 2, 0, 2))).toEqual(kept);
-    expect(getState(write('A', 1, 0, 1), write('B', 2, 2, 3))).not.toEqual(kept);
+    const concurrentState = getState(write('A', 1, 0, 2), write('B', 2, 1, 3));
+    expect(getState(write('A', 1, 1, 3), write('B', 2, 0, 2))).toEqual(concurrentState);
+    expect(getState(write('A', 1, 0, 1), write('B', 2, 2, 3))).not.toEqual(concurrentState);
   });
 });
 

@@ -96,17 +96,19 @@ function reportValid(
   keys: readonly KeyOrder[],
   initial: InitialStateLookup,
 ): Judgement {
-  const all = keys.flatMap(({ order }) => order);
-  const witness = buildWitness(all.length <= MAX_HIGHLIGHTED ? all : all.slice(-1));
+  const allOperations = keys.flatMap(({ order }) => order);
+  const witness = buildWitness(
+    allOperations.length <= MAX_HIGHLIGHTED ? allOperations : allOperations.slice(-1),
+  );
   const orders = keys.map(({ order, method }) => ({
     order,
     stuck: null,
     isActual: method === STORE_ORDER,
   }));
   const key = keys.length === 1 ? (keys[0]?.key ?? '') : '';
-  const drawn = all.length === 0 ? [] : orders;
+  const drawn = allOperations.length === 0 ? [] : orders;
   return {
-    ...holds(describeValid(model, keys, all), all.length, witness),
+    ...holds(describeValid(model, keys, allOperations), allOperations.length, witness),
     ...buildEvidence(model, key, drawn, initial),
   };
 }
@@ -114,16 +116,16 @@ function reportValid(
 function describeValid(
   model: AnyModel,
   keys: readonly KeyOrder[],
-  all: readonly HistoryOperation[],
+  allOperations: readonly HistoryOperation[],
 ): string {
-  if (all.length === 0) return 'No call got a response, so there is nothing to check.';
+  if (allOperations.length === 0) return 'No call got a response, so there is nothing to check.';
   if (keys.length > 1) {
-    const calls = `${formatNumber(all.length)} calls on ${count(keys.length, 'object')}`;
+    const calls = `${formatNumber(allOperations.length)} calls on ${count(keys.length, 'object')}`;
     return `For each object, one order explains every response (${calls}).`;
   }
-  if (all.length > MAX_LISTED)
-    return `One order of the ${formatNumber(all.length)} calls explains every response.`;
-  const list = all.map((operation) => describeWithClient(model, operation)).join(', ');
+  if (allOperations.length > MAX_LISTED)
+    return `One order of the ${formatNumber(allOperations.length)} calls explains every response.`;
+  const list = allOperations.map((operation) => describeWithClient(model, operation)).join(', ');
   return `One order of the calls explains every response: ${list}.`;
 }
 
@@ -167,19 +169,19 @@ function describeViolation(
   { culprit, key, states }: Refutation,
   blamed: HistoryOperation | null,
 ): string {
-  let what = describePast(model, culprit);
+  let description = describePast(model, culprit);
   if (blamed !== null && blamed.ended < culprit.begun) {
     const isOwn = blamed.node === culprit.node;
     const earlier = isOwn
       ? `its own ${describeOperation(model, blamed)}`
       : describeWithClient(model, blamed);
-    what += ` after ${earlier} had returned`;
+    description += ` after ${earlier} had returned`;
   }
   if (states.length === 0 || states.length > MAX_STATES) {
-    return `${what}; no order of these operations allows it.`;
+    return `${description}; no order of these operations allows it.`;
   }
   const state = describeState(model, key, states.join(' or '));
-  return `${what}, but ${state} in every valid order up to that point.`;
+  return `${description}, but ${state} in every valid order up to that point.`;
 }
 
 /** Factor by which a second attempt should increase the budget. */

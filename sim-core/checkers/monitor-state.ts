@@ -39,7 +39,7 @@ export function projectMap<K extends Key, Value>(
   project: (value: Value, key: K) => MonitorState,
 ): MonitorState {
   const entries = [...map].map(([key, value]) => [key, project(value, key)] as const);
-  return new Map(entries.filter(([, kept]) => kept !== undefined));
+  return new Map(entries.filter(([, projected]) => projected !== undefined));
 }
 
 /** Returns the keys of a map whose values are irrelevant. @public */

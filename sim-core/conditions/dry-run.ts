@@ -70,8 +70,8 @@ function replay<Message extends TableMessage>(
 
 /** Example: "“2/3” is neither a whole number nor a percentage. MARO rejects it: ..." */
 function describeRejection({ error, code, about, why }: TableError): string {
-  const how = code === undefined ? `fails with ${error}` : `rejects it: ${error}, ${code}`;
-  return `“${about}” ${why}. MARO ${how}.`;
+  const reaction = code === undefined ? `fails with ${error}` : `rejects it: ${error}, ${code}`;
+  return `“${about}” ${why}. MARO ${reaction}.`;
 }
 
 function describeFailure({ error, code, about, why }: TableError): string {

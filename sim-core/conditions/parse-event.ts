@@ -79,8 +79,8 @@ function nextToken(rest: string, before: Token | undefined): readonly [Token | n
  */
 function lengthOfText(rest: string): number {
   for (let end = 1; end < rest.length; end++) {
-    const left = rest.slice(end);
-    if (BRACKET.test(left) || OPERATOR.test(left)) return end;
+    const remaining = rest.slice(end);
+    if (BRACKET.test(remaining) || OPERATOR.test(remaining)) return end;
   }
   return rest.length;
 }
@@ -100,8 +100,8 @@ class Parser {
   parse(): Json {
     if (this.tokens.length === 0) return '';
     const event = this.parseOr();
-    const left = this.tokens[this.position];
-    if (left) this.fail(`Unexpected text: ${left.text}`);
+    const remaining = this.tokens[this.position];
+    if (remaining) this.fail(`Unexpected text: ${remaining.text}`);
     return event;
   }
 
@@ -186,18 +186,18 @@ function asList(value: Json): Json {
 
 /** Converts unquoted text that Python does not read as a string: integers and None. */
 function parseLiteral(text: string): Json {
-  const plain = text.trim();
-  if (/^\d{1,15}$/.test(plain)) return Number(plain);
-  return plain === 'None' ? null : text;
+  const trimmed = text.trim();
+  if (/^\d{1,15}$/.test(trimmed)) return Number(trimmed);
+  return trimmed === 'None' ? null : text;
 }
 
 // Printer.
 
-const PLAIN = /^[^\s"'()[\],&|]+$/;
+const UNQUOTED_TEXT = /^[^\s"'()[\],&|]+$/;
 
 function format(event: Json, isOuter: boolean): string {
   if (typeof event === 'string')
-    return PLAIN.test(event) && !needsQuotes(event) ? event : quoted(event);
+    return UNQUOTED_TEXT.test(event) && !needsQuotes(event) ? event : quoted(event);
   if (!Array.isArray(event)) return event === null ? 'None' : String(event as number);
   const parts = (event as readonly Json[]).slice(0, -1);
   const last = event.at(-1) as Json | undefined;

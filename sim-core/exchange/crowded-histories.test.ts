@@ -39,20 +39,24 @@ describe('a string', () => {
   });
 
   test('with some appends that never completed', () => {
-    const some = letters.flatMap((one, index) =>
+    const appends = letters.flatMap((one, index) =>
       index % 3 ? concurrently(append, [one]) : [append(one, index)],
     );
     // g may take effect late, but not before it was invoked. k was acknowledged.
-    expect(checkEvents('key-value', [...some, ...got('bcdefhiklgn')])).toBe(YES);
-    expect(checkEvents('key-value', [...some, ...got('bcgdefhikln')])).toBe(NO);
-    expect(checkEvents('key-value', [...some, ...got('bcdefhiln')])).toBe(NO);
+    expect(checkEvents('key-value', [...appends, ...got('bcdefhiklgn')])).toBe(YES);
+    expect(checkEvents('key-value', [...appends, ...got('bcgdefhikln')])).toBe(NO);
+    expect(checkEvents('key-value', [...appends, ...got('bcdefhiln')])).toBe(NO);
   });
 
   test('with a put that is concurrent with appends', () => {
     const put = { process: 'p', type: 'invoke', operation: 'put', args: { value: 'z' } };
-    const all = [put, ...concurrently(append, letters.slice(0, 10)), { process: 'p', type: 'ok' }];
-    expect(checkEvents('key-value', [...all, ...got('zgfedcba')])).toBe(YES);
-    expect(checkEvents('key-value', [...all, ...got('zgfed'), ...got('zgfedc')])).toBe(NO);
+    const callEvents = [
+      put,
+      ...concurrently(append, letters.slice(0, 10)),
+      { process: 'p', type: 'ok' },
+    ];
+    expect(checkEvents('key-value', [...callEvents, ...got('zgfedcba')])).toBe(YES);
+    expect(checkEvents('key-value', [...callEvents, ...got('zgfed'), ...got('zgfedc')])).toBe(NO);
   });
 });
 
@@ -92,10 +96,13 @@ describe('a set', () => {
   });
 
   test('with removals that may take effect but cannot be undone', () => {
-    const all = [...concurrently(add, elements), ...elements.map((one) => remove(one, one + 20))];
+    const callEvents = [
+      ...concurrently(add, elements),
+      ...elements.map((one) => remove(one, one + 20)),
+    ];
     const [fewer, fewest] = [elements.slice(2), elements.slice(5)];
-    expect(checkEvents('set', [...all, ...read(fewer), ...read(fewest)])).toBe(YES);
-    expect(checkEvents('set', [...all, ...read(fewest), ...read(fewer)])).toBe(NO);
+    expect(checkEvents('set', [...callEvents, ...read(fewer), ...read(fewest)])).toBe(YES);
+    expect(checkEvents('set', [...callEvents, ...read(fewest), ...read(fewer)])).toBe(NO);
   });
 });
 
@@ -110,9 +117,9 @@ describe('a single value', () => {
     const swaps = pairs.map(([from, to], index) => {
       return { ...call(`lost ${index}`, 'cas'), args: { from: from + 2, to: to + 2 } };
     });
-    const all = [...first!, ...second!, ...swaps];
-    expect(checkEvents('cas-register', [...all, ...read(3)])).toBe(YES);
-    expect(checkEvents('cas-register', [...all, ...read(1)])).toBe(NO);
+    const callEvents = [...first!, ...second!, ...swaps];
+    expect(checkEvents('cas-register', [...callEvents, ...read(3)])).toBe(YES);
+    expect(checkEvents('cas-register', [...callEvents, ...read(1)])).toBe(NO);
   });
 
   test('in a mutex with many possible owners', () => {
@@ -127,9 +134,9 @@ describe('a single value', () => {
 
   test('in a counter with many unfinished adds', () => {
     const lost = pairs.map((_, index) => callFactory('add', 'by')(4 + 6 * (index % 5), index));
-    const all = [...lost, ...concurrently(callFactory('add', 'by'), [2])];
-    expect(checkEvents('counter', [...all, ...read(26)])).toBe(YES);
-    expect(checkEvents('counter', [...all, ...read(27)])).toBe(NO);
+    const callEvents = [...lost, ...concurrently(callFactory('add', 'by'), [2])];
+    expect(checkEvents('counter', [...callEvents, ...read(26)])).toBe(YES);
+    expect(checkEvents('counter', [...callEvents, ...read(27)])).toBe(NO);
   });
 });
 
@@ -139,23 +146,23 @@ test('budget that one key does not need goes to the other keys', () => {
     { ...call('other', 'get'), key: `other ${key}` },
     { process: 'other', type: 'ok', value: '' },
   ]).flat();
-  const all = [
+  const callEvents = [
     ...concurrently(callFactory('append', 'value'), letters),
     ...readerCall('get')('ihgfedcba'),
   ];
-  expect(checkEvents('key-value', [...all, ...others])).toBe(YES);
+  expect(checkEvents('key-value', [...callEvents, ...others])).toBe(YES);
 });
 
 test('a key that exhausts the budget does not starve the other keys', () => {
   const pieces = Array.from({ length: 40 }, (_, n) => 'ab'.repeat(1 + (n % 9)) + 'a'.repeat(n % 2));
   const hard = [...concurrently(callFactory('append', 'value'), pieces)];
-  const all = [...hard, ...readerCall('get')(`${pieces.join('')}abababa`)];
-  expect(checkEvents('key-value', all)).toBe('unknown');
+  const callEvents = [...hard, ...readerCall('get')(`${pieces.join('')}abababa`)];
+  expect(checkEvents('key-value', callEvents)).toBe('unknown');
   const letters = concurrently(callFactory('append', 'value'), [...'abcdefghijklmn']);
   const wrong = [...letters, ...readerCall('get')('abcdefghijklm')].map((one) => {
     return { ...one, process: `other ${String(one['process'])}`, key: 'other' };
   });
-  expect(checkEvents('key-value', [...all, ...wrong])).toBe(NO);
+  expect(checkEvents('key-value', [...callEvents, ...wrong])).toBe(NO);
 });
 
 function checkEvents(model: string, events: readonly Event[]): string {

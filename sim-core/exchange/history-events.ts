@@ -224,10 +224,10 @@ function omitNullArguments({ takes }: OperationModel, args: Fields): Fields {
 /** Coerces arguments to the operation's types: "1" becomes 1 where a number is required. */
 function coerceArguments({ takes }: OperationModel, args: Fields): Fields {
   const written = Object.entries(takes).flatMap(([field, kind]) => {
-    const plain = field.replace(/\?$/, '');
-    const value = Object.hasOwn(args, plain) ? args[plain] : undefined;
+    const fieldName = field.replace(/\?$/, '');
+    const value = Object.hasOwn(args, fieldName) ? args[fieldName] : undefined;
     const coerced = value === undefined ? undefined : coerceValue(kind, value);
-    return coerced === undefined || coerced === value ? [] : [[plain, coerced] as const];
+    return coerced === undefined || coerced === value ? [] : [[fieldName, coerced] as const];
   });
   return written.length === 0 ? args : { ...args, ...Object.fromEntries(written) };
 }
@@ -306,11 +306,11 @@ function describeUnknownOperation(name: string, model: AnyModel): string {
 function checkArguments(name: string, { takes }: OperationModel, args: Fields): Problem {
   const names = Object.keys(takes).map((field) => field.replace(/\?$/, ''));
   for (const [field, kind] of Object.entries(takes)) {
-    const plain = field.replace(/\?$/, '');
-    const value = Object.hasOwn(args, plain) ? args[plain] : undefined;
-    if (value === undefined && plain === field) return `${name} needs “${field}” in “args”.`;
+    const fieldName = field.replace(/\?$/, '');
+    const value = Object.hasOwn(args, fieldName) ? args[fieldName] : undefined;
+    if (value === undefined && fieldName === field) return `${name} needs “${field}” in “args”.`;
     if (value === undefined || hasKind(kind, value)) continue;
-    return `the “${plain}” of ${name} must be ${KIND_NAMES[kind]}, not ${quoted(value)}.`;
+    return `the “${fieldName}” of ${name} must be ${KIND_NAMES[kind]}, not ${quoted(value)}.`;
   }
   return checkUnknownFields(`${name} has no argument`, args, names);
 }
@@ -352,11 +352,11 @@ function checkValue(
   const nothing = (value ?? null) === null;
   if (type === 'info') return nothing ? null : 'an “info” event must not have a “value”.';
   if (returns === undefined) return checkEcho(begun, value ?? null);
-  const what = type === 'ok' ? begun.name : `${begun.name} ${describeFailure(error)}`;
+  const subject = type === 'ok' ? begun.name : `${begun.name} ${describeFailure(error)}`;
   if (type === 'ok' || brings.some((one) => one === error)) {
-    return checkResult(what, value, returns);
+    return checkResult(subject, value, returns);
   }
-  return nothing ? null : `${what} returns nothing, not ${quoted(value)}.`;
+  return nothing ? null : `${subject} returns nothing, not ${quoted(value)}.`;
 }
 
 function describeFailure(error: Json): string {
@@ -369,14 +369,14 @@ function checkEcho({ name, args }: HistoryOperation, value: Json): Problem {
   return isEcho || value === null ? null : `${name} returns nothing, not ${quoted(value)}.`;
 }
 
-function checkResult(what: string, value: Json | undefined, kind: ValueKind): Problem {
+function checkResult(subject: string, value: Json | undefined, kind: ValueKind): Problem {
   if (value === undefined) {
     const isOptional = kind !== 'anything' && hasKind(kind, null);
-    return isOptional ? null : `${what} must have a “value” with its result.`;
+    return isOptional ? null : `${subject} must have a “value” with its result.`;
   }
   return hasKind(kind, value)
     ? null
-    : `${what} must return ${KIND_NAMES[kind]}, not ${quoted(value)}.`;
+    : `${subject} must return ${KIND_NAMES[kind]}, not ${quoted(value)}.`;
 }
 
 /** Descriptions of value kinds for error messages. */

@@ -143,10 +143,10 @@ function readInitial(
     // For a counter, "5" becomes 5. A register can hold strings, so its "5" stays a string.
     const state = model.holds(written) ? written : coerceInteger(written);
     if (!model.holds(state)) {
-      const what = quoted(written);
+      const quotedValue = quoted(written);
       return err(
         `The “initial” value of ${quoted(key)} is invalid: the model ${model.name} cannot ` +
-          `hold ${what}.`,
+          `hold ${quotedValue}.`,
       );
     }
     initial[key] = state;

@@ -32,23 +32,25 @@ export function recordDraws<RunOutcome extends { readonly events: number }>(
   const judged = run({
     event: ({ index }) => void (next = index + 1),
     draw(domain, key, counter, value) {
-      const counted = getOrCreate(getOrCreate(drawn, domain), key);
-      if (counted.has(counter)) return;
+      const byCounter = getOrCreate(getOrCreate(drawn, domain), key);
+      if (byCounter.has(counter)) return;
       const event = Math.max(events.at(-1) ?? 0, DRAWN_AFTER_EVENT.has(domain) ? next - 1 : next);
       if (event !== events.at(-1)) events.push(event);
       (domains[events.length - 1] ??= new Set()).add(domain);
-      counted.set(counter, { value, eventIndex: events.length - 1 });
+      byCounter.set(counter, { value, eventIndex: events.length - 1 });
     },
   });
   const keeping = (moment: number, other: Choices): Choices => ({
     u32(domain, key, counter) {
-      const own = drawn.get(domain)?.get(key)?.get(counter);
-      return own && own.eventIndex < moment ? own.value : other.u32(domain, key, counter);
+      const recorded = drawn.get(domain)?.get(key)?.get(counter);
+      return recorded && recorded.eventIndex < moment
+        ? recorded.value
+        : other.u32(domain, key, counter);
     },
   });
   // Draws after the last event are assigned to the last event.
-  const known = events.map((event) => Math.min(event, judged.events - 1));
-  return { draws: { events: known, domains, keeping }, judged };
+  const clampedEvents = events.map((event) => Math.min(event, judged.events - 1));
+  return { draws: { events: clampedEvents, domains, keeping }, judged };
 }
 
 /**

@@ -28,13 +28,13 @@ export function generateTest(
 ): string {
   const steps = findSteps(spec);
   const isShort = steps !== null && steps.steps.length <= MAX_LINES;
-  const what = isShort
+  const argumentLines = isShort
     ? specLines(scenario, spec, steps)
     : [toSource(writeLink({ spec, view: {} }))];
   const among = family === undefined ? '' : ', { among: SCENARIOS }';
-  const call = `follow(${toSource(claim)}, ${what.join('\n  ')}${among})`;
+  const call = `follow(${toSource(claim)}, ${argumentLines.join('\n  ')}${among})`;
   const safeVariant = findSafeVariants(scenario, spec, claim).find(({ passes }) => passes(spec));
-  const or = safeVariant ? `, as in the variant ${toSource(safeVariant.variant)}` : '';
+  const variantHint = safeVariant ? `, as in the variant ${toSource(safeVariant.variant)}` : '';
   return [
     `import assert from 'node:assert/strict';`,
     `import { test } from 'node:test'; // or from 'vitest'`,
@@ -43,7 +43,7 @@ export function generateTest(
     '',
     `test(${toSource(`${spec.scenario}: ${claim}`)}, async () => {`,
     `  const { isViolated, isConclusive, sentence } = await ${call};`,
-    `  // Once the bug is fixed${or}, expect false here.`,
+    `  // Once the bug is fixed${variantHint}, expect false here.`,
     '  assert.equal(isViolated, true, sentence);',
     '  // This fails if a step no longer fits, or if the claim was not exercised.',
     '  assert.ok(isConclusive, sentence);',
@@ -51,19 +51,21 @@ export function generateTest(
   ].join('\n');
 }
 
-function specLines(scenario: Scenario, spec: RunSpec, own: Steps): string[] {
+function specLines(scenario: Scenario, spec: RunSpec, intervention: Steps): string[] {
   const { interventions, parameters, ...named } = spec;
-  const { steps, ...how } = own;
+  const { steps, ...stepOptions } = intervention;
   const descriptions = describeSteps(
     openGuidedTrace(scenario, run(scenario, spec, { record: true })),
     steps.length,
   );
   const fields = { ...named, ...(Object.keys(parameters).length > 0 && { parameters }) };
-  const others = interventions.filter((one) => one !== own).map((one) => `, ${toSource(one)}`);
+  const others = interventions
+    .filter((one) => one !== intervention)
+    .map((one) => `, ${toSource(one)}`);
   return [
     '{',
     `  ${fieldsToSource(fields)},`,
-    `  interventions: [{ ${fieldsToSource(how)}, steps: [`,
+    `  interventions: [{ ${fieldsToSource(stepOptions)}, steps: [`,
     ...steps.map(
       (step, index) => `    ${toSource(step)}, // ${oneLine(descriptions[index]?.sentence ?? '')}`,
     ),

@@ -54,7 +54,7 @@ describe('keeping the draws up to an event', () => {
   const { draws, judged } = recordDraws((recorder) =>
     run(scenario, spec, { recorder, record: true }),
   );
-  const own = openTrace(judged.trace!);
+  const originalTrace = openTrace(judged.trace!);
   const keeping = (moment: number) =>
     run(scenario, spec, { rng: draws.keeping(moment, keyedRng(99)), record: true });
 
@@ -64,11 +64,11 @@ describe('keeping the draws up to an event', () => {
   });
 
   it('preserves the run up to that event, and the latency of its send', () => {
-    const moment = draws.events.findIndex((event) => own.kind(event) === 'send') + 1;
+    const moment = draws.events.findIndex((event) => originalTrace.kind(event) === 'send') + 1;
     const sent = draws.events[moment - 1]!;
     const arrival = (kept: number): number => {
       const trace = openTrace(keeping(kept).trace!);
-      expect(trace.event(sent)).toEqual(own.event(sent));
+      expect(trace.event(sent)).toEqual(originalTrace.event(sent));
       const events = Array.from({ length: trace.length }, (_, event) => event);
       return trace.at(events.find((event) => trace.cause(event) === sent)!);
     };

@@ -67,9 +67,9 @@ export function estimateProbabilities(
   claim: string,
   maxEvents = Infinity,
 ): Result<Stepwise<ProbabilityCurve>> {
-  const judge = createClaimRunner(scenario, spec, claim);
-  if (!judge.ok) return judge;
-  const curve = new CurveSampler(judge.value, spec.seed);
+  const runner = createClaimRunner(scenario, spec, claim);
+  if (!runner.ok) return runner;
+  const curve = new CurveSampler(runner.value, spec.seed);
   const work = curve.refine(maxEvents);
   let isOver = false;
   return ok({
@@ -115,10 +115,10 @@ class CurveSampler {
   private readonly ownEvents: number;
 
   constructor(
-    private readonly judge: ClaimRunner,
+    private readonly runner: ClaimRunner,
     private readonly seed: number,
   ) {
-    const { draws, judged } = recordDraws((recorder) => judge.run(seed, { recorder }));
+    const { draws, judged } = recordDraws((recorder) => runner.run(seed, { recorder }));
     const isViolated = judged.ending === 'violated';
     this.isExercised = judged.ending !== 'untested';
     this.draws = draws;
@@ -130,11 +130,13 @@ class CurveSampler {
   }
 
   *refine(maxEvents: number): Generator<void> {
-    const shown = this.draws.events.filter((event) => event < (this.seenWithin ?? Infinity));
-    const evenly = Array.from({ length: MIN_INTERVALS + 1 }, (_, index) => {
-      return Math.round((shown.length * index) / MIN_INTERVALS);
+    const relevantEvents = this.draws.events.filter(
+      (event) => event < (this.seenWithin ?? Infinity),
+    );
+    const evenMoments = Array.from({ length: MIN_INTERVALS + 1 }, (_, index) => {
+      return Math.round((relevantEvents.length * index) / MIN_INTERVALS);
     });
-    const moments = [...new Set([...evenly, this.last])];
+    const moments = [...new Set([...evenMoments, this.last])];
     for (let runs: number = RUNS.first; runs <= RUNS.most; runs *= 2) {
       for (const moment of moments) yield* this.sample(moment, runs);
       for (let index = 1; index < moments.length;) {
@@ -171,9 +173,9 @@ class CurveSampler {
    */
   private isViolated(rng: Choices, isLikely: boolean): boolean {
     const prefix = Math.ceil(1.5 * (this.seenWithin ?? Infinity));
-    const isPrefixUseful = isLikely && this.judge.isFinal && 3 * prefix <= this.ownEvents;
+    const isPrefixUseful = isLikely && this.runner.isFinal && 3 * prefix <= this.ownEvents;
     return (isPrefixUseful ? [prefix, undefined] : [undefined]).some((maxEvents) => {
-      const { ending, events } = this.judge.run(this.seed, { rng }, maxEvents);
+      const { ending, events } = this.runner.run(this.seed, { rng }, maxEvents);
       this.events += events;
       if (ending !== 'untested') this.isExercised = true;
       return ending === 'violated';

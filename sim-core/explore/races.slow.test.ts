@@ -56,14 +56,14 @@ describe.each(['store/aba', 'store/split-ring', 'raft/forgotten-vote'])('in %s',
 
   it('races are all pairs whose second send is not in the first’s future', () => {
     const { all, races, inLine } = findRaces(trace, cluster);
-    const slow = findPairsNaively(trace);
-    const free = slow.filter(({ first, second }) => {
+    const naivePairs = findPairsNaively(trace);
+    const racingPairs = naivePairs.filter(({ first, second }) => {
       return (
         cluster.network.links !== 'ordered' || trace.peerLane(first) !== trace.peerLane(second)
       );
     });
-    expect([...all].sort((a, b) => a.first - b.first || a.second - b.second)).toEqual(free);
-    expect([races, inLine]).toEqual([free.length, slow.length - free.length]);
+    expect([...all].sort((a, b) => a.first - b.first || a.second - b.second)).toEqual(racingPairs);
+    expect([races, inLine]).toEqual([racingPairs.length, naivePairs.length - racingPairs.length]);
   });
 
   it('a reordered run is identical up to the first delivery', () => {
@@ -89,8 +89,8 @@ describe.each([
   ],
 ])('a run that is driven %s', (_, convert) => {
   it('gives each decisive race a spec that swaps it, with the reported verdicts', () => {
-    const { scenario, spec: own } = lesson('store/aba');
-    const spec = convert(own);
+    const { scenario, spec: lessonSpec } = lesson('store/aba');
+    const spec = convert(lessonSpec);
     const trace = recordRun('store/aba', spec);
     const { decisive, unturned } = runToCompletion(exploreRaces(scenario, spec));
     expect(decisive.length).toBeGreaterThan(2);

@@ -145,15 +145,15 @@ function listArrivals(trace: Trace): readonly Arrival[] {
   const arrivals: Arrival[] = [];
   for (let event = 0; event < trace.length; event++) {
     const [lane, sent] = [trace.lane(event), trace.cause(event)];
-    const line = arrivalsByLane[lane];
-    if (!line || trace.kind(event) !== 'deliver' || trace.kind(sent) !== 'send') continue;
+    const laneArrivals = arrivalsByLane[lane];
+    if (!laneArrivals || trace.kind(event) !== 'deliver' || trace.kind(sent) !== 'send') continue;
     arrivals.push({
       event,
-      nodeArrivals: line,
-      index: line.length,
+      nodeArrivals: laneArrivals,
+      index: laneArrivals.length,
       lastKnown: pasts.get(sent)?.[lane] ?? -1,
     });
-    line.push(event);
+    laneArrivals.push(event);
   }
   return arrivals;
 }

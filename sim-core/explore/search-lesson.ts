@@ -37,7 +37,7 @@ interface VariantSearch {
 /** Searches every variant that has a minimal model. This takes seconds. */
 export function searchLesson(scenario: Scenario): SearchedLesson {
   const { lesson } = scenario;
-  const all = lesson.variants.flatMap(({ id: variant }): VariantSearch[] => {
+  const searches = lesson.variants.flatMap(({ id: variant }): VariantSearch[] => {
     const config = scenario.smallest?.(variant);
     if (!config) return [];
     const report = searchAll(config, { symmetry: true });
@@ -51,9 +51,9 @@ export function searchLesson(scenario: Scenario): SearchedLesson {
   });
   return {
     searched: Object.fromEntries(
-      all.map((one) => [one.variant, summarizeSearch(lesson, one, all)]),
+      searches.map((one) => [one.variant, summarizeSearch(lesson, one, searches)]),
     ),
-    differences: all.flatMap((one) => [
+    differences: searches.flatMap((one) => [
       ...(one.report.asymmetry ? [`${one.variant}: ${one.report.asymmetry}`] : []),
       ...findDifferences(lesson, one),
     ]),
@@ -63,14 +63,14 @@ export function searchLesson(scenario: Scenario): SearchedLesson {
 function summarizeSearch(
   lesson: Lesson,
   search: VariantSearch,
-  all: readonly VariantSearch[],
+  searches: readonly VariantSearch[],
 ): StoredSearch {
   const { states, reach, depth, isSymmetric, hasReadings } = search.report;
   const checked = expectedSafetyClaims(lesson, search.variant).filter((claim) =>
     search.judged.includes(claim),
   );
   const doubts = checked.flatMap((claim) => {
-    const doubt = findDoubt(lesson, claim, search, all);
+    const doubt = findDoubt(lesson, claim, search, searches);
     return doubt ? [[claim, doubt] as const] : [];
   });
   return {
@@ -86,15 +86,15 @@ function summarizeSearch(
 function findDoubt(
   lesson: Lesson,
   claim: string,
-  own: VariantSearch,
-  all: readonly VariantSearch[],
+  search: VariantSearch,
+  searches: readonly VariantSearch[],
 ): Doubt | null {
-  const outcome = getOutcome(own, claim);
+  const outcome = getOutcome(search, claim);
   if (outcome !== 'holds') return outcome;
-  if (own.idle.includes(claim)) return null;
-  if (own.vacuous.includes(claim)) return 'never tested';
+  if (search.idle.includes(claim)) return null;
+  if (search.vacuous.includes(claim)) return 'never tested';
   if (!isExpectedToFail(lesson, claim)) return null;
-  return all.some((other) => getOutcome(other, claim) === 'violated') ? null : 'never fails';
+  return searches.some((other) => getOutcome(other, claim) === 'violated') ? null : 'never fails';
 }
 
 function findDifferences(lesson: Lesson, search: VariantSearch): string[] {

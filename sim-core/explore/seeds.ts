@@ -31,15 +31,15 @@ export function createSeedSampler(
   spec: RunSpec,
   claim: string,
 ): Result<(seeds: SeedRange) => SeedSamples> {
-  const judge = createClaimRunner(scenario, spec, claim);
-  if (!judge.ok) return judge;
+  const runner = createClaimRunner(scenario, spec, claim);
+  if (!runner.ok) return runner;
   const { question } = scenario;
   const by = findMeasure(scenario, spec.variant);
   const play = by && createSeedPlayer(scenario, spec);
   const sampleSeed = (seed: number): SeedSample => {
     // A question may read any event or verdict, so it needs the full run.
     const run = play?.(seed);
-    if (!run || !question) return { seed, ending: judge.value.run(seed).ending, measure: null };
+    if (!run || !question) return { seed, ending: runner.value.run(seed).ending, measure: null };
     const ending = getClaimOutcome(run.verdicts.find((verdict) => verdict.claim === claim));
     return { seed, ending, measure: poseQuestion(question, run)?.answer.measure ?? null };
   };

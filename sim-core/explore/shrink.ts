@@ -181,11 +181,12 @@ class Shrinker implements ShrinkTask {
     }
     const until = Math.max(trials.spent, FIRST_SEED_BUDGET) + SEED_BUDGET * (maxSeeds - 1);
     for (let seed = 1; this.seedsTried < maxSeeds && trials.spent < until; seed++) {
-      const one = seed === original.spec.seed ? null : this.otherSeed({ ...original.spec, seed });
+      const shrinker =
+        seed === original.spec.seed ? null : this.otherSeed({ ...original.spec, seed });
       yield;
-      if (one === null) continue;
+      if (shrinker === null) continue;
       this.seedsTried++;
-      yield* this.upTo(until, one, 'shrink');
+      yield* this.upTo(until, shrinker, 'shrink');
     }
     yield* this.upTo(trials.spent + POLISH_BUDGET, this.leader, 'polish');
   }
@@ -205,15 +206,15 @@ class Shrinker implements ShrinkTask {
    * go to the earlier failure, which has the run's own seed. Returns false if the steps fail only
    * because the run was stopped.
    */
-  private *upTo(spent: number, one: SeedShrinker, task: 'shrink' | 'polish'): Work<boolean> {
-    const work = one[task]();
+  private *upTo(spent: number, shrinker: SeedShrinker, task: 'shrink' | 'polish'): Work<boolean> {
+    const work = shrinker[task]();
     for (let isOver = false; !isOver; yield) {
       isOver = this.trials.spent >= spent || work.next().done === true;
-      if (one.best === this.best || !isMoreReadable(one.best, this.best)) continue;
-      if (this.leader.spared.some((variant) => !one.spared.includes(variant))) continue;
-      if (one instanceof StepShrinker && !this.trials.isPermanent(one.best)) return false;
-      this.best = one.best;
-      this.leader = one;
+      if (shrinker.best === this.best || !isMoreReadable(shrinker.best, this.best)) continue;
+      if (this.leader.spared.some((variant) => !shrinker.spared.includes(variant))) continue;
+      if (shrinker instanceof StepShrinker && !this.trials.isPermanent(shrinker.best)) return false;
+      this.best = shrinker.best;
+      this.leader = shrinker;
     }
     return true;
   }

@@ -187,29 +187,29 @@ function armStallTimer(world: World, connection: ConnectionState): void {
 function scheduleTimer(
   world: World,
   at: Instant,
-  what: ConnectionTimer,
+  timer: ConnectionTimer,
 ): QueueEntry<PendingAction> {
-  const [a, b] = what.connection.ends;
+  const [a, b] = timer.connection.ends;
   const entry: QueueEntry<PendingAction> = {
     at,
     class: ACTION_CLASS.delivery,
     target: a.index,
     source: b.index,
     // Connection changes are ordered before deliveries at the same instant.
-    seq: what.happens === 'connect' ? -2 : -1,
+    seq: timer.happens === 'connect' ? -2 : -1,
     copy: 0,
     name: '',
-    action: what,
+    action: timer,
     cancelled: false,
   };
   world.queue.add(entry);
   return entry;
 }
 
-function cancel(connection: ConnectionState, what: 'connecting' | 'stallTimer'): void {
-  const entry = connection[what];
+function cancel(connection: ConnectionState, timer: 'connecting' | 'stallTimer'): void {
+  const entry = connection[timer];
   if (entry !== null) entry.cancelled = true;
-  connection[what] = null;
+  connection[timer] = null;
 }
 
 function canConnect(world: World, { ends: [a, b] }: ConnectionState): boolean {

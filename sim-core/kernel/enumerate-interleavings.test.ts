@@ -60,17 +60,17 @@ describe('a search', () => {
   });
 
   it('performs eager entries as soon as possible', () => {
-    const prompt = ({ name }: PendingEntry) => name.startsWith('B>');
+    const isEager = ({ name }: PendingEntry) => name.startsWith('B>');
     const seen = ['A0 A1 C0', 'A0 C0 A1', 'C0 A0 A1'].map((last) => `B0 B1 ${last}`);
-    const result = enumerate(connections([2, 2, 1]), { eager: prompt });
+    const result = enumerate(connections([2, 2, 1]), { eager: isEager });
     expect(result).toMatchObject({ orders: 3, complete: true });
     expect(result.seen.toSorted()).toEqual(seen);
   });
 
   it('performs idle-only entries when nothing else can happen', () => {
-    const patient = ({ name }: PendingEntry) => name.startsWith('B>');
+    const isIdleOnly = ({ name }: PendingEntry) => name.startsWith('B>');
     const seen = ['A0 A1 C0', 'A0 C0 A1', 'C0 A0 A1'].map((first) => `${first} B0 B1`);
-    const result = enumerate(connections([2, 2, 1]), { whenIdle: patient });
+    const result = enumerate(connections([2, 2, 1]), { whenIdle: isIdleOnly });
     expect(result).toMatchObject({ orders: 3, complete: true });
     expect(result.seen.toSorted()).toEqual(seen);
   });

@@ -79,11 +79,13 @@ export function createScheduler(
       if (start >= 0) return start;
       const first = pending.findIndex(eager);
       if (first >= 0) return first;
-      const all = pending.flatMap((entry, index) => (disabled(entry) ? [] : [{ entry, index }]));
-      const urgent = all.filter(({ entry }) => !whenIdle(entry));
-      const possible = urgent.length > 0 ? urgent : all;
-      const choice = possible.length === 0 ? null : choose(possible.length);
-      return choice === null ? null : (possible[choice]?.index ?? null);
+      const enabled = pending.flatMap((entry, index) =>
+        disabled(entry) ? [] : [{ entry, index }],
+      );
+      const urgent = enabled.filter(({ entry }) => !whenIdle(entry));
+      const candidates = urgent.length > 0 ? urgent : enabled;
+      const choice = candidates.length === 0 ? null : choose(candidates.length);
+      return choice === null ? null : (candidates[choice]?.index ?? null);
     },
   };
 }

@@ -73,10 +73,10 @@ export function compileFastPath(machine: AnyStateMachine, translate: Translate):
   const leaves = new Map(
     states.map((state) => [state.key, compileState(state, root, compileActions)]),
   );
-  const only = states.length === 0 ? compileState(root, root, compileActions) : null;
+  const rootLeaf = states.length === 0 ? compileState(root, root, compileActions) : null;
   const flatMachine = { leaves, translate };
   return (state, input) => {
-    const leaf = only ?? leaves.get(state.value as string);
+    const leaf = rootLeaf ?? leaves.get(state.value as string);
     if (leaf === undefined) return null;
     try {
       return new FastStep(flatMachine, leaf, state, input).step();

@@ -59,10 +59,10 @@ export interface PendingCrash extends Origin {
 }
 
 export function newFaultSchedule(spec: WorldSpec, drawn: readonly TimedFault[]): FaultSchedule {
-  const own = [...spec.script, ...drawn].map((script) => ({ script, by: null }));
+  const scenarioFaults = [...spec.script, ...drawn].map((script) => ({ script, by: null }));
   const interventions = spec.interventions.flatMap(toScriptedFaults);
-  const all = [...own, ...interventions];
-  const triggers = all.flatMap(({ script, by }) =>
+  const faults = [...scenarioFaults, ...interventions];
+  const triggers = faults.flatMap(({ script, by }) =>
     'when' in script ? [newTrigger(script, by)] : [],
   );
   triggers.forEach((trigger, index) => {
@@ -74,9 +74,9 @@ export function newFaultSchedule(spec: WorldSpec, drawn: readonly TimedFault[]):
   });
   const due: FaultSchedule['due'] = [];
   return {
-    timed: all.flatMap(({ script, by }) => ('at' in script ? [{ ...script, by }] : [])),
+    timed: faults.flatMap(({ script, by }) => ('at' in script ? [{ ...script, by }] : [])),
     triggers,
-    boundaries: all.flatMap(({ script, by }) =>
+    boundaries: faults.flatMap(({ script, by }) =>
       'crashAfter' in script ? [{ script, by, seen: 0 }] : [],
     ),
     collisions: spec.interventions.flatMap((one) => (one.do === 'collide' ? [one] : [])),
@@ -148,7 +148,7 @@ export function scheduleScript(world: World): void {
     scheduleFault(world, { fault, by, cause: -1, at: later(START, at), n, name: `fault ${n}` });
   });
   timedInterventions.forEach((intervention, n) => {
-    const what: TimedIntervention = {
+    const action: TimedIntervention = {
       happens: 'intervention',
       intervention,
       name: `intervention ${n}`,
@@ -157,7 +157,7 @@ export function scheduleScript(world: World): void {
       ...FAULT_ENTRY,
       at: later(START, intervention.at),
       seq: timed.length + n,
-      action: what,
+      action,
     });
   });
 }
@@ -226,6 +226,6 @@ export function scheduleSwarmEnd(
 ): void {
   if (rules.length === 0) return;
   const seq = world.faultSchedule.timed.length + world.faultSchedule.timedInterventions.length + n;
-  const what = { happens: 'swarmEnd', rules, name: `swarm end ${n}` } as const;
-  world.queue.add({ ...FAULT_ENTRY, at: later(START, until), seq, action: what });
+  const action = { happens: 'swarmEnd', rules, name: `swarm end ${n}` } as const;
+  world.queue.add({ ...FAULT_ENTRY, at: later(START, until), seq, action });
 }

@@ -187,8 +187,8 @@ function clog(world: World, { from, to }: LinkFilter, cause: number): boolean {
 }
 
 function unclog(world: World, { from, to }: LinkFilter, cause: number): boolean {
-  const all = from === undefined && to === undefined;
-  const rest = all ? [] : world.clogs.filter((one) => one.from !== from || one.to !== to);
+  const isEveryLink = from === undefined && to === undefined;
+  const rest = isEveryLink ? [] : world.clogs.filter((one) => one.from !== from || one.to !== to);
   if (rest.length === world.clogs.length) return false;
   emit(world, 'unclog', { cause, data: createLinkFilter(from, to) });
   world.clogs = rest;

@@ -128,7 +128,7 @@ export function resume(world: World, node: NodeState, cause: number): boolean {
   event.node = node.name;
   record(world, event);
   for (const thread of node.threads) wake(world, thread);
-  node.late.splice(0).forEach((what, seq) => {
+  node.late.splice(0).forEach((action, seq) => {
     world.queue.add({
       at: world.now,
       class: ACTION_CLASS.timer,
@@ -136,8 +136,8 @@ export function resume(world: World, node: NodeState, cause: number): boolean {
       source: 0,
       seq,
       copy: 1,
-      name: what.name,
-      action: what,
+      name: action.name,
+      action,
       cancelled: false,
     });
   });

@@ -18,8 +18,8 @@ type RetryOptions = Partial<TinyWorld> & { readonly more?: readonly NodeSpec[] }
 
 /** Client A writes to a crashed server with a 1 ms timeout and keeps retrying. */
 function runRetries(script: readonly ScriptedFault[], { more = [], ...rest }: RetryOptions = {}) {
-  const insistence = { alias: 'car', content: 'roadster', write: 'update' } as const;
-  const program = retryWrite({ ...insistence, onSilence: 'write again', think: 0 });
+  const write = { alias: 'car', content: 'roadster', write: 'update' } as const;
+  const program = retryWrite({ ...write, onSilence: 'write again', think: 0 });
   const timeout: Micros = 1000;
   const nodes = [
     storeClient('A', 'server', [program], timeout),

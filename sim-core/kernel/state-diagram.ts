@@ -90,7 +90,7 @@ export function explainStep(asked: StepToExplain): readonly Microstep[] {
     const rejected = findFailedGuards({ all, active, input, transitions });
     const next = activePaths(state);
     const reentered = transitions.flatMap((transition) => reenteredPaths(all[transition], next));
-    const left = active
+    const exited = active
       .filter((path) => !next.includes(path) || reentered.includes(path))
       .toReversed();
     const entered = next.filter((path) => !active.includes(path) || reentered.includes(path));
@@ -98,7 +98,7 @@ export function explainStep(asked: StepToExplain): readonly Microstep[] {
       input,
       transitions,
       rejected,
-      left,
+      left: exited,
       entered,
       value: state.value as Json,
     });

@@ -284,10 +284,10 @@ export function isAwaitedInput(state: MachineState, input: Input): boolean {
 
 /** Returns the paths of the states that are active in `after` but not in `before`. */
 export function statesEntered(before: MachineState | null, after: MachineState): readonly string[] {
-  const [was, is] = [before?.value as Json | undefined, after.value as Json];
-  if (was === is) return NO_PATHS;
-  const left = was === undefined ? NO_PATHS : listPaths(was);
-  return listPaths(is).filter((path) => !left.includes(path));
+  const [valueBefore, valueAfter] = [before?.value as Json | undefined, after.value as Json];
+  if (valueBefore === valueAfter) return NO_PATHS;
+  const activeBefore = valueBefore === undefined ? NO_PATHS : listPaths(valueBefore);
+  return listPaths(valueAfter).filter((path) => !activeBefore.includes(path));
 }
 
 const NO_PATHS: readonly string[] = [];

@@ -217,8 +217,8 @@ describe('effect boundaries', () => {
 describe('a torn write', () => {
   type Three = { readonly first: string; readonly second: string; readonly third: string };
   const all = (letter: string) => ({ first: letter, second: letter, third: letter });
-  const chart = defineMachine<Three, TestInput>()();
-  const machine = chart.createMachine({
+  const typedSetup = defineMachine<Three, TestInput>()();
+  const machine = typedSetup.createMachine({
     context: ({ input: { restored } }) => ({ ...all('a'), ...restored }),
     on: { go: { actions: [update(() => all('b')), persist()] } },
   });
@@ -264,9 +264,9 @@ describe('a torn write', () => {
 
 it('an empty disk restores nothing, for parts and for reopened instances', () => {
   type RestoredContext = { readonly restored: Payload | null; readonly kept: string };
-  const chart = defineMachine<RestoredContext, TestInput>()();
+  const typedSetup = defineMachine<RestoredContext, TestInput>()();
   const machine = (...then: readonly ReturnType<typeof open>[]) =>
-    chart.createMachine({
+    typedSetup.createMachine({
       context: ({ input: { restored } }) => ({ restored, kept: 'a' }),
       entry: [persist(), ...then],
     });

@@ -222,14 +222,14 @@ function recordFired(world: World, slot: TimerSlot): number {
 /** Applies `collide` interventions by moving the later timer to the earlier one's instant. */
 function applyCollisions(world: World, slot: TimerSlot): void {
   if (world.core !== null) return;
-  for (const intent of world.faultSchedule.collisions) {
-    const [one, other] = intent.timers.map((name) => findArmed(world, name));
+  for (const collision of world.faultSchedule.collisions) {
+    const [one, other] = collision.timers.map((name) => findArmed(world, name));
     if (!one?.entry || !other?.entry || (slot !== one && slot !== other)) continue;
     const late = one.entry.at < other.entry.at ? other : one;
     const moment = late === one ? other.entry.at : one.entry.at;
     if (late.entry) late.entry.cancelled = true;
     arm(world, late, later(moment, 0));
-    world.faultSchedule.acted.add(intent);
+    world.faultSchedule.acted.add(collision);
   }
 }
 

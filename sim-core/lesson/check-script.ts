@@ -150,8 +150,8 @@ function findPart(node: NodeId, part: string, runNodes: RunNodes) {
   return runNodes.find(({ name }) => name === node)?.parts.find(({ name }) => name === kind);
 }
 
-function describeUnknown(name: string, what: string, names: readonly string[]): string {
-  return `the unknown ${what} ${quoted(name)}. ${suggest(name, names)}`.trimEnd();
+function describeUnknown(name: string, noun: string, names: readonly string[]): string {
+  return `the unknown ${noun} ${quoted(name)}. ${suggest(name, names)}`.trimEnd();
 }
 
 /** Lists the nodes that a scripted fault names, except placeholders that its trigger fills in. */
@@ -159,14 +159,14 @@ function getScriptedNodes(one: ScriptedFault): readonly NodeId[] {
   if ('crashAfter' in one) return [one.crashAfter.node];
   const named = getFaultNodes(one.fault);
   if ('at' in one) return named;
-  const given = new Set<NodeId>([THAT_NODE, THAT_PEER]);
-  return [...named, ...getPatternNodes(one.when)].filter((name) => !given.has(name));
+  const placeholders = new Set<NodeId>([THAT_NODE, THAT_PEER]);
+  return [...named, ...getPatternNodes(one.when)].filter((name) => !placeholders.has(name));
 }
 
 function getPatternNodes({ node, peer, after }: Extract<ScriptedFault, { when: unknown }>['when']) {
-  const own: NodeId[] = [node, peer].filter((name) => name !== undefined);
-  if (after !== undefined) own.push(...getPatternNodes(after));
-  return own;
+  const nodes: NodeId[] = [node, peer].filter((name) => name !== undefined);
+  if (after !== undefined) nodes.push(...getPatternNodes(after));
+  return nodes;
 }
 
 function getFaultNodes(fault: Fault): readonly NodeId[] {
@@ -284,10 +284,10 @@ function describeConflict(
       'time.'
     );
   }
-  const past = since === null ? '' : ` (since ${formatTime(since.at)})`;
+  const sinceNote = since === null ? '' : ` (since ${formatTime(since.at)})`;
   const cannot = `${node} cannot ${type} at ${formatTime(at)}:`;
-  if (is === 'down') return type === 'restart' ? null : `${cannot} it is down${past}.`;
+  if (is === 'down') return type === 'restart' ? null : `${cannot} it is down${sinceNote}.`;
   if (type === 'restart') return `${cannot} it has not crashed.`;
   if (type === 'resume') return is === 'paused' ? null : `${cannot} it is not paused.`;
-  return type === 'pause' && is === 'paused' ? `${cannot} it is already paused${past}.` : null;
+  return type === 'pause' && is === 'paused' ? `${cannot} it is already paused${sinceNote}.` : null;
 }

@@ -22,11 +22,11 @@ const MESSAGES: readonly EventKind[] = ['send', 'deliver', 'lose', 'duplicate', 
 
 /** "of AppendEntries to S2 from S1". The event's own node comes first, as in the event table. */
 function describeMessage({ kind, node, part, peer, type }: Pattern): string[] {
-  const [here, there] = kind === 'send' ? ['by', 'to'] : ['to', 'from'];
+  const [nodePreposition, peerPreposition] = kind === 'send' ? ['by', 'to'] : ['to', 'from'];
   return [
     `of ${type ?? 'a message'}`,
-    node === undefined ? '' : `${here} ${describePart(node, part)}`,
-    peer === undefined ? '' : `${there} ${describeNode(peer)}`,
+    node === undefined ? '' : `${nodePreposition} ${describePart(node, part)}`,
+    peer === undefined ? '' : `${peerPreposition} ${describeNode(peer)}`,
   ];
 }
 

@@ -18,9 +18,9 @@ export function isObservationIn(
   const expected = expect[claim];
   if (expected?.is === 'holds') return false;
   if (expected?.isObservation) return true;
-  const words = claims.find(({ name }) => name === claim);
-  if (!words?.conflict || words.conflict.is === 'silent') return false;
-  return words.kind === 'eventually' || words.conflict.when === 'violated';
+  const claimInfo = claims.find(({ name }) => name === claim);
+  if (!claimInfo?.conflict || claimInfo.conflict.is === 'silent') return false;
+  return claimInfo.kind === 'eventually' || claimInfo.conflict.when === 'violated';
 }
 
 /** Like `isObservationIn`, but takes a variant id. */

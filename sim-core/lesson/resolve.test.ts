@@ -44,8 +44,8 @@ describe('a link', () => {
   });
 
   test('with a parameter at its default value equals the link without it', () => {
-    const [given, left] = [resolve('#/store/counter?think=20'), resolve('#/store/counter')];
-    expect(given).toEqual(left);
+    const [given, omitted] = [resolve('#/store/counter?think=20'), resolve('#/store/counter')];
+    expect(given).toEqual(omitted);
     expect(resolve('#/store/counter?think=21')).toMatchObject({
       value: { link: { spec: { parameters: { think: 21 } } } },
     });

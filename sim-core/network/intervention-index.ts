@@ -47,12 +47,12 @@ export function findIntervention(
   envelope: Envelope,
   now: Micros,
 ): NetworkIntervention | null {
-  const own = interventions.onMessages.get(messageKey(envelope))?.[envelope.applied] ?? null;
-  if (own !== null && own.do !== 'duplicate') return own;
+  const targeted = interventions.onMessages.get(messageKey(envelope))?.[envelope.applied] ?? null;
+  if (targeted !== null && targeted.do !== 'duplicate') return targeted;
   const replyLoss = envelope.reply
     ? interventions.onReplies.find((one) => dropsReply(one, envelope, now))
     : null;
-  return replyLoss ?? own;
+  return replyLoss ?? targeted;
 }
 
 /** True if any intervention may apply to a message on this link. */

@@ -34,17 +34,17 @@ export function resolveBehaviour(
   link: LinkEnds,
 ): LinkBehaviour {
   const matching = rules.filter((rule) => matchesLink(rule, link));
-  const all = <Type extends Rule['type']>(type: Type) =>
+  const rulesOfType = <Type extends Rule['type']>(type: Type) =>
     matching.filter((rule): rule is RuleOf<Type> => rule.type === type);
   const ordered = links === 'ordered';
   return {
     ordered,
-    latency: all('latency')[0]?.latency ?? null,
-    offset: all('offset')[0]?.range ?? null,
-    reordering: ordered ? [] : all('reordering').filter(isEnabled),
+    latency: rulesOfType('latency')[0]?.latency ?? null,
+    offset: rulesOfType('offset')[0]?.range ?? null,
+    reordering: ordered ? [] : rulesOfType('reordering').filter(isEnabled),
     arrivalRules: matching.filter((rule) => isArrivalRule(rule, ordered)),
-    bytesPerSecond: all('bandwidth')[0]?.bytesPerSecond ?? null,
-    capacity: all('capacity')[0] ?? null,
+    bytesPerSecond: rulesOfType('bandwidth')[0]?.bytesPerSecond ?? null,
+    capacity: rulesOfType('capacity')[0] ?? null,
   };
 }
 

@@ -124,23 +124,23 @@ function drawEpisodes({ draw, swarm: { until } }: SwarmContext, key: string): Ep
   const frequency = 1 + uniformBelow(MAX_FREQUENCY, draw(`${key} often`, 0));
   const gap = Math.floor(until / (frequency + 1));
   const meanDuration = Math.floor((gap * (1 + uniformBelow(4, draw(`${key} lasts`, 0)))) / 4);
-  const result: Episode[] = [];
+  const episodes: Episode[] = [];
   let now = 0;
   for (let n = 0; n < 2 * MAX_FREQUENCY; n++) {
     const from = now + 1 + exponential(gap, draw(`${key} begins`, n));
     if (from >= until) break;
     now = Math.min(until, from + 1 + exponential(meanDuration, draw(`${key} ends`, n)));
-    result.push({ n, from, until: now });
+    episodes.push({ n, from, until: now });
   }
-  return result;
+  return episodes;
 }
 
 /** Converts each episode into a fault at its start and a fault at its end. */
 function toTimedFaults(
-  result: readonly Episode[],
+  episodes: readonly Episode[],
   createFaults: (episode: Episode) => [Fault, Fault],
 ): TimedFault[] {
-  return result.flatMap((episode) => {
+  return episodes.flatMap((episode) => {
     const [begins, ends] = createFaults(episode);
     return [
       { at: episode.from, fault: begins },

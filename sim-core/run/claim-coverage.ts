@@ -147,9 +147,12 @@ function modelCoverage(model: MinimalModel, searched: StoredSearch, claim: strin
 
 /** Returns the model's budgets. A disabled timer gets a budget of zero. */
 function getBudgets({ budgets, disabled }: MinimalModel): Budgets {
-  const all = { ...NO_FAULTS, ...budgets };
-  const never = disabled.filter((one) => !isMessage(one)).map((timer) => [timer, 0] as const);
-  return { ...all, timeouts: { ...all.timeouts, ...Object.fromEntries(never) } };
+  const fullBudgets = { ...NO_FAULTS, ...budgets };
+  const zeroBudgets = disabled.filter((one) => !isMessage(one)).map((timer) => [timer, 0] as const);
+  return {
+    ...fullBudgets,
+    timeouts: { ...fullBudgets.timeouts, ...Object.fromEntries(zeroBudgets) },
+  };
 }
 
 function isTerminalClaim({ kind, memory }: Claim): boolean {

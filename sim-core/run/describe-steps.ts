@@ -57,8 +57,8 @@ function describeStep(
 ): string {
   if ('fault' in step) {
     const { fault } = step;
-    const plain = fault.type === 'crash' && fault.unsynced === 'lost';
-    const words = describeFault(plain ? { type: 'crash', node: fault.node } : fault);
+    const isDefaultCrash = fault.type === 'crash' && fault.unsynced === 'lost';
+    const words = describeFault(isDefaultCrash ? { type: 'crash', node: fault.node } : fault);
     return capitalise(words.replace(/^a (?:random )?(?:one-way )?partition/, '$& starts'));
   }
   const first = trace.event(event);
@@ -88,7 +88,7 @@ function describeCause(trace: Trace, event: DisplayEvent, gets: Names | undefine
   const { kind, part, peer, type, why } = event;
   const node = getActor(event);
   const article = event.copy === 0 ? 'The' : 'A duplicate';
-  const what = `${article} ${getMessageName(event)} from ${peer} to ${node}`;
+  const messagePhrase = `${article} ${getMessageName(event)} from ${peer} to ${node}`;
   switch (kind) {
     case 'deliver': {
       if (event.threads?.other) return `${node} receives ${type} from ${event.threads.other}`;
@@ -97,9 +97,9 @@ function describeCause(trace: Trace, event: DisplayEvent, gets: Names | undefine
       return `${node} ${phrase ?? `receives ${describeMessage(event)} from ${peer}`}`;
     }
     case 'lose':
-      return `${what} is lost${LOSS_REASONS[why] ?? ''}`;
+      return `${messagePhrase} is lost${LOSS_REASONS[why] ?? ''}`;
     case 'delay':
-      return `${what} is delayed`;
+      return `${messagePhrase} is delayed`;
     case 'timerFired':
       return `${node}’s “${event.said?.type ?? displayTimer(type)}” timer fires`;
     case 'synced':

@@ -145,12 +145,12 @@ function isEdited({ fingerprint }: ParsedLink, { scenario, spec }: PreparedRun):
       return { parameters: Object.fromEntries(without(name)) };
     }),
   ];
-  const own = findCorrections(spec);
+  const corrections = findCorrections(spec);
   return changes.some((change) => {
     // Skip a nearby spec unless all of these corrections apply to it too. Otherwise its run may
     // still equal the link's old run.
     const others = findCorrections({ ...spec, ...change });
-    if (!own.every((one) => others.includes(one))) return false;
+    if (!corrections.every((one) => others.includes(one))) return false;
     const other = prepareRun([scenario], { ...spec, ...change });
     return (
       other.ok && runCluster(other.value.cluster, other.value.spec).fingerprint === fingerprint
@@ -168,8 +168,8 @@ function* findOffer(
   { variant, claim }: Bug,
   view: LinkView,
 ): Generator<void, Pick<CorrectionReport, 'advice' | 'offer'>> {
-  const isOwn = variant.id === spec.variant;
-  const verdict = isOwn
+  const isSameVariant = variant.id === spec.variant;
+  const verdict = isSameVariant
     ? 'This run does not show the lesson’s bug.'
     : `This variant avoids the lesson’s bug, which is in “${variant.title}”.`;
   const wanted = { ...spec, variant: variant.id, interventions: [] };

@@ -20,8 +20,8 @@ export interface Bug {
  * @param preferred the claim to take if the variant is expected to violate several
  */
 export function findBug(lesson: Lesson, variantId: string, preferred?: string): Bug | null {
-  const own = lesson.variants.filter(({ id }) => id === variantId);
-  for (const variant of [...own, ...lesson.variants]) {
+  const requestedVariants = lesson.variants.filter(({ id }) => id === variantId);
+  for (const variant of [...requestedVariants, ...lesson.variants]) {
     const claims = lesson.claims.filter(({ name, kind }) => {
       return kind !== 'eventually' && (variant.expect[name]?.is ?? 'holds') !== 'holds';
     });
@@ -58,6 +58,9 @@ export function* findNearestSeed(
 
 /** Lists the valid seeds by distance: 7, 8, 6, 9, 5 … */
 export function seedsAround(seed: number, distance: number): readonly number[] {
-  const pairs = Array.from({ length: distance }, (_, less) => [seed + less + 1, seed - less - 1]);
+  const pairs = Array.from({ length: distance }, (_, index) => [
+    seed + index + 1,
+    seed - index - 1,
+  ]);
   return [seed, ...pairs.flat()].filter((one) => one >= 0 && one <= MAX_SEED);
 }

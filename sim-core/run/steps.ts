@@ -12,12 +12,14 @@ export function withSteps(
   steps: readonly Step[],
   options: Pick<Steps, 'smallest' | 'goesOn'> = {},
 ): RunSpec {
-  const own = steps.filter((step) => !('take' in step && step.take.startsWith('start ')));
+  const stepsWithoutStarts = steps.filter(
+    (step) => !('take' in step && step.take.startsWith('start ')),
+  );
   return {
     ...spec,
     parameters: options.smallest ? {} : spec.parameters,
     interventions: [
-      { ...options, do: 'steps', steps: own },
+      { ...options, do: 'steps', steps: stepsWithoutStarts },
       ...spec.interventions.filter((one) => one.do === 'crashAfter'),
     ],
   };

@@ -47,11 +47,11 @@ export function validateFamily(
  */
 function validateGuide({ guide }: Family, scenarios: readonly Scenario[]): readonly string[] {
   const tables = (guide.keeps ?? []).flatMap(getTableParts);
-  const cluster = scenarios.flatMap((scenario) => {
+  const clusters = scenarios.flatMap((scenario) => {
     const { variants } = scenario.lesson;
     return variants.map(({ id }) => buildCluster(scenario, { variant: id, parameters: {} }));
   });
-  const parts = cluster.flatMap(({ nodes }) => nodes.flatMap((node) => node.parts));
+  const parts = clusters.flatMap(({ nodes }) => nodes.flatMap((node) => node.parts));
   const names = [...new Set(parts.map(({ name }) => name))];
   return reportUnknown(tables, names, 'a table in the guide names the unknown part');
 }
@@ -144,8 +144,12 @@ function getClaimNames({ claims }: Lesson): readonly string[] {
   return claims.map(({ name }) => name);
 }
 
-function reportUnknown(names: readonly string[], known: readonly string[], what: string): string[] {
+function reportUnknown(
+  names: readonly string[],
+  known: readonly string[],
+  prefix: string,
+): string[] {
   return names
     .filter((name) => !known.includes(name))
-    .map((name) => `${what} “${name}”. ${suggest(name, known)}`.trimEnd());
+    .map((name) => `${prefix} “${name}”. ${suggest(name, known)}`.trimEnd());
 }

@@ -33,10 +33,10 @@ export function unpackInterventions(text: string): Result<readonly Intervention[
   if (format === undefined || packed === undefined) return err(DAMAGED);
   if (Number(format) < 1 || Number(format) > FORMAT) return err(describeUnknownFormat(format));
   const bytes = decodeBase64url(packed);
-  const plain = bytes === null ? 'damaged' : inflate(bytes, MAX_BYTES);
-  if (plain === 'damaged') return err(DAMAGED);
-  if (plain === 'large') return err(LARGE);
-  const rows = tryParseJson(decodeUtf8(plain));
+  const inflated = bytes === null ? 'damaged' : inflate(bytes, MAX_BYTES);
+  if (inflated === 'damaged') return err(DAMAGED);
+  if (inflated === 'large') return err(LARGE);
+  const rows = tryParseJson(decodeUtf8(inflated));
   return Array.isArray(rows) ? parseInterventions(rows.map(fromRow)) : err(DAMAGED);
 }
 
@@ -72,11 +72,11 @@ function toRow(one: Intervention): Json {
 /** Converts a row to an object without validating it. The schema does that afterwards. */
 function fromRow(row: unknown): unknown {
   if (!Array.isArray(row)) return row;
-  const [what, from, to, type, n, copy, last, ...more] = row as unknown[];
-  const name = { do: what, from, to, type, n, copy };
+  const [kind, from, to, type, n, copy, last, ...more] = row as unknown[];
+  const name = { do: kind, from, to, type, n, copy };
   if (last === undefined) return name;
   const further = more.length > 0 ? { more } : {};
-  return { ...name, [LAST_FIELD.get(what) ?? 'more']: last, ...further };
+  return { ...name, [LAST_FIELD.get(kind) ?? 'more']: last, ...further };
 }
 
 function tryParseJson(text: string): unknown {

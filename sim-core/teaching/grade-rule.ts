@@ -74,8 +74,8 @@ export function gradeRule<Answer>(
   const sentence = describeResult(result);
   const isRight = result.seeds.wrong === 0 && (result.orders?.wrong ?? 0) === 0;
   if (isRight) return gradeSolved(card, steps, { sentence, idea });
-  const like = known.find((one) => one.like(answer));
-  return gradeUnsolved(sentence, like?.hint ?? hint, result.worst?.shownBy);
+  const knownAnswer = known.find((one) => one.like(answer));
+  return gradeUnsolved(sentence, knownAnswer?.hint ?? hint, result.worst?.shownBy);
 }
 
 /** About as many seeds as a thorough test suite would run. */
@@ -99,14 +99,14 @@ function trySeeds(
   variant: string,
   of: number,
 ): Omit<TrialResult, 'orders'> {
-  const about = { scenario: scenario.lesson.id, variant, parameters, interventions: [] };
-  const cluster = buildCluster(scenario, about);
+  const baseSpec = { scenario: scenario.lesson.id, variant, parameters, interventions: [] };
+  const cluster = buildCluster(scenario, baseSpec);
   const stepper = memoizeStepper(standardStepper());
   let wrong = 0;
   let least = [Infinity, Infinity] as const;
   let worst: Failure | null = null;
   for (let seed = 1; seed <= of; seed++) {
-    const spec = { ...about, seed };
+    const spec = { ...baseSpec, seed };
     const { verdicts, events } = runCluster(cluster, spec, { stepper, skipFingerprint: true });
     const index = verdicts.findIndex(({ outcome }) => outcome !== 'holds');
     const verdict = verdicts[index];
@@ -136,6 +136,6 @@ function describeFailedRuns({ wrong, of }: FailureCount): string {
 }
 
 function describeFailedOrders({ wrong, of }: FailureCount): string {
-  const each = Math.round(of / wrong);
-  return each === 1 ? 'Most interleavings fail.' : `One interleaving in ${each} fails.`;
+  const oneIn = Math.round(of / wrong);
+  return oneIn === 1 ? 'Most interleavings fail.' : `One interleaving in ${oneIn} fails.`;
 }

@@ -46,14 +46,14 @@ export function createLessonMarker(): LessonMarker {
     const spec = resolveSpec(requested, scenario.lesson);
     if (!spec.ok) return spec;
     const question = getQuestion(scenario, spec.value);
-    const said = question?.choices[choice];
-    if (!question || !said)
+    const chosen = question?.choices[choice];
+    if (!question || !chosen)
       return err('This answer matches no question in this version of Lightcone.');
     const { right } = question.answer;
     return ok({
       mark: right === choice ? 'right' : 'wrong',
       ask: question.text,
-      said: said.text,
+      said: chosen.text,
       right: question.choices[right]?.text ?? '',
       key: String(choice),
       link: writeLink({ spec: spec.value, view: {} }),
@@ -91,9 +91,9 @@ export function markCustom(
   const right = choices?.[solution?.choice ?? -1] ?? solution?.text ?? '';
   const requested = { ask, right, link: null };
   if (!choices) return { ...requested, mark: 'unread', said: text, key: text };
-  const said = text === '' ? (choices[choice] ?? '') : text;
-  const index = choices.indexOf(said);
+  const chosen = text === '' ? (choices[choice] ?? '') : text;
+  const index = choices.indexOf(chosen);
   const isKnown = index >= 0 && solution?.choice !== undefined;
   const mark = !isKnown ? 'unread' : index === solution.choice ? 'right' : 'wrong';
-  return { ...requested, mark, said, key: said };
+  return { ...requested, mark, said: chosen, key: chosen };
 }

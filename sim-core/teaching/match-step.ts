@@ -38,14 +38,14 @@ export function findStepAnswer(
   const lessonSteps = steps.flatMap((one) =>
     'lesson' in one && one.lesson === step.lesson ? [one] : [],
   );
-  const own = resolveRun(step, lesson);
+  const stepRun = resolveRun(step, lesson);
   const candidates = answers.flatMap((answer) => {
     if (!('lesson' in answer) || answer.lesson !== step.lesson) return [];
-    const asked = lessonSteps.filter((one) => matchesStep(answer, one, lesson));
-    const nearest = asked[findNearestStep(asked, answer, lesson)];
+    const matchingSteps = lessonSteps.filter((one) => matchesStep(answer, one, lesson));
+    const nearest = matchingSteps[findNearestStep(matchingSteps, answer, lesson)];
     // If a course has the same step twice, one answer counts for both.
-    const isMeant = nearest && canonical(resolveRun(nearest, lesson)) === canonical(own);
-    return isMeant ? [{ answer, fit: scoreMatch(own, answer) }] : [];
+    const isForThisStep = nearest && canonical(resolveRun(nearest, lesson)) === canonical(stepRun);
+    return isForThisStep ? [{ answer, fit: scoreMatch(stepRun, answer) }] : [];
   });
   const best = Math.max(...candidates.map(({ fit }) => fit));
   return candidates.findLast(({ fit }) => fit === best)?.answer ?? null;

@@ -157,10 +157,10 @@ function parseLessonStep(fields: Fields, notices: Notices): Result<LessonStep> {
   const reserved = Object.keys(run.parameters).find(isReserved);
   if (reserved !== undefined)
     return err(`${quoted(reserved)} is reserved and cannot be a parameter name.`);
-  const kept = Object.entries(run).filter(([name]) => given.includes(name));
+  const givenEntries = Object.entries(run).filter(([name]) => given.includes(name));
   // Keeps only the run fields that the pack specifies, without defaults.
-  const own = Object.fromEntries(kept) as Partial<typeof run>;
-  return ok({ ...step, ...own, ...(hide ? { hide: filterHideable(hide, notices) } : {}) });
+  const runFields = Object.fromEntries(givenEntries) as Partial<typeof run>;
+  return ok({ ...step, ...runFields, ...(hide ? { hide: filterHideable(hide, notices) } : {}) });
 }
 
 function filterHideable(hide: readonly string[], notices: Notices): readonly HiddenSection[] {

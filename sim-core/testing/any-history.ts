@@ -213,13 +213,14 @@ function buildArgs(
   const fields = takes.flatMap(([declared, kind]) => {
     const field = declared.replace(/\?$/, '');
     if (field !== declared && draws.fresh % 3 === 0) return [];
-    if (field === 'owner') return [[field, few(draws.known)]];
+    if (field === 'owner') return [[field, pickSmallValue(draws.known)]];
     const isFresh = FRESH.has(field) || name === 'add';
-    const few_ = isFresh ? draws.fresh : draws.known;
+    const smallDraw = isFresh ? draws.fresh : draws.known;
     const unique = isFresh ? draws.index : draws.known % draws.count;
-    if (kind === 'integer') return [[field, values === 'unique' ? unique + 1 : 1 - (few_ % 3)]];
+    if (kind === 'integer')
+      return [[field, values === 'unique' ? unique + 1 : 1 - (smallDraw % 3)]];
     if (values === 'unique') return [[field, `v${unique}`]];
-    return [[field, kind === 'anything' ? anything(few_) : few(few_)]];
+    return [[field, kind === 'anything' ? pickAnyValue(smallDraw) : pickSmallValue(smallDraw)]];
   });
   return Object.fromEntries(fields) as HistoryOperation['args'];
 }
@@ -227,13 +228,13 @@ function buildArgs(
 /** Fields that write a value. Other fields refer to a value that may exist. */
 const FRESH: ReadonlySet<string> = new Set(['value', 'to', 'content']);
 
-function few(number: number): string {
+function pickSmallValue(number: number): string {
   return number % 2 === 0 ? 'a' : 'b';
 }
 
 /** Usually returns one of two strings, and occasionally null or a composite value. */
-function anything(number: number): Json {
-  if (number < 90) return few(number);
+function pickAnyValue(number: number): Json {
+  if (number < 90) return pickSmallValue(number);
   return number % 2 === 0 ? null : { parts: ['a'] };
 }
 

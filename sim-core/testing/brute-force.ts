@@ -24,8 +24,8 @@ type Operations = readonly HistoryOperation[];
 
 export function isLinearizable(setup: ModelSetup, history: Operations): boolean {
   return listKeys(setup, history).every((key) => {
-    const own = selectByKey(setup, history, key);
-    return listOrders(own).some((order) => isLinearization(setup, order, own));
+    const keyHistory = selectByKey(setup, history, key);
+    return listOrders(keyHistory).some((order) => isLinearization(setup, order, keyHistory));
   });
 }
 
@@ -40,22 +40,22 @@ export function isSequentiallyConsistent(setup: ModelSetup, history: Operations)
 export function isLinearization(
   setup: ModelSetup,
   order: Operations,
-  own: Operations,
+  keyHistory: Operations,
   until = Infinity,
 ): boolean {
-  return hasAll(order, own, until) && respectsRealTime(order) && isLegal(setup, order);
+  return hasAll(order, keyHistory, until) && respectsRealTime(order) && isLegal(setup, order);
 }
 
 /** Returns the first operation whose return makes the history of a key non-linearizable. */
-export function findCulprit(setup: ModelSetup, own: Operations): HistoryOperation | null {
-  const ended = own.filter(({ outcome }) => outcome !== 'info');
+export function findCulprit(setup: ModelSetup, keyHistory: Operations): HistoryOperation | null {
+  const ended = keyHistory.filter(({ outcome }) => outcome !== 'info');
   const byEnd = ended.toSorted((a, b) => a.ended - b.ended);
-  return byEnd.find((one) => ordersUntil(setup, own, one.ended).length === 0) ?? null;
+  return byEnd.find((one) => ordersUntil(setup, keyHistory, one.ended).length === 0) ?? null;
 }
 
 /** Describes every state that the object can be in at the culprit's return, without the culprit. */
-export function statesBefore(setup: ModelSetup, own: Operations, culprit: HistoryOperation) {
-  const others = own.filter((one) => one !== culprit);
+export function statesBefore(setup: ModelSetup, keyHistory: Operations, culprit: HistoryOperation) {
+  const others = keyHistory.filter((one) => one !== culprit);
   const orders = ordersUntil(setup, others, culprit.ended);
   return [...new Set(orders.map((order) => describeAfter(setup, order, culprit.key)))].toSorted();
 }
@@ -106,8 +106,8 @@ export function listOrders(operations: Operations): Operations[] {
   return getIndexOrders(operations.length).map((order) => order.map((index) => operations[index]!));
 }
 
-function ordersUntil(setup: ModelSetup, own: Operations, moment: number): Operations[] {
-  const begun = own.filter((one) => one.begun < moment);
+function ordersUntil(setup: ModelSetup, keyHistory: Operations, moment: number): Operations[] {
+  const begun = keyHistory.filter((one) => one.begun < moment);
   return listOrders(begun).filter((order) => isLinearization(setup, order, begun, moment));
 }
 
@@ -130,8 +130,8 @@ function statesAfter(setup: ModelSetup, order: Operations): ReadonlyMap<string, 
 }
 
 function getInitialState({ model, initial = {} }: ModelSetup, key: string): Json {
-  const begins = initial[key];
-  return begins === undefined ? model.initial : begins;
+  const initialState = initial[key];
+  return initialState === undefined ? model.initial : initialState;
 }
 
 const CACHE = new Map<number, readonly (readonly number[])[]>();
@@ -140,9 +140,9 @@ const CACHE = new Map<number, readonly (readonly number[])[]>();
 function getIndexOrders(count: number): readonly (readonly number[])[] {
   const known = CACHE.get(count);
   if (known) return known;
-  const every = buildOrders(Array.from({ length: count }, (_, index) => index));
-  CACHE.set(count, every);
-  return every;
+  const orders = buildOrders(Array.from({ length: count }, (_, index) => index));
+  CACHE.set(count, orders);
+  return orders;
 }
 
 function buildOrders(indexes: readonly number[]): number[][] {

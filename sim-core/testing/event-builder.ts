@@ -41,13 +41,13 @@ export function judgeEvents(
   const open = new Map<string, number>();
   const counts = new Map<string, number>();
   builders.forEach((build, index) => {
-    const cluster = build(index);
-    const { node, kind } = cluster;
+    const traceEvent = build(index);
+    const { node, kind } = traceEvent;
     if (kind === 'begin') {
       counts.set(node, (counts.get(node) ?? -1) + 1);
-      open.set(cluster.request, counts.get(node) ?? 0);
+      open.set(traceEvent.request, counts.get(node) ?? 0);
     }
-    monitor.see({ ...cluster, n: open.get(cluster.request) ?? 0 });
+    monitor.see({ ...traceEvent, n: open.get(traceEvent.request) ?? 0 });
   });
   return monitor.verdict({ events: builders.length, cut });
 }

@@ -73,11 +73,14 @@ function recordingStepper(
   recorded: Map<string, RecordedInputs>,
 ): Stepper {
   const getRecord = (machine: AnyStateMachine): RecordedInputs => {
-    const own = names.get(machine);
-    assert(own !== undefined, 'a stepped state machine must be a part of a node');
-    let record = recorded.get(own.name);
+    const machineNames = names.get(machine);
+    assert(machineNames !== undefined, 'a stepped state machine must be a part of a node');
+    let record = recorded.get(machineNames.name);
     if (!record)
-      recorded.set(own.name, (record = { ...own, machine, starts: new Map(), inputs: new Map() }));
+      recorded.set(
+        machineNames.name,
+        (record = { ...machineNames, machine, starts: new Map(), inputs: new Map() }),
+      );
     return record;
   };
   return {
@@ -105,11 +108,11 @@ function createWalker({ chart, name, machine, starts, inputs }: RecordedInputs):
     chart,
     name,
     machine,
-    start: (draw) => one(first, draw),
+    start: (draw) => pickOne(first, draw),
     input(draw) {
       if (given.length === 0 || draw(50) === 0) return { type: 'nonsense' };
       // Choose the type first, so that rare types are as likely as frequent ones.
-      const input = one(one([...ofType.values()], draw), draw);
+      const input = pickOne(pickOne([...ofType.values()], draw), draw);
       return draw(4) === 0 ? mutateInput(input, ofType.get(input.type) ?? [], draw) : input;
     },
   };
@@ -119,14 +122,14 @@ function createWalker({ chart, name, machine, starts, inputs }: RecordedInputs):
 function mutateInput(input: Input, others: readonly Input[], draw: Draw): Input {
   const fields = Object.keys(input).filter((field) => field !== 'type');
   if (fields.length === 0) return input;
-  const field = one(fields, draw);
+  const field = pickOne(fields, draw);
   const value = input[field];
   if (typeof value === 'number' && draw(2) === 0) return { ...input, [field]: value + draw(3) - 1 };
-  const other = one(others, draw)[field];
+  const other = pickOne(others, draw)[field];
   return other === undefined ? input : { ...input, [field]: other };
 }
 
-function one<T>(items: readonly T[], draw: Draw): T {
+function pickOne<T>(items: readonly T[], draw: Draw): T {
   const item = items[draw(items.length)];
   assert(item !== undefined, 'the list must not be empty');
   return item;

@@ -79,10 +79,10 @@ export class MemoryChecker {
       }
       if (!known) continue;
       known = this.after(known, event);
-      const own = canonical([soFar, atTheEnd, monitor.state?.()]);
-      const other = canonical([known.outcome, known.atTheEnd, known.state]);
-      if (own !== other)
-        return `The state omits too much: at ${where}, ${own} is treated as ${other}.`;
+      const actual = canonical([soFar, atTheEnd, monitor.state?.()]);
+      const merged = canonical([known.outcome, known.atTheEnd, known.state]);
+      if (actual !== merged)
+        return `The state omits too much: at ${where}, ${actual} is treated as ${merged}.`;
     }
     return null;
   }

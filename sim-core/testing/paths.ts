@@ -88,8 +88,8 @@ export function countOrders(config: MinimalModel, max: number): Counts | null {
   const stepper = memoizeStepper(standardStepper());
   const spec = { scenario: '', variant: '', parameters: {}, seed: 0, interventions: [] };
   const { orders, complete } = enumerateInterleavings(
-    (plain) => {
-      const order = withFaults(plain, config);
+    (scheduler) => {
+      const order = withFaults(scheduler, config);
       const { verdicts } = runCluster({ ...config, claims }, spec, {
         order,
         stepper,
@@ -107,7 +107,7 @@ function withFaults(order: Scheduler, config: MinimalModel): Scheduler {
   const budgets: Budgets = { ...NO_FAULTS, ...config.budgets };
   const spent = new Map<string, number>();
   const crashed = new Set<string>();
-  const mortal =
+  const crashable =
     budgets.crashes > 0 ? (budgets.mortal ?? config.nodes.map(({ name }) => name)) : [];
   const offer = (name: string, chosen: SchedulerChoice, account = '', max = Infinity) =>
     (spent.get(account) ?? 0) < max ? [{ name, chosen, account }] : [];
@@ -136,7 +136,7 @@ function withFaults(order: Scheduler, config: MinimalModel): Scheduler {
       if (pending.some(({ name }) => name.startsWith('start '))) return order.next(pending);
       const offers = [
         ...pending.flatMap(listOffers),
-        ...mortal.flatMap((node) =>
+        ...crashable.flatMap((node) =>
           crashed.has(node)
             ? offer('', { fault: { type: 'restart', node } })
             : offer('', { fault: { type: 'crash', node } }, 'crashes', budgets.crashes),

@@ -18,17 +18,17 @@ export type ReferenceObject = (
 
 /** For each model name, a function that creates an object with the given initial state. */
 export const REFERENCE_OBJECTS: { readonly [model: string]: (initial: Json) => ReferenceObject } = {
-  register: plainRegister,
-  'cas-register': plainRegister,
-  'entry-store': plainEntry,
-  'key-value': plainText,
-  set: plainSet,
-  queue: plainQueue,
-  mutex: plainMutex,
-  counter: plainCounter,
+  register: createRegister,
+  'cas-register': createRegister,
+  'entry-store': createEntry,
+  'key-value': createText,
+  set: createSet,
+  queue: createQueue,
+  mutex: createMutex,
+  counter: createCounter,
 };
 
-function plainRegister(initial: Json): ReferenceObject {
+function createRegister(initial: Json): ReferenceObject {
   let held = initial;
   return (name, { value = null, from = null, to = null }) => {
     if (name === 'read') return ok(held);
@@ -38,7 +38,7 @@ function plainRegister(initial: Json): ReferenceObject {
   };
 }
 
-function plainEntry(initial: Json): ReferenceObject {
+function createEntry(initial: Json): ReferenceObject {
   let entry = initial;
   const replace = (content: Json, returned: Json = null): ObjectResult => {
     entry = content;
@@ -50,8 +50,7 @@ function plainEntry(initial: Json): ReferenceObject {
     if (entry === null) return rejected('alias_not_found');
     if (name === 'get') return ok(entry);
     if (name === 'open_stream') return ok();
-    if (name === 'get_stream')
-      return plainPiece(String(entry), Number(offset), Number(buffer_size));
+    if (name === 'get_stream') return readChunk(String(entry), Number(offset), Number(buffer_size));
     if (name === 'get_update') return replace(content, entry);
     if (name === 'get_remove') return replace(null, entry);
     if (name === 'remove') return replace(null);
@@ -62,11 +61,11 @@ function plainEntry(initial: Json): ReferenceObject {
   };
 }
 
-function plainPiece(entry: string, from: number, size: number): ObjectResult {
+function readChunk(entry: string, from: number, size: number): ObjectResult {
   return from < entry.length ? ok(entry.slice(from, from + size)) : rejected('out_of_bounds');
 }
 
-function plainText(initial: Json): ReferenceObject {
+function createText(initial: Json): ReferenceObject {
   let text = String(initial);
   return (name, { value = '' }) => {
     if (name === 'get') return ok(text);
@@ -76,7 +75,7 @@ function plainText(initial: Json): ReferenceObject {
 }
 
 /** Elements are keyed by canonical text, and are read in insertion order. */
-function plainSet(initial: Json): ReferenceObject {
+function createSet(initial: Json): ReferenceObject {
   const elements = new Map((initial as Json[]).map((one) => [canonical(one), one]));
   return (name, { element = null }) => {
     const text = canonical(element);
@@ -88,7 +87,7 @@ function plainSet(initial: Json): ReferenceObject {
   };
 }
 
-function plainQueue(initial: Json): ReferenceObject {
+function createQueue(initial: Json): ReferenceObject {
   const values = [...(initial as Json[])];
   return (name, { value = null }) => {
     if (name === 'dequeue') {
@@ -99,7 +98,7 @@ function plainQueue(initial: Json): ReferenceObject {
   };
 }
 
-function plainMutex(initial: Json): ReferenceObject {
+function createMutex(initial: Json): ReferenceObject {
   let isHeld = initial !== null;
   let by: Json = (initial as { readonly owner: Json } | null)?.owner ?? null;
   return (name, { owner = null }) => {
@@ -112,7 +111,7 @@ function plainMutex(initial: Json): ReferenceObject {
   };
 }
 
-function plainCounter(initial: Json): ReferenceObject {
+function createCounter(initial: Json): ReferenceObject {
   let number = Number(initial);
   return (name, { by = 0 }) => {
     if (name === 'add') number += Number(by);

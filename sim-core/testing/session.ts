@@ -16,23 +16,35 @@ export function ends(request: string, why: 'ok' | 'fail' | 'info' = 'ok'): Event
 }
 
 /** The store writes a version of a key, such as "car 3". */
-export function storeWrites(request: string, what: string): EventBuilder {
-  return storeFact('committed', request, { store: 'store', ...parseVersion(what), value: 'x' });
+export function storeWrites(request: string, keyVersion: string): EventBuilder {
+  return storeFact('committed', request, {
+    store: 'store',
+    ...parseVersion(keyVersion),
+    value: 'x',
+  });
 }
 
 /** The store reads a version of a key, such as "car 3". */
-export function storeReads(request: string, what: string): EventBuilder {
-  return storeFact('read', request, { ...parseVersion(what) });
+export function storeReads(request: string, keyVersion: string): EventBuilder {
+  return storeFact('read', request, { ...parseVersion(keyVersion) });
 }
 
 /** A complete call that writes these versions in order. */
-export function writes(request: string, ...what: readonly string[]): EventBuilder[] {
-  return [begins(request, 'put'), ...what.map((one) => storeWrites(request, one)), ends(request)];
+export function writes(request: string, ...keyVersion: readonly string[]): EventBuilder[] {
+  return [
+    begins(request, 'put'),
+    ...keyVersion.map((one) => storeWrites(request, one)),
+    ends(request),
+  ];
 }
 
 /** A complete call that reads these versions. */
-export function reads(request: string, ...what: readonly string[]): EventBuilder[] {
-  return [begins(request, 'get'), ...what.map((one) => storeReads(request, one)), ends(request)];
+export function reads(request: string, ...keyVersion: readonly string[]): EventBuilder[] {
+  return [
+    begins(request, 'get'),
+    ...keyVersion.map((one) => storeReads(request, one)),
+    ends(request),
+  ];
 }
 
 export function crash(node: string): EventBuilder {
@@ -47,7 +59,7 @@ function storeFact(
   return event('fact', { node: 'store', type, request, data });
 }
 
-function parseVersion(what: string): { readonly key: string; readonly version: number } {
-  const [key = '', version] = what.split(' ');
+function parseVersion(keyVersion: string): { readonly key: string; readonly version: number } {
+  const [key = '', version] = keyVersion.split(' ');
   return { key, version: Number(version) };
 }

@@ -12,10 +12,10 @@ export interface TimedCall {
 
 /** @param describe returns the note to log for a call's result, or '' for none */
 export function timedProgram(
-  all: readonly TimedCall[],
+  calls: readonly TimedCall[],
   describe: (result: Input) => string = () => '',
 ): Part {
-  const moments = all.map((timedCall, n) => ({ ...timedCall, timer: `at${n}` }));
+  const moments = calls.map((timedCall, n) => ({ ...timedCall, timer: `at${n}` }));
   const names = moments.map(({ timer }) => timer);
   const builder = defineMachine<Record<never, never>, Input>()(...names);
   const text = (_: unknown, result: Input): string => describe(result);

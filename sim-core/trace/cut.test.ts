@@ -6,8 +6,12 @@ import { openTrace } from './trace.ts';
 
 it('keeps the events and states before the cut, and nothing after it', () => {
   const scenario = SCENARIOS.find(({ lesson }) => lesson.id === 'raft/replication')!;
-  const plain = { scenario: 'raft/replication', variant: 'after-a-majority', parameters: {} };
-  const { trace: data } = run(scenario, { ...plain, seed: 1, interventions: [] }, { record: true });
+  const baseSpec = { scenario: 'raft/replication', variant: 'after-a-majority', parameters: {} };
+  const { trace: data } = run(
+    scenario,
+    { ...baseSpec, seed: 1, interventions: [] },
+    { record: true },
+  );
   const whole = openTrace(data!);
   for (const length of [1, 40, 333, whole.length]) {
     const part = openTrace(cutTrace(data!, length));

@@ -9,24 +9,24 @@ import { firstDifference } from './difference.ts';
 import { CHECKPOINT_INTERVAL, recordFingerprint } from './fingerprint.ts';
 
 describe('the fingerprint', () => {
-  const plain = runTiny(pingPong(100));
+  const baseline = runTiny(pingPong(100));
 
   it('ignores facts and notes', () => {
     const talking = runTiny(pingPong(100, { talks: true }));
-    expect(talking.events.length).toBeGreaterThan(plain.events.length);
-    expect(talking.fingerprint).toBe(plain.fingerprint);
-    expect(talking.marks.map(({ hash }) => hash)).toEqual(plain.marks.map(({ hash }) => hash));
+    expect(talking.events.length).toBeGreaterThan(baseline.events.length);
+    expect(talking.fingerprint).toBe(baseline.fingerprint);
+    expect(talking.marks.map(({ hash }) => hash)).toEqual(baseline.marks.map(({ hash }) => hash));
   });
 
   it('changes with a payload, and with one more hit', () => {
-    expect(runTiny(pingPong(100, { spin: 1 })).fingerprint).not.toBe(plain.fingerprint);
-    expect(runTiny(pingPong(101)).fingerprint).not.toBe(plain.fingerprint);
+    expect(runTiny(pingPong(100, { spin: 1 })).fingerprint).not.toBe(baseline.fingerprint);
+    expect(runTiny(pingPong(101)).fingerprint).not.toBe(baseline.fingerprint);
   });
 
   it('changes with every random draw, even one that has no effect', () => {
     const [quiet, drawing] = [recordFingerprint(), recordFingerprint()];
     drawing.draw?.('loss', 'A>B:ball', 0, 7);
-    for (const event of plain.events) {
+    for (const event of baseline.events) {
       quiet.event(event);
       drawing.event(event);
     }
@@ -48,7 +48,7 @@ describe('the fingerprint', () => {
     ['reason', { why: 'you' }],
   ])('covers the %s of an event', (_, change) => {
     const [one, other] = [recordFingerprint(), recordFingerprint()];
-    for (const event of plain.events) {
+    for (const event of baseline.events) {
       one.event(event);
       other.event(event.index === 20 ? { ...event, ...change } : event);
     }
@@ -56,15 +56,15 @@ describe('the fingerprint', () => {
   });
 
   it(`has a distinct checkpoint every ${CHECKPOINT_INTERVAL} events`, () => {
-    const { marks, events, draws } = plain;
+    const { marks, events, draws } = baseline;
     expect(marks.map(({ event }) => event)).toEqual([255, 511].filter((e) => e < events.length));
     expect(draws.length).toBeGreaterThan(0);
     expect(new Set(marks.map(({ hash }) => hash)).size).toBe(marks.length);
-    expect([...plain.trace.data.marks.slice(0, 1)]).toEqual([255]);
+    expect([...baseline.trace.data.marks.slice(0, 1)]).toEqual([255]);
   });
 
   it('is stable, because links contain it', () => {
-    expect(plain.fingerprint).toMatchInlineSnapshot(`"7c8dd833d1b96798"`);
+    expect(baseline.fingerprint).toMatchInlineSnapshot(`"7c8dd833d1b96798"`);
   });
 });
 
@@ -115,24 +115,26 @@ describe('two runs', () => {
 
 /** Checks `firstDifference` against a linear scan of both event lists. */
 function check(one: ObservedRun, other: ObservedRun): void {
-  const [a, b] = [counted(one), counted(other)];
+  const [a, b] = [serializeEvents(one), serializeEvents(other)];
   const index = a.findIndex((text, index) => text !== b[index]);
   const first = index < 0 && b.length > a.length ? a.length : index;
   const found = firstDifference(one.trace, other.trace);
   expect(found === null).toBe(first < 0);
-  expect(found?.a?.index ?? -1).toBe(numbered(one)[first] ?? -1);
-  expect(found?.b?.index ?? -1).toBe(numbered(other)[first] ?? -1);
+  expect(found?.a?.index ?? -1).toBe(listEventIndexes(one)[first] ?? -1);
+  expect(found?.b?.index ?? -1).toBe(listEventIndexes(other)[first] ?? -1);
 }
 
-function counted({ events }: ObservedRun): string[] {
+function serializeEvents({ events }: ObservedRun): string[] {
   const words = events.map((event) => JSON.stringify({ ...event, index: 0, cause: 0 }));
-  return events.filter(counts).map(({ index, cause }) => `${words[index]} ${words[cause] ?? ''}`);
+  return events
+    .filter(isFingerprinted)
+    .map(({ index, cause }) => `${words[index]} ${words[cause] ?? ''}`);
 }
 
-function numbered({ events }: ObservedRun): number[] {
-  return events.filter(counts).map(({ index }) => index);
+function listEventIndexes({ events }: ObservedRun): number[] {
+  return events.filter(isFingerprinted).map(({ index }) => index);
 }
 
-function counts({ kind }: { readonly kind: string }): boolean {
+function isFingerprinted({ kind }: { readonly kind: string }): boolean {
   return kind !== 'fact' && kind !== 'note';
 }

@@ -50,9 +50,9 @@ describe('an operation', () => {
         const { operations } = computeSpans(trace);
         expect(operations.length).toBe(events.filter(({ kind }) => kind === 'begin').length);
         for (const [lane] of trace.nodes.entries()) {
-          const own = operations.filter((operation) => operation.lane === lane);
-          expect(own.map(({ n }) => n)).toEqual(own.map((_, index) => index));
-          const bounds = own.flatMap(({ begun, ended }) => [begun, ended]);
+          const laneOperations = operations.filter((operation) => operation.lane === lane);
+          expect(laneOperations.map(({ n }) => n)).toEqual(laneOperations.map((_, index) => index));
+          const bounds = laneOperations.flatMap(({ begun, ended }) => [begun, ended]);
           expect(bounds).toEqual(bounds.toSorted((a, b) => a - b));
         }
       }),
@@ -66,8 +66,12 @@ describe('partition and timer spans', () => {
     const split = partition(['A'], ['B']);
     const script = [at(100, split), at(200, split), at(300, heal()), at(400, split)];
     const { trace, events } = runTiny({ ...pingPong(0), script });
-    const fell = events.findIndex(({ kind }) => kind === 'heal');
-    expect(computeSpans(trace).partitions.map((one) => one.healed)).toEqual([fell, fell, -1]);
+    const healEvent = events.findIndex(({ kind }) => kind === 'heal');
+    expect(computeSpans(trace).partitions.map((one) => one.healed)).toEqual([
+      healEvent,
+      healEvent,
+      -1,
+    ]);
   });
 
   it('timers last until they fire or are cancelled', () => {

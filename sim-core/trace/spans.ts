@@ -102,9 +102,9 @@ class SpanReader {
     this.intervals.see(index);
     switch (this.trace.kind(index)) {
       case 'send':
-        return this.setOut(index, index, 0);
+        return this.openMessage(index, index, 0);
       case 'duplicate':
-        return this.setOut(this.trace.cause(index), index, this.trace.copy(index));
+        return this.openMessage(this.trace.cause(index), index, this.trace.copy(index));
       case 'deliver':
       case 'lose':
       case 'delay':
@@ -114,7 +114,7 @@ class SpanReader {
       case 'end':
         return this.end(this.trace.event(index));
       case 'partition':
-        return this.raise(index);
+        return this.startPartition(index);
       case 'heal':
         return this.heal(index);
       case 'timerSet':
@@ -123,9 +123,9 @@ class SpanReader {
       case 'timerCancelled':
         return this.disarm(index);
       case 'crash':
-        return this.disarmAll(index, '');
+        return this.endTimers(index, '');
       case 'close':
-        return this.disarmAll(index, `${this.trace.event(index).peerPart}/`);
+        return this.endTimers(index, `${this.trace.event(index).peerPart}/`);
       default:
         return;
     }
@@ -136,7 +136,7 @@ class SpanReader {
     return { messages, operations, partitions, timers, intervals: this.intervals.found };
   }
 
-  private setOut(sent: number, from: number, copy: number): void {
+  private openMessage(sent: number, from: number, copy: number): void {
     const span: Open<MessageSpan> = {
       sent,
       from,
@@ -199,7 +199,7 @@ class SpanReader {
     this.open.delete(`${event.node}#${event.n}`);
   }
 
-  private raise(index: number): void {
+  private startPartition(index: number): void {
     const partition: Open<PartitionSpan> = {
       started: index,
       healed: -1,
@@ -234,7 +234,7 @@ class SpanReader {
   }
 
   /** Ends the lane's armed timers whose names start with the prefix. */
-  private disarmAll(index: number, of: string): void {
+  private endTimers(index: number, of: string): void {
     const lane = this.trace.lane(index);
     for (const [set, timer] of this.armed) {
       if (timer.lane !== lane || !timer.name.startsWith(of)) continue;

@@ -58,7 +58,7 @@ export class StateChanges {
     this.now = step;
     this.readings++;
     const node = this.nodes.get(reading.name) ?? this.newNode(reading.name);
-    if (step < node.last) this.pullBack(step, node);
+    if (step < node.last) this.reassignNestedChanges(step, node);
     node.last = step;
     for (const part of reading.parts) this.readPart(node, part);
     if (node.present.size > reading.parts.length) this.dropParts(node);
@@ -80,7 +80,7 @@ export class StateChanges {
    * Reassigns the changes of nested steps to the outer step, which finishes after them. A step is
    * nested if, for example, it starts an instance that the outer step opened.
    */
-  private pullBack(step: number, { lane }: Node): void {
+  private reassignNestedChanges(step: number, { lane }: Node): void {
     for (let row = this.step.length - 1; row >= 0 && this.step.at(row) > step; row--) {
       if (this.lanes[this.slot.at(row)] === lane) this.step.put(row, step);
     }

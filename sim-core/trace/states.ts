@@ -49,10 +49,10 @@ export function openStates(data: TraceData, valueOf: (ref: number) => Json): Sta
     const state = new SnapshotBuilder();
     for (const slot of lanes[lane] ?? []) {
       if (slot.appears > event) break; // Slots are in order of first appearance.
-      if (slot.gone <= event) state.left(slot.gone);
+      if (slot.gone <= event) state.recordStep(slot.gone);
       else add(state, slot, lastBefore(slot, event));
     }
-    return state.whole();
+    return state.build();
   };
 
   function getStep(position: number): number {
@@ -69,7 +69,7 @@ export function openStates(data: TraceData, valueOf: (ref: number) => Json): Sta
 
   function add(state: SnapshotBuilder, slot: Slot, position: number): void {
     const ref = states.value[rows.order[position] ?? 0] ?? 0;
-    state.left(getStep(position));
+    state.recordStep(getStep(position));
     if (ref !== 0) state.add(slot, valueOf(ref));
   }
 
@@ -165,7 +165,7 @@ class SnapshotBuilder {
   private timers: readonly string[] = [];
   private readonly parts = new Map<string, OpenPart>();
 
-  left(step: number): void {
+  recordStep(step: number): void {
     if (step > this.step) this.step = step;
   }
 
@@ -180,7 +180,7 @@ class SnapshotBuilder {
     else part.context[slot.field] = value;
   }
 
-  whole(): NodeSnapshot | null {
+  build(): NodeSnapshot | null {
     const { step, timers } = this;
     return step < 0 ? null : { step, parts: [...this.parts.values()], timers };
   }

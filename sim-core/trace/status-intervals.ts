@@ -28,14 +28,14 @@ export class IntervalReader {
   see(index: number): void {
     switch (this.trace.kind(index)) {
       case 'crash':
-        this.endThose(index, ({ kind }) => ENDED_BY_CRASH.has(kind));
+        this.endOnNode(index, ({ kind }) => ENDED_BY_CRASH.has(kind));
         return this.begin(index, 'down');
       case 'restart':
-        return this.endThose(index, ({ kind }) => kind === 'down');
+        return this.endOnNode(index, ({ kind }) => kind === 'down');
       case 'pause':
         return this.begin(index, 'paused');
       case 'resume':
-        return this.endThose(index, ({ kind }) => kind === 'paused');
+        return this.endOnNode(index, ({ kind }) => kind === 'paused');
       case 'take':
         return this.begin(index, 'busy', this.trace.event(index).part);
       case 'blocked':
@@ -77,14 +77,14 @@ export class IntervalReader {
   }
 
   /** Ends the matching intervals on this event's node. */
-  private endThose(until: number, isOver: (interval: StatusInterval) => boolean): void {
+  private endOnNode(until: number, isOver: (interval: StatusInterval) => boolean): void {
     const lane = this.trace.lane(until);
     this.endWhere(until, (interval) => interval.lane === lane && isOver(interval));
   }
 
   private closed(index: number): void {
     const { peerPart } = this.trace.event(index);
-    this.endThose(index, ({ part }) => part === peerPart);
+    this.endOnNode(index, ({ part }) => part === peerPart);
   }
 
   /** Ends the clogs of exactly these links, or all clogs if the event names no endpoint. */

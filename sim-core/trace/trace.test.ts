@@ -54,9 +54,9 @@ describe('a trace', () => {
 
   it('returns the state before and after each of hundreds of steps', () => {
     const run = runTiny(pingPong(150));
-    const own = run.states.filter(({ node }) => node === 'A');
-    expect(own.length).toBeGreaterThan(128);
-    for (const { step } of own) {
+    const nodeStates = run.states.filter(({ node }) => node === 'A');
+    expect(nodeStates.length).toBeGreaterThan(128);
+    for (const { step } of nodeStates) {
       expect(isRight(run, 0, step) && isRight(run, 0, step - 1)).toBe(true);
     }
   });
@@ -131,7 +131,7 @@ function fieldsOf(event: TraceEvent): LooseJson {
 }
 
 function isRight(run: ObservedRun, lane: number, event: number): boolean {
-  return (stateOf(run, lane, event) ?? '') === (leftAt(run, lane, event)?.text ?? '');
+  return (stateOf(run, lane, event) ?? '') === (findSnapshot(run, lane, event)?.text ?? '');
 }
 
 function stateOf({ trace }: ObservedRun, lane: number, event: number): string | null {
@@ -139,7 +139,7 @@ function stateOf({ trace }: ObservedRun, lane: number, event: number): string | 
   return state && stateText(state.parts, state.timers);
 }
 
-function leftAt(
+function findSnapshot(
   { trace, states }: ObservedRun,
   lane: number,
   event: number,
@@ -154,13 +154,13 @@ function nameOf({ sent, copy }: MessageSpan): string {
 
 /** Lists the copies sent or duplicated by this event that are not yet delivered or lost. */
 function listInFlight({ events }: ObservedRun, event: number): string[] {
-  const left = new Set<string>();
+  const inFlight = new Set<string>();
   for (const { kind, index, cause, copy } of events.slice(0, event + 1)) {
-    if (kind === 'send') left.add(`${index}~0`);
-    if (kind === 'duplicate') left.add(`${cause}~${copy}`);
-    if (kind === 'deliver' || kind === 'lose') left.delete(`${cause}~${copy}`);
+    if (kind === 'send') inFlight.add(`${index}~0`);
+    if (kind === 'duplicate') inFlight.add(`${cause}~${copy}`);
+    if (kind === 'deliver' || kind === 'lose') inFlight.delete(`${cause}~${copy}`);
   }
-  return [...left].toSorted();
+  return [...inFlight].toSorted();
 }
 
 function balance(run: ObservedRun, event: number, opens: string[], closes: string[]): number {

@@ -17,12 +17,12 @@ import styles from './grid.module.css';
 export function Grid(props: GridProps) {
   const { label, columns, count, empty, each = ROW, tree, stacked = false } = props;
   const id = useId();
-  const walk = useGridNavigation(props);
-  const { active, cell, open } = walk;
+  const navigation = useGridNavigation(props);
+  const { active, cell, open } = navigation;
   const copied = useCopyRows(props);
   const { box, height, scrolled, setScrolled } = useGridScroll(active, { each, open });
-  const press = { walk, page: Math.max(1, wholeRows(height, each) - 1) };
-  const range = selectedRange(walk.range, count);
+  const keyContext = { walk: navigation, page: Math.max(1, wholeRows(height, each) - 1) };
+  const range = selectedRange(navigation.range, count);
   return (
     <div className={styles['frame']}>
       <div
@@ -40,7 +40,7 @@ export function Grid(props: GridProps) {
         }
         tabIndex={0}
         onScroll={({ currentTarget }) => setScrolled(currentTarget.scrollTop)}
-        onKeyDown={(event) => handleGridKey(event, props, press)}
+        onKeyDown={(event) => handleGridKey(event, props, keyContext)}
         onCopy={(event) => copied.copyEvent(event, range ?? { first: active, last: active })}
       >
         <GridHead columns={columns} sorted={props.sorted} />
@@ -48,7 +48,7 @@ export function Grid(props: GridProps) {
           {...props}
           id={id}
           each={each}
-          walk={walk}
+          walk={navigation}
           scrolled={scrolled}
           height={height}
           range={range}

@@ -40,7 +40,7 @@ export function useGridNavigation({ current, keyOf, count }: GridProps): GridNav
   const [extra, setExtra] = useState(0);
   const { row: active, cell, ...picked } = state.since === current ? state : start;
   const range = picked.among === count ? picked.range : null;
-  const put = (row: number, at: number, within: NavigationState['range']) =>
+  const setPosition = (row: number, at: number, within: NavigationState['range']) =>
     setState({ row, cell: at, since: current, range: within, among: count });
   const isOpenValid = opened && opened.row < count && keyOf(opened.row) === opened.key;
   return {
@@ -49,13 +49,13 @@ export function useGridNavigation({ current, keyOf, count }: GridProps): GridNav
     range,
     open: isOpenValid ? { row: opened.row, extra } : undefined,
     goTo: (row, at = -1) => {
-      put(row, at, null);
+      setPosition(row, at, null);
       if (row < 0 || row >= count) return;
       if (row !== opened?.row) setExtra(0);
       setOpened({ row, key: keyOf(row) });
     },
-    pick: (row, from = range?.[0] ?? Math.max(0, active)) => put(row, -1, [from, row]),
-    drop: () => put(active, cell, null),
+    pick: (row, from = range?.[0] ?? Math.max(0, active)) => setPosition(row, -1, [from, row]),
+    drop: () => setPosition(active, cell, null),
     onGrown: setExtra,
   };
 }

@@ -15,7 +15,7 @@ import { FAULT_DURATION } from './node-edits.ts';
 import { formatSince, type EditContext } from './edit-context.ts';
 import { armedTimers, formatTimer } from './timers.ts';
 
-export function intentGroup(context: EditContext): EditGroup {
+export function targetedFaultGroup(context: EditContext): EditGroup {
   const name = `Targeted faults, ${formatSince(context)}`;
   const messageFaults = [...dropReplyEdits(context), ...deliverLastEdits(context)];
   return { about: 'network', name, sections: [messageFaults, collisionEdits(context)] };

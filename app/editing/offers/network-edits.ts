@@ -125,8 +125,8 @@ function conditionsEdits({ run, at }: EditContext): readonly Edit[] {
   ];
 }
 
-function changesConditions(one: Intervention): boolean {
-  return one.do === 'fault' && one.fault.type === 'weather';
+function changesConditions(intervention: Intervention): boolean {
+  return intervention.do === 'fault' && intervention.fault.type === 'weather';
 }
 
 type SwarmKind = Extract<Intervention, { readonly do: 'swarm' }>['kinds'][number];
@@ -148,8 +148,8 @@ const SWARM_LABELS: Readonly<Record<SwarmKind, string>> = {
 function swarmEdits({ run }: EditContext): readonly Edit[] {
   const kinds = Object.keys(SWARM_LABELS) as SwarmKind[];
   const until = Math.max(1, run.trace.ends);
-  const swarm = (short: string, some: readonly SwarmKind[], on: ReturnType<typeof ratio>) =>
-    edit('swarm', short, { do: 'swarm', kinds: some, on, until });
+  const swarm = (short: string, swarmKinds: readonly SwarmKind[], on: ReturnType<typeof ratio>) =>
+    edit('swarm', short, { do: 'swarm', kinds: swarmKinds, on, until });
   return [
     swarm('All kinds', kinds, ratio(1, 2)),
     ...kinds.map((kind) => swarm(`Only ${SWARM_LABELS[kind]}`, [kind], ratio(1, 1))),

@@ -13,12 +13,12 @@ import { armedTimers, formatTimer } from './timers.ts';
  */
 export function nodeGroups(context: EditContext, lane: number): readonly EditGroup[] {
   const node = getNodeName(context.run, lane);
-  const inside = [...timerEdits(context, lane), ...boundaryEdits(context, node)];
+  const timerAndStepEdits = [...timerEdits(context, lane), ...boundaryEdits(context, node)];
   const group = (name: string, ...sections: EditGroup['sections']): EditGroup => {
     return { about: 'node', name, sections };
   };
   return [
-    group(`${node}, at ${formatTime(context.at)}`, processEdits(context, lane), inside),
+    group(`${node}, at ${formatTime(context.at)}`, processEdits(context, lane), timerAndStepEdits),
     group(`${node}’s messages`, connectivityEdits(context, node)),
     group(`${node}’s clock and disk`, clockEdits(context, node), diskEdits(context, node)),
   ];

@@ -3,7 +3,7 @@ import type { OpenRun } from '../../run/open-run.ts';
 import type { Edit, EditGroup } from './edit.ts';
 import { gapGroups, linkGroups, splitAtGap } from './link-edits.ts';
 import { messageGroup } from './message-edits.ts';
-import { intentGroup } from './intent-edits.ts';
+import { targetedFaultGroup } from './intent-edits.ts';
 import { networkGroup, swarmGroup, conditionsGroup } from './network-edits.ts';
 import { nodeGroups } from './node-edits.ts';
 import { resolveTarget, type EditContext, type EditTarget } from './edit-context.ts';
@@ -35,8 +35,8 @@ export function findEdit(
   order?: readonly number[],
 ): Edit | null {
   const context = resolveTarget(run, target);
-  const near = localGroups(context, target, order ?? allLanes(run));
-  return flattenEdits(near).find((edit) => edit.id === id) ?? null;
+  const groups = localGroups(context, target, order ?? allLanes(run));
+  return flattenEdits(groups).find((edit) => edit.id === id) ?? null;
 }
 
 export function flattenEdits(groups: readonly EditGroup[]): readonly Edit[] {
@@ -53,11 +53,11 @@ function localGroups(
     const sides = splitAtGap(context, order);
     return [...(sides ? gapGroups(context, sides) : []), ...groupsForLanes(context, lanes)];
   }
-  const own = messageGroup(context);
+  const messageEdits = messageGroup(context);
   const ends = message && message.name.from !== message.name.to ? toNodePair(message.name) : null;
   return [
-    ...(own ? [own] : []),
-    ...groupsForLanes(context, lanes, own !== null),
+    ...(messageEdits ? [messageEdits] : []),
+    ...groupsForLanes(context, lanes, messageEdits !== null),
     ...(ends ? linkGroups(context, ends) : []),
   ];
 }
@@ -77,7 +77,7 @@ function groupsForLanes(
 function globalGroups(context: EditContext): EditGroup[] {
   return [
     networkGroup(context),
-    intentGroup(context),
+    targetedFaultGroup(context),
     conditionsGroup(context),
     swarmGroup(context),
   ];

@@ -52,8 +52,8 @@ function Counterexample({ run, verdict }: ExploreTarget) {
   const { report, short } = found;
   const isRunning = is === 'running';
   // Block the task queue until this section has a run to show.
-  const isFirst = isRunning && short === undefined;
-  useEffect(() => (isFirst ? enqueueTask(() => () => undefined) : undefined), [isFirst]);
+  const blocksQueue = isRunning && short === undefined;
+  useEffect(() => (blocksQueue ? enqueueTask(() => () => undefined) : undefined), [blocksQueue]);
   const controlsBox = useRef<HTMLDivElement>(null);
   const keepingFocus = (act: () => void) => () => {
     act();

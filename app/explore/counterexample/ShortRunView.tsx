@@ -35,7 +35,7 @@ export function ShortRunView({ short, caption, children }: ShortRunViewProps) {
     () => ({ events: steps.map(({ event }) => event), until, witness: verdict.witness }),
     [steps, until, verdict],
   );
-  const shown = findWitnessSteps(drawn);
+  const witnessSteps = findWitnessSteps(drawn);
   const label = `Diagram of ${count(steps.length, 'step')}, numbered as in the list that follows.`;
   return (
     <div className={styles['run']} data-long={steps.length > FEW_STEPS || undefined}>
@@ -45,8 +45,8 @@ export function ShortRunView({ short, caption, children }: ShortRunViewProps) {
         <figcaption>{caption}</figcaption>
       </figure>
       <div className={styles['told']}>
-        <Sentences steps={steps} witness={shown} />
-        <Verdict verdict={verdict} hasWitness={shown.size > 0} />
+        <Sentences steps={steps} witness={witnessSteps} />
+        <Verdict verdict={verdict} hasWitness={witnessSteps.size > 0} />
         <p className={styles['ways']}>
           <a className={controls['primary']} href={linkTo(run, claim)}>
             Open as a run

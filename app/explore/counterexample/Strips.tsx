@@ -18,7 +18,10 @@ const PADDING = 4;
 export function Strips({ trace, marked, label }: StripsProps) {
   const plot = useRef<HTMLDivElement>(null);
   const width = useSize(plot)?.width ?? 0;
-  const all = useMemo(() => createTickPath(trace, everyEvent(trace), width, 6), [trace, width]);
+  const tickPath = useMemo(
+    () => createTickPath(trace, everyEvent(trace), width, 6),
+    [trace, width],
+  );
   const xs = marked.map((event) => eventToX(trace, event, width));
   const [from, until] = [Math.min(...xs) - PADDING + 1, Math.max(...xs) + PADDING - 1];
   const height = trace.nodes.length * PITCH;
@@ -39,7 +42,7 @@ export function Strips({ trace, marked, label }: StripsProps) {
           {marked.length > 0 && (
             <rect className={styles['kept']} x={from} width={until - from} height={height} />
           )}
-          <path className={styles['events']} d={all} />
+          <path className={styles['events']} d={tickPath} />
           <path className={styles['marked']} d={createTickPath(trace, marked, width, 10)} />
         </svg>
         <p className={styles['ends']}>

@@ -73,7 +73,7 @@ export function layOutSteps(run: Run, steps: Steps, room: number): StepScene {
     x: (findStep(events, event) + (isSentAtStart ? 1.5 : 0.5)) * columnWidth,
     y: trace.lane(event) < 0 ? RADIUS + 4 : TOP + lanes.indexOf(trace.lane(event)) * pitch,
   });
-  const shown = findWitnessSteps(steps);
+  const witnessSteps = findWitnessSteps(steps);
   return {
     width: Math.max(columns * columnWidth, Math.min(room, columns * MAX_COLUMN)),
     height: TOP + Math.max(0, lanes.length - 1) * pitch + RADIUS + 8,
@@ -86,7 +86,7 @@ export function layOutSteps(run: Run, steps: Steps, room: number): StepScene {
       number: step + 1,
       kind: trace.kind(event),
       isGlobal: trace.lane(event) < 0,
-      isWitness: shown.has(step),
+      isWitness: witnessSteps.has(step),
     })),
     arrows: arrived.map(({ sent, until, isReply }) => {
       return { from: pointOf(sent), until: pointOf(until), isReply };
@@ -131,6 +131,6 @@ export function arrowPath({ from, until }: StepArrow): string {
 }
 
 function towards(from: Point, to: Point, by: number): Point {
-  const share = by / (Math.hypot(to.x - from.x, to.y - from.y) || 1);
-  return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
+  const fraction = by / (Math.hypot(to.x - from.x, to.y - from.y) || 1);
+  return { x: from.x + (to.x - from.x) * fraction, y: from.y + (to.y - from.y) * fraction };
 }

@@ -34,12 +34,12 @@ export function useSearch<Kind extends keyof Searches>(
   const isRunning = state.is === 'running';
   useEffect(() => {
     if (!isRunning) return;
-    const isOver = trackPending();
+    const markDone = trackPending();
     const worker = nextWorker();
-    const change = (how: (before: State<Kind>) => Partial<State<Kind>>): void =>
+    const change = (update: (before: State<Kind>) => Partial<State<Kind>>): void =>
       setState((before) => {
         const isWanted = before.search === search && before.is === 'running';
-        return isWanted ? { ...before, ...how(before) } : before;
+        return isWanted ? { ...before, ...update(before) } : before;
       });
     worker.addEventListener('message', ({ data }: MessageEvent<WorkerResponse>) =>
       change(handleResponse(data)),
@@ -55,7 +55,7 @@ export function useSearch<Kind extends keyof Searches>(
     } satisfies WorkerRequest);
     return () => {
       worker.terminate();
-      isOver();
+      markDone();
     };
   }, [search, isRunning]);
   if (state.failure) throw state.failure;

@@ -90,8 +90,8 @@ function Heading({ run, verdict }: ExploreTarget) {
   // The button that opened this page is gone, so move the focus to the heading.
   useEffect(() => title.current?.focus(), []);
   const [words, rest] = splitVerdict(describeVerdict(verdict), verdict);
-  const how = findSteps(spec) ? 'fixed steps' : 'edited';
-  const changes = spec.interventions.length > 0 ? ` · ${how}` : '';
+  const editLabel = findSteps(spec) ? 'fixed steps' : 'edited';
+  const changes = spec.interventions.length > 0 ? ` · ${editLabel}` : '';
   return (
     <div className={styles['head']}>
       <p className={styles['note']}>{`${lesson.id} · seed ${spec.seed}${changes}`}</p>

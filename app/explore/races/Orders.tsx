@@ -92,7 +92,7 @@ function useReports({ run: { spec, fingerprint, trace }, verdict: { claim } }: E
   // different runs with another seed.
   const name = `${fingerprint} ${JSON.stringify(spec)}`;
   const isRandom = findSteps(spec) === null;
-  const enough = Math.min(FIRST_EVENTS, FIRST_RUNS * trace.length);
+  const eventBudget = Math.min(FIRST_EVENTS, FIRST_RUNS * trace.length);
   const races = useReport({
     name,
     cache: racesCache,
@@ -102,7 +102,7 @@ function useReports({ run: { spec, fingerprint, trace }, verdict: { claim } }: E
   const chances = useReport({
     name: `${name} ${claim}`,
     cache: chancesCache,
-    maxEvents: isRandom ? enough : null,
+    maxEvents: isRandom ? eventBudget : null,
     ask: (maxEvents, onSoFar) => requestChances({ spec, claim, most: maxEvents }, onSoFar),
   });
   return { races, chances: isRandom ? chances : null };

@@ -34,30 +34,30 @@ export function findDecisivePairs(
 ): readonly DecisivePair[] {
   const { trace, spec } = run;
   const { claim } = verdict;
-  const own = (races?.decisive ?? []).filter(({ changed }) => {
+  const claimRaces = (races?.decisive ?? []).filter(({ changed }) => {
     return changed.some((one) => one.claim === claim);
   });
-  const nearest = own.toSorted((a, b) => a.between - b.between || byTime(a, b));
+  const nearest = claimRaces.toSorted((a, b) => a.between - b.between || byTime(a, b));
   const lettered = nearest
     .filter((race) => nearest.find(({ first }) => first === race.first) === race)
     .slice(0, LETTERS.length)
     .sort(byTime);
-  return own.toSorted(byTime).map((race) => {
+  return claimRaces.toSorted(byTime).map((race) => {
     const { first, second, interventions, changed } = race;
     const other = { ...verdict, ...changed.find((one) => one.claim === claim) };
     const outcome = describeSwappedOutcome(other);
-    const turned = describeSwap(trace, race);
-    const seen = fitViewToEvents(trace, [trace.cause(first), trace.cause(second), second], 0.8);
-    const view = { from: Math.max(0, Math.floor(seen.from)), until: Math.ceil(seen.until) };
+    const swap = describeSwap(trace, race);
+    const fitted = fitViewToEvents(trace, [trace.cause(first), trace.cause(second), second], 0.8);
+    const view = { from: Math.max(0, Math.floor(fitted.from)), until: Math.ceil(fitted.until) };
     return {
       first,
       second,
-      swap: turned,
+      swap,
       outcome,
       verdictSentence: other.sentence,
       note: describeSideEffects(race),
       letter: LETTERS[lettered.indexOf(race)] ?? null,
-      sentence: `${turned}, ${outcome}. ${other.sentence}`,
+      sentence: `${swap}, ${outcome}. ${other.sentence}`,
       link: labLink(spec, { ...view, at: second, cone: false, claim, against: { interventions } }),
     };
   });
@@ -68,13 +68,13 @@ export function formatRacesTitle(races: RaceReport | null, deciding: number): st
   if (!races) return 'Which messages could have been reordered?';
   if (races.races === 0) return 'No two messages could have been reordered.';
   const pairs = races.races === 1 ? '1 pair' : `${formatNumber(races.races)} pairs`;
-  const could = `${pairs} of messages could have been reordered.`;
+  const summary = `${pairs} of messages could have been reordered.`;
   const change = `${deciding === 1 ? 'changes' : 'change'} the verdict`;
   const found = deciding === 0 ? 'none changes the verdict' : `${formatNumber(deciding)} ${change}`;
   if (races.races === 1 && races.tried === 1)
-    return `${could} The swap ${deciding === 0 ? 'does not change' : 'changes'} the verdict.`;
+    return `${summary} The swap ${deciding === 0 ? 'does not change' : 'changes'} the verdict.`;
   const tested = races.tried < races.races ? `${formatNumber(races.tried)} tested` : 'these';
-  return `${could} Of ${tested}, ${found}.`;
+  return `${summary} Of ${tested}, ${found}.`;
 }
 
 /** Explains which pairs could not be swapped. Returns '' if all could. */

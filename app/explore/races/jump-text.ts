@@ -23,10 +23,10 @@ export function formatCurveTitle(
 /** "S1 sent vote to S2, and it was in flight for 7.3 ms." */
 export function describeJump(run: Run, { event, drawn }: Jump): string {
   const traceEvent = run.trace.event(event);
-  const what =
+  const sentence =
     traceEvent.kind === 'send' ? describeSend(run, traceEvent) : describeEvent(traceEvent);
   const hidden = new Set(drawn.flatMap((domain) => describeHiddenChoice(traceEvent, domain) ?? []));
-  return [`${what}.`, ...hidden].join(' ');
+  return [`${sentence}.`, ...hidden].join(' ');
 }
 
 /** Returns a short label for the curve: "S1 sends vote". */

@@ -19,7 +19,7 @@ export interface ReportState<Report> {
   readonly trouble: string | null;
   stop(): void;
   /** Restarts with this event budget. The current report stays until a better one arrives. */
-  begin(most: number): void;
+  begin(budget: number): void;
 }
 
 export interface ReportRequest<Report> {
@@ -28,7 +28,7 @@ export interface ReportRequest<Report> {
   readonly cache: ReportCache<Report>;
   /** Initial event budget, or null if the task should not start automatically. */
   readonly maxEvents: number | null;
-  ask(most: number, onSoFar: (report: Report) => void): PendingRequest<Report>;
+  ask(budget: number, onSoFar: (report: Report) => void): PendingRequest<Report>;
 }
 
 export interface ReportCache<Report> {
@@ -40,10 +40,10 @@ export function useReport<Report extends WorkProgress>(
 ): ReportState<Report> {
   const { name, cache } = request;
   const [report, setReport] = useState(cache.last?.name === name ? cache.last.report : null);
-  const [most, setMost] = useState(report ? null : request.maxEvents);
+  const [budget, setMost] = useState(report ? null : request.maxEvents);
   const [trouble, setTrouble] = useState<string | null>(null);
   const fail = useReportError();
-  const work = useEffectEvent((events: number, over: () => void) => {
+  const work = useEffectEvent((events: number, onDone: () => void) => {
     const onPartial = (now: Report): void =>
       setReport((before) => (before && before.events > now.events ? before : now));
     const pending = request.ask(events, onPartial);
@@ -54,11 +54,14 @@ export function useReport<Report extends WorkProgress>(
       } else setTrouble(answer.error);
       setMost(null);
     });
-    void answered.catch(fail).finally(over);
+    void answered.catch(fail).finally(onDone);
     return pending.stop;
   });
-  useEffect(() => (most === null ? undefined : enqueueTask((over) => work(most, over))), [most]);
-  return { report, trouble, isRunning: most !== null, stop: () => setMost(null), begin: setMost };
+  useEffect(
+    () => (budget === null ? undefined : enqueueTask((onDone) => work(budget, onDone))),
+    [budget],
+  );
+  return { report, trouble, isRunning: budget !== null, stop: () => setMost(null), begin: setMost };
 }
 
 function cacheReport<Report>(cache: ReportCache<Report>, name: string, report: Report): void {

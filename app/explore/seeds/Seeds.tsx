@@ -65,8 +65,8 @@ export function Seeds({ run, verdict }: ExploreTarget) {
 
 function formatNote(spec: RunSpec, { by }: SeedSamples): string {
   const changed = spec.interventions.length > 0 ? ', including your edits' : '';
-  const how = findSteps(spec) ? ', with normal timing instead of these steps' : changed;
-  const each = `Each dot is a run of this variant with another seed${how}.`;
+  const qualifier = findSteps(spec) ? ', with normal timing instead of these steps' : changed;
+  const each = `Each dot is a run of this variant with another seed${qualifier}.`;
   return by
     ? `${each} Grouped by: ${stripMarkup(by.title).replace(/^[A-Z](?=[a-z])/, lower)}.`
     : each;

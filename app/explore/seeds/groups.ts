@@ -32,8 +32,8 @@ export function groupRuns({ by, runs }: SeedSamples): readonly Group[] {
       measure !== null && from <= measure && measure < until;
     return createGroup(title, runs.filter(isIn));
   });
-  const without = runs.filter(({ measure }) => measure === null);
-  return [...measured, createGroup('none', without)].filter((group) => group.runs.length > 0);
+  const unmeasured = runs.filter(({ measure }) => measure === null);
+  return [...measured, createGroup('none', unmeasured)].filter((group) => group.runs.length > 0);
 }
 
 function createGroup(title: string, runs: readonly SeedSample[]): Group {

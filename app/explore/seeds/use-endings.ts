@@ -36,22 +36,22 @@ export function useEndings(spec: RunSpec, claim: string, events: number): SeedRe
   const initialSeeds = [ALL_SEEDS, 1000].find((seeds) => seeds * events <= EVENTS.unasked) ?? 100;
   const [wanted, setWanted] = useState(endings.runs.length < initialSeeds ? initialSeeds : null);
   const [trouble, setTrouble] = useState<string | null>(null);
-  const work = useEffectEvent((seeds: number, over: () => void) => {
+  const work = useEffectEvent((seeds: number, onDone: () => void) => {
     const collector = createCollector(endings, (now) => {
       cacheEndings(name, now);
       setEndings(now);
     });
-    const hand = Math.ceil(Math.min(250, EVENTS.hand / events));
+    const batchSize = Math.ceil(Math.min(250, EVENTS.hand / events));
     const pool = runSeeds(
       'endings',
-      [{ spec, claim, first: endings.runs.length + 1, seeds, batchSize: hand }],
+      [{ spec, claim, first: endings.runs.length + 1, seeds, batchSize }],
       {
         onResult: (_, answer) => collector.add(answer.endings),
         onDone: (error) => {
           collector.show();
           setTrouble(error);
           setWanted(null);
-          over();
+          onDone();
         },
       },
     );
@@ -61,7 +61,7 @@ export function useEndings(spec: RunSpec, claim: string, events: number): SeedRe
     };
   });
   useEffect(
-    () => (wanted === null ? undefined : enqueueTask((over) => work(wanted, over))),
+    () => (wanted === null ? undefined : enqueueTask((onDone) => work(wanted, onDone))),
     [wanted],
   );
   return {
@@ -86,9 +86,9 @@ function createCollector(known: SeedSamples, onShow: (endings: SeedSamples) => v
   const runs = [...known.runs];
   const early = new Map<number, readonly SeedSample[]>();
   let { by } = known;
-  let shown = -Infinity;
+  let lastShownAt = -Infinity;
   const show = (): void => {
-    shown = performance.now();
+    lastShownAt = performance.now();
     onShow({ by, runs: [...runs] });
   };
   const add = (more: SeedSamples): void => {
@@ -97,7 +97,7 @@ function createCollector(known: SeedSamples, onShow: (endings: SeedSamples) => v
     for (let next = early.get(runs.length + 1); next; next = early.get(runs.length + 1)) {
       runs.push(...next);
     }
-    if (performance.now() - shown >= REPAINT_INTERVAL) show();
+    if (performance.now() - lastShownAt >= REPAINT_INTERVAL) show();
   };
   return { add, show };
 }

@@ -40,14 +40,14 @@ export function ResultView({
 }: ResultViewProps) {
   const first = findSelectedResult(subject, answers);
   if (!first) return null;
-  const isOpen = isRunning && (first.is === 'never' || first.is === 'not exercised');
+  const isProvisional = isRunning && (first.is === 'never' || first.is === 'not exercised');
   const [name, words] = describeClaimResult(subject, first);
   return (
     <div className={styles['answers']}>
       <figure>
-        <h3
-          data-is={first.is}
-        >{`${formatHeading(first, findKind(subject, first.claim))}${isOpen ? ', so far' : ''}`}</h3>
+        <h3 data-is={first.is}>
+          {formatHeading(first, findKind(subject, first.claim)) + (isProvisional ? ', so far' : '')}
+        </h3>
         {shape}
         <figcaption>
           <strong>{`${name}: ${words}.`}</strong> {`${getCaveat(subject, first)} ${caption}`}

@@ -70,14 +70,19 @@ export function getSearchResults(report: SearchReport): readonly ClaimResult[] {
 export function getSampleResults(tallies: readonly Tally[]): readonly ClaimResult[] {
   const claims = new Set(tallies.flatMap((tally) => Object.keys(tally.claims)));
   return [...claims].map((claim): ClaimResult => {
-    const all = tallies.flatMap((tally) => tally.claims[claim] ?? []);
-    const times = sum(all, ({ violated }) => violated.times);
+    const claimTallies = tallies.flatMap((tally) => tally.claims[claim] ?? []);
+    const times = sum(claimTallies, ({ violated }) => violated.times);
     if (times > 0) {
       const how = `in ${formatNumber(times)} of ${formatNumber(countRuns(tallies))} seeds`;
-      return { claim, is: 'violated', how, seed: min(all, (one) => one.violated.first) ?? null };
+      return {
+        claim,
+        is: 'violated',
+        how,
+        seed: min(claimTallies, (one) => one.violated.first) ?? null,
+      };
     }
-    const seeds = sum(all, ({ tested, unknown }) => tested - unknown.times);
-    if (all.every(({ tested }) => tested === 0)) {
+    const seeds = sum(claimTallies, ({ tested, unknown }) => tested - unknown.times);
+    if (claimTallies.every(({ tested }) => tested === 0)) {
       return { claim, is: 'not exercised', why: 'Its premise occurred in no run.' };
     }
     if (seeds === 0)

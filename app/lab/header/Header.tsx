@@ -82,11 +82,11 @@ function computeBreakpoints(
 ): Breakpoints {
   const titles = variants.map((variant) => variant.title).join('');
   const variantsWidth = BUTTON * variants.length + CHARACTER * titles.length;
-  const others = parameters.length > 0 ? SEED + PARAMETERS : SEED;
-  const firstRow = FIXED_WIDTH + CHARACTER * title.length + chipsWidth;
+  const otherControlsWidth = parameters.length > 0 ? SEED + PARAMETERS : SEED;
+  const firstRowWidth = FIXED_WIDTH + CHARACTER * title.length + chipsWidth;
   return {
-    inOneRow: matchMedia(`(width < ${firstRow + variantsWidth + others}px)`),
-    sideBySide: matchMedia(`(width < ${variantsWidth + others}px)`),
+    inOneRow: matchMedia(`(width < ${firstRowWidth + variantsWidth + otherControlsWidth}px)`),
+    sideBySide: matchMedia(`(width < ${variantsWidth + otherControlsWidth}px)`),
   };
 }
 

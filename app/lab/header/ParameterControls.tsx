@@ -49,9 +49,9 @@ function ParameterSelect({ parameter, spec }: NumberControlProps) {
 
 function ParameterSlider({ parameter, spec }: NumberControlProps) {
   const { name, title, least, most, usual } = parameter;
-  const set = Number(spec.parameters[name] ?? usual);
+  const currentValue = Number(spec.parameters[name] ?? usual);
   const [dragged, setDragged] = useState<number | null>(null);
-  const shown = dragged ?? set;
+  const shown = dragged ?? currentValue;
   return (
     <div className={styles['turn']}>
       <span id={`parameter-${name}`}>{title}</span>

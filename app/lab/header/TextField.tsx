@@ -11,7 +11,7 @@ export interface TextFieldProps {
 }
 
 export function TextField({ parameter: { name, title, usual }, spec }: TextFieldProps) {
-  const set = String(spec.parameters[name] ?? usual);
+  const currentValue = String(spec.parameters[name] ?? usual);
   const [typed, setTyped] = useState<string | null>(null);
   const [error, setError] = useState('');
   const change = (text: string | null, message = '') => {
@@ -19,7 +19,7 @@ export function TextField({ parameter: { name, title, usual }, spec }: TextField
     setError(message);
   };
   const finish = () => {
-    if (typed === null || typed === set) return change(null);
+    if (typed === null || typed === currentValue) return change(null);
     const result = setText(name, typed);
     if (result.ok) change(null);
     else change(typed, result.error);
@@ -35,7 +35,7 @@ export function TextField({ parameter: { name, title, usual }, spec }: TextField
       <label htmlFor={`parameter-${name}`}>{title}</label>
       <input
         id={`parameter-${name}`}
-        value={typed ?? set}
+        value={typed ?? currentValue}
         placeholder={usual === '' ? 'lesson default' : usual}
         autoComplete="off"
         spellCheck={false}

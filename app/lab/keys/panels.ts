@@ -69,9 +69,9 @@ function readPanel(name: PanelName, read: unknown): Panel | null {
   if (typeof read !== 'object' || read === null) return null;
   const { size = null, open = null } = read as Partial<Record<keyof Panel, unknown>>;
   const { min, max } = LIMITS[name];
-  const isSize = size === null || (typeof size === 'number' && min <= size && size <= max);
-  const isOpen = open === null || typeof open === 'boolean';
-  return isSize && isOpen ? { ...read, size, open } : null;
+  const isValidSize = size === null || (typeof size === 'number' && min <= size && size <= max);
+  const isValidOpen = open === null || typeof open === 'boolean';
+  return isValidSize && isValidOpen ? { ...read, size, open } : null;
 }
 
 function change(name: PanelName, by: Partial<Panel>): void {

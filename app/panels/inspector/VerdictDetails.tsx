@@ -12,7 +12,7 @@ import { describeEvent } from '../../text/sentences.ts';
 import styles from './inspector.module.css';
 import controls from '../../style/controls.module.css';
 
-const Nevers = lazyComponent(
+const SafetyClaims = lazyComponent(
   async () => (await import('../verdicts/SafetyClaims.tsx')).SafetyClaims,
   null,
 );
@@ -25,7 +25,7 @@ export function VerdictDetails({ run }: { readonly run: OpenRecording }) {
   if (!verdict) return null;
   const { tone, sentence, witness, evidence } = verdict;
   const words = describeVerdict(verdict);
-  const innocent = describeCorrectStore(verdicts);
+  const correctStoreText = describeCorrectStore(verdicts);
   const worst = verdicts[0];
   const claimed = claims.find(({ name }) => name === claim);
   return (
@@ -39,9 +39,9 @@ export function VerdictDetails({ run }: { readonly run: OpenRecording }) {
         </p>
       )}
       {sentence !== `${words}.` && <p className={styles['sentence']}>{sentence}</p>}
-      {innocent !== null && LINEARIZABLE.test(verdict.claim) && worst && (
+      {correctStoreText !== null && LINEARIZABLE.test(verdict.claim) && worst && (
         <p className={styles['sentence']}>
-          {innocent}. {describeVerdict(worst)}.
+          {correctStoreText}. {describeVerdict(worst)}.
         </p>
       )}
       {tone === 'violated' && claimed && hasSpec(run) && (
@@ -65,7 +65,9 @@ export function VerdictDetails({ run }: { readonly run: OpenRecording }) {
           </li>
         ))}
       </ul>
-      {verdict.outcome === 'holds' && hasSpec(run) && <Nevers run={run} claims={[verdict.claim]} />}
+      {verdict.outcome === 'holds' && hasSpec(run) && (
+        <SafetyClaims run={run} claims={[verdict.claim]} />
+      )}
     </section>
   );
 }

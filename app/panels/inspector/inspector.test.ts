@@ -36,8 +36,8 @@ it('shows the disk contents of a crashed process', () => {
   const crash = events.find((event) => run.kind(event) === 'crash')!;
   const [part] = partsAfter(run, crash);
   expect(part).toMatchObject({ name: 'raft', value: 'on its disk' });
-  const kept = part!.fields.branches.map(({ name }) => name).sort();
-  expect(kept).toEqual(['currentTerm', 'log', 'votedFor']);
+  const fieldNames = part!.fields.branches.map(({ name }) => name).sort();
+  expect(fieldNames).toEqual(['currentTerm', 'log', 'votedFor']);
 });
 
 it('keeps the trail of followed causes until the user navigates elsewhere', () => {

@@ -30,18 +30,18 @@ export function chooseOrder(
   servers: number,
   apart: readonly ((a: number, b: number) => boolean)[],
 ): readonly number[] {
-  const plain = Array.from({ length: servers }, (_, server) => server);
+  const nodeOrder = Array.from({ length: servers }, (_, server) => server);
   const cuts = (order: readonly number[]) => {
     const next = (place: number) => order[(place + 1) % servers] ?? 0;
     const cutsBy = (isApart: (a: number, b: number) => boolean) =>
       order.filter((server, place) => isApart(server, next(place))).length;
     return apart.reduce((sum, isApart) => sum + cutsBy(isApart), 0);
   };
-  if (servers > MAX_PERMUTED || apart.length === 0) return plain;
-  let [best, least] = [plain, cuts(plain)];
-  for (const order of listPermutations(plain.slice(1))) {
-    const [own, number] = [[0, ...order], cuts([0, ...order])];
-    if (number < least) [best, least] = [own, number];
+  if (servers > MAX_PERMUTED || apart.length === 0) return nodeOrder;
+  let [best, least] = [nodeOrder, cuts(nodeOrder)];
+  for (const order of listPermutations(nodeOrder.slice(1))) {
+    const [candidate, number] = [[0, ...order], cuts([0, ...order])];
+    if (number < least) [best, least] = [candidate, number];
   }
   return best;
 }
@@ -123,9 +123,9 @@ export function outlinePath(points: readonly Point[], radius: number): string {
 function convexHull(points: readonly Point[]): readonly Point[] {
   const sorted = points.toSorted((a, b) => a.x - b.x || a.y - b.y);
   if (sorted.length < 3) return sorted;
-  const half = (some: readonly Point[]) => {
+  const half = (ordered: readonly Point[]) => {
     const chain: Point[] = [];
-    for (const point of some) {
+    for (const point of ordered) {
       while (chain.length > 1 && !turnsRight(chain.at(-2)!, chain.at(-1)!, point)) chain.pop();
       chain.push(point);
     }

@@ -71,9 +71,9 @@ export function computeMajorities(trace: Trace, until: number): Majorities {
     const name = trace.nodes[lane]?.name ?? '';
     const part = findLogPart(trace.stateAt(lane, until));
     const fields = part ? getPartFields(part) : {};
-    const doing = typeof part?.value === 'string' ? part.value : null;
+    const stateName = typeof part?.value === 'string' ? part.value : null;
     const term = findTerm(part ? [part] : []) ?? 0;
-    return { name, state: doing, term, fields, members: readMembers(fields) };
+    return { name, state: stateName, term, fields, members: readMembers(fields) };
   });
   const contenders = servers.flatMap((server) => toContender(server, servers) ?? []);
   contenders.sort((a, b) => b.term - a.term);
@@ -158,11 +158,11 @@ function readNewcomers({ fields }: Server): readonly string[] {
 function findSupporters(server: Server, servers: readonly Server[]): readonly string[] {
   const { name, state, term, fields } = server;
   const last = getFirstIndex(fields) + getEntries(fields).length - 1;
-  const isOwn = termAt(fields, last) === term;
+  const isCurrentTerm = termAt(fields, last) === term;
   const agrees = (other: Server): boolean => {
     if (other.name === name) return true;
     if (state === 'candidate') return readNames(fields['votesGranted']).includes(other.name);
-    if (isOwn) return termAt(other.fields, last) === term;
+    if (isCurrentTerm) return termAt(other.fields, last) === term;
     return other.term === term && other.fields['votedFor'] === name;
   };
   return servers.filter(agrees).map((other) => other.name);

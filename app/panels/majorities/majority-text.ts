@@ -7,9 +7,9 @@ import { findShared, type Contender, type Majorities, type VoterSet } from './ma
 
 /** Returns the diagram's title, which summarizes the current moment. */
 export function summarizeMajorities({ contenders }: Majorities): string {
-  const strong = contenders.filter(({ hasMajority }) => hasMajority);
+  const withMajority = contenders.filter(({ hasMajority }) => hasMajority);
   if (hasDisjointMajorities({ contenders })) return 'Two majorities share no server';
-  const [one, other] = strong;
+  const [one, other] = withMajority;
   if (one && other) {
     const shared = findShared(one, other);
     return `${formatList(shared)} ${shared.length === 1 ? 'is' : 'are'} in both majorities`;
@@ -24,9 +24,9 @@ export function summarizeMajorities({ contenders }: Majorities): string {
 
 /** True if two majorities are disjoint, which a membership change must never allow. */
 export function hasDisjointMajorities({ contenders }: Pick<Majorities, 'contenders'>): boolean {
-  const strong = contenders.filter(({ hasMajority }) => hasMajority);
-  return strong.some((one, place) => {
-    return strong.slice(place + 1).some((other) => findShared(one, other).length === 0);
+  const withMajority = contenders.filter(({ hasMajority }) => hasMajority);
+  return withMajority.some((one, place) => {
+    return withMajority.slice(place + 1).some((other) => findShared(one, other).length === 0);
   });
 }
 

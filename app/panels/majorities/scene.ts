@@ -60,8 +60,8 @@ export function buildScene(
     const counted = contender.supporters.flatMap(spotOf);
     // If a contender has no supporters, not even itself, place the count next to its own circle.
     const about = counted.length === 0 ? [spotOf(contender.name)].flat() : counted;
-    const shares = { at: placeLabel(about, taken), text: formatSupport(contender) };
-    taken.push(shares.at);
+    const support = { at: placeLabel(about, taken), text: formatSupport(contender) };
+    taken.push(support.at);
     const members = contender.sets.map(({ voters }) => {
       return outlinePath(voters.flatMap(spotOf), RADIUS + 13 + 5 * lines++);
     });
@@ -69,7 +69,7 @@ export function buildScene(
       at: placeTitle(spots[names.indexOf(contender.name)]),
       text: formatContender(contender),
     };
-    return { contender, members, side: outlinePath(counted, RADIUS + 7), support: shares, title };
+    return { contender, members, side: outlinePath(counted, RADIUS + 7), support, title };
   });
   const servers = majorities.servers.map((server, place): PlacedServer => {
     const contender = majorities.contenders.find(({ name }) => name === server.name) ?? null;

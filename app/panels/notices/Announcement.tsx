@@ -61,13 +61,13 @@ function useIsNew(run: OpenRecording, selected: number | null, claim: string | n
 function describeOutcome(run: OpenRecording): string {
   const { verdicts, title } = run;
   const worst = verdicts[0];
-  const innocent = describeCorrectStore(verdicts);
+  const correctStoreText = describeCorrectStore(verdicts);
   const sentences = [
     worst && describeVerdictFully(worst),
-    innocent && `${innocent}.`,
+    correctStoreText && `${correctStoreText}.`,
     describeSolution(run),
   ];
   const outcome = sentences.filter(Boolean).join(' ');
-  const what = hasSpec(run) ? `${run.variant.title}, seed ${run.spec.seed}` : title;
-  return `${what}. ${outcome}`;
+  const runName = hasSpec(run) ? `${run.variant.title}, seed ${run.spec.seed}` : title;
+  return `${runName}. ${outcome}`;
 }

@@ -12,11 +12,11 @@ import styles from './stores.module.css';
 
 export function EntriesPanel({ run, event, table }: StorePanelProps<'entries'>) {
   const { part, ring: ringPart = '' } = table;
-  const turn = useMemo(() => computeStoreStep(run, event, part), [run, event, part]);
-  const entries = useMemo(() => computeEntries(run.trace, turn), [run, turn]);
+  const step = useMemo(() => computeStoreStep(run, event, part), [run, event, part]);
+  const entries = useMemo(() => computeEntries(run.trace, step), [run, step]);
   const ring = useMemo(
-    () => computeRing({ trace: run.trace, ring: ringPart }, turn, entries),
-    [run, ringPart, turn, entries],
+    () => computeRing({ trace: run.trace, ring: ringPart }, step, entries),
+    [run, ringPart, step, entries],
   );
   return (
     <div className={styles['panel']}>

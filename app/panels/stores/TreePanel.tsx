@@ -17,13 +17,13 @@ import styles from './stores.module.css';
 export function TreePanel({ run, event, table: { part } }: StorePanelProps<'tree'>) {
   const { trace } = run;
   const [chosen, setChosen] = useState('');
-  const turn = useMemo(() => computeStoreStep(run, event, part), [run, event, part]);
-  const ranks = useMemo(() => computeRanks(trace, turn), [trace, turn]);
-  const watchers = useMemo(() => computeWatchers(trace, turn.last), [trace, turn]);
-  const shown = turn.keepers.find(({ now }) => now.name === chosen) ?? turn.keepers[0];
+  const step = useMemo(() => computeStoreStep(run, event, part), [run, event, part]);
+  const ranks = useMemo(() => computeRanks(trace, step), [trace, step]);
+  const watchers = useMemo(() => computeWatchers(trace, step.last), [trace, step]);
+  const shown = step.keepers.find(({ now }) => now.name === chosen) ?? step.keepers[0];
   const tree = useMemo(
-    () => (shown ? computeTree(trace, shown, turn.last) : []),
-    [trace, shown, turn],
+    () => (shown ? computeTree(trace, shown, step.last) : []),
+    [trace, shown, step],
   );
   // True if the run has a watcher at any time, so that the layout does not shift when the first
   // watcher appears.

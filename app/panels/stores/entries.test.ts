@@ -39,29 +39,29 @@ it('reports a written entry as lost if it is in no memory and on no disk', () =>
 
 describe('in a hive', () => {
   const place = hashToId('car');
-  const own = { after: place - 10, upto: place + 10 };
-  const others = { after: place + 10, upto: place - 10 };
+  const ownerRange = { after: place - 10, upto: place + 10 };
+  const otherRange = { after: place + 10, upto: place - 10 };
   const replica = (version: number) => ({
     copies: { car: { ...entry('sedan', version), of: 'N1' } },
   });
 
   it('shows an entry’s owner and replicas, including stale ones', () => {
     const steps = [
-      step('N1', { owns: own, entries: { car: entry('coupe', 2) }, versions: { car: 2 } }),
-      step('N2', { owns: others, entries: {}, versions: {}, ...replica(1) }),
-      step('N3', { owns: others, entries: {}, versions: {}, ...replica(2) }),
+      step('N1', { owns: ownerRange, entries: { car: entry('coupe', 2) }, versions: { car: 2 } }),
+      step('N2', { owns: otherRange, entries: {}, versions: {}, ...replica(1) }),
+      step('N3', { owns: otherRange, entries: {}, versions: {}, ...replica(2) }),
     ];
     expect(rowsAt(createRun(steps), 2)).toEqual(['car coupe 2 N1 (N2 1 old, N3 2)']);
   });
 
   it('shows a migrating entry on two nodes, with one owner', () => {
     const held = { entries: { car: entry('sedan', 1) }, versions: { car: 1 } };
-    const kept = { copies: { car: { ...entry('sedan', 1), of: 'N2' } } };
+    const replicas = { copies: { car: { ...entry('sedan', 1), of: 'N2' } } };
     const steps = [
-      step('N1', { owns: others, ...held }),
-      step('N2', { owns: own, ...held }),
-      step('N3', { owns: others, entries: {}, versions: {}, ...kept }),
-      step('N1', { owns: others, entries: {}, versions: { car: 1 } }),
+      step('N1', { owns: otherRange, ...held }),
+      step('N2', { owns: ownerRange, ...held }),
+      step('N3', { owns: otherRange, entries: {}, versions: {}, ...replicas }),
+      step('N1', { owns: otherRange, entries: {}, versions: { car: 1 } }),
     ];
     const there = 'car sedan 1 N2 (N3 1)';
     expect(rowsAt(createRun(steps), 2)).toEqual(['car sedan 1 N1 of N2', there]);
@@ -70,7 +70,7 @@ describe('in a hive', () => {
 
   it('links each entry to its own write when two rings write the same version', () => {
     const holds = (content: string) => ({
-      owns: own,
+      owns: ownerRange,
       versions: { car: 1 },
       entries: { car: entry(content, 1) },
     });

@@ -47,10 +47,10 @@ describe('the leader’s tree has the latest commits, and every watcher is liste
     '%s',
     (_id, run) => {
       const { trace } = run;
-      const turn = computeStoreStep(run, last(run), 'kvs');
-      expect(computeRanks(trace, turn)[0]).toMatchObject({ standing: 'leader', behind: 0 });
+      const step = computeStoreStep(run, last(run), 'kvs');
+      expect(computeRanks(trace, step)[0]).toMatchObject({ standing: 'leader', behind: 0 });
       const held = new Map(
-        computeTree(trace, turn.keepers[0]!, last(run)).map((row) => [row.key, row]),
+        computeTree(trace, step.keepers[0]!, last(run)).map((row) => [row.key, row]),
       );
       for (const [key, { value }] of getLastWrites(run)) {
         if (typeof value === 'string') expect(held.get(key)?.value?.join('')).toBe(value);

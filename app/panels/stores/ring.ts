@@ -42,11 +42,11 @@ export interface RingSource {
 /** Returns null for a single server, which has no ring. */
 export function computeRing(
   { trace, ring }: RingSource,
-  turn: StoreStep,
+  step: StoreStep,
   entries: readonly EntryRow[],
 ): HiveRing | null {
   const ids = findIds(trace, ring);
-  const nodes = turn.keepers.flatMap((keeper): RingNode[] => {
+  const nodes = step.keepers.flatMap((keeper): RingNode[] => {
     const id = ids.get(keeper.lane);
     return id === undefined ? [] : [toRingNode(keeper, id, ring)];
   });

@@ -25,13 +25,13 @@ export function computeStoredRows(
 ): readonly StoredRow[] {
   // Drop `of`, which limits the display names to certain messages and does not apply to stored
   // state.
-  const { of: _of, ...own } = words;
+  const { of: _of, ...displayNames } = words;
   return keepers.flatMap(({ part, now, before }) => {
-    const was = before && new Map(listItems(readPartFields(before, part)[field]));
+    const previous = before && new Map(listItems(readPartFields(before, part)[field]));
     return listItems(readPartFields(now, part)[field]).map(([name, value]) => {
-      const old = was?.get(name);
-      const isNew = was !== null && (old === undefined || canonical(old) !== canonical(value));
-      const displayed = toDisplayMessage({ type: '', data: value }, own).data;
+      const old = previous?.get(name);
+      const isNew = previous !== null && (old === undefined || canonical(old) !== canonical(value));
+      const displayed = toDisplayMessage({ type: '', data: value }, displayNames).data;
       return { node: now.name, name, value: displayed, changed: isNew };
     });
   });

@@ -168,9 +168,10 @@ function findNotifications(
 ): readonly ObservedEvent[] {
   const { told: notified, commits, start } = history;
   const isBefore = start !== null && version <= start;
-  const isThere = isBefore && !commits.some((one) => version < one.version && one.version <= start);
+  const isInitialValue =
+    isBefore && !commits.some((one) => version < one.version && one.version <= start);
   // For an appended value, the first response includes all earlier pieces.
-  const isNotified = isThere || (isBefore && isInPieces(history));
+  const isNotified = isInitialValue || (isBefore && isInPieces(history));
   return notified.filter((one) => one.version === (isNotified ? start : version));
 }
 

@@ -135,8 +135,10 @@ function Count({ cell, isRunning, isOpen, headerIds }: CountProps) {
 
 function isRunOfCell({ spec, lesson }: OpenRun, { parameter }: Table, cell: Cell): boolean {
   const fallback = lesson.parameters.find(({ name }) => name === parameter)?.usual;
-  const [open, own] = [spec, cell].map(({ parameters }) => parameters[parameter] ?? fallback);
-  return spec.variant === cell.variant && open === own;
+  const [runValue, cellValue] = [spec, cell].map(
+    ({ parameters }) => parameters[parameter] ?? fallback,
+  );
+  return spec.variant === cell.variant && runValue === cellValue;
 }
 
 /** Returns the family's description of the violation: "A seat was sold twice". */

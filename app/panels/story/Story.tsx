@@ -131,12 +131,15 @@ function Beat({ beat: { text, event }, run: { trace }, now }: BeatProps) {
 
 /** Lists the violated claims and one that holds. Each leads to its witness. */
 function Outcome({ run: { verdicts } }: { readonly run: OpenRun }) {
-  const innocent = describeCorrectStore(verdicts);
+  const correctStoreText = describeCorrectStore(verdicts);
   return (
     <ul className={styles['outcome']} aria-label="How it ended">
       {selectKeyVerdicts(verdicts).map((verdict) => {
-        const isRight = innocent !== null && LINEARIZABLE.test(verdict.claim);
-        const [words, rest] = splitVerdict(isRight ? innocent : describeVerdict(verdict), verdict);
+        const isRight = correctStoreText !== null && LINEARIZABLE.test(verdict.claim);
+        const [words, rest] = splitVerdict(
+          isRight ? correctStoreText : describeVerdict(verdict),
+          verdict,
+        );
         return (
           <li key={verdict.claim}>
             <button

@@ -9,11 +9,15 @@ import styles from './story.module.css';
 export function UnexpectedViolation({ run }: { readonly run: OpenRun }) {
   const broken = findUnexpectedViolations(run).map(formatMarkLabel);
   const isEdited = run.spec.interventions.length > 0;
-  const what = `something that the lesson says never happens: *${broken.join('*, *')}*.`;
+  const description = `something that the lesson says never happens: *${broken.join('*, *')}*.`;
   return (
     <p className={styles['broken']}>
       <Prose
-        text={isEdited ? `You edited this run, and it shows ${what}` : `This run shows ${what}`}
+        text={
+          isEdited
+            ? `You edited this run, and it shows ${description}`
+            : `This run shows ${description}`
+        }
       />{' '}
       The text below describes other runs.
     </p>

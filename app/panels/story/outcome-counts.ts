@@ -74,10 +74,10 @@ export function countAll(run: OpenRun, table: OutcomeTable): void {
   const cells = getRows(run, table, EMPTY).flatMap((row) => row.cells);
   const others = canonical(getOtherParameters(run.spec, table.parameter));
   counts.setState({ ...EMPTY, scenario: run.spec.scenario, others, cells, isRunning: true });
-  const wanted = cells.map(({ variant, parameters }) => {
+  const jobs = cells.map(({ variant, parameters }) => {
     return { spec: { ...run.spec, variant, parameters, interventions: [] }, seeds: SEEDS };
   });
-  pool = runSeeds('tally', wanted, {
+  pool = runSeeds('tally', jobs, {
     onResult(place, { tally }) {
       const { times = 0, first = null } = tally.claims[table.claim]?.violated ?? {};
       counts.setState((before) => ({

@@ -55,14 +55,16 @@ export function EventsTable({ run }: { readonly run: OpenRecording }) {
         cells={(row) => {
           const event = trace.event(found[row] ?? 0);
           const time = <Timestamp key="time" at={event.at} />;
-          const what = describeRow(run, event);
+          const sentence = describeRow(run, event);
           const number = <code key="event">{event.index}</code>;
-          return phone ? [time, what] : [time, getSubject(event), what, number];
+          return phone ? [time, sentence] : [time, getSubject(event), sentence, number];
         }}
         text={(row) => {
           const event = trace.event(found[row] ?? 0);
-          const [time, what] = [formatTime(event.at), describeRow(run, event)];
-          return phone ? [time, what] : [time, getSubject(event), what, String(event.index)];
+          const [time, sentence] = [formatTime(event.at), describeRow(run, event)];
+          return phone
+            ? [time, sentence]
+            : [time, getSubject(event), sentence, String(event.index)];
         }}
         onEnter={(row) => chooseEvent(run, found[row] ?? 0)}
         empty={searched.over ? `No event matches “${words}”.` : 'No matches yet.'}

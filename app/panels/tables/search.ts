@@ -36,9 +36,9 @@ export interface Search {
 type Test = (event: number) => boolean;
 
 export function startSearch(trace: Trace, { find, all, selected }: SearchRequest): Search {
-  const wide = all || find.terms.some(isForInternalEvents);
-  const kinds = EVENT_KINDS.map((kind) => isShown(kind, wide));
-  const isAmong: Test = (event) => kinds[trace.data.kind[event] ?? 0] ?? true;
+  const includesInternal = all || find.terms.some(isForInternalEvents);
+  const kinds = EVENT_KINDS.map((kind) => isShown(kind, includesInternal));
+  const isCandidate: Test = (event) => kinds[trace.data.kind[event] ?? 0] ?? true;
   const tests = compileTerms(trace, find.terms, selected);
   const found: number[] = [];
   let [among, next] = [0, 0];
@@ -53,7 +53,7 @@ export function startSearch(trace: Trace, { find, all, selected }: SearchRequest
     advance(events) {
       const end = Math.min(trace.length, next + events);
       for (; next < end; next++) {
-        if (!isAmong(next)) continue;
+        if (!isCandidate(next)) continue;
         among++;
         if (passes(tests, next)) found.push(next);
       }
@@ -222,9 +222,9 @@ function textTest(trace: Trace, words: string): Test {
     describeEvent(trace.event(event)).toLowerCase().includes(words);
   return (event) => {
     const where = ((kind[event] ?? 0) * places.length + (place[event] ?? 0)) * places.length;
-    const what = (where + (peer[event] ?? 0)) * types.length + (type[event] ?? 0);
-    let same = known.get(what);
-    if (!same) known.set(what, (same = new Map()));
+    const key = (where + (peer[event] ?? 0)) * types.length + (type[event] ?? 0);
+    let same = known.get(key);
+    if (!same) known.set(key, (same = new Map()));
     const row = detail[event] ?? 0;
     const result = same.get(row) ?? hasText(event);
     same.set(row, result);

@@ -25,9 +25,9 @@ it('highlights changes since the previous visible event, with old values', () =>
       const was = old.get(row.key);
       if (!was) continue;
       expect(row.stateWas).toBe(was.state === row.state ? null : was.state);
-      for (const { name, words, was: said } of row.fields) {
+      for (const { name, words, was: previousText } of row.fields) {
         const then = was.fields.find((field) => field.name === name)?.words;
-        expect(said).toBe(then === words ? null : then);
+        expect(previousText).toBe(then === words ? null : then);
       }
     }
   }

@@ -57,8 +57,8 @@ export function Nodes({ run, world, timers, selected }: NodesProps) {
 }
 
 function describeQueues(world: Stage, lane: number): string {
-  const own = getQueueMarks(world).filter((queue) => queue.lane === lane);
-  return own.map(({ words }) => words).join('; ');
+  const nodeQueues = getQueueMarks(world).filter((queue) => queue.lane === lane);
+  return nodeQueues.map(({ words }) => words).join('; ');
 }
 
 /** Returns one string, so that a memoized node does not re-render while its timers count down. */

@@ -64,8 +64,13 @@ function useLayout(run: OpenRecording, size: Size | null): Layout | null {
   const { shape, moved } = useStore(arrangements, (all) => getArrangement(all, key));
   const laidOut = useMemo(() => {
     if (!size || size.width === 0 || size.height === 0) return null;
-    const talk = getCommunication(trace, spans);
-    return layOutNodes(trace.nodes, talk, shape ?? chooseShape(trace.nodes, talk), size);
+    const communication = getCommunication(trace, spans);
+    return layOutNodes(
+      trace.nodes,
+      communication,
+      shape ?? chooseShape(trace.nodes, communication),
+      size,
+    );
   }, [trace, spans, shape, size]);
   return useMemo(() => {
     const names = trace.nodes.map(({ name }) => name);

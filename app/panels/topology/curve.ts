@@ -101,22 +101,22 @@ export function chooseBend(at: readonly Point[], a: number, b: number, radius: n
   const [from, to] = [at[a], at[b]];
   if (!from || !to || at.length > MAX_NODES_WITH_BENDS) return 0;
   const others = at.filter((_, lane) => lane !== a && lane !== b);
-  let [best, most] = [0, -Infinity];
+  let [best, bestClearance] = [0, -Infinity];
   for (const bend of BENDS) {
     const clear = getClearance(curveBetween(from, to, radius, bend), others);
     if (clear > radius + RIM) return bend;
-    if (clear > most) [best, most] = [bend, clear];
+    if (clear > bestClearance) [best, bestClearance] = [bend, clear];
   }
   return best;
 }
 
 function getClearance(curve: LinkCurve, others: readonly Point[]): number {
-  let least = Infinity;
+  let minDistance = Infinity;
   for (let fraction = 0.1; fraction < 1; fraction += 0.1) {
     const point = pointOn(curve, fraction);
-    for (const other of others) least = Math.min(least, distance(point, other));
+    for (const other of others) minDistance = Math.min(minDistance, distance(point, other));
   }
-  return least;
+  return minDistance;
 }
 
 function shift({ x, y }: Point, { x: dx, y: dy }: Point, by: number): Point {

@@ -74,10 +74,13 @@ function linkCuts(
 
 /** True if a cut lies between two points. */
 export function crosses({ from, to }: Cut, a: Point, b: Point): boolean {
-  return turns(from, to, a) !== turns(from, to, b) && turns(a, b, from) !== turns(a, b, to);
+  return (
+    turnsRight(from, to, a) !== turnsRight(from, to, b) &&
+    turnsRight(a, b, from) !== turnsRight(a, b, to)
+  );
 }
 
-function turns(a: Point, b: Point, c: Point): boolean {
+function turnsRight(a: Point, b: Point, c: Point): boolean {
   return (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x) > 0;
 }
 
@@ -100,9 +103,9 @@ interface Sides {
 }
 
 function listSides(partition: Partition, names: readonly NodeId[]): Sides[] {
-  const lanes = (some: readonly NodeId[]) =>
-    some.map((name) => names.indexOf(name)).filter((lane) => lane >= 0);
-  const all = names.map((_, lane) => lane);
+  const lanes = (nodeNames: readonly NodeId[]) =>
+    nodeNames.map((name) => names.indexOf(name)).filter((lane) => lane >= 0);
+  const allLanes = names.map((_, lane) => lane);
   switch (partition.type) {
     case 'groups':
       return pairGroups(partition.groups.map(lanes));
@@ -112,11 +115,11 @@ function listSides(partition: Partition, names: readonly NodeId[]): Sides[] {
       return [{ near: lanes(partition.from), far: lanes(partition.to), oneWay: true }];
     case 'isolate': {
       const near = lanes([partition.node]);
-      return [{ near, far: all.filter((lane) => !near.includes(lane)), oneWay: false }];
+      return [{ near, far: allLanes.filter((lane) => !near.includes(lane)), oneWay: false }];
     }
     case 'majorityRing':
-      return all.flatMap((a) =>
-        all
+      return allLanes.flatMap((a) =>
+        allLanes
           .filter((b) => a < b && separates(partition, names[a] ?? '', names[b] ?? ''))
           .map((b) => ({ near: [a], far: [b], oneWay: false })),
       );
@@ -148,14 +151,14 @@ function lineCut(sides: Sides, layout: Layout): Cut | null {
   const { at, size } = layout;
   if (near.length === 0 || far.length === 0) return null;
   let best: Line | null = null;
-  let most = 2 * size.radius + 12;
+  let bestMargin = 2 * size.radius + 12;
   for (let turn = 0; turn < ANGLES; turn++) {
     const angle = (turn / ANGLES) * 2 * Math.PI;
     const normal = { x: Math.cos(angle), y: Math.sin(angle) };
     const high = Math.max(...near.map((lane) => dot(at[lane], normal)));
     const low = Math.min(...far.map((lane) => dot(at[lane], normal)));
-    if (low - high <= most + 1e-6) continue;
-    most = low - high;
+    if (low - high <= bestMargin + 1e-6) continue;
+    bestMargin = low - high;
     best = { normal, offset: (low + high) / 2 };
   }
   return best && clipLine(best, sides, layout);

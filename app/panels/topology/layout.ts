@@ -48,13 +48,13 @@ export type NodeGroups = readonly Pick<NodeInfo, 'group'>[];
 export type Connectivity = Pick<Communication, 'pairs' | 'callers'>;
 
 /** Chooses a ring if peers talk to each other, and columns otherwise. */
-export function chooseShape(nodes: NodeGroups, talk: Connectivity): LayoutShape {
-  return findPeers(nodes, talk.pairs).length > 0 ? 'ring' : 'columns';
+export function chooseShape(nodes: NodeGroups, connectivity: Connectivity): LayoutShape {
+  return findPeers(nodes, connectivity.pairs).length > 0 ? 'ring' : 'columns';
 }
 
 export function layOutNodes(
   nodes: NodeGroups,
-  talk: Connectivity,
+  connectivity: Connectivity,
   shape: LayoutShape,
   room: StageSize,
 ): Layout {
@@ -62,8 +62,8 @@ export function layOutNodes(
   for (const size of SIZES) {
     at =
       shape === 'ring'
-        ? layOutOnRing(nodes, talk, size, room)
-        : layOutInColumns(nodes, talk, size, room);
+        ? layOutOnRing(nodes, connectivity, size, room)
+        : layOutInColumns(nodes, connectivity, size, room);
     if (fits(at, size, room)) return { shape, size, room, at };
   }
   return { shape, size: SIZES.at(-1)!, room, at };
@@ -163,14 +163,14 @@ function fitCircle(size: NodeSize, room: StageSize, isWide: boolean, facing: Fac
 /** Returns the space needed by the nodes outside the ring, including their links. */
 function getDepth(count: number, size: NodeSize, room: StageSize, isWide: boolean): number {
   if (count === 0) return 0;
-  const one = isWide ? 2 * size.aside : size.above + size.below;
-  return one * countRanks(count, size, room, isWide) + size.radius;
+  const nodeExtent = isWide ? 2 * size.aside : size.above + size.below;
+  return nodeExtent * countRanks(count, size, room, isWide) + size.radius;
 }
 
 function countRanks(count: number, size: NodeSize, room: StageSize, isWide: boolean): number {
-  const one = isWide ? size.above + size.below : 2 * size.aside;
-  const most = Math.max(1, Math.floor((isWide ? room.height : room.width) / one));
-  return Math.ceil(count / most);
+  const nodeExtent = isWide ? size.above + size.below : 2 * size.aside;
+  const perRank = Math.max(1, Math.floor((isWide ? room.height : room.width) / nodeExtent));
+  return Math.ceil(count / perRank);
 }
 
 interface SidePlacement {
@@ -215,8 +215,8 @@ interface Rank {
 
 /** Returns the offset from the middle of a row or column. */
 function getOffset(place: number, count: number, { spread, size, isWide }: Rank): number {
-  const one = isWide ? size.above + size.below : 2 * size.aside;
-  return (place - (count - 1) / 2) * Math.min(spread / count, one * 1.5);
+  const nodeExtent = isWide ? size.above + size.below : 2 * size.aside;
+  return (place - (count - 1) / 2) * Math.min(spread / count, nodeExtent * 1.5);
 }
 
 /** With wider spacing, a group would no longer look like a group. */

@@ -49,8 +49,8 @@ export function computeLegend(stage: Stage, at: number | null): TopologyLegendIt
 function timerItems(timers: readonly TimerMark[], { trace }: Stage): TopologyLegendItem[] {
   const marks = ['timer', 'second'] as const;
   return marks.flatMap((mark, ring) => {
-    const own = timers.filter((timer) => Math.min(1, timer.ring) === ring);
-    const names = own.map(({ name }) => formatTimerName(name, trace.data.guide?.words));
+    const ringTimers = timers.filter((timer) => Math.min(1, timer.ring) === ring);
+    const names = ringTimers.map(({ name }) => formatTimerName(name, trace.data.guide?.words));
     const words = [...new Set(names)].toSorted().join(', ');
     return words === '' ? [] : [{ mark, words }];
   });

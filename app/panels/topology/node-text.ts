@@ -54,8 +54,8 @@ function formatCall({ name, args }: Operation): string {
 /** Describes a node in full, for the tooltip and for screen readers. */
 export function describeNode(name: string, words: NodeCaption, more: readonly string[]): string {
   const { term, state, holds } = words;
-  const what = term === null ? state : `${state}, term ${term}`;
-  return [`${name}: ${what}`, holds, ...more].filter((part) => part !== '').join('; ');
+  const status = term === null ? state : `${state}, term ${term}`;
+  return [`${name}: ${status}`, holds, ...more].filter((part) => part !== '').join('; ');
 }
 
 /** Returns "timer electionTimeout due in 57.6 ms". Omits the time during playback. */
@@ -101,8 +101,8 @@ function describeNodeState(
   if (!node?.state && condition === 'up') return 'not started';
   if (condition === 'down') return 'down';
   const [first] = machines.filter(({ value }) => !isResting(value));
-  const doing = first ?? machines[0];
-  const words = doing ? `${formatState(doing.value)}${formatVotes(doing)}` : 'up';
+  const activePart = first ?? machines[0];
+  const words = activePart ? `${formatState(activePart.value)}${formatVotes(activePart)}` : 'up';
   return condition === 'up' ? words : `${words} · ${condition}`;
 }
 

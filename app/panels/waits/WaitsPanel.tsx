@@ -161,8 +161,8 @@ function isOpposite({ from, to }: Arrow) {
 
 /** Returns the latest event that involves a vertex. */
 function findLastEvent({ id }: WaitVertex, arrows: readonly Arrow[]): number {
-  const own = arrows.filter(({ from, to }) => from === id || to === id);
-  return Math.max(...own.map(({ event }) => event));
+  const vertexArrows = arrows.filter(({ from, to }) => from === id || to === id);
+  return Math.max(...vertexArrows.map(({ event }) => event));
 }
 
 /** Uses percentages, because the diagram scales to the available space. */

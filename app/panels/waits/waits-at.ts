@@ -58,7 +58,7 @@ const MAX_PAST_WAITS = 6;
 /** Returns the longest finished waits, in order of their start. */
 export function listPastWaits(trace: Trace, until: number): readonly PastWait[] {
   const open = new Map<string, PastWait>();
-  const over: PastWait[] = [];
+  const finished: PastWait[] = [];
   for (const event of getWaitEvents(trace)) {
     if (event > until) break;
     const { kind, type, node, at, data } = trace.event(event);
@@ -70,10 +70,10 @@ export function listPastWaits(trace: Trace, until: number): readonly PastWait[] 
       if (!wait) open.set(id, { event, by, of: resource ?? of, took: at });
     } else if (wait && type !== 'executed' && type !== 'recalled') {
       open.delete(id);
-      if (at > wait.took) over.push({ ...wait, took: at - wait.took });
+      if (at > wait.took) finished.push({ ...wait, took: at - wait.took });
     }
   }
-  const longest = over.toSorted((a, b) => b.took - a.took || a.event - b.event);
+  const longest = finished.toSorted((a, b) => b.took - a.took || a.event - b.event);
   return longest.slice(0, MAX_PAST_WAITS).toSorted((a, b) => a.event - b.event);
 }
 
@@ -82,19 +82,20 @@ export function listVertices(trace: Trace): readonly WaitVertex[] {
   return memoize(vertexCache, trace, () => {
     const graph = new WaitForGraph();
     const systems = getSystems(trace);
-    const met = new Map<string, WaitVertex>();
+    const verticesById = new Map<string, WaitVertex>();
     let first: readonly WaitVertex[] = [];
     for (const event of getWaitEvents(trace)) {
       const change = graph.see(trace.event(event));
       if (change?.type !== 'waits' && change?.type !== 'has') continue;
       const { vertices, arrows, stuck } = toView(graph, systems);
-      for (const vertex of vertices) if (!met.has(vertex.id)) met.set(vertex.id, vertex);
+      for (const vertex of vertices)
+        if (!verticesById.has(vertex.id)) verticesById.set(vertex.id, vertex);
       if (first.length > 0 || stuck.length === 0) continue;
       const inCycle = arrows.filter(({ isStuck }) => isStuck).map(({ from }) => from);
       first = inCycle.flatMap((id) => vertices.find((vertex) => vertex.id === id) ?? []);
     }
-    return [...new Set([...first.map(({ id }) => id), ...met.keys()])].flatMap((id) => {
-      return met.get(id) ?? [];
+    return [...new Set([...first.map(({ id }) => id), ...verticesById.keys()])].flatMap((id) => {
+      return verticesById.get(id) ?? [];
     });
   });
 }

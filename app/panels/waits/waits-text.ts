@@ -38,21 +38,23 @@ function listPendingCalls(graph: WaitsView['graph']) {
 
 /** Returns "A holds lock1 and waits for lock2, which B holds." */
 function describeRequest({ graph }: WaitsView, { by, resource, again }: ResourceRequest): string {
-  const own = graph.currentHolds.filter((hold) => hold.by === by);
-  const others = own.filter((hold) => hold.resource !== resource).map((hold) => hold.resource);
+  const holds = graph.currentHolds.filter((hold) => hold.by === by);
+  const others = holds.filter((hold) => hold.resource !== resource).map((hold) => hold.resource);
   const has = others.length > 0 ? `holds ${formatList(others)} and ` : '';
   const wants = `${by} ${has}waits for ${resource}${again ? ' again' : ''}`;
   const edges = graph.edgesFrom(by).filter(({ wait }) => 'resource' in wait);
-  const mine = edges.filter(({ wait }) => 'resource' in wait && wait.resource === resource);
-  const holders = mine.filter(({ held }) => held && 'asked' in held).map(({ to }) => to);
-  const first = mine.filter(({ held }) => held && !('asked' in held)).map(({ to }) => to);
+  const resourceEdges = edges.filter(
+    ({ wait }) => 'resource' in wait && wait.resource === resource,
+  );
+  const holders = resourceEdges.filter(({ held }) => held && 'asked' in held).map(({ to }) => to);
+  const ahead = resourceEdges.filter(({ held }) => held && !('asked' in held)).map(({ to }) => to);
   if (holders.length > 0) {
-    const who = holders.includes(by)
+    const holderText = holders.includes(by)
       ? 'it already holds'
       : `${formatList(holders)} ${verb(holders)}`;
-    return `${wants}, which ${who}.`;
+    return `${wants}, which ${holderText}.`;
   }
-  return first.length > 0 ? `${wants}, behind ${formatList(first)}.` : `${wants}.`;
+  return ahead.length > 0 ? `${wants}, behind ${formatList(ahead)}.` : `${wants}.`;
 }
 
 function verb(holders: readonly string[]): string {

@@ -47,8 +47,8 @@ export default function LaneLogs({ rows, trace, playhead, stepped, width }: Lane
       {placed.length > 0 && (
         <p className={styles['head']} style={{ top }} aria-hidden>
           <span className={styles['before']}>{before > 0 ? `+${before}` : 'log'}</span>
-          {columns.map(({ index, label, width: own }) => (
-            <span key={index} style={{ width: own }}>
+          {columns.map(({ index, label, width: columnWidth }) => (
+            <span key={index} style={{ width: columnWidth }}>
               {label}
             </span>
           ))}

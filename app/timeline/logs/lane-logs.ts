@@ -60,26 +60,26 @@ const LOST = { letter: 9, around: 11, least: 34 } as const;
 
 /** @param width total width available to a log */
 export function layOutLaneLogs(trace: Trace, event: number, width: number): LaneLogs {
-  const { columns: all, packed, rows } = logTableAt(trace, event);
-  const ends = all.findLastIndex((_, position) => {
+  const { columns: indices, packed, rows } = logTableAt(trace, event);
+  const lastColumn = indices.findLastIndex((_, position) => {
     return rows.some(
       ({ cells, snapshot }) => cells[position] || position < (snapshot?.columns ?? 0),
     );
   });
   const columns: LogColumn[] = [];
-  const losses = rows.map((row) => findLostEntries(trace, event, row, all[0] ?? 1));
+  const losses = rows.map((row) => findLostEntries(trace, event, row, indices[0] ?? 1));
   let remaining = width - LEFT_MARGIN - Math.max(LOST.least, ...losses.map(lossesWidth));
-  for (let position = ends; position >= 0; position--) {
+  for (let position = lastColumn; position >= 0; position--) {
     const own = entryWidth(rows, position);
     remaining -= own + GAP;
-    if (remaining < 0 && position < ends) break;
-    const index = all[position] ?? 0;
+    if (remaining < 0 && position < lastColumn) break;
+    const index = indices[position] ?? 0;
     const label = index === packed ? snapshotName(index) : String(index);
     columns.unshift({ index, label, width: own });
   }
-  const first = ends + 1 - columns.length;
+  const first = lastColumn + 1 - columns.length;
   const logs = rows.map(({ lane, name, isDown, cells, snapshot }, row): LaneLog => {
-    const shown = cells.slice(first, ends + 1);
+    const shown = cells.slice(first, lastColumn + 1);
     return {
       lane,
       name,

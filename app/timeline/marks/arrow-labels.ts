@@ -19,7 +19,7 @@ export interface ArrowToLabel {
 export function placeArrowLabel(
   drawing: Drawing,
   { sent, points, beside }: ArrowToLabel,
-  all: readonly { readonly points: Polyline }[],
+  arrows: readonly { readonly points: Polyline }[],
 ): Label | null {
   const segment = longestSegment(points);
   if (!segment) return null;
@@ -31,8 +31,8 @@ export function placeArrowLabel(
   return placeBeside(drawing, segment, words.at(-1) ?? '', (box) => {
     // An error reply is labelled even if that crosses arrows, at the position with fewest
     // crossings.
-    if (isError) return all.filter((arrow) => crossesBox(arrow.points, box)).length;
-    return all.some((arrow) => crossesBox(arrow.points, box)) ? null : 0;
+    if (isError) return arrows.filter((arrow) => crossesBox(arrow.points, box)).length;
+    return arrows.some((arrow) => crossesBox(arrow.points, box)) ? null : 0;
   });
 }
 

@@ -189,11 +189,11 @@ const cache = new WeakMap<Drawing, readonly ArrowMark[]>();
 function layOutArrows(drawing: Drawing): readonly ArrowMark[] {
   const { traceIndex, plot } = drawing;
   const { from, until } = plot.visible;
-  const all = traceIndex.messages.count(from, until);
+  const visibleCount = traceIndex.messages.count(from, until);
   const { idle, loud } = THRESHOLDS[drawing.furniture];
   const significant =
     getBackground(traceIndex, drawing.picture)?.significant ?? traceIndex.significant;
-  const shown = all > idle ? significant : traceIndex.messages;
+  const shown = visibleCount > idle ? significant : traceIndex.messages;
   const total = shown.count(from, until);
   const found = shown.longest(
     plot.visible,
@@ -210,10 +210,10 @@ function layOutArrows(drawing: Drawing): readonly ArrowMark[] {
     arrows.length <= MAX_LABELLED && total <= MAX_ARROWS && drawing.furniture === 'whole';
   // Background traffic is not reported as omitted. The report advises zooming in, but only "Show
   // all" is sure to reveal that traffic.
-  const others = traceIndex.significant.count(from, until);
+  const significantCount = traceIndex.significant.count(from, until);
   drawing.omissions.note(
     { number: total - found.length, noun: 'message' },
-    { number: all - Math.max(total, others), noun: 'heartbeat' },
+    { number: visibleCount - Math.max(total, significantCount), noun: 'heartbeat' },
   );
   return named ? addLabels(drawing, arrows) : arrows;
 }

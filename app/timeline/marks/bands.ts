@@ -41,11 +41,11 @@ export const bands = {
     const visible = findVisibleIntervals(drawing, traceIndex.stateIntervals).flatMap(
       (n) => traceIndex.states[n] ?? [],
     );
-    const stays = [
+    const stateRanges = [
       ...visible.filter(isLeader),
       ...visible.filter((interval) => !isLeader(interval)),
     ].flatMap((interval) => layOutStateBands(drawing, interval, isBlocked));
-    return [...stays, ...blocked];
+    return [...stateRanges, ...blocked];
   },
 
   paint(brush: Brush, { bands }: Bands, palette: Palette): void {
@@ -183,13 +183,13 @@ interface BandLabels {
  * which is closest to the network.
  */
 function getBandLabels({ states, term, stance }: StateInterval, termName = 'term'): BandLabels {
-  const [all, last] = [states.join(' · '), states.at(-1) ?? ''];
-  if (term === null) return { inside: [all, last], above: last, least: STATE_RATIO };
+  const [allStates, last] = [states.join(' · '), states.at(-1) ?? ''];
+  if (term === null) return { inside: [allStates, last], above: last, least: STATE_RATIO };
   if (last === '') return { inside: [String(term)], above: '', least: STATE_RATIO };
   const short = `${last} · ${term}`;
   const least = stance === 'leads' ? LEADER_RATIO : TERM_RATIO;
   return {
-    inside: [`${all} · ${termName} ${term}`, short],
+    inside: [`${allStates} · ${termName} ${term}`, short],
     above: short,
     least,
     shortest: String(term),
@@ -293,8 +293,8 @@ function paintTerm(brush: Brush, band: BandMark, term: number, palette: Palette)
 
 /** Returns the step that began each matching interval. */
 function findEntrySteps(
-  stays: readonly StateInterval[],
+  stateRanges: readonly StateInterval[],
   isOfKind: (interval: StateInterval) => boolean,
 ): readonly number[] {
-  return stays.filter(isOfKind).map(({ step }) => step);
+  return stateRanges.filter(isOfKind).map(({ step }) => step);
 }

@@ -94,7 +94,7 @@ function layOutBatch(drawing: Drawing, { operation, messages }: Batch): BatchMar
     return { x: plot.xOf(arrived), y: plot.rowOf(arrived)?.y ?? row.y };
   });
   const events = new Set(received.map(({ arrived }) => arrived));
-  const own = arrows.layOut(drawing).filter(({ until }) => events.has(until));
+  const batchArrows = arrows.layOut(drawing).filter(({ until }) => events.has(until));
   return {
     isSelected: selection === call.begun || selection === call.ended,
     left,
@@ -106,6 +106,6 @@ function layOutBatch(drawing: Drawing, { operation, messages }: Batch): BatchMar
       { x: left, y: aisle },
       { x: left, y: edge },
     ]),
-    messages: own.map(({ points }) => points),
+    messages: batchArrows.map(({ points }) => points),
   };
 }

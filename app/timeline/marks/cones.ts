@@ -82,9 +82,11 @@ const LABELS = {
 function affectsNothing({ cone, selection, traceIndex }: Drawing): boolean {
   const { trace, tracks } = traceIndex;
   if (!cone || selection === null || trace.kind(selection) !== 'crash') return false;
-  const own = trace.lane(selection);
-  if (cone.future.some((event, lane) => lane !== own && event < trace.length)) return false;
-  return tracks.every(({ lane, events }) => lane !== own || (events.at(-1) ?? -1) <= selection);
+  const crashedLane = trace.lane(selection);
+  if (cone.future.some((event, lane) => lane !== crashedLane && event < trace.length)) return false;
+  return tracks.every(
+    ({ lane, events }) => lane !== crashedLane || (events.at(-1) ?? -1) <= selection,
+  );
 }
 
 /** Indexed by lane: the last event of the causal past, or the first event of the causal future. */

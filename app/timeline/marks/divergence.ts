@@ -67,7 +67,7 @@ export const divergence = {
       isPresent: ({ divergence, dots }) =>
         divergence !== null || dots.some(({ differs }) => differs),
       findEvents: (_traceIndex, { differs }) =>
-        [...(differs ?? [])].flatMap((one, event) => (one === 1 ? event : [])),
+        [...(differs ?? [])].flatMap((status, event) => (status === 1 ? event : [])),
     },
   ] satisfies readonly LegendEntry<Divergence & Dots>[],
 };
@@ -80,10 +80,10 @@ const POLE_LENGTH = 24;
  * only if nothing else differs.
  */
 function findDivergence({ differs, traceIndex }: Drawing): number {
-  const isVisible = (one: number, event: number): boolean =>
-    one > 0 && isShown(traceIndex.trace.kind(event), false);
-  const seen = differs?.findIndex(isVisible) ?? -1;
-  return seen < 0 ? (differs?.findIndex((one) => one > 0) ?? -1) : seen;
+  const isVisible = (status: number, event: number): boolean =>
+    status > 0 && isShown(traceIndex.trace.kind(event), false);
+  const firstVisible = differs?.findIndex(isVisible) ?? -1;
+  return firstVisible < 0 ? (differs?.findIndex((status) => status > 0) ?? -1) : firstVisible;
 }
 
 /** Chooses the side of the lane that has neither operations nor the event's own message. */

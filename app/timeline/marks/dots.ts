@@ -181,16 +181,18 @@ function layOutRow(drawing: Drawing, { y }: Row, events: Uint32Array): DotMark[]
   const background = getBackground(drawing.traceIndex, drawing.picture)?.events;
   const isIdle = (event: number): boolean => drawing.traceIndex.idle.events[event] === 1;
   const inBackground = (event: number): boolean => background?.[event] === 1;
-  return spots.map(({ x, events: here }) => ({
+  return spots.map(({ x, events: spotEvents }) => ({
     x,
     y,
-    events: here,
-    shape: chooseShape(drawing, here),
-    weight: getDotEmphasis(drawing, here),
-    idle: here.every(isIdle),
+    events: spotEvents,
+    shape: chooseShape(drawing, spotEvents),
+    weight: getDotEmphasis(drawing, spotEvents),
+    idle: spotEvents.every(isIdle),
     // A heartbeat shares its dot with the timer that sent it.
-    aside: here.some(inBackground) && here.every((event) => inBackground(event) || isIdle(event)),
-    differs: drawing.differs !== null && here.some((event) => drawing.differs?.[event] === 1),
+    aside:
+      spotEvents.some(inBackground) &&
+      spotEvents.every((event) => inBackground(event) || isIdle(event)),
+    differs: drawing.differs !== null && spotEvents.some((event) => drawing.differs?.[event] === 1),
   }));
 }
 

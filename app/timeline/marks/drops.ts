@@ -105,16 +105,16 @@ interface DropGroup {
 }
 
 /** Places the tile opposite the execution tags, unless operations are on that side. */
-function layOutTile(drawing: Drawing, { row, x, drops: all }: DropGroup): DropMark {
+function layOutTile(drawing: Drawing, { row, x, drops: groupDrops }: DropGroup): DropMark {
   const side = row.bars > 0 ? getTagSide(row, drawing.plot) : -getTagSide(row, drawing.plot);
   const edge = row.y + side * row.half;
-  const events = all.map(({ event }) => event);
+  const events = groupDrops.map(({ event }) => event);
   return {
     x,
     y: edge + side * OFFSET,
     edge,
     events,
-    hadArrived: all.some(({ why }) => why === 'no condition' || why === 'no call'),
+    hadArrived: groupDrops.some(({ why }) => why === 'no condition' || why === 'no call'),
     weight: getEmphasis(drawing, ...events),
     label: null,
   };
@@ -122,16 +122,16 @@ function layOutTile(drawing: Drawing, { row, x, drops: all }: DropGroup): DropMa
 
 function placeLabel(
   { placer }: Drawing,
-  { drops: all }: DropGroup,
+  { drops: groupDrops }: DropGroup,
   { x, y }: DropMark,
 ): Label | null {
-  const what = all.length === 1 ? 'dropped' : `${all.length} dropped`;
-  const reasons = new Set(all.map(({ why }) => REASON_LABELS[why] ?? why));
+  const summary = groupDrops.length === 1 ? 'dropped' : `${groupDrops.length} dropped`;
+  const reasons = new Set(groupDrops.map(({ why }) => REASON_LABELS[why] ?? why));
   const spots: readonly LabelAnchor[] = [
     { x: x + TILE_SIZE, y, align: 'left' },
     { x: x - TILE_SIZE, y, align: 'right' },
   ];
-  const texts = [`${what}: ${[...reasons].join(', ')}`, what];
+  const texts = [`${summary}: ${[...reasons].join(', ')}`, summary];
   return findFirst(texts, (text) => findFirst(spots, (spot) => placer.place(text, 'words', spot)));
 }
 

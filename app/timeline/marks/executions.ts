@@ -40,10 +40,10 @@ export const executions = {
       const y = row.y + getTagSide(row, plot) * (row.half + OFFSET);
       return [{ event, kind, nth, x, y, weight: getEmphasis(drawing, event), label: null }];
     });
-    const shown = marks.slice(0, MAX_MARKS);
-    for (const mark of shown) placer.block(boxAround(mark, TAG_SIZE.width, TAG_SIZE.height));
-    if (drawing.furniture === 'bare') return shown;
-    return shown.map((mark) => ({ ...mark, label: placeLabel(drawing, mark) }));
+    const drawn = marks.slice(0, MAX_MARKS);
+    for (const mark of drawn) placer.block(boxAround(mark, TAG_SIZE.width, TAG_SIZE.height));
+    if (drawing.furniture === 'bare') return drawn;
+    return drawn.map((mark) => ({ ...mark, label: placeLabel(drawing, mark) }));
   },
 
   paint(brush: Brush, { executions }: Executions, palette: Palette): void {

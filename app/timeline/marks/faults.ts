@@ -83,13 +83,17 @@ function faultBox({ plot }: Drawing, { from, until, row }: FaultSpan): Box {
 function placeLabel({ placer }: Drawing, box: Box, words: readonly string[]): Label | null {
   const { left, right } = box;
   const y = (box.top + box.bottom) / 2;
-  const text = words.find((one) => textWidth(one, 'words') + 2 * PADDING <= right - left);
+  const text = words.find(
+    (labelText) => textWidth(labelText, 'words') + 2 * PADDING <= right - left,
+  );
   if (text !== undefined) return { text, x: left + PADDING, y, align: 'left', turn: 0 };
   const spots: LabelAnchor[] = [
     { x: right + PADDING, y, align: 'left' },
     { x: left - PADDING, y, align: 'right' },
   ];
-  return findFirst(words, (one) => findFirst(spots, (spot) => placer.place(one, 'words', spot)));
+  return findFirst(words, (labelText) =>
+    findFirst(spots, (spot) => placer.place(labelText, 'words', spot)),
+  );
 }
 
 /** Lays out outages in their node's minimap row. `x` maps a time to the minimap. */

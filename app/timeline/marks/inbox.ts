@@ -147,14 +147,14 @@ function findOverflows(visible: readonly VisibleWait[]): Overflow[] {
   for (const { wait, row } of visible) {
     const index = open.get(row) ?? -1;
     const overflow = overflows[index];
-    const most = wait.slot + 1 - MAX_SLOTS;
+    const excess = wait.slot + 1 - MAX_SLOTS;
     if (overflow && wait.from <= overflow.until) {
       const until = Math.max(overflow.until, wait.until);
-      overflows[index] = { ...overflow, until, count: Math.max(overflow.count, most) };
+      overflows[index] = { ...overflow, until, count: Math.max(overflow.count, excess) };
       continue;
     }
     open.set(row, overflows.length);
-    overflows.push({ wait, row, count: most, until: wait.until });
+    overflows.push({ wait, row, count: excess, until: wait.until });
   }
   return overflows;
 }

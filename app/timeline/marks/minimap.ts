@@ -15,8 +15,8 @@ export function layOutMinimap({ traceIndex, plot, verdicts }: Drawing): MinimapM
   const { trace } = traceIndex;
   const x = createScale(minimap, timeScale);
   const verdictX = ({ witness }: DisplayVerdict): number => {
-    const shown = Math.max(-1, ...witness);
-    return x(shown < 0 ? trace.ends : trace.at(shown));
+    const lastWitness = Math.max(-1, ...witness);
+    return x(lastWitness < 0 ? trace.ends : trace.at(lastWitness));
   };
   return {
     background: getBackground(traceIndex, minimap, timeScale),

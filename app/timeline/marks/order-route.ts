@@ -76,15 +76,15 @@ function findRoute(drawing: Drawing): Route | null {
   const times = getStepBounds(traceIndex, order);
   const { from, until } = plot.visible;
   const end = Math.min(times.size, after(times.earliest, until) + 1);
-  const seen = Math.max(0, before(times.earliest, from) - 1);
-  const start = Math.max(seen, end - MAX_STEPS);
+  const firstVisible = Math.max(0, before(times.earliest, from) - 1);
+  const start = Math.max(firstVisible, end - MAX_STEPS);
   const lead = Math.max(0, start - LOOKAHEAD);
   const xs = spreadSteps(plot, times, { from: lead, until: end });
   const stops = xs
     .slice(start - lead)
     .flatMap((x, i) => layOutStop(drawing, times, start + i, x) ?? []);
   const last = order.stuck && end === times.size ? (stops.at(-1) ?? null) : null;
-  drawing.omissions.note({ number: start - seen, noun: 'step', which: 'of the order' });
+  drawing.omissions.note({ number: start - firstVisible, noun: 'step', which: 'of the order' });
   return {
     stops: last ? stops.slice(0, -1) : stops,
     stuck: last,

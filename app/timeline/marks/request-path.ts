@@ -45,8 +45,8 @@ export const requestPath = {
       const edges = [row.y - row.half + EDGE_WIDTH / 2, row.y + row.half - EDGE_WIDTH / 2];
       return until > from ? edges.map((y) => line(from, y, until, y)) : [];
     });
-    const own = arrows.layOut(drawing).filter(({ sent }) => request.has(sent));
-    return { lanes, messages: own.map(({ points }) => points) };
+    const requestArrows = arrows.layOut(drawing).filter(({ sent }) => request.has(sent));
+    return { lanes, messages: requestArrows.map(({ points }) => points) };
   },
 
   /** Painted over the bands, and under messages and events. */
@@ -65,7 +65,7 @@ export const requestPath = {
       label: 'request path',
       swatch: [{ path: 'M1 3h9l6 8h9', color: 'accent' }],
       isPresent: ({ requestPath }) => requestPath.lanes.length + requestPath.messages.length > 0,
-      findEvents: ({ trace }, shown) => findHighlightedRequest(trace, shown),
+      findEvents: ({ trace }, display) => findHighlightedRequest(trace, display),
     },
   ] satisfies readonly LegendEntry<RequestPath>[],
 };

@@ -118,8 +118,8 @@ interface VerdictGroup {
 function groupVerdicts({ verdicts, traceIndex, plot }: Drawing): VerdictGroup[] {
   const spots: VerdictGroup[] = [];
   for (const verdict of verdicts.filter(isMarked)) {
-    const shown = Math.max(-1, ...verdict.witness);
-    const at = shown < 0 ? traceIndex.trace.ends : traceIndex.trace.at(shown);
+    const lastWitness = Math.max(-1, ...verdict.witness);
+    const at = lastWitness < 0 ? traceIndex.trace.ends : traceIndex.trace.at(lastWitness);
     if (at < plot.visible.from || at > plot.visible.until) continue;
     const x = plot.x(at);
     const same = spots.find(({ x: other, members: [first] }) => {

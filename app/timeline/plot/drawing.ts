@@ -11,7 +11,7 @@ import { getExecutions } from '../../trace-index/executions.ts';
 import { requestEvents } from '../../trace-index/requests.ts';
 import { LabelPlacer } from '../../canvas/label-placer.ts';
 import { Omissions } from './omissions.ts';
-import type { Furniture, Plot } from './plot.ts';
+import type { PlotDetail, Plot } from './plot.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
 import type { Emphasis } from '../../canvas/emphasis.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
@@ -70,7 +70,7 @@ export interface Drawing extends DisplayState {
   readonly plot: Plot;
   readonly placer: LabelPlacer;
   readonly omissions: Omissions;
-  readonly furniture: Furniture;
+  readonly furniture: PlotDetail;
   /** The selected event and the witness, which are never omitted. */
   readonly marked: ReadonlySet<number>;
   /** Events of the selected request, which are highlighted and never omitted. */
@@ -99,7 +99,7 @@ export const DEFAULT_DISPLAY: DisplayState = {
 export function createDrawing(
   traceIndex: TraceIndex,
   plot: Plot,
-  furniture: Furniture,
+  furniture: PlotDetail,
   display: DisplayState,
 ): Drawing {
   const marked = new Set(display.witness);
@@ -138,10 +138,10 @@ export function findHighlightedRequest(trace: Trace, display: DisplayState): rea
   const witnessEvents = new Set(violated.flatMap((verdict) => verdict.witness));
   const executions = getExecutions(trace).filter(({ event }) => witnessEvents.has(event));
   // The second execution may be on another server, where its kind is still `first`.
-  const again = executions.find(({ kind, request }, place) => {
-    return kind === 'again' || executions.findIndex((one) => one.request === request) < place;
+  const repeat = executions.find(({ kind, request }, index) => {
+    return kind === 'again' || executions.findIndex((one) => one.request === request) < index;
   });
-  return requestEvents(trace, again?.event ?? null);
+  return requestEvents(trace, repeat?.event ?? null);
 }
 
 const divergenceCache = new WeakMap<Uint8Array, number>();
@@ -169,8 +169,9 @@ export function getEmphasis(drawing: Drawing, ...events: readonly number[]): Emp
   if (events.some((event) => marked.has(event) || request.has(event))) return 'lit';
   if (drawing.order !== null && drawing.cone === null) return 'dim';
   if (differs !== null && drawing.cone === null) {
-    const counts = (event: number) => (event >= 0 && event < past) || (differs[event] ?? 0) > 0;
-    return events.some(counts) ? 'plain' : 'dim';
+    const staysUndimmed = (event: number) =>
+      (event >= 0 && event < past) || (differs[event] ?? 0) > 0;
+    return events.some(staysUndimmed) ? 'plain' : 'dim';
   }
   return events.some((event) => event >= 0 && isConcurrent(drawing, event)) ? 'dim' : 'plain';
 }

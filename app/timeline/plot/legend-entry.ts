@@ -19,7 +19,7 @@ export interface LegendEntry<Part> {
    * Returns an event for each such mark in the run, visible or not, in any order. Omitted for marks
    * that belong to the diagram and not to the run. Their legend entries are not clickable.
    */
-  readonly findEvents?: (traceIndex: TraceIndex, shown: DisplayState) => Iterable<number>;
+  readonly findEvents?: (traceIndex: TraceIndex, display: DisplayState) => Iterable<number>;
 }
 
 /** An SVG path in a box of 26 by 14 CSS pixels. */

@@ -74,13 +74,13 @@ export interface Row extends RowSpec {
 /**
  * Level of detail. `whole` includes labels, the axis and the minimap. `bare` draws only the marks.
  */
-export type Furniture = 'whole' | 'bare';
+export type PlotDetail = 'whole' | 'bare';
 
 export interface PlotOptions {
   readonly width: number;
   readonly height: number;
   readonly view: TimeView;
-  readonly furniture: Furniture;
+  readonly furniture: PlotDetail;
   /** Width reserved for lane names on the left. */
   readonly gutter: number;
   /** Defaults to every lane, in the run's order. */
@@ -176,7 +176,7 @@ function createScale(
   const [start, end] = [timeScale.toAxis(view.from), timeScale.toAxis(view.until)];
   const scale = (right - left) / (end - start);
   const [first, beyond] = [timeScale.firstEvent(start), timeScale.firstEvent(end)];
-  const seen = {
+  const visibleRange = {
     from: first < trace.length ? Math.min(view.from, trace.at(first)) : view.from,
     until: beyond > 0 ? Math.max(view.until, trace.at(beyond - 1)) : view.until,
   };
@@ -184,7 +184,7 @@ function createScale(
     x: (at) => left + (timeScale.toAxis(at) - start) * scale,
     at: (x) => timeScale.at(start + (x - left) / scale),
     xOf: (event) => left + (timeScale.position(event) - start) * scale,
-    visible: seen,
+    visible: visibleRange,
     pixel: timeScale.axis === 'physical' ? 1 / scale : 0,
   };
 }

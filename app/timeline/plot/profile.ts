@@ -23,10 +23,13 @@ export function computeDensity(
     return timeScale.firstEvent(from + ((until - from) * column) / columns);
   });
   const counts = rows.map((tracks) => {
-    const own = new Uint32Array(columns);
-    for (const { events } of tracks) addHistogram(own, events, edges);
-    return own;
+    const rowCounts = new Uint32Array(columns);
+    for (const { events } of tracks) addHistogram(rowCounts, events, edges);
+    return rowCounts;
   });
-  const maxCount = counts.reduce((peak, own) => own.reduce((a, b) => Math.max(a, b), peak), 1);
-  return counts.map((own) => Array.from(own, (count) => Math.sqrt(count / maxCount)));
+  const maxCount = counts.reduce(
+    (peak, rowCounts) => rowCounts.reduce((a, b) => Math.max(a, b), peak),
+    1,
+  );
+  return counts.map((rowCounts) => Array.from(rowCounts, (count) => Math.sqrt(count / maxCount)));
 }

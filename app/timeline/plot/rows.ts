@@ -58,8 +58,11 @@ export function getRowAssignment(
 }
 
 function assignRows(traceIndex: TraceIndex, { lanes }: Arrangement): RowAssignment {
-  const shown = lanes.filter(({ hidden }) => !hidden);
-  const inOrder = [...shown.filter(({ pinned }) => pinned), ...shown.filter((one) => !one.pinned)];
+  const visible = lanes.filter(({ hidden }) => !hidden);
+  const inOrder = [
+    ...visible.filter(({ pinned }) => pinned),
+    ...visible.filter((one) => !one.pinned),
+  ];
   const specs = inOrder.flatMap((lane) => createRowSpecs(traceIndex, lane));
   const rowByTrack = Int16Array.from(traceIndex.tracks, (track) => {
     return specs.findIndex(({ tracks }) => tracks.includes(track));
@@ -78,13 +81,13 @@ function createRowSpecs(
   const node = trace.nodes[lane];
   if (!node) return [];
   const { name, group } = node;
-  const own = tracks.filter((track) => track.lane === lane);
+  const laneTracks = tracks.filter((track) => track.lane === lane);
   const isSplit = unfolded && !folded && getStrands(node).length > 0;
-  const sharing = isSplit ? own.map((track) => [track]) : [own];
-  return sharing.map((together, number): RowSpec => {
-    const bars = folded ? 0 : Math.max(0, ...together.map((track) => track.bars));
-    const strand = isSplit ? (together[0]?.strand ?? null) : null;
+  const tracksByRow = isSplit ? laneTracks.map((track) => [track]) : [laneTracks];
+  return tracksByRow.map((rowTracks, number): RowSpec => {
+    const bars = folded ? 0 : Math.max(0, ...rowTracks.map((track) => track.bars));
+    const strand = isSplit ? (rowTracks[0]?.strand ?? null) : null;
     const fields = { lane, strand, name, group, folded, pinned, first: number === 0 };
-    return { ...fields, bars, tracks: together };
+    return { ...fields, bars, tracks: rowTracks };
   });
 }

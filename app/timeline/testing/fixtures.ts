@@ -39,6 +39,6 @@ export function layOutFixture({ trace, shown = {}, view, arrangement }: Fixture)
     view: view ?? fit(getTimeScale(trace)),
     furniture: 'whole',
   } as const;
-  const all = { ...DEFAULT_DISPLAY, ...shown };
-  return computeLayout(traceIndex, arrangement ? { ...options, arrangement } : options, all);
+  const display = { ...DEFAULT_DISPLAY, ...shown };
+  return computeLayout(traceIndex, arrangement ? { ...options, arrangement } : options, display);
 }

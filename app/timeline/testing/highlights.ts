@@ -99,21 +99,21 @@ function crashing(): Trace {
 
 /** The reply is lost and A retries. S1 executes the request again or sends a cached reply. */
 function retried(then: 'executed' | 'recalled' = 'executed'): Trace {
-  const there = { node: 'A', peer: 'S1', type: 'put', request: 'A#1' } as const;
-  const here = { node: 'S1', peer: 'A', type: 'put', request: 'A#1' } as const;
+  const toServer = { node: 'A', peer: 'S1', type: 'put', request: 'A#1' } as const;
+  const atServer = { node: 'S1', peer: 'A', type: 'put', request: 'A#1' } as const;
   const data = { request: 'A#1' };
   const reply = { type: 'reply', request: 'A#1' } as const;
   return buildTrace(
     ['A', 'S1'],
     [
       { ms: 1, kind: 'timerFired', node: 'S1', type: 'tick' },
-      { ms: 2, kind: 'send', ...there },
-      { ms: 9, kind: 'deliver', ...here, cause: 1 },
+      { ms: 2, kind: 'send', ...toServer },
+      { ms: 9, kind: 'deliver', ...atServer, cause: 1 },
       { ms: 9, kind: 'fact', node: 'S1', type: 'executed', data, cause: 2 },
       { ms: 9, kind: 'send', node: 'S1', peer: 'A', ...reply },
       { ms: 16, kind: 'lose', node: 'A', peer: 'S1', ...reply, cause: 4, why: 'loss' },
-      { ms: 20, kind: 'send', ...there, n: 1 },
-      { ms: 27, kind: 'deliver', ...here, n: 1, cause: 6 },
+      { ms: 20, kind: 'send', ...toServer, n: 1 },
+      { ms: 27, kind: 'deliver', ...atServer, n: 1, cause: 6 },
       { ms: 27, kind: 'fact', node: 'S1', type: then, data, cause: 7 },
       { ms: 27, kind: 'send', node: 'S1', peer: 'A', ...reply, n: 1 },
       { ms: 35, kind: 'deliver', node: 'A', peer: 'S1', ...reply, n: 1, cause: 9 },

@@ -73,14 +73,14 @@ function terms(): EventSpec[] {
 
 /** `count` messages arrive while the server is blocked. */
 function blocked(count: number): EventSpec[] {
-  const there = { node: 'A', peer: 'S1', type: 'ask' } as const;
-  const here = { node: 'S1', peer: 'A', type: 'ask' } as const;
+  const toServer = { node: 'A', peer: 'S1', type: 'ask' } as const;
+  const atServer = { node: 'S1', peer: 'A', type: 'ask' } as const;
   const apart = 14 / count;
   const sent = Array.from({ length: count }, (_none, n) => {
-    return { ms: 2 + n * apart, kind: 'send', ...there, n, request: `A#${n}` } as EventSpec;
+    return { ms: 2 + n * apart, kind: 'send', ...toServer, n, request: `A#${n}` } as EventSpec;
   });
   const arrived = sent.map(({ ms }, n): EventSpec => {
-    return { ms: ms + 6, kind: 'deliver', ...here, n, request: `A#${n}`, cause: 1 + n };
+    return { ms: ms + 6, kind: 'deliver', ...atServer, n, request: `A#${n}`, cause: 1 + n };
   });
   const block: EventSpec = {
     ms: 1,

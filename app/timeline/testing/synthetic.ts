@@ -136,7 +136,7 @@ class Run {
    * @param entry 0 for a heartbeat, which changes nothing
    */
   private replicate(cause: number, entry: number, done: () => void): void {
-    let have = 0;
+    let acks = 0;
     for (const follower of this.followers) {
       const message = { from: this.leader, to: follower, type: 'AppendEntries' };
       this.send(message, cause, (received, step) => {
@@ -145,7 +145,7 @@ class Run {
         const reply = { from: follower, to: this.leader, type: 'AppendEntriesReply' };
         this.send(reply, received, (_heard, counted) => {
           if (entry > 0) this.recordState(this.leader, 'leader', counted, { [follower]: entry });
-          if (++have === 2) done();
+          if (++acks === 2) done();
         });
       });
     }
@@ -266,34 +266,34 @@ class Run {
 /** Repeats a trace, which produces a million events quickly. */
 export function repeatTrace(data: TraceData, times: number): TraceData {
   const { length, ends, states } = data;
-  const again = <T extends Column>(column: T, by = 0): T => {
+  const repeatColumn = <T extends Column>(column: T, by = 0): T => {
     const of = column.constructor as new (size: number) => T;
-    const all = new of(column.length * times);
-    all.forEach((_none, i) => {
+    const repeated = new of(column.length * times);
+    repeated.forEach((_none, i) => {
       const value = column[i % column.length] ?? 0;
-      all[i] = value < 0 ? value : value + by * Math.floor(i / column.length);
+      repeated[i] = value < 0 ? value : value + by * Math.floor(i / column.length);
     });
-    return all;
+    return repeated;
   };
-  const happened = (column: Column): Column => column.subarray(0, length);
+  const usedPart = (column: Column): Column => column.subarray(0, length);
   return {
     ...data,
     length: length * times,
     ends: (ends * times) as Instant,
-    at: again(data.at.subarray(0, length), ends),
-    kind: again(data.kind.subarray(0, length)),
-    place: again(happened(data.place)) as TraceData['place'],
-    peer: again(happened(data.peer)) as TraceData['peer'],
-    type: again(happened(data.type)) as TraceData['type'],
-    n: again(happened(data.n)) as TraceData['n'],
-    cause: again(data.cause.subarray(0, length), length),
-    detail: again(data.detail.subarray(0, length)),
+    at: repeatColumn(data.at.subarray(0, length), ends),
+    kind: repeatColumn(data.kind.subarray(0, length)),
+    place: repeatColumn(usedPart(data.place)) as TraceData['place'],
+    peer: repeatColumn(usedPart(data.peer)) as TraceData['peer'],
+    type: repeatColumn(usedPart(data.type)) as TraceData['type'],
+    n: repeatColumn(usedPart(data.n)) as TraceData['n'],
+    cause: repeatColumn(data.cause.subarray(0, length), length),
+    detail: repeatColumn(data.detail.subarray(0, length)),
     states: {
       ...states,
-      node: again(states.node),
-      step: again(states.step, length),
-      slot: again(states.slot),
-      value: again(states.value),
+      node: repeatColumn(states.node),
+      step: repeatColumn(states.step, length),
+      slot: repeatColumn(states.slot),
+      value: repeatColumn(states.value),
     },
   };
 }

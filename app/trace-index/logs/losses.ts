@@ -122,12 +122,12 @@ const applied = new WeakMap<Trace, ReadonlySet<string>>();
 /** Returns `index term` for every entry that a server reported as applied. */
 function getAppliedEntries(trace: Trace): ReadonlySet<string> {
   return memoize(applied, trace, () => {
-    const all = new Set<string>();
+    const entries = new Set<string>();
     for (let event = 0; event < trace.length; event++) {
       if (trace.kind(event) !== 'fact' || trace.type(event) !== 'applied') continue;
       const entry = readFact(trace.event(event), 'applied');
-      if (entry) all.add(`${entry.index} ${entry.term}`);
+      if (entry) entries.add(`${entry.index} ${entry.term}`);
     }
-    return all;
+    return entries;
   });
 }

@@ -22,7 +22,7 @@ import { comesBefore, noSteps, tilesToSteps } from './tiles.ts';
 export const challenge = createTileChallenge(card, (tiles) =>
   tiles.length === 0
     ? noSteps
-    : gradeRule(card, { answer: tiles, steps: tiles.length }, trial(tiles), words),
+    : gradeRule(card, { answer: tiles, steps: tiles.length }, trial(tiles), feedback),
 );
 
 const STEPS: Readonly<Record<string, ServerStep>> = {
@@ -105,7 +105,7 @@ function isAnswered(): Claim {
   };
 }
 
-const words: Feedback<readonly string[]> = {
+const feedback: Feedback<readonly string[]> = {
   known: [
     {
       like: (tiles) => !tiles.includes('answer'),

@@ -33,7 +33,7 @@ const tooFew = gradeUnsolved(
 export const challenge = createTileChallenge(card, (tiles) =>
   tiles.length < ENTRIES.length
     ? tooFew
-    : gradeRule(card, { answer: tiles, steps: tiles.length }, trial(tiles), words),
+    : gradeRule(card, { answer: tiles, steps: tiles.length }, trial(tiles), feedback),
 );
 
 export function trial(tiles: readonly string[]): Trial {
@@ -90,7 +90,7 @@ function conclude({ begun, done, car = '', motorbike = '' }: ReadValues): readon
   ];
 }
 
-const words: Feedback<readonly string[]> = {
+const feedback: Feedback<readonly string[]> = {
   known: [
     {
       like: ([first]) => first === 'begun',

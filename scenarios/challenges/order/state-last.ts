@@ -28,7 +28,7 @@ import { comesBefore, noSteps, tilesToSteps } from './tiles.ts';
 export const challenge = createTileChallenge(card, (tiles) =>
   tiles.length === 0
     ? noSteps
-    : gradeRule(card, { answer: tiles, steps: tiles.length }, trial(tiles), words),
+    : gradeRule(card, { answer: tiles, steps: tiles.length }, trial(tiles), feedback),
 );
 
 const PIECES: Readonly<Record<string, readonly MachinePiece[]>> = {
@@ -68,9 +68,9 @@ export function trial(tiles: readonly string[]): Trial {
     ],
     build: (mode) => {
       const isSmall = mode === 'smallest';
-      const all = tilesToSteps(PIECES, tiles).flat();
+      const pieces = tilesToSteps(PIECES, tiles).flat();
       // No query gets far enough to use the other rules.
-      const order = isSmall ? all.filter((piece) => piece !== 'others') : all;
+      const order = isSmall ? pieces.filter((piece) => piece !== 'others') : pieces;
       const look = { query: 'Q', does: 'look', order, rest: within(0, 20) } as const;
       const store = { query: 'Q', does: 'store', order, rest: within(0, 200) } as const;
       const crashAfterWrite = when(written, crash('A'), { chance: ratio(1, 20), times: 20 });
@@ -91,7 +91,7 @@ export function trial(tiles: readonly string[]): Trial {
   });
 }
 
-const words: Feedback<readonly string[]> = {
+const feedback: Feedback<readonly string[]> = {
   known: [
     {
       like: (tiles) => !tiles.includes('state') && !tiles.includes('again'),

@@ -15,7 +15,7 @@ import { comesBefore, noSteps, tilesToSteps } from './tiles.ts';
 export const challenge = createTileChallenge(card, (tiles) =>
   tiles.length === 0
     ? noSteps
-    : gradeRule(card, { answer: tiles, steps: tiles.length }, trial(tiles), words),
+    : gradeRule(card, { answer: tiles, steps: tiles.length }, trial(tiles), feedback),
 );
 
 const ROUNDS = [1, 2];
@@ -130,7 +130,7 @@ function newestIsAnnounced(): Claim {
   };
 }
 
-const words: Feedback<readonly string[]> = {
+const feedback: Feedback<readonly string[]> = {
   known: [
     {
       like: (tiles) => !tiles.includes('newest'),

@@ -16,7 +16,7 @@ import { comesBefore, noSteps, tilesToSteps } from './tiles.ts';
 export const challenge = createTileChallenge(card, (tiles) =>
   tiles.length === 0
     ? noSteps
-    : gradeRule(card, { answer: tiles, steps: tiles.length }, trial(tiles), words),
+    : gradeRule(card, { answer: tiles, steps: tiles.length }, trial(tiles), feedback),
 );
 
 const LOCK = { resource: 'lock', mode: 'exclusive' } as const;
@@ -71,7 +71,7 @@ export function trial(tiles: readonly string[]): Trial {
   });
 }
 
-const words: Feedback<readonly string[]> = {
+const feedback: Feedback<readonly string[]> = {
   known: [
     {
       like: (tiles) => !tiles.includes('get') || !tiles.includes('update'),

@@ -18,7 +18,7 @@ import { createTrial } from '../player-scenario.ts';
 import { ONE_BEHIND as card } from './cards.ts';
 
 export const challenge = createSwitchChallenge(card, ({ does = '' }) =>
-  gradeRule(card, { answer: does, steps: 1 }, trial(does), words),
+  gradeRule(card, { answer: does, steps: 1 }, trial(does), feedback),
 );
 
 type RetryConfig = Pick<ClientOptions, 'renews' | 'socket'> & { readonly waits?: number };
@@ -86,7 +86,7 @@ export function trial(does: string): Trial {
   });
 }
 
-const words: Feedback<string> = {
+const feedback: Feedback<string> = {
   known: [
     {
       like: (does) => does === 'relaxed',

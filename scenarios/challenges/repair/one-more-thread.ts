@@ -19,7 +19,7 @@ import { createTrial } from '../player-scenario.ts';
 import { ONE_MORE_THREAD as card } from './cards.ts';
 
 export const challenge = createSwitchChallenge(card, ({ does = '' }) =>
-  gradeRule(card, { answer: does, steps: 1 }, trial(does), words),
+  gradeRule(card, { answer: does, steps: 1 }, trial(does), feedback),
 );
 
 export function trial(does: string): Trial {
@@ -55,7 +55,7 @@ export function trial(does: string): Trial {
   });
 }
 
-const words: Feedback<string> = {
+const feedback: Feedback<string> = {
   known: [
     {
       like: (does) => does === 'thread',

@@ -8,7 +8,7 @@ import { prose } from '../../vocabulary.ts';
 import { READY_WHEN_YOU_ARE as card } from './cards.ts';
 
 export const challenge = createSwitchChallenge(card, ({ does = '' }) =>
-  gradeRule(card, { answer: does, steps: 1 }, trial(does), words),
+  gradeRule(card, { answer: does, steps: 1 }, trial(does), feedback),
 );
 
 /** The `slower` option changes a parameter. Every other option is a variant of the lesson. */
@@ -23,7 +23,7 @@ export function trial(does: string): Trial {
   return { scenario, ...config, hasOrders: true };
 }
 
-const words: Feedback<string> = {
+const feedback: Feedback<string> = {
   known: [
     {
       like: (does) => does === 'slower',

@@ -17,7 +17,7 @@ import { createTrial } from '../player-scenario.ts';
 import { REFUSED_AND_NOW as card } from './cards.ts';
 
 export const challenge = createSwitchChallenge(card, ({ does = '' }) =>
-  gradeRule(card, { answer: does, steps: 1 }, trial(does), words),
+  gradeRule(card, { answer: does, steps: 1 }, trial(does), feedback),
 );
 
 type Memory = {
@@ -100,7 +100,7 @@ export function trial(does: string): Trial {
   });
 }
 
-const words: Feedback<string> = {
+const feedback: Feedback<string> = {
   known: [
     {
       like: (does) => does === 'same' || does === 'writes',

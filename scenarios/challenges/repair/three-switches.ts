@@ -26,7 +26,7 @@ import { THREE_SWITCHES as card } from './cards.ts';
 type Switches = { readonly [id: string]: string };
 
 export const challenge = createSwitchChallenge(card, (switches) =>
-  gradeRule(card, { answer: switches, steps: 3 }, trial(switches), words),
+  gradeRule(card, { answer: switches, steps: 3 }, trial(switches), feedback),
 );
 
 const EXPIRY_MS: Readonly<Record<string, number>> = { soon: 50, late: 500 };
@@ -102,7 +102,7 @@ const story: readonly Beat[] = [
   },
 ];
 
-const words: Feedback<Switches> = {
+const feedback: Feedback<Switches> = {
   known: [
     {
       like: ({ expires }) => expires === 'never',

@@ -19,15 +19,15 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const answers = run.all({ kind: 'end', why: 'ok' });
+    const responses = run.all({ kind: 'end', why: 'ok' });
     const { first, second } = findLastCalls(run);
-    const isStuck = answers.length < 4;
+    const isStuck = responses.length < 4;
     const [caller, other] = second?.node === 'rank1' ? ['jobs', 'nodes'] : ['nodes', 'jobs'];
     return {
-      right: answers.length === 4 ? 0 : answers.length > 0 ? 1 : 2,
+      right: responses.length === 4 ? 0 : responses.length > 0 ? 1 : 2,
       happened:
-        `${['None', 'One', 'Two', 'Three', 'All four'][answers.length] ?? ''} ` +
-        `${answers.length < 2 ? 'was' : 'were'} completed.`,
+        `${['None', 'One', 'Two', 'Three', 'All four'][responses.length] ?? ''} ` +
+        `${responses.length < 2 ? 'was' : 'were'} completed.`,
       because: isStuck
         ? prose`\`${caller ?? ''}\` made its call ${formatGap(first, second)} after
           \`${other ?? ''}\`, whose request was still in flight. Now each waits for the other and
@@ -35,9 +35,9 @@ export const question: Question = {
         : run.variant === 'blocking'
           ? 'By chance, whenever one service waited, the other was free.'
           : 'A service that is waiting for a response keeps serving other requests.',
-      decides: isStuck ? second : (answers.at(-1) ?? null),
+      decides: isStuck ? second : (responses.at(-1) ?? null),
       ...(isStuck ? { label: 'now each waits for the other' } : {}),
-      shows: isStuck ? null : (answers.at(-1) ?? null),
+      shows: isStuck ? null : (responses.at(-1) ?? null),
       measure: computeSmallestGap(run),
     };
   },
@@ -86,9 +86,9 @@ function computeSmallestGap(run: RunHistory): number | null {
   ];
   const gaps = directions.flatMap(({ asks, type, other, back }) => {
     const arrivals = run.all({ kind: 'deliver', node: other, peer: 'rank0', type });
-    const answers = run.all({ kind: 'send', node: other, peer: 'rank0', type: back });
+    const responses = run.all({ kind: 'send', node: other, peer: 'rank0', type: back });
     return run.all({ kind: 'send', node: asks, peer: 'rank0', type }).flatMap((sent, index) => {
-      const next = answers.find(({ index }) => index > sent.index);
+      const next = responses.find(({ index }) => index > sent.index);
       const arrival = arrivals[index];
       return next && arrival ? [next.at - arrival.at] : [];
     });

@@ -21,8 +21,8 @@ export const question: Question = {
 
   tell(run) {
     const { failed, page, stored, crash, way: hops } = findKeyEvents(run);
-    const by = formatGap(stored, crash);
-    const before = by === '0 ms' ? 'just' : by;
+    const gap = formatGap(stored, crash);
+    const before = gap === '0 ms' ? 'just' : gap;
     return {
       right: stored ? 1 : 0,
       happened: `A’s *${page}* ${stored ? 'was' : 'was not'} in the store.`,

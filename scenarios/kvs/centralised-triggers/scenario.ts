@@ -47,20 +47,20 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, { gap = 0, late = 0 }: Parameters): Cluster {
-  const points = lookUp(VARIANTS, variant);
-  const contents = getInitialContents(points);
+  const layout = lookUp(VARIANTS, variant);
+  const contents = getInitialContents(layout);
   const trigger = {
     writer: SERVICE,
     follower: 'A',
-    points: listKeys(points),
+    points: listKeys(layout),
     about: SERVICE,
     first: FIRST_ADDRESS,
   };
   return {
     nodes: [
-      fluxClient(SERVICE, { rank: 0, program: mover(points, ms(gap)) }),
+      fluxClient(SERVICE, { rank: 0, program: mover(layout, ms(gap)) }),
       ...fluxInstance({ size: 2, modules: (rank) => kvsModules(rank, { contents }) }),
-      fluxClient('A', { rank: 1, program: follower(points, { late: ms(late), react: ms(10) }) }),
+      fluxClient('A', { rank: 1, program: follower(layout, { late: ms(late), react: ms(10) }) }),
     ],
     network: createTreeNetwork([SERVICE, 'A']),
     script: [],

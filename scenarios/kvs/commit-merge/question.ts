@@ -83,8 +83,8 @@ function findMergedWrites(run: RunHistory): readonly TraceEvent[] {
   const names = run.all(commits());
   const version = names
     .map((name) => getField(name, 'version'))
-    .find((one, index, all) => {
-      return all.indexOf(one) !== index;
+    .find((candidate, index, versions) => {
+      return versions.indexOf(candidate) !== index;
     });
   return names.filter((name) => getField(name, 'version') === version);
 }

@@ -85,11 +85,11 @@ function isEvent({ variant }: RunHistory): boolean {
 
 function explainMiss(run: RunHistory, worker: Worker): string {
   const { asks, arrives } = findKeyEvents(run, worker);
-  const by = formatGap(asks, arrives);
+  const gap = formatGap(asks, arrives);
   return isEvent(run)
-    ? prose`${worker.name} subscribed ${by} after the announcement had passed. Events are not
+    ? prose`${worker.name} subscribed ${gap} after the announcement had passed. Events are not
       stored.`
-    : prose`${worker.name} asked ${by} before the key existed. The resulting error ended its
+    : prose`${worker.name} asked ${gap} before the key existed. The resulting error ended its
       watch.`;
 }
 

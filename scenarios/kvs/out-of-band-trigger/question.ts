@@ -21,18 +21,18 @@ export const question: Question = {
     const values = loaded.map((event) => getField(event, 'value'));
     const arrives = run.first(adopts('rank2', 1));
     const lookup = run.first({ kind: 'deliver', node: 'rank2', peer: 'B', type: 'kvs.lookup' });
-    const by = formatGap(arrives, lookup);
+    const gap = formatGap(arrives, lookup);
     const isOld = values.at(-1) === 'old';
     return {
       right: isOld ? 1 : values.includes('old') ? 2 : 0,
       happened: `B has the ${isOld ? 'old' : 'new'} configuration.`,
       because: isOld
-        ? prose`B read the key ${by} before the new configuration reached its machine.
+        ? prose`B read the key ${gap} before the new configuration reached its machine.
           ${run.variant === 'commit-version' ? WRONG_VERSION : 'Nothing prompts B to read again.'}`
         : (REASONS[run.variant] ??
-          `By chance, the new one reached B’s machine ${by} before B read it.`),
+          `By chance, the new one reached B’s machine ${gap} before B read it.`),
       decides: lookup,
-      label: isOld ? `B reads ${by} too early` : 'B reads',
+      label: isOld ? `B reads ${gap} too early` : 'B reads',
       shows: loaded.at(-1) ?? null,
       measure: timeFrom(arrives, lookup),
     };

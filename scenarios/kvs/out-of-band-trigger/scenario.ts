@@ -45,9 +45,9 @@ function build(
   { far = 0, trigger = 1 }: Parameters,
   options: Pick<TwoRanksOptions, 'threads' | 'looks'>,
 ): Cluster {
-  const says = lookUp(VARIANTS, variant);
+  const notification = lookUp(VARIANTS, variant);
   return {
-    ...twoRanks({ says, maxLag: far, word: trigger, again: null, ...options }),
+    ...twoRanks({ says: notification, maxLag: far, word: trigger, again: null, ...options }),
     claims: selectClaims(lesson, variant, [
       actedBeforeTheData(),
       learnsTheLast(polledConfig, ENDS_WITH_THE_NEW),

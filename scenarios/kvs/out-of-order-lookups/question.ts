@@ -62,11 +62,11 @@ function explainOutcome(run: RunHistory, right: number): string {
   const { fetched, again } = findKeyEvents(run);
   if (right === 2) return 'His machine had received both changes before his first lookup.';
   if (run.variant === 'wait') return 'He sent the second lookup only after the first response.';
-  const by = formatGap(fetched, again);
+  const gap = formatGap(fetched, again);
   if (right === 0)
-    return `His second lookup came ${by} after his machine had fetched the first value.`;
+    return `His second lookup came ${gap} after his machine had fetched the first value.`;
   return prose`*open* was new, so his machine had to fetch it. *closed* was still cached, and he
-    asked for it ${by} before the fetch finished.
+    asked for it ${gap} before the fetch finished.
     ${run.variant === 'by-number' ? 'But the responses are numbered, so he is not misled.' : ''}`;
 }
 

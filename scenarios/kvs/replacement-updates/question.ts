@@ -67,25 +67,25 @@ const RATE_QUESTIONS: Readonly<Record<string, RateQuestion>> = {
 function explainOutcome(run: RunHistory, names: readonly TraceEvent[], missed: number) {
   const [before, lost, next] = [names[missed - 1], names[missed], names[missed + 1]];
   if (!lost) return { because: SUCCESS_REASONS[run.variant] ?? '', decides: names.at(-1) ?? null };
-  const one = getJobName(lost);
-  if ([before, next].some((other) => other && getJobName(other) === one)) {
+  const item = getJobName(lost);
+  if ([before, next].some((other) => other && getJobName(other) === item)) {
     return {
-      because: prose`*${one}* was written twice in a row. The scheduler asked only for changes, and
+      because: prose`*${item}* was written twice in a row. The scheduler asked only for changes, and
         the second write changed nothing.`,
       decides: lost,
-      label: `${one} again`,
+      label: `${item} again`,
     };
   }
   const other = next ? getJobName(next) : '';
   const isMerged = getField(lost, 'version') === getField(next ?? null, 'version');
   return {
     because: isMerged
-      ? prose`*${one}* and *${other}* were waiting at the same time, and the store merged them. Only
-        *${other}* remained, but both writes were acknowledged.`
-      : prose`*${one}* was replaced by *${other}* after ${formatGap(lost, next ?? null)}, while the
+      ? prose`*${item}* and *${other}* were waiting at the same time, and the store merged them.
+        Only *${other}* remained, but both writes were acknowledged.`
+      : prose`*${item}* was replaced by *${other}* after ${formatGap(lost, next ?? null)}, while the
         scheduler was down. The write had been acknowledged.`,
     decides: next ?? lost,
-    label: `${one} is replaced`,
+    label: `${item} is replaced`,
   };
 }
 
@@ -110,11 +110,11 @@ function createSeenTest(run: RunHistory): (name: TraceEvent) => boolean {
   }
   const names = run.all(commits());
   const seenVersions = new Set(
-    run.all({ kind: 'fact', type: 'observed' }).map((one) => getField(one, 'version')),
+    run.all({ kind: 'fact', type: 'observed' }).map((item) => getField(item, 'version')),
   );
   return (name) => {
     const version = getField(name, 'version');
-    const isLast = names.findLast((one) => getField(one, 'version') === version) === name;
+    const isLast = names.findLast((item) => getField(item, 'version') === version) === name;
     return isLast && seenVersions.has(version);
   };
 }

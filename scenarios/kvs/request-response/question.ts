@@ -25,10 +25,10 @@ export const question: Question = {
   tell(run) {
     const served = findResponses(run);
     const crash = run.first({ kind: 'crash', node: 'clerk' });
-    const again = served.find((one, index) => {
-      return served.slice(0, index).some((other) => getClient(other) === getClient(one));
+    const again = served.find((response, index) => {
+      return served.slice(0, index).some((other) => getClient(other) === getClient(response));
     });
-    const first = served.find((one) => again && getClient(one) === getClient(again));
+    const first = served.find((response) => again && getClient(response) === getClient(again));
     const common = { shows: served.at(-1) ?? null, measure: timeFrom(crash, served[0] ?? null) };
     if (again && first) {
       const client = getClient(again);
@@ -76,7 +76,9 @@ export const question: Question = {
 };
 
 function explainForgotten(run: RunHistory, served: readonly TraceEvent[]) {
-  const names = ['A', 'B'].filter((name) => !served.some((one) => getClient(one) === name));
+  const names = ['A', 'B'].filter(
+    (name) => !served.some((response) => getClient(response) === name),
+  );
   const call = run.first({
     kind: 'deliver',
     node: 'rank0',
@@ -108,7 +110,7 @@ const ONCE_EACH: Readonly<Record<string, string>> = {
 function findResponses(run: RunHistory): readonly TraceEvent[] {
   return ['A.response', 'B.response']
     .flatMap((key) => run.all(commits({ key })))
-    .toSorted((one, other) => one.index - other.index);
+    .toSorted((response, other) => response.index - other.index);
 }
 
 function getClient(response: TraceEvent): string {

@@ -81,7 +81,7 @@ function findKeyEvents(run: RunHistory) {
   const requests = run.all({ kind: 'begin', node: 'B' });
   const ends = run.all({ kind: 'end', node: 'B' });
   const waits = requests.map((asks, index) => ({ work, asks, answered: ends[index] ?? asks }));
-  return waits.reduce((one, other) => (getWait(other) > getWait(one) ? other : one));
+  return waits.reduce((longest, other) => (getWait(other) > getWait(longest) ? other : longest));
 }
 
 function getWait({ asks, answered }: { readonly asks: TraceEvent; readonly answered: TraceEvent }) {

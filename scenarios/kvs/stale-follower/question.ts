@@ -21,20 +21,20 @@ export const question: Question = {
     const values = [a, b].map((end) => getField(end ?? null, 'value'));
     const arrives = run.first(adopts('rank2', 1));
     const request = run.first({ kind: 'deliver', node: 'rank2', peer: 'B' });
-    const by = formatGap(arrives, request);
+    const gap = formatGap(arrives, request);
     const isOld = values[1] === 'old';
     const isEarly = (timeFrom(arrives, request) ?? 0) < 0;
     return {
       right: values[0] === 'old' ? 2 : isOld ? 1 : 0,
       happened: isOld ? 'A read *new*, and B read *old*.' : 'Both read *new*.',
       because: isOld
-        ? prose`B asked ${by} before the change reached its machine. The ack only meant that the
+        ? prose`B asked ${gap} before the change reached its machine. The ack only meant that the
           change had reached A’s machine.`
         : isEarly
-          ? prose`B was ${by} early, but knew which version to read.`
-          : prose`The change had reached B’s machine ${by} before B asked.`,
+          ? prose`B was ${gap} early, but knew which version to read.`
+          : prose`The change had reached B’s machine ${gap} before B asked.`,
       decides: isOld || isEarly ? request : arrives,
-      label: isOld || isEarly ? `B is ${by} early` : `arrives ${by} before B asks`,
+      label: isOld || isEarly ? `B is ${gap} early` : `arrives ${gap} before B asks`,
       shows: b ?? null,
       measure: timeFrom(arrives, request),
     };

@@ -35,9 +35,9 @@ function build(
   { far = 0, again = 0 }: Parameters,
   threads: 'own' | 'one',
 ): Cluster {
-  const says = lookUp(VARIANTS, variant);
+  const notification = lookUp(VARIANTS, variant);
   return {
-    ...twoRanks({ says, maxLag: far, word: 10, looks: true, again, threads }),
+    ...twoRanks({ says: notification, maxLag: far, word: 10, looks: true, again, threads }),
     claims: selectClaims(lesson, variant, [
       readOlderThanAcknowledged(),
       learnsTheLast(polledConfig, ENDS_WITH_THE_NEW),

@@ -26,7 +26,7 @@ export const question: Question = {
       after: { kind: 'send', node: 'A', type: WATCH },
     });
     const value = getField(firstValue, 'value');
-    const by = formatGap(rootArrives, request);
+    const gap = formatGap(rootArrives, request);
     const isEarly = (timeFrom(rootArrives, request) ?? 0) < 0;
     return {
       right: ['20', '10', ''].indexOf(value),
@@ -34,11 +34,11 @@ export const question: Question = {
       because:
         value === '10'
           ? prose`Two services share this machine. \`kvs\` had committed the 20, but \`kvs-watch\`
-            learned of it ${by} after A’s request.`
+            learned of it ${gap} after A’s request.`
           : isEarly
-            ? prose`\`kvs-watch\` learned of the 20 only ${by} later. But it does not rely on its
+            ? prose`\`kvs-watch\` learned of the 20 only ${gap} later. But it does not rely on its
               own copy, and asks \`kvs\` for the current value.`
-            : prose`\`kvs-watch\` learned of the 20 ${by} before A’s request.`,
+            : prose`\`kvs-watch\` learned of the 20 ${gap} before A’s request.`,
       decides: rootArrives,
       label: 'kvs-watch learns of the 20',
       shows: isEarly ? rootArrives : firstValue,

@@ -22,10 +22,10 @@ export const question: Question = {
   tell(run) {
     const begin = findOverlappingRead(run);
     const reader = begin?.part ?? '';
-    const since = run.events.slice(begin?.index ?? 0).filter(({ part }) => part === reader);
-    const end = since.find(({ kind }) => kind === 'end') ?? null;
+    const readerEvents = run.events.slice(begin?.index ?? 0).filter(({ part }) => part === reader);
+    const end = readerEvents.find(({ kind }) => kind === 'end') ?? null;
     const lines = getField(end, 'value').split(' ');
-    const waits = since.find(({ kind }) => kind === 'blocked');
+    const waits = readerEvents.find(({ kind }) => kind === 'blocked');
     if (waits) {
       return {
         right: 1,
@@ -36,7 +36,7 @@ export const question: Question = {
         shows: end,
       };
     }
-    const second = since.find((event) => getField(event, 'place') === 'second') ?? null;
+    const second = readerEvents.find((event) => getField(event, 'place') === 'second') ?? null;
     return { ...explainUnlockedRead(run, second, lines), decides: second, shows: end };
   },
 

@@ -26,7 +26,7 @@ import { getCondition } from '../condition.ts';
 import { connectionMessages, ONLINE } from '../reductions.ts';
 
 /** The conditions and their names, as printed in the documentation. */
-const SIX: Readonly<Record<string, EventExpression>> = {
+const CONDITIONS: Readonly<Record<string, EventExpression>> = {
   unit_event_abs: 'worker:update:10',
   unit_event_rel: 'worker:update:60%',
   combined_event_and: ['worker_01:update:2', 'worker_02:update:3', 'AND'],
@@ -84,7 +84,7 @@ function buildCluster(variant: string, texts: Texts, updates: number): Cluster {
         knows: PEERS,
         runs: [
           dispatching({ work: within(1, 2), catches: true }),
-          registerTable({ events: typed === '' ? SIX : { typed }, peers: PEERS, rules }),
+          registerTable({ events: typed === '' ? CONDITIONS : { typed }, peers: PEERS, rules }),
         ],
       }),
       ...WORKERS.map((name) =>

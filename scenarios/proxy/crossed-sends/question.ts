@@ -2,10 +2,10 @@
 import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
-const asks = { kind: 'send', type: 'question' } as const;
+const requestSent = { kind: 'send', type: 'question' } as const;
 
 export const question: Question = {
-  stop: asks,
+  stop: requestSent,
 
   ask: () => ({
     text: prose`A and B each have a request for the other, at about the same time. How many of the
@@ -19,7 +19,7 @@ export const question: Question = {
 
   tell(run) {
     const answered = ['A', 'B'].filter((node) => hasReply(run, node));
-    const [first = null, second = null] = run.all(asks);
+    const [first = null, second = null] = run.all(requestSent);
     const arrives = run.first({ kind: 'deliver', type: 'question', peer: first?.node ?? '' });
     const measure = timeFrom(arrives, second);
     const isNone = answered.length === 0;

@@ -25,24 +25,26 @@ export const scenario: Scenario = {
   build: (variant, { spread = 22 }) => buildCluster(variant, ms(spread)),
   // The variant that serves until idle depends on elapsed time, so it has no minimal model.
   smallest: (variant) =>
-    variant === 'until-quiet' ? null : { ...buildCluster(variant, 0), disabled: [], eager: PROMPT },
+    variant === 'until-quiet'
+      ? null
+      : { ...buildCluster(variant, 0), disabled: [], eager: EAGER_MESSAGES },
   whyNoSmallest:
     'This claim depends on elapsed time: each process serves until it has been idle for a while.',
 };
 
-const PROMPT = connectionMessages(['A'], 'B');
+const EAGER_MESSAGES = connectionMessages(['A'], 'B');
 
 /** @param spread each process starts within this time */
 function buildCluster(variant: string, spread: number): Cluster {
   const manner = lookUp(CONFIGS, variant);
-  const ask = (other: NodeId): readonly Part[] => [
+  const createParts = (other: NodeId): readonly Part[] => [
     asking({ other, manner, before: { low: ms(20), high: ms(20) + spread }, work: within(5, 10) }),
   ];
   const peer = (name: NodeId, other: NodeId) =>
     component(name, {
       component_type: name,
       group: 'peers',
-      runs: ask(other),
+      runs: createParts(other),
       expected_peers: { [other]: 1 },
       knows: { [other]: [other] },
     });

@@ -3,14 +3,19 @@ import { formatGap, timeFrom } from '../../../sim-core/lesson/run-history.ts';
 import type { RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Answer, type Question } from '../../vocabulary.ts';
 
-const found = { kind: 'end', node: 'master', type: 'Proxy' } as const;
-const comes = { kind: 'begin', node: 'worker_2', type: 'Proxy' } as const;
-const asks = { kind: 'deliver', node: 'master', peer: 'worker_3', type: 'check_in' } as const;
+const discoveryEnds = { kind: 'end', node: 'master', type: 'Proxy' } as const;
+const lateStart = { kind: 'begin', node: 'worker_2', type: 'Proxy' } as const;
+const extraCheckIn = {
+  kind: 'deliver',
+  node: 'master',
+  peer: 'worker_3',
+  type: 'check_in',
+} as const;
 
 export const question: Question = {
   // In the other variants, all workers start in time.
   variants: ['late', 'one-too-many'],
-  stop: (run) => run.first(run.variant === 'late' ? comes : asks),
+  stop: (run) => run.first(run.variant === 'late' ? lateStart : extraCheckIn),
 
   ask: ({ variant }) =>
     variant === 'late'
@@ -37,10 +42,10 @@ export const question: Question = {
 };
 
 function explainLateWorker(run: RunHistory): Answer {
-  const ends = run.first(found);
+  const ends = run.first(discoveryEnds);
   const checks = run.all({ kind: 'timerFired', node: 'master', type: 'pause' });
   const last = checks.filter(({ index }) => index < (ends?.index ?? 0)).at(-2) ?? null;
-  const late = run.first(comes);
+  const late = run.first(lateStart);
   const hasBoth = ends?.why === 'ok';
   return {
     right: hasBoth ? 0 : 2,

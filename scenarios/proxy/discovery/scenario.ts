@@ -112,8 +112,8 @@ function build(variant: string, { late = 1700 }: Parameters): Cluster {
 function buildMinimalModel(variant: string): MinimalModel | null {
   if (variant === 'one-too-many') return null;
   const workers = nodeNames(2);
-  const answers = [MASTER, ...workers].map((name) => `redis>${name}`);
-  const never = [
+  const redisReplies = [MASTER, ...workers].map((name) => `redis>${name}`);
+  const disabledTimers = [
     'proxy/look',
     'proxy/lifetime',
     'proxy/silence',
@@ -121,8 +121,8 @@ function buildMinimalModel(variant: string): MinimalModel | null {
     'broadcast_receiver/reconnect',
   ];
   return minimalModel(build(variant, {}), {
-    ...eagerConnections(workers, ONLINE, 'program/work', ...answers),
-    disabled: never,
+    ...eagerConnections(workers, ONLINE, 'program/work', ...redisReplies),
+    disabled: disabledTimers,
     budgets: { timeouts: { 'proxy/pause': 1 } },
     but: variant === 'leaves' ? ['gives-up', 'master-exits'] : ['gives-up'],
   });

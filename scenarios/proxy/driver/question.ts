@@ -20,10 +20,13 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const all = run.all(begins);
-    const tasks = all.map(({ data }) => (data as { readonly key?: string } | null)?.key ?? '');
+    const workStarts = run.all(begins);
+    const tasks = workStarts.map(
+      ({ data }) => (data as { readonly key?: string } | null)?.key ?? '',
+    );
     const numbers = tasks.map((task) => task.replace('task ', ''));
-    const late = all.find((_, index) => (tasks[index] ?? '') < (tasks[index - 1] ?? '')) ?? null;
+    const late =
+      workStarts.find((_, index) => (tasks[index] ?? '') < (tasks[index - 1] ?? '')) ?? null;
     const lost = run.first({ kind: 'lose', node: 'worker_1', type: 'task' });
     const right = late ? 2 : tasks.length === 6 ? 0 : tasks.length === 0 ? 3 : 1;
     const waited = run.first({ kind: 'heal' });
@@ -33,7 +36,7 @@ export const question: Question = {
       because: explainOutcome(run.variant, { isLate: late !== null, isLost: lost !== null }),
       decides: late ?? lost ?? waited,
       label: late ? 'sent earlier, read later' : lost ? 'lost' : 'Reachable again',
-      shows: all.at(-1) ?? null,
+      shows: workStarts.at(-1) ?? null,
     };
   },
 

@@ -70,7 +70,7 @@ function addUp({ payload }: calls.Message): calls.Reply {
   return { tag: 'done', payload: sum };
 }
 
-const own = works(within(20, 20), 'its own');
+const masterWork = works(within(20, 20), 'its own');
 
 type Steps = Readonly<Record<string, Step>>;
 
@@ -78,7 +78,7 @@ function createSteps(variant: string, workers: readonly string[]): Steps {
   // Each worker sums three numbers: 0, 1, 2 for the first, then 3, 4, 5 and 6, 7, 8.
   const tasks = workers.map((name, index) => [name, threeFrom(index * 3)] as const);
   const all = { component_type: 'worker', tag: SUM, payload: threeFrom(0) };
-  const each = { tag: SUM, destination_payload_list: tasks };
+  const scatterArgs = { tag: SUM, destination_payload_list: tasks };
   switch (variant) {
     case 'send':
       return Object.fromEntries(
@@ -95,16 +95,16 @@ function createSteps(variant: string, workers: readonly string[]): Steps {
             () => calls.isend({ tag: SUM, destination, payload }),
           ]),
         ),
-        working: own,
-        collecting: (known) =>
-          calls.receiveById(tasks.flatMap((_, n) => known[`sending${n + 1}`] as string)),
+        working: masterWork,
+        collecting: (results) =>
+          calls.receiveById(tasks.flatMap((_, n) => results[`sending${n + 1}`] as string)),
       };
     case 'scatter':
-      return { scattering: () => calls.scatter(each) };
+      return { scattering: () => calls.scatter(scatterArgs) };
     case 'iscatter':
       return {
-        scattering: () => calls.iscatter(each),
-        working: own,
+        scattering: () => calls.iscatter(scatterArgs),
+        working: masterWork,
         collecting: ({ scattering = null }) => calls.receiveById(scattering),
       };
     case 'broadcast':
@@ -112,7 +112,7 @@ function createSteps(variant: string, workers: readonly string[]): Steps {
     case 'ibroadcast':
       return {
         broadcasting: () => calls.ibroadcast(all),
-        working: own,
+        working: masterWork,
         collecting: ({ broadcasting = null }) => calls.receiveById(broadcasting),
       };
     default:

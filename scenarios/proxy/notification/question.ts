@@ -4,7 +4,7 @@ import { prose, type Question } from '../../vocabulary.ts';
 
 const notifies = { kind: 'send', node: 'master', type: 'news' } as const;
 
-const HOW: Readonly<Record<string, string>> = {
+const CALL_DESCRIPTIONS: Readonly<Record<string, string>> = {
   send: 'worker_1 with `send` and needs no reply',
   isend: 'worker_1 with `isend` and needs no reply',
   answered: 'worker_1 with `send`, and worker_1 will reply',
@@ -15,8 +15,8 @@ export const question: Question = {
   stop: notifies,
 
   ask: ({ variant }) => ({
-    text: prose`The master notifies ${HOW[variant] ?? ''}. When will the master start its own
-      work?`,
+    text: prose`The master notifies ${CALL_DESCRIPTIONS[variant] ?? ''}. When will the master start
+      its own work?`,
     choices: [
       { text: 'immediately', because: 'There is nothing to wait for.' },
       {
@@ -29,9 +29,9 @@ export const question: Question = {
 
   tell(run) {
     const sent = run.first(notifies);
-    const own = run.first({ kind: 'begin', node: 'master', type: 'work' });
+    const masterWork = run.first({ kind: 'begin', node: 'master', type: 'work' });
     const read = run.first({ kind: 'end', node: 'worker_1', type: 'work' });
-    if (!own) {
+    if (!masterWork) {
       return {
         right: 2,
         decides: read,
@@ -42,16 +42,16 @@ export const question: Question = {
           read the notification and does not reply.`,
       };
     }
-    const waited = own.index > (read?.index ?? 0);
+    const waited = masterWork.index > (read?.index ?? 0);
     return {
       right: waited ? 1 : 0,
-      decides: own,
-      shows: own,
+      decides: masterWork,
+      shows: masterWork,
       label: waited ? 'The reply has arrived' : 'The call has returned',
       happened: waited ? 'The master waited for the reply.' : 'The master continued immediately.',
       because: waited
-        ? prose`\`send\` returned with worker_1’s reply after ${formatGap(sent, own)}. So the master
-          knows that the notification was read.`
+        ? prose`\`send\` returned with worker_1’s reply after ${formatGap(sent, masterWork)}. So the
+          master knows that the notification was read.`
         : prose`A call with the prefix *i* returns immediately. The notification was still in
           flight, and the master will not learn whether it arrived.`,
     };

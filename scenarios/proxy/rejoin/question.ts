@@ -12,7 +12,7 @@ export const question: Question = {
       // Pausing the run any later would reveal how far worker_1 got.
       run.variant === RETRY ? { kind: 'deliver', node: 'worker_1', type: 'task' } : leaves,
     ),
-  ask: ({ variant }) => (variant === RETRY ? HOW_OFTEN : HOW_MANY),
+  ask: ({ variant }) => (variant === RETRY ? RETRY_PROMPT : TASKS_PROMPT),
   tell: (run) => (run.variant === RETRY ? explainRetry(run) : explainTasksDone(run)),
   often: (variant) =>
     variant === RETRY
@@ -25,7 +25,7 @@ export const question: Question = {
       : null,
 };
 
-const HOW_MANY: QuestionPrompt = {
+const TASKS_PROMPT: QuestionPrompt = {
   text: prose`worker_1 goes down now and restarts after 11 s. The master has two tasks for it during
     the outage, and one afterwards. How many of the three tasks will be done?`,
   choices: [
@@ -36,8 +36,8 @@ const HOW_MANY: QuestionPrompt = {
 };
 
 function explainTasksDone(run: RunHistory): Answer {
-  const left = run.first(leaves);
-  const done = run.all(works).filter(({ index }) => index > (left?.index ?? 0));
+  const departure = run.first(leaves);
+  const done = run.all(works).filter(({ index }) => index > (departure?.index ?? 0));
   const right = done.length === 0 ? 2 : done.length === 1 ? 1 : 0;
   const task = run.all({ kind: 'begin', node: 'master', type: 'send' })[1] ?? null;
   return {
@@ -63,7 +63,7 @@ const EXPLANATIONS: Readonly<Record<string, string>> = {
     dead process and waits forever.`,
 };
 
-const HOW_OFTEN: QuestionPrompt = {
+const RETRY_PROMPT: QuestionPrompt = {
   text: prose`The master has given worker_1 a task. worker_1 will be killed before its reply
     arrives, and the master will retry. How many times will the task be done?`,
   choices: [

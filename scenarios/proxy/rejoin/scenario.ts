@@ -56,22 +56,22 @@ const RETRIED_TASK = {
   },
 } as const;
 
-const on = { version: 'v0.2', enable_rejoin: true } as const;
+const withRejoin = { version: 'v0.2', enable_rejoin: true } as const;
 
 const CONFIGS: Readonly<Record<string, VariantConfig>> = {
   'no-rejoin': { options: { version: 'v0.2' }, isGraceful: true, ...FOUR_TASKS },
-  rejoin: { options: on, isGraceful: true, ...FOUR_TASKS },
+  rejoin: { options: withRejoin, isGraceful: true, ...FOUR_TASKS },
   cache: {
-    options: { ...on, enable_message_cache_for_rejoin: true },
+    options: { ...withRejoin, enable_message_cache_for_rejoin: true },
     isGraceful: true,
     ...FOUR_TASKS,
   },
   killed: {
-    options: { ...on, enable_message_cache_for_rejoin: true },
+    options: { ...withRejoin, enable_message_cache_for_rejoin: true },
     isGraceful: false,
     ...FOUR_TASKS,
   },
-  'asks-again': { options: on, isGraceful: false, ...RETRIED_TASK },
+  'asks-again': { options: withRejoin, isGraceful: false, ...RETRIED_TASK },
 };
 
 const WORKERS = nodeNames(2);

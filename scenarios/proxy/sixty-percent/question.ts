@@ -20,7 +20,7 @@ function describePercentage(percent: number, workers: number): string {
     : `when ${percent}% of its ${workers} workers have replied`;
 }
 
-const HOW_OFTEN = ['never acted', 'acted once', 'acted twice'];
+const ACTION_COUNTS = ['never acted', 'acted once', 'acted twice'];
 
 export const question: Question = {
   stop: { kind: 'deliver', node: 'master', type: 'update' },
@@ -41,7 +41,7 @@ export const question: Question = {
     const right = times.length === 0 ? 2 : times.length === 1 ? 0 : 1;
     return {
       right,
-      happened: `The master ${HOW_OFTEN[times.length] ?? `acted ${times.length} times`}.`,
+      happened: `The master ${ACTION_COUNTS[times.length] ?? `acted ${times.length} times`}.`,
       because: explainOutcome(run, getMessages(first).length, times.length),
       decides: first ?? run.last({ kind: 'deliver', node: 'master', type: 'update' }),
       label: first ? `It acts on ${getMessages(first).length} of them` : 'the last reply',

@@ -46,14 +46,16 @@ function buildCluster(variant: string, rounds: number): Cluster {
   const config = lookUp(CONFIGS, variant);
   const workers = nodeNames(3);
   const getTag = (round: number) => (config.tags ? `update.${round}` : 'update');
-  const all = Array.from({ length: rounds }, (_, index) => index + 1);
+  const roundNumbers = Array.from({ length: rounds }, (_, index) => index + 1);
   const round = (number: number): readonly PartCall[] => {
     if (number > rounds) return [];
     const tasks = workers.map((name) => [name, number] as const);
     return [iscatter({ tag: 'train', destination_payload_list: tasks })];
   };
   const events = config.tags
-    ? Object.fromEntries(all.map((number) => [`on_update_${number}`, `worker:${getTag(number)}:2`]))
+    ? Object.fromEntries(
+        roundNumbers.map((number) => [`on_update_${number}`, `worker:${getTag(number)}:2`]),
+      )
     : { on_update: 'worker:update:2' };
   return {
     nodes: createCluster({

@@ -3,7 +3,7 @@ import { timeFrom } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const checksIn = { kind: 'deliver', node: 'master', type: 'check_in' } as const;
-const asks = { kind: 'send', node: 'master', type: 'question' } as const;
+const requestSent = { kind: 'send', node: 'master', type: 'question' } as const;
 const answer = { kind: 'deliver', node: 'master', type: 'answer' } as const;
 
 export const question: Question = {
@@ -24,28 +24,28 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const comes = run.first(checksIn);
+    const checkIn = run.first(checksIn);
     const handled = run.first({ kind: 'begin', node: 'master', type: 'on_check_in' });
-    const [asked, answered] = [run.first(asks), run.first(answer)];
-    const isMeanwhile = isBetween(comes, asked, answered);
-    const measure = timeFrom(answered, comes);
+    const [requestEvent, replyEvent] = [run.first(requestSent), run.first(answer)];
+    const isMeanwhile = isBetween(checkIn, requestEvent, replyEvent);
+    const measure = timeFrom(replyEvent, checkIn);
     if (!handled) {
       return {
         right: 2,
-        decides: comes,
+        decides: checkIn,
         label: 'cached',
-        shows: answered,
+        shows: replyEvent,
         measure,
         happened: 'The master never replies to worker_2.',
         because: prose`The request arrived while the master was blocked in \`send\`, waiting for
           worker_1’s reply. \`send\` reads all messages and caches everything except that reply.`,
       };
     }
-    const isEarly = (comes?.index ?? 0) < (asked?.index ?? 0);
-    const hasWaited = isMeanwhile && handled.index > (answered?.index ?? 0);
+    const isEarly = (checkIn?.index ?? 0) < (requestEvent?.index ?? 0);
+    const hasWaited = isMeanwhile && handled.index > (replyEvent?.index ?? 0);
     return {
       right: hasWaited ? 0 : 1,
-      decides: comes,
+      decides: checkIn,
       shows: handled,
       measure,
       label: 'The master reads it immediately',

@@ -30,19 +30,19 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const begins = run.first(BEGINS);
+    const queryStart = run.first(BEGINS);
     const misled = run.first({ kind: 'end', type: 'get', data: { value: COMPUTED } });
     const user = misled?.part ?? '';
-    const asks = run.first({ kind: 'begin', part: user, type: 'get' });
+    const request = run.first({ kind: 'begin', part: user, type: 'get' });
     return {
       right: misled ? 1 : 0,
       happened: misled ? `${user} got *no* twice.` : 'Each user got *yes* once.',
       because: misled
-        ? prose`${user} started checking ${formatLongGap(asks, begins)} before D ran. D was still
-          queued at the first check and running at the second, so ${user} computes D again.`
+        ? prose`${user} started checking ${formatLongGap(request, queryStart)} before D ran. D was
+          still queued at the first check and running at the second, so ${user} computes D again.`
         : prose`None of the four was between its two checks when D started. The window is only a few
           milliseconds.`,
-      decides: begins,
+      decides: queryStart,
       label: misled ? `D starts between ${user}’s checks` : 'D starts',
       shows: misled ? run.first({ kind: 'begin', node: 'FlowDB', type: 'SELECT' }) : null,
     };

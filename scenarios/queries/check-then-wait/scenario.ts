@@ -46,13 +46,13 @@ export const scenario: Scenario = {
  * Each user asks when D is about to start. The pool's only thread is busy for one second before
  * that.
  */
-function build(variant: string, askers: readonly string[]): Cluster {
+function build(variant: string, userNames: readonly string[]): Cluster {
   const reads = lookUp(READS, variant);
   const queries = { P: query(forSeconds(1)), D: query(forSeconds(2, 3)) };
-  const asking = askers.map((name) => [name, [step('get', 'D', 1000, 1040)]] as const);
+  const userSteps = userNames.map((name) => [name, [step('get', 'D', 1000, 1040)]] as const);
   const users = {
     analyst: [step('store', 'P', 0, 2), step('store', 'D', 5, 10)],
-    ...Object.fromEntries(asking),
+    ...Object.fromEntries(userSteps),
   };
   return {
     nodes: flowKit({ A: { queries, users, reads, threads: 1, isAlone: true } }),

@@ -25,11 +25,11 @@ export const question: Question = {
   tell(run) {
     const done = run.all({ kind: 'fact', type: 'releases', data: { resource: 'a thread of A' } });
     if (done.length < JOBS) return explainDeadlock(run, done.length);
-    const isOwn = run.variant === 'its-own';
+    const reusesConnection = run.variant === 'its-own';
     return {
       right: 0,
       happened: 'All three finished.',
-      because: isOwn
+      because: reusesConnection
         ? 'Each wrote its record over the connection that it held, so it needed no second one.'
         : prose`The jobs took turns using the spare connection. The colleague also needs one, but
           arrived after a job had finished.`,

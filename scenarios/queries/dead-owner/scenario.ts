@@ -43,15 +43,15 @@ function build(variant: string): Cluster {
   const options = { queries, lease, ifNotExists: isNumbered };
   const tidy = resetsAtStartup ? [step('tidy', '', 0, 10)] : [];
   // In the lease variant, B is paused. Its lease on P expires meanwhile, and A computes P again.
-  const slow = isNumbered ? [at(ms(2000), pause('B')), at(ms(4600), resume('B'))] : [];
-  const also = isNumbered ? [step('store', 'P', 1000, 1600)] : [];
+  const pauseOfB = isNumbered ? [at(ms(2000), pause('B')), at(ms(4600), resume('B'))] : [];
+  const storeP = isNumbered ? [step('store', 'P', 1000, 1600)] : [];
   return {
     nodes: flowKit(
       {
         A: {
           ...options,
           users: {
-            analyst: [...tidy, step('store', 'Q', 10, 50), ...also, step('get', 'P', 100, 3000)],
+            analyst: [...tidy, step('store', 'Q', 10, 50), ...storeP, step('get', 'P', 100, 3000)],
           },
         },
         B: {
@@ -65,7 +65,7 @@ function build(variant: string): Cluster {
       flowRedis(REDIS, { isNumbered }),
     ),
     network: LAN,
-    script: [at(ms(1200), crash('A')), at(ms(2600), restart('A')), ...slow],
+    script: [at(ms(1200), crash('A')), at(ms(2600), restart('A')), ...pauseOfB],
     claims: selectClaims(lesson, variant, [
       waitsForEver(),
       paidTwice(),

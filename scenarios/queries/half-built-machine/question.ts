@@ -25,17 +25,18 @@ export const question: Question = {
     const writes = ['A', 'B'].flatMap(
       (node) => run.first({ kind: 'send', node, type: 'HSET' }) ?? [],
     );
-    const [one, other] = writes;
+    const [firstWrite, secondWrite] = writes;
     return {
-      right: other ? 1 : 0,
-      happened: other ? 'The query ran, and both had registered it.' : 'The query ran.',
-      because: other
+      right: secondWrite ? 1 : 0,
+      happened: secondWrite ? 'The query ran, and both had registered it.' : 'The query ran.',
+      because: secondWrite
         ? prose`Both checked before the registry had anything for the query. So both wrote the whole
           entry, and it was complete when B needed it.`
-        : prose`${one?.node ?? ''} registered it, and everything that the other process needed was
-          written in time. A few milliseconds earlier, the entry might have been incomplete.`,
-      decides: other ?? one ?? null,
-      label: other ? 'Both write the entry' : `${one?.node ?? ''} writes the entry`,
+        : prose`${firstWrite?.node ?? ''} registered it, and everything that the other process
+          needed was written in time. A few milliseconds earlier, the entry might have been
+          incomplete.`,
+      decides: secondWrite ?? firstWrite ?? null,
+      label: secondWrite ? 'Both write the entry' : `${firstWrite?.node ?? ''} writes the entry`,
       shows: ran,
     };
   },

@@ -21,7 +21,7 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const asks = run.first({ kind: 'begin', type: 'get' });
+    const request = run.first({ kind: 'begin', type: 'get' });
     const lock = run.first({
       kind: 'fact',
       type: 'committed',
@@ -29,7 +29,7 @@ export const question: Question = {
     });
     const end = run.first({ kind: 'end', type: 'get' });
     const isTwice = getField(end, 'value') === COMPUTED;
-    const gap = formatLongGap(lock, asks);
+    const gap = formatLongGap(lock, request);
     return {
       right: isTwice ? 1 : end?.why === 'ok' ? 0 : 2,
       happened: isTwice
@@ -42,10 +42,10 @@ export const question: Question = {
           ? 'The registry showed Q4 as *queued* from the moment it was submitted.'
           : prose`Q4 took its lock when its job started, and the colleague asked ${gap} after that.
             Until then there had been no sign of Q4.`,
-      decides: asks,
+      decides: request,
       label: `${gap} ${isTwice ? 'before' : 'after'} Q4 is registered`,
       shows: end,
-      measure: timeFrom(lock, asks),
+      measure: timeFrom(lock, request),
     };
   },
 

@@ -20,16 +20,16 @@ export const question: Question = {
 
   tell(run) {
     const end = run.first({ kind: 'end', node: 'C', type: 'get', why: 'ok' });
-    const again = run.first({ kind: 'timerFired', type: 'patience' });
+    const retry = run.first({ kind: 'timerFired', type: 'patience' });
     if (!end) return explainNoReply(run);
-    if (again) {
+    if (retry) {
       return {
         right: 1,
         happened: 'C got its reply, because the request was resent.',
-        because: prose`${again.node === 'Broker' ? 'The broker' : again.node} still had the request,
+        because: prose`${retry.node === 'Broker' ? 'The broker' : retry.node} still had the request,
           and resent it after two seconds without a reply.`,
-        decides: again,
-        label: `${again.node} retries`,
+        decides: retry,
+        label: `${retry.node} retries`,
         shows: end,
       };
     }

@@ -73,8 +73,8 @@ const SECOND = within(200, 4000);
 
 function withLocks(variant: string): readonly NodeSpec[] {
   const config = lookUp(CONFIGS, variant);
-  const { processes, ...claiming } = config;
-  const options = { ...claiming, query: 'Q', takes: query(TAKES).takes, database: DATABASE };
+  const { processes, ...lockOptions } = config;
+  const options = { ...lockOptions, query: 'Q', takes: query(TAKES).takes, database: DATABASE };
   const machines: readonly NodeSpec[] =
     processes === 1
       ? [flowMachineOf2018('A', { ...options, users: { analyst: FIRST, colleague: SECOND } })]

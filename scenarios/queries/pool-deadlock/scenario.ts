@@ -38,10 +38,10 @@ export const scenario: Scenario = {
 };
 
 /** @param dependentNames the queries that need D. Only the extra-thread variant uses the last. */
-function build(variant: string, threads: number, all: readonly string[]): Cluster {
+function build(variant: string, threads: number, dependentNames: readonly string[]): Cluster {
   const variantConfig = lookUp(CONFIGS, variant);
   const { more, stores } = variantConfig;
-  const names = all.slice(0, 2 + more);
+  const names = dependentNames.slice(0, 2 + more);
   const dependents = names.map((name) => [name, query(forSeconds(1, 2), 'D')] as const);
   const queries: Queries = { D: query(forSeconds(1, 2)), ...Object.fromEntries(dependents) };
   const users = {

@@ -32,9 +32,9 @@ export const question: Question = {
   },
 
   tell(run) {
-    const asks = run.first({ kind: 'begin', node: 'B', data: { key: 'Q' } });
+    const request = run.first({ kind: 'begin', node: 'B', data: { key: 'Q' } });
     const done = run.first(DONE);
-    const moment = { decides: asks, measure: timeFrom(done, asks) };
+    const moment = { decides: request, measure: timeFrom(done, request) };
     const fails = run.first({ kind: 'end', node: 'B', why: 'fail' });
     if (fails) {
       return {
@@ -48,12 +48,12 @@ export const question: Question = {
         ...moment,
       };
     }
-    const works =
+    const rerun =
       run.first({ kind: 'fact', type: 'wants', data: { by: 'B: Q' } }) ??
       run.first({ kind: 'begin', node: 'FlowDB', type: 'SELECT' });
-    const gap = formatLongGap(done, asks);
+    const gap = formatLongGap(done, request);
     const notListed = NOT_LISTED[run.variant];
-    if (works) {
+    if (rerun) {
       return {
         right: 1,
         happened: 'B started running Q itself.',
@@ -61,7 +61,7 @@ export const question: Question = {
           ? `${notListed}, and B asked ${gap} before A’s table existed.`
           : 'Q’s table existed, but B checked the registry, which was empty.',
         label: 'B does not find Q in the registry',
-        shows: works,
+        shows: rerun,
         ...moment,
       };
     }

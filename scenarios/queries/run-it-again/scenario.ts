@@ -31,9 +31,12 @@ export const scenario: Scenario = {
   smallest: buildMinimalModel,
 };
 
-function buildCluster(variant: string, all: People): Cluster {
+function buildCluster(variant: string, usersByProcess: People): Cluster {
   return {
-    nodes: variant === 'state-machine' ? withRegistry(all) : withLocks(variant, all),
+    nodes:
+      variant === 'state-machine'
+        ? withRegistry(usersByProcess)
+        : withLocks(variant, usersByProcess),
     network: LAN,
     script: [],
     claims: selectClaims(lesson, variant, [paidTwice(), waitsForEver(), aResultIsThere()]),
@@ -49,7 +52,7 @@ function buildMinimalModel(variant: string): MinimalModel {
   });
 }
 
-function withLocks(variant: string, all: People) {
+function withLocks(variant: string, usersByProcess: People) {
   assert(
     variant === 'no-lock' || variant === 'rlock',
     `${variant} is a variant with in-process locks`,
@@ -62,19 +65,19 @@ function withLocks(variant: string, all: People) {
     takes: query(TAKES).takes,
     database: DATABASE,
   };
-  const machines = Object.entries(all).map(([name, people]) =>
+  const machines = Object.entries(usersByProcess).map(([name, people]) =>
     flowMachineOf2018(name, {
       ...options,
-      users: Object.fromEntries(people.map((who) => [who, within(0, 3000)])),
+      users: Object.fromEntries(people.map((user) => [user, within(0, 3000)])),
     }),
   );
   return [...machines, postgres(DATABASE)];
 }
 
-function withRegistry(all: People) {
+function withRegistry(usersByProcess: People) {
   const queries = { Q: query(TAKES) };
-  const machines = Object.entries(all).map(([name, people]) => {
-    const users = people.map((who) => [who, [step('store', 'Q', 0, 3000), step('get', 'Q', 5)]]);
+  const machines = Object.entries(usersByProcess).map(([name, people]) => {
+    const users = people.map((user) => [user, [step('store', 'Q', 0, 3000), step('get', 'Q', 5)]]);
     return [name, { queries, users: Object.fromEntries(users) }] as const;
   });
   return flowKit(Object.fromEntries(machines));

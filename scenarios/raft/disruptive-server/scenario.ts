@@ -71,7 +71,7 @@ function build(variant: string, parameters: Parameters): Cluster {
     ...rules,
     ...(rejoins ? {} : { changes: 'repaired', tellsRemoved: isUpToDate }),
   };
-  const first = { ...options, electionTimeout: { low: ms(100), high: ms(110) } };
+  const s1Options = { ...options, electionTimeout: { low: ms(100), high: ms(110) } };
   const healsAt = CONTACT_LOST_AT + ms(parameters['away'] ?? 600);
   // A sends its second command while S3 is isolated.
   const commands = writes(rejoins && !isUpToDate ? ['1', '2'] : ['1']);
@@ -88,7 +88,7 @@ function build(variant: string, parameters: Parameters): Cluster {
   return {
     nodes: [
       raftClient('A', { ...client, servers }),
-      ...servers.map((name) => raftServer(name, name === 'S1' ? first : options)),
+      ...servers.map((name) => raftServer(name, name === 'S1' ? s1Options : options)),
       ...(rejoins ? [] : [raftClient('O', { ...operator, servers })]),
     ],
     network: datagrams(),

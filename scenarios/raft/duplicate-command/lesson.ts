@@ -10,7 +10,7 @@ import { raftPaper, safe } from '../safe.ts';
 
 const lost = { kind: 'lose', type: 'ClientReply', data: { status: 'OK' } } as const;
 
-const silence: readonly Beat[] = [
+const lostReplyBeats: readonly Beat[] = [
   {
     when: { kind: 'begin', type: 'acquire' },
     text: 'A requests the lock. Its command carries a sequence number, which stays the same on every duplicate and retry.',
@@ -25,7 +25,7 @@ const silence: readonly Beat[] = [
   },
 ];
 
-const again: readonly Beat[] = [
+const duplicateBeats: readonly Beat[] = [
   {
     when: { violated: 'applied-twice' },
     text: 'The command is in the log twice, and a server executes it a second time.',
@@ -100,7 +100,7 @@ export const lesson: Lesson = {
         'applied-twice': sometimes(48),
         'a-command-commits': holds,
       },
-      story: [...silence, ...again],
+      story: [...lostReplyBeats, ...duplicateBeats],
       otherwise: 'No command was executed twice this time.',
     },
     {
@@ -114,7 +114,7 @@ export const lesson: Lesson = {
         'a-command-commits': holds,
       },
       story: [
-        ...silence,
+        ...lostReplyBeats,
         {
           when: { kind: 'fact', type: 'recalled' },
           text: 'The server recognises the sequence number. It returns the cached reply and executes nothing.',

@@ -83,9 +83,9 @@ function explainExpiry(right: number): string {
 
 /** Returns the first outcome of the retry: executed again, served from the cache, or rejected. */
 function findRetryOutcome(run: RunHistory): TraceEvent | null {
-  const about = { kind: 'fact', data: { request: 'A#1' }, after: RETRY } as const;
+  const retryFact = { kind: 'fact', data: { request: 'A#1' }, after: RETRY } as const;
   const [executed, recalled] = ['executed', 'recalled'].map((type) =>
-    run.first({ ...about, type }),
+    run.first({ ...retryFact, type }),
   );
   const rejected = run.first({ kind: 'end', node: 'A', why: 'info', after: RETRY });
   return pickEarlier(pickEarlier(executed ?? null, recalled ?? null), rejected);

@@ -58,13 +58,13 @@ function build(variant: string, parameters: Parameters): Cluster {
     machine: counter(),
     sessionTimeout: ms(timeout),
   };
-  const first = { ...options, electionTimeout: within(130, 140) };
+  const s1Options = { ...options, electionTimeout: within(130, 140) };
   const a = { commands: [{ op: 'add', by: 1 }], think: within(100, 200) };
   const b = { commands: [{ op: 'read' }], repeat: true, think: within(100, 700) };
   return {
     nodes: [
       raftClient('A', { ...a, servers, patience: ms(150), registers: true }),
-      ...servers.map((name) => raftServer(name, name === 'S1' ? first : options)),
+      ...servers.map((name) => raftServer(name, name === 'S1' ? s1Options : options)),
       raftClient('B', { ...b, servers, patience: ms(100), registers: true }),
     ],
     network: datagrams(),

@@ -54,7 +54,7 @@ export const question: Question = {
       ? run.before(last).last({ kind: 'fact', type: 'leads' })
       : spread && findNextLeaderWith(spread, run);
     const name = winner?.node ?? '';
-    const instead = logs.get(name)?.get(index)?.value ?? '';
+    const replacement = logs.get(name)?.get(index)?.value ?? '';
     const won = prose`${name} did not have the entry but was elected anyway, because its last entry
       had a higher term.`;
     return {
@@ -62,8 +62,8 @@ export const question: Question = {
       happened: survives
         ? `Yes: *${value}* is still there.`
         : appliedCount === 0
-          ? `No: *${instead}* overwrote it. No server had applied *${value}*.`
-          : `No: *${instead}* overwrote it, although ${appliedCount} servers had applied ` +
+          ? `No: *${replacement}* overwrote it. No server had applied *${value}*.`
+          : `No: *${replacement}* overwrote it, although ${appliedCount} servers had applied ` +
             `*${value}*.`,
       because: survives
         ? explainSurvival(run.variant, isOld)
@@ -120,9 +120,9 @@ function findMajoritySpread(run: RunHistory): Spread | null {
   if (!first) return null;
   const { index, term } = first.entry;
   const applied = run.first({ kind: 'fact', type: 'applied', data: { index, term } });
-  const again = spreads.filter(({ entry, event }) => {
+  const sameEntrySpreads = spreads.filter(({ entry, event }) => {
     const isSame = entry.index === index && entry.term === term;
     return isSame && event.index < (applied?.index ?? Infinity);
   });
-  return again.at(-1) ?? first;
+  return sameEntrySpreads.at(-1) ?? first;
 }

@@ -59,7 +59,7 @@ function build(variant: string, parameters: Parameters): Cluster {
   const config = lookUp(VARIANTS, variant);
   const down = ms(parameters['down'] ?? 600);
   const options = { ...DEFAULT_TIMES, servers: SERVERS, machine: counter(), transfers: true };
-  const first = { ...options, electionTimeout: within(130, 140) };
+  const s1Options = { ...options, electionTimeout: within(130, 140) };
   const client = {
     servers: SERVERS,
     commands: [{ op: 'add', by: 1 }],
@@ -71,7 +71,7 @@ function build(variant: string, parameters: Parameters): Cluster {
     nodes: [
       raftClient('A', client),
       ...config.operators,
-      ...SERVERS.map((name) => raftServer(name, name === 'S1' ? first : options)),
+      ...SERVERS.map((name) => raftServer(name, name === 'S1' ? s1Options : options)),
     ],
     network: datagrams(),
     script: [config.stops, when({ kind: 'crash' }, restart('S1'), { after: down })],

@@ -27,16 +27,16 @@ export const question: Question = {
     const soFar = claim ? run.before(claim) : run;
     const done = parseStep(soFar.last({ ...STEP, node: 'W1' }));
     const first = run.first({ ...STEP, node: 'W2' });
-    const begins = parseStep(first);
+    const firstStep = parseStep(first);
     const report = soFar.last({ kind: 'begin', node: 'W1', type: 'progress' });
     const reported = getField(report, 'step');
     return {
-      right: begins === done + 1 ? 0 : begins === 1 ? 1 : 2,
-      happened: `W2 starts at step ${begins}.`,
+      right: firstStep === done + 1 ? 0 : firstStep === 1 ? 1 : 2,
+      happened: `W2 starts at step ${firstStep}.`,
       because: !report
         ? prose`The log recorded who owned the job, but not its progress. Only W1 knew that, and W1
           is not responding.`
-        : begins === done + 1
+        : firstStep === done + 1
           ? `W1 last reported step ${reported} and had done no further step.`
           : prose`W1 last reported step ${reported}. It had also done step ${String(done)} but had
             not reported it yet.`,

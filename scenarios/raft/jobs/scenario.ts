@@ -73,7 +73,7 @@ function buildCluster(variant: string, { servers, steps }: ClusterConfig): Clust
   const config = lookUp(VARIANTS, variant);
   const machine = jobsInTheLog({ fences: config.fences });
   const options = { ...DEFAULT_TIMES, servers, machine };
-  const first = { ...options, electionTimeout: within(130, 140) };
+  const s1Options = { ...options, electionTimeout: within(130, 140) };
   const client = { servers, patience: ms(100) };
   const { reportsEvery } = config;
   const work = { ...client, master: 'Master', steps, reportsEvery, alive: ms(50) };
@@ -87,7 +87,7 @@ function buildCluster(variant: string, { servers, steps }: ClusterConfig): Clust
         silence: ms(150),
       }),
       ...['W1', 'W2'].map((name) => worker(name, { ...work, step: within(30, 50) })),
-      ...servers.map((name) => raftServer(name, name === 'S1' ? first : options)),
+      ...servers.map((name) => raftServer(name, name === 'S1' ? s1Options : options)),
     ],
     network: datagrams(),
     script: [],

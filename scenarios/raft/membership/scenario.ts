@@ -45,7 +45,7 @@ const ELECTION_TIMEOUTS: Readonly<Record<string, Range>> = {
   S1: within(100, 110),
   S2: within(150, 160),
 };
-const OTHERS = within(250, 300);
+const DEFAULT_ELECTION_TIMEOUT = within(250, 300);
 
 export const scenario: Scenario = {
   lesson,
@@ -78,7 +78,7 @@ function build(variant: string, parameters: Parameters): Cluster {
         think: within(130, 140),
       }),
       ...servers.map((name) => {
-        const electionTimeout = ELECTION_TIMEOUTS[name] ?? OTHERS;
+        const electionTimeout = ELECTION_TIMEOUTS[name] ?? DEFAULT_ELECTION_TIMEOUT;
         return raftServer(name, { ...options, electionTimeout });
       }),
       raftClient('B', {

@@ -37,7 +37,7 @@ const RULES: Readonly<Record<string, Rules>> = {
 };
 
 /** Groups of servers that can no longer reach each other, indexed by the parameter `left`. */
-const BROKEN: readonly (readonly (readonly (readonly string[])[])[])[] = [
+const BROKEN_LINKS: readonly (readonly (readonly (readonly string[])[])[])[] = [
   // S1 - S2 - S3 - S4
   [
     [['S1'], ['S3', 'S4']],
@@ -67,7 +67,7 @@ function build(variant: string, parameters: Parameters): Cluster {
     patience: ms(100),
     repeat: true,
   };
-  const broken = BROKEN[parameters['left'] ?? 0] ?? [];
+  const broken = BROKEN_LINKS[parameters['left'] ?? 0] ?? [];
   return {
     nodes: [raftClient('A', client), ...servers.map((name) => raftServer(name, options))],
     network: datagrams(),

@@ -63,14 +63,14 @@ function build(variant: string, { patience = 320 }: Parameters): Cluster {
     electionTimeout: within(75, 150),
     heartbeat: ms(35),
   };
-  const first = { ...options, electionTimeout: within(60, 65) };
+  const s1Options = { ...options, electionTimeout: within(60, 65) };
   const reader = { servers: ['S1'], commands: [{ op: 'read' }], queries: true };
   const c = { commands: writes(['1', '2']), think: within(200, 230), patience: ms(20) };
   return {
     nodes: [
       raftClient('A', { ...reader, think: within(270, 280), patience: ms(patience) }),
       raftClient('B', { ...reader, think: within(510, 590), patience: ms(300) }),
-      ...servers.map((name) => raftServer(name, name === 'S1' ? first : options)),
+      ...servers.map((name) => raftServer(name, name === 'S1' ? s1Options : options)),
       raftClient('C', { ...c, servers }),
     ],
     network,

@@ -47,14 +47,14 @@ function build(variant: string, { wall = 400 }: Parameters): Cluster {
     appendsNoOp: false,
     ...matches,
   };
-  const first = { ...options, electionTimeout: { low: ms(130), high: ms(140) } };
+  const s1Options = { ...options, electionTimeout: { low: ms(130), high: ms(140) } };
   const a = { commands: writes(['1', '2']), think: { low: ms(200), high: ms(210) } };
   const b = { commands: writes(['3']), think: { low: ms(500), high: ms(850) } };
   const healsAt = PARTITION_AT + ms(wall);
   return {
     nodes: [
       raftClient('A', { ...a, servers, patience: ms(400) }),
-      ...servers.map((name) => raftServer(name, name === 'S1' ? first : options)),
+      ...servers.map((name) => raftServer(name, name === 'S1' ? s1Options : options)),
       raftClient('B', { ...b, servers: ['S2', 'S3'], patience: ms(50) }),
     ],
     network: datagrams(),

@@ -76,13 +76,13 @@ function build(variant: string, parameters: Parameters): Cluster {
     // Without PreVote, each server that rejoins would first depose the leader.
     preVote: 'full',
   };
-  const first = { ...options, electionTimeout: within(130, 140) };
+  const s1Options = { ...options, electionTimeout: within(130, 140) };
   const busy = { commands: [{ op: 'add', by: 1 }], repeat: true, think: within(80, 200) };
   const b = { commands: [{ op: 'add', by: 100 }], think: within(550, 700) };
   return {
     nodes: [
       raftClient('A', { ...busy, servers, patience: ms(100), attempts: 6 }),
-      ...servers.map((name) => raftServer(name, name === 'S1' ? first : options)),
+      ...servers.map((name) => raftServer(name, name === 'S1' ? s1Options : options)),
       raftClient('B', { ...b, servers: ['S1', 'S3', 'S2'], patience: ms(1200) }),
     ],
     network: datagrams(NETWORK_FAULTS),

@@ -68,7 +68,7 @@ function build(variant: string, parameters: Parameters): Cluster {
   const config = lookUp(VARIANTS, variant);
   const servers = serverNames(3);
   const options = { ...DEFAULT_TIMES, servers, machine: register(), ...config };
-  const first = { ...options, electionTimeout: within(140, 140) };
+  const s1Options = { ...options, electionTimeout: within(140, 140) };
   const duration = ms(parameters['wall'] ?? 450);
   const reads = { commands: [READ, READ, READ], queries: true, think: within(320, 360) };
   const b = { commands: writes(['1', '2']), think: within(285, 295) };
@@ -78,7 +78,7 @@ function build(variant: string, parameters: Parameters): Cluster {
     nodes: [
       ...(config.transfers ? [raftClient('operator', { ...operator, servers: ['S1'] })] : []),
       raftClient('A', { ...reads, servers, patience: ms(250), key: 'x' }),
-      ...servers.map((name) => raftServer(name, name === 'S1' ? first : options)),
+      ...servers.map((name) => raftServer(name, name === 'S1' ? s1Options : options)),
       raftClient('B', { ...b, servers, patience: ms(30), key: 'x' }),
     ],
     network: datagrams(),

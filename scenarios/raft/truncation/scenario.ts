@@ -53,7 +53,7 @@ function build(variant: string, { late = 200 }: Parameters): Cluster {
   const rules = lookUp(RULES, variant);
   const servers = serverNames(3);
   const options = { ...DEFAULT_TIMES, servers, machine: register(), ...rules };
-  const first = { ...options, electionTimeout: { low: ms(130), high: ms(140) } };
+  const s1Options = { ...options, electionTimeout: { low: ms(130), high: ms(140) } };
   const client = {
     servers,
     commands: writes([...COMMANDS]),
@@ -64,7 +64,7 @@ function build(variant: string, { late = 200 }: Parameters): Cluster {
   return {
     nodes: [
       raftClient('A', client),
-      ...servers.map((name) => raftServer(name, name === 'S1' ? first : options)),
+      ...servers.map((name) => raftServer(name, name === 'S1' ? s1Options : options)),
     ],
     network: datagrams([{ type: 'reordering', chance: ratio(1, 5), by: overtaken }]),
     script: [when({ kind: 'fact', type: 'leads' }, crash(THAT_NODE), { after: ms(600) })],

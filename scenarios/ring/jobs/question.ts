@@ -57,7 +57,7 @@ export const question: Question = {
 /** Finds the last job that D completed before the new list was computed. */
 function findLastJobOfD(run: RunHistory) {
   const begins = run.first(cut)?.index ?? run.events.length;
-  const all = run.all({ kind: 'fact', node: 'D', type: 'executed' });
-  const done = all.filter(({ index }) => index < begins).at(-1) ?? null;
+  const executions = run.all({ kind: 'fact', node: 'D', type: 'executed' });
+  const done = executions.filter(({ index }) => index < begins).at(-1) ?? null;
   return getField(done, 'request');
 }

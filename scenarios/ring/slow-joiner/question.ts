@@ -26,18 +26,18 @@ export const question: Question = {
     const subscription = run.first({ kind: 'deliver', node: 'Master', type: 'SUBSCRIBE' });
     const reply = run.first({ kind: 'deliver', node: 'Master', peer: 'D', type: 'SYNC' });
     const resumes = run.first(RESUMES);
-    const by = formatGap(stops, subscription);
+    const gap = formatGap(stops, subscription);
     return {
       right: reply ? 0 : resumes ? 1 : 2,
       happened: reply ? 'All four replied.' : 'Three replied, and the Master waits forever.',
       because: reply
         ? run.variant === 'handshake'
           ? 'The Master waited for D’s subscription before it told the members to stop.'
-          : `D’s subscription arrived ${by} before the Master told the members to stop.`
-        : prose`D’s subscription arrived ${by} after the Master told the members to stop. D misses
+          : `D’s subscription arrived ${gap} before the Master told the members to stop.`
+        : prose`D’s subscription arrived ${gap} after the Master told the members to stop. D misses
           everything published earlier, and neither side gets an error.`,
       decides: subscription,
-      label: reply ? 'D subscribed in time' : `too late by ${by}`,
+      label: reply ? 'D subscribed in time' : `too late by ${gap}`,
       shows: reply,
       measure: timeFrom(stops, subscription),
     };

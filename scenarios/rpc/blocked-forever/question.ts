@@ -1,7 +1,7 @@
 /** Question: how does a call end if its server restarts? */
 import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { EXECUTED, isOpen } from '../events.ts';
+import { EXECUTED, isStillOpen } from '../events.ts';
 
 export const question: Question = {
   // Leaves out `missing-frame`, in which the server does not crash.
@@ -27,7 +27,7 @@ export const question: Question = {
     const end = run.first({ kind: 'end', node: 'C' });
     const crash = run.first({ kind: 'crash' });
     const arrives = run.first({ kind: 'deliver', node: 'S', peer: 'C', type: 'request' });
-    const right = end?.why === 'ok' ? 0 : isOpen(end) ? 1 : 2;
+    const right = end?.why === 'ok' ? 0 : isStillOpen(end) ? 1 : 2;
     return {
       right,
       happened: ['C got its reply.', 'C waits forever.', 'C gave up.'][right] ?? '',

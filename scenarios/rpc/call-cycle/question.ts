@@ -20,17 +20,17 @@ export const question: Question = {
 
   tell(run) {
     const { first, second, arrives, begins } = findKeyEvents(run);
-    const [one, other] = [first?.node ?? '', second?.node ?? ''];
-    const isStuck = run.first({ kind: 'end', node: one })?.why !== 'ok';
+    const [firstCaller, other] = [first?.node ?? '', second?.node ?? ''];
+    const isStuck = run.first({ kind: 'end', node: firstCaller })?.why !== 'ok';
     return {
       right: isStuck ? 3 : 0,
       happened: isStuck ? 'Neither will ever finish.' : 'Both finished their work.',
       because: isStuck
-        ? prose`${other} made its call ${formatGap(first, second)} after ${one}. Each waits for the
-          other, and serves no requests while it waits.`
+        ? prose`${other} made its call ${formatGap(first, second)} after ${firstCaller}. Each waits
+          for the other, and serves no requests while it waits.`
         : run.variant === 'serves-meanwhile'
           ? 'Each service keeps serving requests while it waits for its own reply.'
-          : `By chance, ${one} had its reply before ${other} started its work.`,
+          : `By chance, ${firstCaller} had its reply before ${other} started its work.`,
       decides: isStuck ? second : arrives,
       ...(isStuck ? { label: 'now each waits for the other' } : {}),
       shows: isStuck ? null : run.last({ kind: 'end' }),

@@ -1,6 +1,6 @@
 /** Question: what does a stranger get from the server? */
 import { prose, type Question } from '../../vocabulary.ts';
-import { isOpen } from '../events.ts';
+import { isStillOpen } from '../events.ts';
 
 const ANSWERED: Readonly<Record<string, string>> = {
   'no-keys': prose`FlowMachine executes every request without checking who sent it. Only FlowAPI, in
@@ -37,7 +37,7 @@ export const question: Question = {
     const end = run.first({ kind: 'end', node });
     const isOk = end?.why === 'ok';
     return {
-      right: isOk ? 1 : isOpen(end) ? 2 : 0,
+      right: isOk ? 1 : isStillOpen(end) ? 2 : 0,
       happened: isOk ? 'It got the reply.' : 'It got nothing at all.',
       because: (isOk ? ANSWERED : REFUSED)[run.variant] ?? '',
       decides: isOk

@@ -73,7 +73,7 @@ function build(variant: string, parameters: Parameters): Cluster {
   const isRestarted = config.fault === 'the queue restarts';
   const downtime = ms(parameters['away'] ?? 3500);
   return {
-    nodes: [...(isRestarted ? BEFORE_AND_AFTER : BUSY), ...createPool(config, POOL.workers)],
+    nodes: [...(isRestarted ? RESTART_CLIENTS : BUSY_CLIENTS), ...createPool(config, POOL.workers)],
     network: reliableNetwork,
     script: isRestarted ? restartAfterA(downtime) : [],
     claims: createClaims(variant),
@@ -88,12 +88,14 @@ function getConfig(variant: string): VariantConfig {
 
 const POOL = { queue: 'Q', workers: ['W1', 'W2'] };
 
-const BUSY = ['A', 'B', 'C'].map((name) => client(name, { requests: 4, think: upTo(1000) }));
+const BUSY_CLIENTS = ['A', 'B', 'C'].map((name) =>
+  client(name, { requests: 4, think: upTo(1000) }),
+);
 
 /**
  * The queue crashes after A has been served. When B calls, the queue has restarted or is about to.
  */
-const BEFORE_AND_AFTER = [
+const RESTART_CLIENTS = [
   client('A', { think: upTo(1000) }),
   client('B', { think: { low: ms(4000), high: ms(11_000) } }),
 ];

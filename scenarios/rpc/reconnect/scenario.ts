@@ -29,13 +29,13 @@ export const scenario: Scenario = {
   build: (variant, parameters) => build(variant, parameters, 5),
   /** The server may crash at any point and restart at any later point. C makes two requests. */
   smallest: (variant) => {
-    const buildCluster = build(variant, { away: 3000 }, 2);
+    const cluster = build(variant, { away: 3000 }, 2);
     return {
-      ...buildCluster,
+      ...cluster,
       script: [at(0, crash('S')), when({ kind: 'crash' }, restart('S'))],
       // Omits the liveness claims, because the server might not restart until after C's last
       // request.
-      claims: buildCluster.claims.filter(({ kind }) => kind !== 'eventually'),
+      claims: cluster.claims.filter(({ kind }) => kind !== 'eventually'),
       disabled: [],
       eager: [...connectAtOnce('C', 'S'), 'client/think'],
     };

@@ -1,7 +1,7 @@
 /** Question: what is the worst effect of a restart on ten clients? */
 import { getField, findViolation, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { isOpen } from '../events.ts';
+import { isStillOpen } from '../events.ts';
 
 export const question: Question = {
   stop: { kind: 'crash' },
@@ -22,7 +22,7 @@ export const question: Question = {
 
   tell(run) {
     const ends = run.all({ kind: 'end' });
-    const open = ends.filter(isOpen);
+    const open = ends.filter(isStillOpen);
     const duplicate = findViolation(run, 'executed-twice');
     const failed = ends.find(({ why }) => why !== 'ok') ?? null;
     const right = open.length > 0 ? 3 : duplicate ? 2 : failed ? 1 : 0;

@@ -118,15 +118,15 @@ function build(variant: string): Cluster {
  * attempts.
  */
 function buildMinimalModel(variant: string): MinimalModel {
-  const buildCluster = build(variant);
-  const nodes = buildCluster.nodes.filter(({ name }) => name === 'C1' || !CLIENTS.includes(name));
+  const cluster = build(variant);
+  const nodes = cluster.nodes.filter(({ name }) => name === 'C1' || !CLIENTS.includes(name));
   if (variant !== 'raft-with-sessions')
-    return minimalModel(buildCluster, {
+    return minimalModel(cluster, {
       nodes,
       script: [at(0, crash('S')), when({ kind: 'crash' }, restart('S'))],
     });
   const elections = { 'S/raft/electionTimeout': 1, 'S2/raft/electionTimeout': 1 };
-  return minimalModel(buildCluster, {
+  return minimalModel(cluster, {
     nodes,
     script: [],
     disabled: ['S>S3', 'S3>S'],

@@ -19,12 +19,12 @@ export const question: Question = {
   tell(run) {
     const read = firstArrival(run, 'A', 'get');
     const swap = firstArrival(run, 'A', 'compare_and_swap');
-    const has = run.first({ kind: 'fact', node: 'A', type: 'holds' });
+    const purchase = run.first({ kind: 'fact', node: 'A', type: 'holds' });
     const changes = run.all({ kind: 'fact', type: 'committed' }).filter(({ index }) => {
       return index > (read?.index ?? 0) && index < (swap?.index ?? 0);
     });
     return {
-      ...describeOutcome(has !== null, swap ? changes.length : null),
+      ...describeOutcome(purchase !== null, swap ? changes.length : null),
       decides: changes.at(-1) ?? swap ?? read,
       shows: run.last({ kind: 'end', node: 'A' }),
       measure: swap ? changes.length : null,

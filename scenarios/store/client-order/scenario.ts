@@ -35,13 +35,18 @@ type Prices = { readonly [client: string]: number };
 /** Messages on different connections can overtake each other. */
 const manyConnections: Network = { ...reliableNetwork, links: 'unordered' };
 
-const alone = { A: 3 };
+const singleClient = { A: 3 };
 const synchronous = { waits: true, network: reliableNetwork, fewest: { A: 2, B: 1 } };
 
 const VARIANTS: Readonly<Record<string, VariantConfig>> = {
-  pipelined: { waits: false, network: manyConnections, prices: alone, fewest: alone },
-  'one-connection': { waits: false, network: reliableNetwork, prices: alone, fewest: { A: 4 } },
-  sequential: { ...synchronous, prices: alone },
+  pipelined: { waits: false, network: manyConnections, prices: singleClient, fewest: singleClient },
+  'one-connection': {
+    waits: false,
+    network: reliableNetwork,
+    prices: singleClient,
+    fewest: { A: 4 },
+  },
+  sequential: { ...synchronous, prices: singleClient },
   concurrent: { ...synchronous, prices: { A: 3, B: 3 } },
 };
 
@@ -71,12 +76,14 @@ function buildCluster(
 ): Cluster {
   const { waits, network } = getConfig(variant);
   const timing = { waits, think: ms(think), gap: ms(gap) };
-  const ticking = Object.entries(prices).map(([name, count]) => {
-    const own = Array.from({ length: count }, (_, n) => String((FIRST_PRICE[name] ?? 0) + n));
-    return tickingClient(name, 'server', { alias: 'stock3', prices: own, ...timing });
+  const clients = Object.entries(prices).map(([name, count]) => {
+    const clientPrices = Array.from({ length: count }, (_, n) =>
+      String((FIRST_PRICE[name] ?? 0) + n),
+    );
+    return tickingClient(name, 'server', { alias: 'stock3', prices: clientPrices, ...timing });
   });
   return {
-    nodes: [...ticking.slice(0, 1), storeServer('server', {}), ...ticking.slice(1)],
+    nodes: [...clients.slice(0, 1), storeServer('server', {}), ...clients.slice(1)],
     network,
     script: [],
     claims: selectClaims(lesson, variant, [

@@ -39,10 +39,10 @@ export const question: Question = {
 
   tell(run) {
     const last = run.last({ kind: 'fact', type: 'committed' });
-    const isItsOwn = getField(last, 'value') === 'roadster';
-    const thought = run.all({ kind: 'fact', node: 'A' }).at(-1) ?? null;
-    const thinksSo = thought?.type === 'believes';
-    const right = isItsOwn ? (thinksSo ? 0 : 1) : thinksSo ? 3 : 2;
+    const isOwnedByA = getField(last, 'value') === 'roadster';
+    const conclusion = run.all({ kind: 'fact', node: 'A' }).at(-1) ?? null;
+    const believesItOwns = conclusion?.type === 'believes';
+    const right = isOwnedByA ? (believesItOwns ? 0 : 1) : believesItOwns ? 3 : 2;
     const lost = run.first({ kind: 'lose' });
     const isReplaced = right === 3;
     return {
@@ -55,7 +55,7 @@ export const question: Question = {
         : lost
           ? `${lost.type === 'reply' ? 'the reply' : 'the request'} is lost`
           : `${right === 2 ? 'B' : 'A'} is first`,
-      shows: isReplaced ? last : thought,
+      shows: isReplaced ? last : conclusion,
     };
   },
 

@@ -44,7 +44,7 @@ const complete: Beat = {
   text: 'N3 has all its entries and serves requests like any other node.',
 };
 
-const good = {
+const allHold = {
   'present-entry-not-found': holds,
   'acknowledged-update-lost': holds,
   'never-two-successful-puts': holds,
@@ -171,7 +171,7 @@ export const lesson: Lesson = {
       id: 'copy-hand-over-join',
       title: 'copy, join, hand over',
       ends: 'a short wait',
-      expect: good,
+      expect: allHold,
       story: [
         ...copies,
         joins,
@@ -188,7 +188,7 @@ export const lesson: Lesson = {
       id: 'try-again',
       title: 'join and reject',
       ends: 'a longer wait',
-      expect: good,
+      expect: allHold,
       story: [joins, retries, complete],
     },
   ],

@@ -28,7 +28,7 @@ export const question: Question = {
     const secondCrash = run.first({ kind: 'crash', node: 'N2' });
     const copies = run.all({ kind: 'deliver', node: 'N3', type: 'replicate', after: N1_CRASH });
     const isEnough = run.variant === 'four-copies';
-    const copy = copies.find((one) => getField(one, 'entries').includes('sedan')) ?? null;
+    const copy = copies.find((event) => getField(event, 'entries').includes('sedan')) ?? null;
     const read = run.last({ kind: 'end', node: 'A', type: 'get' });
     const found = getField(read, 'value');
     const last = copy

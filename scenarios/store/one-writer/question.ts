@@ -33,21 +33,21 @@ export const question: Question = {
     const other = otherClient(writer);
     const otherRead = firstArrival(run, other, 'get');
     const readTiming = beforeOrAfter(otherRead, first);
-    const isOwn = run.variant !== 'everybody';
+    const hasSeparateEntries = run.variant !== 'everybody';
     return {
       right: 2 - prices.length,
       happened:
         prices.length === 2
           ? 'The till found both new prices.'
           : `The till found only one new price: *${prices.join('')}*.`,
-      because: isOwn
+      because: hasSeparateEntries
         ? 'Each price has its own entry, and only one client writes it.'
         : prices.length === 2
           ? `${other} read the list ${readTiming} ${writer}’s new list arrived.`
           : prose`${other} read the list ${readTiming} ${writer}’s new list arrived, and wrote back
             the old price of ${writer === 'A' ? 'tea' : 'milk'}.`,
       decides: otherRead ?? first,
-      label: isOwn ? 'a separate entry' : `${other} reads the list`,
+      label: hasSeparateEntries ? 'a separate entry' : `${other} reads the list`,
       shows: read.at(-1) ?? null,
       measure: timeFrom(first, otherRead),
     };

@@ -57,7 +57,7 @@ const VARIANTS: Readonly<Record<string, VariantConfig>> = {
 };
 
 const LIST = { prices: 'tea 2, milk 1' };
-const OWN = { tea: 'tea 2', milk: 'milk 1' };
+const SEPARATE_ENTRIES = { tea: 'tea 2', milk: 'milk 1' };
 
 export const scenario: Scenario = {
   lesson,
@@ -77,11 +77,11 @@ function build(variant: string, parameters: Parameters): Cluster {
   const config = getConfig(variant);
   const think = ms(parameters['think'] ?? 0);
   const start = ms(60);
-  const setPrice = (alias: keyof typeof OWN, to: string): Part =>
+  const setPrice = (alias: keyof typeof SEPARATE_ENTRIES, to: string): Part =>
     config.entries === 'list'
-      ? amend({ alias: 'prices', from: OWN[alias], to, start, think })
+      ? amend({ alias: 'prices', from: SEPARATE_ENTRIES[alias], to, start, think })
       : retryWrite({ alias, content: to, write: 'update', onSilence: 'write again', think: start });
-  const contents = config.entries === 'list' ? LIST : OWN;
+  const contents = config.entries === 'list' ? LIST : SEPARATE_ENTRIES;
   // The till reads after both lists are written, which takes 110 ms plus the time for a change.
   const changed = config.entries === 'list' ? think + ms(110) : 0;
   const later = { low: Math.max(ms(130), changed), high: Math.max(ms(130), changed) };

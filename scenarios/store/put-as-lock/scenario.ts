@@ -30,7 +30,7 @@ interface VariantConfig extends Pick<LockOptions, 'release' | 'onSilence'> {
   readonly expires: boolean;
 }
 
-const plain: VariantConfig = {
+const baseConfig: VariantConfig = {
   release: 'remove',
   onSilence: 'put again',
   trouble: 'none',
@@ -38,11 +38,16 @@ const plain: VariantConfig = {
 };
 
 const VARIANTS: Readonly<Record<string, VariantConfig>> = {
-  'owner-dies': { ...plain, trouble: 'a death' },
-  'put-and-remove': plain,
-  'expiry-and-remove': { ...plain, trouble: 'a death', expires: true },
-  'expiry-and-remove-if': { ...plain, trouble: 'a death', expires: true, release: 'remove_if' },
-  'put-again': { ...plain, trouble: 'breaks' },
+  'owner-dies': { ...baseConfig, trouble: 'a death' },
+  'put-and-remove': baseConfig,
+  'expiry-and-remove': { ...baseConfig, trouble: 'a death', expires: true },
+  'expiry-and-remove-if': {
+    ...baseConfig,
+    trouble: 'a death',
+    expires: true,
+    release: 'remove_if',
+  },
+  'put-again': { ...baseConfig, trouble: 'breaks' },
   'look-and-remove-if': {
     release: 'remove_if',
     onSilence: 'look',
@@ -103,12 +108,13 @@ function minimalWorkload({ trouble, expires }: VariantConfig): Workload {
 
 /** Reduces the state space. Replies are delivered eagerly where no other node is affected. */
 function getRestrictions(variant: string): Pick<MinimalModel, 'whenIdle' | 'eager'> {
-  const { trouble, expires } = VARIANTS[variant] ?? plain;
-  const patient = ['program/again', 'store/timeout'];
-  if (expires || trouble === 'none') return { whenIdle: patient, eager: ['server>A', 'server>B'] };
-  if (trouble === 'a death') return { whenIdle: patient, eager: ['server>B'] };
+  const { trouble, expires } = VARIANTS[variant] ?? baseConfig;
+  const idleTimers = ['program/again', 'store/timeout'];
+  if (expires || trouble === 'none')
+    return { whenIdle: idleTimers, eager: ['server>A', 'server>B'] };
+  if (trouble === 'a death') return { whenIdle: idleTimers, eager: ['server>B'] };
   // The work may take longer than any client's timeout.
-  return { whenIdle: [...patient, 'program/work'], eager: ['server>B'] };
+  return { whenIdle: [...idleTimers, 'program/work'], eager: ['server>B'] };
 }
 
 /** @param expiry lifetime of an expiring lock, in milliseconds */

@@ -56,7 +56,7 @@ function committed(value: string): Pattern {
 
 const NOT_SILENT = 'In this run no client read the other’s value after a successful write.';
 
-const always = {
+const alwaysHold = {
   'store-is-linearizable': holds,
   'sessions-are-kept': holds,
   'exactly-once': holds,
@@ -82,7 +82,7 @@ function mixedVariant({ id, title, putter, updater, updated, surprise }: MixedCo
     title,
     ends: 'silent or rejected',
     expect: {
-      ...always,
+      ...alwaysHold,
       'silent-conflict': sometimes(40),
       'one-successful-put-per-alias': holds,
       'conflict-refused': sometimes(50),
@@ -165,7 +165,7 @@ export const lesson: Lesson = {
       title: 'both update',
       ends: 'silent',
       expect: {
-        ...always,
+        ...alwaysHold,
         'silent-conflict': sometimes(81),
       },
       story: [
@@ -199,7 +199,7 @@ export const lesson: Lesson = {
       title: 'both put',
       ends: 'rejected',
       expect: {
-        ...always,
+        ...alwaysHold,
         'silent-conflict': holds,
         'one-successful-put-per-alias': holds,
         'conflict-refused': holds,
@@ -234,7 +234,7 @@ export const lesson: Lesson = {
       title: 'compare-and-swap',
       ends: 'rejected',
       expect: {
-        ...always,
+        ...alwaysHold,
         'silent-conflict': holds,
         'conflict-refused': holds,
         'overwrites-only-what-it-saw': holds,
@@ -261,7 +261,7 @@ export const lesson: Lesson = {
       title: 'get, then swap',
       ends: 'silent or rejected',
       expect: {
-        ...always,
+        ...alwaysHold,
         'silent-conflict': sometimes(49),
         'conflict-refused': sometimes(68),
         'overwrites-only-what-it-saw': holds,

@@ -34,8 +34,8 @@ function committed(value: string): Pattern {
 
 /** Matches a client reading the other's value after its own write was acknowledged. */
 function readsOther(node: string, value: string): Pattern {
-  const own: Pattern = { kind: 'end', node, type: 'update', why: 'ok' };
-  return { kind: 'end', node, type: 'get', data: { value }, after: own };
+  const ownWrite: Pattern = { kind: 'end', node, type: 'update', why: 'ok' };
+  return { kind: 'end', node, type: 'get', data: { value }, after: ownWrite };
 }
 
 export const lesson: Lesson = {

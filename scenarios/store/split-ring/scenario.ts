@@ -54,7 +54,7 @@ function build(variant: string, parameters: Parameters): Cluster {
   const healsAt = PARTITION_AT + ms(duration);
   // A put that the partition blocks gets its reply only after the partition heals, so the timeouts
   // grow with the partition's duration.
-  const longer = Math.max(0, duration - DEFAULT_DURATION);
+  const extraMs = Math.max(0, duration - DEFAULT_DURATION);
   const hive = {
     founders: ['N1', 'N2', 'N3'],
     ids,
@@ -70,7 +70,7 @@ function build(variant: string, parameters: Parameters): Cluster {
       { after: within(400, 400), request: get },
     ]);
     // Enough time and attempts to outlast the partition.
-    const retries = { timeout: ms(1000 + longer), attempts: 30, backoff: within(20, 40) };
+    const retries = { timeout: ms(1000 + extraMs), attempts: 30, backoff: within(20, 40) };
     return hiveClient(name, program, { nodes: [node], ...retries });
   };
   return {
@@ -88,7 +88,7 @@ function build(variant: string, parameters: Parameters): Cluster {
       aPutSucceeds(),
     ]),
     measures: [waitForPut()],
-    ends: Math.max(healsAt, ms(500)) + ms(700 + longer),
+    ends: Math.max(healsAt, ms(500)) + ms(700 + extraMs),
   };
 }
 

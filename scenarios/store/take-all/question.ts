@@ -61,17 +61,17 @@ export const question: Question = {
       };
     }
     const next = nextLetter(run);
-    const came = beforeOrAfter(next, emptied);
+    const arrivalTiming = beforeOrAfter(next, emptied);
     return {
       right,
       happened,
       because:
         right === 0
           ? 'No letter arrived between A’s `get` and its `update`.'
-          : prose`A letter arrived after A’s \`get\` and ${came} A’s \`update\`. The letter’s sender
-            got ok.`,
+          : prose`A letter arrived after A’s \`get\` and ${arrivalTiming} A’s \`update\`. The
+            letter’s sender got ok.`,
       decides: next ?? emptied,
-      label: next ? `a letter, ${came} A’s update` : 'A empties the box',
+      label: next ? `a letter, ${arrivalTiming} A’s update` : 'A empties the box',
       shows: laterEvent(emptied, next),
       measure: timeFrom(emptied, next),
     };
@@ -107,10 +107,12 @@ function nextLetter(run: RunHistory): TraceEvent | null {
  * Returns the senders whose letters are lost: A never received them, and they are not in the box.
  */
 function lostLetters(run: RunHistory): readonly string[] {
-  const got = run.all({ kind: 'end', node: 'A', why: 'ok' });
-  const left = run.last({ kind: 'fact', type: 'committed' });
-  const there = [...got, left].map((event) => getField(event, 'value')).join(', ');
-  return WRITERS.filter((writer) => !there.includes(`from ${writer}`));
+  const replies = run.all({ kind: 'end', node: 'A', why: 'ok' });
+  const lastCommit = run.last({ kind: 'fact', type: 'committed' });
+  const survivingLetters = [...replies, lastCommit]
+    .map((event) => getField(event, 'value'))
+    .join(', ');
+  return WRITERS.filter((writer) => !survivingLetters.includes(`from ${writer}`));
 }
 
 /** "B", "B and C", "B, C and D" */

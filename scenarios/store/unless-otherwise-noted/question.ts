@@ -33,12 +33,12 @@ export const question: Question = {
   }),
 
   tell(run) {
-    const broken = run.verdicts.filter(({ outcome }) => outcome === 'violated');
-    const isLeft = broken.some(({ claim }) => claim === 'ok-and-not-done');
-    const isHalf = broken.some(({ claim }) => claim === 'half-done');
+    const violations = run.verdicts.filter(({ outcome }) => outcome === 'violated');
+    const isEntryLeft = violations.some(({ claim }) => claim === 'ok-and-not-done');
+    const isHalf = violations.some(({ claim }) => claim === 'half-done');
     const changed = run.last({ kind: 'fact', type: 'committed', data: { key: 'bike' } });
     const old = run.first({ kind: 'end', node: 'B', data: { value: 'red' }, after: BLUE_CAR });
-    if (isLeft) {
+    if (isEntryLeft) {
       return {
         right: 2,
         happened: 'Yes, permanently. The `bike` is still there.',

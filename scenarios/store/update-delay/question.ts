@@ -25,16 +25,17 @@ export const question: Question = {
     const isOld = (change?.index ?? 0) > (read?.index ?? 0);
     const isRejected = isOld && order?.type === 'compare_and_swap';
     const price = getField(change, 'content');
-    const came = `${price} arrived ${formatGap(change, order)} before A’s order.`;
+    const arrivalText = `${price} arrived ${formatGap(change, order)} before A’s order.`;
     return {
       right: isRejected ? 2 : isOld ? 1 : 0,
       happened: isRejected
         ? 'Not at first. A’s order was rejected.'
         : `${isOld ? 'No' : 'Yes'}: A bought at *${parsePrice(getField(order, 'content'))}*.`,
       because: isRejected
-        ? `${came} The store compared the prices, rejected the order and returned the new price.`
+        ? `${arrivalText} The store compared the prices, rejected the order and returned the ` +
+          'new price.'
         : isOld
-          ? `${came} The store accepted the order, and A does not know about the change.`
+          ? `${arrivalText} The store accepted the order, and A does not know about the change.`
           : 'No new price arrived between A’s last read and its order.',
       decides: isOld ? change : order,
       label: isOld ? `now the price is ${price}` : 'still the same price',

@@ -43,10 +43,12 @@ function release(holder: Holder, call: ModelCall): NextState<Holder> {
 }
 
 function toCellCall(call: ModelCall): CellCall {
-  const own = { owner: getArgument(call, 'owner') };
-  const [found, left] = call.name === 'acquire' ? [null, own] : [own, null];
-  if (call.outcome === 'ok') return { needs: found, brings: left };
-  return call.outcome === 'fail' ? { asks: [found] } : { asks: [found], from: found, brings: left };
+  const holder = { owner: getArgument(call, 'owner') };
+  const [required, result] = call.name === 'acquire' ? [null, holder] : [holder, null];
+  if (call.outcome === 'ok') return { needs: required, brings: result };
+  return call.outcome === 'fail'
+    ? { asks: [required] }
+    : { asks: [required], from: required, brings: result };
 }
 
 function isHolder(value: Json): boolean {

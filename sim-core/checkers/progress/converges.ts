@@ -125,10 +125,11 @@ class ConvergenceMonitor implements Monitor {
     return violated(this.sentence(settled.otherwise, ''), [event]);
   }
 
-  private sentence(what: string, more: string): string {
+  private sentence(problem: string, more: string): string {
     const nodes = new Set([...this.waits.nodes, ...(this.healing?.core ?? [])]);
-    const each = [...nodes].sort(compareNames).map((node) => this.waits.text(node));
-    return `${[what, more].filter((words) => words !== '').join(', ')}: ${each.join('; ')}.`;
+    const nodeWaits = [...nodes].sort(compareNames).map((node) => this.waits.text(node));
+    const summary = [problem, more].filter((words) => words !== '').join(', ');
+return `${summary}: ${nodeWaits.join('; ')}.`;
   }
 }
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { begins, ends, executes } from '../../testing/request-events.ts';
 import { judgeEvents } from '../../testing/event-builder.ts';
 import { holds, type ClaimInfo } from '../claim.ts';
-import { eachEventually, eventually, judgeMissing, onOperationEnd } from './eventually.ts';
+import { eachEventually, eventually, judgeMissingEvent, onOperationEnd } from './eventually.ts';
 
 const WORDS: ClaimInfo = { name: 'it-happens', kind: 'eventually', sentence: '', source: '' };
 
@@ -85,8 +85,8 @@ describe('an eventually claim for each client', () => {
 
 it('a missing event is reported with the witness of partial progress', () => {
   const partly = { witness: [3], premises: 1 };
-  expect(judgeMissing('B did not.', { events: 9, cut: false }, partly)).toMatchObject(partly);
-  expect(judgeMissing('B did not.', { events: 9, cut: true }, partly)).toMatchObject({
+  expect(judgeMissingEvent('B did not.', { events: 9, cut: false }, partly)).toMatchObject(partly);
+  expect(judgeMissingEvent('B did not.', { events: 9, cut: true }, partly)).toMatchObject({
     outcome: 'unknown',
     witness: [3],
   });

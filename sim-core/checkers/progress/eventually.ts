@@ -41,7 +41,7 @@ export function eventually(
         see(event) {
           found ??= observer.see(event);
         },
-        verdict: (run) => found ?? judgeMissing(otherwise, run),
+        verdict: (run) => found ?? judgeMissingEvent(otherwise, run),
       };
     },
   };
@@ -71,8 +71,8 @@ export interface OperationTest {
   /** Returns the state that the test needs. Omitted if the test is stateless. */
   state?(): MonitorState;
   fine(): string;
-  /** @param who the clients with no passing operation, such as "A and B" */
-  otherwise(who: string): string;
+  /** @param clientNames the clients with no passing operation, such as "A and B" */
+  otherwise(clientNames: string): string;
 }
 
 /**
@@ -104,7 +104,7 @@ export function eachEventually(
           const witness = toWitness(done.values());
           const others = clients.filter((client) => !done.has(client));
           if (others.length === 0) return holds(observer.fine(), clients.length, witness);
-          return judgeMissing(observer.otherwise(others.join(' and ')), run, {
+          return judgeMissingEvent(observer.otherwise(others.join(' and ')), run, {
             witness,
             premises: 1,
           });
@@ -118,7 +118,7 @@ export function eachEventually(
  * Judges a required event that did not happen: violated, or unknown if the run was truncated. The
  * witness shows any partial progress, and defaults to the last event of the run.
  */
-export function judgeMissing(
+export function judgeMissingEvent(
   sentence: string,
   { cut, events }: RunEnd,
   { witness = [], premises = 1 }: Partial<Pick<Judgement, 'witness' | 'premises'>> = {},
@@ -128,4 +128,4 @@ export function judgeMissing(
 }
 
 /** @deprecated Former name, kept for outside families. @public */
-export { judgeMissing as notYet };
+export { judgeMissingEvent as notYet };

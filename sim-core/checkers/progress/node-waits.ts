@@ -71,18 +71,18 @@ export class NodeWaits {
   text(node: NodeId): string {
     const out = this.unavailable.get(node);
     if (out) return `${node} had been ${out.words} since ${formatTime(out.at)}`;
-    const all = ORDER.flatMap((name) => this.describeList(node, name));
-    return `${node} waited for ${formatList(all.length === 0 ? ['nothing'] : all)}`;
+    const waits = ORDER.flatMap((name) => this.describeList(node, name));
+    return `${node} waited for ${formatList(waits.length === 0 ? ['nothing'] : waits)}`;
   }
 
   private describeList(node: NodeId, name: List): string[] {
     const { before, since, rest } = LISTS[name];
-    const all = [...this.list(node, name).values()];
-    const texts = all.slice(0, MAX_LISTED).map(({ words, at }) => {
+    const waits = [...this.list(node, name).values()];
+    const texts = waits.slice(0, MAX_LISTED).map(({ words, at }) => {
       const time = formatTime(since === 'for' ? this.now - at : at);
       return `${before}${words} (${since} ${time})`;
     });
-    const more = all.length - MAX_LISTED;
+    const more = waits.length - MAX_LISTED;
     return more > 0 ? [...texts, `${more} more ${rest}`] : texts;
   }
 
@@ -188,8 +188,8 @@ export class NodeWaits {
 
   private begin(event: TraceEvent): void {
     const { key } = event.data as { readonly key: string };
-    const what = `${event.type}${key === '' ? '' : ` of ${key}`}`;
-    this.put('calls', String(event.n), createWait(event, what));
+    const description = `${event.type}${key === '' ? '' : ` of ${key}`}`;
+    this.put('calls', String(event.n), createWait(event, description));
   }
 
   /**

@@ -36,8 +36,8 @@ export function buildRealTimeChains(operations: readonly HistoryOperation[]): Ch
 export function buildClientChains(operations: readonly HistoryOperation[]): Chains {
   const clients = new Map<string, number[]>();
   operations.forEach(({ node }, number) => {
-    const own = clients.get(node);
-    if (own) own.push(number);
+    const clientOperations = clients.get(node);
+    if (clientOperations) clientOperations.push(number);
     else clients.set(node, [number]);
   });
   return buildChains([...clients.values()], operations);

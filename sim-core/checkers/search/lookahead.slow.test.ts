@@ -71,13 +71,13 @@ describe.each(models)('the search hints of a %s', (_, model) => {
 
   it('merge states only if no sequence of calls distinguishes them', () => {
     forAll(model, style, (state, calls) => {
-      const alike = model.mergeStates?.(calls);
-      if (!alike) return;
-      const first = alike(state);
+      const merge = model.mergeStates?.(calls);
+      if (!merge) return;
+      const first = merge(state);
       for (const order of listOrders(calls)) {
         const [as, was] = [applyAll(model, first, order), applyAll(model, state, order)];
         expect(as === null).toBe(was === null);
-        if (as && was) expect(alike(as.state)).toEqual(alike(was.state));
+        if (as && was) expect(merge(as.state)).toEqual(merge(was.state));
       }
     });
   });

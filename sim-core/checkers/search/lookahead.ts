@@ -108,9 +108,9 @@ export class Lookahead {
     this.cost += CHECK_COST * heads.length;
     let [next, soonest] = [-1, Infinity];
     for (const head of heads) {
-      const telling = this.nextCheckable[head] ?? -1;
-      const ended = this.operations[telling]?.ended ?? Infinity;
-      if (ended < soonest) [next, soonest] = [telling, ended];
+      const checkable = this.nextCheckable[head] ?? -1;
+      const ended = this.operations[checkable]?.ended ?? Infinity;
+      if (ended < soonest) [next, soonest] = [checkable, ended];
     }
     return next;
   }
@@ -131,12 +131,12 @@ function computeKinds(
   return Int32Array.from(operations, (operation, number) => {
     const { name, args, outcome, value, error } = operation;
     const plain = model.plain?.(operation) ?? null;
-    const what =
+    const effect =
       plain?.is === 'write'
         ? canonical(['', toRepresentative(plain.value)])
         : canonical([name, args, outcome, value, error]);
-    const first = firsts.get(what) ?? number;
-    firsts.set(what, first);
+    const first = firsts.get(effect) ?? number;
+    firsts.set(effect, first);
     return first;
   });
 }

@@ -265,17 +265,17 @@ class Search {
     const { kinds } = this.problem;
     if (this.chosen - start < 4) return;
     this.gathered++;
-    let kept = start;
+    let writeIndex = start;
     for (let index = start; index < this.chosen; index += 2) {
       const operation = choices[index] ?? 0;
       const kind = kinds[operation] ?? 0;
       if (kindSince[kind] === this.gathered) continue;
       kindSince[kind] = this.gathered;
-      choices[kept] = operation;
-      choices[kept + 1] = choices[index + 1] ?? 0;
-      kept += 2;
+      choices[writeIndex] = operation;
+      choices[writeIndex + 1] = choices[index + 1] ?? 0;
+      writeIndex += 2;
     }
-    this.chosen = kept;
+    this.chosen = writeIndex;
   }
 
   /** Inserts a choice among those from `start` on, sorted by end time. */

@@ -77,15 +77,15 @@ function buildWitness({ earlier, later }: SessionViolation): number[] {
 
 function describeViolation({ guarantee, earlier, later }: SessionViolation): string {
   const { node, name } = later.by.operation;
-  const [old, own] = [formatVersion(later), earlier.by.operation.name];
+  const [old, earlierName] = [formatVersion(later), earlier.by.operation.name];
   const newer = earlier.key === later.key ? `version ${earlier.version}` : formatVersion(earlier);
   switch (guarantee) {
     case 'read your writes':
-      return `${node} read ${old} after its ${own} had written ${newer}.`;
+      return `${node} read ${old} after its ${earlierName} had written ${newer}.`;
     case 'monotonic reads':
       return `${node} read ${old} after it had read ${newer}.`;
     case 'monotonic writes':
-      return `${node}'s ${name} wrote ${old}, although its earlier ${own} wrote ${newer}.`;
+      return `${node}'s ${name} wrote ${old}, although its earlier ${earlierName} wrote ${newer}.`;
     case 'writes follow reads':
       return `${node}'s ${name} wrote ${old} after ${node} had read ${newer}.`;
     default:

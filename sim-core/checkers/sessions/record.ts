@@ -129,10 +129,10 @@ function groupBySession(
   const versions = ({ low, high }: VersionRange) => [low.version, high.version];
   return projectMap(
     groupBy(operations, ({ session }) => session),
-    (own) =>
-      own.map((one) => {
+    (sessionOperations) =>
+      sessionOperations.map((one) => {
         const { request, outcome, begun } = one.operation;
-        const after = own.flatMap(({ operation }, index) =>
+        const after = sessionOperations.flatMap(({ operation }, index) =>
           operation.ended < begun ? [index] : [],
         );
         const [read, wrote] = [projectMap(one.read, versions), projectMap(one.wrote, versions)];

@@ -149,9 +149,9 @@ function pairCalls(puts: JsonMap<HistoryOperation[]>, takes: JsonMap<HistoryOper
   for (const [value, taken] of takes.entries()) {
     const put = puts.get(value) ?? [];
     taken.forEach((culprit, index) => {
-      const own = put[index];
-      if (own && own.begun < culprit.ended) return;
-      clashes.push({ culprit, against: own ?? taken[index - 1] ?? null, isCertain: !own });
+      const enqueue = put[index];
+      if (enqueue && enqueue.begun < culprit.ended) return;
+      clashes.push({ culprit, against: enqueue ?? taken[index - 1] ?? null, isCertain: !enqueue });
     });
   }
   clashes.sort((a, b) => {
@@ -240,14 +240,14 @@ interface Moment {
  */
 function buildOrder(items: readonly Item[], empties: readonly Moment[]): HistoryOperation[] {
   const moments = [...new Set(empties.map(({ at }) => at)), Infinity];
-  const left = items.toSorted((a, b) => a.putBy - b.putBy);
+  const sortedItems = items.toSorted((a, b) => a.putBy - b.putBy);
   const placed: Moment[] = [];
   let [next, nextEmpty, since] = [0, 0, -Infinity];
   for (const moment of moments) {
     const from = next;
-    while (next < left.length && (left[next]?.putBy ?? 0) < moment) next++;
+    while (next < sortedItems.length && (sortedItems[next]?.putBy ?? 0) < moment) next++;
     // Push one at a time, because 100,000 items are too many for an argument list.
-    for (const one of assignTimes(sortByBothOrders(left.slice(from, next)), since))
+    for (const one of assignTimes(sortByBothOrders(sortedItems.slice(from, next)), since))
       placed.push(one);
     for (let empty = empties[nextEmpty]; empty?.at === moment; empty = empties[++nextEmpty]) {
       placed.push(empty);

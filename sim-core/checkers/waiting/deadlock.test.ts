@@ -372,13 +372,15 @@ function hasCycle(story: readonly EventBuilder[]): boolean {
   const holder = new Map<string, string>();
   const wanted = new Map<string, string>();
   story.forEach((build, index) => {
-    const cluster = build(index);
+    const factEvent = build(index);
     const fact =
-      readFact(cluster, 'wants') ?? readFact(cluster, 'holds') ?? readFact(cluster, 'releases');
-    if (cluster.type === 'wants') wanted.set(cluster.node, fact?.resource ?? '');
-    if (cluster.type === 'holds') wanted.delete(cluster.node);
-    if (cluster.type === 'holds') holder.set(fact?.resource ?? '', cluster.node);
-    if (cluster.type === 'releases') holder.delete(fact?.resource ?? '');
+      readFact(factEvent, 'wants') ??
+      readFact(factEvent, 'holds') ??
+      readFact(factEvent, 'releases');
+    if (factEvent.type === 'wants') wanted.set(factEvent.node, fact?.resource ?? '');
+    if (factEvent.type === 'holds') wanted.delete(factEvent.node);
+    if (factEvent.type === 'holds') holder.set(fact?.resource ?? '', factEvent.node);
+    if (factEvent.type === 'releases') holder.delete(fact?.resource ?? '');
   });
   const who = ['P0', 'P1', 'P2', 'P3', 'P4'];
   return isCyclic(who, (one) => [holder.get(wanted.get(one) ?? '') ?? '']);

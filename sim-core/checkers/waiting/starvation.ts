@@ -77,7 +77,8 @@ class StarvationMonitor implements Monitor {
 
   state(): Json {
     const { graph } = this;
-    const parties = (some: readonly ResourceRequest[]) => new Set(some.map(({ by }) => by));
+    const parties = (holdsOrRequests: readonly ResourceRequest[]) =>
+      new Set(holdsOrRequests.map(({ by }) => by));
     const requests = graph.pendingRequests.map((request) => {
       const { by, resource, event } = request;
       const later = graph.waitersOf(resource).filter((other) => event < other.event);
@@ -94,11 +95,11 @@ class StarvationMonitor implements Monitor {
       const holders = this.graph
         .holdersOf(request.resource)
         .filter((hold) => overtakes(hold, request));
-      const all = [...(this.overtakers.get(request) ?? []), ...holders];
-      if (all.length === 0) continue;
+      const allOvertakers = [...(this.overtakers.get(request) ?? []), ...holders];
+      if (allOvertakers.length === 0) continue;
       const { sentence, witness } = reportStarvation(
         request,
-        all,
+        allOvertakers,
         `, and ${request.by} was still waiting at the end`,
       );
       return cut ? unknown(sentence, witness) : violated(sentence, witness, this.requests);

@@ -61,6 +61,6 @@ function describeHeld(value: Json): string {
 
 /** Describes a filter: "car", "keys that begin with ca, without removals". */
 function describeFilter({ keys, without }: WatchOpened): string {
-  const what = 'key' in keys ? keys.key : `keys that begin with ${keys.prefix}`;
-  return without === undefined ? what : `${what}, without ${without}`;
+  const subject = 'key' in keys ? keys.key : `keys that begin with ${keys.prefix}`;
+  return without === undefined ? subject : `${subject}, without ${without}`;
 }

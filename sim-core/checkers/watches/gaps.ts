@@ -89,8 +89,8 @@ function reportGap(
   const first = matching[from];
   assert(first !== undefined, 'a gap must contain a change');
   const more = end - from - 1;
-  const what = more === 0 ? formatVersion(first) : `${formatVersion(first)} and ${more} more`;
-  const text = `${by.watcher} never received ${what}, although ${describeProgress(by)}`;
+  const missing = more === 0 ? formatVersion(first) : `${formatVersion(first)} and ${more} more`;
+  const text = `${by.watcher} never received ${missing}, although ${describeProgress(by)}`;
   return createViolation('reliable', { about: first, by, with: [first.event] }, text);
 }
 

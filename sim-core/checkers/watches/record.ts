@@ -79,8 +79,8 @@ export function serializeRecord({ stores, watches }: WatchRecord): Json {
   const byWatcher = groupBy(watches, ({ watcher }) => watcher);
   return serializeState([
     projectMap(stores, (changes) => changes.map(entry)),
-    projectMap(byWatcher, (own) =>
-      own.map(({ opened, received }) => [opened && entry(opened), received.map(entry)]),
+    projectMap(byWatcher, (watcherWatches) =>
+      watcherWatches.map(({ opened, received }) => [opened && entry(opened), received.map(entry)]),
     ),
   ]);
 }

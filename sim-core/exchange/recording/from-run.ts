@@ -34,13 +34,15 @@ export function toRecording(run: LessonRun): Recording {
 function toRecordedVerdict(verdict: Verdict, { lesson, spec }: LessonRun): RecordedVerdict {
   const { claim, kind, outcome, premises } = verdict;
   const definition = lesson.claims.find(({ name }) => name === claim);
-  const sign = definition?.conflict;
+  const conflictRule = definition?.conflict;
   const expected = lesson.variants.find(({ id }) => id === spec.variant)?.expect[claim];
-  const isHoped = kind === 'eventually' && expected?.is !== 'holds';
+  const isOptional = kind === 'eventually' && expected?.is !== 'holds';
   return {
     ...verdict,
     ...(definition ? { promise: definition.sentence, source: definition.source } : {}),
-    ...(sign && sign.when === outcome && premises > 0 ? { conflict: sign.is } : {}),
-    ...(isHoped || isObservation(lesson, spec.variant, claim) ? { hoped: true as const } : {}),
+    ...(conflictRule && conflictRule.when === outcome && premises > 0
+      ? { conflict: conflictRule.is }
+      : {}),
+    ...(isOptional || isObservation(lesson, spec.variant, claim) ? { hoped: true as const } : {}),
   };
 }

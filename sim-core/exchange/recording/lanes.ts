@@ -56,10 +56,10 @@ function readLane(node: Json, onUnknownField: OnUnknownField): Lane | string {
       threads as Json,
     );
   }
-  const own = { name: name ?? '', group, parts: parts ?? [] };
+  const lane = { name: name ?? '', group, parts: parts ?? [] };
   return {
-    ...own,
-    threads: threads ?? own.parts.map(() => ''),
+    ...lane,
+    threads: threads ?? lane.parts.map(() => ''),
     partsSeen: parts ? null : new Set(),
   };
 }

@@ -81,9 +81,9 @@ function normalizeData({ kind, type }: Fields, data: Fields): Json {
   const fields = FACT_FIELDS.get(String(type));
   if (!fields) return data;
   // A fact may have custom fields, which are shown unchanged.
-  const own = Object.entries(data).filter(([field]) => !Object.hasOwn(fields, field));
+  const customFields = Object.entries(data).filter(([field]) => !Object.hasOwn(fields, field));
   const normal = normalize({ fields }, data);
-  return normal === data ? data : { ...(normal as Fields), ...Object.fromEntries(own) };
+  return normal === data ? data : { ...(normal as Fields), ...Object.fromEntries(customFields) };
 }
 
 /** `FACTS` without the question marks of optional fields. */

@@ -60,12 +60,13 @@ function checkFact(name: string, data: Json): Problem {
   if (!isObject(data)) return describeWrongKind('data', 'an object', data);
   const fields = Object.hasOwn(FACTS, name) ? FACTS[name as keyof typeof FACTS] : {};
   for (const [field, kind] of Object.entries<Kind>(fields)) {
-    const plain = field.replace(/\?$/, '');
-    const value = Object.hasOwn(data, plain) ? data[plain] : undefined;
-    if (value === undefined && plain === field) {
+    const fieldName = field.replace(/\?$/, '');
+    const value = Object.hasOwn(data, fieldName) ? data[fieldName] : undefined;
+    if (value === undefined && fieldName === field) {
       return `“${field}” is missing from the “data” of the fact “${name}”.`;
     }
-    if (value !== undefined && !kind.is(value)) return describeWrongKind(plain, kind.words, value);
+    if (value !== undefined && !kind.is(value))
+      return describeWrongKind(fieldName, kind.words, value);
   }
   return null;
 }

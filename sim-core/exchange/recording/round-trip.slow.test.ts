@@ -90,14 +90,14 @@ function snapshot({ trace: data, ...others }: Recording, choice: number) {
  */
 function listStates(trace: Trace, lane: number): string[] {
   const found: string[] = [];
-  let [left, last] = [-1, ''];
+  let [lastStep, last] = [-1, ''];
   for (let index = 0; index < trace.length; index++) {
     if (index + 1 < trace.length && trace.at(index + 1) === trace.at(index)) continue;
     const state = trace.stateAt(lane, index);
-    if (state === null || state.step === left) continue;
+    if (state === null || state.step === lastStep) continue;
     const text = JSON.stringify({ ...state, step: null });
     if (text !== last) found.push(`${trace.at(index)} ${text}`);
-    [left, last] = [state.step, text];
+    [lastStep, last] = [state.step, text];
   }
   return found;
 }

@@ -66,13 +66,14 @@ describe('the manual', () => {
     expect(rows.map(([kind]) => kind).sort()).toEqual([...EVENTS.keys()].map(code).sort());
     for (const [kind, { required }] of EVENTS) {
       const needed = rows.find(([name]) => name === code(kind))?.at(-1) ?? '';
-      const own = required.filter((field) => !['at', 'kind', 'node'].includes(field));
+      const kindFields = required.filter((field) => !['at', 'kind', 'node'].includes(field));
       const hasNode = required.includes('node');
       expect([kind, needed.includes('no `node`') || needed === 'the same']).toEqual([
         kind,
         !hasNode || needed === 'the same',
       ]);
-      if (needed !== 'the same') for (const field of own) expect(needed).toContain(code(field));
+      if (needed !== 'the same')
+        for (const field of kindFields) expect(needed).toContain(code(field));
     }
   });
 
@@ -271,7 +272,7 @@ function propertySchemas(
   const entries = Object.entries(fields).map(([field, kind]) => {
     const schema = widen(kind, required.includes(field));
     const words = rows.find(([name]) => name === code(field))?.at(-1);
-    return [field, words === undefined ? schema : { description: plain(words), ...schema }];
+    return [field, words === undefined ? schema : { description: stripMarkdown(words), ...schema }];
   });
   return Object.fromEntries(entries) as Record<string, Schema>;
 }
@@ -301,7 +302,7 @@ function code(text: string): string {
   return `\`${text}\``;
 }
 
-function plain(text: string): string {
+function stripMarkdown(text: string): string {
   return text.replaceAll('`', '').replace(/\[([^\]]*)\]\([^)]*\)/g, '$1');
 }
 

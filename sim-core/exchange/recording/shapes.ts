@@ -187,14 +187,14 @@ export const EVENTS: ReadonlyMap<EventKind, Shape> = new Map(
 );
 
 function createShape(kind: EventKind): Shape {
-  const own = {
+  const fieldsByKind = {
     begin: BEGIN_FIELDS,
     end: END_FIELDS,
     send: { ...PAYLOAD_FIELDS, underway: BOOLEAN },
   };
   const fields = {
     ...COMMON_FIELDS,
-    ...(kind in own ? own[kind as keyof typeof own] : PAYLOAD_FIELDS),
+    ...(kind in fieldsByKind ? fieldsByKind[kind as keyof typeof fieldsByKind] : PAYLOAD_FIELDS),
   };
   return { what: `“${kind}”`, fields, required: ['at', 'kind', ...REQUIRED_FIELDS[kind]] };
 }

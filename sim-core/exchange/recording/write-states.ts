@@ -69,12 +69,12 @@ export class StateWriter {
   ): readonly Field[] {
     const lane = this.trace.nodes.findIndex(({ name }) => name === node);
     const { parts = [], timers = [] } = this.trace.stateAt(lane, index) ?? {};
-    const left = parts.map((part): Field => [part.name, formatObject(serializePart(part))]);
+    const survivors = parts.map((part): Field => [part.name, formatObject(serializePart(part))]);
     const isFirst = slots.some(
       ({ before, slot }) => before === 0 && this.names[slot]?.what === 'timers',
     );
     return [
-      ...(left.length > 0 || isFirst ? [['states', formatObject(left)] as const] : []),
+      ...(survivors.length > 0 || isFirst ? [['states', formatObject(survivors)] as const] : []),
       ...(timers.length > 0 ? [['timers', canonical(timers)] as const] : []),
     ];
   }
@@ -148,13 +148,13 @@ function partFields(
   parts: ReadonlyMap<string, PartChange>,
   hasFields: boolean,
 ): readonly Field[] {
-  const own = parts.size === 1 ? parts.get(part)?.fields : null;
-  if (own && own.length > 0) return own;
+  const partChange = parts.size === 1 ? parts.get(part)?.fields : null;
+  if (partChange && partChange.length > 0) return partChange;
   if (parts.size === 0 && hasFields) return [];
-  const all = [...parts].map(([name, { fields }]): Field => {
+  const partEntries = [...parts].map(([name, { fields }]): Field => {
     return [name, fields === null ? 'null' : formatObject(fields)];
   });
-  return [['states', formatObject(all)]];
+  return [['states', formatObject(partEntries)]];
 }
 
 function serializePart({ value, context, durable }: PartSnapshot): readonly Field[] {

@@ -35,7 +35,7 @@ export class FaultShrinker {
 
   *shrink(): Work {
     const trace = getTrace(this.original);
-    const broken = findUnrepaired(trace);
+    const unrepaired = findUnrepaired(trace);
     let faults = listFaults(trace);
     for (let before = Infinity; faults.length < before;) {
       before = faults.length;
@@ -44,7 +44,7 @@ export class FaultShrinker {
         const stride = size > 2 ? size : 1;
         for (let end = faults.length; end >= size; end = Math.min(end - stride, faults.length)) {
           const rest = faults.toSpliced(end - size, size);
-          if (this.attempt(rest, broken)) faults = rest;
+          if (this.attempt(rest, unrepaired)) faults = rest;
           yield;
         }
       }
@@ -54,7 +54,7 @@ export class FaultShrinker {
   /** Does nothing, because the steps of a timed run cannot be moved. */
   *polish(): Work {}
 
-  private attempt(faults: readonly Intervention[], broken: ReadonlySet<string>): boolean {
+  private attempt(faults: readonly Intervention[], unrepaired: ReadonlySet<string>): boolean {
     const { trials, original } = this;
     const { interventions, ...faultFree } = withoutRandomFaults({
       ...trials.whole,
@@ -64,7 +64,7 @@ export class FaultShrinker {
     const spec = { ...original.spec, interventions: [...interventions, ...faults] };
     const result = trials.run(spec, { record: true }, cluster);
     if (result === null || (original.ended === 'quiet' && result.ended !== 'quiet')) return false;
-    if (![...findUnrepaired(getTrace(result))].every((one) => broken.has(one))) return false;
+    if (![...findUnrepaired(getTrace(result))].every((one) => unrepaired.has(one))) return false;
     const failure = followToEnd(trials, result, this.best.pieces);
     if (failure) this.best = failure;
     return failure !== null;
@@ -143,8 +143,9 @@ function toMessageFault({
 
 /** Returns the faults that are still in effect at the end of the run, such as `S1 down`. */
 function findUnrepaired(trace: Trace): ReadonlySet<string> {
-  const broken = new Set<string>();
-  const set = (what: string, is: boolean) => (is ? broken.add(what) : broken.delete(what));
+  const unrepaired = new Set<string>();
+  const set = (fault: string, isActive: boolean) =>
+    isActive ? unrepaired.add(fault) : unrepaired.delete(fault);
   for (let index = 0; index < trace.length; index++) {
     const kind = trace.kind(index);
     if (!LASTING_KINDS.has(kind)) continue;
@@ -154,14 +155,14 @@ function findUnrepaired(trace: Trace): ReadonlySet<string> {
       set(`${node} paused`, kind === 'pause');
     if (kind === 'partition' || kind === 'clog') set(`${kind} ${text}`, true);
     if (kind === 'unclog') set(`clog ${text}`, false);
-    if (kind === 'heal') deleteByPrefix(broken, 'partition ');
-    if (kind === 'unclog' && text === '{}') deleteByPrefix(broken, 'clog ');
+    if (kind === 'heal') deleteByPrefix(unrepaired, 'partition ');
+    if (kind === 'unclog' && text === '{}') deleteByPrefix(unrepaired, 'clog ');
     if (kind !== 'weather' && kind !== 'slowSync' && !text.includes('"ppm"')) continue;
     // Only the last change counts.
-    deleteByPrefix(broken, `${kind} ${node} `);
+    deleteByPrefix(unrepaired, `${kind} ${node} `);
     set(`${kind} ${node} ${text}`, true);
   }
-  return broken;
+  return unrepaired;
 }
 
 const LASTING_KINDS: ReadonlySet<string> = new Set([
@@ -178,6 +179,6 @@ const LASTING_KINDS: ReadonlySet<string> = new Set([
   'clock',
 ]);
 
-function deleteByPrefix(broken: Set<string>, prefix: string): void {
-  for (const one of broken) if (one.startsWith(prefix)) broken.delete(one);
+function deleteByPrefix(unrepaired: Set<string>, prefix: string): void {
+  for (const one of unrepaired) if (one.startsWith(prefix)) unrepaired.delete(one);
 }

@@ -30,8 +30,11 @@ export function findSafeVariants(scenario: Scenario, spec: RunSpec, claim: strin
   return others
     .sort((a, b) => rank(a) - rank(b))
     .flatMap(({ id: variant }) => {
-      const all = buildCluster(scenario, { ...spec, variant });
-      const cluster = { ...all, claims: all.claims.filter(({ name }) => name === claim) };
+      const fullCluster = buildCluster(scenario, { ...spec, variant });
+      const cluster = {
+        ...fullCluster,
+        claims: fullCluster.claims.filter(({ name }) => name === claim),
+      };
       const options = {
         fuzzySteps: true,
         skipFingerprint: true,

@@ -121,20 +121,21 @@ export class Trials {
       ...(findSteps(spec)?.smallest && { smallest: true }),
       ...(end === 'goes on' && { goesOn: true }),
     };
-    const toSpec = (some: readonly TracedStep[]) => withSteps(spec, some.map(getStep), flags);
+    const toSpec = (tracedSteps: readonly TracedStep[]) =>
+      withSteps(spec, tracedSteps.map(getStep), flags);
     const cluster = end === 'stopped' ? this.soFar : this.whole;
     const result = this.run(toSpec(pieces), { fuzzySteps: true, stepper: this.stepper }, cluster);
     const [verdict] = result?.verdicts ?? [];
     if (!result?.followed || !verdict) return null;
     if (end === 'quiet' && result.ended !== 'quiet') return null;
     const { taken } = result.followed;
-    const found = pieces.flatMap(({ origin }, index) => {
+    const appliedSteps = pieces.flatMap(({ origin }, index) => {
       const one = taken[index];
       return one ? [{ step: one.step, origin }] : [];
     });
     const { events } = result;
     const all = taken.filter((one) => one !== null);
-    return { spec: toSpec(found), pieces: found, taken: all, events, verdict };
+    return { spec: toSpec(appliedSteps), pieces: appliedSteps, taken: all, events, verdict };
   }
 }
 

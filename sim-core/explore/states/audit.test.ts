@@ -8,8 +8,8 @@ import { auditSearch } from './audit.ts';
 import { mergeShards, toShardResult } from './shards.ts';
 import { searchAll, searchStates } from './search.ts';
 
-const chart = defineMachine()();
-const WORDS = { name: 'in-order', kind: 'always', sentence: '', source: '' };
+const machineSetup = defineMachine()();
+const CLAIM_INFO = { name: 'in-order', kind: 'always', sentence: '', source: '' };
 
 /** A sender sends 0, 1, 2 … as datagrams. The receiver emits two facts for each. */
 function model(claim, count = 3) {
@@ -18,7 +18,7 @@ function model(claim, count = 3) {
   );
   const state = (name) => fact((_, { n }) => ({ fact: name, value: n }));
   const node = (name, config) => {
-    const machine = chart.createMachine({ context: {}, ...config });
+    const machine = machineSetup.createMachine({ context: {}, ...config });
     return defineNode(name, '', [definePart({ name: 'part', machine, timers: {}, durable: [] })]);
   };
   return {
@@ -35,7 +35,7 @@ function model(claim, count = 3) {
 
 /** Claims that numbers are applied in ascending order, which datagrams do not guarantee. */
 function inOrder({ eventKinds = ['applied'], reads = 'applied', premise = reads } = {}) {
-  return firstBreach(WORDS, 'In order', () => {
+  return firstBreach(CLAIM_INFO, 'In order', () => {
     let last = -1;
     const see = ({ type, data }) => {
       if (type !== reads) return type === premise ? 'fine' : null;
@@ -92,13 +92,13 @@ describe('a claim is not exercised', () => {
 
   it('if it saw no event, even where its monitor reports a premise', () => {
     const monitor = () => ({ see() {}, verdict: () => holds('', 1) });
-    const claim = { ...WORDS, monitor, memory: { eventKinds: ['crash'] } };
+    const claim = { ...CLAIM_INFO, monitor, memory: { eventKinds: ['crash'] } };
     expect(getFinding(claim)).toMatchObject({ outcome: 'holds', vacuity: 'no event' });
   });
 
   it('if it has no memory, and no complete run meets its premise', () => {
     const claimWith = (premises) => ({
-      ...WORDS,
+      ...CLAIM_INFO,
       monitor: () => ({ see() {}, verdict: () => holds('', premises) }),
     });
     expect(getFinding(claimWith(0)).vacuity).toBe('no premise');
@@ -107,7 +107,7 @@ describe('a claim is not exercised', () => {
 });
 
 it('a walk finds the violation that an incomplete state() hides', () => {
-  const forgetful = firstBreach(WORDS, 'In order', () => {
+  const forgetful = firstBreach(CLAIM_INFO, 'In order', () => {
     const applied = [];
     const see = ({ type, data }) => {
       if (type !== 'applied') return null;
@@ -122,7 +122,7 @@ it('a walk finds the violation that an incomplete state() hides', () => {
 
 it('the second search finds a violation that an omitted fact hides, and walks miss', () => {
   // Only one order of the seven datagrams violates the claim, after four of them.
-  const rare = firstBreach(WORDS, 'In order', () => {
+  const rare = firstBreach(CLAIM_INFO, 'In order', () => {
     const applied = [];
     const see = ({ type, data }) => {
       if (type !== 'applied') return type === 'received' ? 'fine' : null;
@@ -138,7 +138,7 @@ it('the second search finds a violation that an omitted fact hides, and walks mi
 });
 
 describe('an invalid model from untyped code is rejected', () => {
-  const returnsFalse = firstBreach(WORDS, '', () => ({
+  const returnsFalse = firstBreach(CLAIM_INFO, '', () => ({
     eventKinds: ['applied'],
     see: () => false,
   }));

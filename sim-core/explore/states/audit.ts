@@ -51,10 +51,12 @@ export function auditSearch<Result extends SearchResult>(
   );
   if (claims.length === 0) return result;
   const walks = takeWalks(config, result, claims);
-  const hidden = searchWithoutMemories(config, result, claims);
+  const missedViolations = searchWithoutMemories(config, result, claims);
   const findings = result.findings.map((finding) => {
     const claim = claims.find(({ name }) => name === finding.claim);
-    return claim ? correctFinding(finding, claim, walks, hidden.get(claim.name)) : finding;
+    return claim
+      ? correctFinding(finding, claim, walks, missedViolations.get(claim.name))
+      : finding;
   });
   return { ...result, findings };
 }
@@ -105,9 +107,10 @@ function findEventKindsMistake(
       return `Its eventKinds names ${quoted(name)}. Did you mean ${quoted(intended)}?`;
     }
   }
-  const meeting =
+  const exercisingWalk =
     isVacuous && walks.find((one) => replayClaim(claim, memory, one.events, true).premises > 0);
-  const needed = meeting && omitted.find((name) => replay(meeting, name).premises > 0);
+  const needed =
+    exercisingWalk && omitted.find((name) => replay(exercisingWalk, name).premises > 0);
   return needed ? `Add ${quoted(needed)} to its eventKinds.` : null;
 }
 

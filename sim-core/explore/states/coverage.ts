@@ -119,12 +119,12 @@ function createHooks(limits: Limits | null, visit: (hash: Hash) => boolean) {
     const pending = world.queue.pending();
     if (pending.some(({ action }) => action.happens === 'start')) return true;
     const pieces = world.nodes.map((node) => {
-      const own = pending.filter(({ action }) => getOwner(action) === node);
+      const nodeEntries = pending.filter(({ action }) => getOwner(action) === node);
       const known = nodes.get(node.name);
       // Entries from before a restart disappear without an event.
-      if (known?.entries === own.length) return known.hash;
-      const hash = hash64(canonical(describeNode(world, node, own)));
-      nodes.set(node.name, { hash, entries: own.length });
+      if (known?.entries === nodeEntries.length) return known.hash;
+      const hash = hash64(canonical(describeNode(world, node, nodeEntries)));
+      nodes.set(node.name, { hash, entries: nodeEntries.length });
       return hash;
     });
     const planned = pending.filter(({ action }) => isEnvironmentAction(action));

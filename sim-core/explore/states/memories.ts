@@ -19,20 +19,20 @@ import { EVENT_KINDS, type TraceEvent } from '../../trace/event.ts';
 import { ValueMap, ENTRY_BYTES, type Values } from './values.ts';
 
 /** The memory of one claim. */
-interface MemoryTable {
+interface MemoryNode {
   readonly value: number;
   readonly isViolated: boolean;
-  readonly before: MemoryTable | null;
+  readonly before: MemoryNode | null;
   /** The events that the claim has seen since `before`. */
   readonly events: readonly TraceEvent[];
   /** Successors, keyed by the value of a step's events. */
-  after: Map<number, MemoryTable> | null;
+  after: Map<number, MemoryNode> | null;
   atRest: Judgement['outcome'] | null;
 }
 
 /** The combined memory of all claims. */
 interface CombinedMemory {
-  readonly each: readonly MemoryTable[];
+  readonly each: readonly MemoryNode[];
   /** Indices of the violated claims. */
   readonly violated: readonly number[];
   readonly after: Map<number, number>;
@@ -45,7 +45,7 @@ interface TrackedClaim {
   readonly memory: ClaimMemory;
   /** True if the claim's monitor has a `state()`. */
   readonly hasState: boolean;
-  readonly known: Map<number, MemoryTable>;
+  readonly known: Map<number, MemoryNode>;
   /** True if any step had an event that the claim observes. */
   hasSeenEvent: boolean;
   hasMetPremise: boolean;
@@ -73,12 +73,12 @@ export class Memories {
   ) {
     this.claims = claims.map((claim) => {
       const memory = typeof claim.memory === 'object' ? claim.memory : FULL_HISTORY;
-      const keeps =
+      const hasState =
         memory !== FULL_HISTORY && replayClaim(claim, memory, [], true).state !== undefined;
       return {
         claim,
         memory,
-        hasState: keeps,
+        hasState,
         known: new Map(),
         hasSeenEvent: false,
         hasMetPremise: false,
@@ -134,7 +134,7 @@ export class Memories {
     return this.claims.map(({ claim, known }) => ({ claim: claim.name, memories: known.size }));
   }
 
-  private next(index: number, before: MemoryTable, eventsValue: number): MemoryTable {
+  private next(index: number, before: MemoryNode, eventsValue: number): MemoryNode {
     const [one, events = []] = [this.claims[index], this.eventLists.get(eventsValue)[index]];
     if (!one || before.isViolated || events.length === 0) return before;
     const known = before.after?.get(eventsValue);
@@ -146,25 +146,25 @@ export class Memories {
     return next;
   }
 
-  private remember(one: TrackedClaim, before: MemoryTable | null, events: readonly TraceEvent[]) {
+  private remember(one: TrackedClaim, before: MemoryNode | null, events: readonly TraceEvent[]) {
     const { memory, hasState, known } = one;
     const { values } = this;
     const needsReplay = hasState || !memory.isAboutTheEnd;
-    const recalled = needsReplay ? replay(one, [...collectEvents(before), ...events], true) : null;
-    const isViolated = recalled?.outcome === 'violated' && !memory.isAboutTheEnd;
+    const replayed = needsReplay ? replay(one, [...collectEvents(before), ...events], true) : null;
+    const isViolated = replayed?.outcome === 'violated' && !memory.isAboutTheEnd;
     let value = before?.value ?? values.of('nothing yet');
     if (isViolated) value = values.of('violated');
-    else if (hasState) value = values.of({ kept: recalled?.state });
+    else if (hasState) value = values.of({ kept: replayed?.state });
     else for (const event of events) value = values.pair(value, values.of(describe(event)));
     const existing = known.get(value);
     if (existing) return existing;
-    const created: MemoryTable = { value, isViolated, before, events, after: null, atRest: null };
+    const created: MemoryNode = { value, isViolated, before, events, after: null, atRest: null };
     known.set(value, created);
     this.bytes += 6 * ENTRY_BYTES;
     return created;
   }
 
-  private valueOf(each: readonly MemoryTable[]): number {
+  private valueOf(each: readonly MemoryNode[]): number {
     const { values } = this;
     const value = each.reduce((all, one) => values.pair(all, one.value), values.of('claims'));
     if (this.together.has(value)) return value;
@@ -181,12 +181,12 @@ export class Memories {
  * replayed once.
  */
 function replay(one: TrackedClaim, events: readonly TraceEvent[], cut: boolean): ReplayResult {
-  const recalled = replayClaim(one.claim, one.memory, events, cut);
-  if (recalled.premises > 0) one.hasMetPremise = true;
-  return recalled;
+  const replayed = replayClaim(one.claim, one.memory, events, cut);
+  if (replayed.premises > 0) one.hasMetPremise = true;
+  return replayed;
 }
 
-function collectEvents(last: MemoryTable | null): TraceEvent[] {
+function collectEvents(last: MemoryNode | null): TraceEvent[] {
   const steps: (readonly TraceEvent[])[] = [];
   for (let at = last; at !== null; at = at.before) steps.push(at.events);
   return steps.reverse().flat();

@@ -51,9 +51,9 @@ export interface LocalStep {
 }
 
 /** Returns a text that identifies a pending action in any run. */
-export function identifyAction(what: PendingAction): string {
-  if (what.happens === 'deliver') return canonical(describeMessage(what));
-  return canonical(getOwner(what) ? describeEntry(what) : describeEnvironmentAction(what));
+export function identifyAction(action: PendingAction): string {
+  if (action.happens === 'deliver') return canonical(describeMessage(action));
+  return canonical(getOwner(action) ? describeEntry(action) : describeEnvironmentAction(action));
 }
 
 export class Moves {
@@ -114,15 +114,15 @@ export class Moves {
     return moves.sort((a, b) => compareNames(a.text, b.text));
   }
 
-  private accountOf(what: PendingAction): number {
-    if (what.happens !== 'timer') return FREE;
-    return this.accounts.ofTimer(what.part.node.name, `${what.part.spec.name}/${what.name}`);
+  private accountOf(action: PendingAction): number {
+    if (action.happens !== 'timer') return FREE;
+    return this.accounts.ofTimer(action.part.node.name, `${action.part.spec.name}/${action.name}`);
   }
 
   /** Returns null if the action is disabled. */
-  private getPriority(what: PendingAction): number | null {
+  private getPriority(action: PendingAction): number | null {
     const { disabled, eager, whenIdle } = this.limits;
-    const entry = { name: getActionName(what) };
+    const entry = { name: getActionName(action) };
     if (eager(entry)) return PRIORITY.eager;
     if (disabled(entry)) return null;
     return whenIdle(entry) ? PRIORITY.whenIdle : PRIORITY.ordinary;

@@ -13,7 +13,7 @@ import { mergeShards, toShardResult } from './shards.ts';
 import { searchAll, searchStates } from './search.ts';
 import { searchShorter } from './shorter.ts';
 
-const chart = defineMachine()('tick');
+const machineSetup = defineMachine()('tick');
 
 /**
  * Each sender sends all its letters at once. The counter persists how many arrived and emits a
@@ -26,7 +26,7 @@ function letters(senders, each, more = {}) {
   });
   const sender = definePart({
     name: 'sender',
-    machine: chart.createMachine({ context: {}, entry: all }),
+    machine: machineSetup.createMachine({ context: {}, entry: all }),
     timers: {},
     durable: [],
   });
@@ -35,7 +35,7 @@ function letters(senders, each, more = {}) {
     persist(),
     fact(({ count }, { n }) => ({ fact: 'believes', about: String(n), value: count })),
   ];
-  const machine = chart.createMachine({
+  const machine = machineSetup.createMachine({
     context: ({ input }) => ({ count: input.restored?.count ?? 0 }),
     on: { letter: { actions: counts } },
   });
@@ -56,7 +56,7 @@ const DATAGRAMS = { network: { links: 'unordered', rules: [] } };
 /** A node that counts its timer's ticks forever. */
 function ticking(more = {}) {
   const tick = { target: 'on', reenter: true, actions: update(({ n }) => ({ n: n + 1 })) };
-  const machine = chart.createMachine({
+  const machine = machineSetup.createMachine({
     context: { n: 0, same: 0 },
     initial: 'on',
     states: { on: { after: { tick } } },
@@ -185,7 +185,7 @@ it('a loss breaks a node’s connection to itself and drops all its messages', (
 
 describe('a step that reads links is not memoized:', () => {
   const letter = send(() => ({ to: 'C/counter', type: 'letter', payload: { n: 0 } }));
-  const machine = chart.createMachine({
+  const machine = machineSetup.createMachine({
     context: {},
     initial: 'on',
     states: { on: { after: { tick: { target: 'on', reenter: true, actions: letter } } } },
@@ -196,10 +196,10 @@ describe('a step that reads links is not memoized:', () => {
   it.each([
     ['a crash, before and after a connection exists', 1, { crashes: 1, mortal: ['C'] }, []],
     ['a send, on a full link and on a free one', 3, {}, rules],
-  ])('%s', (_, ticks, faults, own) => {
+  ])('%s', (_, ticks, faults, linkRules) => {
     const config = letters(0, 0, {
       nodes: [...letters(0, 0).nodes, slow],
-      network: { links: 'ordered', rules: own },
+      network: { links: 'ordered', rules: linkRules },
       budgets: { ...faults, timeouts: { '*': ticks } },
     });
     expect(countPaths(config)).toEqual(countOrders(config, 1000));

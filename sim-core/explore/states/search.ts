@@ -103,7 +103,7 @@ export class StateSearch implements Search {
   advance(states: number): boolean {
     const { rows, space, options } = this;
     const { mostBytes = MAX_BYTES } = options;
-    for (let left = states; left > 0 && this.reach === 'under way'; left--) {
+    for (let remaining = states; remaining > 0 && this.reach === 'under way'; remaining--) {
       if (options.endsAtViolation && this.findings.areAllViolated) this.end('violation');
       else if (!rows.makeRoom(mostBytes - space.bytes) || !this.expandNext()) this.end('memory');
       else if (this.check?.asymmetry) this.restartWithoutSymmetry(this.check.asymmetry);
@@ -237,14 +237,17 @@ export class StateSearch implements Search {
 
 /** @param chosen index of the move taken in each state, starting at the initial state */
 function resolvePath(space: StateSpace, chosen: readonly number[]): Move[] {
-  const possible = createMoveList();
+  const enabledMoves = createMoveList();
   let [row, next]: [Row, Row] = [newRow(), newRow()];
   space.first(row);
   return chosen.map((i) => {
-    space.listMoves(row, possible);
-    const move = possible.moves[i];
-    assert(move !== undefined && i < possible.count, 'a replayed state must have the same moves');
-    space.take(row, move, possible.positions[i] ?? 0, next);
+    space.listMoves(row, enabledMoves);
+    const move = enabledMoves.moves[i];
+    assert(
+      move !== undefined && i < enabledMoves.count,
+      'a replayed state must have the same moves',
+    );
+    space.take(row, move, enabledMoves.positions[i] ?? 0, next);
     [row, next] = [next, row];
     return move;
   });

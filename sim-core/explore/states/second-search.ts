@@ -45,8 +45,8 @@ function widenMemory(claim: Claim): Claim[] {
   const { memory } = claim;
   if (typeof memory !== 'object' || memory.monitor) return [];
   const monitor = (): ReturnType<Claim['monitor']> => {
-    const own = claim.monitor();
-    return { see: (event) => own.see(event), verdict: (run) => own.verdict(run) };
+    const inner = claim.monitor();
+    return { see: (event) => inner.see(event), verdict: (run) => inner.verdict(run) };
   };
   return [
     { ...claim, memory: { ...memory, eventKinds: [...getEventKinds(memory), 'fact'], monitor } },

@@ -42,11 +42,16 @@ export function toShardResult(search: StateSearch): ShardResult {
 export function mergeShards(parts: readonly ShardResult[]): SearchResult {
   const [first] = parts;
   assert(first !== undefined, 'there must be at least one shard');
-  const full = parts.filter(({ reach }) => reach === 'memory').map(({ names }) => names.length);
-  const depths = Math.min(Math.max(...parts.map(({ names }) => names.length)), ...full);
+  const outOfMemoryDepths = parts
+    .filter(({ reach }) => reach === 'memory')
+    .map(({ names }) => names.length);
+  const depths = Math.min(
+    Math.max(...parts.map(({ names }) => names.length)),
+    ...outOfMemoryDepths,
+  );
   const widths = countStatesByDepth(parts, depths);
   const isAll = widths.includes(0) || parts.every(({ reach }) => reach === 'all');
-  const reach: Reach = isAll ? 'all' : full.length > 0 ? 'memory' : 'depth';
+  const reach: Reach = isAll ? 'all' : outOfMemoryDepths.length > 0 ? 'memory' : 'depth';
   const nonEmpty = widths.filter((width) => width > 0);
   return {
     reach,
@@ -58,10 +63,13 @@ export function mergeShards(parts: readonly ShardResult[]): SearchResult {
     widths: nonEmpty,
     hasReadings: parts.some(({ hasReadings }) => hasReadings),
     hasPrompt: first.hasPrompt,
-    findings: first.claims.map((own, index) => {
-      const all = parts.map(({ claims }) => claims[index] ?? own);
+    findings: first.claims.map((firstStatus, index) => {
+      const all = parts.map(({ claims }) => claims[index] ?? firstStatus);
       return toFinding(
-        all.reduce((one, other) => mergeStatus(one, other, depths), { ...own, violation: null }),
+        all.reduce((one, other) => mergeStatus(one, other, depths), {
+          ...firstStatus,
+          violation: null,
+        }),
       );
     }),
   };
@@ -82,11 +90,11 @@ function countStatesByDepth(parts: readonly ShardResult[], depths: number): numb
 /** @param depths number of depths that all shards completed; longer runs are ignored */
 function mergeStatus(one: ClaimStatus, other: ClaimStatus, depths: number): ClaimStatus {
   const [a, b] = [one.violation, other.violation];
-  const rests = Math.min(one.restsAfter ?? Infinity, other.restsAfter ?? Infinity);
+  const restsAfter = Math.min(one.restsAfter ?? Infinity, other.restsAfter ?? Infinity);
   const isBetter = b !== null && b.moves.length < depths && (!a || isBefore(b.moves, a.moves));
   return {
     ...one,
-    restsAfter: rests < depths ? rests : null,
+    restsAfter: restsAfter < depths ? restsAfter : null,
     hasSeenEvent: one.hasSeenEvent || other.hasSeenEvent,
     hasMetPremise: one.hasMetPremise || other.hasMetPremise,
     isUnknown: one.isUnknown || other.isUnknown,

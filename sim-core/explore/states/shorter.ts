@@ -23,9 +23,9 @@ export function searchShorter(
   claim: string,
   { mostBytes }: Pick<SearchOptions, 'mostBytes'> = {},
 ): Search {
-  const own = findSteps(spec);
-  assert(own !== null, 'the run must be step-driven');
-  const { steps, goesOn } = own;
+  const intervention = findSteps(spec);
+  assert(intervention !== null, 'the run must be step-driven');
+  const { steps, goesOn } = intervention;
   const faults = steps.flatMap((step) => ('fault' in step ? [step.fault] : []));
   const cluster = buildCluster(scenario, spec);
   const config: MinimalModel = {

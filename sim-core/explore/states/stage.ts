@@ -190,7 +190,7 @@ export class Stage {
     const { world, events } = this;
     this.hasReadings ||= events.some(({ kind, data }) => kind === 'step' && data !== null);
     const fresh = world.queue.pending();
-    const mergeEntries = (old: readonly Entry[], isOwn: (what: PendingAction) => boolean) => [
+    const mergeEntries = (old: readonly Entry[], isOwn: (action: PendingAction) => boolean) => [
       ...old.filter(({ cancelled }) => !cancelled),
       ...fresh.filter(({ action }) => isOwn(action)),
     ];
@@ -206,7 +206,7 @@ export class Stage {
       const node = world.nodes[index];
       if (!node || !touched.has(node)) return loaded.value;
       loaded.value = -1;
-      const entries = mergeEntries(loaded.entries, (what) => getOwner(what) === node);
+      const entries = mergeEntries(loaded.entries, (action) => getOwner(action) === node);
       return this.readNode(node, entries);
     });
     return { nodes, surroundings, messages, sent, events };

@@ -6,12 +6,12 @@ import { defineNode, definePart } from '../../kernel/part.ts';
 import { searchAll } from './search.ts';
 
 const NAMES = ['S1', 'S2', 'S3'];
-const chart = defineMachine()('ask');
+const machineSetup = defineMachine()('ask');
 
 /** Three senders ask a server for a lock, and the first to arrive gets it. */
 function locking({ grants = (_c, _from) => true, sender = (_name) => ({}), ...more } = {}) {
   const isGranted = (context, { from }) => context.owner === null && grants(context, from);
-  const server = chart.createMachine({
+  const server = machineSetup.createMachine({
     context: { owner: null, ...more.server },
     on: {
       ask: [
@@ -26,7 +26,7 @@ function locking({ grants = (_c, _from) => true, sender = (_name) => ({}), ...mo
   });
   const senders = NAMES.map((name) => {
     const { context = {}, value = 1 } = sender(name);
-    const machine = chart.createMachine({
+    const machine = machineSetup.createMachine({
       context,
       initial: 'idle',
       states: {

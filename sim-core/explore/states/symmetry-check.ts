@@ -108,12 +108,12 @@ export class SymmetryCheck {
   checkVerdicts(row: Row): void {
     const { space, symmetry, twinRow, claims } = this;
     if (claims.length === 0 || !space.isAtRest(row, this.scratch)) return;
-    const own = space.closed(row);
+    const original = space.closed(row);
     for (const renaming of symmetry.renamings) {
       symmetry.write(row, renaming, twinRow);
       const twin = space.closed(twinRow);
       const claim = claims.find((_, place) => {
-        return space.memories.atRest(own, place) !== space.memories.atRest(twin, place);
+        return space.memories.atRest(original, place) !== space.memories.atRest(twin, place);
       });
       if (claim)
         return this.fail(renaming, `the claim ${claim.name} gives them different verdicts`);
@@ -121,24 +121,27 @@ export class SymmetryCheck {
   }
 
   /** Takes the step under every renaming. Returns null if a result differs. */
-  private checkNewStep(row: Row, own: PositionedMove, step: Step): RenamedEvents | null {
+  private checkNewStep(row: Row, original: PositionedMove, step: Step): RenamedEvents | null {
     const { space, symmetry, identity, twinRow } = this;
-    const told = [step.told];
+    const eventValues = [step.told];
     for (const renaming of symmetry.renamings.slice(1)) {
       symmetry.write(row, renaming, twinRow);
-      const { move, place } = this.findTwinMove(row, own, renaming);
+      const { move, place } = this.findTwinMove(row, original, renaming);
       const twin = space.findStep(twinRow, move, place);
       if (this.describeResult(step, renaming) !== this.describeResult(twin, identity)) {
-        const [one, other] = [own.move, move].map(describeMove);
+        const [one, other] = [original.move, move].map(describeMove);
         const where = one === other ? 'depends on their names' : `differs from that of ${other}`;
         this.fail(renaming, `the result of ${one} ${where}`);
         return null;
       }
-      told.push(twin.told);
+      eventValues.push(twin.told);
     }
     if (!step.isTakenBack) this.checkPieces(step);
-    const key = told.join();
-    const events = this.events.get(key) ?? { told, checkedMemories: new Set<number>() };
+    const key = eventValues.join();
+    const events = this.events.get(key) ?? {
+      told: eventValues,
+      checkedMemories: new Set<number>(),
+    };
     this.events.set(key, events);
     if (step.isLocal) this.checkedSteps.set(step, events);
     return events;
@@ -147,11 +150,11 @@ export class SymmetryCheck {
   /**
    * Returns the renamed move in `twinRow`. It exists, because `checkPieces` has compared the moves.
    */
-  private findTwinMove(row: Row, own: PositionedMove, renaming: Renaming): PositionedMove {
+  private findTwinMove(row: Row, original: PositionedMove, renaming: Renaming): PositionedMove {
     const { space, symmetry } = this;
-    const piece = symmetry.renamed(row.values[own.place] ?? 0, renaming);
+    const piece = symmetry.renamed(row.values[original.place] ?? 0, renaming);
     const place = this.twinRow.values.indexOf(piece);
-    const signature = symmetry.renamed(this.getSignature(own.move), renaming);
+    const signature = symmetry.renamed(this.getSignature(original.move), renaming);
     const move = space.movesAt(place, piece).find((one) => this.getSignature(one) === signature);
     assert(move !== undefined, 'a renamed piece must have the renamed moves');
     return { move, place };
@@ -170,7 +173,7 @@ export class SymmetryCheck {
     const { space, symmetry, identity } = this;
     if (this.checkedPieces.has(piece)) return;
     this.checkedPieces.add(piece);
-    const own = space.movesAt(place, piece);
+    const original = space.movesAt(place, piece);
     const findUnmatched = (moves: readonly Move[], by: Renaming, others: Set<number>) =>
       moves.find((move) => !others.has(symmetry.renamed(this.getSignature(move), by)));
     const signatures = (moves: readonly Move[], by: Renaming) =>
@@ -178,8 +181,8 @@ export class SymmetryCheck {
     for (const renaming of symmetry.renamings) {
       const twins = space.movesAt(place, symmetry.renamed(piece, renaming));
       const move =
-        findUnmatched(own, renaming, signatures(twins, identity)) ??
-        findUnmatched(twins, identity, signatures(own, renaming));
+        findUnmatched(original, renaming, signatures(twins, identity)) ??
+        findUnmatched(twins, identity, signatures(original, renaming));
       if (move) return this.fail(renaming, `${describeMove(move)} has no renamed counterpart`);
     }
   }

@@ -134,8 +134,10 @@ export function findSymmetricGroups(
 ): NodeId[][] {
   const getBudgetKey = (node: NodeId): string => {
     const parts = nodes.find(({ name }) => name === node)?.parts ?? [];
-    const timers = parts.flatMap(({ name, timers: own }) => {
-      return Object.keys(own).map((timer) => getMaxTimeouts(budgets, node, `${name}/${timer}`));
+    const timers = parts.flatMap(({ name, timers: partTimers }) => {
+      return Object.keys(partTimers).map((timer) =>
+        getMaxTimeouts(budgets, node, `${name}/${timer}`),
+      );
     });
     return [budgets.crashes > 0 && (budgets.mortal?.includes(node) ?? true), ...timers].join();
   };

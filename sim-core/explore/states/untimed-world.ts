@@ -61,11 +61,11 @@ function connectAll(world: World): void {
 /** Executes an action. A delivery is still subject to partitions, as in any run. */
 export function executeAction(
   world: World,
-  what: PendingAction,
+  action: PendingAction,
   fate: ChosenOutcome = 'deliver',
 ): void {
-  if (fate === 'deliver') perform(world, what);
-  else performWithOutcome(world, what, fate);
+  if (fate === 'deliver') perform(world, action);
+  else performWithOutcome(world, action, fate);
 }
 
 export function toAction(fault: Fault): PendingAction {

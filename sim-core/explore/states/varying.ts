@@ -12,20 +12,20 @@ export function findMostVarying({ stage, memories }: StateSpace): SearchReport['
   for (const value of stage.nodeValues) {
     for (const { fields: part } of stage.nodes.get(value).saved.parts) {
       const context = part.snapshot ? readState(part.snapshot).context : {};
-      for (const [name, held] of Object.entries(context)) {
+      for (const [name, fieldValue] of Object.entries(context)) {
         const field = `${part.spec.name}.${name}`;
-        seen.set(field, (seen.get(field) ?? new Set()).add(hashText(canonical(held))));
+        seen.set(field, (seen.get(field) ?? new Set()).add(hashText(canonical(fieldValue))));
       }
     }
   }
-  const all = [
+  const candidates = [
     ...[...seen].map(([field, { size }]) => ({ field, values: size })),
     ...memories.counts.map((one) => ({
       field: `the memory of ${one.claim}`,
       values: one.memories,
     })),
   ];
-  return all.reduce<SearchReport['varying']>(
+  return candidates.reduce<SearchReport['varying']>(
     (most, one) => (one.values > (most?.values ?? 1) ? one : most),
     null,
   );

@@ -48,12 +48,12 @@ function runCommands([first = '', ...lines]: readonly string[]): string[] {
   const interventions = interventionLines.map((line) =>
     parseIntervention(line.slice('you '.length)),
   );
-  const own = lines.filter((line) => !line.startsWith('you ') && !line.includes(' tell '));
+  const scriptLines = lines.filter((line) => !line.startsWith('you ') && !line.includes(' tell '));
   const nodes = [...createWorldNodes(world ?? ''), ...externalSender(lines)];
   const { trace, outcome } = runTiny({
     nodes,
     network: { links: 'unordered', rules: RULES },
-    script: own.map(parseScriptLine),
+    script: scriptLines.map(parseScriptLine),
     interventions,
     seed: Number(seed),
     ...(disks ? { disks: parseRange(disks) } : {}),

@@ -89,8 +89,8 @@ export function waitsForEver(operations: readonly string[] = ['get']): Claim {
         },
         state: () => (open ? 'left open' : serializeState(toKeySet(begun))),
         verdict({ cut }) {
-          const all = `${formatEach(asked, 'request', 'completed')}.`;
-          if (!open) return holds(asked === 0 ? 'There was no request.' : all, asked);
+          const completedText = `${formatEach(asked, 'request', 'completed')}.`;
+          if (!open) return holds(asked === 0 ? 'There was no request.' : completedText, asked);
           const sentence =
             `${getUserName(open)} has waited for a reply ` + `since ${formatTime(open.at)}.`;
           return cut ? unknown(sentence, [open.index]) : violated(sentence, [open.index], asked);
@@ -129,8 +129,8 @@ export function returnedWithoutResult(): Claim {
         asked.delete(id);
         const [query, store] = [getKey(began), storeBefore(began)];
         if (value !== COMPUTED || !store) return 'fine';
-        const asking = `${getUserName(began)} computed ${query}`;
-        const sentence = `${asking}, although it had already been submitted.`;
+        const action = `${getUserName(began)} computed ${query}`;
+        const sentence = `${action}, although it had already been submitted.`;
         return violated(sentence, [store.index, began.index, event.index]);
       },
     };

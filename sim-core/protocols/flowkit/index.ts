@@ -104,9 +104,9 @@ export function flowMachine(name: NodeId, options: FlowMachineOptions): NodeSpec
   assert(threads > 0 && size > 0, `${name} has at least one thread and one connection`);
   assert(config.lease === null || config.lease > 0, `the lease of ${name} is positive`);
   return defineNode(name, 'flowmachines', [
-    ...Object.entries(users).map(([who, steps]) => user(who, { ...config, steps }, poll)),
-    ...Object.entries(options.makers ?? {}).map(([who, { rest, ...making }]) =>
-      maker(who, making, rest),
+    ...Object.entries(users).map(([userName, steps]) => user(userName, { ...config, steps }, poll)),
+    ...Object.entries(options.makers ?? {}).map(([userName, { rest, ...makerOptions }]) =>
+      maker(userName, makerOptions, rest),
     ),
     definePart({
       name: 'pool',
@@ -177,11 +177,11 @@ export function flowBroker(name: NodeId, flowmachine: NodeId, timeout: Range): N
 export function flowClient(
   name: NodeId,
   api: NodeId,
-  asking: FlowClientOptions,
+  options: FlowClientOptions,
   timing: FlowClientTiming,
 ): NodeSpec {
   return defineNode(name, 'clients', [
-    flowclient(asking, timing),
+    flowclient(options, timing),
     definePart({
       name: 'http',
       machine: httpMachine,
@@ -204,13 +204,13 @@ export interface ClaimantsOptions extends Pick<
 
 /** Creates a FlowMachine process as it worked before it had a query state machine. */
 export function flowMachineOf2018(name: NodeId, options: ClaimantsOptions): NodeSpec {
-  const { database, redis, users, ...claiming } = options;
+  const { database, redis, users, ...claimantOptions } = options;
   return defineNode(name, 'flowmachines', [
-    ...Object.entries(users).map(([who, rest]) =>
-      claimant(who, claiming, { rest, poll: DEFAULTS.poll }),
+    ...Object.entries(users).map(([userName, rest]) =>
+      claimant(userName, claimantOptions, { rest, poll: DEFAULTS.poll }),
     ),
     connections(database, DEFAULTS.connections),
-    ...(claiming.by === 'an RLock' ? [lock(QUERY_LOCK, 'RLock')] : []),
+    ...(claimantOptions.by === 'an RLock' ? [lock(QUERY_LOCK, 'RLock')] : []),
     ...(redis ? [redisClient(redis)] : []),
   ]);
 }

@@ -114,10 +114,10 @@ function isFrom(from: string) {
  * Two jobs for the same query hold two threads. Emits `releases` only when the last of them ends.
  */
 function releases(pool: Pool, { from }: JobEnded): readonly Fact[] {
-  const over = pool.running.find(isFrom(from));
-  if (!over) return [];
-  const others = pool.running.filter(({ query }) => query === over.query).length;
-  return others > 1 ? [] : [{ fact: 'releases', ...threadResource(pool, over.query) }];
+  const endedJob = pool.running.find(isFrom(from));
+  if (!endedJob) return [];
+  const sameQueryJobs = pool.running.filter(({ query }) => query === endedJob.query).length;
+  return sameQueryJobs > 1 ? [] : [{ fact: 'releases', ...threadResource(pool, endedJob.query) }];
 }
 
 function closeJob(_pool: Pool, { from }: JobEnded): Close {

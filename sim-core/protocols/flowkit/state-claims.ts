@@ -3,7 +3,7 @@ import { count, formatEach } from '../../base/format.ts';
 import { holds, violated, type Claim } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
 import { serializeState, projectMap, toKeySet } from '../../checkers/monitor-state.ts';
-import { judgeMissing } from '../../checkers/progress/eventually.ts';
+import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
@@ -154,13 +154,13 @@ export function acceptedAndNeverRun(operation = 'store'): Claim {
         },
         state: () => serializeState([keys, toKeySet(accepted), done]),
         verdict(run) {
-          const left = [...accepted].find(([query]) => !done.has(query));
-          if (!left) {
+          const neverRun = [...accepted].find(([query]) => !done.has(query));
+          if (!neverRun) {
             const sentence = `${formatEach(accepted.size, 'query', 'accepted and computed')}.`;
             return holds(accepted.size === 0 ? 'No query was accepted.' : sentence, accepted.size);
           }
-          const [query, event] = left;
-          return judgeMissing(`${query} was accepted but never computed.`, run, {
+          const [query, event] = neverRun;
+          return judgeMissingEvent(`${query} was accepted but never computed.`, run, {
             witness: [event],
           });
         },

@@ -41,7 +41,7 @@ const { createMachine } = defineMachine<rules.Broker, WireMessage>()('hello', 'h
 /** XState cannot type the `*` wildcard. The rules declare their own input types. */
 const createBrokerMachine = createMachine as unknown as (definition: object) => AnyStateMachine;
 
-const ownResponse = [reply(rules.respondAsBroker), call(rules.respondLocally)];
+const brokerResponse = [reply(rules.respondAsBroker), call(rules.respondLocally)];
 
 const broadcast = [send(events.broadcast), call(events.broadcastLocally)];
 
@@ -52,14 +52,14 @@ const request = [
       update(events.incrementSeq),
       update(resending.storeEvent),
       ...broadcast,
-      ...ownResponse,
+      ...brokerResponse,
     ],
   },
   { guard: when(resending.isResend), actions: send(resending.resend) },
-  { guard: when(events.isSubscribe), actions: [update(events.subscribe), ...ownResponse] },
+  { guard: when(events.isSubscribe), actions: [update(events.subscribe), ...brokerResponse] },
   {
     guard: when(registering.isServiceAdd),
-    actions: [update(registering.addService), ...ownResponse],
+    actions: [update(registering.addService), ...brokerResponse],
   },
   {
     guard: when(rules.isForModule),
@@ -69,7 +69,7 @@ const request = [
     guard: when(rules.isForwarded),
     actions: [update(broken.recordServiceUse), update(broken.track), send(rules.forwardRequest)],
   },
-  { actions: ownResponse },
+  { actions: brokerResponse },
 ];
 
 const response = [

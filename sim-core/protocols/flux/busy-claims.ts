@@ -53,12 +53,13 @@ export function shortRequestsWait(operation: string, within: Micros): Claim {
       let violation: Judgement | null = null;
       return {
         see(event) {
-          const one = observe(event);
-          if (!one) return;
+          const sample = observe(event);
+          if (!sample) return;
           completed++;
-          if (one.duration <= within) return;
-          const sentence = `${one.node} waited ${formatTime(one.duration)} for a ${operation}.`;
-          violation ??= violated(sentence, [one.begun, one.ended]);
+          if (sample.duration <= within) return;
+          const sentence =
+            `${sample.node} waited ` + `${formatTime(sample.duration)} for a ${operation}.`;
+          violation ??= violated(sentence, [sample.begun, sample.ended]);
         },
         verdict: () =>
           violation ?? holds(`${count(completed, operation)}, each served promptly.`, completed),
@@ -88,9 +89,9 @@ function observeGaps(topic: string) {
   return (event: TraceEvent): HeartbeatGap | null => {
     if (readFact(event, 'observed')?.key !== topic) return null;
     const { node, at, index } = event;
-    const silence = { node, length: at - last.at, witness: [...last.witness, index] };
+    const gap = { node, length: at - last.at, witness: [...last.witness, index] };
     last = { at, witness: [index] };
-    return silence;
+    return gap;
   };
 }
 
@@ -108,10 +109,10 @@ export function heartbeatHeardLate(topic: string, period: Micros): Claim {
       let violation: Judgement | null = null;
       return {
         see(event) {
-          const silence = observe(event);
-          if (!silence) return;
+          const gap = observe(event);
+          if (!gap) return;
           handled++;
-          const { node, length, witness } = silence;
+          const { node, length, witness } = gap;
           if (length <= period * 1.5) return;
           violation ??= violated(
             `${node} handled no heartbeat for ${formatTime(length)}.`,
@@ -143,8 +144,8 @@ function measureMaximum(
       let max: Micros | null = null;
       return {
         see(event) {
-          const one = length(event);
-          if (one !== null) max = Math.max(max ?? 0, one);
+          const sample = length(event);
+          if (sample !== null) max = Math.max(max ?? 0, sample);
         },
         value: () => max,
       };

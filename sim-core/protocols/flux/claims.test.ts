@@ -31,22 +31,25 @@ function waits(by: string, request: string, of: string): EventBuilder {
 
 describe('clients of services', () => {
   const both = allAnswered(BOTH_ANSWERED, { A: 1, B: 1 });
-  const all = [begins('A', 'A#1'), begins('B', 'B#1'), ends('A', 'A#1'), ends('B', 'B#1')];
+  const completed = [begins('A', 'A#1'), begins('B', 'B#1'), ends('A', 'A#1'), ends('B', 'B#1')];
 
   it('all get responses, or the waiting client is reported', () => {
-    expect(judgeEvents(both, all)).toMatchObject({ outcome: 'holds', witness: [2, 3] });
+    expect(judgeEvents(both, completed)).toMatchObject({ outcome: 'holds', witness: [2, 3] });
     const sentence = 'B had a call that never succeeded.';
-    expect(judgeEvents(both, all.slice(0, 3))).toMatchObject({ outcome: 'violated', sentence });
-    const unknown = [...all.slice(0, 3), ends('B', 'B#1', 'info')];
+    expect(judgeEvents(both, completed.slice(0, 3))).toMatchObject({
+      outcome: 'violated',
+      sentence,
+    });
+    const unknown = [...completed.slice(0, 3), ends('B', 'B#1', 'info')];
     expect(judgeEvents(both, unknown).outcome).toBe('violated');
   });
 
   it('must both make a call', () => {
-    expect(judgeEvents(bothCall(['A', 'B']), all)).toMatchObject({
+    expect(judgeEvents(bothCall(['A', 'B']), completed)).toMatchObject({
       outcome: 'holds',
       witness: [0, 1],
     });
-    expect(judgeEvents(bothCall(['A', 'C']), all).outcome).toBe('violated');
+    expect(judgeEvents(bothCall(['A', 'C']), completed).outcome).toBe('violated');
   });
 });
 
@@ -87,8 +90,8 @@ describe('a busy reactor', () => {
 
   it('is measured by the longest wait and the longest heartbeat gap', () => {
     const events = [...slow, begins('B', 'B#2', 'count'), ends('B', 'B#2'), heartbeat(1)];
-    const gauges = [longestWait('count'), longestSilence('heartbeat.pulse')].map((one) =>
-      one.gauge(),
+    const gauges = [longestWait('count'), longestSilence('heartbeat.pulse')].map((measure) =>
+      measure.gauge(),
     );
     events.forEach((createEvent, index) => {
       for (const gauge of gauges) gauge.see({ ...createEvent(index), n: index < 5 ? 0 : 1 });

@@ -55,7 +55,7 @@ export function allAnswered(info: ClaimInfo, times: Readonly<Record<NodeId, numb
 }
 
 function sum(numbers: Iterable<number>): number {
-  return [...numbers].reduce((all, one) => all + one, 0);
+  return [...numbers].reduce((total, value) => total + value, 0);
 }
 
 export function bothCall(clients: readonly NodeId[]): Claim {

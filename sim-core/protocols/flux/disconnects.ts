@@ -118,8 +118,10 @@ export function sendDisconnects(broker: Broker, { peer }: LinkChange): Outgoing[
 }
 
 export function sendLocalDisconnects(broker: Broker, { peer }: LinkChange): PartCall[] {
-  const here = createDisconnects(broker, peer).filter((request) => isForModule(broker, request));
-  return here.map((request) => dispatchToModule(broker, request));
+  const localRequests = createDisconnects(broker, peer).filter((request) =>
+    isForModule(broker, request),
+  );
+  return localRequests.map((request) => dispatchToModule(broker, request));
 }
 
 function createDisconnects({ used, rank }: Broker, client: NodeId): WireMessage[] {

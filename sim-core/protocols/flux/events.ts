@@ -108,6 +108,6 @@ export function getEvent(broker: Broker, input: IncomingRequest): Event {
 
 /** Returns each subscriber once, however many of its subscriptions match. */
 function findSubscribers({ subscriptions }: Broker, topic: string): readonly Hop[] {
-  const matching = subscriptions.filter((one) => topic.startsWith(one.topic));
+  const matching = subscriptions.filter((subscription) => topic.startsWith(subscription.topic));
   return [...new Set(matching.map(({ by }) => by))];
 }

@@ -331,7 +331,7 @@ export function queueCall({ held = [] }: Handle, input: Invoke | Start): Partial
 }
 
 export function replayQueuedCalls({ held = [] }: Handle): PartCall[] {
-  return held.map((one) => ({ part: 'flux', ...one }));
+  return held.map((queuedCall) => ({ part: 'flux', ...queuedCall }));
 }
 
 export function clearQueue(): Partial<Handle> {

@@ -61,7 +61,7 @@ export function welcome(_broker: Broker, { from }: WireMessage): ReplyEffect {
 }
 
 export function admitChild({ lost }: Broker, { from }: WireMessage): Partial<Broker> {
-  return { lost: lost.filter((one) => one !== from) };
+  return { lost: lost.filter((child) => child !== from) };
 }
 
 /** Queues a module's request. flux-core loads modules only after the broker has joined. */

@@ -64,10 +64,10 @@ function simulate(
   { size, fanout, seed, clients, asked }: Run,
   script: readonly ScriptedFault[] = [],
 ) {
-  const requests = asked.map((one, n) => ({
-    client: one.client % clients.length,
-    nodeid: one.nodeid % size,
-    at: ms(one.at),
+  const requests = asked.map((entry, n) => ({
+    client: entry.client % clients.length,
+    nodeid: entry.nodeid % size,
+    at: ms(entry.at),
     words: `words ${n}`,
   }));
   const events: TraceEvent[] = [];
@@ -79,7 +79,7 @@ function simulate(
           rank: rank % size,
           program: timedProgram(
             requests
-              .filter((one) => one.client === client)
+              .filter((entry) => entry.client === client)
               .map(({ at: moment, nodeid, words }) => ({
                 at: moment,
                 call: start(words, { topic: 'echo.say', nodeid, payload: { words } }),
@@ -132,13 +132,15 @@ describe('an RPC', () => {
         const served = events.filter(
           ({ kind, peerPart }) => kind === 'call' && peerPart === 'echo',
         );
-        for (const nodeid of new Set(requests.map((one) => one.nodeid))) {
-          for (const client of new Set(requests.map((one) => one.client))) {
-            const own = requests.filter((one) => one.nodeid === nodeid && one.client === client);
+        for (const nodeid of new Set(requests.map((entry) => entry.nodeid))) {
+          for (const client of new Set(requests.map((entry) => entry.client))) {
+            const clientRequests = requests.filter(
+              (entry) => entry.nodeid === nodeid && entry.client === client,
+            );
             const sent = events
               .filter(({ kind, node }) => kind === 'send' && node === `C${client}`)
               .map(({ data }) => (data as { readonly words: string }).words)
-              .filter((words) => own.some((one) => one.words === words));
+              .filter((words) => clientRequests.some((entry) => entry.words === words));
             const received = served
               .filter(({ node }) => node === rankName(nodeid))
               .map(({ data }) => (data as { readonly words: string }).words)
@@ -158,7 +160,7 @@ describe('an RPC', () => {
       fc.property(anyRun, fc.array(anyFault, { maxLength: 4 }), (run, faults) => {
         const { events, requests } = simulate(
           run,
-          faults.flatMap((one) => createFaults(run, one)),
+          faults.flatMap((entry) => createFaults(run, entry)),
         );
         const responses = listResponses(events);
         const names = responses.map((line) => line.split(':')[0]);

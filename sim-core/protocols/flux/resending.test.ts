@@ -76,9 +76,9 @@ function receiveEvents(resendsEvents: boolean): unknown[] {
 
 describe('an event lost to a broken connection', () => {
   it('stays lost by default, as in flux-core', () => {
-    const all = receiveEvents(false);
-    expect(all.length).toBeLessThan(EVENTS);
-    expect(all.at(-1)).toBe(EVENTS);
+    const received = receiveEvents(false);
+    expect(received.length).toBeLessThan(EVENTS);
+    expect(received.at(-1)).toBe(EVENTS);
   });
 
   it('is resent in order if brokers request it', () => {

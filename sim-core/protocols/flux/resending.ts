@@ -52,7 +52,7 @@ export function isResend({ kept }: Broker, input: IncomingRequest): boolean {
 export function resend(broker: Broker, input: IncomingRequest): Outgoing[] {
   const { payload, header } = parseRequest(broker, input);
   const to = getAddress(header.route.at(-1) ?? '');
-  const missing = (broker.kept ?? []).filter((one) => isAfter(one, Number(payload['after'])));
+  const missing = (broker.kept ?? []).filter((event) => isAfter(event, Number(payload['after'])));
   return missing.map(({ topic, payload: fields }) => ({ to, type: topic, payload: fields }));
 }
 

@@ -119,12 +119,12 @@ function parseModuleRequest(
 /** @param rank the sender's rank; "upstream" is relative to it at every hop */
 export function createHeader({ nodeid, flags = [] }: Rpc, matchtag: number, rank: number): Header {
   const isUpstream = nodeid === 'upstream';
-  const all = isUpstream ? [...flags, 'upstream' as const] : flags;
+  const allFlags = isUpstream ? [...flags, 'upstream' as const] : flags;
   const target = isUpstream ? rank : nodeid;
   return {
     matchtag,
     ...(target === undefined ? {} : { nodeid: target }),
-    ...(all.length === 0 ? {} : { flags: all }),
+    ...(allFlags.length === 0 ? {} : { flags: allFlags }),
     route: [],
   };
 }

@@ -9,7 +9,7 @@ import { holds, violated, type Claim } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
 import { createHistoryRecorder } from '../../checkers/history.ts';
 import { serializeState, projectMap } from '../../checkers/monitor-state.ts';
-import { judgeMissing } from '../../checkers/progress/eventually.ts';
+import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { RequestLedger, type RequestRecord } from '../../checkers/requests.ts';
 import { sessionGuarantee } from '../../checkers/sessions/claims.ts';
 import { withEventFilter } from '../../checkers/event-filter.ts';
@@ -128,7 +128,7 @@ function appendStreamIsAPrefix(): Claim {
         const all = `${before}${String(value)}`;
         received.set(watcher, all);
         const last = commits.findLast(
-          (one) => one.version <= version && `${key}.`.startsWith(`${one.key}.`),
+          (entry) => entry.version <= version && `${key}.`.startsWith(`${entry.key}.`),
         );
         // A commit that replaced the key's directory does not record the key's value.
         if (last?.key !== key || String(last.value).startsWith(all)) return 'fine';
@@ -161,7 +161,7 @@ function eachCommitAnsweredOnce(): Claim {
           if (kind === 'crash' || kind === 'linkDown') cutOff.set(node, index);
         },
         state: () => {
-          const kept = requests.all.map((record) => {
+          const summaries = requests.all.map((record) => {
             const { request, client, operation, copies } = record;
             const responses = Math.min(findResponses(record).length, 2);
             return [
@@ -169,7 +169,7 @@ function eachCommitAnsweredOnce(): Claim {
               [client, operation?.name, copies.length > 0, responses, isWaiting(record)],
             ] as const;
           });
-          return serializeState([new Map(kept), committedRequests]);
+          return serializeState([new Map(summaries), committedRequests]);
         },
         verdict(run) {
           const commits = requests.all.filter(isCommit);
@@ -177,9 +177,11 @@ function eachCommitAnsweredOnce(): Claim {
           const duplicated = commits.find((commit) => findResponses(commit).length > 1);
           if (duplicated)
             return violated(describeResponses(duplicated), getWitness(duplicated), premises);
-          const pending = commits.find((one) => findResponses(one).length === 0 && isWaiting(one));
+          const pending = commits.find(
+            (entry) => findResponses(entry).length === 0 && isWaiting(entry),
+          );
           if (pending)
-            return judgeMissing(describeResponses(pending), run, {
+            return judgeMissingEvent(describeResponses(pending), run, {
               witness: getWitness(pending),
               premises,
             });
@@ -204,7 +206,7 @@ function getWitness(commit: RequestRecord): number[] {
 
 function describeResponses(commit: RequestRecord): string {
   const { client, operation } = commit;
-  const what = operation ? `${operation.name} of ${operation.key}` : 'commit';
+  const subject = operation ? `${operation.name} of ${operation.key}` : 'commit';
   const times = findResponses(commit).length;
-  return `${client}'s ${what} got ${times === 0 ? 'no response' : `${times} responses`}.`;
+  return `${client}'s ${subject} got ${times === 0 ? 'no response' : `${times} responses`}.`;
 }

@@ -44,7 +44,7 @@ function noStaleReads(info: ClaimInfo): Claim {
 /** Maps each request to the requests that had succeeded before it started. */
 function findPredecessors(operations: readonly SessionOperation[]): MonitorState {
   const before = operations.map((later) => {
-    const earlier = operations.filter((one) => isAcknowledgedBefore(one, later));
+    const earlier = operations.filter((candidate) => isAcknowledgedBefore(candidate, later));
     return [
       later.operation.request,
       new Set(earlier.map(({ operation }) => operation.request)),

@@ -5,7 +5,7 @@
 import { count } from '../../base/format.ts';
 import { holds, type Claim } from '../../checkers/claim.ts';
 import { serializeState } from '../../checkers/monitor-state.ts';
-import { judgeMissing } from '../../checkers/progress/eventually.ts';
+import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { readFact } from '../../checkers/stated.ts';
 import { trackLostWrites, describeLostWrite, WRITE_EVENTS } from './lost-writes.ts';
 import { RANKS_CATCH_UP, WATCHER_NEVER_NOTIFIED } from './gap-claim-words.ts';
@@ -36,7 +36,7 @@ export function watcherNeverNotified(watcher: string, key: string): Claim {
             return holds(`${watcher} knows that ${key} is ${current.value}.`, 1);
           const sentence =
             `${watcher} believes that ${key} is ` + `${believed}, but it is ${current.value}.`;
-          return judgeMissing(sentence, run, { witness: [current.event], premises: 1 });
+          return judgeMissingEvent(sentence, run, { witness: [current.event], premises: 1 });
         },
       };
     },
@@ -57,11 +57,15 @@ export function ranksCatchUp(ranks: number): Claim {
         },
         state: () => serializeState(versions),
         verdict(run) {
-          const all = [...versions.values()];
-          const latest = Math.max(0, ...all);
-          const late = all.filter((version) => version < latest).length + ranks - all.length;
-          if (late === 0) return holds(`All ranks have version ${latest}.`, ranks);
-          return judgeMissing(`${count(late, 'rank')} never reached version ${latest}.`, run);
+          const rankVersions = [...versions.values()];
+          const latest = Math.max(0, ...rankVersions);
+          const laggingCount =
+            rankVersions.filter((version) => version < latest).length + ranks - rankVersions.length;
+          if (laggingCount === 0) return holds(`All ranks have version ${latest}.`, ranks);
+          return judgeMissingEvent(
+            `${count(laggingCount, 'rank')} never reached version ${latest}.`,
+            run,
+          );
         },
       };
     },

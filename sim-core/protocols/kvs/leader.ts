@@ -60,8 +60,8 @@ export function queueLocal(kvs: Kvs, commit: Commit): Partial<Kvs> {
 export function queue(kvs: Kvs, commit: Relaycommit): Partial<Kvs> {
   const { namespace, name, ops, flags, fence, msg } = commit;
   const { ready = [], fences = [] } = findRoot(kvs, namespace) ?? {};
-  const openFence = fences.find((one) => one.name === fence?.name);
-  const others = fences.filter((one) => one !== openFence);
+  const openFence = fences.find((entry) => entry.name === fence?.name);
+  const others = fences.filter((entry) => entry !== openFence);
   const requests = [...(openFence?.requests ?? []), { name, ops, request: msg.request }];
   if (fence && requests.length < fence.nprocs) {
     return withRoot(kvs, namespace, { fences: [...others, { ...fence, requests, flags }] });
@@ -98,13 +98,13 @@ function startBatch(
   getBatchSize: (ready: readonly Transaction[]) => number,
 ): Partial<Kvs> {
   const { turn = '' } = kvs;
-  const all = findBusyNamespaces(kvs);
-  const namespace = all.find((name) => name > turn) ?? all[0] ?? '';
+  const busyNamespaces = findBusyNamespaces(kvs);
+  const namespace = busyNamespaces.find((name) => name > turn) ?? busyNamespaces[0] ?? '';
   const root = findRoot(kvs, namespace);
   assert(root !== undefined, 'a transaction is queued');
   const unchanged = { errnum: 0, rootcpy: null, blobs: [], entries: [], newroot: root.rootref };
   const txn: CommitsInProgress = { namespace, merged: getBatchSize(root.ready), ...unchanged };
-  return all.length === 1 ? { txn } : { txn, turn: namespace };
+  return busyNamespaces.length === 1 ? { txn } : { txn, turn: namespace };
 }
 
 function getCurrentTxn({ txn }: Kvs): CommitsInProgress {
@@ -262,8 +262,8 @@ export function isMerged(kvs: Kvs): boolean {
 
 export function splitBatch(kvs: Kvs): Partial<Kvs> {
   const { namespace, merged } = getCurrentTxn(kvs);
-  const ready = (findRoot(kvs, namespace)?.ready ?? []).map((one, index) =>
-    index < merged ? { ...one, flags: [...one.flags, 'NO_MERGE' as const] } : one,
+  const ready = (findRoot(kvs, namespace)?.ready ?? []).map((entry, index) =>
+    index < merged ? { ...entry, flags: [...entry.flags, 'NO_MERGE' as const] } : entry,
   );
   return { txn: null, ...withRoot(kvs, namespace, { ready }) };
 }

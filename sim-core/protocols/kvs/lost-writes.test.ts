@@ -20,12 +20,12 @@ const commits = (key: string) =>
 const written = [commits(LIMIT), believes('A', '20')];
 const readsOld = believes('W', '10');
 
-const [words] = MISSED_BY_FLAG;
+const [claimInfo] = MISSED_BY_FLAG;
 const changing = { key: LIMIT, value: '20', writer: 'A' };
 const trigger = { writer: 'A', follower: 'W', points: [LIMIT], about: LIMIT, first: '10' };
 
 const CLAIMS: readonly Claim[] = [
-  changeMissed(words!, 'W', changing),
+  changeMissed(claimInfo!, 'W', changing),
   watcherNeverNotified('W', LIMIT),
   learnsTheLast({ key: LIMIT, looker: 'W', values: ['10', '20'] }),
   latestKnown({ key: LIMIT, watcher: 'W' }),

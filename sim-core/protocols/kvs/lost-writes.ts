@@ -28,7 +28,7 @@ export function trackLostWrites(keys: readonly string[]): LostWrites {
     see(event) {
       const committed = readFact(event, 'committed');
       if (committed) {
-        for (const key of keys.filter((one) => isWithin(one, committed.key))) {
+        for (const key of keys.filter((candidate) => isWithin(candidate, committed.key))) {
           written.add(key);
           lost.delete(key);
         }

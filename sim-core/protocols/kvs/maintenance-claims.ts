@@ -5,7 +5,11 @@ import { holds, violated, type Claim, type Judgement } from '../../checkers/clai
 import { serializeState, projectMap, toKeySet } from '../../checkers/monitor-state.ts';
 import { timeBetween, eventCount, type Measure } from '../../checkers/measure.ts';
 import { NEEDS_TIME } from '../../checkers/memory.ts';
-import { eventually, judgeMissing, onOperationEnd } from '../../checkers/progress/eventually.ts';
+import {
+  eventually,
+  judgeMissingEvent,
+  onOperationEnd,
+} from '../../checkers/progress/eventually.ts';
 import { toWitness, readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
@@ -32,14 +36,14 @@ export function notifiedWithoutValue(): Claim {
     memory: NEEDS_TIME,
     monitor() {
       const notified = new Map<NodeId, { readonly at: number; readonly event: number }>();
-      let known = 0;
+      let beliefCount = 0;
       let violation: Judgement | null = null;
       return {
         see(event) {
           const { node, at, index } = event;
           if (readFact(event, 'adopted')) notified.set(node, { at, event: index });
           if (!isBelief(event)) return;
-          known++;
+          beliefCount++;
           const before = notified.get(node);
           if (!before || before.at === at) return;
           const sentence = `${node} was notified of a change, but had to fetch the new value.`;
@@ -47,13 +51,16 @@ export function notifiedWithoutValue(): Claim {
         },
         verdict: () =>
           violation ??
-          holds(`${count(known, 'notification')} carried the whole announcement.`, known),
+          holds(
+            `${count(beliefCount, 'notification')} carried the whole announcement.`,
+            beliefCount,
+          ),
       };
     },
   };
 }
 
-export function everybodyKnows(all: readonly NodeId[]): Claim {
+export function everybodyKnows(recipients: readonly NodeId[]): Claim {
   return {
     ...EVERYBODY_KNOWS,
     memory: { eventKinds: ['believes'] },
@@ -65,11 +72,12 @@ export function everybodyKnows(all: readonly NodeId[]): Claim {
         },
         state: () => serializeState(toKeySet(knowing)),
         verdict(run) {
-          const others = all.filter((node) => !knowing.has(node));
+          const uninformed = recipients.filter((node) => !knowing.has(node));
           const witness = toWitness(knowing.values());
-          if (others.length === 0) return holds('All recipients know.', all.length, witness);
-          const sentence = `${others.join(' and ')} never learned of the announcement.`;
-          return judgeMissing(sentence, run, { witness, premises: all.length });
+          if (uninformed.length === 0)
+            return holds('All recipients know.', recipients.length, witness);
+          const sentence = `${uninformed.join(' and ')} never learned of the announcement.`;
+          return judgeMissingEvent(sentence, run, { witness, premises: recipients.length });
         },
       };
     },
@@ -77,41 +85,50 @@ export function everybodyKnows(all: readonly NodeId[]): Claim {
 }
 
 export function lateJoinerNeverKnows(workers: readonly NodeId[]): Claim {
-  return neverKnows(LATE_JOINER_NEVER_KNOWS, workers, (asked, announced) => announced < asked);
+  return neverKnows(
+    LATE_JOINER_NEVER_KNOWS,
+    workers,
+    (firstRequest, announced) => announced < firstRequest,
+  );
 }
 
 export function earlyBirdNeverKnows(workers: readonly NodeId[]): Claim {
-  return neverKnows(EARLY_BIRD_NEVER_KNOWS, workers, (asked, announced) => asked < announced);
+  return neverKnows(
+    EARLY_BIRD_NEVER_KNOWS,
+    workers,
+    (firstRequest, announced) => firstRequest < announced,
+  );
 }
 
 /** @param isCovered compares the indexes of a worker's first request and the announcement's ack */
 function neverKnows(
   info: typeof LATE_JOINER_NEVER_KNOWS,
   workers: readonly NodeId[],
-  isCovered: (asked: number, announced: number) => boolean,
+  isCovered: (firstRequest: number, announced: number) => boolean,
 ): Claim {
   return {
     ...info,
     memory: { eventKinds: ['send', 'end', 'believes'], isAboutTheEnd: true },
     monitor() {
-      const asked = new Map<NodeId, number>();
+      const firstRequest = new Map<NodeId, number>();
       const knowing = new Set<NodeId>();
       let announced = -1;
       return {
         see(event) {
           const { kind, node, index } = event;
-          if (kind === 'send' && workers.includes(node) && !asked.has(node)) asked.set(node, index);
+          if (kind === 'send' && workers.includes(node) && !firstRequest.has(node))
+            firstRequest.set(node, index);
           if (kind === 'end' && announced < 0) announced = index;
           if (isBelief(event)) knowing.add(node);
         },
         state: () =>
           serializeState([
             announced >= 0,
-            projectMap(asked, (first) => 0 <= announced && announced < first),
+            projectMap(firstRequest, (first) => 0 <= announced && announced < first),
             knowing,
           ]),
         verdict(run) {
-          const covered = [...asked].filter(
+          const covered = [...firstRequest].filter(
             ([, first]) => announced >= 0 && isCovered(first, announced),
           );
           const [missed] = covered.filter(([node]) => !knowing.has(node));
@@ -119,7 +136,7 @@ function neverKnows(
             return holds(`${count(covered.length, 'such worker')}, none missed.`, covered.length);
           const [node, first] = missed;
           const witness = toWitness([first, announced]);
-          return judgeMissing(`${node} never learned of the announcement.`, run, {
+          return judgeMissingEvent(`${node} never learned of the announcement.`, run, {
             witness,
             premises: covered.length,
           });

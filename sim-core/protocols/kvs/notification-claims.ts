@@ -15,7 +15,7 @@ import {
 } from '../../checkers/claim.ts';
 import { stateUntilDecided } from '../../checkers/monitor-state.ts';
 import { checkedAtEnd } from '../../checkers/memory.ts';
-import { judgeMissing } from '../../checkers/progress/eventually.ts';
+import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { toWitness, readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
@@ -50,7 +50,7 @@ export function statesMissed(followed: FollowedJob): Claim {
   const { follower, about } = followed;
   return checkedAtEnd(
     onStateHistory(STATES_MISSED, followed, ({ written, seen }, run) => {
-      const missed = written.filter(({ value }) => !seen.some((one) => one.value === value));
+      const missed = written.filter(({ value }) => !seen.some((report) => report.value === value));
       const [first] = missed;
       if (!first)
         return holds(`${follower} saw ${count(written.length, 'state')}.`, written.length);
@@ -61,7 +61,7 @@ export function statesMissed(followed: FollowedJob): Claim {
         ...(next ? [next.event] : []),
       ]);
       const sentence = `${follower} never saw that ${about} was ${names}.`;
-      return judgeMissing(sentence, run, { witness, premises: written.length });
+      return judgeMissingEvent(sentence, run, { witness, premises: written.length });
     }),
   );
 }
@@ -76,10 +76,12 @@ export function everyStateInOrder(followed: FollowedJob): Claim {
         return holds(`${follower} saw ${count(seen.length, 'state')}, in order.`, seen.length);
       }
       const [got, want] = [String(wrong?.value ?? 'nothing'), String(expected?.value ?? 'nothing')];
-      const witness = toWitness([wrong, expected].flatMap((one) => (one ? [one.event] : [])));
+      const witness = toWitness(
+        [wrong, expected].flatMap((report) => (report ? [report.event] : [])),
+      );
       const sentence = `${follower} saw ${got} instead of ${want}.`;
       if (wrong) return violated(sentence, witness, written.length);
-      return judgeMissing(sentence, run, { witness, premises: written.length });
+      return judgeMissingEvent(sentence, run, { witness, premises: written.length });
     }),
   );
 }
@@ -90,7 +92,9 @@ export function hearsTheEnd(followed: FollowedJob): Claim {
   return onStateHistory(HEARS_THE_END, followed, ({ seen }, run) => {
     const found = seen.find(({ value }) => value === last);
     if (found) return holds(`${follower} knows that ${about} is ${last}.`, 1, [found.event]);
-    return judgeMissing(`${follower} never saw that ${about} is ${last}.`, run, { premises: 1 });
+    return judgeMissingEvent(`${follower} never saw that ${about} is ${last}.`, run, {
+      premises: 1,
+    });
   });
 }
 
@@ -101,30 +105,33 @@ export function reachesTheEnd(followed: FollowedJob): Claim {
     if (written.length === states.length) {
       return holds(`${about} went through ${count(written.length, 'state')}.`, 1, witness);
     }
-    return judgeMissing(`${about} never reached its final state.`, run, { premises: 1, witness });
+    return judgeMissingEvent(`${about} never reached its final state.`, run, {
+      premises: 1,
+      witness,
+    });
   });
 }
 
 function onStateHistory(
   info: ClaimInfo,
   { about, maker, follower }: FollowedJob,
-  verdict: (news: StateHistory, run: RunEnd) => Judgement,
+  verdict: (history: StateHistory, run: RunEnd) => Judgement,
 ): Claim {
   return {
     ...info,
     memory: { eventKinds: ['believes'] },
     monitor() {
-      const [made, heard]: [StateReport[], StateReport[]] = [[], []];
+      const [written, seen]: [StateReport[], StateReport[]] = [[], []];
       return {
         see(event) {
           const belief = readFact(event, 'believes');
           if (belief?.about !== about) return;
           const report = { value: belief.value, event: event.index };
-          if (event.node === maker) made.push(report);
-          if (event.node === follower) heard.push(report);
+          if (event.node === maker) written.push(report);
+          if (event.node === follower) seen.push(report);
         },
-        state: () => [made, heard].map((all) => all.map(({ value }) => value)),
-        verdict: (run) => verdict({ written: made, seen: heard }, run),
+        state: () => [written, seen].map((reports) => reports.map(({ value }) => value)),
+        verdict: (run) => verdict({ written, seen }, run),
       };
     },
   };

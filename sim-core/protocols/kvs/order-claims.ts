@@ -7,7 +7,7 @@ import type { NodeId } from '../../base/names.ts';
 import { holds, violated, type Claim, type ClaimInfo } from '../../checkers/claim.ts';
 import type { Judgement, RunEnd } from '../../checkers/claim.ts';
 import { serializeState } from '../../checkers/monitor-state.ts';
-import { judgeMissing } from '../../checkers/progress/eventually.ts';
+import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { readFact } from '../../checkers/stated.ts';
 import { trackLostWrites, describeLostWrite, WRITE_EVENTS } from './lost-writes.ts';
 import { IS_ANSWERED, LEARNS_THE_LAST, OLDER_AFTER_NEWER } from './order-claim-words.ts';
@@ -26,9 +26,12 @@ interface Observation {
 
 export function olderAfterNewer(polledKey: PolledKey): Claim {
   const { key, looker, values } = polledKey;
-  const getAge = ({ value }: Observation) => values.indexOf(String(value));
+  const getPosition = ({ value }: Observation) => values.indexOf(String(value));
   return onObservations(OLDER_AFTER_NEWER, polledKey, (seen) => {
-    const index = seen.findIndex((one, n) => n > 0 && getAge(one) < getAge(seen[n - 1] ?? one));
+    const index = seen.findIndex(
+      (observation, n) =>
+        n > 0 && getPosition(observation) < getPosition(seen[n - 1] ?? observation),
+    );
     const [newer, older] = [seen[index - 1], seen[index]];
     if (!newer || !older) return holds(`${looker} never went back to an older value.`, seen.length);
     const [now, before] = [String(older.value), String(newer.value)];
@@ -45,7 +48,9 @@ export function learnsTheLast(polledKey: PolledKey, words: ClaimInfo = LEARNS_TH
     const value = values.at(-1) ?? '';
     if (isLost) return holds(describeLostWrite(key), 0);
     if (last?.value === value) return holds(`${looker} knows that ${key} is ${value}.`, 1);
-    return judgeMissing(`${looker} never learned that ${key} is ${value}.`, run, { premises: 1 });
+    return judgeMissingEvent(`${looker} never learned that ${key} is ${value}.`, run, {
+      premises: 1,
+    });
   });
 }
 
@@ -53,7 +58,7 @@ export function readsAValue(polledKey: PolledKey, words: ClaimInfo = IS_ANSWERED
   return onObservations(words, polledKey, (seen, run) => {
     const [first] = seen;
     if (first) return holds(`${polledKey.looker} read a value.`, seen.length, [first.event]);
-    return judgeMissing(`${polledKey.looker} never read a value.`, run);
+    return judgeMissingEvent(`${polledKey.looker} never read a value.`, run);
   });
 }
 

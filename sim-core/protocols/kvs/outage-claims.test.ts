@@ -17,9 +17,9 @@ function commits(node: string, value: string): EventBuilder {
 }
 
 function ends(node: string, error = ''): EventBuilder {
-  const how =
+  const outcome =
     error === '' ? { why: 'ok', data: { value: null } } : { why: 'info', data: { error } };
-  return event('end', { node, request: `${node}#1`, ...how });
+  return event('end', { node, request: `${node}#1`, ...outcome });
 }
 
 function committed(key: string, value: string): EventBuilder {
@@ -52,12 +52,12 @@ describe('a broker crash', () => {
   });
 
   it('is not blamed for a broken connection or another broker’s crash', () => {
-    const own = [crashes('rank1'), loses('A', 'rank3')];
-    const between = [loses('rank3', 'rank1'), exits('rank3'), loses('A', 'rank3', 1)];
-    const byItself = [crashes('rank1'), crashes('rank3'), loses('A', 'rank3', 1)];
+    const clientLinkBreaks = [crashes('rank1'), loses('A', 'rank3')];
+    const brokerLinkBreaks = [loses('rank3', 'rank1'), exits('rank3'), loses('A', 'rank3', 1)];
+    const ownBrokerCrashes = [crashes('rank1'), crashes('rank3'), loses('A', 'rank3', 1)];
     // Descendants exit first.
     const above = [crashes('rank0'), exits('rank3'), loses('A', 'rank3', 1), exits('rank1')];
-    for (const events of [own, between, byItself, above]) {
+    for (const events of [clientLinkBreaks, brokerLinkBreaks, ownBrokerCrashes, above]) {
       expect(judgeEvents(cutOff('rank1'), events).outcome).toBe('holds');
     }
     expect(judgeEvents(cutOff('rank0'), above).outcome).toBe('violated');

@@ -92,8 +92,8 @@ export function committedWithoutAck(): Claim {
           if (!unacknowledged)
             return holds('No commit that returned an error took effect.', commits.length);
           const { node, key, args, error, begun, request } = unacknowledged;
-          const what = `${node}'s write of ${formatValue(args['value'] ?? null)} to ${key}`;
-          const sentence = `${what} was committed, but ${node} got ${error}.`;
+          const subject = `${node}'s write of ${formatValue(args['value'] ?? null)} to ${key}`;
+          const sentence = `${subject} was committed, but ${node} got ${error}.`;
           return violated(
             sentence,
             toWitness([begun, committed.get(request) ?? begun]),
@@ -108,7 +108,7 @@ export function committedWithoutAck(): Claim {
 /** @param last final value that must be committed, by key */
 export function allIsWritten(last: Readonly<Record<string, string>>): Claim {
   const keys = Object.keys(last);
-  const shown = (): Observer<Judgement | null> => {
+  const createObserver = (): Observer<Judgement | null> => {
     const done = new Map<string, number>();
     return {
       eventKinds: ['committed'],
@@ -117,14 +117,14 @@ export function allIsWritten(last: Readonly<Record<string, string>>): Claim {
         const committed = readFact(event, 'committed');
         if (committed && last[committed.key] === committed.value)
           done.set(committed.key, event.index);
-        const all = keys.every((key) => done.has(key));
-        return all
+        const isComplete = keys.every((key) => done.has(key));
+        return isComplete
           ? holds('Every final value was written.', keys.length, [...done.values()])
           : null;
       },
     };
   };
-  return eventually(ALL_IS_WRITTEN, shown, 'At least one final value was never written.');
+  return eventually(ALL_IS_WRITTEN, createObserver, 'At least one final value was never written.');
 }
 
 /** @deprecated Former name, kept for outside families. @public */

@@ -9,7 +9,7 @@ import type { Judgement, RunEnd } from '../../checkers/claim.ts';
 import { createHistoryRecorder, POINT_FACTS } from '../../checkers/history.ts';
 import { serializeState } from '../../checkers/monitor-state.ts';
 import { checkedAtEnd } from '../../checkers/memory.ts';
-import { eachEventually, judgeMissing } from '../../checkers/progress/eventually.ts';
+import { eachEventually, judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { toWitness, readFact } from '../../checkers/stated.ts';
 import { EACH_REQUEST_WRITTEN, REQUEST_FORGOTTEN, SERVED_TWICE } from './request-claim-words.ts';
 
@@ -30,21 +30,21 @@ export function eachRequestWritten(requests: readonly WrittenRequest[]): Claim {
 
 export function requestForgotten(requests: readonly WrittenRequest[]): Claim {
   return checkedAtEnd(
-    onRequests(REQUEST_FORGOTTEN, requests, (all, run) => {
-      const written = all.filter(({ writtenAt }) => writtenAt >= 0);
+    onRequests(REQUEST_FORGOTTEN, requests, (statuses, run) => {
+      const written = statuses.filter(({ writtenAt }) => writtenAt >= 0);
       const unserved = written.filter(({ servedAt }) => servedAt.length === 0);
       if (unserved.length === 0) return holds('Every request was served.', written.length);
       const who = unserved.map(({ client }) => client).join(' and ');
       const witness = toWitness(unserved.map(({ writtenAt }) => writtenAt));
-      return judgeMissing(`${who} never got a response.`, run, { witness, premises: 1 });
+      return judgeMissingEvent(`${who} never got a response.`, run, { witness, premises: 1 });
     }),
   );
 }
 
 export function servedTwice(requests: readonly WrittenRequest[]): Claim {
-  return onRequests(SERVED_TWICE, requests, (all) => {
-    const served = all.filter(({ servedAt }) => servedAt.length > 0).length;
-    const duplicated = all.find(({ servedAt }) => servedAt.length > 1);
+  return onRequests(SERVED_TWICE, requests, (statuses) => {
+    const served = statuses.filter(({ servedAt }) => servedAt.length > 0).length;
+    const duplicated = statuses.find(({ servedAt }) => servedAt.length > 1);
     if (!duplicated) return holds(`${count(served, 'request')} served, none twice.`, served);
     const { client, servedAt } = duplicated;
     const times = count(servedAt.length, 'time');
@@ -64,7 +64,7 @@ interface RequestStatus {
 function onRequests(
   info: ClaimInfo,
   requests: readonly WrittenRequest[],
-  verdict: (all: readonly RequestStatus[], run: RunEnd) => Judgement,
+  verdict: (statuses: readonly RequestStatus[], run: RunEnd) => Judgement,
 ): Claim {
   return {
     ...info,
@@ -90,7 +90,7 @@ function onRequests(
           const written = firsts.map((first) => first && (first.point >= 0 || first.request));
           return serializeState([
             written,
-            requests.map((one) => Math.min(getStatus(one).servedAt.length, 2)),
+            requests.map((request) => Math.min(getStatus(request).servedAt.length, 2)),
           ]);
         },
         verdict: (run) => verdict(requests.map(getStatus), run),

@@ -190,16 +190,16 @@ interface UpstreamRequest {
 export function fetchUpstream(
   kvs: Kvs,
   items: readonly string[],
-  createRequest: (one: string) => UpstreamRequest,
+  createRequest: (entry: string) => UpstreamRequest,
 ): PartCall[] {
-  return findUnrequested(kvs, items).map((one, index) =>
-    rpc({ ...createRequest(one), nodeid: 'upstream', matchtag: kvs.matchtag + index + 1 }),
+  return findUnrequested(kvs, items).map((entry, index) =>
+    rpc({ ...createRequest(entry), nodeid: 'upstream', matchtag: kvs.matchtag + index + 1 }),
   );
 }
 
 /** @param request the input to replay once the last item has arrived */
 export function stall(kvs: Kvs, items: readonly string[], request: SavedInput): Partial<Kvs> {
-  const tags = findUnrequested(kvs, items).map((one, index) => [kvs.matchtag + index + 1, one]);
+  const tags = findUnrequested(kvs, items).map((entry, index) => [kvs.matchtag + index + 1, entry]);
   return {
     matchtag: kvs.matchtag + tags.length,
     asked: { ...kvs.asked, ...(Object.fromEntries(tags) as Kvs['asked']) },
@@ -209,13 +209,13 @@ export function stall(kvs: Kvs, items: readonly string[], request: SavedInput): 
 
 function findUnrequested({ asked }: Kvs, items: readonly string[]): readonly string[] {
   const known = Object.values(asked);
-  return items.filter((one) => !known.includes(one));
+  return items.filter((entry) => !known.includes(entry));
 }
 
 /** Replays all requests that waited for this response, ahead of any newer inputs. */
 export function resume({ asked, stalled }: Kvs, response: Response | Subscribed): PartCall[] {
   const items = asked[getMatchtag(response)];
-  return stalled.filter(({ until }) => until === items).map((one) => replayInput(one.again));
+  return stalled.filter(({ until }) => until === items).map((entry) => replayInput(entry.again));
 }
 
 /**
@@ -224,7 +224,7 @@ export function resume({ asked, stalled }: Kvs, response: Response | Subscribed)
  */
 export function failStalled({ asked, stalled }: Kvs, { matchtag, errnum }: Response): PartCall[] {
   const waiting = stalled.filter(({ until }) => until === asked[matchtag]);
-  return waiting.map((one) => respond(getMsg(one.again), { errnum }));
+  return waiting.map((entry) => respond(getMsg(entry.again), { errnum }));
 }
 
 function getMatchtag(response: Response | Subscribed): string {
@@ -370,7 +370,7 @@ export function rejectWaiting(kvs: Kvs, { namespace }: NamespaceRemoved): PartCa
   const root = findRoot(kvs, namespace);
   if (!root) return [];
   const commits = Object.values(root.transaction_requests);
-  const others = root.wait_version_list.map((one) => getMsg(one.again));
+  const others = root.wait_version_list.map((entry) => getMsg(entry.again));
   return [...commits, ...others].map((msg) => respond(msg, { errnum: ERRNO.EOPNOTSUPP }));
 }
 

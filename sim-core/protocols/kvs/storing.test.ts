@@ -32,11 +32,11 @@ it('serves lookups immediately from the old root while storing a transaction', (
 
 it('drops a transaction whose namespace is removed, even if it is recreated', () => {
   const options = { busy: { low: ms(100), high: ms(100) }, namespaces: ['x'] };
-  const administer = (what: string) =>
+  const administer = (operation: string) =>
     invoke({
-      topic: `kvs.namespace-${what}`,
+      topic: `kvs.namespace-${operation}`,
       payload: { namespace: 'x' },
-      operation: what,
+      operation,
       key: 'x',
     });
   const commitInX = (key: string) =>

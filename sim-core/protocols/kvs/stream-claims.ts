@@ -11,7 +11,7 @@ import {
   type RunEnd,
 } from '../../checkers/claim.ts';
 import { serializeState, countValues } from '../../checkers/monitor-state.ts';
-import { judgeMissing } from '../../checkers/progress/eventually.ts';
+import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { toWitness, readFact } from '../../checkers/stated.ts';
 import { trackLostWrites, describeLostWrite, WRITE_EVENTS } from './lost-writes.ts';
 import { HISTORY_INFERRED, LATEST_KNOWN, VALUE_NEVER_SEEN } from './stream-claim-words.ts';
@@ -59,12 +59,12 @@ function describeMissed(
   left: readonly ValueReport[],
   { written, seen }: Values,
 ): string {
-  const isSeen = ({ value }: ValueReport) => seen.some((one) => one.value === value);
-  const never = left.filter((one) => !isSeen(one));
+  const isSeen = ({ value }: ValueReport) => seen.some((report) => report.value === value);
+  const neverSeen = left.filter((report) => !isSeen(report));
   const [first] = left;
-  if (never.length > 0 || !first) return `${watcher} never saw ${listValues(never)}.`;
-  const times = (all: readonly ValueReport[]) =>
-    count(all.filter(({ value }) => value === first.value).length, 'time');
+  if (neverSeen.length > 0 || !first) return `${watcher} never saw ${listValues(neverSeen)}.`;
+  const times = (reports: readonly ValueReport[]) =>
+    count(reports.filter(({ value }) => value === first.value).length, 'time');
   return `${first.value} was written ${times(written)}, but ${watcher} saw it ${times(seen)}.`;
 }
 
@@ -81,7 +81,8 @@ export function historyInferred(stream: Stream, incrementsByOne: boolean): Claim
       const max = seen.reduce((highest, { value }) => Math.max(highest, Number(value)), 0);
       return written.filter(
         ({ value }) =>
-          !seen.some((one) => one.value === value) && !(incrementsByOne && Number(value) <= max),
+          !seen.some((report) => report.value === value) &&
+          !(incrementsByOne && Number(value) <= max),
       );
     },
   });
@@ -100,7 +101,7 @@ function onMissing(info: ClaimInfo, stream: Stream, { missing, sentence }: Missi
       return holds(`${count(premises, 'value')}, none missed.`, premises);
     }
     const witness = toWitness(left.map(({ event }) => event));
-    return judgeMissing(sentence(left, values), run, { witness, premises });
+    return judgeMissingEvent(sentence(left, values), run, { witness, premises });
   });
 }
 
@@ -112,7 +113,9 @@ export function latestKnown(stream: Stream): Claim {
       const witness = toWitness([latest.event, last.event]);
       return holds(`${stream.watcher} knows that the latest value is ${latest.value}.`, 1, witness);
     }
-    return judgeMissing(`${stream.watcher} does not know the latest value.`, run, { premises: 1 });
+    return judgeMissingEvent(`${stream.watcher} does not know the latest value.`, run, {
+      premises: 1,
+    });
   });
 }
 
@@ -125,7 +128,7 @@ function onStream(
     ...info,
     memory: { eventKinds: [...WRITE_EVENTS, 'believes'], isAboutTheEnd: true },
     monitor() {
-      const [written, heard]: [ValueReport[], ValueReport[]] = [[], []];
+      const [written, seen]: [ValueReport[], ValueReport[]] = [[], []];
       let latest: ValueReport | null = null;
       const lost = trackLostWrites([key]);
       return {
@@ -139,14 +142,15 @@ function onStream(
           const belief = readFact(event, 'believes');
           if (belief?.about !== key) return;
           const report = { value: String(belief.value), event: event.index };
-          (event.node === watcher ? heard : written).push(report);
+          (event.node === watcher ? seen : written).push(report);
         },
         state: () => {
-          const values = [written, heard].map((all) => countValues(all.map(({ value }) => value)));
-          return serializeState([values, heard.at(-1)?.value, latest?.value, lost]);
+          const values = [written, seen].map((reports) =>
+            countValues(reports.map(({ value }) => value)),
+          );
+          return serializeState([values, seen.at(-1)?.value, latest?.value, lost]);
         },
-        verdict: (run) =>
-          verdict({ written, seen: heard, latest, isLost: lost.key() !== null }, run),
+        verdict: (run) => verdict({ written, seen, latest, isLost: lost.key() !== null }, run),
       };
     },
   };

@@ -32,16 +32,16 @@ describe('a transaction', () => {
   });
 
   it('shares unchanged objects with the previous version', () => {
-    const one = commit(NEW, put('a.x', '1'), put('b.x', '1'));
-    const two = commit(one, put('b.x', '2'));
-    const fresh = Object.keys(two.cache).filter((ref) => !Object.hasOwn(one.cache, ref));
+    const first = commit(NEW, put('a.x', '1'), put('b.x', '1'));
+    const second = commit(first, put('b.x', '2'));
+    const fresh = Object.keys(second.cache).filter((ref) => !Object.hasOwn(first.cache, ref));
     expect(fresh).toHaveLength(2); // b and the root
-    expect(read(one, 'b.x')).toBe('1');
+    expect(read(first, 'b.x')).toBe('1');
   });
 
   it('that restores earlier contents yields the earlier root', () => {
-    const one = commit(NEW, put('a', '1'));
-    expect(commit(commit(one, put('a', '2')), put('a', '1')).rootref).toBe(one.rootref);
+    const first = commit(NEW, put('a', '1'));
+    expect(commit(commit(first, put('a', '2')), put('a', '1')).rootref).toBe(first.rootref);
   });
 
   it('is atomic', () => {
@@ -67,10 +67,10 @@ describe('a transaction', () => {
   });
 
   it('reports each key’s entry after each operation', () => {
-    const one = commit(NEW, put('a.b', 'old'));
+    const first = commit(NEW, put('a.b', 'old'));
     const ops = [append('a.b', 'er'), unlink('a'), append('a.b', 'new')];
     const pieces = ['old', 'er'].map((text) => computeBlobref(val(text)));
-    expect(applyOps(one.cache, getRoot(one), ops)).toMatchObject({
+    expect(applyOps(first.cache, getRoot(first), ops)).toMatchObject({
       entries: [{ type: 'valref', data: pieces }, null, val('new')],
     });
   });
@@ -82,12 +82,12 @@ describe('a transaction', () => {
 
 describe('an append', () => {
   it('adds its own chunk and leaves the others unchanged', () => {
-    const one = commit(NEW, append('log', 'a'));
-    const two = commit(commit(one, append('log', 'b')), append('log', 'c'));
-    expect(read(one, 'log')).toBe('a');
-    expect(read(two, 'log')).toBe('abc');
+    const first = commit(NEW, append('log', 'a'));
+    const second = commit(commit(first, append('log', 'b')), append('log', 'c'));
+    expect(read(first, 'log')).toBe('a');
+    expect(read(second, 'log')).toBe('abc');
     const refs = ['a', 'b', 'c'].map((text) => computeBlobref(val(text)));
-    expect(find(two, 'log', 'TREEOBJ')).toEqual({ type: 'valref', data: refs });
+    expect(find(second, 'log', 'TREEOBJ')).toEqual({ type: 'valref', data: refs });
   });
 });
 

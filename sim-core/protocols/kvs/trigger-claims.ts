@@ -20,7 +20,7 @@ import {
   type MonitorState,
 } from '../../checkers/monitor-state.ts';
 import { checkedAtEnd } from '../../checkers/memory.ts';
-import { judgeMissing } from '../../checkers/progress/eventually.ts';
+import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { readFact } from '../../checkers/stated.ts';
 import { trackLostWrites, describeLostWrite, WRITE_EVENTS } from './lost-writes.ts';
 import { KNOWS_IN_THE_END, STALE_PAIR, TRANSITION_MISSED } from './trigger-claim-words.ts';
@@ -54,9 +54,9 @@ export function stalePair(trigger: Trigger): Claim {
     onBeliefs(STALE_PAIR, trigger, ({ written, seen }) => {
       const real = [
         first,
-        ...written.filter((one) => one.about === about).map(({ value }) => value),
+        ...written.filter((belief) => belief.about === about).map(({ value }) => value),
       ];
-      const acted = seen.filter((one) => one.about === about);
+      const acted = seen.filter((belief) => belief.about === about);
       const stale = acted.find(({ value }) => !real.includes(value));
       if (!stale) return holds(`${follower} acted ${count(acted.length, 'time')}.`, acted.length);
       const last = seen.findLast(({ event }) => event < stale.event);
@@ -71,7 +71,7 @@ export function transitionMissed(trigger: Trigger): Claim {
   const { points, follower } = trigger;
   return checkedAtEnd(
     onBeliefs(TRANSITION_MISSED, trigger, ({ written, seen }, run) => {
-      const changes = written.filter((one) => points.includes(one.about));
+      const changes = written.filter((belief) => points.includes(belief.about));
       const isSeen = (change: Belief) =>
         seen.some(({ about, value }) => about === change.about && value === change.value);
       const missed = changes.filter((change) => !isSeen(change));
@@ -80,7 +80,7 @@ export function transitionMissed(trigger: Trigger): Claim {
         return holds(`${follower} saw ${count(changes.length, 'change')}.`, changes.length);
       }
       const sentence = `${follower} never saw that ${first.about} was ${String(first.value)}.`;
-      return judgeMissing(sentence, run, { witness: [first.event], premises: changes.length });
+      return judgeMissingEvent(sentence, run, { witness: [first.event], premises: changes.length });
     }),
   );
 }
@@ -89,15 +89,15 @@ export function knowsInTheEnd(trigger: Trigger): Claim {
   const { about, follower } = trigger;
   return onBeliefs(KNOWS_IN_THE_END, trigger, ({ written, seen, lost }, run) => {
     if (lost !== null) return holds(describeLostWrite(lost), 0);
-    const [actual, believed] = [written, seen].map((all) =>
-      all.findLast((one) => one.about === about),
+    const [actual, believed] = [written, seen].map((items) =>
+      items.findLast((belief) => belief.about === about),
     );
     if (actual && believed && actual.value === believed.value) {
       return holds(`${follower} knows that ${about} is ${String(actual.value)}.`, 1, [
         believed.event,
       ]);
     }
-    return judgeMissing(`${follower} does not know the current value of ${about}.`, run, {
+    return judgeMissingEvent(`${follower} does not know the current value of ${about}.`, run, {
       premises: 1,
     });
   });
@@ -107,7 +107,7 @@ export function knowsInTheEnd(trigger: Trigger): Claim {
 function summarize(beliefs: readonly Belief[]): MonitorState {
   const values = new Map<string, readonly Json[]>();
   for (const { about, value } of beliefs) values.set(about, [...(values.get(about) ?? []), value]);
-  return projectMap(values, (all) => [countValues(new Set(all)), all.at(-1)]);
+  return projectMap(values, (items) => [countValues(new Set(items)), items.at(-1)]);
 }
 
 function onBeliefs(
@@ -119,7 +119,7 @@ function onBeliefs(
     ...info,
     memory: { eventKinds: [...WRITE_EVENTS, 'believes'] },
     monitor() {
-      const [written, heard]: [Belief[], Belief[]] = [[], []];
+      const [written, seen]: [Belief[], Belief[]] = [[], []];
       const lost = trackLostWrites(points);
       return {
         see(event) {
@@ -128,10 +128,10 @@ function onBeliefs(
           if (!belief) return;
           const { about, value } = belief;
           if (event.node === writer) written.push({ about, value, event: event.index });
-          if (event.node === follower) heard.push({ about, value, event: event.index });
+          if (event.node === follower) seen.push({ about, value, event: event.index });
         },
-        state: () => serializeState([summarize(written), summarize(heard), lost]),
-        verdict: (run) => verdict({ written, seen: heard, lost: lost.key() }, run),
+        state: () => serializeState([summarize(written), summarize(seen), lost]),
+        verdict: (run) => verdict({ written, seen, lost: lost.key() }, run),
       };
     },
   };

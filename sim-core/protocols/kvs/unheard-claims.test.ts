@@ -25,7 +25,7 @@ const committed = reports('rank0', {
   value: '20',
 });
 
-const [words] = MISSED_BY_FLAG;
+const [claimInfo] = MISSED_BY_FLAG;
 const job = { about: 'limit', maker: 'A', follower: 'W', states: ['10', '20'] };
 const stream = { key: 'limit', watcher: 'W' };
 const trigger = { writer: 'A', follower: 'W', points: ['limit'], about: 'all', first: '' };
@@ -35,7 +35,7 @@ const announced = [begins('A', 'A#1', 'commit'), ends('A', 'A#1')];
 const CASES: readonly (readonly [Claim, readonly EventBuilder[]])[] = [
   [watcherNeverNotified('W', 'limit'), [believes('W', '10'), committed]],
   [
-    changeMissed(words!, 'W', { key: 'limit', value: '20', writer: 'A' }),
+    changeMissed(claimInfo!, 'W', { key: 'limit', value: '20', writer: 'A' }),
     [believes('W', '10'), believes('A', '20')],
   ],
   [statesMissed(job), [believes('A', '20')]],

@@ -3,7 +3,7 @@ import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
 import { holds, type Claim, type ClaimInfo } from '../../checkers/claim.ts';
 import { serializeState } from '../../checkers/monitor-state.ts';
-import { judgeMissing } from '../../checkers/progress/eventually.ts';
+import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { toWitness, readFact } from '../../checkers/stated.ts';
 import { trackLostWrites, describeLostWrite, WRITE_EVENTS } from './lost-writes.ts';
 import { VALUE_CHANGES } from './unheard-claim-words.ts';
@@ -44,7 +44,10 @@ export function changeMissed(info: ClaimInfo, watcher: NodeId, change: KeyChange
           if (!isOld(received, value))
             return holds(`${watcher} received ${String(received)}.`, 1, [event]);
           const sentence = `${watcher} believes ${key} is ${String(received)}, but it is ${value}.`;
-          return judgeMissing(sentence, run, { witness: toWitness([event, written]), premises: 1 });
+          return judgeMissingEvent(sentence, run, {
+            witness: toWitness([event, written]),
+            premises: 1,
+          });
         },
       };
     },
@@ -74,8 +77,8 @@ export function valueChanges({ key, value, writer }: KeyChange): Claim {
         },
         state: () => serializeState([written >= 0, lost]),
         verdict(run) {
-          if (lost.key() !== null) return judgeMissing(describeLostWrite(key), run);
-          if (written < 0) return judgeMissing(`${key} never became ${value}.`, run);
+          if (lost.key() !== null) return judgeMissingEvent(describeLostWrite(key), run);
+          if (written < 0) return judgeMissingEvent(`${key} never became ${value}.`, run);
           return holds(`${key} is ${value}.`, 1, [written]);
         },
       };

@@ -132,7 +132,7 @@ function withResult<Result>(
   { matchtag }: Response,
   answer: Result,
 ): readonly Pending<Result>[] {
-  return pending.map((one) => (one.matchtag === matchtag ? { ...one, answer } : one));
+  return pending.map((entry) => (entry.matchtag === matchtag ? { ...entry, answer } : entry));
 }
 
 export function isIdle({ lookups, loads }: Watcher): boolean {

@@ -104,13 +104,13 @@ describe('a watch that starts while its module lags behind', () => {
   ];
 
   it('starts with the latest version and skips the older ones', () => {
-    const all = listResponses(watchCalls, changes(kvs.put('k', 'newer')), more);
-    expect(all).toEqual(['early old', 'late new', 'early newer', 'early new']);
+    const responses = listResponses(watchCalls, changes(kvs.put('k', 'newer')), more);
+    expect(responses).toEqual(['early old', 'late new', 'early newer', 'early new']);
   });
 
   it('still ends, as in flux-core, if the key was missing in a skipped version', () => {
-    const all = listResponses(watchCalls, changes(kvs.unlink('k')), more);
-    expect(all).toEqual(['early old', 'late new', 'early ENOENT', 'late ENOENT']);
+    const responses = listResponses(watchCalls, changes(kvs.unlink('k')), more);
+    expect(responses).toEqual(['early old', 'late new', 'early ENOENT', 'late ENOENT']);
   });
 });
 

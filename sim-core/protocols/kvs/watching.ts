@@ -269,11 +269,11 @@ export function removeWatcher(watch: KvsWatch, { watcher }: WatcherEnded): Parti
  */
 function removeWatchers(
   { namespaces }: KvsWatch,
-  gone: readonly WatcherEntry[],
+  removed: readonly WatcherEntry[],
 ): Partial<KvsWatch> {
-  const left = Object.entries(namespaces).flatMap(([name, monitor]) => {
-    const watchers = monitor.watchers.filter((one) => !gone.includes(one));
+  const remaining = Object.entries(namespaces).flatMap(([name, monitor]) => {
+    const watchers = monitor.watchers.filter((watcher) => !removed.includes(watcher));
     return watchers.length === 0 ? [] : [[name, { ...monitor, watchers }] as const];
   });
-  return { namespaces: Object.fromEntries(left) };
+  return { namespaces: Object.fromEntries(remaining) };
 }

@@ -51,12 +51,12 @@ class Grants {
    */
   getOrder(events: readonly number[]): MonitorState {
     const grants = [...this.granted.values(), ...this.acquired.values()].map(({ index }) => index);
-    const all = toWitness([-1, ...grants, ...events]);
-    const getRank = ({ index }: TraceEvent) => all.indexOf(index);
+    const sortedIndexes = toWitness([-1, ...grants, ...events]);
+    const getRank = ({ index }: TraceEvent) => sortedIndexes.indexOf(index);
     return [
       projectMap(this.granted, getRank),
       projectMap(this.acquired, getRank),
-      events.map((index) => all.indexOf(index)),
+      events.map((index) => sortedIndexes.indexOf(index)),
     ];
   }
 
@@ -85,13 +85,18 @@ export function olderTokenAfterNewer(): Claim {
         grants.see(event);
         if (!readFact(event, 'committed')) return null;
         const writer = getWriter(event);
-        const own = grants.of(writer);
-        if (!own) return null;
-        if (newest && own.index < newest.acquired) {
+        const grant = grants.of(writer);
+        if (!grant) return null;
+        if (newest && grant.index < newest.acquired) {
           const sentence = `${writer} wrote after ${newest.writer}, which got the lock later.`;
-          return violated(sentence, [own.index, newest.acquired, newest.write.index, event.index]);
+          return violated(sentence, [
+            grant.index,
+            newest.acquired,
+            newest.write.index,
+            event.index,
+          ]);
         }
-        newest = { writer, write: event, acquired: own.index };
+        newest = { writer, write: event, acquired: grant.index };
         return 'fine';
       },
     };
@@ -113,20 +118,24 @@ export function tokenGrows(): Claim {
         grants.see(event);
         const believes = readFact(event, 'believes');
         if (believes?.about !== 'number') return null;
-        const mine = { who: event.node, acquired: grants.of(event.node)?.index ?? -1 };
+        const current = { who: event.node, acquired: grants.of(event.node)?.index ?? -1 };
         const number = Number(believes.value);
-        const conflict = tokens.find((one) => {
-          return one.number === number || one.acquired > mine.acquired === one.number < number;
+        const conflict = tokens.find((token) => {
+          return (
+            token.number === number || token.acquired > current.acquired === token.number < number
+          );
         });
-        tokens.push({ ...mine, number });
+        tokens.push({ ...current, number });
         if (!conflict) return tokens.length > 1 ? 'fine' : null;
         const [earlier, later] =
-          conflict.acquired < mine.acquired ? [conflict.who, mine.who] : [mine.who, conflict.who];
+          conflict.acquired < current.acquired
+            ? [conflict.who, current.who]
+            : [current.who, conflict.who];
         const which = conflict.number === number ? 'same' : 'lower';
         const sentence = `${later} got the lock after ${earlier}, but has the ${which} token.`;
         return violated(
           sentence,
-          [mine.acquired, conflict.acquired, event.index].toSorted((a, b) => a - b),
+          [current.acquired, conflict.acquired, event.index].toSorted((a, b) => a - b),
         );
       },
     };

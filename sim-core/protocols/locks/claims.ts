@@ -6,7 +6,7 @@ import { createHistoryRecorder } from '../../checkers/history.ts';
 import { serializeState, toKeySet } from '../../checkers/monitor-state.ts';
 import { statelessObserver } from '../../checkers/observer.ts';
 import { lostUpdate } from '../../checkers/lost-update.ts';
-import { eventually, judgeMissing } from '../../checkers/progress/eventually.ts';
+import { eventually, judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { readFact } from '../../checkers/stated.ts';
 import { deadlockFree } from '../../checkers/waiting/deadlock.ts';
 import { leftWaiting } from '../../checkers/waiting/left-waiting.ts';
@@ -92,7 +92,10 @@ export function everyThreadEnds(): Claim {
           const witness = [begun, ...(crash === undefined ? [] : [crash])];
           const why = crash === undefined ? '' : ': its process crashed';
           const premises = done + open.size;
-          return judgeMissing(`${name} never finished its turn${why}.`, run, { witness, premises });
+          return judgeMissingEvent(`${name} never finished its turn${why}.`, run, {
+            witness,
+            premises,
+          });
         },
       };
     },

@@ -143,9 +143,9 @@ function wokenTimeoutTimer(lock: Lock): KeyedTimer {
 
 /** Another thread took the lock first, so the woken waiter moves to the back of the queue. */
 function waitAgain({ waiting }: Lock): Partial<Lock> {
-  const woken = waiting.find((one) => one.woken);
+  const woken = waiting.find((waiter) => waiter.woken);
   if (!woken) return {};
-  return { waiting: [...waiting.filter((one) => one !== woken), { ...woken, woken: false }] };
+  return { waiting: [...waiting.filter((waiter) => waiter !== woken), { ...woken, woken: false }] };
 }
 
 function returnTrue(_lock: Lock, { from }: AcquireCall | ReleaseCall): PartCall {

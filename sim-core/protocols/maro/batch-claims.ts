@@ -9,7 +9,7 @@ import {
   type Judgement,
 } from '../../checkers/claim.ts';
 import { serializeState, stateUntilDecided } from '../../checkers/monitor-state.ts';
-import { judgeMissing } from '../../checkers/progress/eventually.ts';
+import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { toWitness, readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import * as words from './batch-claim-words.ts';
@@ -71,7 +71,8 @@ export function handlerIsCalled(): Claim {
           called = holds(`${call.handler} was called with ${got}.`, 1, [call.event]);
         },
         state: () => stateUntilDecided(called, null),
-        verdict: (run) => called ?? judgeMissing(error.why('No handler was called'), run, error),
+        verdict: (run) =>
+          called ?? judgeMissingEvent(error.why('No handler was called'), run, error),
       };
     },
   };
@@ -157,10 +158,10 @@ function neverCalled(claim: ClaimInfo, workers: readonly NodeId[], why: string):
           const done = workers.flatMap((name) => listWork(callLog, name).slice(0, 1));
           const answered = done.filter(({ ended }) => ended >= 0);
           if (error.witness.length > 0)
-            return judgeMissing(error.why('No handler was called'), run, error);
+            return judgeMissingEvent(error.why('No handler was called'), run, error);
           if (dead.size > 0) return holds(`${formatList([...dead])} crashed.`, 0);
           if (answered.length < workers.length) return holds('Not all workers have replied.', 0);
-          return judgeMissing(why, run, {
+          return judgeMissingEvent(why, run, {
             witness: toWitness(answered.map(({ ended }) => ended)),
             premises: 1,
           });

@@ -20,7 +20,7 @@ import {
   type ObserverFactory,
 } from '../../checkers/observer.ts';
 import { checkedAtEnd } from '../../checkers/memory.ts';
-import { judgeMissing } from '../../checkers/progress/eventually.ts';
+import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { toWitness, readFact } from '../../checkers/stated.ts';
 import { deadlockFree } from '../../checkers/waiting/deadlock.ts';
 import * as words from './call-claim-words.ts';
@@ -36,11 +36,11 @@ export interface FinalCalls {
   readonly awaited: ReadonlyMap<string, { readonly by: NodeId; readonly of: NodeId }>;
 }
 
-/** @param more extra state that `judge` depends on: values, or an order between nodes */
+/** @param extraState extra state that `judge` depends on: values, or an order between nodes */
 export function checkCalls(
   claim: ClaimInfo,
   judge: (outcome: FinalCalls) => Judgement,
-  more: (calls: CallLog) => MonitorState = () => null,
+  extraState: (calls: CallLog) => MonitorState = () => null,
 ): Claim {
   return {
     ...claim,
@@ -60,7 +60,7 @@ export function checkCalls(
           const resumes = readFact(event, 'resumes');
           if (resumes) awaited.delete(resumes.request);
         },
-        state: () => serializeState([calls, toKeySet(dead), awaited, more(calls)]),
+        state: () => serializeState([calls, toKeySet(dead), awaited, extraState(calls)]),
         verdict: (run) => judge({ calls, run, dead, awaited }),
       };
     },
@@ -186,8 +186,8 @@ export function ackTakenForTheResult(): Claim {
           ({ name, request }) => name === 'work' && request === call.request,
         );
         if (call.request === '' || (work && work.ended >= 0)) return null;
-        const what = work ? 'the work is still in progress' : 'no work has started';
-        const sentence = `${describeCall(call)} has returned, but ${what}.`;
+        const workStatus = work ? 'the work is still in progress' : 'no work has started';
+        const sentence = `${describeCall(call)} has returned, but ${workStatus}.`;
         return violated(sentence, [...(work ? [work.begun] : []), event.index]);
       },
     };
@@ -215,21 +215,23 @@ export function waitsForItsTurn(master: NodeId): Claim {
 export function goesOnAtOnce(master: NodeId): Claim {
   const worksFirst = ({ all }: CallLog) => all.find(({ name }) => name === 'work')?.node === master;
   const judge = ({ calls, run, dead }: FinalCalls) => {
-    const [own] = listWork(calls, master);
+    const [masterWork] = listWork(calls, master);
     const [read] = calls.all.filter(({ name, node }) => name === 'work' && node !== master);
-    if (!own) {
+    if (!masterWork) {
       if (dead.has(master)) return holds(`${master} crashed before starting its own work.`, 0);
       const [call] = calls.waiting;
       return violated(`${master} never starts its own work.`, [call?.begun ?? run.events - 1], 1);
     }
-    if (read && read.begun < own.begun) {
+    if (read && read.begun < masterWork.begun) {
       return violated(
         `${master} started its own work only after it got a reply.`,
-        [read.begun, own.begun],
+        [read.begun, masterWork.begun],
         1,
       );
     }
-    return holds(`${master} started its own work while its message was in flight.`, 1, [own.begun]);
+    return holds(`${master} started its own work while its message was in flight.`, 1, [
+      masterWork.begun,
+    ]);
   };
   return checkedAtEnd(checkCalls(words.GOES_ON_AT_ONCE, judge, worksFirst));
 }
@@ -244,7 +246,7 @@ export function workIsDone(workers: readonly NodeId[]): Claim {
     if (idle.length > 0 || living.length === 0) {
       const names = living.length === 0 ? workers : idle;
       const seen = { witness: [...witness, run.events - 1], premises: 1 };
-      return judgeMissing(`${formatList(names)} finished no work.`, run, seen);
+      return judgeMissingEvent(`${formatList(names)} finished no work.`, run, seen);
     }
     return holds(`${count(living.length, 'worker')} finished some work.`, living.length, witness);
   });
@@ -258,7 +260,7 @@ export function allAsk(nodes: readonly NodeId[]): Claim {
     const witness = toWitness(nodes.flatMap((name) => findRequest(name)?.begun ?? []));
     if (silent.length === 0)
       return holds(`${formatList(nodes)} sent a request.`, nodes.length, witness);
-    return judgeMissing(`${formatList(silent)} sent no request.`, run, { witness });
+    return judgeMissingEvent(`${formatList(silent)} sent no request.`, run, { witness });
   });
 }
 

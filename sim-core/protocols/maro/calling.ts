@@ -124,10 +124,10 @@ export function beginScatter(proxy: Proxy, request: ScatterCall): Partial<Proxy>
 
 export function beginBroadcast(proxy: Proxy, request: BroadcastCall): Partial<Proxy> {
   const { type, from, component_type, timeout = 0, ...draft } = request;
-  const isOld = proxy.options.version === 'v0.1';
-  const destination = isOld ? '*' : component_type;
+  const isV01 = proxy.options.version === 'v0.1';
+  const destination = isV01 ? '*' : component_type;
   const { outbox, ...counts } = createMessages(proxy, [{ ...draft, destination }]);
-  const call = { outbox, topic: isOld ? '' : component_type, waits: type === 'broadcast', timeout };
+  const call = { outbox, topic: isV01 ? '' : component_type, waits: type === 'broadcast', timeout };
   return { ...counts, call: newCall(type, from, call) };
 }
 
@@ -165,7 +165,7 @@ export function hasNoSession({ options }: Proxy, { message }: ReplyCall | Forwar
 }
 
 /** True if this proxy opened the session. */
-export function isOwn({ self }: Proxy, session: string): boolean {
+export function isOwnSession({ self }: Proxy, session: string): boolean {
   return session.startsWith(`${self}#`);
 }
 

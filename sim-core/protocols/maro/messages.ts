@@ -56,16 +56,16 @@ export function replyTo(
 ): Message {
   const { session_type } = message;
   const { version, self, message_id } = sender;
-  const isOld = version === 'v0.1';
+  const isV01 = version === 'v0.1';
   return {
     tag: tag || message.tag,
-    source: isOld ? self : message.destination,
+    source: isV01 ? self : message.destination,
     destination: message.source,
-    payload: payload ?? (isOld ? {} : null),
+    payload: payload ?? (isV01 ? {} : null),
     session_id: message.session_id,
     message_id,
     // v0.1 labels the reply to a notification as part of a task session.
-    ...(session_type && { session_type: isOld ? 'task' : session_type }),
+    ...(session_type && { session_type: isV01 ? 'task' : session_type }),
     ...(session_type && { session_stage: getReplyStage(session_type, ack_reply) }),
   };
 }
@@ -81,15 +81,15 @@ export function forwardMessage(
   { destination, tag, payload }: Forward,
   sender: { readonly version: Version; readonly self: NodeId; readonly message_id: string },
 ): Message {
-  const isOld = sender.version === 'v0.1';
+  const isV01 = sender.version === 'v0.1';
   return {
     ...message,
     tag: tag || message.tag,
-    source: isOld ? sender.self : message.destination,
+    source: isV01 ? sender.self : message.destination,
     destination,
-    payload: isOld && isFalsy(payload) ? message.payload : (payload ?? null),
+    payload: isV01 && isFalsy(payload) ? message.payload : (payload ?? null),
     message_id: sender.message_id,
-    ...(message.session_type && isOld ? { session_type: 'task' } : {}),
+    ...(message.session_type && isV01 ? { session_type: 'task' } : {}),
   };
 }
 

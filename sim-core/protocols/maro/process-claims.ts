@@ -14,7 +14,7 @@ import {
 import { serializeState, toKeySet } from '../../checkers/monitor-state.ts';
 import { statelessObserver, type Observer } from '../../checkers/observer.ts';
 import { checkedAtEnd } from '../../checkers/memory.ts';
-import { judgeMissing } from '../../checkers/progress/eventually.ts';
+import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { toWitness, readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { NON_RESTART_EXIT_CODE } from './errors.ts';
@@ -106,7 +106,7 @@ export function allAreRegistered(nodes: readonly NodeId[]): Claim {
           const witness = toWitness(nodes.flatMap((name) => seen.get(name) ?? []));
           if (missing.length === 0)
             return holds('All processes are registered in Redis.', nodes.length, witness);
-          return judgeMissing(`${formatList(missing)} never registered in Redis.`, run, {
+          return judgeMissingEvent(`${formatList(missing)} never registered in Redis.`, run, {
             witness,
           });
         },
@@ -153,7 +153,7 @@ export function taskLost(tasks: readonly string[]): Claim {
           const sentTasks = tasks.filter((task) => sent.has(task));
           const lost = sentTasks.filter((task) => findWork(calls, task).length === 0);
           if (lost.length > 0)
-            return judgeMissing(describeUnstarted(lost), run, { premises: sentTasks.length });
+            return judgeMissingEvent(describeUnstarted(lost), run, { premises: sentTasks.length });
           const sentence = `${formatEach(sentTasks.length, 'task', 'started')}.`;
           return holds(sentTasks.length === 0 ? 'No task was sent.' : sentence, sentTasks.length);
         },
@@ -198,7 +198,7 @@ export function workerIsOnline(workers: readonly NodeId[]): Claim {
   return checkCalls(words.WORKER_IS_ONLINE, ({ calls, run }) => {
     const done = workers.flatMap((name) => listWork(calls, name)).find(({ ended }) => ended >= 0);
     if (done) return holds(`${done.node} has done ${done.key}.`, 1, [done.ended]);
-    return judgeMissing('No worker did anything.', run);
+    return judgeMissingEvent('No worker did anything.', run);
   });
 }
 

@@ -14,7 +14,7 @@ import type { PartCall } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import type { Micros } from '../../base/time.ts';
 import { recvFrom, type Received } from '../zeromq/index.ts';
-import { getSessionIds, isOwn, newCall } from './calling.ts';
+import { getSessionIds, isOwnSession, newCall } from './calling.ts';
 import type { Message } from './messages.ts';
 import { isListed, getReceiver, type Call, type Proxy } from './proxy.ts';
 
@@ -62,19 +62,19 @@ export function takeFromCache(proxy: Proxy): Partial<Proxy> {
   const ids = getSessionIds(proxy);
   const pending = [...ids];
   const replies: Message[] = [];
-  const left = new Map(Object.entries(cache));
+  const remaining = new Map(Object.entries(cache));
   for (const id of ids) {
-    const waiting = left.get(id) ?? [];
+    const waiting = remaining.get(id) ?? [];
     // In v0.1, one occurrence of an ID takes all of the session's replies.
     const taken = waiting.slice(0, options.version === 'v0.1' ? waiting.length : 1);
     for (const message of taken) {
       replies.push(message);
       pending.splice(pending.indexOf(id), 1);
     }
-    if (waiting.length > taken.length) left.set(id, waiting.slice(taken.length));
-    else left.delete(id);
+    if (waiting.length > taken.length) remaining.set(id, waiting.slice(taken.length));
+    else remaining.delete(id);
   }
-  return { call: { ...call, pending, replies }, cache: Object.fromEntries(left) };
+  return { call: { ...call, pending, replies }, cache: Object.fromEntries(remaining) };
 }
 
 function isReceive({ name }: Call): boolean {
@@ -100,8 +100,8 @@ export function discardTaken(proxy: Proxy): Partial<Proxy> {
     0,
     ids.findIndex((id) => hasSurplus(proxy, id)),
   );
-  const left = Object.entries(proxy.cache).filter(([id]) => !taken.includes(id));
-  return { cache: Object.fromEntries(left) };
+  const remaining = Object.entries(proxy.cache).filter(([id]) => !taken.includes(id));
+  return { cache: Object.fromEntries(remaining) };
 }
 
 // Reading from the sockets.
@@ -164,7 +164,7 @@ export function reportSwallowed(proxy: Proxy): readonly Fact[] {
   const message = peekMessage(proxy);
   if (!call || !message || isWanted(call, message)) return [];
   const { session_id } = message;
-  if (isOwn(proxy, session_id)) return [];
+  if (isOwnSession(proxy, session_id)) return [];
   return [{ fact: 'dropped', to: 'receive', why: 'no call', for: session_id }];
 }
 
@@ -177,8 +177,8 @@ export function take(proxy: Proxy): Partial<Proxy> {
   const { session_id } = message;
   const read = { [kind]: null, ...(kind === 'broadcast' ? { deaf: false } : {}) };
   if (!isWanted(call, message)) {
-    const kept = [...(cache[session_id] ?? []), message];
-    return { ...read, cache: { ...cache, [session_id]: kept } };
+    const cached = [...(cache[session_id] ?? []), message];
+    return { ...read, cache: { ...cache, [session_id]: cached } };
   }
   const index = isReceive(call) ? 0 : call.pending.indexOf(session_id);
   const pending = call.pending.toSpliced(index, 1);
@@ -216,7 +216,7 @@ export function ignoreUnicast(): Partial<Proxy> {
  */
 function getAwaitedPeer(proxy: Proxy, session: string): string | null {
   const to = session.slice(session.indexOf('.') + 1);
-  return isOwn(proxy, session) && isListed(proxy, to) ? to : null;
+  return isOwnSession(proxy, session) && isListed(proxy, to) ? to : null;
 }
 
 export function awaits(proxy: Proxy): readonly Fact[] {

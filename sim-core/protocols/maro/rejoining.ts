@@ -51,9 +51,9 @@ export function updatePeers(proxy: Proxy, { value }: RedisReply): Partial<Proxy>
     list.some((one) => one.name === name && one.address === address);
   const toOpen = now.filter((peer) => !isIn(before, peer));
   const names = now.map(({ name }) => name);
-  const left = before.map(({ name }) => name).filter((name) => !names.includes(name));
+  const departed = before.map(({ name }) => name).filter((name) => !names.includes(name));
   return {
-    away: [...proxy.away.filter((name) => !names.includes(name)), ...left],
+    away: [...proxy.away.filter((name) => !names.includes(name)), ...departed],
     peers: { ...proxy.peers, [type]: now },
     toClose: [...proxy.toClose, ...before.filter((peer) => !isIn(now, peer))],
     toOpen: [...proxy.toOpen, ...toOpen.map(({ name }) => name)],

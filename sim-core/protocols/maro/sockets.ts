@@ -48,12 +48,12 @@ export function hasPeerToClose({ toClose }: Proxy): boolean {
 }
 
 /** Closes the socket to a peer that has left. Messages still queued for it are lost. */
-export function closeNext({ toClose: [left] }: Proxy): Close {
-  return { part: 'unicast_sender', key: left?.name ?? '' };
+export function closeNext({ toClose: [peer] }: Proxy): Close {
+  return { part: 'unicast_sender', key: peer?.name ?? '' };
 }
 
-export function stopPublishing({ toClose: [left] }: Proxy): PartCall {
-  const address = receiverAt(left?.address ?? '', 'broadcast');
+export function stopPublishing({ toClose: [peer] }: Proxy): PartCall {
+  const address = receiverAt(peer?.address ?? '', 'broadcast');
   return connectTo('broadcast_sender', 'disconnect', address);
 }
 

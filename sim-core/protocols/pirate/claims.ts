@@ -42,7 +42,7 @@ class Jobs {
 
   see(event: TraceEvent): void {
     const { node, peer, kind } = event;
-    if (isGiven(event, this.pool)) {
+    if (isJobAssignment(event, this.pool)) {
       this.given++;
       this.left.set(peer, [...this.of(peer), event]);
       this.inFlight.set(peer, [...(this.inFlight.get(peer) ?? []), event]);
@@ -85,7 +85,10 @@ class Jobs {
   }
 }
 
-function isGiven({ kind, node, peer, request }: TraceEvent, { queue, workers }: Pool): boolean {
+function isJobAssignment(
+  { kind, node, peer, request }: TraceEvent,
+  { queue, workers }: Pool,
+): boolean {
   return kind === 'send' && request !== '' && node === queue && workers.includes(peer);
 }
 
@@ -105,7 +108,7 @@ export function jobGivenToABusyWorker(pool: Pool): Claim {
       let violation: Judgement | null = null;
       return {
         see(event) {
-          const [earlier] = isGiven(event, pool) ? jobs.of(event.peer) : [];
+          const [earlier] = isJobAssignment(event, pool) ? jobs.of(event.peer) : [];
           if (earlier) {
             const { peer, request, index } = event;
             const sentence = `${peer} was given ${request} while it still had ${earlier.request}.`;
@@ -187,7 +190,7 @@ export function workersWaitForever(pool: Pool): Claim {
           if (kind === 'restart') dead.delete(node);
           if (kind === 'restart' && node === pool.queue)
             [restart, received, given] = [event, [], 0];
-          if (isGiven(event, pool)) given++;
+          if (isJobAssignment(event, pool)) given++;
           const isRequest = kind === 'deliver' && node === pool.queue && request !== '';
           if (isRequest && !pool.workers.includes(peer)) received.push(event);
         },

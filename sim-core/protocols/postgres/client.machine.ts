@@ -173,8 +173,8 @@ function statement(pool: ConnectionPool, statementCall: StatementCall): Outgoing
   const { from, by, statement: sql, second } = statementCall;
   const { type, ...rest } = sql;
   const { self, losses } = pool;
-  const which = `${losses > 0 ? `.${losses + 1}` : ''}${second ? '.again' : ''}`;
-  const session = `${self}.${from.replace('#', '.')}${which}`;
+  const suffix = `${losses > 0 ? `.${losses + 1}` : ''}${second ? '.again' : ''}`;
+  const session = `${self}.${from.replace('#', '.')}${suffix}`;
   const payload = { ...rest, by, session } as Payload;
   return { to: address(pool.server, 'postgres'), type, payload, request: requestId(pool) };
 }

@@ -15,12 +15,12 @@ import { queriesMachine, queryMachine, type Query } from './queries.machine.ts';
 
 export type { Statement } from './messages.ts';
 
-const plain = { timers: {}, durable: [] };
+const PART_DEFAULTS = { timers: {}, durable: [] };
 
 export function postgres(name: NodeId): NodeSpec {
   return defineNode(name, 'databases', [
-    definePart({ name: 'postgres', machine: postgresMachine, ...plain }),
-    definePart({ name: 'queries', machine: queriesMachine, ...plain }),
+    definePart({ name: 'postgres', machine: postgresMachine, ...PART_DEFAULTS }),
+    definePart({ name: 'queries', machine: queriesMachine, ...PART_DEFAULTS }),
     definePart({
       name: 'query',
       machine: queryMachine,
@@ -37,7 +37,7 @@ export function connections(server: NodeId, size: number): Part {
     name: 'database',
     machine: connectionsMachine,
     options: { server, size },
-    ...plain,
+    ...PART_DEFAULTS,
   });
 }
 

@@ -159,9 +159,9 @@ function releaseLocks(
   session: string,
 ): readonly Fact[] {
   const by = sessions[session]?.by ?? session;
-  const own = (creators: Creators, what: string) =>
+  const own = (creators: Creators, kind: string) =>
     Object.entries(creators).flatMap(([name, creator]) =>
-      creator === session ? [`${what} ${name}`] : [],
+      creator === session ? [`${kind} ${name}`] : [],
     );
   const read = reading
     .filter((one) => one.session === session)
@@ -300,26 +300,26 @@ export function isClientGone({ gone }: Postgres, { session }: QueryFinished): bo
   return gone.includes(session);
 }
 
-export function executed(postgres: Postgres, ran: QueryFinished): readonly Fact[] {
-  const statement = findFinished(postgres, ran);
+export function executed(postgres: Postgres, finished: QueryFinished): readonly Fact[] {
+  const statement = findFinished(postgres, finished);
   if (!statement || !('query' in statement)) return [];
   if (statement.type === 'CREATE TABLE' && statement.isWorkedOut) return [];
   const includes = statement.type === 'CREATE TABLE' ? (statement.includes ?? []) : [];
   return [...includes, statement.query].map((request) => ({ fact: 'executed', request }));
 }
 
-export function replyWhenDone(postgres: Postgres, ran: QueryFinished): readonly ReplyEffect[] {
-  const statement = findFinished(postgres, ran);
+export function replyWhenDone(postgres: Postgres, finished: QueryFinished): readonly ReplyEffect[] {
+  const statement = findFinished(postgres, finished);
   return statement ? [{ type: 'reply', to: statement.replyTo, request: statement.request }] : [];
 }
 
-export function forget(postgres: Postgres, ran: QueryFinished): Partial<Postgres> {
-  const statement = findFinished(postgres, ran);
+export function forget(postgres: Postgres, finished: QueryFinished): Partial<Postgres> {
+  const statement = findFinished(postgres, finished);
   return { asked: postgres.asked.filter((one) => one !== statement) };
 }
 
-export function rollBackFinished(postgres: Postgres, ran: QueryFinished): Partial<Postgres> {
-  return endTransaction({ ...postgres, ...forget(postgres, ran) }, ran.session, false);
+export function rollBackFinished(postgres: Postgres, finished: QueryFinished): Partial<Postgres> {
+  return endTransaction({ ...postgres, ...forget(postgres, finished) }, finished.session, false);
 }
 
 export function releaseFinishedLocks(
@@ -340,9 +340,9 @@ function sessionsLostWith({ sessions, asked: statement }: Postgres, { peer }: Li
 }
 
 export function dropSessions(postgres: Postgres, change: LinkChange): Partial<Postgres> {
-  const { running: left, idle } = sessionsLostWith(postgres, change);
+  const { running: stillRunning, idle } = sessionsLostWith(postgres, change);
   const waiting = postgres.asked.filter(({ session }) => !idle.includes(session));
-  let state: Postgres = { ...postgres, asked: waiting, gone: [...postgres.gone, ...left] };
+  let state: Postgres = { ...postgres, asked: waiting, gone: [...postgres.gone, ...stillRunning] };
   for (const session of idle) state = endTransaction(state, session, false);
   return state;
 }

@@ -190,8 +190,8 @@ function toList<Memory, Input>(targets: Targets<Memory, Input>): readonly Target
   return Array.isArray(targets) ? targets : [targets as Target<Memory, Input>];
 }
 
-function mapValues<T, Out>(table: Readonly<Record<string, T>>, make: (one: T) => Out) {
-  return Object.fromEntries(Object.entries(table).map(([name, one]) => [name, make(one)]));
+function mapValues<T, Out>(table: Readonly<Record<string, T>>, make: (value: T) => Out) {
+  return Object.fromEntries(Object.entries(table).map(([name, value]) => [name, make(value)]));
 }
 
 /**

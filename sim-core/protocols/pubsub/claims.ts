@@ -13,7 +13,7 @@ import {
   type RunEnd,
 } from '../../checkers/claim.ts';
 import { checkedAtEnd } from '../../checkers/memory.ts';
-import { judgeMissing } from '../../checkers/progress/eventually.ts';
+import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { toWitness } from '../../checkers/stated.ts';
 import {
   FIRST_MESSAGES_MISSED,
@@ -70,7 +70,10 @@ export function nothingLeftOut(subscribers: readonly NodeId[]): Claim {
 export function publishingBegins(): Claim {
   return createDeliveryClaim(PUBLISHING_BEGINS, [], ({ published: [first] }, run) => {
     if (first) return holds(`${first.number} was published.`, 1, [first.event]);
-    return judgeMissing('Nothing was published.', run, { witness: [run.events - 1], premises: 1 });
+    return judgeMissingEvent('Nothing was published.', run, {
+      witness: [run.events - 1],
+      premises: 1,
+    });
   });
 }
 
@@ -94,12 +97,15 @@ export function lastIsHeard(subscribers: readonly NodeId[]): Claim {
       ...reached.flatMap((name) => lastReceived(name)?.event ?? []),
     ]);
     const premises = reached.length + missing.length;
-    const what = `${last.number}, the last number`;
+    const lastNumberText = `${last.number}, the last number`;
     if (missing.length > 0) {
-      return judgeMissing(`${formatList(missing)} never got ${what}.`, run, { witness, premises });
+      return judgeMissingEvent(`${formatList(missing)} never got ${lastNumberText}.`, run, {
+        witness,
+        premises,
+      });
     }
-    if (premises === 0) return holds(`No subscriber was listening for ${what}.`, 0);
-    return holds(`${formatList(reached)} got ${what}.`, premises, witness);
+    if (premises === 0) return holds(`No subscriber was listening for ${lastNumberText}.`, 0);
+    return holds(`${formatList(reached)} got ${lastNumberText}.`, premises, witness);
   });
 }
 

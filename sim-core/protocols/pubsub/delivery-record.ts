@@ -44,14 +44,14 @@ export function recordDeliveries(subscribers: readonly NodeId[]): DeliveryRecord
     state() {
       const numbers = (news: readonly NumberEvent[]) => news.map(({ number }) => number);
       const last = published.at(-1)?.event ?? -1;
-      const own = projectMap(received, (got, subscriber) => {
+      const bySubscriber = projectMap(received, (got, subscriber) => {
         const calls = history.operations.filter(
           ({ node, name }) => node === subscriber && name === 'receive',
         );
         const pending = calls.filter(({ ended }) => ended === Infinity).length;
         return [numbers(got), pending, calls.some(({ ended }) => ended > last)];
       });
-      return serializeState([history, numbers(published), own, listening]);
+      return serializeState([history, numbers(published), bySubscriber, listening]);
     },
     see(event) {
       if (event.kind === 'begin' && event.type === 'receive') listening.add(event.node);

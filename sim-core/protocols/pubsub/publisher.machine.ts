@@ -69,8 +69,8 @@ export function operation(_publisher: unknown, { topic, value }: PublishCall): B
 /**
  * The topic is a separate frame, so subscriptions are matched against it and not against the value.
  */
-function send({ sockets: [own = ''] }: Publisher, { topic, value }: PublishCall): PartCall {
-  return sendTo(own, { as: topic, envelope: [topic], body: value });
+function send({ sockets: [socket = ''] }: Publisher, { topic, value }: PublishCall): PartCall {
+  return sendTo(socket, { as: topic, envelope: [topic], body: value });
 }
 
 function succeed(): End {
@@ -81,8 +81,8 @@ function returnFromPublish({ caller }: Publisher): PartCall {
   return resultFor(caller);
 }
 
-function listen({ sockets: [own = ''] }: Publisher): PartCall {
-  return recvFrom(own);
+function listen({ sockets: [socket = ''] }: Publisher): PartCall {
+  return recvFrom(socket);
 }
 
 function returnSubscription({ caller }: Publisher, { body }: Received): PartCall {

@@ -12,7 +12,7 @@ import {
 import { stateUntilDecided } from '../../checkers/monitor-state.ts';
 import { timeBetween, type Measure } from '../../checkers/measure.ts';
 import { checkedAtEnd } from '../../checkers/memory.ts';
-import { judgeMissing } from '../../checkers/progress/eventually.ts';
+import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { toWitness, readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { createDeliveryClaim } from './claims.ts';
@@ -111,7 +111,7 @@ export function allIsPublished(news: number): Claim {
   return createDeliveryClaim(ALL_IS_PUBLISHED, [], ({ published }, run) => {
     const last = published.at(-1);
     if (last?.number === news) return holds(`P published all ${news} numbers.`, news, [last.event]);
-    return judgeMissing(`P published ${published.length} of ${news} numbers.`, run, {
+    return judgeMissingEvent(`P published ${published.length} of ${news} numbers.`, run, {
       premises: 1,
     });
   });

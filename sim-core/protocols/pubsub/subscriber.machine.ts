@@ -80,13 +80,13 @@ function openAll({ sockets }: Subscriber): readonly PartCall[] {
   return sockets.map((socket) => callSocket(socket, 'open'));
 }
 
-function grantInitialCredit({ sockets: [own = ''], credit }: Subscriber): readonly PartCall[] {
-  return credit === 0 ? [] : [sendTo(own, { as: 'more', body: credit })];
+function grantInitialCredit({ sockets: [socket = ''], credit }: Subscriber): readonly PartCall[] {
+  return credit === 0 ? [] : [sendTo(socket, { as: 'more', body: credit })];
 }
 
 /** Requests one more message for each one that was read. */
-function grantCredit({ sockets: [own = ''], credit }: Subscriber, { error }: Received) {
-  return credit === 0 || error !== '' ? [] : [sendTo(own, { as: 'more', body: 1 })];
+function grantCredit({ sockets: [socket = ''], credit }: Subscriber, { error }: Received) {
+  return credit === 0 || error !== '' ? [] : [sendTo(socket, { as: 'more', body: 1 })];
 }
 
 function closeAll({ sockets }: Subscriber): readonly PartCall[] {
@@ -105,8 +105,8 @@ function operation({ topic }: Subscriber): Begin {
   return { operation: 'receive', key: topic, args: {} };
 }
 
-function listen({ sockets: [own = ''] }: Subscriber, { timeout }: ReceiveCall): PartCall {
-  return recvFrom(own, timeout === undefined ? {} : { timeout });
+function listen({ sockets: [socket = ''] }: Subscriber, { timeout }: ReceiveCall): PartCall {
+  return recvFrom(socket, timeout === undefined ? {} : { timeout });
 }
 
 /** Returns the operation's outcome. For a message without a value, the result is its topic. */

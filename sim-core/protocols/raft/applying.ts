@@ -51,8 +51,8 @@ export function createApplier(machine: StateMachine, rules: ApplierRules): Appli
     const ownTime = input?.steady ?? 0;
     const isOwnClock = rules.mistake === 'expires sessions by its own clock';
     let current: ReplicatedState = server;
-    const open = entriesFrom(server, lastApplied + 1).slice(0, commitIndex - lastApplied);
-    return open.map((entry, i) => {
+    const unapplied = entriesFrom(server, lastApplied + 1).slice(0, commitIndex - lastApplied);
+    return unapplied.map((entry, i) => {
       const index = lastApplied + 1 + i;
       const step = applyEntry(current, {
         index,
@@ -76,8 +76,8 @@ export function createApplier(machine: StateMachine, rules: ApplierRules): Appli
     const [state, response] = isNew
       ? machine.apply(before.state, command.command)
       : [before.state, getResponse(status, index)];
-    const heard = { command, index, now };
-    const table = updateSessions(before.sessions, heard, { known: status, response }, rules);
+    const logged = { command, index, now };
+    const table = updateSessions(before.sessions, logged, { known: status, response }, rules);
     const sessions = rules.timeout === null ? table : expire(table, now, rules.timeout);
     const done = isNew ? 'executed' : status.is === 'recalled' ? 'recalled' : 'nothing';
     return { after: { state, sessions }, done, response };

@@ -87,8 +87,8 @@ export function clientMachine(program: ClientProgram) {
   const rules = createRules(program);
   const submit = [update(countAttempt), send(rules.request)];
   const { registers, keepsAlive } = program;
-  const first = registers ? 'registering' : 'thinking';
-  const isOver = { guard: when(rules.isRejected), target: first, actions: end(rejected) };
+  const initialState = registers ? 'registering' : 'thinking';
+  const isOver = { guard: when(rules.isRejected), target: initialState, actions: end(rejected) };
   const keepAlive = [
     {
       guard: when(hasSession),
@@ -100,7 +100,7 @@ export function clientMachine(program: ClientProgram) {
   return client.createMachine({
     id: 'client',
     context: ({ input }) => initialClient(program, input),
-    initial: { target: first, actions: keepsAlive ? [awaitKeepAlive] : [] },
+    initial: { target: initialState, actions: keepsAlive ? [awaitKeepAlive] : [] },
     ...(keepsAlive ? { on: { keepAlive, ClientReply: redirected } } : {}),
     states: {
       ...(registers ? { registering: registering(rules) } : {}),
@@ -163,8 +163,8 @@ function createRules(program: ClientProgram) {
 
   function currentCommand({ self, sequenceNum, session = null }: Client): Command {
     const command = commands[(sequenceNum - 1) % commands.length] ?? null;
-    const asked = { clientId: self, sequenceNum, command };
-    return session === null ? asked : { ...asked, session };
+    const baseCommand = { clientId: self, sequenceNum, command };
+    return session === null ? baseCommand : { ...baseCommand, session };
   }
 
   function request(context: Client): Outgoing {
@@ -202,7 +202,7 @@ function createRules(program: ClientProgram) {
       leaderHint === null ? next(context) : { server: leaderHint },
     isAwaited,
     isOver: ({ sequenceNum }: Client) => !repeat && commands.length <= sequenceNum,
-    isOutOfAttempts: ({ asked }: Client) => attempts <= asked,
+    isOutOfAttempts: ({ asked: baseCommand }: Client) => attempts <= baseCommand,
     isOk: (context: Client, reply: Input) => isAwaited(context, reply) && reply.status === 'OK',
     isRejected: (context: Client, reply: Input) =>
       isAwaited(context, reply) && REJECTIONS.includes(reply.status),
@@ -237,8 +237,8 @@ function startNextCommand({ sequenceNum }: Client): Partial<Client> {
   return { sequenceNum: sequenceNum + 1, asked: 0 };
 }
 
-function countAttempt({ asked }: Client): Partial<Client> {
-  return { asked: asked + 1 };
+function countAttempt({ asked: baseCommand }: Client): Partial<Client> {
+  return { asked: baseCommand + 1 };
 }
 
 function followHint({ server }: Client, { leaderHint }: ClientReply): Partial<Client> {

@@ -135,26 +135,26 @@ function reject(error: ChangeError): Result<Configuration, ChangeError> {
 
 const FIELDS = ['voters', 'outgoing', 'learners', 'learnersNext'] as const;
 
-function applyChange(before: Configuration, { do: what, server }: Change): Configuration {
+function applyChange(before: Configuration, { do: kind, server }: Change): Configuration {
   const { outgoing, learners, learnersNext } = before;
-  if (what === 'learner' && learners.includes(server)) return before;
+  if (kind === 'learner' && learners.includes(server)) return before;
   const others: Configuration = {
     outgoing,
     voters: without(before.voters, [server]),
     learners: without(learners, [server]),
     learnersNext: without(learnersNext, [server]),
   };
-  if (what === 'remove') return others;
-  if (what === 'voter') return { ...others, voters: union(others.voters, [server]) };
+  if (kind === 'remove') return others;
+  if (kind === 'voter') return { ...others, voters: union(others.voters, [server]) };
   const field = outgoing.includes(server) ? 'learnersNext' : 'learners';
   return { ...others, [field]: union(others[field], [server]) };
 }
 
-function without(servers: readonly NodeId[], some: readonly NodeId[]): readonly NodeId[] {
-  return servers.filter((server) => !some.includes(server));
+function without(servers: readonly NodeId[], subset: readonly NodeId[]): readonly NodeId[] {
+  return servers.filter((server) => !subset.includes(server));
 }
 
 /** Returns the union, sorted by name. */
-function union(some: readonly NodeId[], others: readonly NodeId[]): readonly NodeId[] {
-  return [...some, ...without(others, some)].sort(compareNames);
+function union(subset: readonly NodeId[], others: readonly NodeId[]): readonly NodeId[] {
+  return [...subset, ...without(others, subset)].sort(compareNames);
 }

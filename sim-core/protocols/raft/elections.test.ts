@@ -100,8 +100,8 @@ describe('a server may campaign', () => {
       'not once its removal is committed',
       { configuration: without, log: [change], commitIndex: 1 },
     ],
-  ])('%s: %s', (may, _, fields) => {
-    expect(elections.canCampaign(server({ first: three, ...fields }))).toBe(may);
+  ])('%s: %s', (expected, _, fields) => {
+    expect(elections.canCampaign(server({ first: three, ...fields }))).toBe(expected);
   });
 
   it('on TimeoutNow from its leader, but not from an older leader', () => {

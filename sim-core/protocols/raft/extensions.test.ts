@@ -196,9 +196,12 @@ describe('a server that restarts', () => {
 /** Returns the possible disks after a crash during a write: one for each prefix of the fields. */
 function tornDisks(before, { server: after, part: { durable, records } }) {
   return durable.map((_, last) => {
-    const some = durable.slice(0, last + 1);
-    const whole = [...some, ...records.filter((one) => some.includes(one[0])).flat()];
-    const onDisk = (field) => (whole.includes(field) ? after : before)[field] ?? null;
+    const writtenFields = durable.slice(0, last + 1);
+    const completeFields = [
+      ...writtenFields,
+      ...records.filter((one) => writtenFields.includes(one[0])).flat(),
+    ];
+    const onDisk = (field) => (completeFields.includes(field) ? after : before)[field] ?? null;
     return Object.fromEntries(durable.map((field) => [field, onDisk(field)]));
   });
 }

@@ -136,12 +136,12 @@ export function raftServer(name: NodeId, options: RaftOptions): NodeSpec {
     durable: ['currentTerm', 'votedFor', 'log'],
     sets: ['votesGranted', 'heard', 'voters'],
   };
-  const whole: Part = {
+  const fullPart: Part = {
     ...part,
     ...(snapshotAfter === undefined ? {} : WITH_SNAPSHOT),
     ...(sessionTimeout === undefined ? {} : { reads: STEADY }),
   };
-  return defineNode(name, 'servers', [definePart(whole)]);
+  return defineNode(name, 'servers', [definePart(fullPart)]);
 }
 
 /** Throws if the options contradict each other. */
@@ -205,11 +205,11 @@ export function raftClient(name: NodeId, options: ClientOptions): NodeSpec {
   const keepsAlive = keepAlive !== undefined;
   const program = { servers, commands, repeat, attempts, key, queries, registers, keepsAlive };
   const machine = clientMachine(program);
-  const every = keepAlive ?? 0;
+  const keepAliveInterval = keepAlive ?? 0;
   const timers = {
     think,
     patience: { low: patience, high: patience },
-    keepAlive: { low: every, high: every },
+    keepAlive: { low: keepAliveInterval, high: keepAliveInterval },
   };
   const durable = ['sequenceNum', ...(registers ? ['asides'] : [])];
   return defineNode(name, 'clients', [definePart({ name: 'client', machine, timers, durable })]);

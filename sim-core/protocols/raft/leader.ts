@@ -170,8 +170,8 @@ function redirectDuringTransfer({ transfers }: Settings) {
  */
 function sessionCalls(settings: Settings) {
   const append = [...stamp(settings), update(replication.appendCommand), ...replicate(settings)];
-  const taken = [...redirectDuringTransfer(settings), { actions: append }];
-  return { RegisterClient: taken, KeepAlive: taken };
+  const transitions = [...redirectDuringTransfer(settings), { actions: append }];
+  return { RegisterClient: transitions, KeepAlive: transitions };
 }
 
 /** Advances the cluster time, if entries carry timestamps. */
@@ -255,7 +255,7 @@ function changeRules(settings: Settings) {
     !server.transfer && membership.isChangeDue(server, changes);
   const mayLeaveJoint = (server: Server) => !server.transfer && membership.canLeaveJoint(server);
   const changeVerdict = (server: Server) => membership.changeVerdict(server, changes);
-  const isIdle = (server: Server) => isChangeDue(server) && changeVerdict(server) !== null;
+  const needsNoEntry = (server: Server) => isChangeDue(server) && changeVerdict(server) !== null;
   const appendConfiguration = (server: Server) => membership.appendConfiguration(server, changes);
   const replyWithReason = (server: Server) => {
     const verdict = changeVerdict(server);
@@ -284,7 +284,7 @@ function changeRules(settings: Settings) {
       guard: when(membership.wasTooSlow),
       actions: [send(timedOut), update(membership.dropChange)],
     },
-    { guard: when(isIdle), actions: [send(replyWithReason), update(membership.dropChange)] },
+    { guard: when(needsNoEntry), actions: [send(replyWithReason), update(membership.dropChange)] },
     {
       guard: when(isChangeDue),
       actions: [

@@ -73,10 +73,10 @@ export function queueChange(server: Server, request: ConfigurationRequest): Part
 export function isKnownChange(server: Server, request: ConfigurationRequest): boolean {
   const id = requestId(request);
   const { log, firstIndex, commitIndex, changing = NO_CHANGES } = server;
-  const open = log.slice(Math.max(0, commitIndex - firstIndex + 1));
+  const uncommitted = log.slice(Math.max(0, commitIndex - firstIndex + 1));
   return (
     changing.asked.some((one) => requestId(one) === id) ||
-    open.some(({ command }) => command !== null && requestId(command) === id)
+    uncommitted.some(({ command }) => command !== null && requestId(command) === id)
   );
 }
 
@@ -132,9 +132,12 @@ function forgetNonMembers(
   const known = getFollowers(server);
   const isKept = ([one]: readonly [NodeId, number]) =>
     known.includes(one) || !servers.includes(one);
-  const kept = (progress: IndexByServer) =>
+  const filterProgress = (progress: IndexByServer) =>
     Object.fromEntries(Object.entries(progress).filter(isKept));
-  return { nextIndex: kept(server.nextIndex), matchIndex: kept(server.matchIndex) };
+  return {
+    nextIndex: filterProgress(server.nextIndex),
+    matchIndex: filterProgress(server.matchIndex),
+  };
 }
 
 export function sendToNew(server: Server): readonly Outgoing[] {
@@ -234,8 +237,8 @@ export function changeVerdict(
 ): ChangeError | 'nothing to do' | null {
   const next = nextConfiguration(server, rule);
   if (!next.ok) return next.error;
-  const left = leaveJoint(next.value);
-  const end = left.ok ? left.value : next.value;
+  const afterJoint = leaveJoint(next.value);
+  const end = afterJoint.ok ? afterJoint.value : next.value;
   return isSameConfiguration(end, server.configuration) ? 'nothing to do' : null;
 }
 

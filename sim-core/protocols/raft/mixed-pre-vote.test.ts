@@ -12,9 +12,9 @@ it.each(['logs', 'full'] as const)(
   (preVote) => {
     const servers = ['S1', 'S2', 'S3'];
     const times = { electionTimeout: { low: ms(150), high: ms(300) }, heartbeat: ms(50) };
-    const plain = { ...times, servers, machine: register() };
+    const baseOptions = { ...times, servers, machine: register() };
     const nodes = servers.map((name) =>
-      raftServer(name, name === 'S3' ? plain : { ...plain, preVote }),
+      raftServer(name, name === 'S3' ? baseOptions : { ...baseOptions, preVote }),
     );
     // S3 misses the first leader's entry, so only S1 can win once S2 is down.
     const script = [

@@ -206,9 +206,9 @@ export interface Commitment {
  * entries may still be overwritten.
  */
 export function commit(server: Server, { by, ofAnyTerm }: Commitment): Partial<Server> {
-  const enough = COMMITTED[by](server);
-  const canCommit = ofAnyTerm || termAt(server, enough) === server.currentTerm;
-  return canCommit && server.commitIndex < enough ? { commitIndex: enough } : {};
+  const replicatedIndex = COMMITTED[by](server);
+  const canCommit = ofAnyTerm || termAt(server, replicatedIndex) === server.currentTerm;
+  return canCommit && server.commitIndex < replicatedIndex ? { commitIndex: replicatedIndex } : {};
 }
 
 const COMMITTED: Readonly<Record<Commitment['by'], (server: Server) => number>> = {

@@ -53,7 +53,7 @@ export function preVote(settings: Settings) {
 
 export function appendEntries(settings: Settings) {
   const { applies, apply, answers } = settings.applying;
-  const heard = onLeaderContact(settings);
+  const contactActions = onLeaderContact(settings);
   const configured = settings.changes === null ? [] : [update(refreshConfiguration)];
   const applyAndAccept = [
     fact(applies),
@@ -63,7 +63,7 @@ export function appendEntries(settings: Settings) {
   ] as const;
   return [
     { guard: when(rules.isStale), actions: reply(rules.rejectStale) },
-    { guard: when(rules.isPlainHeartbeat), actions: [...heard, reply(rules.accept)] },
+    { guard: when(rules.isPlainHeartbeat), actions: [...contactActions, reply(rules.accept)] },
     {
       guard: when(rules.needsPersist),
       target: 'follower',
@@ -71,7 +71,7 @@ export function appendEntries(settings: Settings) {
         fact(rules.appendFacts),
         update(rules.append),
         ...configured,
-        ...heard,
+        ...contactActions,
         persist(),
         ...applyAndAccept,
       ],
@@ -79,20 +79,25 @@ export function appendEntries(settings: Settings) {
     {
       guard: when(rules.isConsistent),
       target: 'follower',
-      actions: [update(rules.append), ...heard, ...applyAndAccept],
+      actions: [update(rules.append), ...contactActions, ...applyAndAccept],
     },
     {
       guard: when(rules.isNewer),
       target: 'follower',
-      actions: [update(rules.follow), ...heard, ...persistVote(settings), reply(rules.reject)],
+      actions: [
+        update(rules.follow),
+        ...contactActions,
+        ...persistVote(settings),
+        reply(rules.reject),
+      ],
     },
-    { target: 'follower', actions: [update(rules.follow), ...heard, reply(rules.reject)] },
+    { target: 'follower', actions: [update(rules.follow), ...contactActions, reply(rules.reject)] },
   ] as const;
 }
 
 export function installSnapshot(settings: Settings) {
   const { applies, apply } = settings.applying;
-  const heard = onLeaderContact(settings);
+  const contactActions = onLeaderContact(settings);
   return [
     { guard: when(rules.isStale), actions: reply(snapshots.rejectSnapshot) },
     {
@@ -100,7 +105,7 @@ export function installSnapshot(settings: Settings) {
       target: 'follower',
       actions: [
         update(snapshots.commitSnapshot),
-        ...heard,
+        ...contactActions,
         persist(),
         fact(applies),
         update(apply),
@@ -112,7 +117,7 @@ export function installSnapshot(settings: Settings) {
       actions: [
         fact(snapshots.installedFact),
         update(snapshots.installSnapshot),
-        ...heard,
+        ...contactActions,
         persist(),
         reply(snapshots.acceptSnapshot),
       ],

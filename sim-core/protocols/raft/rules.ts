@@ -101,10 +101,10 @@ function newEntries(server: Server, request: AppendEntries): readonly LogEntry[]
 /** Returns the facts that describe `append`. Must be called before `append`. */
 export function appendFacts(server: Server, request: AppendEntries): readonly Fact[] {
   const added = newEntries(server, request);
-  const kept = lastSentIndex(request) - added.length;
-  const isConflict = added.length > 0 && kept < lastIndex(server);
-  const cut: readonly Fact[] = isConflict ? [{ fact: 'truncated', index: kept + 1 }] : [];
-  return [...cut, ...appendedAfter(kept, added)];
+  const prefixLength = lastSentIndex(request) - added.length;
+  const isConflict = added.length > 0 && prefixLength < lastIndex(server);
+  const cut: readonly Fact[] = isConflict ? [{ fact: 'truncated', index: prefixLength + 1 }] : [];
+  return [...cut, ...appendedAfter(prefixLength, added)];
 }
 
 /**
@@ -113,8 +113,8 @@ export function appendFacts(server: Server, request: AppendEntries): readonly Fa
  */
 export function append(server: Server, request: AppendEntries): Partial<Server> {
   const added = newEntries(server, request);
-  const kept = lastSentIndex(request) - added.length - server.firstIndex + 1;
-  const log = added.length === 0 ? server.log : [...server.log.slice(0, kept), ...added];
+  const prefixLength = lastSentIndex(request) - added.length - server.firstIndex + 1;
+  const log = added.length === 0 ? server.log : [...server.log.slice(0, prefixLength), ...added];
   const commitIndex = Math.max(server.commitIndex, committedBy(request));
   return { ...follow(server, request), log, commitIndex };
 }

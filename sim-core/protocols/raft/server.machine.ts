@@ -253,6 +253,10 @@ export function initialServer(
     // this server not voting for a while.
     ...(readMode === 'lease' && restored !== null ? { led: true } : {}),
   };
-  const whole = snapshot === null ? server : { ...server, ...fromSnapshot(server, snapshot) };
-  return { ...whole, configuration: configurationAt(whole, lastIndex(whole)) };
+  const restoredServer =
+    snapshot === null ? server : { ...server, ...fromSnapshot(server, snapshot) };
+  return {
+    ...restoredServer,
+    configuration: configurationAt(restoredServer, lastIndex(restoredServer)),
+  };
 }

@@ -87,8 +87,8 @@ export function updateSessions(
 
 /** Removes the sessions that have been idle for too long. */
 export function expire(sessions: Sessions, now: Micros, timeout: Micros): Sessions {
-  const kept = Object.entries(sessions).filter(([, { lastActive = now }]) => {
+  const active = Object.entries(sessions).filter(([, { lastActive = now }]) => {
     return now - lastActive <= timeout;
   });
-  return kept.length === Object.keys(sessions).length ? sessions : Object.fromEntries(kept);
+  return active.length === Object.keys(sessions).length ? sessions : Object.fromEntries(active);
 }

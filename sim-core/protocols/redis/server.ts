@@ -124,8 +124,8 @@ function extractCommand({
   clock: _now,
   ...command
 }: CommandRequest): Command {
-  const { from: _from, ...own } = command as Command & { readonly from?: string };
-  return own as Command;
+  const { from: _from, ...fields } = command as Command & { readonly from?: string };
+  return fields as Command;
 }
 
 export function committed({ db, changed, offset }: Server): readonly Fact[] {
@@ -186,8 +186,8 @@ export function expiry(): KeyedTimer {
 }
 
 export function timeUntilExpiry({ due, now }: Pick<Server, 'due' | 'now'>): Range {
-  const left = Math.max(0, due - now);
-  return { low: left, high: left };
+  const remaining = Math.max(0, due - now);
+  return { low: remaining, high: remaining };
 }
 
 export function expire(server: Server): Partial<Server> {
@@ -292,24 +292,24 @@ export function recordOffset(server: Server, { from, offset }: ReplicaAck): Part
   return { acknowledged: { ...server.acknowledged, [from]: offset } };
 }
 
-function isSatisfied(server: Server): (one: PendingWait) => boolean {
+function isSatisfied(server: Server): (wait: PendingWait) => boolean {
   return ({ offset, replicas }) => countReplicasAt(server, offset) >= replicas;
 }
 
 export function replyToSatisfied(server: Server): readonly ReplyEffect[] {
-  return server.waiting.filter(isSatisfied(server)).map((one) => replyToWait(server, one));
+  return server.waiting.filter(isSatisfied(server)).map((wait) => replyToWait(server, wait));
 }
 
 export function removeSatisfied(server: Server): Partial<Server> {
-  return { waiting: server.waiting.filter((one) => !isSatisfied(server)(one)) };
+  return { waiting: server.waiting.filter((wait) => !isSatisfied(server)(wait)) };
 }
 
 export function replyToTimedOut(server: Server, { key }: TimerEvent): readonly ReplyEffect[] {
-  return server.waiting.filter(isFor(key)).map((one) => replyToWait(server, one));
+  return server.waiting.filter(isFor(key)).map((wait) => replyToWait(server, wait));
 }
 
 export function removeTimedOut({ waiting }: Server, { key }: TimerEvent): Partial<Server> {
-  return { waiting: waiting.filter((one) => !isFor(key)(one)) };
+  return { waiting: waiting.filter((wait) => !isFor(key)(wait)) };
 }
 
 function isFor(key: string) {

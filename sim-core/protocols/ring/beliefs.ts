@@ -40,6 +40,8 @@ export class Beliefs {
 
   /** Returns the belief events with this value, ordered by each node's first belief. */
   findBelievers(value: Json): readonly TraceEvent[] {
-    return [...this.last.values()].filter((one) => one.value === value).map(({ event }) => event);
+    return [...this.last.values()]
+      .filter((belief) => belief.value === value)
+      .map(({ event }) => event);
   }
 }

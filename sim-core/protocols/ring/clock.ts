@@ -82,8 +82,8 @@ export function findAffectedMembers(
   to: readonly NodeId[],
   clock: Dial,
 ): readonly NodeId[] {
-  const all = [...from, ...to.filter((member) => !from.includes(member))];
-  return all.filter((member) => {
+  const everyMember = [...from, ...to.filter((member) => !from.includes(member))];
+  return everyMember.filter((member) => {
     if (!from.includes(member) || !to.includes(member)) return true;
     return getHourRange(member, from, clock).after !== getHourRange(member, to, clock).after;
   });

@@ -90,7 +90,7 @@ export function unsubscribe(
   { subscribers }: Master,
   { peer }: LinkChange<'link.down'>,
 ): Partial<Master> {
-  return { subscribers: subscribers.filter((one) => one !== peer) };
+  return { subscribers: subscribers.filter((name) => name !== peer) };
 }
 
 export function masterRules({ to, counts, numbersRounds, cut, stops }: MasterSettings) {
@@ -139,9 +139,9 @@ export function masterRules({ to, counts, numbersRounds, cut, stops }: MasterSet
 
     haveAllReplied(master: Master): boolean {
       const { heard } = master;
-      const all = getParticipants(master);
-      if (counts === 'anything') return all.length <= heard.length;
-      return all.every((member) => heard.includes(member));
+      const participants = getParticipants(master);
+      if (counts === 'anything') return participants.length <= heard.length;
+      return participants.every((member) => heard.includes(member));
     },
 
     // Phase 2: "Normalize the cluster to a Synchronized State".
@@ -162,7 +162,7 @@ export function masterRules({ to, counts, numbersRounds, cut, stops }: MasterSet
     resume(master: Master): readonly Outgoing[] {
       const stopped = getParticipants(master);
       const others = union(master.members, master.next ?? []).filter(
-        (one) => !stopped.includes(one),
+        (name) => !stopped.includes(name),
       );
       return [
         ...publish(master, others, newList(master)),
@@ -263,6 +263,6 @@ function publish(
     }));
 }
 
-function union(some: readonly NodeId[], others: readonly NodeId[]): readonly NodeId[] {
-  return [...some, ...others.filter((one) => !some.includes(one))];
+function union(first: readonly NodeId[], others: readonly NodeId[]): readonly NodeId[] {
+  return [...first, ...others.filter((name) => !first.includes(name))];
 }

@@ -9,7 +9,7 @@ import { executedAtMostOnce } from '../../checkers/exactly-once.ts';
 import { serializeState } from '../../checkers/monitor-state.ts';
 import { statelessObserver } from '../../checkers/observer.ts';
 import type { Measure } from '../../checkers/measure.ts';
-import { eventually, judgeMissing } from '../../checkers/progress/eventually.ts';
+import { eventually, judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { withEventFilter } from '../../checkers/event-filter.ts';
 import { toWitness, readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -135,7 +135,7 @@ export function theRingResumes(jobs: number): Claim {
         state: () => serializeState(missing),
         verdict(run) {
           if (missing.size === 0) return holds(`All ${jobs} jobs were run.`, jobs, [last]);
-          return judgeMissing(`${formatJobs([...missing])} never run.`, run, { premises: 1 });
+          return judgeMissingEvent(`${formatJobs([...missing])} never run.`, run, { premises: 1 });
         },
       };
     },
@@ -246,10 +246,10 @@ function formatJobs(jobs: readonly number[]): string {
   for (let from = 0, upTo = 0; from < jobs.length; from = upTo = upTo + 1) {
     while (jobs[upTo + 1] === (jobs[upTo] ?? 0) + 1) upTo++;
     const isRange = upTo - from > 1;
-    const some = isRange
+    const labels = isRange
       ? [`${jobs[from]} to ${jobs[upTo]}`]
       : jobs.slice(from, upTo + 1).map(String);
-    ranges.push(...some);
+    ranges.push(...labels);
   }
   return jobs.length === 1 ? `Job ${ranges[0]} was` : `Jobs ${formatList(ranges)} were`;
 }

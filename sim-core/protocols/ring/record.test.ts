@@ -59,8 +59,8 @@ describe('the unfinished work of a dropped member', () => {
   });
 
   it('is computed again in the next round if this round is aborted', () => {
-    const all = { ...begin, members: OLD, taking: OLD };
-    const record = createRecord(...results, begin, cut, all);
+    const beginWithOldList = { ...begin, members: OLD, taking: OLD };
+    const record = createRecord(...results, begin, cut, beginWithOldList);
     expect(record.state()).toMatchObject({ epoch: 2, again: [] });
     record.received({ op: 'cut', epoch: 2, sync_to: 13, present: OLD });
     expect(record.state()).toMatchObject({ again: [] });
@@ -91,11 +91,11 @@ function done(member: string, job: number, since = 0): RecordCommand {
 function createRecord(...commands: readonly RecordCommand[]) {
   const machine = ringRecord({ clock, members: OLD, master: 'Master' });
   let state = machine.initial;
-  const told = (command: RecordCommand): Json => {
+  const applyCommand = (command: RecordCommand): Json => {
     const [next, response] = machine.apply(state, command);
     state = next;
     return response;
   };
-  commands.forEach(told);
-  return { received: told, state: () => state as RingRecord };
+  commands.forEach(applyCommand);
+  return { received: applyCommand, state: () => state as RingRecord };
 }

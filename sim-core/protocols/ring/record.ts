@@ -232,7 +232,8 @@ export function recordRunner(record: RingRecord, job: number, member: NodeId): R
 
 function addResult(record: RingRecord, member: NodeId, job: number): RingRecord {
   const { again, results } = record;
-  if (again.includes(job)) return { ...record, again: again.filter((one) => one !== job) };
+  if (again.includes(job))
+    return { ...record, again: again.filter((otherJob) => otherJob !== job) };
   return { ...record, results: { ...results, [member]: Math.max(job, results[member] ?? 0) } };
 }
 

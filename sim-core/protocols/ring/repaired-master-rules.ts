@@ -87,7 +87,7 @@ export function initialMaster(
   const { members } = start;
   const numbers = { phase: 0, term: 1, epoch: 0, since: 0, syncTo: 0, beat: 0 } as const;
   const lists = { again: [], heard: [], present: [], fresh: [], lost: [] };
-  const counts = { missed: {}, said: {}, confirmed: {} };
+  const memberCounts = { missed: {}, said: {}, confirmed: {} };
   const idle = { told: false, next: null, decides: null, asks: false };
   // A restarted Master may have been replaced in the meantime.
   const acts = start.acts && lives === 0;
@@ -99,7 +99,7 @@ export function initialMaster(
     taking: members,
     ...numbers,
     ...lists,
-    ...counts,
+    ...memberCounts,
     ...idle,
   };
 }
@@ -108,11 +108,11 @@ type SyncReply = Delivered<NumberedReply>;
 type Decision = RecordResponse<RecordCommand, DecisionResponse>;
 
 export function subscribe({ subscribers }: RepairedMaster, { from }: Delivered<Subscribe>) {
-  return { subscribers: [...subscribers.filter((one) => one !== from), from] };
+  return { subscribers: [...subscribers.filter((name) => name !== from), from] };
 }
 
 export function unsubscribe({ subscribers }: RepairedMaster, { peer }: LinkChange<'link.down'>) {
-  return { subscribers: subscribers.filter((one) => one !== peer) };
+  return { subscribers: subscribers.filter((name) => name !== peer) };
 }
 
 // Replies.
@@ -124,7 +124,7 @@ export function handleReply(master: RepairedMaster, reply: SyncReply): Partial<R
     said: { ...master.said, [from]: Math.max(said, master.said[from] ?? 0) },
   };
   if (said < (master.said[from] ?? 0)) return heard; // Overtaken by a later reply.
-  const others = master.fresh.filter((one) => one !== from);
+  const others = master.fresh.filter((name) => name !== from);
   return {
     ...heard,
     fresh: fresh ? [...others, from] : others,
@@ -183,7 +183,7 @@ export function repairedRules({ to, masters, checks }: RepairedSettings) {
       const { decides, members, fresh } = master;
       const next = getTargetList(master);
       const isDifferent =
-        next.length !== members.length || next.some((one) => !members.includes(one));
+        next.length !== members.length || next.some((name) => !members.includes(name));
       const isLost = members.some((member) => fresh.includes(member));
       return decides === null && next.length > 0 && (isDifferent || isLost);
     },
@@ -199,14 +199,14 @@ export function repairedRules({ to, masters, checks }: RepairedSettings) {
 
     /** Reports the members that are dropped. */
     drops(master: RepairedMaster): readonly Fact[] {
-      const all = [...new Set([...master.members, ...master.taking])];
-      const silent = all.filter((member) => isSilent(master, member));
+      const knownMembers = [...new Set([...master.members, ...master.taking])];
+      const silent = knownMembers.filter((member) => isSilent(master, member));
       return silent.map((member) => ({ fact: 'noticed', about: 'silence', value: member }));
     },
 
     begin(master: RepairedMaster): Partial<RepairedMaster> {
       const next = getTargetList(master);
-      const old = master.members.filter((one) => !next.includes(one) && !isSilent(master, one));
+      const old = master.members.filter((name) => !next.includes(name) && !isSilent(master, name));
       return { decides: 'begin', next, taking: [...next, ...old] };
     },
 
@@ -225,23 +225,25 @@ export function repairedRules({ to, masters, checks }: RepairedSettings) {
 
     checkMembers(master: RepairedMaster): readonly Outgoing[] {
       const { members, wanted, taking, confirmed, clock, beat } = master;
-      const all = [...new Set([...members, ...wanted, ...taking])];
-      const checked = all.flatMap((member) => {
+      const knownMembers = [...new Set([...members, ...wanted, ...taking])];
+      const checked = knownMembers.flatMap((member) => {
         // A dropped member gets no new lease.
         const heard = taking.includes(member) ? (confirmed[member] ?? 0) : 0;
         return publish(master, [member], { phase: 0, data: { heard, jobs: clock.jobs } });
       });
       const alive: Omit<Heartbeat, 'type'> = { beat };
       const heartbeats = masters
-        .filter((one) => one !== master.self)
+        .filter((name) => name !== master.self)
         .map((standby) => ({ to: address(standby, 'master'), type: 'ALIVE', payload: alive }));
       return [...checked, ...heartbeats];
     },
 
     tick(master: RepairedMaster): Partial<RepairedMaster> {
       const { members, wanted, taking, missed } = master;
-      const all = new Set([...members, ...wanted, ...taking]);
-      const counted = [...all].map((member) => [member, (missed[member] ?? 0) + 1] as const);
+      const knownMembers = new Set([...members, ...wanted, ...taking]);
+      const counted = [...knownMembers].map(
+        (member) => [member, (missed[member] ?? 0) + 1] as const,
+      );
       return { missed: Object.fromEntries(counted), asks: false };
     },
   };

@@ -72,15 +72,15 @@ const rejected = {
 } as const;
 
 export function createRepairedMasterMachine(settings: RepairedSettings, start: RepairedStart) {
-  const own = rules.repairedRules(settings);
-  const begins = { guard: when(own.mustBegin), target: 'stopping' } as const;
+  const roundRules = rules.repairedRules(settings);
+  const begins = { guard: when(roundRules.mustBegin), target: 'stopping' } as const;
   const restartsRound = {
-    guard: when(own.mustRestartRound),
+    guard: when(roundRules.mustRestartRound),
     target: 'stopping',
     reenter: true,
   } as const;
   const allReplied = when(rules.haveAllReplied);
-  const check = [send(own.checkMembers), update(own.tick)];
+  const check = [send(roundRules.checkMembers), update(roundRules.tick)];
   const checkLeadership = [update(rules.snapshotReplies), call(rules.checkLeadership)];
   const isAlone = settings.masters.length === 1;
   const checks = isAlone ? [update(rules.snapshotReplies), ...check] : checkLeadership;
@@ -99,7 +99,7 @@ export function createRepairedMasterMachine(settings: RepairedSettings, start: R
       },
       normal: { always: begins },
       stopping: {
-        entry: [fact(own.drops), update(own.begin), call(rules.decide)],
+        entry: [fact(roundRules.drops), update(roundRules.begin), call(rules.decide)],
         always: [
           restartsRound,
           { guard: allReplied, target: 'cutting', actions: fact(plain.believesStopped) },
@@ -116,18 +116,18 @@ export function createRepairedMasterMachine(settings: RepairedSettings, start: R
       },
       releasing: {
         entry: [update(rules.decides('release')), call(rules.decideRelease)],
-        ...releasing(own, settings),
+        ...releasing(roundRules, settings),
         on: { answered: onReleased },
       },
       // After a takeover, resend the recorded decision instead of deciding again.
-      resuming: { entry: sendSync, ...releasing(own, settings) },
+      resuming: { entry: sendSync, ...releasing(roundRules, settings) },
       deputy: createStandbyState(),
     },
     on: {
       SUBSCRIBE: { actions: update(rules.subscribe) },
       'link.down': { actions: update(rules.unsubscribe) },
       SYNC: { actions: update(rules.handleReply) },
-      resize: { actions: update(own.requestResize) },
+      resize: { actions: update(roundRules.requestResize) },
       ...secondResize(settings),
       check: isAlone
         ? { actions: [scheduleCheck, ...checks] }

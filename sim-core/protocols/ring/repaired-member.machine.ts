@@ -140,7 +140,7 @@ function resume({ lease }: MemberSettings) {
 /** Creates the transitions and actions that several states share. */
 function createSharedTransitions({ lease, serialNumbers }: MemberSettings) {
   /** Each reply starts a new lease. */
-  const says = (createReply: typeof rules.ack) => [
+  const sendReply = (createReply: typeof rules.ack) => [
     ...(serialNumbers ? [update(rules.incrementSerial)] : []),
     ...(lease ? [setTimer(rules.leaseTimer)] : []),
     send(createReply),
@@ -151,12 +151,12 @@ function createSharedTransitions({ lease, serialNumbers }: MemberSettings) {
     actions: [update(rules.expire), update(rules.requeueJob)],
   } as const;
   return {
-    says,
+    says: sendReply,
     /** Replies again to a SYNC that was already handled. */
     repeated: (createReply: typeof rules.ack) => {
       return {
         guard: when(rules.isRepeated),
-        actions: [update(rules.switchMaster), ...says(createReply)],
+        actions: [update(rules.switchMaster), ...sendReply(createReply)],
       };
     },
     suspends: lease ? { lease: suspended } : {},

@@ -56,8 +56,8 @@ export function rejectedSilently(): Claim {
         verdict() {
           const waiting = [...open.values()].find(({ node }) => rejected.has(node));
           if (!waiting) {
-            const some = `${count(rejected.size, 'client')} rejected, none left waiting.`;
-            return holds(rejected.size === 0 ? 'No client was rejected.' : some, rejected.size);
+            const summary = `${count(rejected.size, 'client')} rejected, none left waiting.`;
+            return holds(rejected.size === 0 ? 'No client was rejected.' : summary, rejected.size);
           }
           const witness = [waiting.index, rejected.get(waiting.node) ?? 0].toSorted(
             (a, b) => a - b,

@@ -17,7 +17,7 @@ import {
   toKeySet,
 } from '../../checkers/monitor-state.ts';
 import { NEEDS_TIME } from '../../checkers/memory.ts';
-import { judgeMissing } from '../../checkers/progress/eventually.ts';
+import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
   ANOTHER_IS_SERVED,
@@ -147,7 +147,10 @@ export function answeredOrGivenUp(within: Micros): Claim {
           const waiting = [...calls.open.values()].find(({ at }) => last - at > within);
           if (waiting) {
             const sentence = `${waiting.node} is still waiting for a reply.`;
-            return judgeMissing(sentence, run, { witness: [waiting.index], premises: calls.made });
+            return judgeMissingEvent(sentence, run, {
+              witness: [waiting.index],
+              premises: calls.made,
+            });
           }
           const ended = calls.made - calls.open.size;
           if (ended === 0) return holds('No request has completed or been abandoned yet.', 0);
@@ -173,9 +176,9 @@ export function clientGivesUp(): Claim {
         verdict() {
           const [first] = lost;
           if (first) {
-            const some = describeFraction(lost.length, calls.made);
+            const portion = describeFraction(lost.length, calls.made);
             const by = lost.length === 1 ? `by ${first.node}` : `the first by ${first.node}`;
-            const sentence = `${some} abandoned, ${by}.`;
+            const sentence = `${portion} abandoned, ${by}.`;
             return violated(sentence, [first.index], calls.made);
           }
           const sentence = calls.made === 0 ? 'There was no request.' : 'No request was abandoned.';
@@ -215,7 +218,7 @@ export function getsReply(words: ClaimInfo, client: NodeId): Claim {
         verdict(run) {
           if (success) return success;
           if (pending.length === 0) return holds(`${client} made no request, or crashed.`, 0);
-          return judgeMissing(`${client} got no reply.`, run, { witness: pending });
+          return judgeMissingEvent(`${client} got no reply.`, run, { witness: pending });
         },
       };
     },
@@ -256,9 +259,9 @@ export function givesUpAgain(): Claim {
 }
 
 /** Example: "2 of 6 requests were". */
-function describeFraction(some: number, all: number): string {
-  if (all === 1) return some === 1 ? 'The request was' : 'The request was not';
-  return `${some} of ${all} requests ${some === 1 ? 'was' : 'were'}`;
+function describeFraction(portion: number, all: number): string {
+  if (all === 1) return portion === 1 ? 'The request was' : 'The request was not';
+  return `${portion} of ${all} requests ${portion === 1 ? 'was' : 'were'}`;
 }
 
 export function someAreAnswered(): Claim {
@@ -279,7 +282,7 @@ export function someAreAnswered(): Claim {
           const sentence = `${describeFraction(served.length, calls.made)} served.`;
           return served.length > 0
             ? holds(sentence, calls.made, served.slice(-1))
-            : judgeMissing(sentence, run);
+            : judgeMissingEvent(sentence, run);
         },
       };
     },

@@ -25,7 +25,7 @@ import {
   toKeySet,
 } from '../../checkers/monitor-state.ts';
 import type { ClaimMemory } from '../../checkers/memory.ts';
-import { judgeMissing } from '../../checkers/progress/eventually.ts';
+import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { toWitness, readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
@@ -113,7 +113,9 @@ export function responseAfterReconnect(): Claim {
           const [waiting] = asked;
           if (!waiting) return holds('No client waited for a reply on a new connection.', 0);
           const [client, witness] = waiting;
-          return judgeMissing(`${client} got no reply on its new connection.`, run, { witness });
+          return judgeMissingEvent(`${client} got no reply on its new connection.`, run, {
+            witness,
+          });
         },
       };
     },
@@ -150,7 +152,7 @@ function afterGivingUp(
   words: ClaimInfo,
   eventKinds: ClaimMemory['eventKinds'][number],
   isViolation: (event: TraceEvent, client: string) => boolean,
-  what: string,
+  violationText: string,
 ): Claim {
   return {
     ...words,
@@ -170,13 +172,13 @@ function afterGivingUp(
           const request = readFact(event, 'executed')?.request ?? event.request;
           const end = abandoned.get(request);
           if (!end || !isViolation(event, end.node)) return;
-          violation ??= violated(`${request} ${what}.`, [end.index, event.index]);
+          violation ??= violated(`${request} ${violationText}.`, [end.index, event.index]);
         },
         state: () =>
           stateUntilDecided(violation, [history, projectMap(abandoned, ({ node }) => node)]),
         verdict() {
           if (violation) return { ...violation, premises: abandoned.size };
-          const sentence = `${count(abandoned.size, 'request')} abandoned. None ${what}.`;
+          const sentence = `${count(abandoned.size, 'request')} abandoned. None ${violationText}.`;
           return holds(
             abandoned.size === 0 ? 'No request was abandoned.' : sentence,
             abandoned.size,

@@ -47,9 +47,9 @@ export type ReceivedRequest = Received & { readonly [RANDOM]: number; readonly c
 
 /** @param index the number of requests that the server has started since its last restart */
 export function getWorkDuration(work: Work, index: number, random: number, client: string): Range {
-  const { takes, slow, for: own } = work;
+  const { takes, slow, for: perClient } = work;
   if (slow !== undefined && isDrawHit(slow.chance, random)) return slow.takes;
-  return own?.[client] ?? takes[Math.min(index, takes.length - 1)] ?? { low: 0, high: 0 };
+  return perClient?.[client] ?? takes[Math.min(index, takes.length - 1)] ?? { low: 0, high: 0 };
 }
 
 export function isDuplicate(

@@ -22,7 +22,7 @@ type OperationResult = {
 const SKIPPED: OperationResult = { error: 'skipped', content: null };
 const TIMED_OUT: OperationResult = { error: 'timeout', content: null };
 
-export function isAllSkipped(_finder: HiveClientContext, { operations }: RunBatch): boolean {
+export function isAllSkipped(_client: HiveClientContext, { operations }: RunBatch): boolean {
   return operations.every(isMalformed);
 }
 
@@ -70,8 +70,11 @@ function withResult({ batch }: HiveClientContext, { error, content }: OperationR
   return { rest: batch?.rest ?? [], results: [...(batch?.results ?? []), { error, content }] };
 }
 
-export function operation(_finder: HiveClientContext, { operations }: RunBatch): Begin {
-  const args = operations.map((one): Json => ({ operation: one.type, ...getFields(one) }));
+export function operation(_client: HiveClientContext, { operations }: RunBatch): Begin {
+  const args = operations.map((request): Json => ({
+    operation: request.type,
+    ...getFields(request),
+  }));
   return { operation: 'run_batch', key: '', args: { operations: args } };
 }
 
@@ -103,11 +106,11 @@ function collectResults(
   return skipMalformed(rest, results).batch.results;
 }
 
-export function skipped(_finder: HiveClientContext, { operations }: RunBatch): End {
+export function skipped(_client: HiveClientContext, { operations }: RunBatch): End {
   return { outcome: 'ok', value: operations.map(() => SKIPPED) };
 }
 
-export function skippedResult(_finder: HiveClientContext, { operations }: RunBatch): PartCall {
+export function skippedResult(_client: HiveClientContext, { operations }: RunBatch): PartCall {
   return batchResult(operations.map(() => SKIPPED));
 }
 

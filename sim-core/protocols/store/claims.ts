@@ -152,8 +152,8 @@ function contradicted(
   overwritten: number | undefined,
 ): Judgement {
   const { node, key, value } = read;
-  const [seen, own] = [String(value), String(belief.value)];
-  const surprise = `${node} read ${seen} after its own write of ${own} succeeded`;
+  const [seen, believed] = [String(value), String(belief.value)];
+  const surprise = `${node} read ${seen} after its own write of ${believed} succeeded`;
   const sentence = `${surprise}. It was never told that ${key} was overwritten.`;
   const between = overwritten === undefined ? [] : [overwritten];
   const witness = [belief.event, ...between, read.ended].sort((a, b) => a - b);

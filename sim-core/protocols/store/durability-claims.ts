@@ -98,8 +98,8 @@ export function refusedWriteNeverAppears(): Claim {
   return historyClaim(REFUSED_WRITE_NEVER_APPEARS, (operations) => {
     const rejected = operations.filter(({ error }) => error === 'no_memory');
     for (const write of rejected) {
-      const read = operations.find((one) => returns(one, write));
-      if (!read || operations.some((one) => mayHaveWritten(one, write))) continue;
+      const read = operations.find((operation) => returns(operation, write));
+      if (!read || operations.some((operation) => mayHaveWritten(operation, write))) continue;
       const rejection = `${write.node} got no_memory for its ${write.name} of ${write.key}`;
       return violated(`${rejection}, but ${read.node} read the value.`, [write.ended, read.ended]);
     }
@@ -112,8 +112,12 @@ function returns(read: HistoryOperation, { key, args }: HistoryOperation): boole
   return read.name === 'get' && read.key === key && read.value === args['content'];
 }
 
-function mayHaveWritten(one: HistoryOperation, { key, args }: HistoryOperation): boolean {
-  return one.outcome !== 'fail' && one.key === key && one.args['content'] === args['content'];
+function mayHaveWritten(operation: HistoryOperation, { key, args }: HistoryOperation): boolean {
+  return (
+    operation.outcome !== 'fail' &&
+    operation.key === key &&
+    operation.args['content'] === args['content']
+  );
 }
 
 /** @param clients the nodes that must get a reply when they read their entry */

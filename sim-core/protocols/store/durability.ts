@@ -58,11 +58,11 @@ export function isTooLargeFor(room: number) {
 export function evictFrom({ room = Infinity, disk }: StorageOptions) {
   function evict(server: Server, { alias }: StoreRequest): Partial<Server> {
     const { entries, resident = Object.keys(entries).sort(compareNames) } = server;
-    const others = resident.filter((one) => one !== alias);
+    const others = resident.filter((name) => name !== alias);
     const used = Object.hasOwn(entries, alias) ? [...others, alias] : others;
     const stays = used.filter((_, index) => countBytes(entries, used.slice(index)) <= room);
     if (disk !== 'transient') return { resident: stays };
-    const lost = used.filter((one) => !stays.includes(one));
+    const lost = used.filter((name) => !stays.includes(name));
     return {
       resident: stays,
       entries: without(entries, lost),

@@ -52,8 +52,9 @@ export function rightNodeOrError(contents: Contents): Claim {
   const model = toAnyModel(entryStore);
   const words = { ...RIGHT_NODE_OR_ERROR, historyModel: { model: model.name, initial: contents } };
   const check = (operations: readonly HistoryOperation[]) => {
-    const several = operations.find(isMultiEntry);
-    if (several) return unknown(`${several.name} is not atomic, so it fits no sequential order.`);
+    const multiEntryCall = operations.find(isMultiEntry);
+    if (multiEntryCall)
+      return unknown(`${multiEntryCall.name} is not atomic, so it fits no sequential order.`);
     return judgeHistory(model, operations, { initial: contents });
   };
   const memory = linearizableMemory(model, { initial: contents });
@@ -128,7 +129,7 @@ export function acknowledgedUpdateLost(contents: Contents): Claim {
     const done = writes.filter(({ begun, ended }) => begun >= 0 && ended < call.begun);
     if (done.length === 0) return null;
     const read = writes.filter(({ value }) => value === call.value);
-    const newer = done.find(({ begun }) => read.every((one) => one.ended < begun));
+    const newer = done.find(({ begun }) => read.every((write) => write.ended < begun));
     if (read.length === 0 || !newer) return 'fine';
     const got = `${call.node} read ${String(call.value)}`;
     const sentence = `${got}, but a later write of ${newer.value} had been acknowledged.`;
@@ -151,11 +152,12 @@ export function acknowledgedPutOverwritten(): Claim {
       return name === 'put' && key === call.key && outcome === 'ok' && ended < call.begun;
     });
     if (puts.length === 0) return null;
-    const gone = puts.find(({ args }) => args['content'] !== call.value);
-    if (!gone) return 'fine';
-    const put = `${gone.node}'s put of ${String(gone.args['content'])} succeeded`;
+    const overwrittenPut = puts.find(({ args }) => args['content'] !== call.value);
+    if (!overwrittenPut) return 'fine';
+    const put =
+      `${overwrittenPut.node}'s put of ` + `${String(overwrittenPut.args['content'])} succeeded`;
     const sentence = `${put} and was never removed, but ${call.node} read ${String(call.value)}.`;
-    return { sentence, witness: [gone.ended] };
+    return { sentence, witness: [overwrittenPut.ended] };
   });
 }
 
@@ -233,8 +235,8 @@ export function writesDoNotWait(): Claim {
           writes++;
           const took = event.at - start.at;
           if (took <= MAX_WAIT) return;
-          const what = event.why === 'info' ? 'had no reply' : 'got its reply';
-          const sentence = `${event.node}'s ${event.type} ${what} after ${formatTime(took)}.`;
+          const replyText = event.why === 'info' ? 'had no reply' : 'got its reply';
+          const sentence = `${event.node}'s ${event.type} ${replyText} after ${formatTime(took)}.`;
           violation ??= violated(sentence, [start.index, event.index]);
         },
         verdict: () =>
@@ -350,8 +352,8 @@ function findEarlierWrite(
 /** True if any call may have removed the entry, including a removal that arrived too late. */
 function isRemoved(alias: string, history: readonly HistoryOperation[]): boolean {
   return history.some((call) => {
-    const isMeant = call.key === alias && REMOVALS.includes(call.name);
-    return isMeant || isMultiEntry(call);
+    const isRemovalOfAlias = call.key === alias && REMOVALS.includes(call.name);
+    return isRemovalOfAlias || isMultiEntry(call);
   });
 }
 

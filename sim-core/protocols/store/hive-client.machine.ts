@@ -53,21 +53,21 @@ export interface HiveClientSettings {
 
 type Input = ProgramCall | RunBatch | RemoveAll | Received<Reply> | Received<Successor>;
 
-const finder = defineMachine<HiveClientContext, Input>()('timeout', 'backoff');
+const client = defineMachine<HiveClientContext, Input>()('timeout', 'backoff');
 
 export function hiveClientMachine({ nodes, attempts, hasBackoff, replicas }: HiveClientSettings) {
-  const ask = (finder: HiveClientContext) => sendRequest(finder, replicas);
+  const ask = (client: HiveClientContext) => sendRequest(client, replicas);
   const canRetry = ({ failures }: HiveClientContext) => failures + 1 < attempts;
   const next = hasBackoff ? 'resting' : 'locating';
   const again = { target: next, reenter: true, actions: update(recordFailure) } as const;
   const onward = { target: 'locating', reenter: true } as const;
 
   /** Transitions on a reply: retry, continue the batch, or finish. */
-  function onReply(isMine: (finder: HiveClientContext, reply: Received<Reply>) => boolean) {
-    const isRejected = (finder: HiveClientContext, reply: Received<Reply>) =>
-      isMine(finder, reply) && RETRYABLE.includes(reply.error) && canRetry(finder);
-    const isNotLast = (finder: HiveClientContext, reply: Received<Reply>) =>
-      isMine(finder, reply) && batch.hasMore(finder);
+  function onReply(isMine: (client: HiveClientContext, reply: Received<Reply>) => boolean) {
+    const isRejected = (client: HiveClientContext, reply: Received<Reply>) =>
+      isMine(client, reply) && RETRYABLE.includes(reply.error) && canRetry(client);
+    const isNotLast = (client: HiveClientContext, reply: Received<Reply>) =>
+      isMine(client, reply) && batch.hasMore(client);
     return [
       { guard: when(isRejected), ...again },
       { guard: when(isNotLast), ...onward, actions: update(batch.continueBatch) },
@@ -81,17 +81,17 @@ export function hiveClientMachine({ nodes, attempts, hasBackoff, replicas }: Hiv
 
   /** Transitions on a timeout. */
   function onTimeout(outcome: 'fail' | 'info') {
-    const ended = (finder: HiveClientContext): End =>
-      finder.batch ? batch.endOnTimeout(finder) : { outcome, error: 'timeout' };
-    const timeoutResult = (finder: HiveClientContext): PartCall =>
-      finder.batch ? batch.resultOnTimeout(finder) : library.timeoutResult(finder, outcome);
+    const ended = (client: HiveClientContext): End =>
+      client.batch ? batch.endOnTimeout(client) : { outcome, error: 'timeout' };
+    const timeoutResult = (client: HiveClientContext): PartCall =>
+      client.batch ? batch.resultOnTimeout(client) : library.timeoutResult(client, outcome);
     return [
       { guard: when(batch.hasMore), ...onward, actions: update(batch.continueAfterTimeout) },
       { target: 'idle', actions: [end(ended), call(timeoutResult), clearRequest] },
     ] as const;
   }
 
-  return finder.createMachine({
+  return client.createMachine({
     id: 'store',
     context: ({ input }) => ({
       self: input.self.node,
@@ -132,7 +132,7 @@ export function hiveClientMachine({ nodes, attempts, hasBackoff, replicas }: Hiv
 
 const clearRequest = update(library.clearRequest);
 
-const idle = finder.createStateConfig({
+const idle = client.createStateConfig({
   on: {
     invoke: {
       target: 'locating',
@@ -153,10 +153,10 @@ const idle = finder.createStateConfig({
  * Creates the state for `remove_all`. The node that receives the call replies for the whole hive. A
  * node outside the ring rejects the call.
  */
-function removing(canRetry: (finder: HiveClientContext) => boolean) {
-  const isRejected = (finder: HiveClientContext, reply: Received<Reply>) =>
-    library.isAwaited(finder, reply) && reply.error !== null && canRetry(finder);
-  return finder.createStateConfig({
+function removing(canRetry: (client: HiveClientContext) => boolean) {
+  const isRejected = (client: HiveClientContext, reply: Received<Reply>) =>
+    library.isAwaited(client, reply) && reply.error !== null && canRetry(client);
+  return client.createStateConfig({
     entry: send(removeAll),
     after: {
       timeout: {
@@ -192,13 +192,13 @@ function startLookup({ searches }: HiveClientContext): Partial<HiveClientContext
   return { searches: searches + 1 };
 }
 
-function findSuccessor(finder: HiveClientContext): Outgoing {
-  const { request, known } = finder;
+function findSuccessor(client: HiveClientContext): Outgoing {
+  const { request, known } = client;
   return {
     to: address(known[0] ?? '', 'ring'),
     type: 'find_successor',
     payload: { id: hashToId(request?.alias ?? '') },
-    request: searchId(finder),
+    request: searchId(client),
   };
 }
 
@@ -208,10 +208,10 @@ function searchId({ self, searches }: HiveClientContext): string {
 }
 
 function isCurrentLookup(
-  finder: HiveClientContext,
+  client: HiveClientContext,
   { request }: { readonly request: string },
 ): boolean {
-  return request === searchId(finder);
+  return request === searchId(client);
 }
 
 /** "A client will automatically discover the nodes as needed." */
@@ -230,8 +230,8 @@ function recordFailure({ known, failures }: HiveClientContext): Partial<HiveClie
 
 // Rules of the `sent` state.
 
-function sendRequest(finder: HiveClientContext, replicas: number): Outgoing | readonly Outgoing[] {
-  const { request, found, sent, failures } = finder;
+function sendRequest(client: HiveClientContext, replicas: number): Outgoing | readonly Outgoing[] {
+  const { request, found, sent, failures } = client;
   if (request === null) return [];
   // After a failure, a read goes to the entry's owner instead of a replica.
   const isShared = request.type === 'get' && failures === 0;
@@ -240,7 +240,7 @@ function sendRequest(finder: HiveClientContext, replicas: number): Outgoing | re
     to: address(holders[sent % holders.length] ?? '', 'store'),
     type: request.type,
     payload: getFields(request),
-    request: library.requestId(finder),
+    request: library.requestId(client),
   };
 }
 
@@ -253,16 +253,16 @@ function startRemoval({ sent }: HiveClientContext): Partial<HiveClientContext> {
   return { sent: sent + 1, failures: 0 };
 }
 
-function removal(finder: HiveClientContext): Begin {
-  return { operation: 'remove_all', key: '', args: {}, request: library.requestId(finder) };
+function removal(client: HiveClientContext): Begin {
+  return { operation: 'remove_all', key: '', args: {}, request: library.requestId(client) };
 }
 
-function removeAll(finder: HiveClientContext): Outgoing {
+function removeAll(client: HiveClientContext): Outgoing {
   return {
-    to: address(finder.known[0] ?? '', 'store'),
+    to: address(client.known[0] ?? '', 'store'),
     type: 'remove_all',
     payload: { done: [] },
-    request: library.requestId(finder),
+    request: library.requestId(client),
   };
 }
 

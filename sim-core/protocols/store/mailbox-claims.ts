@@ -2,7 +2,7 @@
 import { holds, violated, type Claim } from '../../checkers/claim.ts';
 import { createHistoryRecorder } from '../../checkers/history.ts';
 import { serializeState, toKeySet } from '../../checkers/monitor-state.ts';
-import { judgeMissing } from '../../checkers/progress/eventually.ts';
+import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { toWitness, readFact } from '../../checkers/stated.ts';
 import { count } from '../../base/format.ts';
 import { EVERY_LETTER_IS_POSTED, LETTER_LOST } from './mailbox-claim-words.ts';
@@ -69,7 +69,9 @@ export function everyLetterArrives(writers: readonly string[]): Claim {
           const witness = toWitness(posted.values());
           const others = writers.filter((writer) => !posted.has(writer));
           if (others.length === 0) return holds('Every letter was posted.', posted.size, witness);
-          return judgeMissing(`${others.join(' and ')} never posted a letter.`, run, { witness });
+          return judgeMissingEvent(`${others.join(' and ')} never posted a letter.`, run, {
+            witness,
+          });
         },
       };
     },

@@ -56,8 +56,11 @@ export function askForTheRest(shard: Shard): readonly Outgoing[] {
     : migrateRequests(shard.pulls, versionsOn(shard, shard.pulls.range));
 }
 
-function migrateRequests({ holders, ...what }: PendingPull, known: Versions): readonly Outgoing[] {
-  return holders.map((node) => toStore(node, 'migrate', { ...what, known }));
+function migrateRequests(
+  { holders, ...fields }: PendingPull,
+  known: Versions,
+): readonly Outgoing[] {
+  return holders.map((node) => toStore(node, 'migrate', { ...fields, known }));
 }
 
 /**
@@ -175,15 +178,17 @@ export function next(shard: Shard, { from }: { readonly from: NodeId }): ReplyEf
 /** "A node will not remove an entry until the peer has fully acknowledged the migration." */
 export function release(shard: Shard, { from, alias }: Received<Stored>): Partial<Shard> {
   const { aliases, given } = shard.leaving[from] ?? { aliases: [], given: false };
-  const left = given ? { ...shard, ...forget(shard, [alias], from) } : shard;
+  const afterRelease = given ? { ...shard, ...forget(shard, [alias], from) } : shard;
   // Skip entries that have since moved to another node.
-  const due = aliases.filter((one) => one !== alias && Object.hasOwn(left.versions, one));
-  return { ...left, ...leavingFor(shard, from, { aliases: due, given }) };
+  const due = aliases.filter(
+    (name) => name !== alias && Object.hasOwn(afterRelease.versions, name),
+  );
+  return { ...afterRelease, ...leavingFor(shard, from, { aliases: due, given }) };
 }
 
-function leavingFor({ leaving }: Shard, node: NodeId, what: OutgoingMigration): Partial<Shard> {
+function leavingFor({ leaving }: Shard, node: NodeId, fields: OutgoingMigration): Partial<Shard> {
   const others = without(leaving, [node]);
-  return { leaving: what.aliases.length === 0 ? others : { ...others, [node]: what } };
+  return { leaving: fields.aliases.length === 0 ? others : { ...others, [node]: fields } };
 }
 
 /**
@@ -193,8 +198,9 @@ function leavingFor({ leaving }: Shard, node: NodeId, what: OutgoingMigration): 
  */
 function forget(shard: Shard, aliases: readonly string[], owner: NodeId): Partial<Shard> {
   const foreign = aliases.filter((alias) => !isOwn(shard, alias));
-  const kept = shard.replication === 1 ? [] : foreign.filter((alias) => isNewer(shard, alias));
-  const copies = kept.map((alias): [string, Copy] => {
+  const replicaAliases =
+    shard.replication === 1 ? [] : foreign.filter((alias) => isNewer(shard, alias));
+  const copies = replicaAliases.map((alias): [string, Copy] => {
     return [alias, { ...toReplica(shard, alias), of: owner, old: true }];
   });
   return {
@@ -248,6 +254,6 @@ function closerNeighbour(
 }
 
 function versionsOn({ versions }: Shard, range: Arc): Versions {
-  const own = Object.entries(versions).filter(([alias]) => isOnArc(range, hashToId(alias)));
-  return Object.fromEntries(own);
+  const inRange = Object.entries(versions).filter(([alias]) => isOnArc(range, hashToId(alias)));
+  return Object.fromEntries(inRange);
 }

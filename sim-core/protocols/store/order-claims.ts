@@ -27,8 +27,8 @@ export function programOrder(): Claim {
 
 function inProgramOrder(operations: readonly HistoryOperation[]): Judgement {
   let calls = 0;
-  for (const own of byClient(operations)) {
-    const done = own.filter(({ point }) => point >= 0);
+  for (const clientCalls of byClient(operations)) {
+    const done = clientCalls.filter(({ point }) => point >= 0);
     calls += done.length;
     const index = done.findIndex(({ point }, at) => point < (done[at - 1]?.point ?? -1));
     const [before, after] = [done[index - 1], done[index]];
@@ -68,7 +68,7 @@ export function overtaken(): Claim {
 function readsOwnLast(operations: readonly HistoryOperation[]): Judgement {
   const reads = operations
     .filter(({ name, outcome }) => name === 'get' && outcome === 'ok')
-    .map((read) => ({ read, own: operations.filter((one) => isOwnWrite(one, read)) }))
+    .map((read) => ({ read, own: operations.filter((operation) => isOwnWrite(operation, read)) }))
     .filter(({ own }) => own.length > 0);
   for (const { read, own } of reads) {
     const last = own.at(-1);
@@ -95,14 +95,20 @@ function getContent({ args }: HistoryOperation): string {
 }
 
 /** True if the operation is the reader's own write, acknowledged before the read began. */
-function isOwnWrite(one: HistoryOperation, read: HistoryOperation): boolean {
-  const isDone = one.outcome === 'ok' && one.ended < read.begun;
-  return isDone && one.node === read.node && one.key === read.key && 'content' in one.args;
+function isOwnWrite(operation: HistoryOperation, read: HistoryOperation): boolean {
+  const isDone = operation.outcome === 'ok' && operation.ended < read.begun;
+  return (
+    isDone &&
+    operation.node === read.node &&
+    operation.key === read.key &&
+    'content' in operation.args
+  );
 }
 
 function byClient(operations: readonly HistoryOperation[]): readonly HistoryOperation[][] {
   const clients = new Map<string, HistoryOperation[]>();
-  for (const one of operations) clients.set(one.node, [...(clients.get(one.node) ?? []), one]);
+  for (const operation of operations)
+    clients.set(operation.node, [...(clients.get(operation.node) ?? []), operation]);
   return [...clients.values()];
 }
 

@@ -7,7 +7,7 @@ import { createHistoryRecorder } from '../../checkers/history.ts';
 import { serializeState, stateUntilDecided, toKeySet } from '../../checkers/monitor-state.ts';
 import { statelessObserver } from '../../checkers/observer.ts';
 import { eventCount, type Measure } from '../../checkers/measure.ts';
-import { eventually, judgeMissing } from '../../checkers/progress/eventually.ts';
+import { eventually, judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { toWitness, readFact } from '../../checkers/stated.ts';
 import { count } from '../../base/format.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -78,7 +78,7 @@ export function readerGetsAPair(readers: readonly string[]): Claim {
           const witness = toWitness(taken.values());
           const others = readers.filter((reader) => !taken.has(reader));
           if (others.length === 0) return holds('Every reader got a pair.', taken.size, witness);
-          return judgeMissing(`${others.join(' and ')} never got a pair.`, run, { witness });
+          return judgeMissingEvent(`${others.join(' and ')} never got a pair.`, run, { witness });
         },
       };
     },

@@ -55,8 +55,8 @@ export function isChosen(shard: Shard, vote: Received<Replicated>): boolean {
 export function countVote(shard: Shard, vote: Received<Replicated>): Partial<Shard> {
   const { proposed, accepted } = shard.voting ?? NO_VOTES;
   const chosen = findProposal(shard, vote);
-  const counted = proposed.map((one) => {
-    return one === chosen ? { ...one, by: [...one.by, vote.from] } : one;
+  const counted = proposed.map((proposal) => {
+    return proposal === chosen ? { ...proposal, by: [...proposal.by, vote.from] } : proposal;
   });
   return { voting: { proposed: counted, accepted } };
 }
@@ -85,7 +85,7 @@ export function replyChosen(shard: Shard, vote: Received<Replicated>): readonly 
 export function closeVote(shard: Shard, vote: Received<Replicated>): Partial<Shard> {
   const { proposed, accepted } = shard.voting ?? NO_VOTES;
   const chosen = findProposal(shard, vote);
-  return { voting: { proposed: proposed.filter((one) => one !== chosen), accepted } };
+  return { voting: { proposed: proposed.filter((proposal) => proposal !== chosen), accepted } };
 }
 
 /**
@@ -100,8 +100,8 @@ export function askAgain(shard: Shard): readonly Outgoing[] {
 /** Drops proposals for entries that another node now owns. Their outcome is unknown. */
 export function dropProposals(shard: Shard): Partial<Shard> {
   const { proposed, accepted } = shard.voting ?? NO_VOTES;
-  const kept = proposed.filter(({ call }) => shard.owns === null || isOwn(shard, call.alias));
-  return { voting: { proposed: kept, accepted } };
+  const remaining = proposed.filter(({ call }) => shard.owns === null || isOwn(shard, call.alias));
+  return { voting: { proposed: remaining, accepted } };
 }
 
 /**
@@ -131,12 +131,15 @@ function isMajority({ replication }: Shard, others: number): boolean {
 
 export function accept(shard: Shard, { from, entries }: Received<Replicate>): Partial<Shard> {
   const { proposed, accepted } = shard.voting ?? NO_VOTES;
-  const news = Object.entries(entries).filter(([alias, { version }]) => {
+  const newerEntries = Object.entries(entries).filter(([alias, { version }]) => {
     const known = getRow(accepted, alias)?.version ?? 0;
     return Math.max(known, getVersion(shard.versions, alias)) < version;
   });
-  const copies = news.map(([alias, replica]): [string, Copy] => [alias, { ...replica, of: from }]);
-  const votes = news.map(([alias, { version }]) => [alias, { version, of: from }] as const);
+  const copies = newerEntries.map(([alias, replica]): [string, Copy] => [
+    alias,
+    { ...replica, of: from },
+  ]);
+  const votes = newerEntries.map(([alias, { version }]) => [alias, { version, of: from }] as const);
   return {
     copies: { ...shard.copies, ...Object.fromEntries(copies) },
     voting: { proposed, accepted: { ...accepted, ...Object.fromEntries(votes) } },
@@ -144,10 +147,12 @@ export function accept(shard: Shard, { from, entries }: Received<Replicate>): Pa
 }
 
 export function vote({ voting }: Shard, { from, entries }: Received<Replicate>): ReplyEffect {
-  const given = Object.entries(entries).filter(([alias, { version }]) => {
+  const acceptedEntries = Object.entries(entries).filter(([alias, { version }]) => {
     const accepted = getRow(voting?.accepted ?? {}, alias);
     return accepted?.version === version && accepted.of === from;
   });
-  const versions = Object.fromEntries(given.map(([alias, { version }]) => [alias, version]));
+  const versions = Object.fromEntries(
+    acceptedEntries.map(([alias, { version }]) => [alias, version]),
+  );
   return { type: 'replicated', payload: { versions } };
 }

@@ -94,8 +94,14 @@ export function markReachable({ unreachable }: Shard, { peer }: LinkChange): Par
 // Helpers for forwarding.
 
 function createRemoval(shard: Shard, { done, request, replyTo }: Received<RemoveAllFrom>): Removal {
-  const all = [...done, shard.self];
-  return { done: all, at: findNextNode(shard, all), request, replyTo, isFirst: done.length === 0 };
+  const doneWithSelf = [...done, shard.self];
+  return {
+    done: doneWithSelf,
+    at: findNextNode(shard, doneWithSelf),
+    request,
+    replyTo,
+    isFirst: done.length === 0,
+  };
 }
 
 function without(shard: Shard, removal: Removal, peer: NodeId): Removal {
@@ -108,8 +114,8 @@ function without(shard: Shard, removal: Removal, peer: NodeId): Removal {
  * first node, which may have crashed.
  */
 function findNextNode({ successors, unreachable }: Shard, done: readonly NodeId[]): NodeId | null {
-  const due = successors.find(({ node }) => !done.includes(node) && !unreachable.includes(node));
-  return due?.node ?? null;
+  const next = successors.find(({ node }) => !done.includes(node) && !unreachable.includes(node));
+  return next?.node ?? null;
 }
 
 function isWaiting({ at }: Removal): boolean {

@@ -28,7 +28,7 @@ export function mustWait(shard: Shard, request: StoreRequest): boolean {
 
 /** Sends the entry's current state, or its removal, to the followers that lack it. */
 export function replicate(shard: Shard, { alias }: StoreRequest): readonly Outgoing[] {
-  const due = getFollowers(shard).filter((node) => !has(shard, node, alias));
+  const due = getFollowers(shard).filter((node) => !hasVersion(shard, node, alias));
   const change = { entries: getReplicas(shard, [alias]), all: false, range: null };
   return due.map((node) => toStore(node, 'replicate', change));
 }
@@ -38,12 +38,12 @@ export function replicate(shard: Shard, { alias }: StoreRequest): readonly Outgo
  * has an outdated view of this node's range. Tells former followers to drop their replicas.
  */
 export function replicateAll(shard: Shard): readonly Outgoing[] {
-  const own = Object.keys(shard.versions).filter((alias) => isOwn(shard, alias));
+  const ownedAliases = Object.keys(shard.versions).filter((alias) => isOwn(shard, alias));
   const due = getFollowers(shard).filter((node) => {
     const isNew = shard.moved || !shard.replicated[node];
-    return isNew || own.some((alias) => !has(shard, node, alias));
+    return isNew || ownedAliases.some((alias) => !hasVersion(shard, node, alias));
   });
-  const everything = { entries: getReplicas(shard, own), all: true, range: shard.owns };
+  const everything = { entries: getReplicas(shard, ownedAliases), all: true, range: shard.owns };
   const nothing = { entries: {}, all: true, range: null };
   return [
     ...due.map((node) => toStore(node, 'replicate', everything)),
@@ -83,7 +83,7 @@ export function forgetVersions(shard: Shard, { from, alias }: Received<Migrant>)
   return { replicated: Object.fromEntries(others) };
 }
 
-function has({ replicated, versions }: Shard, node: NodeId, alias: string): boolean {
+function hasVersion({ replicated, versions }: Shard, node: NodeId, alias: string): boolean {
   return getVersion(versions, alias) <= getVersion(replicated[node] ?? {}, alias);
 }
 
@@ -136,15 +136,15 @@ export function storeReplicas(
   { from, entries, all }: Received<Replicate>,
 ): Partial<Shard> {
   const others = Object.entries(shard.copies).filter(([, { of }]) => !(all && of === from));
-  const kept = Object.fromEntries(others);
+  const retained = Object.fromEntries(others);
   const received = Object.entries(entries).filter(([alias, { version }]) => {
-    return !isOwn(shard, alias) && (getRow(kept, alias)?.version ?? 0) <= version;
+    return !isOwn(shard, alias) && (getRow(retained, alias)?.version ?? 0) <= version;
   });
   const copies = received.map(([alias, replica]): [string, Copy] => [
     alias,
     { ...replica, of: from },
   ]);
-  return { copies: { ...kept, ...Object.fromEntries(copies) } };
+  return { copies: { ...retained, ...Object.fromEntries(copies) } };
 }
 
 /**
@@ -170,9 +170,9 @@ export function returnNewer(
  * about that change of owner.
  */
 export function confirmStored(shard: Shard, { entries, all }: Replicate): ReplyEffect {
-  const kept = Object.entries(entries).filter(([alias]) => !isOwn(shard, alias));
+  const retained = Object.entries(entries).filter(([alias]) => !isOwn(shard, alias));
   const versions: Versions = Object.fromEntries(
-    kept.map(([alias, { version }]) => [alias, version]),
+    retained.map(([alias, { version }]) => [alias, version]),
   );
   return { type: 'replicated', payload: { versions, all } };
 }

@@ -49,10 +49,10 @@ export function refusedByOwnPut(words: ClaimInfo = REJECTED_BY_OWN_PUT): Claim {
           if (put?.error !== 'alias_already_exists') return;
           rejections++;
           const { node, key, request } = put;
-          const own = found.get(request);
-          if (own?.by !== node) return;
+          const lastWrite = found.get(request);
+          if (lastWrite?.by !== node) return;
           const sentence = `${node}'s put of ${key} was rejected because of its own earlier put.`;
-          violation ??= violated(sentence, [own.event, event.index]);
+          violation ??= violated(sentence, [lastWrite.event, event.index]);
         },
         state: () => {
           const keys = new Map(history.operations.map(({ request, key }) => [request, key]));
@@ -165,14 +165,14 @@ function findOriginalCall(
   operations: readonly HistoryOperation[],
   request: string,
 ): HistoryOperation | undefined {
-  const again = operations.find((operation) => operation.request === request);
+  const retry = operations.find((operation) => operation.request === request);
   return operations.find(
     ({ node, name, key, args, outcome, begun }) =>
-      again !== undefined &&
-      begun < again.begun &&
+      retry !== undefined &&
+      begun < retry.begun &&
       outcome === 'info' &&
-      [node, name, key].join() === [again.node, again.name, again.key].join() &&
-      args['content'] === again.args['content'],
+      [node, name, key].join() === [retry.node, retry.name, retry.key].join() &&
+      args['content'] === retry.args['content'],
   );
 }
 

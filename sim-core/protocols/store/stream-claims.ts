@@ -14,7 +14,7 @@ import {
 import { createHistoryRecorder, type HistoryOperation } from '../../checkers/history.ts';
 import { projectMap, countValues, stateUntilDecided } from '../../checkers/monitor-state.ts';
 import { statelessObserver } from '../../checkers/observer.ts';
-import { eventually, judgeMissing } from '../../checkers/progress/eventually.ts';
+import { eventually, judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { toWitness } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { getField, isFact, getValue, getVersion } from './claims.ts';
@@ -166,7 +166,7 @@ export function reopenCompletes(): Claim {
           const again = opened.slice(1);
           if (again.length === 0) return holds('No stream was reopened.', 0);
           const sentence = 'No stream reached its end.';
-          return judgeMissing(sentence, run, { witness: again, premises: again.length });
+          return judgeMissingEvent(sentence, run, { witness: again, premises: again.length });
         },
       };
     },

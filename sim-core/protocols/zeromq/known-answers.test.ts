@@ -276,7 +276,7 @@ describe('a peer that crashes and restarts', () => {
     ['binds', false, 0],
   ])(
     'PUSH %s, with 5,000 messages queued for a paused peer that crashes',
-    (_how, connects, kept) => {
+    (_how, connects, survivors) => {
       const many = { sndhwm: 0, rcvhwm: 0 };
       const sender = puppet(
         'S',
@@ -292,7 +292,7 @@ describe('a peer that crashes and restarts', () => {
       const received = runForResults('R', [sender, reader], script, 1000).filter(
         (one) => one !== 'EAGAIN',
       );
-      expect(received).toEqual(times(kept, (n) => 5000 - kept + n));
+      expect(received).toEqual(times(survivors, (n) => 5000 - survivors + n));
     },
   );
 

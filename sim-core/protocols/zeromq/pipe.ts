@@ -103,9 +103,9 @@ function getCapacity(sender: HighWaterMarks, receiver: HighWaterMarks | null): n
 
 export function isFull(
   { state, marks = DEFAULT_MARKS, out = [], unread = 0 }: Pipe,
-  own: HighWaterMarks,
+  localMarks: HighWaterMarks,
 ) {
-  const mark = getCapacity(own, state === 'up' ? marks : null);
+  const mark = getCapacity(localMarks, state === 'up' ? marks : null);
   return mark > 0 && mark <= out.length + unread;
 }
 
@@ -115,9 +115,9 @@ export function isFull(
  */
 export function isReportDue(
   { state, marks = DEFAULT_MARKS, read = 0 }: Pipe,
-  own: HighWaterMarks,
+  localMarks: HighWaterMarks,
 ): boolean {
-  const mark = getCapacity(marks, own);
+  const mark = getCapacity(marks, localMarks);
   const half = mark === 0 ? IN_CONNECTION : Math.min(IN_CONNECTION, mark);
   return state === 'up' && read + 1 >= Math.ceil(half / 2);
 }
@@ -139,9 +139,9 @@ export function put(pipe: Pipe, message: Message): Pipe {
 }
 
 /** Removes the first received message, and resets the read count if a report is due. */
-export function take(pipe: Pipe, own: HighWaterMarks): Pipe {
+export function take(pipe: Pipe, localMarks: HighWaterMarks): Pipe {
   const { inbox = [], read = 0, ...rest } = pipe;
-  const count = isReportDue(pipe, own) ? {} : { read: read + 1 };
+  const count = isReportDue(pipe, localMarks) ? {} : { read: read + 1 };
   return inbox.length > 1 ? { ...rest, ...count, inbox: inbox.slice(1) } : { ...rest, ...count };
 }
 

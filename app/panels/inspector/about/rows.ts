@@ -39,11 +39,11 @@ export interface DetailGroup {
 /** Returns the event's own details first, then those of its operation. */
 export function getEventDetails(run: OpenRecording, event: number): readonly DetailGroup[] {
   const operation = getOperationDetails(run, event);
-  const own = getMessageDetails(run, event) ?? getTimerDetails(run, event);
+  const primary = getMessageDetails(run, event) ?? getTimerDetails(run, event);
   const { kind } = run.trace.event(event);
   const details =
-    own || kind === 'begin' || kind === 'end' ? null : getDataDetails(run, event, operation);
-  return [own, details, operation].filter((about) => about !== null);
+    primary || kind === 'begin' || kind === 'end' ? null : getDataDetails(run, event, operation);
+  return [primary, details, operation].filter((about) => about !== null);
 }
 
 function row(name: string, words: string, event = -1): DetailRow {

@@ -106,12 +106,12 @@ function buildLabels(
         : formatOverviewLabel(transition, numbers.length);
     labels.set(words, [...(labels.get(words) ?? []), number]);
   }
-  return [...labels].map(([words, its]) => ({ words, turns: its }));
+  return [...labels].map(([words, indices]) => ({ words, turns: indices }));
 }
 
 /** The overview shows a guard only for a lone transition or one without a trigger. */
-function formatOverviewLabel(transition: DiagramTransition, among: number): string {
-  const guarded = among === 1 || transition.on.kind === 'always';
+function formatOverviewLabel(transition: DiagramTransition, groupSize: number): string {
+  const guarded = groupSize === 1 || transition.on.kind === 'always';
   return [formatTrigger(transition), guarded ? formatGuard(transition) : ''].join(' ').trim();
 }
 

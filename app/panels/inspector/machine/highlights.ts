@@ -33,8 +33,8 @@ export function getHighlights(
   const { first, last } = findInputRange(trace, event);
   const valueAt = (at: number) =>
     at < 0 ? null : trace.stateAt(lane, at)?.parts.find(({ name }) => name === part)?.value;
-  const mine = steps.filter(({ step }) => trace.event(step).part === part);
-  const turns = mine.flatMap(({ microsteps }) => microsteps.flatMap((one) => one.transitions));
+  const partSteps = steps.filter(({ step }) => trace.event(step).part === part);
+  const turns = partSteps.flatMap(({ microsteps }) => microsteps.flatMap((one) => one.transitions));
   return {
     live: new Set(listPaths(valueAt(last) ?? null)),
     left: new Set(listPaths(valueAt(first - 1) ?? null)),
@@ -73,11 +73,16 @@ export function findFocus(
   if (!state) return { x: width / 2, y: height / 2 };
   const labels = arrows.flatMap((arrow) => (arrow.label && hasRun(arrow, lit) ? arrow.label : []));
   const rows = boxes.flatMap((placed) => findTakenRows(placed, lit));
-  const all = boundingBox([state, ...labels, ...rows]);
+  const bounds = boundingBox([state, ...labels, ...rows]);
   const hasRoom =
-    all.width * READABLE_SCALE < window.width && all.height * READABLE_SCALE < window.height;
+    bounds.width * READABLE_SCALE < window.width && bounds.height * READABLE_SCALE < window.height;
   const stayed = labels.length === 0 && rows.length > 0;
-  const { x, y, width: across, height: down } = hasRoom ? all : stayed ? boundingBox(rows) : state;
+  const {
+    x,
+    y,
+    width: across,
+    height: down,
+  } = hasRoom ? bounds : stayed ? boundingBox(rows) : state;
   return { x: x + across / 2, y: y + down / 2 };
 }
 

@@ -21,7 +21,7 @@ export function listRuleUses(
 
 /** Prefers a context update, then any other action, then a guard. */
 export function pickDefaultRule(uses: readonly RuleUse[]): RuleUse | null {
-  const [changed] = uses.filter(({ verb }) => verb === 'update');
-  const [did] = uses.filter(({ verb }) => verb !== 'when');
-  return changed ?? did ?? uses[0] ?? null;
+  const [firstUpdate] = uses.filter(({ verb }) => verb === 'update');
+  const [firstAction] = uses.filter(({ verb }) => verb !== 'when');
+  return firstUpdate ?? firstAction ?? uses[0] ?? null;
 }

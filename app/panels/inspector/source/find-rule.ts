@@ -37,9 +37,9 @@ export function findRule(
   const root = findMachineFile(diagram, files);
   const text = root === null ? undefined : files.get(root);
   if (root === null || text === undefined || !/^\w+$/.test(rule)) return null;
-  const near = listReachable(root, files);
+  const reachable = listReachable(root, files);
   const use = new RegExp(`\\b${verb}\\(\\s*(?:(\\w+(?:\\.\\w+)*)\\.)?${rule}\\b`);
-  for (const file of near) {
+  for (const file of reachable) {
     const used = use.exec(files.get(file) ?? '');
     const from =
       used?.[1] === undefined ? null : resolveNamespace(used[1], file, files.get(file) ?? '');
@@ -47,7 +47,7 @@ export function findRule(
     if (from !== null && found) return { file: from, ...found };
     if (used && findDefinition(files.get(file) ?? '', rule)) break;
   }
-  for (const file of near) {
+  for (const file of reachable) {
     const found = findDefinition(files.get(file) ?? '', rule);
     if (found) return { file, ...found };
   }

@@ -25,11 +25,11 @@ export interface ConditionFieldProps {
 export function ConditionField({ run, now }: ConditionFieldProps) {
   const id = useId();
   const set = getConditionParameter(run);
-  const own = set || (now.events[0]?.text ?? '');
+  const currentText = set || (now.events[0]?.text ?? '');
   const [typed, setTyped] = useState<string | null>(null);
   const [trouble, setError] = useState('');
-  const text = typed ?? own;
-  const isSame = text === own || (text === '' && set === '');
+  const text = typed ?? currentText;
+  const isSame = text === currentText || (text === '' && set === '');
   const runWith = (wanted: string) => {
     const result = setText(PARAMETER, wanted);
     setError(result.ok ? '' : result.error);
@@ -101,8 +101,10 @@ function Buttons({ isReady, isSet, onReset }: ButtonsProps) {
 function getConditionParameter(run: OpenRecording): string | null {
   if (!hasSpec(run)) return null;
   const { lesson, spec } = run;
-  const isThere = lesson.parameters.some(({ name, unit }) => name === PARAMETER && unit === 'text');
-  return isThere ? String(spec.parameters[PARAMETER] ?? '') : null;
+  const hasParameter = lesson.parameters.some(
+    ({ name, unit }) => name === PARAMETER && unit === 'text',
+  );
+  return hasParameter ? String(spec.parameters[PARAMETER] ?? '') : null;
 }
 
 /** Maximum number of firings to list. Further firings are only counted. */

@@ -103,18 +103,19 @@ type TableContext = Table<Message> & {
 
 /** @param until the last event to include, or -1 before the first */
 export function computeTables(run: RunData, until: number, part: string): readonly TableView[] {
-  const all = findPushes(run, part);
+  const allMessages = findPushes(run, part);
   return findStorageLanes(run.trace, part).flatMap((lane): TableView[] => {
     const context = findContext(run, { lane, part }, until);
     if (!context) return [];
     const { peers, rules, events, failure } = context;
     const table: Table<Message> = { peers, rules, events };
-    const pushes = all.filter((one) => one.lane === lane);
-    const come = pushes.filter(({ event }) => event <= until);
-    const last = come.at(-1);
+    const pushes = allMessages.filter((one) => one.lane === lane);
+    const received = pushes.filter(({ event }) => event <= until);
+    const last = received.at(-1);
     const before = last ? findContext(run, { lane, part }, last.event) : null;
     const asked = last && before ? push(before, last.message).events : [];
-    const unwanted = events.length === 0 ? [] : come.filter((one) => !isWanted(table, one.message));
+    const unwanted =
+      events.length === 0 ? [] : received.filter((one) => !isWanted(table, one.message));
     return [
       {
         node: run.trace.nodes[lane]?.name ?? '',
@@ -128,7 +129,7 @@ export function computeTables(run: RunData, until: number, part: string): readon
           const now = events.find((one) => one.name === name);
           const queued = fires ? asked.find((one) => one.name === name) : now;
           const tree =
-            now && queued ? buildTree(now.condition, { table, received: come, now, queued }) : null;
+            now && queued ? buildTree(now.condition, { table, received, now, queued }) : null;
           return { name, text: formatEvent(event), tree, fires };
         }),
         batches: listBatches(run, lane, until),
@@ -168,11 +169,11 @@ function buildTree(condition: Condition, asked: TreeInput): ConditionView {
 }
 
 /** Multiset difference. A message that arrived twice counts twice. */
-function without(all: readonly Message[], rest: readonly Message[]): readonly Message[] {
-  const left = rest.map(({ message_id }) => message_id);
-  const taken = all.toReversed().filter(({ message_id }) => {
-    const place = left.lastIndexOf(message_id);
-    if (place >= 0) left.splice(place, 1);
+function without(allMessages: readonly Message[], rest: readonly Message[]): readonly Message[] {
+  const remainingIds = rest.map(({ message_id }) => message_id);
+  const taken = allMessages.toReversed().filter(({ message_id }) => {
+    const place = remainingIds.lastIndexOf(message_id);
+    if (place >= 0) remainingIds.splice(place, 1);
     return place < 0;
   });
   return taken.toReversed();

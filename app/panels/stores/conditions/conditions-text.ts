@@ -37,27 +37,27 @@ export function describeBatch(messages: readonly TableMessage[], nouns: readonly
   const [tag = ''] = tags;
   const noun = tags.size === 1 && nouns.includes(tag) ? tag : 'message';
   const number = NUMBER_NAMES[messages.length];
-  const what = count(messages.length, noun).replace(/^\d+/, (digits) => number ?? digits);
-  return `${what}, ${describeSources(messages)}`;
+  const subject = count(messages.length, noun).replace(/^\d+/, (digits) => number ?? digits);
+  return `${subject}, ${describeSources(messages)}`;
 }
 
 function describeSources(messages: readonly TableMessage[]): string {
   const [first] = messages;
-  const most = findTopSender(messages);
+  const topSender = findTopSender(messages);
   if (messages.length === 1) return `from ${first?.source}`;
-  if (!most)
+  if (!topSender)
     return `from ${NUMBER_NAMES[messages.length]?.toLowerCase() ?? messages.length} senders`;
-  const { source, times } = most;
+  const { source, times } = topSender;
   if (times === messages.length) return `${times === 2 ? 'both' : 'all'} from ${source}`;
   return `${times} of them from ${source}`;
 }
 
 /** Lists senders in order of arrival: "worker_1 only", "worker_1 twice and worker_3". */
 export function listSenders(messages: readonly TableMessage[]): string {
-  const all = [...countBySender(messages)];
-  const [only] = all;
-  if (all.length === 1 && only && messages.length > 1) return `${only[0]} only`;
-  const names = all.map(([source, times]) => {
+  const senderCounts = [...countBySender(messages)];
+  const [only] = senderCounts;
+  if (senderCounts.length === 1 && only && messages.length > 1) return `${only[0]} only`;
+  const names = senderCounts.map(([source, times]) => {
     return times === 1 ? source : `${source} ${formatTimes(times)}`;
   });
   return names.length > MAX_NAMES ? `${names.length} senders` : formatListOrNone(names);
@@ -106,11 +106,11 @@ interface SenderCount {
 
 /** Returns the most frequent sender, or null if no sender appears twice. */
 function findTopSender(messages: readonly TableMessage[]): SenderCount | null {
-  let most: SenderCount = { source: '', times: 1 };
+  let topSender: SenderCount = { source: '', times: 1 };
   for (const [source, times] of countBySender(messages)) {
-    if (times > most.times) most = { source, times };
+    if (times > topSender.times) topSender = { source, times };
   }
-  return most.times === 1 ? null : most;
+  return topSender.times === 1 ? null : topSender;
 }
 
 function countBySender(messages: readonly TableMessage[]): ReadonlyMap<string, number> {

@@ -35,14 +35,14 @@ export function JobRingPanel({ run: { trace, momentAt }, event, table }: JobRing
     [trace, momentAt, until, table],
   );
   if (ring === null) return null;
-  const at: RingContext = { trace, until, ring, table };
+  const context: RingContext = { trace, until, ring, table };
   const dial = layOutDial(ring);
   return (
     <section className={beside['panel']} aria-label="Ring">
       <h2>{summarizeRing(ring)}</h2>
-      <Clock at={at} dial={dial} />
+      <Clock at={context} dial={dial} />
       <div className={beside['told']}>
-        <Members at={at} />
+        <Members at={context} />
         <Legend ring={ring} hasBars={dial.bars.length > 0} />
       </div>
     </section>

@@ -111,8 +111,8 @@ function computeSectors(
   const other = lists[1 - list]?.owners ?? owners;
   const isSame = (a: number, b: number) =>
     owners[a] === owners[b] && (owners[a] === other[a]) === (owners[b] === other[b]);
-  const all = Array.from({ length: hours }, (_, place) => place + 1);
-  const starts = all.filter((hour) => !isSame(hour, hour === 1 ? hours : hour - 1));
+  const allHours = Array.from({ length: hours }, (_, place) => place + 1);
+  const starts = allHours.filter((hour) => !isSame(hour, hour === 1 ? hours : hour - 1));
   const radius = RADII.band - list * (BAND + 2);
   return (starts.length === 0 ? [1] : starts).map((from, place) => {
     const next = starts[place + 1] ?? (starts[0] ?? 1) + hours;
@@ -135,13 +135,13 @@ function computeBars({ hours, jobs }: JobRing): readonly Bar[] {
   const count = Math.min(hours, MAX_BARS);
   const buckets = Array.from({ length: count }, (): Job[] => []);
   for (const job of jobs) buckets[Math.floor(((job.hour - 1) * count) / hours)]?.push(job);
-  const most = Math.max(1, ...buckets.map(({ length }) => length));
-  const deep = (RADII.jobs + ROW / 2 - RADII.least) / most;
+  const maxJobs = Math.max(1, ...buckets.map(({ length }) => length));
+  const lengthPerJob = (RADII.jobs + ROW / 2 - RADII.least) / maxJobs;
   return buckets.map((bucket, place) => {
     const angle = ((place + 0.5) / count) * 2 * Math.PI;
     let radius = RADII.jobs + ROW / 2;
     const parts = (['done', 'twice', 'runs', 'waits'] as const).flatMap((state) => {
-      const length = bucket.filter((job) => getJobState(job) === state).length * deep;
+      const length = bucket.filter((job) => getJobState(job) === state).length * lengthPerJob;
       const [from, until] = [radius, radius - length].map((at) => onCircle(circleAt(at), angle));
       radius -= length;
       return length === 0 || !from || !until ? [] : [{ state, path: lineFrom(from, until) }];

@@ -39,13 +39,13 @@ function describeOldList({ members, lists }: JobRing): string | null {
  * believes that the resize is over.
  */
 function describeForgotten({ members, master }: JobRing): string | null {
-  const standing = members.filter(({ status: is, job, hasMessageInFlight }) => {
+  const blocked = members.filter(({ status: is, job, hasMessageInFlight }) => {
     return is === 'stands' && job === 0 && !hasMessageInFlight;
   });
-  if ((master?.phase ?? 0) !== 0 || standing.length === 0) return null;
-  const verb = standing.length === 1 ? 'is' : 'are';
+  if ((master?.phase ?? 0) !== 0 || blocked.length === 0) return null;
+  const verb = blocked.length === 1 ? 'is' : 'are';
   const why = master ? 'the Master does not know' : 'there is no Master';
-  return `${formatMembers(standing)} ${verb} blocked, and ${why}`;
+  return `${formatMembers(blocked)} ${verb} blocked, and ${why}`;
 }
 
 /**
@@ -57,12 +57,12 @@ function describeDown({ members, lists, master }: JobRing): string | null {
   const down = members.filter(({ status, name }) => status === 'down' && list.includes(name));
   if (down.length === 0) return null;
   const are = down.length === 1 ? 'is' : 'are';
-  const standing = members.filter((member) => member.status === 'stands');
+  const blocked = members.filter((member) => member.status === 'stands');
   const isAwaited = down.some(({ name }) => !master?.heard.includes(name));
-  if (master && master.phase > 0 && isAwaited && standing.length > 0) {
-    const verb = standing.length === 1 ? 'is' : 'are';
+  if (master && master.phase > 0 && isAwaited && blocked.length > 0) {
+    const verb = blocked.length === 1 ? 'is' : 'are';
     return (
-      `${formatMembers(standing)} ${verb} blocked by ` + `${formatMembers(down)}, which ${are} down`
+      `${formatMembers(blocked)} ${verb} blocked by ` + `${formatMembers(down)}, which ${are} down`
     );
   }
   return `${formatMembers(down)} ${are} down but still in the list`;
@@ -90,17 +90,22 @@ function describeStuck({ members, lists, master }: JobRing): string | null {
 function describePhase({ master }: JobRing): string | null {
   if (!master || master.phase === 0) return null;
   const { phase, syncTo, heard } = master;
-  const what = ['', 'members stop', `the old list applies up to job ${syncTo}`, 'members resume'];
+  const phaseTexts = [
+    '',
+    'members stop',
+    `the old list applies up to job ${syncTo}`,
+    'members resume',
+  ];
   const replies = heard.length === 0 ? 'no reply yet' : `${formatNames(heard)} replied`;
-  return `Phase ${phase}, ${what[phase]}: ${replies}`;
+  return `Phase ${phase}, ${phaseTexts[phase]}: ${replies}`;
 }
 
 function describeProgress({ jobs, members }: JobRing): string {
   const done = jobs.filter((job) => getJobState(job) === 'done').length;
   if (done === jobs.length) return `All ${jobs.length} jobs are done, each once`;
   const active = members.filter(({ status }) => status === 'works');
-  const who = `${count(active.length, 'member')} ${active.length === 1 ? 'is' : 'are'}`;
-  return `${done} of ${jobs.length} jobs are done; ${who} active`;
+  const subject = `${count(active.length, 'member')} ${active.length === 1 ? 'is' : 'are'}`;
+  return `${done} of ${jobs.length} jobs are done; ${subject} active`;
 }
 
 export function formatMaster({ phase }: MasterView): string {

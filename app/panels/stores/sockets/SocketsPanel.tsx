@@ -61,8 +61,8 @@ interface Group {
 /** Groups links by their bound socket. */
 function groupLinks({ sockets, links }: SocketsSnapshot): readonly Group[] {
   return sockets.flatMap((to) => {
-    const own = links.filter((link) => link.to === to);
-    return own.length === 0 ? [] : [{ to, links: own }];
+    const socketLinks = links.filter((link) => link.to === to);
+    return socketLinks.length === 0 ? [] : [{ to, links: socketLinks }];
   });
 }
 

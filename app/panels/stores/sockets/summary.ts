@@ -68,8 +68,8 @@ function describeMissingPeer({ links }: SocketsSnapshot, names: Names): string |
     for (const { messages, to } of standing === 'up' ? [] : queues) {
       const waiting = messages.filter(({ stage }) => stage === 'to be sent');
       if (waiting.length === 0) continue;
-      const how = to.state === 'down' ? 'is down' : 'is not connected';
-      return `${formatWaiting(waiting, names)} for ${to.node}, which ${how}`;
+      const status = to.state === 'down' ? 'is down' : 'is not connected';
+      return `${formatWaiting(waiting, names)} for ${to.node}, which ${status}`;
     }
   }
   return null;
@@ -83,8 +83,9 @@ function describeDrops({ links, dropped }: SocketsSnapshot): string | null {
   const [first] = drops;
   if (!first) return null;
   const by = first.by.slice(0, first.by.indexOf('/'));
-  const what = `${by} dropped ${count(drops.length, 'message')}`;
-  return `${what}${queue ? ` for ${queue.to.node}` : ''}: ${formatReason(drops.at(-1) ?? first)}`;
+  const subject = `${by} dropped ${count(drops.length, 'message')}`;
+  const reason = formatReason(drops.at(-1) ?? first);
+return `${subject}${queue ? ` for ${queue.to.node}` : ''}: ${reason}`;
 }
 
 function formatReason({ why }: Drop): string {
@@ -139,8 +140,10 @@ function describeInFlight({ links }: SocketsSnapshot, names: Names): string | nu
     if (others.length > 0)
       return `${count(messages.length, 'message')} are in flight to ${to.node}`;
     const isReply = getClient(first.request) === to.node;
-    const what = isReply ? `The ${names[first.name] ?? first.name}` : formatMessage(first, names);
-    return `${what} is in flight to ${to.node}`;
+    const subject = isReply
+      ? `The ${names[first.name] ?? first.name}`
+      : formatMessage(first, names);
+    return `${subject} is in flight to ${to.node}`;
   }
   return null;
 }

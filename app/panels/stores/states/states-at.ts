@@ -63,7 +63,7 @@ export function computeStates(
   return {
     things: listItems(trace, until, table),
     slots: marked,
-    worked: worked(trace, until, table),
+    worked: computeWorkTime(trace, until, table),
   };
 }
 
@@ -115,7 +115,7 @@ function markWaiting({ node }: Slots, waiting: ReadonlySet<string>) {
 }
 
 /** Returns the total duration of all operations, including running ones. */
-function worked(trace: Trace, until: number, { works }: StatesTableSpec): number {
+function computeWorkTime(trace: Trace, until: number, { works }: StatesTableSpec): number {
   const lanes = new Set(findStorageLanes(trace, works.part));
   const begun = new Map<string, number>();
   let total = 0;

@@ -22,9 +22,9 @@ interface Leases {
 
 export const leases = {
   layOut(drawing: Drawing): readonly Strip[] {
-    const { leases: all, intervals } = getLeases(drawing.traceIndex);
+    const { leases: allLeases, intervals } = getLeases(drawing.traceIndex);
     return findVisibleIntervals(drawing, intervals).flatMap((number) => {
-      const lease = all[number];
+      const lease = allLeases[number];
       return lease ? (layOutStrip(drawing, lease, [lease.name]) ?? []) : [];
     });
   },

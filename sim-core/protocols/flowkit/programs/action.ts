@@ -46,7 +46,7 @@ function lookUpKey({ query }: Memory): string {
 
 export function action({ retriesFailed, queries }: ActionOptions): Part {
   const toStore = ({ query }: Memory) => ({ left: withDependencies(queries, query) });
-  const first = ({ left }: Memory): string => left[0] ?? '';
+  const nextQuery = ({ left }: Memory): string => left[0] ?? '';
   const hasMore = ({ left }: Memory): boolean => left.length > 1;
   const advance = ({ left }: Memory) => ({ left: left.slice(1) });
   const isRun = ({ action }: Memory) => action === 'run_query';
@@ -83,9 +83,12 @@ export function action({ retriesFailed, queries }: ActionOptions): Part {
         go: 'queueing',
       }),
       // Dependencies are queued first.
-      queueing: asks<Memory, Result>((memory) => sendEvent('queue', first(memory)), 'submitting'),
+      queueing: asks<Memory, Result>(
+        (memory) => sendEvent('queue', nextQuery(memory)),
+        'submitting',
+      ),
       submitting: asks<Memory, Result>(
-        (memory) => submit(first(memory)),
+        (memory) => submit(nextQuery(memory)),
         { if: hasMore, learns: advance, go: 'queueing' },
         'entering',
       ),

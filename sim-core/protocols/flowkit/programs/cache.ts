@@ -60,10 +60,10 @@ export function clearStates(
  */
 export function resyncStates(
   name: string,
-  all: readonly string[],
+  queryNames: readonly string[],
   done: readonly Path<Memory, Result>[],
 ): States {
-  const first = ({ left }: Memory) => left[0] ?? '';
+  const nextQuery = ({ left }: Memory) => left[0] ?? '';
   const advance = ({ left }: Memory) => ({ left: left.slice(1) });
   const isLast = ({ left }: Memory) => left.length < 2;
   const isMissing = (_memory: Memory, { value }: Result) => value !== true;
@@ -80,27 +80,30 @@ export function resyncStates(
       isLastMissing(memory, result) && (path.if?.(memory, result) ?? true),
   }));
   return {
-    tidying: asks(() => redis({ type: 'EVAL', script: 'tidy', keys: all, args: [] }), ...done),
+    tidying: asks(
+      () => redis({ type: 'EVAL', script: 'tidy', keys: queryNames, args: [] }),
+      ...done,
+    ),
     emptying: asks<Memory, Result>(() => redis({ type: 'FLUSHDB' }), {
-      learns: () => ({ left: all }),
+      learns: () => ({ left: queryNames }),
       go: 'isItThere',
     }),
     isItThere: asks<Memory, Result>(
-      (memory) => execute(name, { type: 'SELECT EXISTS', table: first(memory) }),
+      (memory) => execute(name, { type: 'SELECT EXISTS', table: nextQuery(memory) }),
       ...endsMissing,
       { ...next, if: isMissing },
       'enteringQueue',
     ),
     enteringQueue: asks<Memory, Result>(
-      (memory) => sendEvent('queue', first(memory)),
+      (memory) => sendEvent('queue', nextQuery(memory)),
       'enteringExecute',
     ),
     enteringExecute: asks<Memory, Result>(
-      (memory) => sendEvent('execute', first(memory)),
+      (memory) => sendEvent('execute', nextQuery(memory)),
       'enteringFinish',
     ),
     enteringFinish: asks<Memory, Result>(
-      (memory) => sendEvent('finish', first(memory)),
+      (memory) => sendEvent('finish', nextQuery(memory)),
       ...ends,
       next,
     ),

@@ -112,8 +112,8 @@ function createTableStates(name: string, { query, takes, by }: ClaimantOptions):
   const ends = ({ found }: Memory): End => {
     return { outcome: 'ok', value: found ? 'from its table' : COMPUTED };
   };
-  const over: Path<Memory, Result> = { ends, asks: () => disconnect(name), go: 'done' };
-  const moment = { low: 0, high: 1000 };
+  const finish: Path<Memory, Result> = { ends, asks: () => disconnect(name), go: 'done' };
+  const instant = { low: 0, high: 1000 };
   return {
     working: asks<Memory, Result>(() => execute(name, { type: 'SELECT', query, takes }), 'storing'),
     storing: asks<Memory, Result>(
@@ -121,7 +121,7 @@ function createTableStates(name: string, { query, takes, by }: ClaimantOptions):
         execute(name, {
           type: 'CREATE TABLE',
           query,
-          takes: moment,
+          takes: instant,
           ifNotExists: true,
           isWorkedOut: true,
         }),
@@ -130,10 +130,10 @@ function createTableStates(name: string, { query, takes, by }: ClaimantOptions):
     committing: asks<Memory, Result>(
       () => execute(name, { type: 'COMMIT' }),
       ...(by === 'a key' ? [{ if: createdTable, go: 'removingKey' }] : []),
-      ...(isLocked ? ['releasing'] : [over]),
+      ...(isLocked ? ['releasing'] : [finish]),
     ),
-    removingKey: asks(() => redis({ type: 'DEL', key: `running ${query}` }), over),
-    releasing: asks(() => release(QUERY_LOCK), over),
+    removingKey: asks(() => redis({ type: 'DEL', key: `running ${query}` }), finish),
+    releasing: asks(() => release(QUERY_LOCK), finish),
   };
 }
 

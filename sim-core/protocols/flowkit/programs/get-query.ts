@@ -42,7 +42,7 @@ export function getQuery<Memory>(options: GetQueryOptions<Memory>): States<Memor
   const isBusy = (_memory: Memory, result: Result) => isInProgress(parseState(result));
   const finished = [...found.map((path) => both(is('completed'), path)), ...missing];
   const waiting = { states: emitWait('awaits'), go: 'waiting' };
-  const first: States<Memory> =
+  const initialStates: States<Memory> =
     reads === 'once'
       ? { getting: asks(read, ...failed, { if: isBusy, ...waiting }, ...finished) }
       : {
@@ -52,7 +52,7 @@ export function getQuery<Memory>(options: GetQueryOptions<Memory>): States<Memor
           isItCompleted: asks(read, ...finished),
         };
   return {
-    ...first,
+    ...initialStates,
     waiting: waits('poll', 'lookingAgain'),
     lookingAgain: asks(
       read,
@@ -69,11 +69,11 @@ function waitFact(fact: 'awaits' | 'resumes', by: string, of: string): Fact {
 }
 
 function both<Memory>(is: Path<Memory, Result>['if'], path: Path<Memory, Result>) {
-  const { if: may } = path;
+  const { if: guard } = path;
   return {
     ...path,
     if: (memory: Memory, result: Result) =>
-      is?.(memory, result) === true && (may?.(memory, result) ?? true),
+      is?.(memory, result) === true && (guard?.(memory, result) ?? true),
   };
 }
 

@@ -98,7 +98,7 @@ function drop({ query }: Memory): PartCall {
 }
 
 function claimStates({ queries, lease }: JobOptions): States {
-  const owns = ({ query }: Memory, result: Result): Partial<Memory> => {
+  const takeOwnership = ({ query }: Memory, result: Result): Partial<Memory> => {
     const { needs = [] } = queries[query] ?? {};
     return { number: parseNumber(result), needs, takes: getDuration(queries, query) };
   };
@@ -113,8 +113,8 @@ function claimStates({ queries, lease }: JobOptions): States {
     claiming: asks(
       ({ query }) => sendEvent('execute', query, '', lease),
       { if: hasFailed, go: 'over' },
-      { if: hasNeeds, learns: owns, ...keeps, go: 'building' },
-      { if: wasAccepted, learns: owns, ...keeps, go: 'connecting' },
+      { if: hasNeeds, learns: takeOwnership, ...keeps, go: 'building' },
+      { if: wasAccepted, learns: takeOwnership, ...keeps, go: 'connecting' },
       { if: isBusy, go: 'awaiting' },
       'over',
     ),
@@ -130,7 +130,10 @@ function claimStates({ queries, lease }: JobOptions): States {
 /** States that call `get_query()` for each dependency in turn. */
 function dependencyStates({ queries, reads }: JobOptions): States {
   const isLast = ({ needs }: Memory) => needs.length < 2;
-  const has = ({ needs: [first = '', ...rest], reads: read }: Memory): Partial<Memory> => {
+  const readFromTable = ({
+    needs: [first = '', ...rest],
+    reads: read,
+  }: Memory): Partial<Memory> => {
     return { needs: rest, reads: [...read, first] };
   };
   const includes = ({ needs: [first = '', ...rest], takes, ...memory }: Memory) => {
@@ -148,7 +151,7 @@ function dependencyStates({ queries, reads }: JobOptions): States {
     of: ({ needs }) => needs[0] ?? '',
     by: ({ by }) => by,
     reads,
-    found: advance(has),
+    found: advance(readFromTable),
     missing: advance(includes),
   });
 }

@@ -32,13 +32,13 @@ export type MachinePiece = 'state' | 'queue' | 'execute' | 'others';
 type Memory = { readonly sent: number };
 
 export function maker(name: string, { query, does, order }: MakerOptions, rest: Range): Part {
-  const all = commandsFor(query, order);
+  const commands = commandsFor(query, order);
   const key = stateKey(query);
   const exists = (_memory: Memory, { value }: Result) => value !== null;
-  const hasMore = ({ sent }: Memory) => sent + 1 < all.length;
+  const hasMore = ({ sent }: Memory) => sent + 1 < commands.length;
   const next = ({ sent }: Memory) => ({ sent: sent + 1 });
-  const over: Path<Memory, Result> = { ends: () => ({ outcome: 'ok' }), go: 'done' };
-  const afterCreation = does === 'store' ? { go: 'queueing' } : over;
+  const finish: Path<Memory, Result> = { ends: () => ({ outcome: 'ok' }), go: 'done' };
+  const afterCreation = does === 'store' ? { go: 'queueing' } : finish;
   const part = programPart<Memory, Result>({
     memory: { sent: 0 },
     begins: 'resting',
@@ -54,13 +54,13 @@ export function maker(name: string, { query, does, order }: MakerOptions, rest: 
       },
       looking: asks(() => redis({ type: 'GET', key }), { if: exists, ...afterCreation }, 'making'),
       making: asks<Memory, Result>(
-        ({ sent }) => redis(all[sent] ?? { type: 'GET', key }),
+        ({ sent }) => redis(commands[sent] ?? { type: 'GET', key }),
         { if: hasMore, learns: next, go: 'making' },
         afterCreation,
       ),
       queueing: asks(() => sendEvent('queue', query), 'submitting'),
       // The job is submitted and reported as accepted, whatever `queue` returned.
-      submitting: asks(() => submit(query), over),
+      submitting: asks(() => submit(query), finish),
       done: {},
     },
   });

@@ -57,14 +57,14 @@ export function user(name: string, options: UserOptions, poll: Range): Part {
   const currentStep = ({ place }: Memory): Step | undefined => steps[place];
   const after = (context: object): Range =>
     currentStep(context as Memory)?.after ?? { low: 0, high: 0 };
-  const on = stepStates(name, options);
+  const program = stepStates(name, options);
   const begins = (memory: Memory) => {
     const { does = 'get', query = '' } = currentStep(memory) ?? {};
     return { operation: does, key: query, args: { key: query } };
   };
   const paths = (Object.keys(FIRST_STATE) as StepKind[]).map((does) => ({
     if: (memory: Memory) => currentStep(memory)?.does === does,
-    learns: (memory: Memory) => ({ left: on.toStore(memory) }),
+    learns: (memory: Memory) => ({ left: program.toStore(memory) }),
     begins,
     go: does === 'store' && options.queues === 'job' ? 'submitting' : FIRST_STATE[does],
   }));
@@ -72,7 +72,7 @@ export function user(name: string, options: UserOptions, poll: Range): Part {
     memory: { place: 0, left: [], isOpen: false },
     begins: steps.length === 0 ? 'done' : 'resting',
     timers: { after, poll },
-    states: { resting: { waits: { after: paths } }, ...on.states, done: {} },
+    states: { resting: { waits: { after: paths } }, ...program.states, done: {} },
   });
   return name === 'program' ? part : { ...part, name };
 }
@@ -91,34 +91,37 @@ const FIRST_STATE = {
 function stepStates(name: string, options: UserOptions) {
   const { steps, queries, stores, queues } = options;
   const currentQuery = ({ place }: Memory) => steps[place]?.query ?? '';
-  const first = ({ left }: Memory) => left[0] ?? '';
+  const nextQuery = ({ left }: Memory) => left[0] ?? '';
   const toStore = (memory: Memory) =>
     stores === 'dependencies first'
       ? withDependencies(queries, currentQuery(memory))
       : [currentQuery(memory)];
   const isLastStep = ({ place }: Memory) => place + 1 >= steps.length;
-  const over: EndStep = (ends) => [
+  const endStep: EndStep = (ends) => [
     { if: isLastStep, ends, go: 'done' },
     { ends, learns: ({ place }) => ({ place: place + 1 }), go: 'resting' },
   ];
-  const done = over(() => ({ outcome: 'ok' }));
+  const done = endStep(() => ({ outcome: 'ok' }));
   const hasMore = ({ left }: Memory) => left.length > 1;
   const storing = queues === 'caller' ? 'queueing' : 'submitting';
   const moreToStore = ({ left }: Memory) => ({ left: left.slice(1) });
   const states: States = {
     queueing: asks(
-      (memory) => sendEvent('queue', first(memory)),
-      ...failurePaths(over),
+      (memory) => sendEvent('queue', nextQuery(memory)),
+      ...failurePaths(endStep),
       'submitting',
     ),
     // The job is submitted whatever `queue` returned.
     submitting: asks(
-      (memory) => submit(first(memory)),
+      (memory) => submit(nextQuery(memory)),
       { if: hasMore, learns: moreToStore, go: storing },
       ...done,
     ),
-    ...getStates(name, options, { queryOf: currentQuery, over }),
-    cancelling: asks((memory) => sendEvent('cancel', currentQuery(memory)), ...over(endWithState)),
+    ...getStates(name, options, { queryOf: currentQuery, over: endStep }),
+    cancelling: asks(
+      (memory) => sendEvent('cancel', currentQuery(memory)),
+      ...endStep(endWithState),
+    ),
     // As in `run_query`, only a cancelled query is restarted.
     isItCancelled: asks(
       (memory) => readState(currentQuery(memory)),
@@ -182,9 +185,9 @@ function getStates(
 }
 
 /** Transitions that pass an exception on to the user. */
-function failurePaths(over: EndStep): readonly Path<Memory, Result>[] {
+function failurePaths(endStep: EndStep): readonly Path<Memory, Result>[] {
   const ends = (_memory: Memory, { error }: Result): End => ({ outcome: 'fail', error });
-  return over(ends).map((path) => ({ ...path, if: and(hasFailed, path.if) }));
+  return endStep(ends).map((path) => ({ ...path, if: and(hasFailed, path.if) }));
 }
 
 type Guard = Path<Memory, Result>['if'];

@@ -107,8 +107,8 @@ function nodesService(nodeid: number): CallingServiceOptions {
 function createScriptedProgram(name: string, chapters: readonly Chapter[]): Part {
   return timedProgram(
     chapters.flatMap(({ command, from }) => {
-      const own = command.split(' & ').filter((one) => one.startsWith(`${name} `));
-      return own.map((one) => ({ at: from, call: parseCall(one) }));
+      const clientCommands = command.split(' & ').filter((one) => one.startsWith(`${name} `));
+      return clientCommands.map((one) => ({ at: from, call: parseCall(one) }));
     }),
   );
 }

@@ -184,7 +184,9 @@ function replayLine({ todo }: Clerk, response: FutureResponse): Partial<Clerk> {
 
 function applyLogLine(todo: readonly string[], line: string): readonly string[] {
   const client = getClient(line);
-  return isRequest(line) ? [...todo, client] : todo.filter((one) => one !== client);
+  return isRequest(line)
+    ? [...todo, client]
+    : todo.filter((pendingClient) => pendingClient !== client);
 }
 
 function getClient(line: string): string {

@@ -43,8 +43,8 @@ export function requestKey(client: string): string {
   return `${client}.request`;
 }
 
-export function appendToLog(client: string, what: 'request' | 'response'): Op {
-  return kvs.append(LOG, `${client} ${what}\n`);
+export function appendToLog(client: string, kind: 'request' | 'response'): Op {
+  return kvs.append(LOG, `${client} ${kind}\n`);
 }
 
 // The client.

@@ -64,11 +64,11 @@ function copyTree(directory: ReadonlyMap<string, PlainNode>): Map<string, PlainN
   );
 }
 
-function write(copy: Map<string, PlainNode>, { do: how, key, value }: Write): StepResult {
+function write(copy: Map<string, PlainNode>, { do: operation, key, value }: Write): StepResult {
   const directory = findDirectory(copy, key, true);
   const before = directory?.get(getBaseName(key));
-  if (how === 'append' && before instanceof Map) return { error: 'EISDIR' };
-  directory?.set(getBaseName(key), how === 'append' ? `${before ?? ''}${value}` : value);
+  if (operation === 'append' && before instanceof Map) return { error: 'EISDIR' };
+  directory?.set(getBaseName(key), operation === 'append' ? `${before ?? ''}${value}` : value);
   return OK;
 }
 

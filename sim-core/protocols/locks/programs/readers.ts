@@ -83,17 +83,17 @@ function turn(
   const begins = (): Begin => ({ operation, key: 'file', args: {} });
   const learns = ({ turn }: Memory) => ({ turn: turn + 1 });
   const resting = { waits: { rest: { learns, begins, go: lock === null ? first : 'acquiring' } } };
-  const over: readonly Path<Memory, CallResult>[] = [
+  const endOfTurn: readonly Path<Memory, CallResult>[] = [
     { if: ({ turn }) => turn >= turns, ends: end, go: 'done' },
     { ends: end, go: 'resting' },
   ];
-  if (lock === null) return { states: { resting, done: {} }, leaves: over };
+  if (lock === null) return { states: { resting, done: {} }, leaves: endOfTurn };
   const call = acquire(lock, operation === 'read' ? 'acquire_read' : 'acquire_write');
   return {
     states: {
       resting,
       acquiring: blocksFor<Memory>(call, first),
-      leaving: blocksFor<Memory>(release(lock), ...over),
+      leaving: blocksFor<Memory>(release(lock), ...endOfTurn),
       done: {},
     },
     leaves: [{ go: 'leaving' }],

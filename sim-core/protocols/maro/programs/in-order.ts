@@ -48,21 +48,21 @@ export function works(lasts: Range, on: string): Pause {
  */
 export function inOrder(steps: { readonly [name: string]: Step }): Part {
   const createsProxy = Object.values(steps).includes(makeProxy);
-  const all: { readonly [name: string]: Step } = {
+  const allSteps: { readonly [name: string]: Step } = {
     ...(createsProxy ? {} : { joining: makeProxy }),
     ...steps,
   };
-  const after = [...Object.keys(all), 'done'];
-  const states = Object.entries<Step>(all).map(([name, step], index) => {
-    const next = after[index + 1] ?? 'done';
-    return [name, createState(name, step, { go: next, ...beginWork(all[next]) })];
+  const stateNames = [...Object.keys(allSteps), 'done'];
+  const states = Object.entries<Step>(allSteps).map(([name, step], index) => {
+    const next = stateNames[index + 1] ?? 'done';
+    return [name, createState(name, step, { go: next, ...beginWork(allSteps[next]) })];
   });
-  const timers = Object.entries(all).flatMap(([name, step]) =>
+  const timers = Object.entries(allSteps).flatMap(([name, step]) =>
     'lasts' in step ? [[name, step.lasts]] : [],
   );
   return programPart<StepResults, Result>({
     memory: {},
-    begins: after[0] ?? 'done',
+    begins: stateNames[0] ?? 'done',
     timers: Object.fromEntries(timers) as Record<string, Range>,
     states: { ...Object.fromEntries(states), done: {}, failed: {} },
   });
@@ -84,11 +84,11 @@ function createState(name: string, step: Step, next: NextStep): ProgramState<Ste
       asks: (results) => calls(results),
       on: {
         result: [
-          { if: (_known, { error }) => error !== '', go: 'failed' },
+          { if: (_results, { error }) => error !== '', go: 'failed' },
           ...(until
-            ? [{ if: (_known: StepResults, { value }: Result) => !until(value), go: name }]
+            ? [{ if: (_results: StepResults, { value }: Result) => !until(value), go: name }]
             : []),
-          { learns: (_known, { value }) => ({ [name]: value }), ...next },
+          { learns: (_results, { value }) => ({ [name]: value }), ...next },
         ],
       },
     };

@@ -105,8 +105,8 @@ class SessionNames {
     });
   }
 
-  session(said: string): string {
-    return this.real[Number(/^s(\d+)$/.exec(said)?.[1] ?? 0) - 1] ?? said;
+  session(shortName: string): string {
+    return this.real[Number(/^s(\d+)$/.exec(shortName)?.[1] ?? 0) - 1] ?? shortName;
   }
 
   toShortName(session: string): string {
@@ -202,18 +202,23 @@ class ResultReporter {
   }
 
   private reportCall(events: readonly TraceEvent[]): object {
-    const own = events.filter(({ node }) => node === SELF);
-    const result = own.find(({ kind, type }) => kind === 'call' && type === 'result');
-    const exit = own.find(({ kind }) => kind === 'crash');
+    const masterEvents = events.filter(({ node }) => node === SELF);
+    const result = masterEvents.find(({ kind, type }) => kind === 'call' && type === 'result');
+    const exit = masterEvents.find(({ kind }) => kind === 'crash');
     const last = this.snapshots.findLast(({ event }) => event <= (events.at(-1)?.index ?? 0));
-    if (exit) return { exit: (exit.data as { exit: number }).exit, ...this.sentIn(own) };
+    if (exit) return { exit: (exit.data as { exit: number }).exit, ...this.sentIn(masterEvents) };
     if (!result) return { waits: true, ...this.heldIn(last), ...this.leftIn(last) };
     const { value, error, code } = result.data as unknown as calls.Result;
     if (error !== '') {
-      return { error, ...(code ? { code } : {}), ...this.sentIn(own), ...this.leftIn(last) };
+      return {
+        error,
+        ...(code ? { code } : {}),
+        ...this.sentIn(masterEvents),
+        ...this.leftIn(last),
+      };
     }
-    const results = own.some(({ type }) => type === 'reply' || type === 'forward');
-    const sends = results ? this.sentIn(own) : {};
+    const results = masterEvents.some(({ type }) => type === 'reply' || type === 'forward');
+    const sends = results ? this.sentIn(masterEvents) : {};
     return { returns: this.toShortName(value), ...sends, ...this.leftIn(last) };
   }
 

@@ -245,12 +245,13 @@ class LeaderCompleteness implements Monitor {
     this.wins.push(win);
   }
 
-  private hold({ term, node, event }: ElectionWin, commit: CommittedEntry, has: boolean): void {
+  private hold({ term, node, event }: ElectionWin, commit: CommittedEntry, isInLog: boolean): void {
     this.compared++;
-    if (has) return;
-    const what = `entry ${commit.index} of term ${commit.term}, which ${commit.node} had applied`;
+    if (isInLog) return;
+    const entryText =
+      `entry ${commit.index} of term ${commit.term}, ` + `which ${commit.node} had applied`;
     const witness = [commit.event, event].sort((a, b) => a - b);
-    this.broken ??= violated(`${node} is leader in term ${term} without ${what}.`, witness);
+    this.broken ??= violated(`${node} is leader in term ${term} without ${entryText}.`, witness);
   }
 }
 

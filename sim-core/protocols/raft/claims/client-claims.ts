@@ -17,7 +17,7 @@ import {
   stateUntilDecided,
   toKeySet,
 } from '../../../checkers/monitor-state.ts';
-import { judgeMissing } from '../../../checkers/progress/eventually.ts';
+import { judgeMissingEvent } from '../../../checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import {
   APPLIED_TWICE,
@@ -144,7 +144,7 @@ class MinorityEntryDeleted implements Monitor {
     const deletions = accepted.map(({ deleted }) => deleted);
     if (deletions.includes(-1)) {
       const sentence = `${this.leader} still has an entry that it accepted while partitioned.`;
-      return judgeMissing(sentence, run, { witness: appends, premises: accepted.length });
+      return judgeMissingEvent(sentence, run, { witness: appends, premises: accepted.length });
     }
     const witness = [...new Set([...appends, ...deletions])].sort((a, b) => a - b);
     const sentence = `${this.leader} deleted the entries that it accepted while partitioned.`;
@@ -189,9 +189,9 @@ export function minorityClientGetsNoReply(client: NodeId): Claim {
         state: () => tracker.state(),
         verdict() {
           const { calls, replied, begun, until } = tracker;
-          const nothing = `${client} sent a command and waited for the rest of the partition.`;
+          const noReplyText = `${client} sent a command and waited for the rest of the partition.`;
           if (calls > 0 && !replied)
-            return violated(nothing, [begun, until].filter(isEvent), calls);
+            return violated(noReplyText, [begun, until].filter(isEvent), calls);
           const sentence = `${client} got a reply before the partition healed.`;
           return holds(
             replied ? sentence : `${client} sent nothing during the partition.`,

@@ -11,7 +11,7 @@ import {
 } from '../../../checkers/claim.ts';
 import { serializeState, stateUntilDecided, toKeySet } from '../../../checkers/monitor-state.ts';
 import { statelessObserver } from '../../../checkers/observer.ts';
-import { eventually, judgeMissing } from '../../../checkers/progress/eventually.ts';
+import { eventually, judgeMissingEvent } from '../../../checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import {
   A_COMMAND_COMMITS,
@@ -75,7 +75,7 @@ class StillAnswers implements Monitor {
     if (this.found) return this.found;
     if (this.sent.size === 0) return holds(`No command was sent after ${node} crashed.`, 0);
     const sentence = `No new command got a reply after ${node} crashed.`;
-    return judgeMissing(sentence, run, { witness: [event], premises: this.sent.size });
+    return judgeMissingEvent(sentence, run, { witness: [event], premises: this.sent.size });
   }
 
   /** A crashed client does not count as a server crash, and no longer waits for a reply. */
@@ -134,8 +134,8 @@ class CommittedEntryOverwritten implements Monitor {
     this.cut.delete(position);
     const commit = before === undefined ? undefined : this.commits.of(before);
     if (!commit || commit.text === event.text) return;
-    const was = `${commit.node} had applied entry ${commit.index} of term ${commit.term}`;
-    const sentence = `${was}; ${event.node} replaces it with ${describeEntry(event)}.`;
+    const commitText = `${commit.node} had applied entry ${commit.index} of term ${commit.term}`;
+    const sentence = `${commitText}; ${event.node} replaces it with ${describeEntry(event)}.`;
     this.broken ??= violated(sentence, [commit.event, event.index]);
   }
 }
@@ -203,8 +203,9 @@ class CommittedEntryLost implements Monitor {
       if (commits.length === 0) continue;
       this.compared++;
       if (commits.some(({ text }) => log.has(text))) continue;
-      const what = `${request}, which had been acknowledged`;
-      const sentence = `${event.node} is leader in term ${term} without the command ${what}.`;
+      const requestText = `${request}, which had been acknowledged`;
+      const sentence =
+        `${event.node} is leader in term ${term} ` + `without the command ${requestText}.`;
       const [{ event: commit } = { event: ack }] = commits;
       this.broken ??= violated(
         sentence,

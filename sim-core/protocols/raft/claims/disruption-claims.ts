@@ -17,7 +17,7 @@ import {
 import { projectMap, stateUntilDecided, toKeySet } from '../../../checkers/monitor-state.ts';
 import type { Measure } from '../../../checkers/measure.ts';
 import { NEEDS_TIME } from '../../../checkers/memory.ts';
-import { judgeMissing } from '../../../checkers/progress/eventually.ts';
+import { judgeMissingEvent } from '../../../checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import {
   COMMITS_WITH_BROKEN_CONNECTIONS,
@@ -259,7 +259,7 @@ class CommitsWithBrokenConnections implements Monitor {
     if (this.sent.size === 0) return holds('No command was sent after a link broke.', 0);
     const [first = 0] = this.sent.values();
     const sentence = `${count(this.sent.size, 'command')} sent after the break, none executed.`;
-    return judgeMissing(sentence, run, { witness: [first], premises: this.sent.size });
+    return judgeMissingEvent(sentence, run, { witness: [first], premises: this.sent.size });
   }
 }
 

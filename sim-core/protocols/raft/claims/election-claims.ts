@@ -9,7 +9,7 @@ import {
 } from '../../../checkers/claim.ts';
 import { serializeState, projectMap, stateUntilDecided } from '../../../checkers/monitor-state.ts';
 import { statelessObserver } from '../../../checkers/observer.ts';
-import { eventually, judgeMissing } from '../../../checkers/progress/eventually.ts';
+import { eventually, judgeMissingEvent } from '../../../checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import {
   ELECTIONS_ARE_HELD,
@@ -72,7 +72,7 @@ export function electionsAreHeld(): Claim {
         state: () => held.size > 0,
         verdict(run) {
           const sentence = `There were candidates in ${count(held.size, 'term')}.`;
-          if (held.size === 0) return judgeMissing(sentence, run);
+          if (held.size === 0) return judgeMissingEvent(sentence, run);
           return holds(sentence, held.size, [...held.values()]);
         },
       };

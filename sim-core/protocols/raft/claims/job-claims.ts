@@ -8,7 +8,7 @@ import { firstBreach } from '../../../checkers/first-breach.ts';
 import { serializeState, toKeySet } from '../../../checkers/monitor-state.ts';
 import type { Observer } from '../../../checkers/observer.ts';
 import type { Measure } from '../../../checkers/measure.ts';
-import { judgeMissing } from '../../../checkers/progress/eventually.ts';
+import { judgeMissingEvent } from '../../../checkers/progress/eventually.ts';
 import { toWitness, readFact } from '../../../checkers/stated.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import {
@@ -22,8 +22,8 @@ import type { Command } from '../messages.ts';
 import type { StateMachine } from '../state-machine.ts';
 
 export function executedTwice(): Claim {
-  const fine = (times: number) => `${formatEach(times, 'step', 'done once')}.`;
-  return firstBreach(EXECUTED_TWICE, fine, () => {
+  const describeDoneOnce = (times: number) => `${formatEach(times, 'step', 'done once')}.`;
+  return firstBreach(EXECUTED_TWICE, describeDoneOnce, () => {
     const first = new Map<string, TraceEvent>();
     return {
       eventKinds: ['executed'],
@@ -88,14 +88,14 @@ export function executedTwice(): Claim {
         state: () => serializeState([replay.state(), toKeySet(added), toKeySet(results)]),
         verdict(run) {
           const missing = [...added.keys()].filter((job) => !results.has(job));
-          if (added.size === 0) return judgeMissing('No job was submitted.', run);
+          if (added.size === 0) return judgeMissingEvent('No job was submitted.', run);
           const witness = toWitness([...added.values(), ...results.values()]);
           const premises = added.size;
           if (missing.length === 0) {
             return holds(`${formatEach(premises, 'job', 'finished')}.`, premises, witness);
           }
           const sentence = `${missing.join(', ')} never got a result.`;
-          return judgeMissing(sentence, run, { witness, premises });
+          return judgeMissingEvent(sentence, run, { witness, premises });
         },
       };
     },

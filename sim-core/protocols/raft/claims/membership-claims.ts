@@ -15,7 +15,7 @@ import {
   type RunEnd,
 } from '../../../checkers/claim.ts';
 import { stateUntilDecided, toKeySet } from '../../../checkers/monitor-state.ts';
-import { judgeMissing } from '../../../checkers/progress/eventually.ts';
+import { judgeMissingEvent } from '../../../checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { COMMITTED_ON_BOTH_SIDES, NOTHING_COMMITS_MEANWHILE } from './claim-words.ts';
 import { COMMIT_EVENTS, Commits } from './commits.ts';
@@ -146,7 +146,7 @@ class NothingCommitsMeanwhile implements Monitor {
     const done = `With ${crash.node} down, ${words} committed without ${this.newServer ?? ''}.`;
     if (without > 0 || open.size === 0) return holds(done, without);
     const sentence = `No command was committed after ${crash.node} crashed.`;
-    return judgeMissing(sentence, run, { witness: [crash.index], premises: open.size });
+    return judgeMissingEvent(sentence, run, { witness: [crash.index], premises: open.size });
   }
 
   private add(newServer: NodeId | null): void {

@@ -48,7 +48,7 @@ interface SearchState {
 
 export function searchInterleavings(configuration: SearchConfig): SearchResult {
   const moves = new Moves(configuration.servers);
-  const own = configuration.moves.map((move) => moves.number(move));
+  const configuredMoves = configuration.moves.map((move) => moves.number(move));
   const visited = new VisitedSet();
   for (let worlds = [initialState(moves, configuration)]; worlds.length > 0;) {
     const next: SearchState[] = [];
@@ -57,7 +57,7 @@ export function searchInterleavings(configuration: SearchConfig): SearchResult {
       const broken =
         compare(world.seen, machines).broken ?? configuration.wrong?.(machines) ?? null;
       if (broken !== null) return { broken, path: pathTo(world), states: visited.size };
-      next.push(...successors(moves, world, own).filter((one) => visited.add(one)));
+      next.push(...successors(moves, world, configuredMoves).filter((one) => visited.add(one)));
     }
     worlds = next.filter((world) => visited.isMaximal(world));
   }
@@ -85,15 +85,15 @@ function initialState(moves: Moves, { servers, before }: SearchConfig): SearchSt
 function successors(
   moves: Moves,
   world: SearchState,
-  own: readonly Numbered<Move>[],
+  configuredMoves: readonly Numbered<Move>[],
 ): SearchState[] {
   const delivered = world.inFlight.filter((move) => changesState(moves, world, move));
-  const made = own.flatMap((move, index) => {
+  const made = configuredMoves.flatMap((move, index) => {
     const bit = 1 << index;
     return world.made & bit ? [] : [{ ...applyMove(moves, world, move), made: world.made | bit }];
   });
-  const all = [...delivered.map((move) => applyMove(moves, world, move)), ...made];
-  return all.map((one) => withFreeReplies(moves, one));
+  const nextStates = [...delivered.map((move) => applyMove(moves, world, move)), ...made];
+  return nextStates.map((one) => withFreeReplies(moves, one));
 }
 
 function applyMove(moves: Moves, world: SearchState, move: Numbered<Move>): SearchState {

@@ -177,9 +177,9 @@ function describeEntry({ term, command, configuration }: LogEntry): string {
 
 /** Formats a configuration: `S1+S2|S1+S2+S3` during a joint change, `S1+S2(S4)` with a learner. */
 function describeMembers({ voters, outgoing, learners }: Configuration): string {
-  const all = outgoing.length === 0 ? [voters] : [voters, outgoing];
-  const more = learners.length === 0 ? '' : `(${learners.join('+')})`;
-  return `${all.map((some) => some.join('+') || 'none').join('|')}${more}`;
+  const voterSets = outgoing.length === 0 ? [voters] : [voters, outgoing];
+  const learnerSuffix = learners.length === 0 ? '' : `(${learners.join('+')})`;
+  return `${voterSets.map((voterSet) => voterSet.join('+') || 'none').join('|')}${learnerSuffix}`;
 }
 
 function describeCommand({ clientId, sequenceNum, command }: Command): string {

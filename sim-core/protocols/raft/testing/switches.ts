@@ -52,15 +52,15 @@ export function getSettingOptions(setting: Setting): Options {
 
 /** Returns settings that cover every pair of values of every two switches at least once. */
 export function everyPair(): readonly Setting[] {
-  const open = new Set(getAllPairs(SWITCHES.map(({ values }) => values.length)));
+  const uncovered = new Set(getAllPairs(SWITCHES.map(({ values }) => values.length)));
   const settings: Setting[] = [];
-  while (open.size > 0) {
-    const [first = ''] = open;
+  while (uncovered.size > 0) {
+    const [first = ''] = uncovered;
     const setting = SWITCHES.reduce((chosen: readonly number[], { values }, index) => {
       const given = findValue(first, index);
       const choices = given === null ? values.map((_, value) => value) : [given];
       const countNewPairs = (value: number) =>
-        chosen.filter((other, before) => open.has(pair(before, other, index, value))).length;
+        chosen.filter((other, before) => uncovered.has(pair(before, other, index, value))).length;
       return [
         ...chosen,
         choices.reduce((best, value) =>
@@ -69,7 +69,7 @@ export function everyPair(): readonly Setting[] {
       ];
     }, []);
     settings.push(setting);
-    for (const one of getCoveredPairs(setting)) open.delete(one);
+    for (const one of getCoveredPairs(setting)) uncovered.delete(one);
   }
   return settings;
 }

@@ -129,8 +129,9 @@ function isViolated({ events }: ResizeRun, claim: Claim): boolean {
 }
 
 function describeMaster({ states }: ResizeRun): string {
-  const all = ['Master', 'Deputy'].map((name) => states.get(name) ?? 'dead');
-  const state = all.find((one) => one !== 'dead' && one !== 'deputy') ?? 'dead';
+  const masterStates = ['Master', 'Deputy'].map((name) => states.get(name) ?? 'dead');
+  const state =
+    masterStates.find((candidate) => candidate !== 'dead' && candidate !== 'deputy') ?? 'dead';
   const phase = { stopping: 1, cutting: 2, releasing: 3 }[state];
   return phase === undefined ? state : `waits in ${phase}`;
 }

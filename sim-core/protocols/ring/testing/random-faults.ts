@@ -72,11 +72,11 @@ interface RandomFault {
 type Sampler = ReturnType<typeof createSampler>;
 
 function createSampler(choices: Choices) {
-  const number = (what: string, below: number) =>
-    uniformBetween({ low: 0, high: below - 1 }, choices.u32('fault', what, 0));
+  const number = (key: string, below: number) =>
+    uniformBetween({ low: 0, high: below - 1 }, choices.u32('fault', key, 0));
   return {
     number,
-    one: <T>(what: string, of: readonly T[]): T => of[number(what, of.length)]!,
+    one: <T>(key: string, of: readonly T[]): T => of[number(key, of.length)]!,
   };
 }
 
@@ -103,14 +103,15 @@ function pickFault(
       };
     }
     default: {
-      const all = mortal.includes('Master') ? mortal : [...mortal, 'Master', 'Record'];
-      const some = all.filter((one) => draw.number(`side of ${one}`, 2) === 0);
-      const others = all.filter((one) => !some.includes(one));
+      const nodeNames = mortal.includes('Master') ? mortal : [...mortal, 'Master', 'Record'];
+      const firstSide = nodeNames.filter((one) => draw.number(`side of ${one}`, 2) === 0);
+      const secondSide = nodeNames.filter((one) => !firstSide.includes(one));
       const healsAt = when + 1 + draw.number('falls', 4000);
       return {
         description:
-          `a partition from ${when} to ${healsAt}: ` + `${some.join(' ')} | ${others.join(' ')}`,
-        script: [at(ms(when), partition(some, others)), at(ms(healsAt), heal())],
+          `a partition from ${when} to ${healsAt}: ` +
+          `${firstSide.join(' ')} | ${secondSide.join(' ')}`,
+        script: [at(ms(when), partition(firstSide, secondSide)), at(ms(healsAt), heal())],
       };
     }
   }
@@ -125,15 +126,15 @@ function pickMessageFault(draw: Sampler, ordered: boolean): RandomFault {
   const other = isReport ? 'Record' : 'Master';
   const [from, to] = isReply === isReport ? [other, member] : [member, other];
   const name = { from, to, type, n: draw.number('n', 16), copy: 0 };
-  const words = `${type} ${name.n} from ${from} to ${to}`;
+  const label = `${type} ${name.n} from ${from} to ${to}`;
   const by = draw.number('by', 3000);
   const kinds = ordered ? (['drop', 'delay'] as const) : (['drop', 'delay', 'duplicate'] as const);
   const kind = draw.one('what', kinds);
   if (kind === 'delay') {
     return {
-      description: `delay ${words} by ${by}`,
+      description: `delay ${label} by ${by}`,
       interventions: [{ do: 'delay', by: ms(by), ...name }],
     };
   }
-  return { description: `${kind} ${words}`, interventions: [{ do: kind, ...name }] };
+  return { description: `${kind} ${label}`, interventions: [{ do: kind, ...name }] };
 }

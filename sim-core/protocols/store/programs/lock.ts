@@ -53,13 +53,13 @@ export function lock(locking: LockOptions, timing: LockTiming): Part {
   }
 
   function remove(memory: Memory) {
-    const plain: StoreRequest = { type: 'remove', alias };
-    if (locking.release === 'remove') return invoke(plain);
+    const removeRequest: StoreRequest = { type: 'remove', alias };
+    if (locking.release === 'remove') return invoke(removeRequest);
     return invoke({ type: 'remove_if', alias, comparand: getToken(memory) });
   }
 
   const get = () => invoke({ type: 'get', alias });
-  const has: Path<Memory, StoreResult> = { states: lockFact('holds'), go: 'working' };
+  const acquired: Path<Memory, StoreResult> = { states: lockFact('holds'), go: 'working' };
   const isMine = (memory: Memory, { content }: StoreResult) => content === getToken(memory);
   const canRetry = ({ refused }: Memory) => refused + 1 < tries;
   const refused = [{ if: canRetry, learns: countRejection, go: 'waiting' }, 'gaveUp'];
@@ -71,8 +71,14 @@ export function lock(locking: LockOptions, timing: LockTiming): Part {
     timers: timing,
     states: {
       resting: { waits: { rest: { states: lockFact('wants'), go: 'taking' } } },
-      taking: asks(put, { ...has, if: isOk }, onTimeout, ...refused),
-      looking: asks(get, { ...has, if: isMine }, onTimeout, { if: isOk, go: 'waiting' }, 'taking'),
+      taking: asks(put, { ...acquired, if: isOk }, onTimeout, ...refused),
+      looking: asks(
+        get,
+        { ...acquired, if: isMine },
+        onTimeout,
+        { if: isOk, go: 'waiting' },
+        'taking',
+      ),
       waiting: waits('again', 'taking'),
       working: { waits: { work: { states: lockFact('releases'), go: 'releasing' } } },
       releasing: asks(
