@@ -21,7 +21,7 @@ interface State extends Omit<Outcomes, 'done' | 'of' | 'stop'> {
   readonly wanted: readonly SeedJob[];
 }
 
-/** @param wanted a new list cancels the pending runs and starts again */
+/** @param jobs a new list cancels the pending runs and starts again */
 export function useOutcomes(jobs: readonly SeedJob[]): Outcomes {
   const [state, setState] = useState<State>({ wanted: jobs, ...INITIAL });
   if (state.wanted !== jobs) setState({ wanted: jobs, ...INITIAL });
