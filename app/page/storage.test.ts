@@ -1,4 +1,7 @@
-/** Stored values with several tabs, with full or blocked storage, and with unreadable text. */
+/**
+ * Tests `StoredValue` when several tabs are open, storage is full or blocked, or the stored text is
+ * unreadable.
+ */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { installStorage, type FakeStorage } from '../testing/fake-storage.ts';
 import { mergeLists } from './merge.ts';

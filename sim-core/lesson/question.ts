@@ -13,7 +13,8 @@ import type { Intervention, RunSpec } from '../spec/spec.ts';
 
 export interface Question {
   /**
-   * Variants in which the question is asked. Defaults to all, and must include the first variant.
+   * Variants in which the question is asked. Defaults to all. If given, it must include the
+   * lesson's first variant.
    */
   readonly variants?: readonly string[];
   /** Parameter overrides, for when the defaults make the question too easy. */
@@ -66,21 +67,21 @@ export interface RateQuestion {
   readonly ask: string;
   /** Indices of the choices to count. */
   readonly counts: readonly number[];
-  /** Text after the number of counted runs: "read the other's value". */
+  /** Label for the runs whose correct choice is in `counts`: "read the other's value". */
   readonly yes: string;
-  /** Text after the number of other runs. */
+  /** Label for the remaining runs. */
   readonly no: string;
   /** The quantity that determines each run's outcome, if there is one. */
   readonly by?: {
     /** "Arrival of the `get`, relative to the other client's `update`" */
     readonly title: string;
-    /** With `ms`, the values are in microseconds. */
+    /** With `ms`, values are given in microseconds and displayed in milliseconds. */
     readonly unit: 'ms' | 'times';
   };
 }
 
 export interface NextQuestion {
-  /** "Which one message, moved, would change the answer?" */
+  /** "Which single message could you move to change the answer?" */
   readonly ask: string;
   readonly answer: string;
   /** An edit that illustrates the answer by changing the run's outcome. */
@@ -122,7 +123,7 @@ export function poseQuestion(question: Question, run: RunHistory): PosedQuestion
   const { decides, shows, measure = null, ...answer } = question.tell(run);
   if (!choices[answer.right]) return null;
   const last = run.events.length - 1;
-  assert(stop.index > 0, 'a question stops the run after its first event');
+  assert(stop.index > 0, 'at least one event precedes the question’s stop');
   const { often = null, next = null } = question;
   return {
     text,

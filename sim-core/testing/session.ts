@@ -1,5 +1,5 @@
 /**
- * Event builders for sessions: client calls, and the versions that stores write and read for them.
+ * Event builders for sessions: each client call, and the store's reads and writes for that call.
  * "A#1" is a request of A.
  */
 import type { Json } from '../base/json.ts';

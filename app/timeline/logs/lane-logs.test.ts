@@ -21,7 +21,7 @@ const replaced = buildTrace(
 );
 
 describe('logs at the ends of lanes', () => {
-  it('get space only in a wide diagram of a run with logs', () => {
+  it('get space only if the diagram is wide and the run has logs', () => {
     expect(logsWidth(replaced, 684)).toBeGreaterThan(170);
     expect(logsWidth(replaced, 480)).toBe(0);
     expect(logsWidth(calls(), 1280)).toBe(0);

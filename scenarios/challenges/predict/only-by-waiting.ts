@@ -1,5 +1,6 @@
 /**
- * Prediction challenge. The player picks the write strategies that message delays alone can break.
+ * Prediction challenge. The player picks the write strategies that can fail just because messages
+ * are delayed.
  */
 import type { Prediction } from '../../../sim-core/teaching/prediction.ts';
 import { prose } from '../../vocabulary.ts';
@@ -9,8 +10,8 @@ const STRATEGIES = {
   'a-put-b-update': 'A uses `put`, and B uses `update`',
   'a-update-b-put': 'A uses `update`, and B uses `put`',
   'both-put': 'Both `put` the entry',
-  'compare-and-swap': 'Both swap the value if it is *free*',
-  'get-then-compare-and-swap': 'Both read the value, and swap it if it has not changed',
+  'compare-and-swap': 'Each uses compare-and-swap, expecting the initial value *free*',
+  'get-then-compare-and-swap': 'Each reads the value, then uses compare-and-swap',
 };
 
 export const onlyByWaiting: Prediction = {

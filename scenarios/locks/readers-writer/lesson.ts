@@ -33,15 +33,15 @@ export const lesson: Lesson = {
       are admitted while others are reading, the lock may never be free for a writer, and the writer
       *starves*. The library’s \`RWLock\` does the opposite: a waiting writer blocks new readers.
       Readers then starve for as long as writers keep arriving.`,
-    prose`No thread starves if the lock is occasionally free, but under load the lock may never be
-      free. A fair lock has one queue. The readers at the head of the queue, up to the next writer,
-      enter together. This costs a little time, because some readers wait when they could have
-      read.`,
+    prose`Both policies work if the lock is sometimes idle. Under load it can stay busy all the
+      time, and then threads starve. A fair lock has one queue. The readers at the head of the
+      queue, up to the next writer, enter together. This costs a little time, because some readers
+      wait when they could have read.`,
   ],
   advice: 'Give a waiting writer priority over new readers.',
   isOurAdvice: true,
-  challenge: prose`In the variant *readers first*, increase the time between turns until no writer
-    starves. What would a test have to do to find the starvation?`,
+  challenge: prose`In the variant *readers first*, increase each thread’s rest between uses of the
+    lock until no writer starves. What would a test have to do to find the starvation?`,
   goal: {
     variant: 'readers-first',
     by: { rest: [60, 200] },
@@ -53,7 +53,7 @@ export const lesson: Lesson = {
   parameters: [
     {
       name: 'rest',
-      title: 'Maximum time between turns',
+      title: 'Maximum rest between uses of the lock',
       unit: 'ms',
       least: 5,
       most: 200,

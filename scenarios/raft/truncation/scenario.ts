@@ -74,8 +74,8 @@ function build(variant: string, { late = 200 }: Parameters): Cluster {
 }
 
 /**
- * Minimal model: one write and a second leader. The write's AppendEntries may overtake the message
- * with the first leader's no-op.
+ * Minimal model: one write and a second leader. The AppendEntries for the write may overtake the
+ * one that carries the first leader's no-op.
  */
 function buildMinimalModel(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), SUCCESSION);

@@ -129,7 +129,7 @@ class ConvergenceMonitor implements Monitor {
     const nodes = new Set([...this.waits.nodes, ...(this.healing?.core ?? [])]);
     const nodeWaits = [...nodes].sort(compareNames).map((node) => this.waits.text(node));
     const summary = [problem, more].filter((words) => words !== '').join(', ');
-return `${summary}: ${nodeWaits.join('; ')}.`;
+    return `${summary}: ${nodeWaits.join('; ')}.`;
   }
 }
 

@@ -85,7 +85,7 @@ function describeDrops({ links, dropped }: SocketsSnapshot): string | null {
   const by = first.by.slice(0, first.by.indexOf('/'));
   const subject = `${by} dropped ${count(drops.length, 'message')}`;
   const reason = formatReason(drops.at(-1) ?? first);
-return `${subject}${queue ? ` for ${queue.to.node}` : ''}: ${reason}`;
+  return `${subject}${queue ? ` for ${queue.to.node}` : ''}: ${reason}`;
 }
 
 function formatReason({ why }: Drop): string {
