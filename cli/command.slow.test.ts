@@ -240,7 +240,7 @@ describe.concurrent('lightcone', () => {
       /^store\/counter, get-and-update\n {2}✓ {2}update-lost {12}Violated in \d of 5 runs/,
     );
     expect(out).toMatch(
-      / update-lost {12}never happens \(model-checked, \d\d states, stored\)\. Held in all 5/,
+      / update-lost {12}never happens \(model-checked, \d\d states, stored\)\. No violation in 5/,
     );
     expect(out).toMatch(/ Model checking used the minimal model\. Budgets: no crash,/);
     expect(out).toMatch(/\nAll \d+ expectations are met\.\n$/);

@@ -3,6 +3,7 @@
  * marked by replaying its run.
  */
 import { COURSES } from '../scenarios/courses/all.ts';
+import { suggest } from '../sim-core/base/nearest.ts';
 import { printable } from '../sim-core/base/quoted.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
@@ -105,6 +106,13 @@ function choosePack(
   const text = readText(named);
   const course = COURSES.find(({ id }) => id === named);
   if (!text.ok && course) return ok(course);
+  if (!text.ok && /^[\w-]+$/.test(named)) {
+    const hint = suggest(
+      named,
+      COURSES.map(({ id }) => id),
+    );
+    return err(`In ${printable(named)}: ${text.error} No course has that name either. ${hint}`);
+  }
   const read = text.ok ? readPack(text.value) : text;
   return read.ok ? ok(read.value.pack) : err(`In ${printable(named)}: ${read.error}`);
 }

@@ -34,7 +34,7 @@ async function* nothing() {
 
 const id = 'store/counter';
 const REJECTIONS: readonly (readonly [string, RegExp])[] = [
-  ['list boats', /^Unknown lesson “boats”/],
+  ['list boats', /^Unknown family or lesson “boats”/],
   ['list --json=yes', /^--json takes no value\.$/],
   ['run', /^Name a lesson to run\. Run “lightcone list”/],
   ['run Counter!', /^The lesson should be an id like store\/put-versus-update/],
@@ -47,7 +47,7 @@ const REJECTIONS: readonly (readonly [string, RegExp])[] = [
   [`run ${id} --variant`, /^--variant needs a value\.$/],
   [`run ${id} --variant a/b`, /^The variant should be a word/],
   [`run ${id} --seed x`, /^The seed should be a whole number from 0 to 4294967295, not “x”\.$/],
-  [`run ${id} --seed -1`, /not -1\.$/],
+  [`run ${id} --seed -1`, /negative, but is -1\.$/],
   [`run ${id} --seed 1.5`, /not “1\.5”\.$/],
   [`run ${id} --seed 1 --seed 2`, /^--seed is given twice\.$/],
   [`run ${id} --think soon`, /^“think” \(.*\) should be a whole number .*, not the text “soon”\.$/],

@@ -46,9 +46,9 @@ describe('the counterexamples of a minimal model', () => {
       const baseSpec = { scenario: id, variant, parameters: {}, seed: 1, interventions: [] };
       // Each minimal counterexample must also violate its claim in a real, timed run, with both
       // exact and fuzzy step matching. Saved tests use fuzzy matching.
-      for (const isLoose of [false, true]) {
+      for (const fuzzySteps of [false, true]) {
         const spec = withSteps(baseSpec, steps, { smallest: true });
-        const { verdicts, notApplied } = run(one, spec, { fuzzySteps: isLoose });
+        const { verdicts, notApplied } = run(one, spec, { fuzzySteps });
         expect(notApplied).toEqual([]);
         expect(verdicts.find((verdict) => verdict.claim === claim)).toMatchObject({
           outcome: 'violated',

@@ -27,7 +27,7 @@ export function useOutcomes(jobs: readonly SeedJob[]): Outcomes {
   if (state.wanted !== jobs) setState({ wanted: jobs, ...INITIAL });
   const pool = useRef<WorkerPool>(null);
   useEffect(() => {
-    const started = runSeeds('often', jobs, {
+    const started = runSeeds('outcomes', jobs, {
       onResult: (index, { outcomes }) => {
         setState((before) => ({ ...before, found: addOutcomes(before.found, index, outcomes) }));
       },

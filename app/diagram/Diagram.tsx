@@ -93,7 +93,7 @@ export function Diagram({ run, half = null }: DiagramProps) {
       decided={decided}
       arrangement={lanes?.lanes.length === trace.nodes.length ? lanes : null}
       previousRun={before?.previousRun ?? null}
-      picture={getDiagramSettings(run, showAll)}
+      options={getDiagramSettings(run, showAll)}
       differs={half?.differs ?? before?.comparison.differsB ?? null}
       causes={causes}
       aim={aim}

@@ -32,8 +32,8 @@ it('matches responses to requests in any order', async () => {
   const first = requestRun(spec);
   const second = requestRun(spec);
   expect(pendingRequests()).toBe(2);
-  workers[0]!.say({ tell: 'wrong', id: 2, error: 'Second.' });
-  workers[0]!.say({ tell: 'wrong', id: 1, error: 'First.' });
+  workers[0]!.say({ type: 'inputError', id: 2, error: 'Second.' });
+  workers[0]!.say({ type: 'inputError', id: 1, error: 'First.' });
   expect(await first.answer).toEqual({ ok: false, error: 'First.' });
   expect(await second.answer).toEqual({ ok: false, error: 'Second.' });
   expect(pendingRequests()).toBe(0);
@@ -44,12 +44,12 @@ it('requests a run’s state machines and the transitions of its steps', async (
   const machines = requestMachines(spec);
   const steps = requestSteps(spec, [3, 8]);
   expect(workers[0]!.heard).toEqual([
-    { ask: 'charts', id: 1, spec },
-    { ask: 'steps', id: 2, spec, events: [3, 8] },
+    { type: 'machines', id: 1, spec },
+    { type: 'steps', id: 2, spec, events: [3, 8] },
   ]);
   const step = { step: 3, microsteps: [], input: null };
-  workers[0]!.say({ tell: 'steps', id: 2, steps: [step] });
-  workers[0]!.say({ tell: 'charts', id: 1, machines: [] });
+  workers[0]!.say({ type: 'steps', id: 2, steps: [step] });
+  workers[0]!.say({ type: 'machines', id: 1, machines: [] });
   expect(await machines.answer).toEqual({ ok: true, value: [] });
   expect(await steps.answer).toEqual({ ok: true, value: [step] });
 });
@@ -60,8 +60,8 @@ it('ignores the response to a cancelled request', async () => {
   onRequestsDone(answered);
   const stale = requestRun(spec);
   stale.stop();
-  expect(workers[0]!.heard.at(-1)).toEqual({ ask: 'stop', id: 1 });
-  workers[0]!.say({ tell: 'wrong', id: 1, error: 'Stale.' });
+  expect(workers[0]!.heard.at(-1)).toEqual({ type: 'stop', id: 1 });
+  workers[0]!.say({ type: 'inputError', id: 1, error: 'Stale.' });
   expect(await Promise.race([stale.answer, Promise.resolve('nothing')])).toBe('nothing');
   expect(pendingRequests()).toBe(0);
   expect(answered).toHaveBeenCalledTimes(1);
@@ -74,15 +74,17 @@ it('replaces a worker that is stuck on a cancelled run, and resends the rest', a
   now = 10_000;
   long.stop();
   expect(workers[0]!.terminated).toBe(true);
-  expect(workers[1]!.heard).toEqual([{ ask: 'check', id: 2, scenario: 'store/counter', seeds: 3 }]);
-  workers[1]!.say({ tell: 'check', id: 2, rows: [] });
+  expect(workers[1]!.heard).toEqual([
+    { type: 'check', id: 2, scenario: 'store/counter', seeds: 3 },
+  ]);
+  workers[1]!.say({ type: 'check', id: 2, rows: [] });
   expect(await other.answer).toEqual({ ok: true, value: [] });
 });
 
 it('rejects on an internal error, a worker crash and a load failure', async () => {
   const { requestRun } = await import('./client.ts');
   const broken = requestRun(spec);
-  workers[0]!.say({ tell: 'broken', id: 1, error: 'Broken invariant: it holds' });
+  workers[0]!.say({ type: 'internalError', id: 1, error: 'Broken invariant: it holds' });
   await expect(broken.answer).rejects.toThrow('it holds');
   const orphan = requestRun(spec);
   workers[0]!.fail('no memory left');
@@ -110,8 +112,8 @@ class FakeWorker {
     this.listeners.set(type, listener);
   }
 
-  postMessage(ask: WorkerRequest) {
-    this.heard.push(ask);
+  postMessage(request: WorkerRequest) {
+    this.heard.push(request);
   }
 
   terminate() {

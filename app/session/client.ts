@@ -26,27 +26,27 @@ export type Progress = (done: number, of: number) => void;
 
 /** @param withQuestion true to include the lesson's question */
 export function requestRun(spec: RunSpec, withQuestion = false): PendingRequest<RunPayload> {
-  return sendRequest<RunPayload>((id) => ({ ask: 'run', id, spec, asks: withQuestion }));
+  return sendRequest<RunPayload>((id) => ({ type: 'run', id, spec, asks: withQuestion }));
 }
 
 /** Finds the corrections that changed a link's run. The response is null if none did. */
 export function requestCorrection(link: ParsedLink): PendingRequest<CorrectionReport | null> {
-  return sendRequest<CorrectionReport | null>((id) => ({ ask: 'correction', id, ...link }));
+  return sendRequest<CorrectionReport | null>((id) => ({ type: 'correction', id, ...link }));
 }
 
 /** Parses a recording off the main thread, because a large file takes a second or two. */
 export function requestRecording(file: Blob): PendingRequest<Recording> {
-  return sendRequest<Recording>((id) => ({ ask: 'recording', id, file }));
+  return sendRequest<Recording>((id) => ({ type: 'recording', id, file }));
 }
 
 /** Requests the state machines of every node in a run, as data. */
 export function requestMachines(spec: RunSpec): PendingRequest<readonly NodeMachine[]> {
-  return sendRequest<readonly NodeMachine[]>((id) => ({ ask: 'charts', id, spec }));
+  return sendRequest<readonly NodeMachine[]>((id) => ({ type: 'machines', id, spec }));
 }
 
 /** Requests the coverage of the safety claims of a run's variant. */
 export function requestCoverage(spec: RunSpec): PendingRequest<CoverageByClaim> {
-  return sendRequest<CoverageByClaim>((id) => ({ ask: 'footings', id, spec }));
+  return sendRequest<CoverageByClaim>((id) => ({ type: 'coverage', id, spec }));
 }
 
 /** Requests the transitions that the given steps took. */
@@ -54,12 +54,12 @@ export function requestSteps(
   spec: RunSpec,
   events: readonly number[],
 ): PendingRequest<readonly ExplainedStep[]> {
-  return sendRequest<readonly ExplainedStep[]>((id) => ({ ask: 'steps', id, spec, events }));
+  return sendRequest<readonly ExplainedStep[]>((id) => ({ type: 'steps', id, spec, events }));
 }
 
 /** Grades an attempt at a challenge by running it, which takes up to two seconds. */
 export function requestGrade(attempt: ChallengeAnswer): PendingRequest<Grade> {
-  return sendRequest<Grade>((id) => ({ ask: 'grade', id, attempt }));
+  return sendRequest<Grade>((id) => ({ type: 'grade', id, attempt }));
 }
 
 /** Finds the pairs of deliveries whose order decides a verdict. */
@@ -67,7 +67,7 @@ export function requestRaces(
   { spec, most }: Pick<ExploreRequest, 'spec' | 'most'>,
   onPartial: (races: RaceReport) => void,
 ): PendingRequest<RaceReport> {
-  return sendRequest<RaceReport>((id) => ({ ask: 'races', id, spec, most }), undefined, onPartial);
+  return sendRequest<RaceReport>((id) => ({ type: 'races', id, spec, most }), undefined, onPartial);
 }
 
 /** Estimates the probability of a violation at points along a run. */
@@ -76,13 +76,13 @@ export function requestChances(
   onPartial: (chances: ProbabilityCurve) => void,
 ): PendingRequest<ProbabilityCurve> {
   return sendRequest<ProbabilityCurve>(
-    (id) => ({ ask: 'chances', id, ...request }),
+    (id) => ({ type: 'probability', id, ...request }),
     undefined,
     onPartial,
   );
 }
 
-type ExploreRequest = Omit<Extract<WorkerRequest, { ask: 'chances' }>, 'ask' | 'id'>;
+type ExploreRequest = Omit<Extract<WorkerRequest, { type: 'probability' }>, 'type' | 'id'>;
 
 export interface CheckRequest {
   readonly scenario: string;
@@ -94,7 +94,7 @@ export function requestCheck(
   check: CheckRequest,
   onProgress?: Progress,
 ): PendingRequest<readonly CheckRow[]> {
-  return sendRequest<readonly CheckRow[]>((id) => ({ ask: 'check', id, ...check }), onProgress);
+  return sendRequest<readonly CheckRow[]>((id) => ({ type: 'check', id, ...check }), onProgress);
 }
 
 /** Returns the number of pending requests. */
@@ -173,7 +173,7 @@ function cancel(id: number): void {
   if (!entry) return;
   done(id);
   if (performance.now() - entry.since < CANCEL_TIMEOUT) {
-    getWorker().postMessage({ ask: 'stop', id } satisfies WorkerRequest);
+    getWorker().postMessage({ type: 'stop', id } satisfies WorkerRequest);
     return;
   }
   worker?.terminate();
@@ -200,7 +200,7 @@ function getWorker(): Worker {
 function handleResponse(response: WorkerResponse): void {
   const entry = pending.get(response.id);
   if (!entry) return;
-  switch (response.tell) {
+  switch (response.type) {
     case 'progress':
       entry.onProgress?.(response.done, response.of);
       return;
@@ -214,12 +214,12 @@ function handleResponse(response: WorkerResponse): void {
       entry.settle(ok(response.rows));
       break;
     case 'races':
-    case 'chances':
+    case 'probability':
       if (!response.report.isOver) return entry.onSoFar?.(response.report);
       entry.settle(ok(response.report));
       break;
-    case 'endings':
-    case 'often':
+    case 'samples':
+    case 'outcomes':
     case 'tally':
     case 'search':
       // Only dedicated workers get these requests.
@@ -227,10 +227,10 @@ function handleResponse(response: WorkerResponse): void {
     case 'grade':
       entry.settle(ok(response.grade));
       break;
-    case 'charts':
+    case 'machines':
       entry.settle(ok(response.machines));
       break;
-    case 'footings':
+    case 'coverage':
       entry.settle(ok(response.coverage));
       break;
     case 'steps':
@@ -239,10 +239,10 @@ function handleResponse(response: WorkerResponse): void {
     case 'correction':
       entry.settle(ok(response.correction));
       break;
-    case 'wrong':
+    case 'inputError':
       entry.settle(err(response.error));
       break;
-    case 'broken':
+    case 'internalError':
       entry.fail(classifyLoadError(response.error));
       break;
     default:

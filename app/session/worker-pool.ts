@@ -27,11 +27,11 @@ export interface WorkerPool {
 }
 
 /** Request kinds: the outcomes of the runs, the rates of all claims, or the rate of one claim. */
-type Kind = 'often' | 'tally' | 'endings';
+type Kind = 'outcomes' | 'tally' | 'samples';
 
 export interface PoolCallbacks<RequestKind extends Kind> {
   /** @param jobIndex index of the spec in the request */
-  onResult(jobIndex: number, response: Extract<WorkerResponse, { tell: RequestKind }>): void;
+  onResult(jobIndex: number, response: Extract<WorkerResponse, { type: RequestKind }>): void;
   /** Called at the end, with null on success or with an error message. */
   onDone(error: string | null): void;
 }
@@ -51,7 +51,7 @@ interface SeedBatch {
 }
 
 export function runSeeds<RequestKind extends Kind>(
-  ask: RequestKind,
+  type: RequestKind,
   jobs: readonly SeedJob[],
   callbacks: PoolCallbacks<RequestKind>,
 ): WorkerPool {
@@ -71,26 +71,26 @@ export function runSeeds<RequestKind extends Kind>(
   };
   const isResult = (
     response: WorkerResponse,
-  ): response is Extract<WorkerResponse, { tell: RequestKind }> => response.tell === ask;
+  ): response is Extract<WorkerResponse, { type: RequestKind }> => response.type === type;
   for (const worker of workers) {
     let batch = batches.shift();
     worker.addEventListener('message', ({ data }: MessageEvent<WorkerResponse>) => {
-      if (data.tell === 'wrong' || data.tell === 'broken') return end(data.error);
+      if (data.type === 'inputError' || data.type === 'internalError') return end(data.error);
       if (!isResult(data) || !batch) return;
       callbacks.onResult(batch.jobIndex, data);
       remaining--;
       if (remaining === 0) return end(null);
       batch = batches.shift();
-      if (batch) worker.postMessage(toRequest(ask, batch));
+      if (batch) worker.postMessage(toRequest(type, batch));
     });
     worker.addEventListener('error', () => end('The runs could not be computed.'));
-    if (batch) worker.postMessage(toRequest(ask, batch));
+    if (batch) worker.postMessage(toRequest(type, batch));
   }
   return { stop };
 }
 
-function toRequest(ask: Kind, { jobIndex: _, ...batch }: SeedBatch): WorkerRequest {
-  return { ask, ...batch };
+function toRequest(type: Kind, { jobIndex: _, ...batch }: SeedBatch): WorkerRequest {
+  return { type, ...batch };
 }
 
 function splitIntoBatches(jobs: SeedJob, jobIndex: number): SeedBatch[] {

@@ -52,18 +52,18 @@ export function ImageTab({ run }: { readonly run: OpenRecording }) {
         {check('legend', 'Legend')}
       </div>
       <ImagePreview image={image} colors={colors} />
-      <ExportButtons run={run} picture={image} colors={colors} />
+      <ExportButtons run={run} image={image} colors={colors} />
     </>
   );
 }
 
 interface ExportButtonsProps {
   readonly run: OpenRecording;
-  readonly picture: RunImage;
+  readonly image: RunImage;
   readonly colors: ReturnType<typeof readPalette>;
 }
 
-function ExportButtons({ run, picture: image, colors }: ExportButtonsProps) {
+function ExportButtons({ run, image, colors }: ExportButtonsProps) {
   const [scale, setScale] = useState<Scale>('twice');
   const [status, setStatus] = useState('');
   const saveSvg = () => {

@@ -82,7 +82,7 @@ function LinkTab({ run }: RunTabProps) {
         <CopyField
           name="Question"
           text={toFullUrl(writeLink({ spec: run.spec, view: { ask: true } }))}
-          hint="The same run, with the question before the outcome."
+          hint="The same run, but the reader first predicts its outcome."
         />
       )}
       <CopyField

@@ -103,8 +103,8 @@ function layOutScene(
     verdicts: run.verdicts,
     ...computeHighlights(run, state),
   };
-  const picture = lessonPicture(run, state.all);
-  const shown = { ...DEFAULT_DISPLAY, ...highlights, differs, picture };
+  const options = lessonPicture(run, state.all);
+  const shown = { ...DEFAULT_DISPLAY, ...highlights, differs, options };
   return computeLayout(index, { ...frame, gutter: gutterFor(run) }, shown);
 }
 

@@ -39,7 +39,7 @@ export function findTarget(
     case 'any': {
       const hit = hitTest(scene, point);
       if (hit.on === 'event') return { on: 'event', event: hit.event };
-      if (hit.on !== 'sheet') return null;
+      if (hit.on !== 'plot') return null;
       const lane = findNearestLane(scene, point, LANE_RADIUS);
       return lane === null ? findGap(scene, point, at) : { on: 'lane', lane, at };
     }

@@ -120,7 +120,7 @@ export class Gestures {
     // does that.
     if ('touches' in event) return event.type === 'touchstart' && gesture !== 'drag';
     if (event.type === 'mousedown') return gesture === 'click' && event.view !== null;
-    return ['sheet', 'event'].includes(hitTest(this.scene, pointerPosition(event)).on);
+    return ['plot', 'event'].includes(hitTest(this.scene, pointerPosition(event)).on);
   }
 
   private listen(): void {

@@ -39,7 +39,7 @@ it('finds a partition, the axis, the minimap and the empty plot', () => {
   expect(hitTest(scene(), { x: 540, y: 190 })).toEqual({ on: 'event', event: 10 });
   expect(hitTest(scene(), { x: 540, y: 371 })).toEqual({ on: 'axis' });
   expect(hitTest(scene(), { x: 540, y: 401 })).toEqual({ on: 'minimap' });
-  expect(hitTest(scene(), { x: 900, y: 220 })).toEqual({ on: 'sheet' });
+  expect(hitTest(scene(), { x: 900, y: 220 })).toEqual({ on: 'plot' });
 });
 
 it('finds a verdict before anything else', () => {

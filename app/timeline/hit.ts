@@ -9,7 +9,7 @@ export type Hit =
   | { readonly on: 'race'; readonly race: DiagramRace }
   | { readonly on: 'axis' }
   | { readonly on: 'minimap' }
-  | { readonly on: 'sheet' };
+  | { readonly on: 'plot' };
 
 type EventHitTest = (scene: Scene, point: Point, selection: number | null) => number | null;
 
@@ -40,10 +40,10 @@ export function hitTest(scene: Scene, point: Point, selection: number | null = n
   if (race) return { on: 'race', race };
   if (minimap && point.y >= minimap.background.top - 3) return { on: 'minimap' };
   if (plot.axis !== null && point.y > plot.area.bottom + 4) return { on: 'axis' };
-  if (point.x < plot.area.left - HIT_RADIUS) return { on: 'sheet' };
+  if (point.x < plot.area.left - HIT_RADIUS) return { on: 'plot' };
   for (const eventAt of HIT_TESTS) {
     const event = eventAt(scene, point, selection);
     if (event !== null) return { on: 'event', event };
   }
-  return { on: 'sheet' };
+  return { on: 'plot' };
 }

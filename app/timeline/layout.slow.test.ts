@@ -67,11 +67,11 @@ it('dims what two runs share after they diverge, but not their common past', () 
 
 it('dims messages that the lesson does not name, unless they are a witness', () => {
   const traceIndex = buildIndex(calls());
-  const picture = { messages: ['put', 'get'] };
+  const options = { messages: ['put', 'get'] };
   const replies = (witness: readonly number[]) => {
     const { arrows } = computeLayout(traceIndex, plotOptions(traceIndex), {
       ...DEFAULT_DISPLAY,
-      picture,
+      options,
       witness,
     });
     const background = arrows.filter(({ isBackground }) => isBackground);
@@ -245,10 +245,10 @@ it('shows all lanes and the axis, but no minimap, in a short plot', () => {
 });
 
 it('ends a message lost to a partition on the sender’s side of it', () => {
-  const { arrows, walls } = scene();
+  const { arrows, partitions } = scene();
   const lost = arrows.find(({ end }) => end === 'lost')?.points.at(-1);
-  expect(lost?.y).toBeLessThan(walls[0]?.top ?? 0);
-  expect(lost?.y).toBeGreaterThan((walls[0]?.top ?? 0) - 8);
+  expect(lost?.y).toBeLessThan(partitions[0]?.top ?? 0);
+  expect(lost?.y).toBeGreaterThan((partitions[0]?.top ?? 0) - 8);
 });
 
 it('ends a lost message at the partition that was active at the time', () => {
@@ -338,9 +338,9 @@ it('still draws the selected message when most messages are omitted', () => {
 
 it('keeps every stroke near the plot at any zoom', () => {
   const traceIndex = buildIndex(calls());
-  const { arrows, bars, walls, bands } = scene(traceIndex, { from: 52_000, until: 52_020 });
+  const { arrows, bars, partitions, bands } = scene(traceIndex, { from: 52_000, until: 52_020 });
   const strokes = [...arrows.flatMap(({ points }) => points.map(({ x }) => x))];
-  for (const { left, right } of [...bars, ...walls, ...bands]) strokes.push(left, right);
+  for (const { left, right } of [...bars, ...partitions, ...bands]) strokes.push(left, right);
   expect(Math.min(...strokes)).toBeGreaterThan(0);
   expect(Math.max(...strokes)).toBeLessThan(1200);
 });

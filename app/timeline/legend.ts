@@ -22,7 +22,7 @@ export const LEGEND_ORDER: readonly string[] = [
   'stuck',
   'causes',
   'differs',
-  'ghost',
+  'previousRun',
   'requestPath',
   'batch',
   'again',

@@ -64,7 +64,7 @@ export interface TimelineProps {
   /** Content shown beside the legend. */
   readonly children?: ReactNode;
   /** The messages and values that the lesson focuses on. If omitted, all are drawn the same. */
-  readonly picture?: DiagramOptions | null;
+  readonly options?: DiagramOptions | null;
   readonly onSelect: (event: number | null) => void;
   readonly onView: (view: TimeView | null) => void;
   /** Microseconds. */

@@ -7,7 +7,7 @@ const NONE: readonly never[] = [];
 
 export function useDisplayState(props: TimelineProps): DisplayState {
   const { selection, cone, verdicts, witness, tone, order, previousRun, differs } = props;
-  const { causes = NONE, races = NONE, decided = null, picture = null } = props;
+  const { causes = NONE, races = NONE, decided = null, options = null } = props;
   return useMemo(
     () => ({
       selection,
@@ -21,7 +21,7 @@ export function useDisplayState(props: TimelineProps): DisplayState {
       differs,
       decided,
       races,
-      picture,
+      options,
     }),
     [
       selection,
@@ -35,7 +35,7 @@ export function useDisplayState(props: TimelineProps): DisplayState {
       differs,
       decided,
       races,
-      picture,
+      options,
     ],
   );
 }

@@ -7,7 +7,7 @@ import { lessonRows, listBatches, type TalliedBatch } from '../../sim-core/explo
 import { addTallies, NO_RUNS, tallyRuns, type Tally } from '../../sim-core/explore/tally.ts';
 import type { WorkerRequest, WorkerResponse } from './messages.ts';
 
-type CheckRequest = Extract<WorkerRequest, { ask: 'check' }>;
+type CheckRequest = Extract<WorkerRequest, { type: 'check' }>;
 type WithoutId<T> = T extends unknown ? Omit<T, 'id'> : never;
 
 /** Batch size. Other requests are served between batches. */
@@ -20,7 +20,7 @@ export function* checkInChunks(
 ): Generator<WithoutId<WorkerResponse>> {
   const target = resolveTarget(scenarios, request);
   if (typeof target === 'string') {
-    yield { tell: 'wrong', error: target };
+    yield { type: 'inputError', error: target };
     return;
   }
   const { scenario, variants } = target;
@@ -33,11 +33,11 @@ export function* checkInChunks(
     for (let first = 1; first <= request.seeds; first += SEEDS_PER_BATCH) {
       const last = Math.min(first + SEEDS_PER_BATCH - 1, request.seeds);
       tally = addTallies(tally, tallyRuns(scenario, lot, { first, last }));
-      yield { tell: 'progress', done: index * request.seeds + last, of };
+      yield { type: 'progress', done: index * request.seeds + last, of };
     }
     tallied.push({ ...lot, tally });
   }
-  yield { tell: 'check', rows: withCoverage(lessonRows(lesson, tallied), scenario) };
+  yield { type: 'check', rows: withCoverage(lessonRows(lesson, tallied), scenario) };
 }
 
 interface CheckTarget {

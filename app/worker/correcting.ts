@@ -9,18 +9,18 @@ import type { WorkerRequest, WorkerResponse } from './messages.ts';
 
 export function* explainLink(
   scenarios: readonly Scenario[],
-  { id, ask: _, ...link }: Extract<WorkerRequest, { ask: 'correction' }>,
+  { id, type: _, ...link }: Extract<WorkerRequest, { type: 'correction' }>,
 ): Generator<WorkerResponse> {
   const prepared = prepareRun(scenarios, link.spec);
   if (!prepared.ok) {
-    yield { tell: 'wrong', id, error: prepared.error };
+    yield { type: 'inputError', id, error: prepared.error };
     return;
   }
   const chunks = explainIncrementally(link, prepared.value);
   let chunk = chunks.next();
   for (let done = 1; !chunk.done; done++) {
-    yield { tell: 'progress', id, done, of: done + 1 };
+    yield { type: 'progress', id, done, of: done + 1 };
     chunk = chunks.next();
   }
-  yield { tell: 'correction', id, correction: chunk.value };
+  yield { type: 'correction', id, correction: chunk.value };
 }

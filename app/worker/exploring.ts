@@ -13,20 +13,20 @@ import type { WorkerRequest, WorkerResponse } from './messages.ts';
 
 export function* exploreInChunks(
   scenarios: readonly Scenario[],
-  request: Extract<WorkerRequest, { ask: 'races' | 'chances' }>,
+  request: Extract<WorkerRequest, { type: 'races' | 'probability' }>,
 ): Generator<WorkerResponse> {
   const { id, most } = request;
   const prepared = prepareRun(scenarios, request.spec);
-  if (!prepared.ok) return yield { tell: 'wrong', id, error: prepared.error };
+  if (!prepared.ok) return yield { type: 'inputError', id, error: prepared.error };
   const { scenario, spec } = prepared.value;
-  if (request.ask === 'races') {
+  if (request.type === 'races') {
     const races = exploreRaces(scenario, spec, most);
-    for (const report of yieldReports(races)) yield { tell: 'races', id, report };
+    for (const report of yieldReports(races)) yield { type: 'races', id, report };
     return;
   }
   const chances = estimateProbabilities(scenario, spec, request.claim, most);
-  if (!chances.ok) return yield { tell: 'wrong', id, error: chances.error };
-  for (const report of yieldReports(chances.value)) yield { tell: 'chances', id, report };
+  if (!chances.ok) return yield { type: 'inputError', id, error: chances.error };
+  for (const report of yieldReports(chances.value)) yield { type: 'probability', id, report };
 }
 
 /**
@@ -35,7 +35,7 @@ export function* exploreInChunks(
  */
 export function computeEndings(
   scenarios: readonly Scenario[],
-  { id, spec, claim, seeds }: Extract<WorkerRequest, { ask: 'endings' }>,
+  { id, spec, claim, seeds }: Extract<WorkerRequest, { type: 'samples' }>,
 ): WorkerResponse {
   const about = canonical({ spec, claim } as unknown as LooseJson);
   if (last?.about !== about) {
@@ -46,8 +46,8 @@ export function computeEndings(
     last = { about, endings };
   }
   return last.endings.ok
-    ? { tell: 'endings', id, endings: last.endings.value(seeds) }
-    : { tell: 'wrong', id, error: last.endings.error };
+    ? { type: 'samples', id, endings: last.endings.value(seeds) }
+    : { type: 'inputError', id, error: last.endings.error };
 }
 
 let last: {

@@ -17,8 +17,8 @@ const SPEC = {
 it('grades a submitted attempt', async () => {
   const link = '#/store/last-seat?variant=look-think-update&seed=1';
   const attempt = { challenge: 'make/lost-booking', link };
-  expect(await gradeAttempt({ ask: 'grade', id: 7, attempt })).toMatchObject({
-    tell: 'grade',
+  expect(await gradeAttempt({ type: 'grade', id: 7, attempt })).toMatchObject({
+    type: 'grade',
     id: 7,
     grade: { solved: false, points: 0, shownBy: null },
   });
@@ -26,11 +26,11 @@ it('grades a submitted attempt', async () => {
 
 it('returns an error for an unknown challenge', async () => {
   const response = await gradeAttempt({
-    ask: 'grade',
+    type: 'grade',
     id: 7,
     attempt: { challenge: 'mine', tiles: [] },
   });
-  expect(response).toMatchObject({ tell: 'wrong', id: 7 });
+  expect(response).toMatchObject({ type: 'inputError', id: 7 });
   expect(response.error).toMatch(/^Unknown challenge “mine”/);
 });
 
@@ -42,17 +42,17 @@ it('shows a run that is not from a lesson and serves requests about it', async (
   expect(response.grade.shownBy).toMatchObject({ spec: SPEC, lesson: { title: 'Mine' } });
   expect(response.grade.shownBy.trace.length).toBeGreaterThan(20);
   const machines = describeMachines(await loadScenarios(SPEC.scenario), {
-    ask: 'charts',
+    type: 'machines',
     id: 8,
     spec: SPEC,
   });
-  expect(machines).toMatchObject({ tell: 'charts', id: 8 });
+  expect(machines).toMatchObject({ type: 'machines', id: 8 });
 });
 
 it('does not replace a lesson with the scenario of a graded run', async () => {
   const spec = { ...SPEC, scenario: putVersusUpdate.lesson.id };
   const shownBy = { scenario: { ...putVersusUpdate }, spec };
-  expect(toGradeResponse(7, ok(gradeUnsolved('It went wrong.', 'Why?', shownBy))).tell).toBe(
+  expect(toGradeResponse(7, ok(gradeUnsolved('It went wrong.', 'Why?', shownBy))).type).toBe(
     'grade',
   );
   expect(await loadScenarios(spec.scenario)).not.toContain(shownBy.scenario);

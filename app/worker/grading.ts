@@ -11,7 +11,7 @@ import type { AttemptResult, FailingRun } from '../../sim-core/teaching/challeng
 import type { WorkerRequest, RunPayload, WorkerResponse } from './messages.ts';
 import { buildRunPayload } from './run-payload.ts';
 
-type GradeRequest = Extract<WorkerRequest, { ask: 'grade' }>;
+type GradeRequest = Extract<WorkerRequest, { type: 'grade' }>;
 
 /** Scenario of the latest run that came with a grade, or null if that scenario is a lesson. */
 let gradedScenario: Scenario | null = null;
@@ -22,11 +22,11 @@ export async function gradeAttempt({ id, attempt }: GradeRequest): Promise<Worke
 }
 
 export function toGradeResponse(id: number, graded: Result<AttemptResult>): WorkerResponse {
-  if (!graded.ok) return { tell: 'wrong', id, error: graded.error };
+  if (!graded.ok) return { type: 'inputError', id, error: graded.error };
   const { shownBy, ...grade } = graded.value;
   const run = shownBy ? showFailingRun(shownBy) : ok(null);
-  if (!run.ok) return { tell: 'wrong', id, error: run.error };
-  return { tell: 'grade', id, grade: { ...grade, shownBy: run.value } };
+  if (!run.ok) return { type: 'inputError', id, error: run.error };
+  return { type: 'grade', id, grade: { ...grade, shownBy: run.value } };
 }
 
 /** Returns the scenarios to search for this id, including that of the latest graded run. */

@@ -9,16 +9,16 @@ import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { parseSpec } from '../../sim-core/spec/schema.ts';
 import type { WorkerRequest, WorkerResponse } from './messages.ts';
 
-type MachinesRequest = Extract<WorkerRequest, { ask: 'charts' }>;
-type StepsRequest = Extract<WorkerRequest, { ask: 'steps' }>;
+type MachinesRequest = Extract<WorkerRequest, { type: 'machines' }>;
+type StepsRequest = Extract<WorkerRequest, { type: 'steps' }>;
 
 export function describeMachines(
   scenarios: readonly Scenario[],
   { id, spec }: MachinesRequest,
 ): WorkerResponse {
   const prepared = prepare(scenarios, spec);
-  if (!prepared.ok) return { tell: 'wrong', id, error: prepared.error };
-  return { tell: 'charts', id, machines: listMachines(prepared.value.cluster) };
+  if (!prepared.ok) return { type: 'inputError', id, error: prepared.error };
+  return { type: 'machines', id, machines: listMachines(prepared.value.cluster) };
 }
 
 export function describeSteps(
@@ -26,9 +26,9 @@ export function describeSteps(
   { id, spec, events }: StepsRequest,
 ): WorkerResponse {
   const prepared = prepare(scenarios, spec);
-  if (!prepared.ok) return { tell: 'wrong', id, error: prepared.error };
+  if (!prepared.ok) return { type: 'inputError', id, error: prepared.error };
   const { cluster, spec: complete } = prepared.value;
-  return { tell: 'steps', id, steps: explainSteps(cluster, complete, events) };
+  return { type: 'steps', id, steps: explainSteps(cluster, complete, events) };
 }
 
 /** Validates the spec like one from a link. Every spec from the page is untrusted. */

@@ -22,26 +22,26 @@ import type { SearchUpdate, SearchRequest } from './search-messages.ts';
 
 export type WorkerRequest =
   | {
-      readonly ask: 'run';
+      readonly type: 'run';
       readonly id: number;
       readonly spec: RunSpec;
       /** True to also return the lesson's question and its answer for this run. */
       readonly asks?: boolean;
     }
   /** The outcome of each seed's run, as an answer to the lesson's question. */
-  | SeedsRequest<'often'>
+  | SeedsRequest<'outcomes'>
   /** The number of runs that violate each claim. */
   | SeedsRequest<'tally'>
   /** The outcome of one claim in each run. */
-  | (SeedsRequest<'endings'> & { readonly claim: string })
+  | (SeedsRequest<'samples'> & { readonly claim: string })
   /**
    * The pairs of deliveries that decide a verdict. The worker responds repeatedly until it is done.
    */
   | ExploreRequest<'races'>
   /** The probability of a violation along the run. The worker also responds repeatedly. */
-  | (ExploreRequest<'chances'> & { readonly claim: string })
+  | (ExploreRequest<'probability'> & { readonly claim: string })
   | {
-      readonly ask: 'check';
+      readonly type: 'check';
       readonly id: number;
       readonly scenario: string;
       /** Omit to check every variant. */
@@ -50,36 +50,36 @@ export type WorkerRequest =
       readonly seeds: number;
     }
   /** The state machines of every node, as data. */
-  | { readonly ask: 'charts'; readonly id: number; readonly spec: RunSpec }
+  | { readonly type: 'machines'; readonly id: number; readonly spec: RunSpec }
   /** The coverage of the variant's safety claims. */
-  | { readonly ask: 'footings'; readonly id: number; readonly spec: RunSpec }
+  | { readonly type: 'coverage'; readonly id: number; readonly spec: RunSpec }
   /** The transitions that these steps took. */
   | {
-      readonly ask: 'steps';
+      readonly type: 'steps';
       readonly id: number;
       readonly spec: RunSpec;
       readonly events: readonly number[];
     }
   /** The corrections that changed the run of this link, and a seed that shows the bug. */
-  | ({ readonly ask: 'correction'; readonly id: number } & ParsedLink)
+  | ({ readonly type: 'correction'; readonly id: number } & ParsedLink)
   /** Parses a recording file. */
-  | { readonly ask: 'recording'; readonly id: number; readonly file: Blob }
+  | { readonly type: 'recording'; readonly id: number; readonly file: Blob }
   /** Grades an attempt at a challenge. */
-  | { readonly ask: 'grade'; readonly id: number; readonly attempt: ChallengeAnswer }
+  | { readonly type: 'grade'; readonly id: number; readonly attempt: ChallengeAnswer }
   /** A search, which responds in chunks. It runs in a dedicated worker. */
-  | { readonly ask: 'search'; readonly id: number; readonly search: SearchRequest }
+  | { readonly type: 'search'; readonly id: number; readonly search: SearchRequest }
   /** Cancels the request with this id. */
-  | { readonly ask: 'stop'; readonly id: number };
+  | { readonly type: 'stop'; readonly id: number };
 
 interface SeedsRequest<Kind> {
-  readonly ask: Kind;
+  readonly type: Kind;
   readonly id: number;
   readonly spec: RunSpec;
   readonly seeds: SeedRange;
 }
 
 interface ExploreRequest<Kind> {
-  readonly ask: Kind;
+  readonly type: Kind;
   readonly id: number;
   readonly spec: RunSpec;
   /** Approximate limit on the total number of events in all runs. */
@@ -87,34 +87,34 @@ interface ExploreRequest<Kind> {
 }
 
 export type WorkerResponse =
-  | { readonly tell: 'run'; readonly id: number; readonly run: RunPayload }
-  | { readonly tell: 'progress'; readonly id: number; readonly done: number; readonly of: number }
-  | { readonly tell: 'check'; readonly id: number; readonly rows: readonly CheckRow[] }
-  | { readonly tell: 'often'; readonly id: number; readonly outcomes: readonly SeedOutcome[] }
-  | { readonly tell: 'tally'; readonly id: number; readonly tally: Tally }
-  | { readonly tell: 'endings'; readonly id: number; readonly endings: SeedSamples }
-  | { readonly tell: 'races'; readonly id: number; readonly report: RaceReport }
-  | { readonly tell: 'chances'; readonly id: number; readonly report: ProbabilityCurve }
-  | { readonly tell: 'recording'; readonly id: number; readonly recording: Recording }
-  | { readonly tell: 'charts'; readonly id: number; readonly machines: readonly NodeMachine[] }
-  | { readonly tell: 'footings'; readonly id: number; readonly coverage: CoverageByClaim }
-  | { readonly tell: 'steps'; readonly id: number; readonly steps: readonly ExplainedStep[] }
+  | { readonly type: 'run'; readonly id: number; readonly run: RunPayload }
+  | { readonly type: 'progress'; readonly id: number; readonly done: number; readonly of: number }
+  | { readonly type: 'check'; readonly id: number; readonly rows: readonly CheckRow[] }
+  | { readonly type: 'outcomes'; readonly id: number; readonly outcomes: readonly SeedOutcome[] }
+  | { readonly type: 'tally'; readonly id: number; readonly tally: Tally }
+  | { readonly type: 'samples'; readonly id: number; readonly endings: SeedSamples }
+  | { readonly type: 'races'; readonly id: number; readonly report: RaceReport }
+  | { readonly type: 'probability'; readonly id: number; readonly report: ProbabilityCurve }
+  | { readonly type: 'recording'; readonly id: number; readonly recording: Recording }
+  | { readonly type: 'machines'; readonly id: number; readonly machines: readonly NodeMachine[] }
+  | { readonly type: 'coverage'; readonly id: number; readonly coverage: CoverageByClaim }
+  | { readonly type: 'steps'; readonly id: number; readonly steps: readonly ExplainedStep[] }
   | {
-      readonly tell: 'correction';
+      readonly type: 'correction';
       readonly id: number;
       readonly correction: CorrectionReport | null;
     }
-  | { readonly tell: 'grade'; readonly id: number; readonly grade: Grade }
+  | { readonly type: 'grade'; readonly id: number; readonly grade: Grade }
   | {
-      readonly tell: 'search';
+      readonly type: 'search';
       readonly id: number;
       readonly found: SearchUpdate;
       readonly isOver: boolean;
     }
   /** An error message for the user. The request is invalid or cannot be served. */
-  | { readonly tell: 'wrong'; readonly id: number; readonly error: string }
+  | { readonly type: 'inputError'; readonly id: number; readonly error: string }
   /** An internal error: a broken invariant, or a protocol module that failed to load. */
-  | { readonly tell: 'broken'; readonly id: number; readonly error: string };
+  | { readonly type: 'internalError'; readonly id: number; readonly error: string };
 
 /** A run with everything that the page needs to display it. */
 export interface RunPayload {

@@ -36,18 +36,18 @@ type Chunks<Kind extends SearchRequest['for']> = Generator<SearchUpdate<Kind>, s
 
 export function* searchInChunks(
   scenarios: readonly Scenario[],
-  { id, search }: Extract<WorkerRequest, { ask: 'search' }>,
+  { id, search }: Extract<WorkerRequest, { type: 'search' }>,
 ): Generator<WorkerResponse> {
   const prepared = prepareRun(scenarios, search.spec);
-  if (!prepared.ok) return yield { tell: 'wrong', id, error: prepared.error };
+  if (!prepared.ok) return yield { type: 'inputError', id, error: prepared.error };
   const chunks = startSearch(prepared.value.scenario, search);
   let chunk = chunks.next();
   for (; !chunk.done; chunk = chunks.next()) {
-    yield { tell: 'search', id, found: chunk.value, isOver: false };
+    yield { type: 'search', id, found: chunk.value, isOver: false };
   }
   yield typeof chunk.value === 'string'
-    ? { tell: 'wrong', id, error: chunk.value }
-    : { tell: 'search', id, found: {}, isOver: true };
+    ? { type: 'inputError', id, error: chunk.value }
+    : { type: 'search', id, found: {}, isOver: true };
 }
 
 function startSearch(

@@ -42,7 +42,7 @@ const scheduler = new MessageChannel();
 if (scope.name !== '') prefetchRun(scope.name).catch(() => undefined);
 
 scope.addEventListener('message', ({ data }) => {
-  if (data.ask === 'stop') {
+  if (data.type === 'stop') {
     loading.delete(data.id);
     queue.delete(data.id);
     return;
@@ -52,13 +52,13 @@ scope.addEventListener('message', ({ data }) => {
 });
 
 /** A request about a scenario. */
-type ScenarioRequest = Exclude<WorkerRequest, { ask: 'stop' | 'recording' | 'grade' | 'search' }>;
+type ScenarioRequest = Exclude<WorkerRequest, { type: 'stop' | 'recording' | 'grade' | 'search' }>;
 
-async function handleRequest(request: Exclude<WorkerRequest, { ask: 'stop' }>): Promise<void> {
+async function handleRequest(request: Exclude<WorkerRequest, { type: 'stop' }>): Promise<void> {
   const { id } = request;
   try {
-    if (request.ask === 'recording') return await read(request);
-    if (request.ask === 'grade') {
+    if (request.type === 'recording') return await read(request);
+    if (request.type === 'grade') {
       const response = await gradeAttempt(request);
       if (loading.has(id)) respond(response);
       return;
@@ -77,18 +77,18 @@ async function handleRequest(request: Exclude<WorkerRequest, { ask: 'stop' }>): 
 
 /** Loads the modules that a request needs and returns its work. */
 async function loadWork(
-  request: ScenarioRequest | Extract<WorkerRequest, { ask: 'search' }>,
+  request: ScenarioRequest | Extract<WorkerRequest, { type: 'search' }>,
 ): Promise<Work> {
-  if (request.ask === 'search') {
+  if (request.type === 'search') {
     const { searchInChunks } = await import('./searching.ts');
     return searchInChunks(await loadScenarios(request.search.spec.scenario), request);
   }
-  const wanted = request.ask === 'check' ? request.scenario : request.spec.scenario;
+  const wanted = request.type === 'check' ? request.scenario : request.spec.scenario;
   // A script on the page can send a value of any type.
   return createWork(request, await loadScenarios(String(wanted)));
 }
 
-type RecordingRequest = Extract<WorkerRequest, { ask: 'recording' }>;
+type RecordingRequest = Extract<WorkerRequest, { type: 'recording' }>;
 
 /** The recording parser is loaded on first use. */
 async function read({ id, file }: RecordingRequest): Promise<void> {
@@ -97,29 +97,29 @@ async function read({ id, file }: RecordingRequest): Promise<void> {
   if (!loading.has(id)) return;
   respond(
     recording.ok
-      ? { tell: 'recording', id, recording: recording.value }
-      : { tell: 'wrong', id, error: recording.error },
+      ? { type: 'recording', id, recording: recording.value }
+      : { type: 'inputError', id, error: recording.error },
   );
 }
 
 function createWork(request: ScenarioRequest, scenarios: readonly Scenario[]): Work {
-  switch (request.ask) {
+  switch (request.type) {
     case 'run':
       return runWork(request, scenarios);
     case 'check':
       return checkWork(request, scenarios);
-    case 'often':
+    case 'outcomes':
       return outcomesWork(request, scenarios);
     case 'tally':
       return tallyWork(request, scenarios);
-    case 'endings':
+    case 'samples':
       return singleChunk(() => computeEndings(scenarios, request));
     case 'races':
-    case 'chances':
+    case 'probability':
       return exploreInChunks(scenarios, request);
-    case 'charts':
+    case 'machines':
       return singleChunk(() => describeMachines(scenarios, request));
-    case 'footings':
+    case 'coverage':
       return coverageWork(request, scenarios);
     case 'steps':
       return singleChunk(() => describeSteps(scenarios, request));
@@ -158,7 +158,11 @@ function serveChunk(id: number, work: Work): boolean {
 }
 
 function reportInternalError(id: number, error: unknown): void {
-  respond({ tell: 'broken', id, error: error instanceof Error ? error.message : String(error) });
+  respond({
+    type: 'internalError',
+    id,
+    error: error instanceof Error ? error.message : String(error),
+  });
 }
 
 function respond(response: WorkerResponse): void {
@@ -166,54 +170,54 @@ function respond(response: WorkerResponse): void {
 }
 
 function getTransferables(response: WorkerResponse): readonly ArrayBufferLike[] {
-  if (response.tell === 'run') return getBuffers(response.run.trace);
-  if (response.tell === 'grade')
+  if (response.type === 'run') return getBuffers(response.run.trace);
+  if (response.type === 'grade')
     return response.grade.shownBy ? getBuffers(response.grade.shownBy.trace) : [];
-  return response.tell === 'recording' ? getBuffers(response.recording.trace) : [];
+  return response.type === 'recording' ? getBuffers(response.recording.trace) : [];
 }
 
-type RunRequestMessage = Extract<WorkerRequest, { ask: 'run' }>;
+type RunRequestMessage = Extract<WorkerRequest, { type: 'run' }>;
 
 function* runWork(
   { id, spec, asks = false }: RunRequestMessage,
   scenarios: readonly Scenario[],
 ): Work {
   const run = takePrefetched(spec, asks) ?? buildRunPayload(scenarios, spec, asks);
-  yield run.ok ? { tell: 'run', id, run: run.value } : { tell: 'wrong', id, error: run.error };
+  yield run.ok ? { type: 'run', id, run: run.value } : { type: 'inputError', id, error: run.error };
 }
 
-type OutcomesRequest = Extract<WorkerRequest, { ask: 'often' }>;
+type OutcomesRequest = Extract<WorkerRequest, { type: 'outcomes' }>;
 
 function* outcomesWork({ id, spec, seeds }: OutcomesRequest, scenarios: readonly Scenario[]): Work {
   const prepared = prepareRun(scenarios, spec);
   yield prepared.ok
-    ? { tell: 'often', id, outcomes: sampleOutcomes(prepared.value.scenario, spec, seeds) }
-    : { tell: 'wrong', id, error: prepared.error };
+    ? { type: 'outcomes', id, outcomes: sampleOutcomes(prepared.value.scenario, spec, seeds) }
+    : { type: 'inputError', id, error: prepared.error };
 }
 
-type TallyRequest = Extract<WorkerRequest, { ask: 'tally' }>;
+type TallyRequest = Extract<WorkerRequest, { type: 'tally' }>;
 
 function* tallyWork({ id, spec, seeds }: TallyRequest, scenarios: readonly Scenario[]): Work {
   const prepared = prepareRun(scenarios, spec);
   yield prepared.ok
-    ? { tell: 'tally', id, tally: tallyRuns(prepared.value.scenario, spec, seeds) }
-    : { tell: 'wrong', id, error: prepared.error };
+    ? { type: 'tally', id, tally: tallyRuns(prepared.value.scenario, spec, seeds) }
+    : { type: 'inputError', id, error: prepared.error };
 }
 
-type CoverageRequest = Extract<WorkerRequest, { ask: 'footings' }>;
+type CoverageRequest = Extract<WorkerRequest, { type: 'coverage' }>;
 
 function* coverageWork({ id, spec }: CoverageRequest, scenarios: readonly Scenario[]): Work {
   const scenario = findScenario(spec.scenario, scenarios);
   yield scenario.ok
-    ? { tell: 'footings', id, coverage: computeCoverage(scenario.value, spec.variant) }
-    : { tell: 'wrong', id, error: scenario.error };
+    ? { type: 'coverage', id, coverage: computeCoverage(scenario.value, spec.variant) }
+    : { type: 'inputError', id, error: scenario.error };
 }
 
 function* singleChunk(compute: () => WorkerResponse): Work {
   yield compute();
 }
 
-type CheckRequest = Extract<WorkerRequest, { ask: 'check' }>;
+type CheckRequest = Extract<WorkerRequest, { type: 'check' }>;
 
 function* checkWork(request: CheckRequest, scenarios: readonly Scenario[]): Work {
   const { id } = request;

@@ -101,7 +101,7 @@ export const FAMILY: Family = {
       'two-member-lists-at-work': 'Members never used different lists',
       'master-believes-all-is-well': 'The Master never overlooked a stopped member',
       'executed-twice': 'No job was run twice',
-      'ring-stopped-for-ever': 'The ring did not stop forever',
+      'ring-stopped-for-ever': 'The ring never got stuck',
       'living-member-dropped': 'No live member was declared dead',
       'two-masters': 'Two Masters never acted at once',
       'sync_to-below-done': 'No new list reassigned a job that had already run',

@@ -127,7 +127,7 @@ export const SCENARIOS: readonly Scenario[] = [${spreads.join()}];`;
 }
 
 function printLoaders(ids: readonly string[]): string {
-  return `/** One loader per family, so that a run loads no other family. ${GENERATED}. */
+  return `/** Family loaders, so that a run loads only its own family. ${GENERATED}. */
 
 export const LOADERS = {
 ${ids.map((id) => `'${id}': () => import('./${id}/scenarios.ts'),`).join('\n')}

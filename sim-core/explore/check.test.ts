@@ -35,7 +35,7 @@ function sometimes(num: number, of: number): Expectation {
 const always: Expectation = { is: 'holds' };
 const breaks: Expectation = { is: 'breaks' };
 const judgements: readonly (readonly [Expectation, readonly number[], boolean, RegExp])[] = [
-  [always, [200, 0], true, /^Held in all 200 runs\.$/],
+  [always, [200, 0], true, /^No violation in 200 runs\.$/],
   [always, [200, 1], false, /^Violated in 1 of 200 runs, first with seed 1 \(/],
   [always, [200, 0, 2], false, /^Unknown in 2 of 200 runs/],
   [breaks, [1, 1], true, /^Violated in the only run, as scripted\.$/],
@@ -116,7 +116,7 @@ describe('a claim whose premise was never met', () => {
     expect(row).toMatchObject({
       ok: true,
       tested: 1,
-      sentence: 'Held in all 2 runs (exercised in 1).',
+      sentence: 'No violation in 2 runs (exercised in 1).',
     });
   });
 

@@ -47,7 +47,8 @@ function judgeHolds({ violated, unknown, tested }: Outcomes, runs: number): RowJ
   if (tested === 0) {
     return pass(describeUnexercised(runs));
   }
-  return pass(`Held in ${formatAllRuns(runs)}${tested < runs ? ` (exercised in ${tested})` : ''}.`);
+  const exercised = tested < runs ? ` (exercised in ${tested})` : '';
+  return pass(`No violation in ${formatRuns(runs)}${exercised}.`);
 }
 
 function judgeBreaks({ holds, violated, unknown }: Outcomes, runs: number): RowJudgement {

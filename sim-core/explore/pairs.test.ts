@@ -34,7 +34,7 @@ describe('a paired claim', () => {
     expect(row(tally(3, 9, 4), tally(7, 10, 5))).toMatchObject({
       ok: true,
       runs: 3,
-      sentence: 'Held in all 3 runs. The median is 4 messages, against 7 messages for watches.',
+      sentence: 'No violation in 3 runs. The median is 4 messages, against 7 messages for watches.',
     });
   });
 

@@ -64,7 +64,7 @@ describe('a script', () => {
       'Two faults affect S1 at 1 ms: S1 crashes and S1 restarts. Move one of them to a later time.',
       [at(ms(1), crash('S1')), at(ms(1), restart('S1'))],
     ],
-    ['The time of a fault, in microseconds, should be a whole number', [at(-1, crash('S1'))]],
+    ['The time of a fault (“at”), in microseconds, must not be negative', [at(-1, crash('S1'))]],
   ])('is rejected: %s', (sentence, script) => {
     expect(checkScript(script, nodes)).toEqual({
       ok: false,

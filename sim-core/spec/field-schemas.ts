@@ -28,7 +28,9 @@ const WORD = /^[A-Za-z0-9]+(?:[-.][A-Za-z0-9]+)*$/;
 
 export function integer(what: string, min: number, max: number) {
   const error = ({ input }: SchemaIssue) =>
-    describeMismatch(what, `a whole number from ${min} to ${max}`, input);
+    min === 0 && typeof input === 'number' && input < 0
+      ? `${what} must not be negative, but is ${input}.`
+      : describeMismatch(what, `a whole number from ${min} to ${max}`, input);
   const rules = [z.int({ error }), z.minimum(min, { error }), z.maximum(max, { error })] as const;
   return z.number({ error }).check(...rules);
 }

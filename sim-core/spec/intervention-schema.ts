@@ -103,7 +103,7 @@ const EFFECTS = [
   ...(['begin', 'end', 'fact', 'note', 'setTimer', 'clearTimer', 'message'] as const),
 ] as const satisfies readonly EffectBoundary[];
 
-const timed = { at: micros('The time of a fault'), fault };
+const timed = { at: micros('The time of a fault (“at”)'), fault };
 
 const triggered = {
   when: pattern,

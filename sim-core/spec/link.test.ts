@@ -334,7 +334,7 @@ test.each([
   [`#/a?variant=${'b'.repeat(65)}`, /of at most 64 characters/],
   ['#/a?variant=%E4%B8%AD%E6%96%87', /not “中文”/],
   ['#/a?variant=%E4%B8', /not “%E4%B8”/],
-  ['#/a?seed=-1', /seed should be a whole number from 0 to 4294967295, not -1/],
+  ['#/a?seed=-1', /seed must not be negative, but is -1/],
   ['#/a?seed=4294967296', /not 4294967296/],
   ['#/a?seed=1.5', /not 1\.5/],
   ['#/a?seed=7e3', /not “7e3”/],

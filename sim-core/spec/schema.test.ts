@@ -125,14 +125,14 @@ const deep = [1, 2, 3, 4].reduce<object>((after) => ({ kind: 'heal', after }), {
 const timer = { node: 'S1', part: 'raft', timer: 'electionTimeout', key: '', n: 0 };
 
 test.each<readonly [object, RegExp]>([
-  [{ do: 'fault', at: -1, fault: heal }, /^The time of a fault, in microseconds, .* not -1\.$/],
+  [{ do: 'fault', at: -1, fault: heal }, /^The time of a fault \(“at”\).* negative, but is -1\.$/],
   [{ do: 'fault', at: 1.5, fault: heal }, /time of a fault.* not 1\.5\.$/],
   [{ do: 'when', when: { kind: 'boom' }, fault: heal }, /Unknown event kind “boom” in a pattern/],
   [{ do: 'when', when: deep, fault: heal }, /^At most 4 patterns can be chained with “after”\.$/],
   [{ do: 'when', when: { kind: 'heal', nth: 0 }, fault: heal }, /“nth” of a pattern .* not 0/],
   [{ do: 'when', when: { kind: 'heal', data: { a: [] } }, fault: heal }, /data of a pattern/],
   [{ do: 'when', when: { kind: 'heal' }, fault: heal, times: 0 }, /“times” of a fault .* not 0/],
-  [{ do: 'hurry', at: 1, ...timer, n: -2 }, /number of a timer .* not -2/],
+  [{ do: 'hurry', at: 1, ...timer, n: -2 }, /number of a timer .*negative, but is -2/],
   [{ do: 'collide', timers: [timer] }, /^A timer collision needs two timers\.$/],
   [{ do: 'loseReplies', from: 5, until: 5 }, /should end \(“until”\) after it starts/],
   [{ do: 'swarm', kinds: [], on: { num: 1, of: 2 }, until: 9 }, /at least one kind of fault/],

@@ -156,7 +156,7 @@ describe('a submission', () => {
   it('is rejected if it has an invalid value or is truncated', () => {
     const wrong = writeAnswers(submission).replace('"choice": 2', '"choice": -2');
     expect(readAnswers(wrong)).toMatchObject({
-      error: 'Answer 1: The choice should be a whole number from 0 to 11, not -2.',
+      error: 'Answer 1: The choice must not be negative, but is -2.',
     });
     const link = writeAnswersLink(submission);
     const cut = findPackedAnswers(link.slice(0, -20)) ?? '';

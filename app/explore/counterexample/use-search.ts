@@ -49,7 +49,7 @@ export function useSearch<Kind extends keyof Searches>(
     });
     // The cast widens one kind of search to the union of all kinds.
     worker.postMessage({
-      ask: 'search',
+      type: 'search',
       id: 0,
       search: search as SearchRequest,
     } satisfies WorkerRequest);
@@ -68,9 +68,9 @@ function createState<Kind extends keyof Searches>(search: SearchRequest<Kind> | 
 
 function handleResponse<Kind extends keyof Searches>(response: WorkerResponse) {
   return ({ found }: State<Kind>): Partial<State<Kind>> => {
-    if (response.tell === 'wrong') return { is: 'over', trouble: response.error };
-    if (response.tell === 'broken') return { failure: classifyLoadError(response.error) };
-    if (response.tell !== 'search') return {};
+    if (response.type === 'inputError') return { is: 'over', trouble: response.error };
+    if (response.type === 'internalError') return { failure: classifyLoadError(response.error) };
+    if (response.type !== 'search') return {};
     return { found: { ...found, ...response.found }, is: response.isOver ? 'over' : 'running' };
   };
 }

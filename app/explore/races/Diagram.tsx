@@ -62,7 +62,7 @@ export function Diagram(props: DiagramProps) {
         selection={selected}
         witness={NO_EVENTS}
         races={deciding}
-        picture={getDiagramSettings(run, true)}
+        options={getDiagramSettings(run, true)}
         above={(plot) =>
           chances !== undefined && (
             <Curve run={run} verdict={verdict} chances={chances} plot={plot} />

@@ -43,7 +43,7 @@ export function useEndings(spec: RunSpec, claim: string, events: number): SeedRe
     });
     const batchSize = Math.ceil(Math.min(250, EVENTS.hand / events));
     const pool = runSeeds(
-      'endings',
+      'samples',
       [{ spec, claim, first: endings.runs.length + 1, seeds, batchSize }],
       {
         onResult: (_, answer) => collector.add(answer.endings),

@@ -20,8 +20,8 @@ export interface OrdersProps {
 
 export function Orders({ run, verdict: { claim, outcome, evidence } }: OrdersProps) {
   const { key = '', orders = [] } = evidence ?? {};
-  const place = useStore(player, (state) => Math.min(state.order, orders.length - 1));
-  const order = orders[place];
+  const index = useStore(player, (state) => Math.min(state.order, orders.length - 1));
+  const order = orders[index];
   if (!order) return null;
   return (
     <div
@@ -31,14 +31,14 @@ export function Orders({ run, verdict: { claim, outcome, evidence } }: OrdersPro
       data-outcome={outcome}
     >
       <h3 className={controls['heading']}>{formatOrderHeading(outcome, key)}</h3>
-      {orders.length > 1 && <Stepper place={place} of={orders.length} />}
-      <Steps key={`${run.fingerprint ?? run.title} ${claim} ${place}`} run={run} order={order} />
+      {orders.length > 1 && <Stepper index={index} of={orders.length} />}
+      <Steps key={`${run.fingerprint ?? run.title} ${claim} ${index}`} run={run} order={order} />
     </div>
   );
 }
 
 /** Steps through the alternative orders, which are about equally long. */
-function Stepper({ place, of }: { readonly place: number; readonly of: number }) {
+function Stepper({ index, of }: { readonly index: number; readonly of: number }) {
   const go = (to: number) => () => player.setState(showOrder(to));
   return (
     <p className={styles['stepper']}>
@@ -46,20 +46,20 @@ function Stepper({ place, of }: { readonly place: number; readonly of: number })
         type="button"
         className={controls['icon']}
         aria-label="Previous order"
-        aria-disabled={place === 0}
-        onClick={go(Math.max(0, place - 1))}
+        aria-disabled={index === 0}
+        onClick={go(Math.max(0, index - 1))}
       >
         <BackIcon />
       </button>
       <span aria-live="polite">
-        order {place + 1} of {of}
+        order {index + 1} of {of}
       </span>
       <button
         type="button"
         className={controls['icon']}
         aria-label="Next order"
-        aria-disabled={place === of - 1}
-        onClick={go(Math.min(of - 1, place + 1))}
+        aria-disabled={index === of - 1}
+        onClick={go(Math.min(of - 1, index + 1))}
       >
         <ForwardIcon />
       </button>
@@ -88,10 +88,10 @@ function Steps({ run, order: { steps, stuck } }: StepsProps) {
         </button>
       )}
       <ol className={styles['steps']}>
-        {steps.slice(first).map(({ begun, words, leaves }, place) => (
-          <li key={begun} value={first + place + 1}>
+        {steps.slice(first).map(({ begun, words, leaves }, index) => (
+          <li key={begun} value={first + index + 1}>
             <StepButton run={run} begun={begun}>
-              <b>{first + place + 1}</b>{' '}
+              <b>{first + index + 1}</b>{' '}
               <span>
                 {words} <i>— {leaves}</i>
               </span>

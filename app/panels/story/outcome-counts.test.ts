@@ -37,16 +37,16 @@ function isLost({ variant, parameters }: RunSpec, seed: number): boolean {
 
 /** Fake worker that replies when the test asks it to, newest request first. */
 class TallyingWorker {
-  private tell: (event: { readonly data: WorkerResponse }) => void = () => undefined;
+  private listener: (event: { readonly data: WorkerResponse }) => void = () => undefined;
   private isOver = false;
 
   addEventListener(type: string, listener: (event: { readonly data: WorkerResponse }) => void) {
-    if (type === 'message') this.tell = listener;
+    if (type === 'message') this.listener = listener;
   }
 
   postMessage(request: WorkerRequest) {
     requests.push(request);
-    if (request.ask !== 'tally') throw new Error('expected only tally requests');
+    if (request.type !== 'tally') throw new Error('expected only tally requests');
     const { id, spec, seeds } = request;
     waiting.push(() => {
       let tally = NO_RUNS;
@@ -55,7 +55,7 @@ class TallyingWorker {
         const verdict = { claim: table.claim, kind: 'never', outcome, premises: 1 } as const;
         tally = addTallies(tally, tallyVerdicts(seed, [{ ...verdict, sentence: '', witness: [] }]));
       }
-      if (!this.isOver) this.tell({ data: { tell: 'tally', id, tally } });
+      if (!this.isOver) this.listener({ data: { type: 'tally', id, tally } });
     });
   }
 

@@ -192,7 +192,7 @@ function layOutArrows(drawing: Drawing): readonly ArrowMark[] {
   const visibleCount = traceIndex.messages.count(from, until);
   const { idle, loud } = THRESHOLDS[drawing.furniture];
   const significant =
-    getBackground(traceIndex, drawing.picture)?.significant ?? traceIndex.significant;
+    getBackground(traceIndex, drawing.options)?.significant ?? traceIndex.significant;
   const shown = visibleCount > idle ? significant : traceIndex.messages;
   const total = shown.count(from, until);
   const found = shown.longest(
@@ -232,7 +232,7 @@ function layOutArrow(drawing: Drawing, number: number, quiet: boolean): ArrowMar
   if (!path) return null;
   const weight = getEmphasis(drawing, message.sent, message.until);
   const byUser = isEditedByUser(traceIndex.trace, message);
-  const inBackground = getBackground(traceIndex, drawing.picture)?.messages[number] === 1;
+  const inBackground = getBackground(traceIndex, drawing.options)?.messages[number] === 1;
   return {
     message: number,
     sent: message.sent,

@@ -146,7 +146,7 @@ function layOutStateBands(
   const names = getBandLabels(interval, termName);
   const tone = isWaiting(interval) ? 'waiting' : 'busy';
   // A stored value is more informative than a state name, so the value gets the space.
-  const isHolding = getLaneValues(drawing.traceIndex, drawing.picture).lanes.has(interval.lane);
+  const isHolding = getLaneValues(drawing.traceIndex, drawing.options).lanes.has(interval.lane);
   const makesRoom = isHolding && term === null && tone === 'busy';
   return rows.flatMap((row): BandMark[] => {
     const box = intervalBox(drawing, row, interval);

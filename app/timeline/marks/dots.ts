@@ -178,7 +178,7 @@ function layOutRow(drawing: Drawing, { y }: Row, events: Uint32Array): DotMark[]
     if (last && x - last.x < MERGE_DISTANCE) last.events.push(event);
     else spots.push({ x, events: [event] });
   }
-  const background = getBackground(drawing.traceIndex, drawing.picture)?.events;
+  const background = getBackground(drawing.traceIndex, drawing.options)?.events;
   const isIdle = (event: number): boolean => drawing.traceIndex.idle.events[event] === 1;
   const inBackground = (event: number): boolean => background?.[event] === 1;
   return spots.map(({ x, events: spotEvents }) => ({

@@ -24,7 +24,7 @@ export interface PartitionMark extends Box {
 }
 
 interface PartitionLayer {
-  readonly walls: readonly PartitionMark[];
+  readonly partitions: readonly PartitionMark[];
 }
 
 /** A partition's strip between rows `gap` and `gap + 1`. */
@@ -51,7 +51,7 @@ export const partitions = {
     });
   },
 
-  paint(brush: Brush, { walls: partitions }: PartitionLayer, palette: Palette): void {
+  paint(brush: Brush, { partitions }: PartitionLayer, palette: Palette): void {
     const pen = { color: palette.wall, width: 1.4 };
     for (const partition of partitions) {
       const { left, right, top, bottom, blocks } = partition;
@@ -62,12 +62,12 @@ export const partitions = {
     }
   },
 
-  paintWords(brush: Brush, { walls: partitions }: PartitionLayer, palette: Palette): void {
+  paintWords(brush: Brush, { partitions }: PartitionLayer, palette: Palette): void {
     const style = { face: 'words', color: palette.wall, halo: palette.paper } as const;
     for (const { label } of partitions) drawLabel(brush, label, style);
   },
 
-  eventAt({ walls: partitions }: PartitionLayer, point: Point): number | null {
+  eventAt({ partitions }: PartitionLayer, point: Point): number | null {
     return partitions.find((partition) => contains(partition, point))?.event ?? null;
   },
 
@@ -76,7 +76,7 @@ export const partitions = {
       kind: 'wall',
       label: 'partition',
       swatch: [{ path: 'M1 2h24M1 12h24M2 12l9-10M8 12l9-10M14 12l9-10', color: 'wall' }],
-      isPresent: ({ walls: partitions }) => partitions.length > 0,
+      isPresent: ({ partitions }) => partitions.length > 0,
       findEvents: ({ spans }) => spans.partitions.map(({ started }) => started),
     },
   ] satisfies readonly LegendEntry<PartitionLayer>[],

@@ -24,7 +24,7 @@ export interface PreviousRunMark {
 }
 
 interface PreviousRunLayer {
-  readonly ghost: PreviousRunMark | null;
+  readonly previousRun: PreviousRunMark | null;
 }
 
 export const previousRun = {
@@ -40,7 +40,7 @@ export const previousRun = {
   },
 
   /** Paints outlines only, beneath the current run's marks. */
-  paint(brush: Brush, { ghost: previousRun }: PreviousRunLayer, palette: Palette): void {
+  paint(brush: Brush, { previousRun }: PreviousRunLayer, palette: Palette): void {
     if (!previousRun) return;
     const pen = { color: palette.faint, width: 1.2, dash: STYLE.dash };
     brush.globalAlpha = STYLE.alpha;
@@ -64,10 +64,10 @@ export const previousRun = {
 
   legend: [
     {
-      kind: 'ghost',
+      kind: 'previousRun',
       label: 'previous run',
       swatch: [{ path: 'M1 11L21 3M21 3l-4 0m4 0l-3 3', color: 'faint', dash: '2 2' }],
-      isPresent: ({ ghost: previousRun }) => previousRun !== null,
+      isPresent: ({ previousRun }) => previousRun !== null,
     },
   ] satisfies readonly LegendEntry<PreviousRunLayer>[],
 };

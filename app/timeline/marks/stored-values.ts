@@ -29,7 +29,7 @@ interface StoredValueLayer {
 
 export const held = {
   layOut(drawing: Drawing): readonly StoredValueMark[] {
-    const { stays, intervals } = getLaneValues(drawing.traceIndex, drawing.picture);
+    const { stays, intervals } = getLaneValues(drawing.traceIndex, drawing.options);
     return findVisibleIntervals(drawing, intervals).flatMap((number) => {
       const interval = stays[number];
       return interval ? layOutValue(drawing, interval) : [];

@@ -40,7 +40,7 @@ export interface DisplayState {
   /** Pairs of deliveries whose order decides a verdict. */
   readonly races: readonly DiagramRace[];
   /** The messages and values that the lesson focuses on. If null, all are drawn the same. */
-  readonly picture: DiagramOptions | null;
+  readonly options: DiagramOptions | null;
 }
 
 export interface DecidedEvent {
@@ -93,7 +93,7 @@ export const DEFAULT_DISPLAY: DisplayState = {
   differs: null,
   decided: null,
   races: [],
-  picture: null,
+  options: null,
 };
 
 export function createDrawing(

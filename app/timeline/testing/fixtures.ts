@@ -1,5 +1,6 @@
 /**
- * One small fixture per kind of mark. Both the screenshot tests and the golden text tests use them.
+ * Test fixtures, one per kind of mark. Both the screenshot tests and the golden text tests use
+ * them.
  */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { Arrangement } from '../../run/arrangement.ts';

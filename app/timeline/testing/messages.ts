@@ -15,7 +15,7 @@ export const messageFixtures: readonly Fixture[] = [
   {
     name: 'beside-the-point',
     trace: buildTrace(['A', 'S1'], [...sent(5, 20), ...replied(20, 35), end(40)]),
-    shown: { picture: { messages: ['ask'] } },
+    shown: { options: { messages: ['ask'] } },
   },
   {
     name: 'between-servers',

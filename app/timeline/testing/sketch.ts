@@ -11,7 +11,7 @@ export function formatScene(scene: Scene): string {
         `lane ${name}${strand === null ? '' : `/${strand}`} ${px(left)}..${px(right)} at ${px(y)}` +
         `${pinned ? ', pinned' : ''}${folded ? ', folded' : ''}${gaps.map(gap).join('')}`,
     ),
-    ...(scene.ghost ? previousRunLines(scene.ghost) : []),
+    ...(scene.previousRun ? previousRunLines(scene.previousRun) : []),
     ...scene.bands.map((band) => {
       const stance = band.term === null ? '' : ` ${band.stance} in ${band.term}`;
       return `band ${band.tone}${stance} ${box(band)}${quoteLabel(band.label)}`;
@@ -31,7 +31,7 @@ export function formatScene(scene: Scene): string {
     ...scene.outages.map((one) => `veil ${one.kind} ${box(one)}${quoteLabel(one.label)}`),
     ...scene.faults.map((fault) => `fault ${box(fault)}${quoteLabel(fault.label)}`),
     ...scene.cones.map(({ side, outline }) => `${side} ${outline.map(point).join(' ')}`),
-    ...scene.walls.map(
+    ...scene.partitions.map(
       (partition) =>
         `partition ${partition.blocks} ${box(partition)}${quoteLabel(partition.label)}`,
     ),

@@ -38,7 +38,7 @@ export const stateFixtures: readonly Fixture[] = [
   {
     name: 'held',
     trace: buildTrace(['A', 'S1'], car()),
-    shown: { picture: { holds: [{ name: 'car', part: 'part', path: ['car'] }] } },
+    shown: { options: { holds: [{ name: 'car', part: 'part', path: ['car'] }] } },
   },
   { name: 'lock', trace: buildTrace(['S1'], lock()) },
   { name: 'two-leases', trace: buildTrace(['S1', 'S2'], leases()) },

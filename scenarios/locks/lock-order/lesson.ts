@@ -73,7 +73,7 @@ export const lesson: Lesson = {
             lock that it holds.`,
         },
       ],
-      otherwise: 'The threads never held one lock each at the same time.',
+      otherwise: 'Neither thread took its first lock while the other held only its own first lock.',
     },
     {
       id: 'ordered',

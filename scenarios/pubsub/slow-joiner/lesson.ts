@@ -122,7 +122,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'hello',
-      title: 'hello until each has replied',
+      title: 'send hello until all reply',
       ends: 'in time',
       expect: allHold,
       story: [

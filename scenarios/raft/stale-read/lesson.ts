@@ -94,7 +94,7 @@ export const lesson: Lesson = {
   isOurAdvice: true,
   advice: prose`Check with a majority before each read, or once for a batch of reads. Use leases
     only where that is too slow, because they rely on clocks.`,
-  challenge: prose`In the variant *a lease, S1’s clock stops*, how long can S1 be paused without
+  challenge: prose`Choose the variant *a lease, S1’s clock stops*. How long can S1 be paused without
     giving A a stale value?`,
   goal: {
     variant: 'lease-clock-stops',

@@ -55,8 +55,8 @@ export const lesson: Lesson = {
     prose`A Master assigns jobs to the members A, B, C and D. To change the member list, it tells
       them all to stop and waits for a reply from each. A crashed member never replies, so one crash
       can stop the whole ring forever. The author calls this “one glaring issue that I didnt have
-      time to engineer a solution to”. If A crashes later, the others keep working, and only A’s
-      jobs are never run.`,
+      time to engineer a solution to”. If A crashes after its last reply, the others keep working,
+      and only A’s jobs are never run.`,
     prose`The author suggests health checks, “a slow option”, or periodic pings. These are the same
       mechanism at two speeds, and speed has a cost. A member has one thread and replies only
       between jobs. If the Master’s timeout is shorter than a job, the Master drops members that are
@@ -72,7 +72,7 @@ export const lesson: Lesson = {
   advice: prose`We can use the health checks to prevent any deadlocks in this protocol. But this
     would be a slow option. So, we can also send periodic pings to all clients to check their
     livelihood.`,
-  challenge: prose`In the variant *repaired: waits longer than a job takes*, crash B as well. Are
+  challenge: prose`In the variant *repaired: timeout longer than a job*, crash B as well. Are
     all jobs still run, and by which members?`,
   goal: {
     variant: 'repaired',
@@ -153,7 +153,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'repaired',
-      title: 'repaired: waits longer than a job takes',
+      title: 'repaired: timeout longer than a job',
       ends: 'detected after a second',
       expect: allHold,
       story: [crashes, dropped, resumes],

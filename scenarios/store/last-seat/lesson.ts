@@ -56,9 +56,9 @@ export const lesson: Lesson = {
     prose`Seat 14c is the last one. Clients A and B each see that it is *free*, think for a while,
       and book it. Both bookings succeed, and both passengers turn up at the gate.`,
     prose`The seat can be taken while a client is thinking, so the booking itself has to check that
-      the seat is free. If only booked seats have entries, the second client’s \`put\` fails. If
-      free seats also have entries, the second client’s \`compare_and_swap\` fails because the seat
-      is no longer *free*.`,
+      the seat is free. If a seat has no entry until it is booked, the second client’s \`put\`
+      fails. If free seats also have entries, the second client’s \`compare_and_swap\` fails because
+      the seat is no longer *free*.`,
     prose`A rejection can also mislead. If the reply to a booking is lost and the client retries,
       the retry is rejected because of the client’s own first booking. Both clients may then
       conclude that the seat is taken, and the seat stays empty.`,

@@ -131,8 +131,8 @@ export const lesson: Lesson = {
   ],
   footnote: prose`The manual’s own example has a mistake: it says that A reads *sedan* after B’s
     \`put\` is rejected. A actually reads *roadster*, as in this lesson, and the manual was
-    corrected sixteen days later. The manual has included the error \`unmatched_content\` only since
-    2016.`,
+    corrected sixteen days later. The manual first documented \`unmatched_content\`, the error of a
+    failed swap, in 2016.`,
   advice: 'Do not mix put and update calls.',
   challenge: prose`In the variant *both put*, no conflict is silent. Drop one message so that a
     client still cannot know whether it owns the car.`,
