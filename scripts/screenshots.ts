@@ -64,7 +64,7 @@ async function takeAll(executablePath: string): Promise<void> {
 
 async function takeScreenshots(browser: Browser, address: string): Promise<void> {
   const page = await browser.newPage({
-    viewport: { width: 1440, height: 860 },
+    viewport: { width: 1520, height: 940 },
     deviceScaleFactor: 2,
     reducedMotion: 'reduce',
   });

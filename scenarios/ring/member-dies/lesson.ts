@@ -55,7 +55,7 @@ export const lesson: Lesson = {
     prose`A Master assigns jobs to the members A, B, C and D. To change the member list, it tells
       them all to stop and waits for a reply from each. A crashed member never replies, so one crash
       can stop the whole ring forever. The author calls this “one glaring issue that I didnt have
-      time to engineer a solution to”. If A crashes after its last reply, the others keep working,
+      time to engineer a solution to”. If A crashes after the resize, the others keep working,
       and only A’s jobs are never run.`,
     prose`The author suggests health checks, “a slow option”, or periodic pings. These are the same
       mechanism at two speeds, and speed has a cost. A member has one thread and replies only
