@@ -107,7 +107,7 @@ export function minimalModel(
   };
 }
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export {
   reliableNetwork as calmConnections,
   selectClaims as claimsOf,
@@ -115,7 +115,7 @@ export {
   getSafetyClaims as neversOf,
 };
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export type {
   QuestionPrompt as Asked,
   RateQuestion as HowOften,

@@ -1,6 +1,6 @@
 /**
- * Fingerprints for the browser tests, which repeat the same runs in the page and compare. Prints
- * the specs and their fingerprints as JSON.
+ * Fingerprints computed in Node. The browser tests repeat each run in the page, and check that the
+ * fingerprints match. Prints the specs and their fingerprints as JSON.
  *
  *     fingerprints.ts 5    every variant, over five seeds
  *     fingerprints.ts      random specs that a user could create

@@ -42,5 +42,5 @@ export function writes(values: readonly string[]): readonly { op: 'write'; value
   return values.map((value) => ({ op: 'write', value }));
 }
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export { DEFAULT_TIMES as USUAL_TIMES, serverNames as serversNamed };

@@ -1,2 +1,2 @@
-/** Deprecated path, kept for outside families. Import from `./minimal-model.ts`. */
+/** Deprecated path, kept for third-party code. Import from `./minimal-model.ts`. */
 export * from './minimal-model.ts';

@@ -49,5 +49,5 @@ export function sortClockwise(peers: readonly Peer[], from: number): Peer[] {
   return [...sorted.filter(({ id }) => id >= from), ...sorted.filter(({ id }) => id < from)];
 }
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export { sortClockwise as clockwise, hashToId as idOf, isOnArc as isOn, arcsOverlap as overlap };

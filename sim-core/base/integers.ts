@@ -59,5 +59,5 @@ export function majoritySize(count: number): number {
   return Math.floor(count / 2) + 1;
 }
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export { isDrawHit as happens, majoritySize as majorityOf };

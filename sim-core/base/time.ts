@@ -50,5 +50,5 @@ function formatDecimal(integer: number, digits: number): string {
   return `${padded.slice(0, -digits)}${rest === '' ? '' : `.${rest}`}`;
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { formatTime as timeWords };

@@ -152,5 +152,5 @@ export function unknown(sentence: string, witness: readonly number[] = []): Judg
   return { outcome: 'unknown', sentence, witness, premises: 0 };
 }
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export { type ClaimInfo as ClaimWords, classifyConflict as conflictOf, createMonitors as judge };

@@ -228,5 +228,5 @@ function explainIgnored(
   return { words, witness: [decided, crash.event] };
 }
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export { type ExecutionScope as Where, noReplyBeforeExecution as noneAnsweredUnexecuted };

@@ -51,5 +51,5 @@ export function firstBreach(
   };
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { type EventCheck as Breach };

@@ -147,5 +147,5 @@ function finish(operation: HistoryOperation, { why, data, index }: TraceEvent): 
   if (why !== 'info') operation.ended = index;
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { createHistoryRecorder as gatherHistory };

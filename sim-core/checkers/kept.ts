@@ -1,4 +1,4 @@
-/** Deprecated path, kept for outside families. Import from `./monitor-state.ts`. */
+/** Deprecated path, kept for third-party code. Import from `./monitor-state.ts`. */
 export * from './monitor-state.ts';
 export {
   type MonitorState as Keepable,

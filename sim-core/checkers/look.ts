@@ -1,4 +1,4 @@
-/** Deprecated path, kept for outside families. Import from `./observer.ts`. */
+/** Deprecated path, kept for third-party code. Import from `./observer.ts`. */
 export * from './observer.ts';
 export {
   type Observer as Look,

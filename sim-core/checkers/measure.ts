@@ -123,7 +123,7 @@ export function longestWait(
   };
 }
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export {
   type MeasureInfo as MeasureWords,
   type Measurement as Measured,

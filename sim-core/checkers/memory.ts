@@ -82,7 +82,7 @@ export function isViolationFinal({ memory }: Claim): boolean {
   return typeof memory === 'object' && !memory.isAboutTheEnd;
 }
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export {
   type ClaimMemory as Memory,
   type ReplayResult as Recalled,

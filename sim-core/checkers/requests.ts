@@ -196,5 +196,5 @@ function setClient(record: RequestRecord, client: NodeId, event: number): void {
   record.asked = event;
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { RequestLedger as Requests };

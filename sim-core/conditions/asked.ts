@@ -1,3 +1,3 @@
-/** Deprecated path, kept for outside families. Import from `./required-count.ts`. */
+/** Deprecated path, kept for third-party code. Import from `./required-count.ts`. */
 export * from './required-count.ts';
 export { countRequired as askedBy } from './required-count.ts';

@@ -125,5 +125,5 @@ function quote(value: Json): string {
   return typeof value === 'string' ? `"${value}"` : formatPython(value);
 }
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export { type EventExpression as EventWritten, parseCondition as conditionOf };

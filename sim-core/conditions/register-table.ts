@@ -309,5 +309,5 @@ function prefixLength(source: string): number {
   return source === '*' ? 0 : source.length;
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { DEFAULT_RULES as USUAL_RULES };

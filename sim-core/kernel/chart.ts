@@ -1,3 +1,3 @@
-/** Deprecated path, kept for outside families. Import from `./machine.ts`. */
+/** Deprecated path, kept for third-party code. Import from `./machine.ts`. */
 export * from './machine.ts';
 export { defineMachine as chartOf, getWrappedRule as ruleBehind } from './machine.ts';

@@ -91,5 +91,5 @@ function hasFields(data: Json, wanted: { readonly [field: string]: Json }): bool
   return Object.entries(wanted).every(([name, value]) => (fields[name] ?? args[name]) === value);
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { matchesFields as looksLike };

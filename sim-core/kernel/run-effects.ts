@@ -4,8 +4,8 @@
  * facts and notes are recorded.
  *
  * After a `persist`, the remaining effects wait until the disk has synced. The whole thread waits
- * too, unless the part declares what its inputs lock (`Part.locks`). A send on a full, blocking
- * link waits until the link has room.
+ * too, unless the part declares which keys each input locks (`Part.locks`). A send on a full,
+ * blocking link waits until the link has room.
  */
 import { assert, unreachable } from '../base/assert.ts';
 import { compareNames } from '../base/names.ts';

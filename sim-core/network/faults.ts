@@ -106,5 +106,5 @@ export function clockDrift(node: NodeId, ppm: number): Fault {
   return { type: 'clockDrift', node, ppm };
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { FROZEN_CLOCK_PPM as STANDING_STILL };

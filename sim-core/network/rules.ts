@@ -80,5 +80,5 @@ export function matchesLink(
   return (from ?? link.from) === link.from && (to ?? link.to) === link.to;
 }
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export { type LinkFilter as Between, matchesLink as concerns };

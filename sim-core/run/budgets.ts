@@ -1,2 +1,2 @@
-/** Deprecated path, kept for outside families. Import from `../lesson/budgets.ts`. */
+/** Deprecated path, kept for third-party code. Import from `../lesson/budgets.ts`. */
 export * from '../lesson/budgets.ts';

@@ -1,2 +1,2 @@
-/** Deprecated path, kept for outside families. Import from `../lesson/family.ts`. */
+/** Deprecated path, kept for third-party code. Import from `../lesson/family.ts`. */
 export * from '../lesson/family.ts';

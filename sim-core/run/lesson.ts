@@ -1,4 +1,4 @@
-/** Deprecated path, kept for outside families. Import from `../lesson/lesson.ts`. */
+/** Deprecated path, kept for third-party code. Import from `../lesson/lesson.ts`. */
 export * from '../lesson/lesson.ts';
 export {
   type DiagramOptions as LessonPicture,

@@ -1,4 +1,4 @@
-/** Deprecated path, kept for outside families. Import from `../lesson/run-history.ts`. */
+/** Deprecated path, kept for third-party code. Import from `../lesson/run-history.ts`. */
 export * from '../lesson/run-history.ts';
 export {
   type RunHistory as Played,

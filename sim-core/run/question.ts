@@ -1,4 +1,4 @@
-/** Deprecated path, kept for outside families. Import from `../lesson/question.ts`. */
+/** Deprecated path, kept for third-party code. Import from `../lesson/question.ts`. */
 export * from '../lesson/question.ts';
 export {
   type QuestionPrompt as Asked,

@@ -1,3 +1,3 @@
-/** Deprecated path, kept for outside families. Import from `../lesson/stored-search.ts`. */
+/** Deprecated path, kept for third-party code. Import from `../lesson/stored-search.ts`. */
 export * from '../lesson/stored-search.ts';
 export { type SearchesByLesson as SearchedLessons } from '../lesson/stored-search.ts';

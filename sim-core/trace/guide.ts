@@ -170,7 +170,7 @@ export interface SlotsSpec {
   readonly name: string;
 }
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export {
   type StateTableSpec as Kept,
   type DisplayNames as PlainWords,

@@ -6,7 +6,7 @@ export interface RecordingBrush {
   readonly lines: readonly string[];
 }
 
-/** Longer paths are hatching, and are abbreviated to their first few segments. */
+/** A longer path is a hatch pattern, so only its first few segments are printed. */
 const MAX_PATH_LENGTH = 20;
 
 /** @param names the name to print for each colour */

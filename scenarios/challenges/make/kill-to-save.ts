@@ -28,8 +28,8 @@ export const killToSave: EditChallenge = {
   known: [
     {
       like: ({ tool, node }) => tool.startsWith('crash') && /S[12]/.test(node),
-      hint: prose`The server that you crashed has the write. Which server makes it discard the
-        write, and how did that other server become leader?`,
+      hint: prose`The server that you crashed has the write. Which server would overwrite that
+        write, and how did that server become leader?`,
     },
     {
       like: ({ tool }) => tool === 'crash for',

@@ -41,8 +41,8 @@ export const lesson: Lesson = {
   source: raftThesis('Sections 4.2.3 and 6.2'),
   text: [
     prose`The remaining links connect the four servers in a chain. S2 and S3 each reach two others,
-      so both have a majority. S1 and S4 reach only one. Any of them may be leader when the links
-      break.`,
+      so both have a majority. S1 and S4 reach only one. Any of the four servers may be leader when
+      the links break.`,
     prose`Whichever server leads, some other server cannot hear the leader. That other server starts
       a new term, its neighbour adopts the term, and the leader must step down. The next leader
       fares no better. **Nothing has crashed, yet there are about two elections a second,
@@ -59,8 +59,8 @@ export const lesson: Lesson = {
   advice: prose`A leader in Raft steps down if an election timeout elapses without a successful
     round of heartbeats to a majority of its cluster; this allows clients to retry their requests
     with another server.`,
-  challenge: prose`In the variant *no votes while there is a leader*, which links must remain so
-    that no leader is ever stuck?`,
+  challenge: prose`In the variant *no votes while there is a leader*, which links must keep working
+    to prevent a leader from getting stuck?`,
   goal: {
     variant: 'votes-refused',
     by: { left: [1, 1] },
@@ -83,8 +83,7 @@ export const lesson: Lesson = {
   outcomes: {
     parameter: 'left',
     claim: 'leads-for-ever-without-a-majority',
-    title:
-      'How often a leader without a majority never steps down (not counting endless elections)',
+    title: 'How often a leader stays in office without a majority (endless elections do not count)',
   },
   picture: {
     messages: ['RequestVote', 'RequestVoteReply', 'ClientRequest', 'ClientReply'],
@@ -156,7 +155,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'steps-down',
-      title: 'plus leaders step down',
+      title: 'leaders also step down',
       ends: 'stable',
       expect: {
         ...always,

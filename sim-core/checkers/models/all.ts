@@ -43,5 +43,5 @@ export function toAnyModel<State extends Json>(model: Model<State>): AnyModel {
   };
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { toAnyModel as anyModel };

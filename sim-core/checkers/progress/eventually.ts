@@ -127,5 +127,5 @@ export function judgeMissingEvent(
   return cut ? unknown(sentence, seen) : violated(sentence, seen, Math.max(1, premises));
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { judgeMissingEvent as notYet };

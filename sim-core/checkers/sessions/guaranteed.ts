@@ -1,2 +1,2 @@
-/** Deprecated path, kept for outside families. Import from `./claims.ts`. */
+/** Deprecated path, kept for third-party code. Import from `./claims.ts`. */
 export * from './claims.ts';

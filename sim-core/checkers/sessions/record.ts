@@ -158,5 +158,5 @@ function widen(spans: Map<string, VersionRange>, { key, version }: Versioned, ev
   });
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { createSessionRecorder as gatherSessions };

@@ -388,5 +388,5 @@ class Table<Entry extends FactOrigin> {
   }
 }
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export { RESOURCE_EVENTS as SHARING, WaitForGraph as WaitFor };

@@ -233,5 +233,5 @@ export function flowRedis(name: NodeId, options: RedisOptions & MachineOptions =
   return redisServer(name, { ...redis, scripts: queryScripts({ isNumbered, isInRedis }) });
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { type MachinePiece as Piece } from './programs/maker.ts';

@@ -137,17 +137,17 @@ export function fluxClient(
   return defineNode(name, 'clients', [program, ...beside, { ...handle, options: { rank } }]);
 }
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export {
   type CallingServiceOptions as AskingService,
   callingService as askingService,
 } from './services/calling.ts';
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export { type FailureTracker as Failures, trackFailures as gatherFailures } from './failures.ts';
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export { type PublishedEvent as Published, getSender as senderOf } from './messages.ts';
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { respondToRequest as answer } from './api.ts';

@@ -31,5 +31,5 @@ export const READS_WHEN_NOTIFIED: ClaimInfo = {
   source: 'guards against the other claims holding vacuously',
 };
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { READS_WHEN_NOTIFIED as LOOKS_WHEN_TOLD };

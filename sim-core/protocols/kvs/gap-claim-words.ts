@@ -17,5 +17,5 @@ export const RANKS_CATCH_UP: ClaimInfo = {
   source: 'flux-core, KVS guide: each version is a complete snapshot',
 };
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { WATCHER_NEVER_NOTIFIED as WATCHER_NEVER_TOLD };

@@ -72,5 +72,5 @@ export function ranksCatchUp(ranks: number): Claim {
   };
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { watcherNeverNotified as watcherNeverTold };

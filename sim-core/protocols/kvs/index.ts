@@ -101,7 +101,9 @@ export function kvsModules(rank: number, options: KvsOptions = {}): readonly Par
   return [kvs, watch, watcher];
 }
 
-/** Time that a module takes to subscribe at its broker, the same as a local message. */
+/**
+ * Time that a module takes to subscribe at its broker. It equals the latency of a local message.
+ */
 const SUBSCRIBE_DELAY: Range = { low: 100, high: 300 };
 
 const machines = new Map<string, AnyStateMachine>();

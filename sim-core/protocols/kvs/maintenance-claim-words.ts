@@ -51,7 +51,7 @@ export const PROPAGATION_TIME: MeasureInfo = {
   unit: 'µs',
 };
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export {
   NOTIFIED_WITHOUT_VALUE as TOLD_THAT_AND_NOT_WHAT,
   PROPAGATION_TIME as UNTIL_THE_LAST_KNEW,

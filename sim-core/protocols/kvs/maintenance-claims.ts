@@ -161,5 +161,5 @@ export function propagationTime(): Measure {
   return timeBetween(PROPAGATION_TIME, ({ kind }) => kind === 'begin', isBelief);
 }
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export { notifiedWithoutValue as toldThatAndNotWhat, propagationTime as untilTheLastKnew };

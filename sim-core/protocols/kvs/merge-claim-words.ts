@@ -24,5 +24,5 @@ export const BAD_COMMIT_REJECTED: ClaimInfo = {
   source: 'flux-core, kvstxn.c: EISDIR for an append to a directory',
 };
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export { BAD_COMMIT_REJECTED as BAD_COMMIT_REFUSED, VALID_COMMIT_REJECTED as REFUSED_FOR_ANOTHER };

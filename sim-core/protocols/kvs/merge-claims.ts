@@ -84,5 +84,5 @@ function onCommits(
   };
 }
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export { badCommitRejected as badCommitRefused, validCommitRejected as refusedForAnother };

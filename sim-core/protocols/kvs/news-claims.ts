@@ -1,2 +1,2 @@
-/** Deprecated path, kept for outside families. Import from `./notification-claims.ts`. */
+/** Deprecated path, kept for third-party code. Import from `./notification-claims.ts`. */
 export * from './notification-claims.ts';

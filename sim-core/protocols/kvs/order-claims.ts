@@ -93,5 +93,5 @@ function onObservations(
   };
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { readsAValue as isAnswered };

@@ -22,5 +22,5 @@ export const ALL_IS_WRITTEN: ClaimInfo = {
   source: 'guards against the other claims holding vacuously',
 };
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { COMMITTED_WITHOUT_ACK as DONE_AND_NOT_TOLD };

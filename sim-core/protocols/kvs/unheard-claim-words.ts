@@ -20,5 +20,5 @@ export const VALUE_CHANGES: ClaimInfo = {
   source: 'guards against the other claims holding vacuously',
 };
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { MISSED_BY_FLAG as UNHEARD };

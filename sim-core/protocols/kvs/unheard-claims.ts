@@ -86,5 +86,5 @@ export function valueChanges({ key, value, writer }: KeyChange): Claim {
   };
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { changeMissed as unheard };

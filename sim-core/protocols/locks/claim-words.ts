@@ -75,5 +75,5 @@ export const DEADLOCK: ClaimInfo = {
   source: 'Coffman, Elphick and Shoshani, System Deadlocks (1971)',
 };
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export { TORN_READ as HALF_A_FILE, OTHERS_WAIT_FOREVER as OTHERS_WAIT_FOR_EVER };

@@ -125,5 +125,5 @@ export function tornRead(): Claim {
   });
 }
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export { tornRead as halfAFile, othersWaitForever as othersWaitForEver };

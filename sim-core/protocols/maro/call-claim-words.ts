@@ -74,5 +74,5 @@ export const ALL_ASK: ClaimInfo = {
   source: 'guards against the other claims holding vacuously',
 };
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { WAITS_FOREVER as WAITS_FOR_EVER };

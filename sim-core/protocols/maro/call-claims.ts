@@ -278,5 +278,5 @@ export function worksAfterStop(late: string): Claim {
   );
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { waitsForever as waitsForEver };

@@ -31,7 +31,7 @@ export const WORKERS_WAIT_FOREVER: ClaimInfo = {
   source: `${GUIDE}, Robust Reliable Queuing (Paranoid Pirate Pattern)`,
 };
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export {
   JOB_GIVEN_TO_A_DEAD_WORKER as JOB_GIVEN_TO_A_GHOST,
   WORKERS_WAIT_FOREVER as WORKERS_WAIT_FOR_EVER,

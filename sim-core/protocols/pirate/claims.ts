@@ -212,5 +212,5 @@ export function workersWaitForever(pool: Pool): Claim {
   };
 }
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export { jobGivenToADeadWorker as jobGivenToAGhost, workersWaitForever as workersWaitForEver };

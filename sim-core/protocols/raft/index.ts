@@ -277,5 +277,5 @@ export function resolveSettings(options: RaftOptions): Settings {
   };
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { resolveSettings as settingsOf };

@@ -129,7 +129,7 @@ export const STOPPED_TIME: MeasureInfo = {
   otherwise: 'forever',
 };
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export {
   SUBMITTED_ONCE_RUN_TWICE as HANDED_IN_ONCE_RUN_TWICE,
   MEMBER_STOPPED_FOREVER as MEMBER_STANDS_FOR_EVER,

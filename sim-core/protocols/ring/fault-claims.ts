@@ -164,5 +164,5 @@ function observeSuspicions(): Observer<{
   };
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { submittedOnceRunTwice as handedInOnceRunTwice };

@@ -92,5 +92,5 @@ function withTimings(work: Range, subscribe: Range = { low: 0, high: 0 }) {
       : part;
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { submitJobs as handIn } from './programs/submit-jobs.ts';

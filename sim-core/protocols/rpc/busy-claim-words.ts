@@ -27,5 +27,5 @@ export const LONGEST_WAIT: MeasureInfo = {
   unit: 'µs',
 };
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { REPLY_FOR_ANOTHER as ANSWER_FOR_ANOTHER };

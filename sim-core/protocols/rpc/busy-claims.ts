@@ -100,5 +100,5 @@ export function replyForAnother(): Claim {
   };
 }
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export { replyForAnother as answerForAnother, longestClientWait as longestWaitOf };

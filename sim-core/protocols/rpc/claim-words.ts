@@ -150,5 +150,5 @@ export const DONE_TWICE: MeasureInfo = {
   unit: 'request',
 };
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { WAITS_FOREVER as WAITS_FOR_EVER };

@@ -321,5 +321,5 @@ export function threeSendsAtMost(limit = 3): Claim {
   };
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { waitsForever as waitsForEver };

@@ -36,5 +36,5 @@ export function bothCall(services: readonly NodeId[]): Claim {
   return eventually(BOTH_ASK, createObserver, 'One of them never called the other.');
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { bothCall as bothAsk };

@@ -257,8 +257,8 @@ function exactly(micros: Micros): Range {
   return { low: micros, high: micros };
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { DOUBLING_BACKOFF as DOUBLED };
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { getWorkDuration as timeFor } from './server-rules.ts';

@@ -122,5 +122,5 @@ export const WAIT_FOR_PUT: MeasureInfo = {
   unit: 'µs',
 };
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { SESSION_GUARANTEES_HOLD as SESSIONS_ARE_KEPT };

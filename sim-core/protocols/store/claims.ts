@@ -323,5 +323,5 @@ function isRemoval(event: TraceEvent): boolean {
   return isFact(event, 'committed') && getValue(event) === null;
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { sessionGuaranteesHold as sessionsAreKept };

@@ -45,5 +45,5 @@ export function priceReads(): Measure {
   return eventCount(LOOKS, ({ kind, type }) => kind === 'begin' && type === 'get');
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { priceReads as looks };

@@ -92,5 +92,5 @@ export const EVERYONE_IS_ANSWERED: ClaimInfo = {
   source: 'guards against the other claims holding vacuously',
 };
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { GET_GIVES_UP as THREE_STRIKES };

@@ -385,5 +385,5 @@ function getWitness({ ended }: EntryWrite): number[] {
   return ended < 0 ? [] : [ended];
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { getGivesUp as threeStrikes };

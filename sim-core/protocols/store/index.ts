@@ -135,5 +135,5 @@ function library(server: string, timeout: Micros = TIMEOUT) {
   });
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { type StorageOptions as Care } from './durability.ts';

@@ -139,5 +139,5 @@ export function untilAllWritten(): Measure {
   );
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { everybodyReads as everybodyLooks };

@@ -38,5 +38,5 @@ export const EVERYBODY_IS_ANSWERED: ClaimInfo = {
   source: 'guards against the other claims holding vacuously',
 };
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export { EVERYBODY_IS_ANSWERED as EVERYBODY_HEARS, REJECTED_BY_OWN_PUT as TOLD_EXISTS_BY_OWN_PUT };

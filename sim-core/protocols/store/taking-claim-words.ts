@@ -1,2 +1,2 @@
-/** Deprecated path, kept for outside families. Import from `./check-then-act-claim-words.ts`. */
+/** Deprecated path, kept for third-party code. Import from `./check-then-act-claim-words.ts`. */
 export * from './check-then-act-claim-words.ts';

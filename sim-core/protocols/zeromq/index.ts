@@ -109,5 +109,5 @@ export function callSocket(
   return { part, type, ...(overrides ? { payload: { ...overrides } } : {}) };
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { type SentInput as Sent } from './messages.ts';

@@ -132,5 +132,5 @@ function reportValue(_memory: Watchman, { value }: HandleResult): Fact {
   return believes(String(value));
 }
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export { type ResponseOrder as AnswerOrder, INITIAL_DOOR as DOOR_AT_FIRST };

@@ -235,5 +235,5 @@ function reportWatchEnd(_memory: NoMemory, { errnum }: FutureResponse): Fact {
   return { fact: 'noticed', about: `watch of ${STATE}`, value: errorName(errnum) };
 }
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export { INITIAL_JOBS as BEFORE_THE_JOB, type FollowStrategy as Following };

@@ -85,5 +85,5 @@ function believes(value: string): Fact {
   return { fact: 'believes', about: LIMIT, value };
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { INITIAL_LIMIT as LIMIT_AT_FIRST };

@@ -156,7 +156,7 @@ function getLastLine(response: FutureResponse): string {
   return kvs.getText(response).split('\n').at(-1) ?? '';
 }
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export {
   FIRST_ADDRESS as FIRST_PLACE,
   type KeyLayout as Points,

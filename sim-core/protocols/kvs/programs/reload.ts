@@ -225,5 +225,5 @@ function believes(value: string): Fact {
   return { fact: 'believes', about: CONFIG, value };
 }
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export { INITIAL_CONFIG as CONFIG_AT_FIRST, type NotificationKind as Saying };

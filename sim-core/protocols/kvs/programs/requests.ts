@@ -104,5 +104,5 @@ function isOk(_memory: unknown, { outcome }: HandleResult): boolean {
   return outcome === 'ok';
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { type RequestTrigger as Touching };

@@ -105,5 +105,5 @@ function believes(value: string): Fact {
   return { fact: 'believes', about: SUBMITTED, value };
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { counter as counting };

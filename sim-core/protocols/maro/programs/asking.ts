@@ -123,5 +123,5 @@ function isReply(_memory: Memory, { value }: Result): boolean {
   return (value as Message).tag === 'answer';
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { type WaitStrategy as Manner };

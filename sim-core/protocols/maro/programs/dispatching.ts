@@ -179,5 +179,5 @@ function storeBatches(_loop: Loop, { value }: Result): Partial<Loop> {
   return { batches: value as unknown as readonly Batch<Message>[] };
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { type DispatchOptions as Dispatching };

@@ -97,5 +97,5 @@ function createState(name: string, step: Step, next: NextStep): ProgramState<Ste
   return { waits: { [name]: { ...ends, ...next } } };
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { type StepResults as Known };

@@ -1,2 +1,2 @@
-/** Deprecated path, kept for outside families. Import from `./reply-claims.ts`. */
+/** Deprecated path, kept for third-party code. Import from `./reply-claims.ts`. */
 export * from './reply-claims.ts';

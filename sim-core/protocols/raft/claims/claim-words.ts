@@ -308,7 +308,7 @@ export const APPLIED_AGAIN: MeasureInfo = {
   unit: 'entry',
 };
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export {
   COMMITTED_IN_MINORITY as COMMITTED_WHILE_WALLED_OFF,
   MINORITY_CLIENT_GETS_NO_REPLY as ITS_CLIENT_IS_TOLD_NOTHING,

@@ -299,7 +299,7 @@ function reportLockout({ node, args, begun, ended }: HistoryOperation): Judgemen
   return violated(sentence, [begun, ended]);
 }
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export {
   committedInMinority as committedWhileWalledOff,
   minorityEntryDeleted as itIsForgotten,

@@ -263,5 +263,5 @@ class CommitsWithBrokenConnections implements Monitor {
   }
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { leadsForeverWithoutAMajority as leadsForEverWithoutAMajority };

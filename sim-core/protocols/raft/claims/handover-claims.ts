@@ -59,5 +59,5 @@ export function longestClientWait(client: string): Measure {
   };
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { longestClientWait as longestWaitOf };

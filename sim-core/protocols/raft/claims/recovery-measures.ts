@@ -68,5 +68,5 @@ class FirstCrash {
   }
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { logRecoveryTime as untilTheLogIsBack };

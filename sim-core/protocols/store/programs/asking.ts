@@ -1,2 +1,2 @@
-/** Deprecated path, kept for outside families. Import from `./calls.ts`. */
+/** Deprecated path, kept for third-party code. Import from `./calls.ts`. */
 export * from './calls.ts';

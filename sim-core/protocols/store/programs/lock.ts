@@ -101,5 +101,5 @@ function nextTurn({ turn }: Memory): Partial<Memory> {
   return { turn: turn + 1, refused: 0 };
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { type LockOptions as Locking };

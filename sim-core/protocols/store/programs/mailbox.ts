@@ -114,5 +114,5 @@ function storeContent(_memory: Memory, { content }: StoreResult): Partial<Memory
   return { seen: content };
 }
 
-/** @deprecated Former name, kept for outside families. @public */
+/** @deprecated Former name, kept for third-party code. @public */
 export { type EmptyStrategy as Emptying };

@@ -120,5 +120,5 @@ function isOdd(version: string | undefined): boolean {
   return Number(version) % 2 === 1;
 }
 
-/** @deprecated Former names, kept for outside families. @public */
+/** @deprecated Former names, kept for third-party code. @public */
 export { afterNotification as onceToldSo, type PairProtocol as PairWay };
