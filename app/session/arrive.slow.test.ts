@@ -113,7 +113,7 @@ it('keeps a verdict open across runs with its claim, but not its selection', () 
 
 it('rejects an invalid spec with an error message', () => {
   expect(() => sampleRun({ variant: 'nix' })).toThrow(/no variant “nix”/);
-  expect(() => sampleRun({ seed: -1 })).toThrow(/seed should be/);
+  expect(() => sampleRun({ seed: -1 })).toThrow(/seed must not be negative/);
   const stranger = { do: 'drop', from: 'Z', to: 'server', type: 'put', n: 0, copy: 0 } as const;
   expect(() => sampleRun({ interventions: [stranger] })).toThrow(/names the unknown node “Z”/);
   expect(SAMPLE.interventions).toEqual([]);

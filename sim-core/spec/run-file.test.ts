@@ -181,7 +181,7 @@ test.each<readonly [object | string, RegExp]>([
   [{ ...VALID_FILE, title: 7 }, /title should be a string/],
   [{ ...VALID_FILE, fingerprint: 'abc' }, /fingerprint should be 16 hexadecimal digits/],
   [{ ...VALID_FILE, engine: 1.5 }, /engine should be a whole number/],
-  [{ ...VALID_FILE, spec: { ...VALID_FILE.spec, seed: -1 } }, /seed should be a whole number/],
+  [{ ...VALID_FILE, spec: { ...VALID_FILE.spec, seed: -1 } }, /seed must not be negative/],
   [
     { ...VALID_FILE, spec: { ...VALID_FILE.spec, code: 'alert(1)' } },
     /with only the fields scenario/,

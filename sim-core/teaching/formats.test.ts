@@ -99,7 +99,7 @@ describe('a pack', () => {
     ['{"format":', /Line 1, column 11/],
     [' '.repeat(MAX_PACK_SIZE + 1), /maximum for a pack is 200000/],
     [withStep({ lesson: 'counter' }), /^Step 1: A lesson should be an id like store\/counter/],
-    [withStep({ lesson: 'store/aba', seed: -1 }), /^Step 1: The seed should be a whole number/],
+    [withStep({ lesson: 'store/aba', seed: -1 }), /^Step 1: The seed must not be negative/],
     [withStep({ lesson: 'store/aba', variants: 'a' }), /[Dd]id you mean “?variant/],
     [withStep({ question: 'a', ask: '?', choices: ['one'] }), /at least two choices/],
     [withStep({ question: 'A b', ask: '?' }), /lower-case words with hyphens/],

@@ -75,8 +75,8 @@ export const held = {
         { path: 'M2 1v12', color: 'ink', width: 2 },
       ],
       isPresent: ({ held }) => held.length > 0,
-      findEvents: (traceIndex, { picture }) =>
-        getLaneValues(traceIndex, picture).stays.map(({ step }) => step),
+      findEvents: (traceIndex, { options }) =>
+        getLaneValues(traceIndex, options).stays.map(({ step }) => step),
     },
   ] satisfies readonly LegendEntry<StoredValueLayer>[],
 };

@@ -40,8 +40,8 @@ export const killToSave: EditChallenge = {
     {
       like: ({ tool }) => tool === 'crash',
       hint:
-        'You crashed a server on the correct side of the partition. By when must it have ' +
-        'crashed?',
+        'You crashed a server on the correct side of the partition. How early do you need to ' +
+        'crash it?',
     },
   ],
   hint: 'The partition does not destroy the write. Which server does, and who voted for it?',
