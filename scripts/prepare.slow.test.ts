@@ -38,7 +38,7 @@ test('without packages, the build and the launcher say how to install them', () 
   });
   expect(node(['lightcone', 'list'])).toMatchObject({
     status: 70,
-    stderr: expect.stringContaining('“npm ci” installs them'),
+    stderr: expect.stringContaining('Run “npm ci”'),
   });
 });
 

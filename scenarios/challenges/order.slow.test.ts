@@ -80,7 +80,7 @@ const WRONG = {
   'state-last': [
     ['state queue execute', 24, 'after one step'],
     ['execute state queue', 3, 'at that moment'],
-    ['queue state execute', 10, 'its turn'],
+    ['queue state execute', 10, 'is due to run'],
     ['queue execute', 200, 'no state'],
     ['state', 200, 'Which transitions'],
   ],

@@ -14,7 +14,7 @@ export const question: Question = {
 
   ask: () => ({
     text: prose`Rank 0 is about to send the new limit to rank 1. If that message is lost, the next
-      one also contains the limit. Who will know of the change: the governor that watches it, or the
+      one also contains the limit. Who learns of it: the governor that watches it, or the
       admin that set it?`,
     choices: [
       { text: 'both of them', because: 'The next message makes up for a lost one.' },

@@ -21,8 +21,8 @@ export const question: Question = {
   },
 
   ask: ({ variant }) => ({
-    text: prose`B reads *x* at S1. The others have a new leader, and C has changed *x* from 1 to 2.
-      ${variant === BY_NAME ? NAMED : NUMBERED} The partition heals: what does B get?`,
+    text: prose`B reads *x* at S1. The others have a new leader, and C changed *x* from 1 to 2.
+      ${variant === BY_NAME ? NAMED : NUMBERED} The network heals. What does B get?`,
     choices: [
       { text: 'try another server', because: 'S1 learns that it is no longer leader.' },
       { text: 'the value 1', because: 'A reply confirms that S1 is leader.' },
