@@ -6,7 +6,7 @@ import { firstArrival } from '../arrivals.ts';
 
 const HAPPENED = [
   'A has the car and knows it.',
-  'A has the car but thinks that B has it.',
+  'A got the car but concluded that B has it.',
   'B has the car, and A knows it.',
   'B has the car, but A thinks that A has it.',
 ];
