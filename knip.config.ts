@@ -1,10 +1,16 @@
 /**
- * Knip finds unused files, exports, types and dependencies. `knip --production` leaves out the
- * tests, and so finds code that only tests reach; it uses the patterns that end in "!". The JSDoc
- * tag `@public` keeps an export that families outside this repository may import, and `@internal`
- * one that exists for a test.
+ * Knip configuration. Knip finds unused files, exports, types and dependencies. `knip --production`
+ * uses only the patterns that end in "!". It leaves out the tests, and so finds code that only
+ * tests reach.
+ *
+ * Two JSDoc tags exempt an export: `@public` if families outside this repository may import it, and
+ * `@internal` if it exists for a test.
  */
+import { readFileSync } from 'node:fs';
 import type { KnipConfig } from 'knip';
+
+const RELEASED_PATHS =
+  readFileSync('compatibility/testdata/released-names.txt', 'utf8').match(/^\S+\.ts\b/gm) ?? [];
 
 export default ({ production }: { readonly production?: boolean }): KnipConfig => ({
   entry: [
@@ -13,12 +19,14 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
     'cli/{main,check-worker}.ts!',
     'package/{index,playwright/fixture}.ts!',
     'scripts/*.{js,ts}!',
-    // Scripts bundle these, or open them in a browser, by their paths.
-    'scripts/*/{page,*programme}.{ts,css}!',
+    // Scripts refer to these files by path, to bundle them or open them in a browser.
+    'scripts/*/{page,*program}.{ts,css}!',
     'scripts/update/search-worker.ts!',
-    // All of its exports are offered to outside families.
+    // All of its exports are public API for outside families.
     'scenarios/vocabulary.ts!',
-    // No lesson uses the sequential-consistency and convergence checkers yet. Planned ones will.
+    ...RELEASED_PATHS.filter(isDeprecatedPath).map((path) => `${path}!`),
+    // No lesson uses the sequential-consistency and convergence checkers yet, but planned lessons
+    // will.
     'sim-core/checkers/sequentially-consistent.ts!',
     'sim-core/checkers/progress/converges.ts!',
   ],
@@ -29,10 +37,11 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
     '!**/testdata/**',
     '!scripts/{test,tidy}/**!',
   ],
-  // A type, or a function that its own file calls, may be exported for a test.
+  // In production mode, allow exports that only a test imports: types, and functions that are also
+  // used in their own file.
   ...(production ? { exclude: ['types'], ignoreExportsUsedInFile: true } : {}),
-  compilers: { css: importsOfStylesheet },
-  // `scripts/command.ts` starts it by its name.
+  compilers: { css: extractCssImports },
+  // `scripts/command.ts` starts oxlint by name.
   ignoreDependencies: ['oxlint'],
   // The compiler appends `/jsx-runtime` to this `jsxImportSource`, which knip cannot see.
   ignoreUnresolved: ['#jsx'],
@@ -40,7 +49,12 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
 });
 
 /** Knip reads only JavaScript: this turns `@import`, `composes` and font URLs into imports. */
-function importsOfStylesheet(css: string): string {
+function extractCssImports(css: string): string {
   const references = css.matchAll(/(?:@import |\bfrom |\burl\()('[.@][^']+')/g);
   return [...references].map(([, specifier]) => `import ${specifier};`).join('\n');
+}
+
+/** True for a file that only re-exports a moved module. Only outside families import it. */
+function isDeprecatedPath(path: string): boolean {
+  return /^\/\*\*[\s*]+Deprecated path/.test(readFileSync(path, 'utf8'));
 }

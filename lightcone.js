@@ -1,21 +1,21 @@
 #!/usr/bin/env node
 /**
- * The command of the terminal: `npx lightcone` where the package is installed, here `node lightcone`
- * or `npm run lightcone`. In plain JavaScript, because help and version should not wait for what
- * reads TypeScript.
+ * Launcher for the CLI: `npx lightcone` in a project, and `node lightcone` or `npm run lightcone`
+ * in a checkout. It is plain JavaScript, so that help and version do not wait for the TypeScript
+ * loader.
  */
 import { existsSync, fstatSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { toldAtOnce } from './cli/help.js';
+import { getHelpText } from './cli/help.js';
 
-/** Something of ours is broken: none of a command's own exit codes. */
-const BROKEN = 70;
+/** Exit code for an internal error. No command uses it for a result. */
+const INTERNAL_ERROR = 70;
 
-/** A package has no sources. It comes built. */
+/** The package has only the build, and no sources. */
 const SOURCE = new URL('cli/main.ts', import.meta.url);
 const BUILT = new URL('lib/command.js', import.meta.url);
 
-const NO_PACKAGES = 'Lightcone’s packages are not here yet: “npm ci” installs them.';
+const NO_PACKAGES = 'Lightcone’s dependencies are not installed. Run “npm ci”.';
 const NOT_BUILT = `Lightcone was installed without being built.
 A git URL provides only the sources. Bun does not build them, and --ignore-scripts skips the build.
 Install the packed file instead, which needs no build:
@@ -26,23 +26,23 @@ See ${fileURLToPath(new URL('docs/install.md', import.meta.url))}`;
 handleWriteErrors();
 
 const args = process.argv.slice(2);
-const told = toldAtOnce(args);
-if (told !== null) process.stdout.write(`${told}\n`);
+const helpText = getHelpText(args);
+if (helpText !== null) process.stdout.write(`${helpText}\n`);
 else if (existsSync(SOURCE) && (await needsSources())) {
-  if (await readsTypeScript()) await import(SOURCE.href);
-  else breakOff(isDependency() ? NOT_BUILT : NO_PACKAGES);
+  if (await registerLoader()) await import(SOURCE.href);
+  else fail(isDependency() ? NOT_BUILT : NO_PACKAGES);
 } else if (existsSync(BUILT)) await import(BUILT.href);
-else breakOff(NOT_BUILT);
+else fail(NOT_BUILT);
 
 /** A closed pipe, as in `lightcone list | head -1`, is not an error. A full disk is. */
 function handleWriteErrors() {
   process.stdout.on('error', (/** @type {NodeJS.ErrnoException} */ { code, message }) => {
     if (code === 'EPIPE') process.exit();
     const text = `Lightcone could not write to standard output (${message}).\n`;
-    process.stderr.write(text, () => process.exit(BROKEN));
+    process.stderr.write(text, () => process.exit(INTERNAL_ERROR));
   });
   process.stderr.on('error', (/** @type {NodeJS.ErrnoException} */ { code }) => {
-    if (code !== 'EPIPE') process.exitCode = BROKEN;
+    if (code !== 'EPIPE') process.exitCode = INTERNAL_ERROR;
     process.exit();
   });
   if (process.stdout.isTTY || !fstatSync(process.stdout.fd).isFile()) return;
@@ -63,10 +63,10 @@ function isDependency() {
   return import.meta.url.includes('/node_modules/');
 }
 
-/** @param {string} sentence */
-function breakOff(sentence) {
-  process.stderr.write(`${sentence}\n`);
-  process.exitCode = BROKEN;
+/** @param {string} message */
+function fail(message) {
+  process.stderr.write(`${message}\n`);
+  process.exitCode = INTERNAL_ERROR;
 }
 
 /**
@@ -80,7 +80,7 @@ async function needsSources() {
   return !isFresh(fileURLToPath(new URL('.', import.meta.url)), LIBRARY);
 }
 
-async function readsTypeScript() {
+async function registerLoader() {
   try {
     const { register } = await import('tsx/esm/api');
     register();

@@ -1,21 +1,21 @@
-/** Browser tests: the build of these sources, served as published, seen by one Chromium. */
+/** Browser test configuration. The tests run the production build in Chromium. */
 import { defineConfig } from '@playwright/test';
 import { BROWSER_ARGS } from './scripts/browser.ts';
 
-/** Not a common one; if it is taken, Playwright says so and stops. */
+/** An uncommon port. If it is in use, Playwright reports an error and stops. */
 const PORT = Number(process.env['LIGHTCONE_PORT'] ?? 41_730);
 const ADDRESS = `http://127.0.0.1:${PORT}/`;
-const AT = `--host 127.0.0.1 --port ${PORT}`;
+const HOST_ARGS = `--host 127.0.0.1 --port ${PORT}`;
 
-/** Found by `npm test`; without it, Playwright takes its own. */
+/** Set by `npm test`. If unset, Playwright uses its bundled browser. */
 const executablePath = process.env['LIGHTCONE_BROWSER'];
 
-/** Timeouts only catch hangs. A slow or busy machine must never reach one. */
+/** The timeouts below only catch hangs. They are long enough for a slow or busy machine. */
 const MINUTE = 60_000;
 
 const DISABLED_FEATURES = [
-  // Chromium renders these two pages of its address bar for every new context, even headless.
-  // They cost a third of the CPU time of a short test.
+  // Chromium builds its address bar's two popups as internal web pages, and renders them for every
+  // new context, even when headless. That takes a third of the CPU time of a short test.
   'WebUIOmniboxPopup',
   'WebUIOmniboxAimPopup',
   // Chromium reads only the last --disable-features, so Playwright's own list is repeated here.
@@ -38,9 +38,11 @@ const DISABLED_FEATURES = [
 export default defineConfig({
   testDir: 'e2e',
   outputDir: 'test-results',
-  // Without the platform: the pictures of marks are the same on all, but for a tolerance.
-  snapshotPathTemplate: '{testDir}/pictures/{arg}{ext}',
-  // One more than the cores that `npm test` may count on: a page often waits for its worker.
+  // Reference screenshots have no platform suffix. They show the diagram's marks
+  // (`e2e/marks.slow.test.ts`) and match on all platforms, within a tolerance.
+  snapshotPathTemplate: '{testDir}/screenshots/{arg}{ext}',
+  // Parallel test processes. `npm test` assumes two cores, and the third process uses the time that
+  // a page spends waiting for its simulation (a Web Worker).
   workers: 3,
   retries: 0,
   fullyParallel: true,
@@ -49,7 +51,7 @@ export default defineConfig({
   expect: { timeout: 3 * MINUTE },
   reporter: [['list']],
   webServer: {
-    command: `node scripts/prepare.js && npx vite preview ${AT} --strictPort`,
+    command: `node scripts/prepare.js && npx vite preview ${HOST_ARGS} --strictPort`,
     url: ADDRESS,
     reuseExistingServer: false,
     timeout: 15 * MINUTE,
@@ -65,13 +67,14 @@ export default defineConfig({
     contextOptions: { reducedMotion: 'reduce' },
     locale: 'en-GB',
     timezoneId: 'UTC',
-    // Otherwise the preview server compresses every script again for every test.
+    // Disables compression. Otherwise the preview server compresses every script again for every
+    // test.
     extraHTTPHeaders: { 'accept-encoding': 'identity' },
     launchOptions: {
       args: [...BROWSER_ARGS, `--disable-features=${DISABLED_FEATURES.join()}`],
       ...(executablePath ? { executablePath } : {}),
     },
-    // Costs a third of the time; `npx playwright test --trace on` when a failure is hard to see.
+    // Tracing takes a third of the time. To debug a failure, use `npx playwright test --trace on`.
     trace: 'off',
     screenshot: 'only-on-failure',
   },

@@ -1,4 +1,6 @@
-/** How the page is served and built. The result works under any path of any host. */
+/**
+ * Vite configuration for serving and building the page. The build works under any host and path.
+ */
 import react from '@vitejs/plugin-react';
 import { readFileSync } from 'node:fs';
 import { defineConfig, type Plugin, type Rolldown } from 'vite';
@@ -9,34 +11,35 @@ export default defineConfig({
   base: './',
   plugins: [
     react({ jsxImportSource: '#jsx' }),
-    cardsWrittenOut(),
-    licensesOfTheFonts(),
-    looserPolicyWhileServing(),
-    wholeAddressOfTheCard(),
+    inlineCards(),
+    emitFontLicenses(),
+    relaxDevPolicy(),
+    absoluteCardUrl(),
   ],
   worker: { format: 'es', rolldownOptions: { output: { keepNames: true } } },
-  // Found before the first visit, the worker's too: found later, they reload the page.
+  // Scan for dependencies at start-up, including those of the Web Worker. If Vite finds a
+  // dependency later, it reloads the page.
   optimizeDeps: { entries: ['index.html', 'app/worker/worker.ts'] },
   build: {
     target: 'es2023',
     manifest: true,
     license: { fileName: 'licenses.md' },
-    // The content security policy allows no data addresses.
+    // The content security policy forbids data URLs.
     assetsInlineLimit: 0,
-    // How much the first load may weigh is tested in `e2e/weight.test.ts`.
+    // `e2e/bundle-size.test.ts` limits the size of the first load.
     chunkSizeWarningLimit: 1000,
     rolldownOptions: {
-      // How long plugins took is no warning to somebody who only starts the page.
+      // Plugin timings are not a useful warning for someone who only starts the app.
       checks: { bundlerTimings: false },
       output: {
-        // A file takes all that its modules need, so what is shared has to come first.
+        // A chunk absorbs its modules' dependencies, so shared chunks must come first.
         codeSplitting: {
           groups: [
-            { name: rulesIn, priority: 20 },
-            ...['start', 'cards', 'page', 'gallery', 'lab'].map((name, place) => ({
+            { name: getRulesChunk, priority: 20 },
+            ...['start', 'cards', 'page', 'gallery', 'lab'].map((name, route) => ({
               name: (id: string, graph: Rolldown.ChunkingContext) =>
-                fileOf(id, graph) === name ? name : null,
-              priority: 10 - place,
+                getChunkName(id, graph) === name ? name : null,
+              priority: 10 - route,
             })),
           ],
         },
@@ -45,45 +48,47 @@ export default defineConfig({
   },
 });
 
-/** Where loading begins, by the name of the file that it becomes. */
-const PLACES = {
+/** Entry modules, by chunk name. */
+const ENTRY_MODULES = {
   page: /\/app\/main\.tsx$/,
   gallery: /\/app\/gallery\/Gallery\.tsx$/,
   lab: /\/app\/lab\/Lab\.tsx$/,
 } as const;
 
 /**
- * The page is one file, and so is each place in it; what two places share belongs to the page. Left
- * to itself the bundler cuts it all up by who else needs what, anew with every import, and many
- * small files weigh more than a large one. The cards grow with the lessons, and are a file of their
- * own.
+ * Assigns a module to a chunk. The page and each route get one chunk, and modules that two routes
+ * share go into the page's chunk. The lesson cards grow with the number of lessons, so they get
+ * their own chunk.
+ *
+ * By default the bundler groups modules by their importers. That split changes with every new
+ * import, and many small files are larger in total than one big file.
  */
-function fileOf(id: string, graph: Rolldown.ChunkingContext): string | null {
+function getChunkName(id: string, graph: Rolldown.ChunkingContext): string | null {
   if (id.endsWith('/scenarios/cards.ts')) return 'cards';
-  if (isFirst(id, graph)) return 'start';
-  if (LATER.test(id)) return null;
-  if (OF_THE_LAB.test(id)) return 'lab';
-  const [place, another] = Object.entries(PLACES)
-    .filter(([, begin]) => isNeededBy(begin, id, graph))
+  if (isStartModule(id, graph)) return 'start';
+  if (LAZY_MODULES.test(id)) return null;
+  if (LAB_MODULES.test(id)) return 'lab';
+  const [route, another] = Object.entries(ENTRY_MODULES)
+    .filter(([, entry]) => isNeededBy(entry, id, graph))
     .map(([name]) => name);
-  return another === undefined ? (place ?? null) : 'page';
+  return another === undefined ? (route ?? null) : 'page';
 }
 
-/** The sources of a protocol, as text for those who want to read them: one file of each. */
-function rulesIn(id: string): string | null {
+/** Puts each protocol's raw source text, which users can read in the page, into one chunk. */
+function getRulesChunk(id: string): string | null {
   const [, protocol] = /\/protocols\/([\w-]+)\/.*\?raw$/.exec(id) ?? [];
   return protocol === undefined ? null : `rules-${protocol}`;
 }
 
-/** What the first script has needs no other file. */
-function isFirst(id: string, graph: Rolldown.ChunkingContext): boolean {
+/** True for modules of the start script, which must not depend on another chunk. */
+function isStartModule(id: string, graph: Rolldown.ChunkingContext): boolean {
   return id.includes('vite/preload-helper') || isNeededBy(/\/app\/start\.ts$/, id, graph);
 }
 
-function isNeededBy(begin: RegExp, id: string, graph: Rolldown.ChunkingContext): boolean {
+function isNeededBy(entry: RegExp, id: string, graph: Rolldown.ChunkingContext): boolean {
   const seen = new Set<string>();
   const leadsTo = (module: string): boolean => {
-    if (begin.test(module)) return true;
+    if (entry.test(module)) return true;
     if (seen.has(module)) return false;
     seen.add(module);
     return graph.getModuleInfo(module)?.importers.some(leadsTo) ?? false;
@@ -92,26 +97,27 @@ function isNeededBy(begin: RegExp, id: string, graph: Rolldown.ChunkingContext):
 }
 
 /**
- * Only the lab uses these, and only what it fetches later the next. They would count as needed
- * everywhere, because radix-ui names all its parts in one file.
+ * Modules that only the lab uses (`LAB_MODULES`) or only its lazy chunks use (`LAZY_MODULES`). They
+ * are listed by hand because radix-ui exports all its components from one file, so every route
+ * appears to need them.
  */
-const OF_THE_LAB = /@floating-ui\/|@radix-ui\/react-(?:popover|popper|radio-group|arrow)\//;
-const LATER = /@radix-ui\/react-(?:menu|dropdown-menu|tabs|slider)\//;
+const LAB_MODULES = /@floating-ui\/|@radix-ui\/react-(?:popover|popper|radio-group|arrow)\//;
+const LAZY_MODULES = /@radix-ui\/react-(?:menu|dropdown-menu|tabs|slider)\//;
 
-/** The lists of lessons and challenges as they are, without what they were made of. */
-function cardsWrittenOut(): Plugin {
+/** Inlines the lists of lessons and challenges as data, without the modules that compute them. */
+function inlineCards(): Plugin {
   return {
     name: 'lightcone:cards',
     apply: 'build',
     load: (id) => {
-      if (id.endsWith('/scenarios/challenges/all.ts')) return writtenOut(challenges);
-      return id.endsWith('/scenarios/cards.ts') ? writtenOut(cards) : null;
+      if (id.endsWith('/scenarios/challenges/all.ts')) return serializeLists(challenges);
+      return id.endsWith('/scenarios/cards.ts') ? serializeLists(cards) : null;
     },
   };
 }
 
-/** An engine reads a text that is JSON faster than an object that is code. */
-function writtenOut(lists: Readonly<Record<string, unknown>>): string {
+/** JavaScript engines parse JSON faster than an object literal. */
+function serializeLists(lists: Readonly<Record<string, unknown>>): string {
   return Object.entries(lists)
     .map(
       ([name, list]) =>
@@ -120,8 +126,11 @@ function writtenOut(lists: Readonly<Record<string, unknown>>): string {
     .join('\n');
 }
 
-/** Their licence asks to stand beside them; the bundler gathers only those of scripts. */
-function licensesOfTheFonts(): Plugin {
+/**
+ * Emits the fonts' licences, which must ship with the fonts. The bundler collects only the licences
+ * of scripts.
+ */
+function emitFontLicenses(): Plugin {
   return {
     name: 'lightcone:fonts',
     apply: 'build',
@@ -135,10 +144,9 @@ function licensesOfTheFonts(): Plugin {
 }
 
 /**
- * Hot reloading puts scripts and styles into the page and talks over a socket; the build does
- * neither.
+ * Relaxes the content security policy for hot reloading, which injects code and uses a WebSocket.
  */
-function looserPolicyWhileServing(): Plugin {
+function relaxDevPolicy(): Plugin {
   return {
     name: 'lightcone:policy',
     apply: 'serve',
@@ -151,10 +159,10 @@ function looserPolicyWhileServing(): Plugin {
 }
 
 /**
- * A chat that shows a card for a link wants the whole address of its picture, and only the
- * publisher of the page knows it: `LIGHTCONE_ADDRESS=https://example.org/lightcone/ npm run build`.
+ * Makes the social card's URL absolute, as link previews require. Only the publisher knows the URL:
+ * `LIGHTCONE_ADDRESS=https://example.org/lightcone/ npm run build`.
  */
-function wholeAddressOfTheCard(): Plugin {
+function absoluteCardUrl(): Plugin {
   const address = process.env['LIGHTCONE_ADDRESS'];
   return {
     name: 'lightcone:card',

@@ -1,14 +1,14 @@
-/** The page: what it listens to, and what it shows. */
+/** Application entry point. Installs the listeners and renders the page. */
 import { useEffect } from 'react';
 import { createRoot } from 'react-dom/client';
 import { App } from './App.tsx';
-import { BrokenBoundary } from './Broken.tsx';
+import { RootErrorBoundary } from './ErrorPage.tsx';
 import { startAutomation } from './automation/automation.ts';
 import { startPageState } from './automation/page-state.ts';
-import { startFailures } from './failures/ours.ts';
-import { wait } from './page/loads.ts';
+import { watchUncaughtErrors } from './failures/uncaught.ts';
+import { trackPending } from './page/loads.ts';
 import { startStorage } from './page/storage.ts';
-import { startPlaying } from './lab/playing.ts';
+import { startPlayback } from './lab/playback.ts';
 import { startAsking } from './session/asking.ts';
 import { startAddress } from './session/address.ts';
 import { startTitle } from './session/title.ts';
@@ -16,18 +16,18 @@ import { startTheme } from './controls/theme.ts';
 
 startStorage();
 startTheme();
-startPlaying();
+startPlayback();
 startAsking();
 startAutomation();
 startTitle();
-startFailures();
+watchUncaughtErrors();
 startAddress();
-/** The page is not at rest before its elements stand there. */
-const isShown = wait();
-// After the address: the page is at rest once that is written.
+/** The page is not idle until it has rendered. */
+const markRendered = trackPending();
+// Must come after the URL listener, because the page is idle only once the URL is written.
 startPageState();
 
-/** The first script does not wait for the page's elements. */
+/** The startup script is async and may run before the document is parsed. */
 if (document.readyState === 'loading') addEventListener('DOMContentLoaded', show, { once: true });
 else show();
 
@@ -36,16 +36,18 @@ function show(): void {
   if (!root) return;
   createRoot(root).render(
     <>
-      <BrokenBoundary>
+      <RootErrorBoundary>
         <App />
-      </BrokenBoundary>
-      <Last />
+      </RootErrorBoundary>
+      <RenderedMarker />
     </>,
   );
 }
 
-/** Its effect comes after those of all before it. */
-function Last() {
-  useEffect(isShown, []);
+/**
+ * Reports that the page has rendered. Its effect runs after the effects of all earlier components.
+ */
+function RenderedMarker() {
+  useEffect(markRendered, []);
   return null;
 }

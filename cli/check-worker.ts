@@ -1,21 +1,21 @@
-/** One core's share of a check: a job in, its tally out. */
+/** Worker thread of `check`. It receives jobs and posts their tallies. */
 import { parentPort } from 'node:worker_threads';
 import { assert } from '../sim-core/base/assert.ts';
 import { tallyRuns, type Tally } from '../sim-core/explore/tally.ts';
-import type { Job } from './cores.ts';
+import type { Job } from './worker-pool.ts';
 import { guardFamily } from './family-guard.ts';
-import { familyFolder, scenariosLike } from './library.ts';
+import { getFamilyFolder, loadMatchingScenarios } from './library.ts';
 
 const port = parentPort;
-assert(port !== null, 'a worker has somebody to report to');
+assert(port !== null, 'a worker has a parent port');
 
 port.on('message', (job: Job) => {
-  const tally = familyFolder() === undefined ? runJob(job) : guardFamily(() => runJob(job));
+  const tally = getFamilyFolder() === undefined ? runJob(job) : guardFamily(() => runJob(job));
   void tally.then((done) => port.postMessage(done));
 });
 
 async function runJob({ scenario: id, seeds, ...lot }: Job): Promise<Tally> {
-  const scenario = (await scenariosLike(id)).find(({ lesson }) => lesson.id === id);
-  assert(scenario !== undefined, `a job is about a scenario: ${id}`);
+  const scenario = (await loadMatchingScenarios(id)).find(({ lesson }) => lesson.id === id);
+  assert(scenario !== undefined, `a job names a known lesson: ${id}`);
   return tallyRuns(scenario, lot, seeds);
 }

@@ -1,14 +1,14 @@
 /**
- * A lesson's table as text: a row for each choice of its parameter, a column for each variant, and
- * in how many runs the claim was violated.
+ * A lesson's outcome table as text. Each row is a choice of the parameter, each column is a
+ * variant, and each cell is the rate at which the claim was violated.
  */
-import { percent } from '../sim-core/explore/expectations.ts';
-import type { CheckRow } from '../sim-core/run/check-row.ts';
-import type { Lesson } from '../sim-core/run/lesson.ts';
-import { indented, table, type Terminal } from './terminal.ts';
+import { formatRate } from '../sim-core/explore/expectations.ts';
+import type { CheckRow } from '../sim-core/lesson/check-row.ts';
+import type { Lesson } from '../sim-core/lesson/lesson.ts';
+import { indent, formatTable, type Terminal } from './terminal.ts';
 
-/** @param rows of this lesson and of others; none with a table: '' */
-export function choiceTable(
+/** Returns '' if the lesson has no outcome table. `rows` may include other lessons. */
+export function formatChoiceTable(
   { id, outcomes }: Lesson,
   rows: readonly CheckRow[],
   { ink, width }: Terminal,
@@ -17,16 +17,16 @@ export function choiceTable(
   const choices = columns[0]?.choices ?? [];
   if (!outcomes || choices.length === 0) return '';
   const head = [`--${outcomes.parameter}`, ...columns.map(({ variant }) => variant)];
-  const lines = choices.map(({ value, choice }, place) => [
+  const lines = choices.map(({ value, choice }, index) => [
     String(value),
-    ...columns.map((column) => shareOf(column.choices?.[place])),
-    // Last, since it may take more than one line.
+    ...columns.map((column) => formatRowRate(column.choices?.[index])),
+    // The name goes last because it may wrap.
     choice,
   ]);
   const cells = [[...head.map(ink.soft), ''], ...lines];
-  return `${id}: ${outcomes.title}\n${indented(table(cells, width - 2), 2)}`;
+  return `${id}: ${outcomes.title}\n${indent(formatTable(cells, width - 2), 2)}`;
 }
 
-function shareOf(row: Pick<CheckRow, 'violated' | 'runs'> | undefined): string {
-  return row && row.violated > 0 ? percent(row.violated, row.runs) : '0%';
+function formatRowRate(row: Pick<CheckRow, 'violated' | 'runs'> | undefined): string {
+  return row && row.violated > 0 ? formatRate(row.violated, row.runs) : '0%';
 }

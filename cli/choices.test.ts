@@ -1,9 +1,9 @@
-/** A lesson with a choice among its parameters, from a terminal: a reader is told its name. */
+/** Choice parameters in the terminal: the input is a number, and the output shows its name. */
 import { expect, it } from 'vitest';
 import { withChoices as scenario } from '../scenarios/testing/with-choices.ts';
-import { lessonRows, lotsOf } from '../sim-core/explore/lesson-rows.ts';
+import { lessonRows, listBatches } from '../sim-core/explore/lesson-rows.ts';
 import { tallyRuns } from '../sim-core/explore/tally.ts';
-import { choiceTable } from './choice-table.ts';
+import { formatChoiceTable } from './choice-table.ts';
 import { list } from './list.ts';
 import { run } from './run.ts';
 
@@ -11,21 +11,25 @@ const ink = { good: String, bad: String, unsure: String, soft: String };
 const terminal = { ink, width: 100, progress: () => undefined };
 const { lesson } = scenario;
 
-it('is listed with what its numbers stand for', () => {
+it('list shows the name of each choice', () => {
   const { out } = list([], [lesson], terminal);
-  expect(out).toContain('--think   Each starts within: 0 to 1000 ms, usually 60\n');
+  expect(out).toContain('--think   Each starts within: 0 to 1000 ms, default 60');
   expect(out).toContain('--start   The clients start: 0 (together), 1 (as usual), 2 (far apart)\n');
-  const [told] = JSON.parse(list(['--json'], [lesson], terminal).out);
-  expect(told.parameters).toEqual([
+  const [listed] = JSON.parse(list(['--json'], [lesson], terminal).out);
+  expect(listed.parameters).toEqual([
     { name: 'think', unit: 'ms', least: 0, most: 1000, usual: 60 },
     {
-      ...{ name: 'start', unit: 'choice', least: 0, most: 2, usual: 1 },
+      name: 'start',
+      unit: 'choice',
+      least: 0,
+      most: 2,
+      usual: 1,
       choices: ['together', 'as usual', 'far apart'],
     },
   ]);
 });
 
-it('is a number in what is typed and in a link, and its name in what is told', () => {
+it('a choice is a number in flags and links, and a name in the output', () => {
   const { out } = run([lesson.id, '--start', '2'], [scenario], terminal);
   expect(out).toMatch(/ --start +far apart\n/);
   expect(out).toContain('&start=2&');
@@ -36,12 +40,12 @@ it('is a number in what is typed and in a link, and its name in what is told', (
   ]);
 });
 
-it('has a table after a check, and a lesson without one has none', () => {
-  const tallied = lotsOf(lesson, ['get-and-update', 'compare-and-swap']).map((lot) => {
+it('check prints an outcome table only for a lesson that has one', () => {
+  const tallied = listBatches(lesson, ['get-and-update', 'compare-and-swap']).map((lot) => {
     return { ...lot, tally: tallyRuns(scenario, lot, { first: 1, last: 8 }) };
   });
   const rows = lessonRows(lesson, tallied);
-  expect(choiceTable(lesson, rows, terminal).split('\n')).toEqual([
+  expect(formatChoiceTable(lesson, rows, terminal).split('\n')).toEqual([
     'store/counter: How often an update is lost',
     '  --start  get-and-update  compare-and-swap',
     expect.stringMatching(/^ {2}0 {8}\d+% +0% +together$/),
@@ -49,5 +53,5 @@ it('has a table after a check, and a lesson without one has none', () => {
     expect.stringMatching(/^ {2}2 {8}\d+% +0% +far apart$/),
   ]);
   const { outcomes: _, ...plain } = lesson;
-  expect(choiceTable(plain, rows, terminal)).toBe('');
+  expect(formatChoiceTable(plain, rows, terminal)).toBe('');
 });

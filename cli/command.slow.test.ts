@@ -1,4 +1,4 @@
-/** The real command, as a process: each command, and each kind of bad input. */
+/** End-to-end tests of every command and every kind of invalid input, in a real process. */
 import { execFile, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,12 +7,12 @@ import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { CATALOGUE } from '../scenarios/catalogue.ts';
-import { parameterCard } from '../sim-core/run/lesson.ts';
-import { writeLink } from '../sim-core/run/link.ts';
-import type { Intervention } from '../sim-core/run/spec.ts';
+import { toParameterCard } from '../sim-core/lesson/lesson.ts';
+import { writeLink } from '../sim-core/spec/link.ts';
+import type { Intervention } from '../sim-core/spec/spec.ts';
 import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
 
-interface Said {
+interface ProcessOutput {
   readonly exit: number | string;
   readonly out: string;
   readonly error: string;
@@ -22,22 +22,22 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const launcher = join(root, 'lightcone.js');
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-command-'));
 
-/** As it is in a package: from its sources it takes five times as long to start. */
+/** Builds the command as in the package. Starting from the sources takes five times as long. */
 const script = join(folder, 'command.js');
 
 beforeAll(async () => {
   await build({
     configFile: join(root, 'scripts/library.ts'),
     logLevel: 'error',
-    // There are no packages beside it here.
+    // The temporary folder has no node_modules.
     ssr: { noExternal: true },
     build: { outDir: folder, emptyOutDir: true },
   });
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** From a directory that has nothing to do with the project. */
-function lightcone(...args: string[]): Promise<Said> {
+/** Runs the command from a directory outside the project. */
+function lightcone(...args: string[]): Promise<ProcessOutput> {
   return new Promise((resolve) => {
     execFile(process.execPath, [script, ...args], { cwd: tmpdir() }, (failure, out, error) => {
       resolve({ exit: failure?.code ?? 0, out, error });
@@ -45,8 +45,8 @@ function lightcone(...args: string[]): Promise<Said> {
   });
 }
 
-/** With this on standard input. */
-function fed(input: string, ...args: string[]): Promise<Said> {
+/** Runs the command with `input` on standard input. */
+function pipeInto(input: string, ...args: string[]): Promise<ProcessOutput> {
   return new Promise((resolve) => {
     const child = execFile(process.execPath, [script, ...args], (failure, out, error) => {
       resolve({ exit: failure?.code ?? 0, out, error });
@@ -55,7 +55,7 @@ function fed(input: string, ...args: string[]): Promise<Said> {
   });
 }
 
-async function refused(...args: string[]): Promise<string> {
+async function expectRejection(...args: string[]): Promise<string> {
   const { exit, out, error } = await lightcone(...args);
   expect({ exit, out }).toEqual({ exit: 2, out: '' });
   expect(error).toMatch(/^[^\n]*[.?]\n$/);
@@ -71,7 +71,7 @@ function linkWith(intervention: Intervention): string {
 }
 
 describe.concurrent('lightcone', () => {
-  test('list --json, by npm', async () => {
+  test('list --json works through npm', async () => {
     const args = ['run', '-s', 'lightcone', '--', 'list', '--json'];
     const out = await new Promise<string>((resolve, reject) => {
       execFile('npm', args, { cwd: root }, (failure, out) =>
@@ -84,17 +84,24 @@ describe.concurrent('lightcone', () => {
       source: `${source.document}, ${source.where}`,
       variants: variants.map((variant) => variant.id),
       seed,
-      parameters: parameters.map(parameterCard),
+      parameters: parameters.map(toParameterCard),
     }));
     expect(JSON.parse(out)).toEqual(entries);
   });
 
-  test('run, and replay of its link: the same run', async () => {
+  test('replaying the link that run prints gives the same run', async () => {
     const ran = await lightcone('run', id, '--seed', '9', '--think', '10', '--json');
     const run = JSON.parse(ran.out);
     expect({ ...ran, out: '' }).toEqual({ exit: 0, out: '', error: '' });
     expect(Object.keys(run)).toEqual([
-      ...['scenario', 'variant', 'seed', 'events', 'fingerprint', 'verdicts', 'measured', 'link'],
+      'scenario',
+      'variant',
+      'seed',
+      'events',
+      'fingerprint',
+      'verdicts',
+      'measured',
+      'link',
     ]);
     expect(run).toMatchObject({ scenario: id, variant: 'get-and-update', seed: 9 });
     expect(Object.keys(run.verdicts[0])).toEqual(['claim', 'outcome', 'sentence', 'witness']);
@@ -107,11 +114,11 @@ describe.concurrent('lightcone', () => {
     expect(JSON.parse(again.out)).toEqual({
       ...run,
       same: true,
-      replay: `The same run, to the last bit: ${run.fingerprint}.`,
+      replay: `The run is identical (fingerprint ${run.fingerprint}).`,
     });
   });
 
-  test('run, for people and line by line', async () => {
+  test('run prints a summary, or a transcript with --transcript', async () => {
     const [text, lines] = await Promise.all([
       lightcone('run', id, '--variant', 'compare-and-swap'),
       lightcone('run', id, '--variant', 'compare-and-swap', '--transcript'),
@@ -125,29 +132,29 @@ describe.concurrent('lightcone', () => {
     expect([text.exit, lines.exit]).toEqual([0, 0]);
   });
 
-  test('replay says which has changed', async () => {
+  test('replay reports whether the lesson or the engine has changed', async () => {
     const link = `#/${id}?seed=7&fp=0123456789abcdef`;
     const [scenario, engine] = await Promise.all([
       lightcone('replay', `${link}&v=${ENGINE_FORMAT}`),
       lightcone('replay', `${link}&v=999`, '--json'),
     ]);
     expect([scenario.exit, engine.exit]).toEqual([1, 1]);
-    expect(scenario.out.replace(/\s+/g, ' ')).toContain('the scenario has changed since.');
+    expect(scenario.out.replace(/\s+/g, ' ')).toContain('the lesson has changed since.');
     expect(JSON.parse(engine.out)).toMatchObject({ same: false });
-    expect(engine.error).toMatch(/the engine has changed since \(format 999 then, \d+ now\)\.\n$/);
+    expect(engine.error).toMatch(/the engine has changed since \(from format 999 to \d+\)\.\n$/);
   });
 
-  test('replay with an intervention, found or not', async () => {
+  test('replay reports an intervention that does not apply', async () => {
     const [found, lost] = await Promise.all([
       lightcone('replay', linkWith(drop)),
       lightcone('replay', linkWith({ ...drop, n: 99 })),
     ]);
     expect({ ...found, out: '' }).toEqual({ exit: 0, out: '', error: '' });
-    expect(found.out).toMatch(/\?\s+The link carries no\s+fingerprint/);
+    expect(found.out).toMatch(/\?\s+The link has no\s+fingerprint/);
     expect(lost.exit).toBe(2);
     expect(lost.out).toMatch(/fingerprint +[0-9a-f]{16}/);
     expect(lost.error).toBe(
-      'The intervention “drop get 100 from A to server” found nothing to act on in this run.\n',
+      'The intervention “drop get 100 from A to server” matched nothing in this run.\n',
     );
   });
 
@@ -159,38 +166,39 @@ describe.concurrent('lightcone', () => {
       lightcone('diff', link, `#/${id}?seed=8`, '--json'),
     ]);
     expect({ ...same, out: '' }).toEqual({ exit: 0, out: '', error: '' });
-    expect(same.out).toMatch(/^The same run, to the last bit: [0-9a-f]{16}\.\n$/);
+    expect(same.out).toMatch(/^The runs are identical: [0-9a-f]{16}\.\n$/);
     expect(dropped).toMatchObject({ exit: 1, error: '' });
     expect(dropped.out).toMatch(
-      /^In the first run, at \S+ ms, server receives get 1 from A .*In the second, at \S+ ms, /,
+      /^First difference\. In the first run, .*server receives get 1 from A .*In the second, at /,
     );
-    const { same: equal, first, second } = JSON.parse(json.out);
+    const { same: equal, sentence, first, second } = JSON.parse(json.out);
+    expect(sentence).toMatch(/A sets its think timer to \S+ ms in the first run and \S+ ms in/);
     expect([json.exit, equal]).toEqual([1, false]);
     expect(first.event).not.toEqual(second.event);
     expect(first.link).toContain(`seed=7&fp=${first.fingerprint}`);
     expect(second.link).toContain(`seed=8&fp=${second.fingerprint}`);
   });
 
-  test('diff says so if nodes make something else of the same messages', async () => {
+  test('diff reports different verdicts for the same messages', async () => {
     const links = ['own-clocks', 'a-new-session'].map((variant) => {
       return `#/raft/expired-session?seed=2&variant=${variant}`;
     });
     const { out } = await lightcone('diff', ...links);
-    expect(out).toMatch(/^The same messages and timers: \w+\. .*: same-log-other-state\.\n$/);
+    expect(out).toMatch(/ same messages and timers: \w+\. .*: same-log-other-state\.\n$/);
   });
 
-  test('diff says of a link what is no longer so', async () => {
+  test('diff warns about an outdated link', async () => {
     const lost = await lightcone('diff', `#/${id}?seed=7`, linkWith({ ...drop, n: 99 }));
     expect(lost.exit).toBe(0);
     expect(lost.error).toBe(
       'In the second link: The intervention “drop get 100 from A to server” ' +
-        'found nothing to act on in this run.\n',
+        'matched nothing in this run.\n',
     );
     const old = await lightcone('diff', `#/${id}?seed=7&fp=0123456789abcdef&v=1`, `#/${id}?seed=7`);
     expect(old.error).toMatch(/^In the first link: The run differs from the one in the link/);
   });
 
-  test('check, on one core or on two, gives the same rows', async () => {
+  test('check gives the same rows on one core and on two', async () => {
     const args = ['check', id, 'store/shared-value', '--seeds', '30', '--json'];
     const [one, two] = await Promise.all([
       lightcone(...args, '--cores', '1'),
@@ -200,15 +208,24 @@ describe.concurrent('lightcone', () => {
     expect({ ...one, out: '' }).toEqual({ exit: 0, out: '', error: '' });
     const rows = JSON.parse(one.out);
     expect(Object.keys(rows[0])).toEqual([
-      ...['scenario', 'variant', 'claim', 'expect', 'stated', 'runs', 'violated', 'unknown'],
+      'scenario',
+      'variant',
+      'claim',
+      'expect',
+      'stated',
+      'runs',
+      'violated',
+      'unknown',
       'tested',
-      ...['rate', 'ok', 'sentence'],
+      'rate',
+      'ok',
+      'sentence',
     ]);
     const scenarios = new Set(rows.map(({ scenario }: { scenario: string }) => scenario));
     expect([...scenarios]).toEqual(['store/shared-value', id]);
   });
 
-  test('check, of claims about something that never happens', async () => {
+  test('check reports claims that were not exercised', async () => {
     const args = ['check', 'kvs/commit-merge', '--variant', 'no-merge', '--seeds', '2'];
     const { exit, out } = await lightcone(...args);
     expect(exit).toBe(0);
@@ -216,20 +233,20 @@ describe.concurrent('lightcone', () => {
     expect(out).toMatch(/\n\d+ of \d+ expectations are met; the others were not exercised\.\n$/);
   });
 
-  test('check, for people', async () => {
+  test('check prints a row per claim and a summary', async () => {
     const { exit, out, error } = await lightcone('check', id, '--seeds', '5');
     expect({ exit, error }).toEqual({ exit: 0, error: '' });
     expect(out).toMatch(
-      /^store\/counter, get-and-update\n {2}✓ {2}update-lost {12}sometimes {27}\S/,
+      /^store\/counter, get-and-update\n {2}✓ {2}update-lost {12}Violated in \d of 5 runs/,
     );
     expect(out).toMatch(
-      / update-lost {12}holds in all \d\d states \(on record\) {2}Held in all 5 runs/,
+      / update-lost {12}never happens \(model-checked, \d\d states, stored\)\. No violation in 5/,
     );
-    expect(out).toMatch(/ States are those of the smallest configuration\. Budgets: no crash,/);
+    expect(out).toMatch(/ Model checking used the minimal model\. Budgets: no crash,/);
     expect(out).toMatch(/\nAll \d+ expectations are met\.\n$/);
   });
 
-  test('check of one variant gives the rows that it has among all', async () => {
+  test('check --variant gives the same rows as a check of all variants', async () => {
     const args = ['check', id, '--seeds', '5', '--json'];
     const [all, one] = await Promise.all([
       lightcone(...args),
@@ -242,20 +259,20 @@ describe.concurrent('lightcone', () => {
     expect(JSON.parse(one.out)).toEqual(wanted);
   });
 
-  test('judge takes what run --history prints', async () => {
+  test('judge accepts the output of run --history', async () => {
     const swap = ['run', 'store/put-versus-update', '--variant', 'compare-and-swap', '--history'];
     const { out: history } = await lightcone(...swap);
     const judge = ['judge', '--json', '-'];
     const [free, none] = await Promise.all([
-      fed(history, ...judge),
-      fed(history, ...judge, '--initial', '{"car": null}'),
+      pipeInto(history, ...judge),
+      pipeInto(history, ...judge, '--initial', '{"car": null}'),
     ]);
     expect([free.exit, none.exit]).toEqual([0, 1]);
     expect(JSON.parse(free.out)).toMatchObject([{ file: '-', verdict: 'linearizable' }]);
     expect(JSON.parse(none.out)).toMatchObject([{ file: '-', verdict: 'not linearizable' }]);
   });
 
-  test('survives a reader who stops reading', async () => {
+  test('exits cleanly if the reader closes the pipe', async () => {
     const exit = await new Promise((resolve) => {
       const child = spawn(process.execPath, [launcher, 'list', '--json'], { cwd: tmpdir() });
       let error = '';
@@ -267,23 +284,23 @@ describe.concurrent('lightcone', () => {
   });
 
   test.each([
-    ['command', ['chek'], 'There is no command “chek”. Did you mean “check”?'],
-    ['option', ['list', '--jsn'], 'There is no option --jsn here. Did you mean --json?'],
-    ['scenario', ['run', 'store/countr'], 'Did you mean store/counter?'],
-    [
-      'variant',
-      ['run', id, '--variant', 'x'],
-      'store/counter has no variant “x”; its variants are',
-    ],
+    ['command', ['chek'], 'Unknown command “chek”. Did you mean check,'],
+    ['option', ['list', '--jsn'], 'Unknown option --jsn. Did you mean --json?'],
+    ['scenario', ['run', 'store/countr'], 'Did you mean store/counter,'],
+    ['variant', ['run', id, '--variant', 'x'], 'store/counter has no variant “x”. Did you mean'],
     ['seed', ['run', id, '--seed', '4294967296'], 'from 0 to 4294967295, not 4294967296.'],
     ['count', ['check', '--seeds', '0'], 'a whole number from 1 to 1000000, not 0.'],
     ['malformed link', ['replay', '#/store/counter?x=1.zzzz'], 'damaged or cut off'],
-    ['newer link', ['replay', '#/store/counter?x=7.zzzz'], 'made by a newer Lightcone'],
+    [
+      'newer link',
+      ['replay', '#/store/counter?x=7.zzzz'],
+      'created by a newer version of Lightcone',
+    ],
     ['oversized link', ['replay', `#/a?${'b=1&'.repeat(3000)}`], 'characters long'],
-    ['history', ['judge', 'nowhere.json'], 'In nowhere.json: There is no such file.'],
-    ['model', ['judge', '--model', 'regster', '-'], 'Did you mean register?'],
-    ['node', ['replay', linkWith({ ...drop, to: 'S9' })], 'names “S9”; the nodes are A, server'],
-  ])('a bad %s is refused with a sentence', async (_, args, sentence) => {
-    expect(await refused(...args)).toContain(sentence);
+    ['history', ['judge', 'nowhere.json'], 'In nowhere.json: The file does not exist.'],
+    ['model', ['judge', '--model', 'regster', '-'], 'Did you mean register,'],
+    ['node', ['replay', linkWith({ ...drop, to: 'S9' })], 'unknown node “S9”. Did you mean A,'],
+  ])('an invalid %s is rejected with an error message', async (_, args, sentence) => {
+    expect(await expectRejection(...args)).toContain(sentence);
   });
 });

@@ -1,29 +1,29 @@
-/** A run's operations, as `--history` prints them, are judged as the run itself was. */
+/** The history that `--history` prints gets the same verdict as the run itself. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SCENARIOS } from '../scenarios/all.ts';
 import { canonical } from '../sim-core/base/json.ts';
 import { ms } from '../sim-core/base/time.ts';
-import { gatherHistory, type HistoryOperation } from '../sim-core/checkers/history.ts';
+import { createHistoryRecorder, type HistoryOperation } from '../sim-core/checkers/history.ts';
 import { judgeHistory } from '../sim-core/checkers/linearizable.ts';
 import { entryStore } from '../sim-core/checkers/models/entry-store.ts';
-import { anyModel } from '../sim-core/checkers/models/all.ts';
+import { toAnyModel } from '../sim-core/checkers/models/all.ts';
 import { parseHistory } from '../sim-core/exchange/history-file.ts';
 import { reviewHistory } from '../sim-core/exchange/history-warnings.ts';
-import type { Variant } from '../sim-core/run/lesson.ts';
-import type { Intervention, RunSpec } from '../sim-core/run/spec.ts';
+import type { Variant } from '../sim-core/lesson/lesson.ts';
+import type { Intervention, RunSpec } from '../sim-core/spec/spec.ts';
 import type { NodeSpec } from '../sim-core/kernel/part.ts';
-import { builtOf, run as runScenario } from '../sim-core/run/run.ts';
-import type { Scenario } from '../sim-core/run/scenario.ts';
-import { writeLink } from '../sim-core/run/link.ts';
+import { buildCluster, run as runScenario } from '../sim-core/run/run.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
+import { writeLink } from '../sim-core/spec/link.ts';
 import { replayLink } from './replay.ts';
 import { run } from './run.ts';
 import type { Terminal } from './terminal.ts';
 
 const STORES = SCENARIOS.filter(({ lesson }) => lesson.id.startsWith('store/'));
 
-/** What may be done to a call, or its answer, between a client and a server that are there. */
-function hand(nodes: readonly NodeSpec[]): fc.Arbitrary<Intervention> {
+/** Generates a drop or a duplicate of a request or reply between a client and a server. */
+function arbitraryEdit(nodes: readonly NodeSpec[]): fc.Arbitrary<Intervention> {
   const named = (clients: boolean) =>
     nodes.filter(({ group }) => (group === 'clients') === clients).map(({ name }) => name);
   return fc
@@ -40,19 +40,20 @@ function hand(nodes: readonly NodeSpec[]): fc.Arbitrary<Intervention> {
     });
 }
 
-test('a run of a store has the verdict of its own claim', () => {
-  for (const ofVariant of specs(STORES))
+test("an exported store history gets the verdict of the run's own claim", () => {
+  for (const ofVariant of arbitrarySpecs(STORES))
     fc.assert(
       fc.property(ofVariant, ({ scenario, spec }) => {
         const { verdicts } = runScenario(scenario, spec);
-        const own = verdicts.find(({ claim }) => claim === 'store-is-linearizable');
-        const parsed = parseHistory(exported(spec));
+        const runVerdict = verdicts.find(({ claim }) => claim === 'store-is-linearizable');
+        const parsed = parseHistory(exportHistory(spec));
         expect(parsed).toMatchObject({ ok: true });
         if (!parsed.ok) return;
         const { model, initial, operations } = parsed.value;
         const { outcome } = judgeHistory(model, operations, { initial });
-        expect(outcome).toBe(own?.outcome);
-        // Dropped messages can leave nothing to check, but no error name is ever in doubt.
+        expect(outcome).toBe(runVerdict?.outcome);
+        // The only possible warning is that dropped messages left nothing to check. Every error
+        // name is recognised.
         const { exercised, warnings } = reviewHistory(parsed.value, outcome);
         expect(warnings).toHaveLength(exercised ? 0 : 1);
       }),
@@ -60,32 +61,35 @@ test('a run of a store has the verdict of its own claim', () => {
     );
 });
 
-test('a run in which a copy came late is wrong in its file, too', () => {
+test('a run with a late duplicate is not linearizable after export either', () => {
   const copied = { from: 'A', to: 'server', type: 'update', n: 0 };
   const spec: RunSpec = {
-    ...{ scenario: 'store/put-versus-update', variant: 'both-update', parameters: {}, seed: 2 },
+    scenario: 'store/put-versus-update',
+    variant: 'both-update',
+    parameters: {},
+    seed: 2,
     interventions: [
       { do: 'duplicate', ...copied, copy: 0 },
       { do: 'delay', by: ms(10), ...copied, copy: 1 },
     ],
   };
-  const parsed = parseHistory(exported(spec));
+  const parsed = parseHistory(exportHistory(spec));
   expect(parsed.ok && judgeHistory(parsed.value.model, parsed.value.operations).sentence).toBe(
-    'B got roadster after its own update of sedan had returned; no order of these operations ' +
-      'allows it. In every order that gets so far, car holds sedan.',
+    'B got roadster after its own update of sedan had returned, but car holds sedan ' +
+      'in every valid order up to that point.',
   );
 });
 
-test('nothing of a run’s operations is lost on the way', () => {
-  // Of a client with several handles each is a process of its own, with numbers of its own.
-  for (const ofVariant of specs(STORES, hasOneHandle))
+test('exporting a history preserves every operation', () => {
+  // Each handle of a client is exported as a separate process with its own numbering.
+  for (const ofVariant of arbitrarySpecs(STORES, hasOneHandle))
     fc.assert(
       fc.property(ofVariant, ({ scenario, spec }) => {
-        const history = gatherHistory();
+        const history = createHistoryRecorder();
         runScenario(scenario, spec, { recorder: { event: (event) => void history.see(event) } });
-        const parsed = parseHistory(exported(spec), { model: anyModel(entryStore) });
-        expect(parsed.ok && parsed.value.operations.map(told)).toEqual(
-          history.operations.map(told),
+        const parsed = parseHistory(exportHistory(spec), { model: toAnyModel(entryStore) });
+        expect(parsed.ok && parsed.value.operations.map(serialise)).toEqual(
+          history.operations.map(serialise),
         );
         expect(
           parsed.ok && parsed.value.operations.map(({ args }) => 'alias' in args),
@@ -95,19 +99,19 @@ test('nothing of a run’s operations is lost on the way', () => {
     );
 });
 
-test('of a run whose operations no model has, it is said which', () => {
+test('a history that no model supports is rejected, naming the operation', () => {
   const spec = { scenario: 'raft/duplicate-command', variant: 'session', parameters: {}, seed: 1 };
-  const text = exported({ ...spec, interventions: [] });
+  const text = exportHistory({ ...spec, interventions: [] });
   expect(text).toContain('"operation":"acquire"');
-  expect(parseHistory(text, { model: anyModel(entryStore) })).toEqual({
+  expect(parseHistory(text, { model: toAnyModel(entryStore) })).toEqual({
     ok: false,
     error: expect.stringMatching(
-      /^Event 0, on line 5: the model entry-store has no operation “acquire”\. It has put, get, /,
+      /^Event 0, on line 5: the model entry-store has no operation “acquire”\. Did you mean \S+, /,
     ),
   });
 });
 
-test('is printed by run as by replay', () => {
+test('run and replay print the same history', () => {
   const printed = run(['store/counter', '--seed', '7', '--history'], SCENARIOS, terminal).out;
   const link = '#/store/counter?seed=7';
   expect(replayLink([link, '--history'], SCENARIOS, terminal).out).toBe(printed);
@@ -122,48 +126,66 @@ test('is printed by run as by replay', () => {
 const ink = { good: String, bad: String, unsure: String, soft: String };
 const terminal: Terminal = { ink, width: 100, progress: () => undefined };
 
-function exported(spec: RunSpec): string {
+function exportHistory(spec: RunSpec): string {
   const link = writeLink({ spec, view: {} });
   return replayLink([link, '--history'], SCENARIOS, terminal).out;
 }
 
-/** An operation without the numbers of its events, which are others in a file. */
-function told({ node, process, name, key, args, outcome, value, error }: HistoryOperation): string {
+/** Serialises an operation without its event indexes, which differ in a file. */
+function serialise({
+  node,
+  process,
+  name,
+  key,
+  args,
+  outcome,
+  value,
+  error,
+}: HistoryOperation): string {
   const { alias: _alias, ...others } = args;
   return canonical({ node, process, name, key, args: others, outcome, value, error });
 }
 
 /**
- * Of variants that are judged by a model: of the others not every call has one. With messages
- * dropped and doubled, so that not everything is ok.
+ * Returns a run spec generator for each variant that is checked against a model. Other variants
+ * have calls that no model supports. The specs drop and duplicate messages, so that some calls
+ * fail.
  */
-/** An arbitrary of specs for each variant. */
-function specs(
+function arbitrarySpecs(
   scenarios: readonly Scenario[],
-  isMeant: (nodes: readonly NodeSpec[]) => boolean = () => true,
+  isSelected: (nodes: readonly NodeSpec[]) => boolean = () => true,
 ) {
-  const built = scenarios.flatMap((scenario) =>
-    scenario.lesson.variants.filter(isHeldAgainstOne).map(({ id }) => {
-      const spec = { ...PLAIN, scenario: scenario.lesson.id, variant: id };
-      const { nodes } = builtOf(scenario, spec);
+  const configurations = scenarios.flatMap((scenario) =>
+    scenario.lesson.variants.filter(checksLinearizability).map(({ id }) => {
+      const spec = { ...BASE_SPEC, scenario: scenario.lesson.id, variant: id };
+      const { nodes } = buildCluster(scenario, spec);
       return { scenario, spec, nodes };
     }),
   );
-  return built
-    .filter(({ nodes }) => isMeant(nodes))
+  return configurations
+    .filter(({ nodes }) => isSelected(nodes))
     .map(({ scenario, spec, nodes }) =>
       fc
-        .record({ seed: fc.nat(100_000), interventions: fc.array(hand(nodes), { maxLength: 3 }) })
+        .record({
+          seed: fc.nat(100_000),
+          interventions: fc.array(arbitraryEdit(nodes), { maxLength: 3 }),
+        })
         .map((drawn) => ({ scenario, spec: { ...spec, ...drawn } })),
     );
 }
 
-function isHeldAgainstOne({ expect: asked }: Variant): boolean {
-  return 'store-is-linearizable' in asked;
+function checksLinearizability({ expect: expectations }: Variant): boolean {
+  return 'store-is-linearizable' in expectations;
 }
 
 function hasOneHandle(nodes: readonly NodeSpec[]): boolean {
   return nodes.every(({ parts }) => parts.every(({ instances }) => !instances));
 }
 
-const PLAIN: RunSpec = { scenario: '', variant: '', parameters: {}, seed: 1, interventions: [] };
+const BASE_SPEC: RunSpec = {
+  scenario: '',
+  variant: '',
+  parameters: {},
+  seed: 1,
+  interventions: [],
+};

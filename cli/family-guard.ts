@@ -1,13 +1,15 @@
 /**
- * A guard against outside families that read a real clock or a random number. Lint keeps such calls
- * out of the built-in families. The stack tells who is calling: the innermost frame that is not in
- * a package belongs either to the command, which may use clocks, or to the simulation.
+ * Guard against outside families that read a real clock or a random number.
+ *
+ * Lint keeps such calls out of the built-in families. The guard finds the caller in the stack
+ * trace. The innermost frame outside a package belongs either to the command, which may use clocks,
+ * or to the simulation, which may not.
  */
 import { existsSync, realpathSync } from 'node:fs';
 import { findSourceMap } from 'node:module';
 import { isAbsolute, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { familyFolder } from './library.ts';
+import { getFamilyFolder } from './library.ts';
 import { interceptNondeterminism, type NondeterministicCall } from './nondeterminism.ts';
 
 /** The `name` of the error, whose message is for the family's author. */
@@ -20,7 +22,7 @@ const LOADER = /[\\/]node_modules[\\/](?:tsx|esbuild)[\\/]/;
 
 const ADVICE = {
   random:
-    "Declare reads: { <input type>: ['luck'] } in definePart, and use the seeded random " +
+    'Declare reads: { <input type>: [RANDOM] } in definePart, and use the seeded random ' +
     'number in that field of the input.',
   clock:
     "Declare reads: { <input type>: ['clock'] } in definePart, and use that input's simulated " +
@@ -41,12 +43,12 @@ export async function guardFamily<Value>(work: () => Promise<Value>): Promise<Va
 
 function forbidInFamily({ name, reads, stack }: NondeterministicCall): void {
   const caller = stack.find((site) => {
-    const file = fileOf(site);
+    const file = getFile(site);
     return file !== null && (LOADER.test(file) || !isInPackage(file));
   });
-  const file = caller ? fileOf(caller) : null;
+  const file = caller ? getFile(caller) : null;
   if (!caller || file === null || LOADER.test(file) || isInTool(file, 'cli', 'lib')) return;
-  // The engine is the caller where the function itself was given as a rule.
+  // The caller is the engine if the forbidden function itself was passed as a rule.
   const where = isInTool(file, 'sim-core') ? '' : ` at ${locate(caller, file)}`;
   const problem = `The family calls ${name}${where}, so one seed would give different runs.`;
   violation ??= Object.assign(new Error(`${problem} ${ADVICE[reads]}`), { name: NONDETERMINISM });
@@ -54,7 +56,7 @@ function forbidInFamily({ name, reads, stack }: NondeterministicCall): void {
 }
 
 /** Null for built-in functions and Node's own modules. */
-function fileOf(site: NodeJS.CallSite): string | null {
+function getFile(site: NodeJS.CallSite): string | null {
   const name = site.getFileName() ?? '';
   const file = name.startsWith('file:') ? fileURLToPath(name) : name;
   return isAbsolute(file) ? file : null;
@@ -62,7 +64,7 @@ function fileOf(site: NodeJS.CallSite): string | null {
 
 /** The family and Lightcone may themselves be installed as packages. */
 function isInPackage(file: string): boolean {
-  const folder = familyFolder();
+  const folder = getFamilyFolder();
   const homes = folder !== undefined && existsSync(folder) ? [ROOT, realpathSync(folder)] : [ROOT];
   const hasModules = (path: string): boolean => path.split(sep).includes('node_modules');
   const isOwn = (home: string): boolean =>
@@ -74,7 +76,10 @@ function isInTool(file: string, ...folders: readonly string[]): boolean {
   return folders.some((folder) => file.startsWith(join(ROOT, folder) + sep));
 }
 
-/** `twopc/protocol.ts:12`. The loader has rewritten TypeScript, so its source map has the line. */
+/**
+ * Formats a call site as `twopc/protocol.ts:12`. The line comes from the source map, because the
+ * loader has transpiled the file.
+ */
 function locate(site: NodeJS.CallSite, file: string): string {
   const [line, column] = [site.getLineNumber() ?? 1, site.getColumnNumber() ?? 1];
   const entry = findSourceMap(site.getFileName() ?? file)?.findEntry(line - 1, column - 1);

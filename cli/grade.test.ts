@@ -1,22 +1,30 @@
-/** A class, graded: files and links in, a table out. What a file may be is tested in `sim-core`. */
+/** Grading a class from files and links. `sim-core` tests the file format. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { CATALOGUE } from '../scenarios/catalogue.ts';
 import { CHALLENGES } from '../scenarios/challenges/all.ts';
-import { gradeAnything } from '../scenarios/challenges/load.ts';
-import { scenariosAround } from '../scenarios/load.ts';
-import { writeLink } from '../sim-core/run/link.ts';
-import type { GivenAnswer } from '../sim-core/teaching/answer.ts';
-import { linkOfAnswers, writeAnswers, type HandedIn } from '../sim-core/teaching/handed-in.ts';
+import { gradeSubmission } from '../scenarios/challenges/load.ts';
+import { loadScenariosFor } from '../scenarios/load.ts';
+import { writeLink } from '../sim-core/spec/link.ts';
+import type { StudentAnswer } from '../sim-core/teaching/answer.ts';
+import {
+  writeAnswersLink,
+  writeAnswers,
+  type StudentAnswers,
+} from '../sim-core/teaching/submission.ts';
 import { writePack, type Pack } from '../sim-core/teaching/pack.ts';
 import { grade } from './grade.ts';
 
 const LESSON = 'store/put-versus-update';
-/** B writes before A looks: what A had stored is gone. */
-const GONE = { lesson: LESSON, variant: 'both-update', seed: 19, parameters: {} };
-const said = (choice: number, sure: 'sure' | 'guess' = 'guess') => ({ ...GONE, choice, sure });
+/** B writes before A reads, so A's value is overwritten. */
+const OVERWRITTEN_RUN = { lesson: LESSON, variant: 'both-update', seed: 19, parameters: {} };
+const answerWith = (choice: number, sure: 'sure' | 'guess' = 'guess') => ({
+  ...OVERWRITTEN_RUN,
+  choice,
+  sure,
+});
 
 const PACK: Pack = {
   id: 'mine',
@@ -32,31 +40,31 @@ const PACK: Pack = {
 };
 
 describe('a class', () => {
-  test('has a sign for each answer, a sum, and what is commonly wrong with its run', async () => {
-    const folder = folderOf({
-      ada: { name: 'Ada', answers: [said(1)] },
-      bob: { name: 'Bob', answers: [said(0, 'sure')] },
-      cleo: { name: 'Cleo', answers: [said(0)] },
-      dan: { name: 'Dan', answers: [said(2)] },
+  test('has a mark per answer, a score, and common wrong answers with links', async () => {
+    const folder = writeClass({
+      ada: { name: 'Ada', answers: [answerWith(1)] },
+      bob: { name: 'Bob', answers: [answerWith(0, 'sure')] },
+      cleo: { name: 'Cleo', answers: [answerWith(0)] },
+      dan: { name: 'Dan', answers: [answerWith(2)] },
     });
-    const { out, errors, exit } = await graded(join(folder, '*.json'));
+    const { out, errors, exit } = await runGrade(join(folder, '*.json'));
     expect({ errors, exit }).toEqual({ errors: [], exit: 0 });
     expect(out).toMatch(/^4 students, 1 question\n/);
     expect(out).toMatch(/^Ada {3}1 of 1 {3}✓$/m);
     expect(out).toMatch(/^Bob {3}0 of 1 {3}✕$/m);
     expect(out).toMatch(
-      /^ {2}2 students, 1 sure {2}“\*?roadster\*?”, and not “\*?sedan\*?”: A has/m,
+      /^ {2}2 students, 1 sure {2}“\*?roadster\*?”, instead of “\*?sedan\*?”: A has/m,
     );
     expect(out.indexOf('2 students')).toBeLessThan(out.indexOf('1 student '));
     expect(out).toContain('#/store/put-versus-update?variant=both-update&seed=19');
   });
 
-  test('is marked by its runs: under another seed another answer is right', async () => {
-    const folder = folderOf({
-      ada: { name: 'Ada', answers: [{ ...said(0), seed: await seedWhere(0) }] },
-      bob: { name: 'Bob', answers: [{ ...said(0), seed: await seedWhere(1) }] },
+  test('is marked by replay, so the right answer depends on the seed', async () => {
+    const folder = writeClass({
+      ada: { name: 'Ada', answers: [{ ...answerWith(0), seed: await findSeed(0) }] },
+      bob: { name: 'Bob', answers: [{ ...answerWith(0), seed: await findSeed(1) }] },
     });
-    const { out } = await graded('--json', join(folder, '*.json'));
+    const { out } = await runGrade('--json', join(folder, '*.json'));
     const { students } = JSON.parse(out);
     expect(students).toMatchObject([
       { name: 'Ada', right: 1, of: 1, marks: ['right'] },
@@ -64,40 +72,43 @@ describe('a class', () => {
     ]);
   });
 
-  test('with a pack has its own questions, and texts to be read', async () => {
+  test('with a pack includes its questions and free-text answers', async () => {
     const own = { question: 'mine/who', choice: 0, text: 'B' };
-    const folder = folderOf({
+    const folder = writeClass({
       ada: { name: 'Ada', answers: [own, { question: 'mine/why', text: 'It was\nlost.' }] },
       bob: { name: 'Bob', answers: [{ question: 'mine/who', choice: 0, text: 'A' }] },
     });
     const pack = join(folder, 'pack.txt');
     writeFileSync(pack, writePack(PACK, 'with solutions'));
-    const { out, exit } = await graded('--pack', pack, join(folder, '*.json'));
+    const { out, exit } = await runGrade('--pack', pack, join(folder, '*.json'));
     expect(exit).toBe(0);
     expect(out).toMatch(/^Databases: 2 students, 3 questions\n/);
     expect(out).toMatch(/^Ada {2}1 of 2 {3}· ✓ \?$/m);
     expect(out).toMatch(/^Bob {2}0 of 3 {3}· ✕ ·$/m);
-    expect(out).toMatch(/A good answer says: The answer was lost\.\n.*Ada {2}It was lost\./);
+    expect(out).toMatch(/Model answer: The answer was lost\.\n.*Ada {2}It was lost\./);
     writeFileSync(join(folder, 'pack.json'), writePack(PACK, 'with solutions'));
-    expect((await graded(join(folder, '*.json'))).out).toBe(out);
+    expect((await runGrade(join(folder, '*.json'))).out).toBe(out);
   });
 });
 
-test('an attempt at a challenge is tried, whatever the student says of it', async () => {
+test('an attempt at a challenge is replayed, whatever the student claims', async () => {
   const drop = { do: 'drop', to: 'server', n: 0, copy: 0 } as const;
   const attempt = (from: string, type: string) => {
     const spec = {
-      ...{ scenario: 'store/last-seat', variant: 'look-think-update', seed: 1, parameters: {} },
+      scenario: 'store/last-seat',
+      variant: 'look-think-update',
+      seed: 1,
+      parameters: {},
       interventions: [{ ...drop, from, type }],
     };
     return { challenge: 'make/lost-booking', link: writeLink({ spec, view: {} }), hints: 1 };
   };
-  const folder = folderOf({
+  const folder = writeClass({
     ada: { name: 'Ada', answers: [attempt('B', 'update')] },
     bob: { name: 'Bob', answers: [attempt('A', 'get')] },
     cleo: { name: 'Cleo', answers: [{ challenge: 'make/no-such', tiles: [] }] },
   });
-  const { out, errors } = await graded('--json', join(folder, '*.json'));
+  const { out, errors } = await runGrade('--json', join(folder, '*.json'));
   const { students, commonest } = JSON.parse(out);
   expect(students.map(({ marks }: { marks: unknown }) => marks)).toEqual([
     ['right', null],
@@ -108,30 +119,30 @@ test('an attempt at a challenge is tried, whatever the student says of it', asyn
   expect(errors).toEqual([expect.stringMatching(/^make\/no-such cannot be marked/)]);
 });
 
-test('a solved challenge is graded, also where a file says its points', async () => {
+test('a solved challenge is graded the same if its file states points', async () => {
   const solved = { challenge: 'predict/one-more-server', guesses: { four: 'no', six: 'no' } };
-  const folder = folderOf({ ada: { name: 'Ada', answers: [{ ...solved, points: 6 }] } });
+  const folder = writeClass({ ada: { name: 'Ada', answers: [{ ...solved, points: 6 }] } });
   const file = join(folder, 'ada.json');
-  const first = await graded('--json', file);
+  const first = await runGrade('--json', file);
   expect(first.errors).toEqual([]);
   expect(JSON.parse(first.out).students).toMatchObject([{ marks: ['right'] }]);
   const text = readFileSync(file, 'utf8');
   writeFileSync(file, text.replace('"challenge"', '"points": 6, "challenge"'));
-  expect(await graded('--json', file)).toEqual(first);
+  expect(await runGrade('--json', file)).toEqual(first);
 });
 
-test('a course that comes back to a lesson has a column for each of its runs', async () => {
-  const other = await seedWhere(0);
+test('a course that repeats a lesson has a column for each run', async () => {
+  const other = await findSeed(0);
   const steps = [
-    { lesson: LESSON, seed: GONE.seed },
+    { lesson: LESSON, seed: OVERWRITTEN_RUN.seed },
     { lesson: LESSON, seed: other },
   ];
-  const folder = folderOf({
-    ada: { name: 'Ada', answers: [said(1), { ...said(0), seed: other }] },
-    bob: { name: 'Bob', answers: [{ ...said(1), seed: other }] },
+  const folder = writeClass({
+    ada: { name: 'Ada', answers: [answerWith(1), { ...answerWith(0), seed: other }] },
+    bob: { name: 'Bob', answers: [{ ...answerWith(1), seed: other }] },
   });
   writeFileSync(join(folder, 'pack.json'), writePack({ ...PACK, steps }, 'without'));
-  const { out } = await graded('--json', join(folder, '*.json'));
+  const { out } = await runGrade('--json', join(folder, '*.json'));
   const { questions, students } = JSON.parse(out);
   const titles = questions.map(({ title }: { title: string }) => title);
   expect(titles).toEqual(['Put versus update, seed 19', `Put versus update, seed ${other}`]);
@@ -141,69 +152,74 @@ test('a course that comes back to a lesson has a column for each of its runs', a
   ]);
 });
 
-describe('what is handed in', () => {
-  test('may be broken: the others are graded, and it is named', async () => {
-    const folder = folderOf({ ada: { name: 'Ada', answers: [said(1)] } });
+describe('a submission', () => {
+  test('that is unreadable is reported, and the others are graded', async () => {
+    const folder = writeClass({ ada: { name: 'Ada', answers: [answerWith(1)] } });
     writeFileSync(join(folder, 'bob.json'), '{"format": "lightcone-answers", "version": 7}');
-    const { out, errors, exit } = await graded(join(folder, '*.json'));
+    const { out, errors, exit } = await runGrade(join(folder, '*.json'));
     expect(out).toContain('1 student,');
-    expect(errors).toEqual([expect.stringMatching(/bob\.json: .* made by a newer Lightcone/)]);
+    expect(errors).toEqual([
+      expect.stringMatching(/bob\.json: .* created by a newer version of Lightcone/),
+    ]);
     expect(exit).toBe(1);
-    expect(await graded(join(folder, 'bob.json'))).toMatchObject({ out: '', exit: 2 });
+    expect(await runGrade(join(folder, 'bob.json'))).toMatchObject({ out: '', exit: 2 });
   });
 
-  test('without a name is called as its file, after the others', async () => {
-    const folder = folderOf({ 'a 17': { answers: [said(1)] }, b: { name: '9', answers: [] } });
-    const { students } = JSON.parse((await graded('--json', join(folder, '*'))).out);
+  test('without a name is labelled with its file name and listed last', async () => {
+    const folder = writeClass({
+      'a 17': { answers: [answerWith(1)] },
+      b: { name: '9', answers: [] },
+    });
+    const { students } = JSON.parse((await runGrade('--json', join(folder, '*'))).out);
     expect(students).toMatchObject([{ name: '9' }, { name: null, called: '(a 17)' }]);
   });
 
-  test('twice by one student counts once, and the newer answer counts', async () => {
-    const folder = folderOf({
-      a: { name: 'Ada ', saved: '2027-03-02T10:00:00Z', answers: [said(1)] },
-      b: { name: 'ada', saved: '2027-03-01T10:00:00Z', answers: [said(0)] },
+  test('repeated by one student counts once, with the newer answer', async () => {
+    const folder = writeClass({
+      a: { name: 'Ada ', saved: '2027-03-02T10:00:00Z', answers: [answerWith(1)] },
+      b: { name: 'ada', saved: '2027-03-01T10:00:00Z', answers: [answerWith(0)] },
     });
-    const { out, errors } = await graded('--json', join(folder, '*.json'));
+    const { out, errors } = await runGrade('--json', join(folder, '*.json'));
     expect(JSON.parse(out).students).toMatchObject([{ marks: ['right'], right: 1 }]);
     expect(errors).toEqual([expect.stringMatching(/is the name in .*b\.json and .*a\.json/)]);
   });
 
-  test('may be links, one by one or in a table that a course platform saved', async () => {
+  test("may be a link, alone or in a course platform's table", async () => {
     const link = (name: string) =>
-      `https://example.org/lightcone/${linkOfAnswers({ name, answers: [said(1)] })}`;
-    const one = await graded('--json', link('Ada'));
+      `https://example.org/lightcone/${writeAnswersLink({ name, answers: [answerWith(1)] })}`;
+    const one = await runGrade('--json', link('Ada'));
     expect(JSON.parse(one.out).students).toMatchObject([{ name: 'Ada', right: 1 }]);
-    const folder = folderOf({});
+    const folder = writeClass({});
     writeFileSync(join(folder, 'a.csv'), `who;link\n1;"${link('Bob')}"\n2;${link('Cleo')}\n`);
-    const { out } = await graded('--json', join(folder, 'a.csv'));
+    const { out } = await runGrade('--json', join(folder, 'a.csv'));
     expect(JSON.parse(out).students).toMatchObject([{ name: 'Bob' }, { name: 'Cleo' }]);
   });
 
   test('may be in a folder for each student', async () => {
-    const folder = folderOf({});
+    const folder = writeClass({});
     for (const name of ['Ada_1', 'Bob_2']) {
       mkdirSync(join(folder, name));
-      writeFileSync(join(folder, name, 'a.json'), writeAnswers({ name, answers: [said(1)] }));
+      writeFileSync(join(folder, name, 'a.json'), writeAnswers({ name, answers: [answerWith(1)] }));
     }
-    const { out } = await graded('--json', join(folder, '*', '*.json'));
+    const { out } = await runGrade('--json', join(folder, '*', '*.json'));
     expect(JSON.parse(out).students).toMatchObject([{ name: 'Ada_1' }, { name: 'Bob_2' }]);
   });
 
-  test('does not move the terminal’s cursor', async () => {
-    const folder = folderOf({ a: { name: '\u001b[2J\nA', answers: [said(1)] } });
-    expect((await graded(join(folder, 'a.json'))).out).not.toContain('\u001b');
+  test('cannot move the terminal’s cursor', async () => {
+    const folder = writeClass({ a: { name: '\u001b[2J\nA', answers: [answerWith(1)] } });
+    expect((await runGrade(join(folder, 'a.json'))).out).not.toContain('\u001b');
   });
 });
 
 describe('the report', () => {
   test('as CSV has one row per student, and no text that a spreadsheet evaluates', async () => {
-    const folder = folderOf({
-      a: { name: '=1+1', answers: [said(1)] },
-      b: { name: 'Roe, "Zoë"', answers: [said(0)] },
+    const folder = writeClass({
+      a: { name: '=1+1', answers: [answerWith(1)] },
+      b: { name: 'Roe, "Zoë"', answers: [answerWith(0)] },
       c: { name: '-5', answers: [] },
     });
     writeFileSync(join(folder, 'd.json'), '');
-    const { out, errors, exit } = await graded('--csv', folder);
+    const { out, errors, exit } = await runGrade('--csv', folder);
     expect(`${out}\n`.replaceAll(join(folder, '/'), '').split('\r\n')).toEqual([
       '\ufeffName,ID,Email,Right,Out of,1. Put versus update (both-update),' +
         'Typed name,Other engine,Source',
@@ -217,10 +233,10 @@ describe('the report', () => {
   });
 
   test('names a row without a link, on standard error and in JSON', async () => {
-    const file = join(folderOf({}), 'class.csv');
-    writeFileSync(file, `Name,Link\nAda,${linkOfAnswers({ answers: [said(1)] })}\nBob,\n`);
-    const { out, errors, exit } = await graded('--json', file);
-    expect(errors).toEqual([`In ${file}, line 3 (Bob): There is no hand-in link.`]);
+    const file = join(writeClass({}), 'class.csv');
+    writeFileSync(file, `Name,Link\nAda,${writeAnswersLink({ answers: [answerWith(1)] })}\nBob,\n`);
+    const { out, errors, exit } = await runGrade('--json', file);
+    expect(errors).toEqual([`In ${file}, line 3 (Bob): There is no submission link.`]);
     expect(JSON.parse(out)).toMatchObject({
       students: [{ name: 'Ada', right: 1 }],
       unreadable: [{ from: `${file}, line 3`, name: 'Bob' }],
@@ -231,35 +247,35 @@ describe('the report', () => {
   test('never shortens two names to the same text', async () => {
     const [a, b] = ['Maria de los Angeles Fernandez Ruiz', 'Maria de los Angeles Fernandez Soto'];
     const c = 'Wolfgang Amadeus Theophilus Mozart';
-    const answers = [said(1)];
-    const { out } = await graded(
-      folderOf({ a: { name: a, answers }, b: { name: b, answers }, c: { name: c, answers } }),
+    const answers = [answerWith(1)];
+    const { out } = await runGrade(
+      writeClass({ a: { name: a, answers }, b: { name: b, answers }, c: { name: c, answers } }),
     );
     const names = out.match(/^.*?(?= +1 of 1 +✓)/gm);
     expect(names).toEqual([a, b, 'Wolfgang Amadeus Theophilus…']);
   });
 
   test('lists answers that were made with another engine', async () => {
-    const folder = folderOf({ bob: { name: 'Bob', answers: [said(1)] } });
-    const old = writeAnswers({ name: 'Ada', answers: [said(1)] });
+    const folder = writeClass({ bob: { name: 'Bob', answers: [answerWith(1)] } });
+    const old = writeAnswers({ name: 'Ada', answers: [answerWith(1)] });
     writeFileSync(join(folder, 'ada.json'), old.replace(/"engine": \d+/, '"engine": 1'));
-    const { out, errors, exit } = await graded(folder);
+    const { out, errors, exit } = await runGrade(folder);
     expect(out).toMatch(/another engine.*\n {2}Ada {2}engine 1\n\n/);
     expect(errors).toEqual([expect.stringMatching(/^Ada answered with engine 1/)]);
     expect(exit).toBe(0);
-    const { students } = JSON.parse((await graded('--json', folder)).out);
+    const { students } = JSON.parse((await runGrade('--json', folder)).out);
     expect(students).toMatchObject([{ otherEngines: [1] }, { otherEngines: [] }]);
   });
 });
 
 test.each([
   [['--csv', '--json', 'a.json'], /either --json or --csv/],
-  [[], /Whose answers\?/],
+  [[], /Name the files or links to grade/],
   [['nowhere/*.json'], /There is no file nowhere\/\*\.json\./],
-  [['--pack', 'nowhere', 'a.json'], /In nowhere: There is no such file/],
-  [['--packs', 'a'], /Did you mean --pack\?/],
-])('%j is refused with a sentence', async (args, sentence) => {
-  const { out, errors, exit } = await graded(...args);
+  [['--pack', 'nowhere', 'a.json'], /In nowhere: The file does not exist/],
+  [['--packs', 'a'], /Did you mean --pack, /],
+])('%j is rejected with an error message', async (args, sentence) => {
+  const { out, errors, exit } = await runGrade(...args);
   expect({ out, exit }).toEqual({ out: '', exit: 2 });
   expect(errors).toEqual([expect.stringMatching(sentence)]);
 });
@@ -267,7 +283,7 @@ test.each([
 const root = mkdtempSync(join(tmpdir(), 'lightcone-grade-'));
 afterAll(() => rmSync(root, { recursive: true }));
 
-function folderOf(files: Readonly<Record<string, HandedIn>>): string {
+function writeClass(files: Readonly<Record<string, StudentAnswers>>): string {
   const folder = mkdtempSync(join(root, 'class-'));
   for (const [name, handed] of Object.entries(files)) {
     writeFileSync(join(folder, `${name}.json`), writeAnswers(handed));
@@ -275,18 +291,18 @@ function folderOf(files: Readonly<Record<string, HandedIn>>): string {
   return folder;
 }
 
-function graded(...args: readonly string[]) {
+function runGrade(...args: readonly string[]) {
   const ink = { good: String, bad: String, unsure: String, soft: String };
   const terminal = { ink, width: 100, progress: () => undefined };
   const catalogue = { lessons: CATALOGUE, challenges: CHALLENGES };
-  return grade(args, { ...catalogue, load: scenariosAround, grade: gradeAnything }, terminal);
+  return grade(args, { ...catalogue, load: loadScenariosFor, grade: gradeSubmission }, terminal);
 }
 
-/** The first seed whose run makes this choice right. */
-async function seedWhere(choice: number): Promise<number> {
+/** Finds the first seed for which this choice is right. */
+async function findSeed(choice: number): Promise<number> {
   for (let seed = 1; seed < 100; seed++) {
-    const answers: readonly GivenAnswer[] = [{ ...said(choice), seed }];
-    const { out } = await graded('--json', linkOfAnswers({ answers }));
+    const answers: readonly StudentAnswer[] = [{ ...answerWith(choice), seed }];
+    const { out } = await runGrade('--json', writeAnswersLink({ answers }));
     if (JSON.parse(out).students[0].marks[0] === 'right') return seed;
   }
   return -1;

@@ -1,12 +1,12 @@
-/** `docs/history-format.md` says what is so: its example, its tables and its numbers. */
+/** Checks the example, tables and limits in `docs/history-format.md` against the code. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { canonical, type Json } from '../sim-core/base/json.ts';
 import { checkLinearizability } from '../sim-core/checkers/linearizability.ts';
 import { judgeHistory } from '../sim-core/checkers/linearizable.ts';
 import { MODELS } from '../sim-core/checkers/models/all.ts';
-import { LONGEST_HISTORY, MOST_EVENTS, parseHistory } from '../sim-core/exchange/history-file.ts';
-import { DEEPEST } from '../sim-core/base/json-text.ts';
+import { MAX_HISTORY_BYTES, MAX_EVENTS, parseHistory } from '../sim-core/exchange/history-file.ts';
+import { MAX_DEPTH } from '../sim-core/base/json-text.ts';
 
 const page = readFileSync(new URL('../docs/history-format.md', import.meta.url), 'utf8');
 
@@ -20,19 +20,19 @@ test('the example is not linearizable, as the page says', () => {
   expect(found).toMatchObject({ answer: 'not linearizable', culprit: { node: 'B', value: 0 } });
 });
 
-test('the history that README judges is a stale read', () => {
+test('the documented example history is a stale read', () => {
   const file = new URL('../docs/stale-read.json', import.meta.url);
   const parsed = parseHistory(readFileSync(file, 'utf8'));
   expect(parsed).toMatchObject({ ok: true });
   if (!parsed.ok) return;
   const { model, operations, initial } = parsed.value;
   expect(judgeHistory(model, operations, { initial }).sentence).toBe(
-    "B read 0 after A's write of 1 had returned; no order of these operations allows it. " +
-      'In every order that gets so far, x holds 1.',
+    "B read 0 after A's write of 1 had returned, but x holds 1 " +
+      'in every valid order up to that point.',
   );
 });
 
-test('the table of operations is that of the models', () => {
+test('the table of operations matches the models', () => {
   const rows = MODELS.flatMap(({ name, operations }) =>
     Object.entries(operations).map(
       ([operation, { takes, returns = '', refusals = [], brings = [] }]) => {
@@ -45,35 +45,35 @@ test('the table of operations is that of the models', () => {
       },
     ),
   );
-  expect(tableUnder('operation')).toBe(rows.join('\n'));
+  expect(findTable('operation')).toBe(rows.join('\n'));
 });
 
-test('the table of what objects hold is that of the models, and its examples could be held', () => {
+test('the table of states matches the models, and its examples are valid', () => {
   const states = MODELS.map((model) => {
-    const row = tableUnder('holds at first').split('\n');
+    const row = findTable('initial value').split('\n');
     const [, , example = ''] =
       row.find((one) => one.startsWith(code(model.name)))?.split(' | ') ?? [];
     const state = JSON.parse(example.replaceAll('`', '')) as Json;
     expect([model.name, model.holds(state)]).toEqual([model.name, true]);
     return [code(model.name), code(canonical(model.initial)), example, model.source].join(' | ');
   });
-  expect(tableUnder('holds at first')).toBe(states.join('\n'));
+  expect(findTable('initial value')).toBe(states.join('\n'));
 });
 
-test('its bounds are those that hold', () => {
-  expect(page).toContain(`nested deeper than ${DEEPEST}`);
-  expect(page).toContain(`more than ${MOST_EVENTS / 1000} 000 events`);
-  expect(page).toContain(`files of more than ${LONGEST_HISTORY / 1024 / 1024} MiB`);
+test('the documented limits match the code', () => {
+  expect(page).toContain(`nested deeper than ${MAX_DEPTH}`);
+  expect(page).toContain(`more than ${MAX_EVENTS / 1000},000 events`);
+  expect(page).toContain(`files of more than ${MAX_HISTORY_BYTES / 1024 / 1024} MiB`);
 });
 
-/** The rows of the table whose second column is headed so, without the spaces that align them. */
-function tableUnder(heading: string): string {
+/** Returns the rows of the table whose second column has this heading, without padding. */
+function findTable(heading: string): string {
   const tables = page.split('\n\n').filter((paragraph) => paragraph.startsWith('|'));
-  const rows = tables.map((table) => table.split('\n').map(cellsOf));
+  const rows = tables.map((table) => table.split('\n').map(trimCells));
   return (rows.find(([head]) => head?.split(' | ')[1] === heading) ?? []).slice(2).join('\n');
 }
 
-function cellsOf(row: string): string {
+function trimCells(row: string): string {
   const cells = row.split('|').slice(1, -1);
   return cells.map((cell) => cell.trim()).join(' | ');
 }

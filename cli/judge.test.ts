@@ -1,10 +1,10 @@
-/** Files in, rows out. What a history may be is tested in `sim-core/exchange`. */
+/** The `judge` command. `sim-core/exchange` tests the history format. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Json } from '../sim-core/base/json.ts';
-import { LONGEST_HISTORY } from '../sim-core/exchange/history-file.ts';
+import { MAX_HISTORY_BYTES } from '../sim-core/exchange/history-file.ts';
 import { judge } from './judge.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -29,9 +29,13 @@ const STALE = history([
 const HARD = history(manyWriters(12));
 const NAMELESS = GOOD.replace('"model":"register",', '');
 
-describe('a row per file', () => {
-  test('with what was found, for a program', async () => {
-    const { out, errors, exit } = await judged('--json', file('good', GOOD), file('stale', STALE));
+describe('the report', () => {
+  test('has a JSON row per file', async () => {
+    const { out, errors, exit } = await runJudge(
+      '--json',
+      file('good', GOOD),
+      file('stale', STALE),
+    );
     expect({ errors, exit }).toEqual({ errors: [], exit: 1 });
     expect(JSON.parse(out)).toEqual([
       {
@@ -46,44 +50,48 @@ describe('a row per file', () => {
       expect.objectContaining({ verdict: 'not linearizable', operations: 2, milliseconds: 12.3 }),
     ]);
     expect(Object.keys(JSON.parse(out)[0])).toEqual([
-      ...['file', 'verdict', 'operations', 'milliseconds', 'sentence'],
+      'file',
+      'verdict',
+      'operations',
+      'milliseconds',
+      'sentence',
       'exercised',
       'warnings',
     ]);
   });
 
-  test('with what was found, for people', async () => {
-    const { out, exit } = await judged(file('good', GOOD));
+  test('has a text row per file', async () => {
+    const { out, exit } = await runJudge(file('good', GOOD));
     expect(exit).toBe(0);
     expect(out).toMatch(/^\S+good {2}✓ linearizable {2}2 operations {2}12\.3 ms {2}[A-Z]/);
   });
 
-  test('of standard input too, and of no operations', async () => {
-    const { out, exit } = await judgedFrom(history([]), '-', '--json');
+  test('accepts standard input and an empty history', async () => {
+    const { out, exit } = await runJudgeWithInput(history([]), '-', '--json');
     expect(exit).toBe(0);
     expect(JSON.parse(out)).toMatchObject([{ file: '-', verdict: 'linearizable', operations: 0 }]);
   });
 
-  test('of what PowerShell 5 writes with >, which is UTF-16', async () => {
-    const { out } = await judged('--json', file('wide', Buffer.from(`\ufeff${GOOD}`, 'utf16le')));
+  test('accepts UTF-16, which PowerShell 5 writes with >', async () => {
+    const { out } = await runJudge('--json', file('wide', Buffer.from(`\ufeff${GOOD}`, 'utf16le')));
     expect(JSON.parse(out)).toMatchObject([{ verdict: 'linearizable', operations: 2 }]);
   });
 
-  test('with quotes where a text could be a number', async () => {
-    const { out } = await judged(
+  test('quotes a string that looks like a number', async () => {
+    const { out } = await runJudge(
       file('text', GOOD.replace('"type":"ok","value":1', '"type":"ok","value":"1"')),
     );
-    expect(out).toContain('B read "1"; no order of these operations allows it.');
+    expect(out).toContain('B read "1", but the register holds 1');
   });
 
-  test('with what could help, where it is unknown', async () => {
-    const { out } = await judged('--json', '--budget', '1000', file('hard', HARD));
+  test('suggests a larger budget if the verdict is unknown', async () => {
+    const { out } = await runJudge('--json', '--budget', '1000', file('hard', HARD));
     expect(out).toMatch(/What could help: more steps, .* a shorter history\. Try --budget 10000\./);
   });
 
-  test('and what was ignored on standard error, once', async () => {
+  test('lists an ignored field once, on standard error', async () => {
     const noted = GOOD.replaceAll('"process"', '"note":"late","process"');
-    const { out, errors, exit } = await judged('--json', file('noted', noted));
+    const { out, errors, exit } = await runJudge('--json', file('noted', noted));
     expect(JSON.parse(out)).toMatchObject([{ verdict: 'linearizable' }]);
     expect({ errors, exit }).toEqual({
       errors: [
@@ -95,8 +103,8 @@ describe('a row per file', () => {
     });
   });
 
-  test('that does not move the terminal’s cursor', async () => {
-    const { out } = await judged(file('cursor', STALE.replaceAll('"B"', '"\\u001b[2J\\n"')));
+  test('cannot move the terminal’s cursor', async () => {
+    const { out } = await runJudge(file('cursor', STALE.replaceAll('"B"', '"\\u001b[2J\\n"')));
     expect(out).not.toContain('\u001b');
     expect(out).toContain('\ufffd[2J\ufffd');
   });
@@ -115,10 +123,10 @@ describe('a warning', () => {
   ])(
     'replaces the green tick, and fails only with --strict: %s',
     async (name, text, mark, warning) => {
-      const { out, errors, exit } = await judged(file(name, text));
+      const { out, errors, exit } = await runJudge(file(name, text));
       expect(out).toContain(`! linearizable ${mark}`);
       expect({ errors, exit }).toEqual({ errors: [expect.stringMatching(warning)], exit: 0 });
-      const strict = await judged('--strict', '--json', file(name, text));
+      const strict = await runJudge('--strict', '--json', file(name, text));
       expect(strict.exit).toBe(2);
       expect(JSON.parse(strict.out)).toMatchObject([
         {
@@ -131,20 +139,20 @@ describe('a warning', () => {
   );
 
   test('leaves the other exit codes of --strict as they are', async () => {
-    expect((await judged('--strict', file('good', GOOD))).exit).toBe(0);
-    expect((await judged('--strict', file('typo', typo), file('stale', STALE))).exit).toBe(1);
+    expect((await runJudge('--strict', file('good', GOOD))).exit).toBe(0);
+    expect((await runJudge('--strict', file('typo', typo), file('stale', STALE))).exit).toBe(1);
   });
 });
 
 describe('a wildcard', () => {
   test('is expanded', async () => {
     const files = [file('a.json', GOOD), file('b.json', STALE)];
-    const { out } = await judged('--json', join(folder, '*.json'));
+    const { out } = await runJudge('--json', join(folder, '*.json'));
     expect(JSON.parse(out)).toMatchObject(files.map((name) => ({ file: name })));
   });
 
   test('that matches nothing is an error', async () => {
-    expect(await judged(file('good', GOOD), join(folder, '*.edn'))).toMatchObject({
+    expect(await runJudge(file('good', GOOD), join(folder, '*.edn'))).toMatchObject({
       errors: [expect.stringMatching(/^No file matches .*\*\.edn\.$/)],
       exit: 2,
     });
@@ -152,36 +160,36 @@ describe('a wildcard', () => {
 });
 
 describe('the model', () => {
-  test('may be named by the command, before the file’s own', async () => {
-    const nameless = await judged('--model', 'register', file('nameless', NAMELESS));
+  test('from --model overrides the one in the file', async () => {
+    const nameless = await runJudge('--model', 'register', file('nameless', NAMELESS));
     expect(nameless.exit).toBe(0);
-    const { errors } = await judged('--model', 'set', file('good', GOOD));
+    const { errors } = await runJudge('--model', 'set', file('good', GOOD));
     expect(errors).toEqual([expect.stringMatching(/the model set has no operation “write”/)]);
   });
 
   test('is not guessed', async () => {
-    const { errors } = await judged(file('nameless', NAMELESS));
-    expect(errors[0]).toMatch(/nameless: The history names no model, and none was given/);
+    const { errors } = await runJudge(file('nameless', NAMELESS));
+    expect(errors[0]).toMatch(/nameless: The history names no model\. .* Pass --model/);
   });
 
-  test('begins with what the command says', async () => {
-    const { exit } = await judged('--initial', '{"": 7}', file('seven', history(readOf(7))));
+  test('starts from the state in --initial', async () => {
+    const { exit } = await runJudge('--initial', '{"": 7}', file('seven', history(readOf(7))));
     expect(exit).toBe(0);
-    expect((await judged(file('seven', history(readOf(7))))).exit).toBe(1);
+    expect((await runJudge(file('seven', history(readOf(7))))).exit).toBe(1);
   });
 });
 
-describe('the shell is told', () => {
-  test('0 if all are linearizable, 1 if some are not, 2 if some are undecided', async () => {
+describe('the command', () => {
+  test('exits with 0 if all are linearizable, 1 if one is not, 2 if undecided', async () => {
     const [good, stale, hard] = [file('good', GOOD), file('stale', STALE), file('hard', HARD)];
     const few = ['--budget', '1'];
     const exits = [[good], [good, stale], [good, hard], [hard, stale]].map(
-      async (files) => (await judged(...few, ...files)).exit,
+      async (files) => (await runJudge(...few, ...files)).exit,
     );
     expect(await Promise.all(exits)).toEqual([0, 1, 2, 1]);
   });
 
-  test('how far it is, while it judges', async () => {
+  test('reports its progress', async () => {
     const lines: string[] = [];
     const files = [file('good', GOOD), file('stale', STALE)];
     await judge(files, pieces(''), { ...terminal, progress: (line) => lines.push(line) }, clock());
@@ -189,30 +197,34 @@ describe('the shell is told', () => {
   });
 });
 
-describe('what cannot be read is refused, and nothing is said of the others:', () => {
+describe('an unreadable input is rejected before any history is checked:', () => {
   test.each<readonly [string, readonly string[], RegExp]>([
-    ['no file', ['none'], /^In \S*none: There is no such file\.$/],
-    ['below a file', ['good/none'], /^In \S*: There is no such file\.$/],
-    ['a folder', [''], /^In \S*: It is a folder, and not a file\.$/],
-    ['one too long', ['long'], /^In \S*long: A history has at most 16777216 bytes, and/],
-    ['one that is not text', ['bytes'], /^In \S*bytes: It is not text in UTF-8\.$/],
-    ['one cut off', ['cut'], /^In \S*cut: Line 1, column 30: .*, and here the text ends\.$/],
-    ['one with a wrong event', ['wrong'], /^In \S*wrong: Event 0, on line 1: “A” has no operation/],
+    ['a missing file', ['none'], /^In \S*none: The file does not exist\.$/],
+    ['a path below a file', ['good/none'], /^In \S*: The file does not exist\.$/],
+    ['a folder', [''], /^In \S*: This is a folder, not a file\.$/],
+    [
+      'a file that is too long',
+      ['long'],
+      /^In \S*long: This history is larger than .* 16777216 bytes/,
+    ],
+    ['a binary file', ['bytes'], /^In \S*bytes: The file is not UTF-8 text\.$/],
+    ['a truncated file', ['cut'], /^In \S*cut: Line 1, column 30: .*, but the input ends here\.$/],
+    ['an invalid event', ['wrong'], /^In \S*wrong: Event 0, on line 1: “A” has no operation/],
   ])('%s', async (_, names, sentence) => {
     file('good', GOOD);
-    file('long', ' '.repeat(LONGEST_HISTORY + 1));
+    file('long', ' '.repeat(MAX_HISTORY_BYTES + 1));
     file('bytes', Buffer.from([0x22, 0xff, 0x22]));
     file('cut', GOOD.slice(0, 29));
     file('wrong', history([{ ...A, type: 'ok' }]));
     const files = ['good', ...names].map((name) => join(folder, name));
-    expect(await judged(...files)).toEqual({
+    expect(await runJudge(...files)).toEqual({
       out: '',
       errors: [expect.stringMatching(sentence)],
       exit: 2,
     });
   });
 
-  test('standard input without an end', async () => {
+  test('endless standard input', async () => {
     let given = 0;
     async function* endless() {
       for (; ; given++) yield Buffer.alloc(1_000_000, ' ');
@@ -220,12 +232,12 @@ describe('what cannot be read is refused, and nothing is said of the others:', (
     const { errors, exit } = await judge(['-'], endless(), terminal, clock());
     expect(exit).toBe(2);
     expect(errors).toEqual([
-      expect.stringMatching(/^In standard input: A history has at most 16777216 bytes/),
+      expect.stringMatching(/^In standard input: This history is larger than .* 16777216 bytes/),
     ]);
     expect(given).toBe(16);
   });
 
-  test('a letter that comes in two pieces is one', async () => {
+  test('a character that is split across two chunks is accepted', async () => {
     const bytes = Buffer.from(GOOD.replaceAll('"A"', '"Ä"'));
     const split = bytes.indexOf(0xc3) + 1;
     const input = pieces(bytes.subarray(0, split), bytes.subarray(split));
@@ -240,15 +252,15 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const ink = { good: String, bad: String, unsure: String, soft: String };
 const terminal: Terminal = { ink, width: 200, progress: () => undefined };
 
-function judged(...args: string[]) {
-  return judgedFrom('', ...args);
+function runJudge(...args: string[]) {
+  return runJudgeWithInput('', ...args);
 }
 
-function judgedFrom(input: string, ...args: string[]) {
+function runJudgeWithInput(input: string, ...args: string[]) {
   return judge(args, pieces(input), terminal, clock());
 }
 
-/** Between two looks at it 12.34 milliseconds pass. */
+/** A clock that advances by 12.34 ms on each reading. */
 function clock(): () => number {
   let now = 0;
   return () => (now += 12.34);
@@ -275,7 +287,7 @@ function readOf(value: Json): Json[] {
   ];
 }
 
-/** All at once, each of two values, and a read afterwards: nothing is unique. */
+/** Concurrent writes of two values, followed by a read. No written value is unique. */
 function manyWriters(count: number): Json[] {
   const all = Array.from({ length: count }, (_, process) => ({ process }));
   return [

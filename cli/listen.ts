@@ -1,13 +1,13 @@
 /**
- * One HTTP service on every address of a host. Node binds only the first address of a name, but a
- * client may take `localhost` to mean either 127.0.0.1 or ::1.
+ * HTTP listener on every address of a host. Node binds only the first address of a name, but a
+ * client may resolve `localhost` to either 127.0.0.1 or ::1.
  */
 import { lookup } from 'node:dns/promises';
 import { once } from 'node:events';
 import { createServer, type RequestListener, type Server } from 'node:http';
 import { isIP, isIPv6, type AddressInfo } from 'node:net';
 import { quoted } from '../sim-core/base/quoted.ts';
-import { ok, wrong, type Result } from '../sim-core/base/result.ts';
+import { ok, err, type Result } from '../sim-core/base/result.ts';
 
 export interface Listener {
   /** `http://localhost:4173/` */
@@ -22,7 +22,10 @@ export const HIGHEST_PORT = 65_535;
 
 const WILDCARDS = ['0.0.0.0', '::'];
 
-/** The machine lacks an address, or its whole family: many containers have no IPv6. */
+/**
+ * Error codes for an address or address family that the machine lacks. Many containers have no
+ * IPv6.
+ */
 const NO_SUCH_ADDRESS = ['EADDRNOTAVAIL', 'EAFNOSUPPORT', 'EPROTONOSUPPORT'];
 
 /**
@@ -43,8 +46,7 @@ export async function listen(
     try {
       const servers = await bindAll(handler, addresses.value, next);
       const bound = servers.map(readAddress);
-      if (bound[0] === undefined)
-        return wrong(`${quoted(host)} is not an address of this machine.`);
+      if (bound[0] === undefined) return err(`${quoted(host)} is not an address of this machine.`);
       const isWildcard = WILDCARDS.includes(bound[0].address);
       const shown = isWildcard ? 'localhost' : isIPv6(name) ? `[${name}]` : name;
       return ok({
@@ -55,27 +57,27 @@ export async function listen(
       });
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
-      if (code !== 'EADDRINUSE') return wrong(`Port ${next} cannot be used here (${code}).`);
+      if (code !== 'EADDRINUSE') return err(`Port ${next} cannot be used here (${code}).`);
     }
   }
-  return wrong(`No port from ${port} on is free.`);
+  return err(`No port from ${port} on is free.`);
 }
 
 async function resolveHost(name: string): Promise<Result<readonly string[]>> {
   if (name === 'localhost') return ok(['127.0.0.1', '::1']);
-  // The printed address is `localhost`, so another program must not answer at ::1.
+  // Also bind ::1, so that no other program can answer at the printed address, `localhost`.
   if (name === '0.0.0.0') return ok([name, '::1']);
   if (isIP(name) !== 0) return ok([name]);
   // This also rejects an empty name, which Node would take to mean every address.
   if (!/^[\w.-]+$/.test(name)) {
-    return wrong(`The host should be a name or an IP address without a port, not ${quoted(name)}.`);
+    return err(`The host should be a name or an IP address without a port, not ${quoted(name)}.`);
   }
   try {
     const found = await lookup(name, { all: true });
     return ok([...new Set(found.map(({ address }) => address))]);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    return wrong(`The host ${quoted(name)} was not found (${code}).`);
+    return err(`The host ${quoted(name)} was not found (${code}).`);
   }
 }
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { CATALOGUE } from '../scenarios/catalogue.ts';
 import { scenario as counter } from '../scenarios/store/counter/scenario.ts';
-import type { Scenario } from '../sim-core/run/scenario.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { list } from './list.ts';
 import { run } from './run.ts';
-import { aligned, indented, openTerminal, type Terminal } from './terminal.ts';
+import { alignRows, indent, openTerminal, type Terminal } from './terminal.ts';
 
 type Stream = Parameters<typeof openTerminal>[0];
 
@@ -15,7 +15,7 @@ function terminal(isTTY: boolean, environment: Record<string, string> = {}): Ter
 
 const plain = terminal(false);
 
-test('a run past its bounds is told, and the command says so', () => {
+test('a run that exceeds its bounds is printed, with an error', () => {
   const short: Scenario = {
     ...counter,
     build: (...args) => ({ ...counter.build(...args), bounds: { events: 20 } }),
@@ -25,12 +25,12 @@ test('a run past its bounds is told, and the command says so', () => {
   // No call has returned yet.
   expect(out).toMatch(/– not exercised +store-is-linearizable/);
   expect(errors).toEqual([
-    expect.stringMatching(/^The run was cut off after .*: it may not have more than 20 events\.$/),
+    expect.stringMatching(/^The run was cut off after .*: it reached the limit of 20 events\.$/),
   ]);
   expect(exit).toBe(2);
 });
 
-test('a list names every scenario, its variants and where it comes from', () => {
+test('list shows every lesson with its variants and source', () => {
   const { out, exit } = list([], CATALOGUE, plain);
   for (const { id, title, variants, source } of CATALOGUE) {
     expect(out).toContain(`${id}  ${title}\n`);
@@ -40,29 +40,29 @@ test('a list names every scenario, its variants and where it comes from', () => 
   expect(exit).toBe(0);
 });
 
-test('colour is for terminals, and for those who want it', () => {
-  const tell = (where: Terminal) => run(['store/counter'], [counter], where).out;
-  expect(tell(terminal(true))).toContain('\u001b[31m✕ happened\u001b[');
+test('colour is used only in a terminal that has not disabled it', () => {
+  const print = (where: Terminal) => run(['store/counter'], [counter], where).out;
+  expect(print(terminal(true))).toContain('\u001b[31m✕ happened\u001b[');
   for (const where of [
     plain,
     terminal(true, { NO_COLOR: '1' }),
     terminal(true, { TERM: 'dumb' }),
   ]) {
-    expect(tell(where)).not.toContain('\u001b');
+    expect(print(where)).not.toContain('\u001b');
   }
 });
 
-test('columns are aligned by what is seen, and the last one hangs', () => {
+test('columns align by visible width, and the last one wraps', () => {
   const rows = [
     ['\u001b[31m✕\u001b[39m', 'a', 'one two three four five six seven eight nine ten'],
     ['✓', 'long', ''],
   ];
-  expect(aligned(rows, 50)).toEqual([
+  expect(alignRows(rows, 50)).toEqual([
     '\u001b[31m✕\u001b[39m  a     one two three four five six seven eight\n         nine ten',
     '✓  long',
   ]);
 });
 
 test('indenting leaves empty lines empty', () => {
-  expect(indented('a\n\nb', 2)).toBe('  a\n\n  b');
+  expect(indent('a\n\nb', 2)).toBe('  a\n\n  b');
 });

@@ -1,21 +1,22 @@
 /** `lightcone serve`: serves the page until Ctrl+C. */
 import { once } from 'node:events';
-import { answer, refusal, type Answer } from './answer.ts';
-import { countOf, readArguments } from './arguments.ts';
+import { commandResult, inputError, type CommandResult } from './command-result.ts';
+import { readCount, readArguments } from './arguments.ts';
 import { HIGHEST_PORT } from './listen.ts';
 import { servePage, type PageServer } from './page-server.ts';
 
-/** Where the page was last time, so that its bookmarks go on working. */
-const USUAL_PORT = 4173;
+/** A fixed default port keeps bookmarks working. */
+const DEFAULT_PORT = 4173;
 
-export async function serve(args: readonly string[]): Promise<Answer> {
+export async function serve(args: readonly string[]): Promise<CommandResult> {
   const read = readArguments(args, { switches: [], values: ['port', 'host'] });
-  if (!read.ok) return refusal(read.error);
-  if (read.value.names.length > 0) return refusal('“serve” takes no names: it serves the page.');
-  const port = countOf(read.value, 'port', HIGHEST_PORT, USUAL_PORT);
-  if (!port.ok) return refusal(port.error);
+  if (!read.ok) return inputError(read.error);
+  if (read.value.names.length > 0)
+    return inputError('“serve” takes only options, and no other arguments.');
+  const port = readCount(read.value, 'port', HIGHEST_PORT, DEFAULT_PORT);
+  if (!port.ok) return inputError(port.error);
   const server = await servePage(port.value, undefined, read.value.values.get('host'));
-  if (!server.ok) return refusal(server.error);
+  if (!server.ok) return inputError(server.error);
   const interrupted = Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM')]);
   process.stdout.write(`Lightcone is at ${server.value.address} until you press Ctrl+C.\n`);
   for (const warning of listWarnings(server.value, port.value)) {
@@ -23,19 +24,22 @@ export async function serve(args: readonly string[]): Promise<Answer> {
   }
   await interrupted;
   await server.value.close();
-  return answer('');
+  return commandResult('');
 }
 
 export function listWarnings(
   { port, exposed }: Pick<PageServer, 'port' | 'exposed'>,
   requestedPort: number,
 ): readonly string[] {
-  const moved =
+  const portWarning =
     `Port ${requestedPort} is in use, so Lightcone took port ${port}. Answers, courses and ` +
     `drafts that your browser saved belong to port ${requestedPort} and do not appear here. ` +
     'To see them, stop the program that uses that port and start Lightcone again.';
-  const open =
+  const exposureWarning =
     `Lightcone listens on ${exposed.join(' and ')}, so other machines can open the page and ` +
     'read every file in its folder. Omit --host to serve only this machine.';
-  return [...(port === requestedPort ? [] : [moved]), ...(exposed.length === 0 ? [] : [open])];
+  return [
+    ...(port === requestedPort ? [] : [portWarning]),
+    ...(exposed.length === 0 ? [] : [exposureWarning]),
+  ];
 }

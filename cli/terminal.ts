@@ -1,4 +1,4 @@
-/** How text is set for the eyes: colour only where a terminal shows it, and never colour alone. */
+/** Terminal formatting. Colour is used only where it is supported, and is never the only signal. */
 import type { WriteStream } from 'node:tty';
 import { stripVTControlCharacters } from 'node:util';
 
@@ -11,14 +11,14 @@ export interface Ink {
 
 export interface Terminal {
   readonly ink: Ink;
-  /** Columns to fill. */
+  /** Width in columns. */
   readonly width: number;
-  /** A line that replaces itself, for those who watch; '' takes it away. */
+  /** Replaces the progress line; '' clears it. */
   progress(line: string): void;
 }
 
 const PIPED_WIDTH = 100;
-const NARROWEST = 60;
+const MIN_WIDTH = 60;
 
 export function openTerminal(
   out: WriteStream,
@@ -28,32 +28,32 @@ export function openTerminal(
   const coloured = out.isTTY && !environment['NO_COLOR'] && environment['TERM'] !== 'dumb';
   return {
     ink: coloured ? COLOURS : PLAIN,
-    width: Math.max(NARROWEST, out.isTTY ? out.columns : PIPED_WIDTH),
+    width: Math.max(MIN_WIDTH, out.isTTY ? out.columns : PIPED_WIDTH),
     progress(line) {
       if (error.isTTY) error.write(`\r\u001b[K${line}`);
     },
   };
 }
 
-/** Rows with their columns aligned, each a text; the last column is broken to fit, and hangs. */
-export function aligned(rows: readonly (readonly string[])[], width: number): string[] {
+/** Aligns columns and returns one string per row. The last column wraps with a hanging indent. */
+export function alignRows(rows: readonly (readonly string[])[], width: number): string[] {
   const columns = Math.max(0, ...rows.map((row) => row.length - 1));
   const widths = Array.from({ length: columns }, (_, column) =>
-    Math.max(...rows.map((row) => visible(row[column] ?? ''))),
+    Math.max(...rows.map((row) => visibleLength(row[column] ?? ''))),
   );
   const left = widths.reduce((sum, one) => sum + one + GAP.length, 0);
   return rows.map((row) => {
-    const cells = widths.map((one, column) => padded(row[column] ?? '', one) + GAP);
-    const text = wrapped(row[columns] ?? '', Math.max(NARROWEST / 2, width - left));
+    const cells = widths.map((one, column) => pad(row[column] ?? '', one) + GAP);
+    const text = wrap(row[columns] ?? '', Math.max(MIN_WIDTH / 2, width - left));
     return `${cells.join('')}${text.join(`\n${' '.repeat(left)}`)}`.trimEnd();
   });
 }
 
-export function table(rows: readonly (readonly string[])[], width: number): string {
-  return aligned(rows, width).join('\n');
+export function formatTable(rows: readonly (readonly string[])[], width: number): string {
+  return alignRows(rows, width).join('\n');
 }
 
-export function indented(text: string, by: number): string {
+export function indent(text: string, by: number): string {
   return text.replace(/^(?=.)/gm, ' '.repeat(by));
 }
 
@@ -66,7 +66,7 @@ function paint(code: number): (text: string) => string {
 const COLOURS: Ink = { good: paint(32), bad: paint(31), unsure: paint(33), soft: paint(2) };
 const PLAIN: Ink = { good: String, bad: String, unsure: String, soft: String };
 
-function wrapped(text: string, width: number): string[] {
+function wrap(text: string, width: number): string[] {
   const lines: string[] = [];
   let line = '';
   for (const word of text.split(' ')) {
@@ -78,11 +78,11 @@ function wrapped(text: string, width: number): string[] {
   return [...lines, line];
 }
 
-function padded(text: string, width: number): string {
-  return text + ' '.repeat(width - visible(text));
+function pad(text: string, width: number): string {
+  return text + ' '.repeat(width - visibleLength(text));
 }
 
-/** The length of what is seen: without the codes for colours. */
-function visible(text: string): number {
+/** Length without colour codes. */
+function visibleLength(text: string): number {
   return [...stripVTControlCharacters(text)].length;
 }

@@ -1,9 +1,9 @@
-/** A lesson with a text among its parameters, from a terminal: run, replayed, compared. */
+/** Text parameters in `run`, `replay` and `diff`. */
 import { expect, it, test } from 'vitest';
 import { scenario as counter } from '../scenarios/store/counter/scenario.ts';
 import { randomSpec } from '../scripts/soak/random-spec.ts';
-import { pickWith } from '../scripts/soak/pick.ts';
-import type { Scenario } from '../sim-core/run/scenario.ts';
+import { createPicker } from '../scripts/soak/pick.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { diffLinks } from './diff.ts';
 import { replayLink } from './replay.ts';
 import { run } from './run.ts';
@@ -11,7 +11,7 @@ import { run } from './run.ts';
 const ink = { good: String, bad: String, unsure: String, soft: String };
 const terminal = { ink, width: 200, progress: () => undefined };
 
-/** The counter, whose first client is called as the text says. */
+/** The counter lesson, with a text parameter that names the first client. */
 const scenario: Scenario = {
   ...counter,
   lesson: {
@@ -22,30 +22,32 @@ const scenario: Scenario = {
     ],
   },
   build(variant, parameters, { who = '' }) {
-    const { nodes, ...built } = counter.build(variant, parameters, {});
+    const { nodes, ...cluster } = counter.build(variant, parameters, {});
     return {
-      ...built,
+      ...cluster,
       nodes: nodes.map((node, at) => (at > 0 ? node : { ...node, name: who || 'A' })),
     };
   },
 };
 const { id } = scenario.lesson;
 
-function made(...args: readonly string[]) {
+function runWith(...args: readonly string[]) {
   const { out, errors, exit } = run([id, '--json', ...args], [scenario], terminal);
   expect({ errors, exit }).toEqual({ errors: [], exit: 0 });
   return JSON.parse(out) as { readonly link: string; readonly fingerprint: string };
 }
 
-it('takes all that follows the first =, as it is typed', () => {
-  expect(made('--param', 'who=a=b: 60%').link).toContain('&who=t.a_3Db_3A-60_25&fp=');
-  expect(made('--param', 'who=7', '--param', 'think=10').link).toContain('&think=10&who=t.7&fp=');
-  expect(made('--who', '7').link).toBe(made('--param=who=7').link);
-  expect(made('--param', 'who=')).toEqual(made());
+it('the value is everything after the first =, verbatim', () => {
+  expect(runWith('--param', 'who=a=b: 60%').link).toContain('&who=t.a_3Db_3A-60_25&fp=');
+  expect(runWith('--param', 'who=7', '--param', 'think=10').link).toContain(
+    '&think=10&who=t.7&fp=',
+  );
+  expect(runWith('--who', '7').link).toBe(runWith('--param=who=7').link);
+  expect(runWith('--param', 'who=')).toEqual(runWith());
 });
 
-it('is the same run again from its link, and another one than without the text', () => {
-  const [one, other] = [made('--who', 'Zoë 🙂'), made()];
+it('a run replays from its link, and differs from the run without the text', () => {
+  const [one, other] = [runWith('--who', 'Zoë 🙂'), runWith()];
   expect(replayLink([one.link], [scenario], terminal)).toMatchObject({ errors: [], exit: 0 });
   expect(diffLinks([one.link, one.link], [scenario]).exit).toBe(0);
   expect(diffLinks([one.link, other.link], [scenario]).exit).toBe(1);
@@ -55,7 +57,7 @@ test.each([
   ['who=a\tb', /^“who” should have no line breaks, tabs or other control characters\.$/],
   ['who=123456789012345678901', /^“who” \(Who asks\) should have at most 20 characters, not 21\.$/],
   ['think=a:b', /^“think” \(.*\) should be a whole number from .*, not the text “a:b”\.$/],
-])('--param %j is refused', (pair, sentence) => {
+])('--param %j is rejected', (pair, sentence) => {
   expect(run([id, '--param', pair], [scenario], terminal)).toEqual({
     out: '',
     errors: [expect.stringMatching(sentence)],
@@ -63,9 +65,9 @@ test.each([
   });
 });
 
-it('is left as it is by random runs', () => {
+it('random runs leave a text parameter unchanged', () => {
   const specs = Array.from({ length: 40 }, (_, seed) =>
-    randomSpec(scenario, pickWith(seed, 'texts')),
+    randomSpec(scenario, createPicker(seed, 'texts')),
   );
   expect(specs.filter(({ parameters }) => 'think' in parameters).length).toBeGreaterThan(5);
   expect(specs.filter(({ parameters }) => 'who' in parameters)).toEqual([]);

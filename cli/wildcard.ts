@@ -1,19 +1,19 @@
 /**
- * The files that are meant by `*.json`: cmd and PowerShell hand it over as it was typed. A folder's
- * name may have a star too, since some course platforms save a folder for each student.
+ * Wildcard expansion, because cmd and PowerShell pass `*.json` on unexpanded. Folder names may have
+ * wildcards too, since some course platforms save a folder for each student.
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { join, parse, sep } from 'node:path';
 import { compareNames } from '../sim-core/base/names.ts';
 import { isFile } from './input.ts';
 
-/** In the order of their names; what has no star in it is itself, whether it exists or not. */
-export function filesMeant(written: string): readonly string[] {
+/** Returns the matching files in name order. A name without wildcards is returned unchecked. */
+export function matchFiles(written: string): readonly string[] {
   return expand(written, isFile);
 }
 
-/** Like `filesMeant`, but folders match too. */
-export function pathsMeant(written: string): readonly string[] {
+/** Like `matchFiles`, but folders match too. */
+export function matchPaths(written: string): readonly string[] {
   return expand(written, existsSync);
 }
 
@@ -21,25 +21,25 @@ function expand(written: string, isWanted: (path: string) => boolean): readonly 
   if (!/[*?]/.test(written) || existsSync(written)) return [written];
   const { root } = parse(written);
   const names = written.slice(root.length).split(sep === '\\' ? /[\\/]+/ : /\/+/);
-  return matching(root, names).filter(isWanted);
+  return walk(root, names).filter(isWanted);
 }
 
-function matching(folder: string, [name, ...deeper]: readonly string[]): readonly string[] {
+function walk(folder: string, [name, ...deeper]: readonly string[]): readonly string[] {
   if (name === undefined) return [folder];
-  if (!/[*?]/.test(name)) return matching(join(folder, name), deeper);
-  const pattern = patternOf(name);
-  return namesIn(folder === '' ? '.' : folder)
+  if (!/[*?]/.test(name)) return walk(join(folder, name), deeper);
+  const pattern = toRegExp(name);
+  return listFolder(folder === '' ? '.' : folder)
     .filter((one) => pattern.test(one) && (one.startsWith('.') ? name.startsWith('.') : true))
     .toSorted(compareNames)
-    .flatMap((one) => matching(join(folder, one), deeper));
+    .flatMap((one) => walk(join(folder, one), deeper));
 }
 
-function patternOf(name: string): RegExp {
+function toRegExp(name: string): RegExp {
   const escaped = name.replace(/[\\^$.+()[\]{}|]/g, String.raw`\$&`);
   return new RegExp(`^${escaped.replaceAll('*', '.*').replaceAll('?', '.')}$`, 'isu');
 }
 
-function namesIn(folder: string): readonly string[] {
+function listFolder(folder: string): readonly string[] {
   try {
     return readdirSync(folder);
   } catch {

@@ -4,9 +4,9 @@ import { describe, expect, test } from 'vitest';
 import { replayLink } from '../cli/replay.ts';
 import type { Terminal } from '../cli/terminal.ts';
 import { SCENARIOS } from '../scenarios/all.ts';
-import { CORRECTIONS } from '../sim-core/run/corrections.ts';
-import { writeLink } from '../sim-core/run/link.ts';
-import type { Intervention } from '../sim-core/run/spec.ts';
+import { CORRECTIONS } from '../sim-core/lesson/corrections.ts';
+import { writeLink } from '../sim-core/spec/link.ts';
+import type { Intervention } from '../sim-core/spec/spec.ts';
 
 const ink = { good: String, bad: String, unsure: String, soft: String };
 const terminal: Terminal = { ink, width: 1000, progress: () => undefined };
@@ -33,7 +33,7 @@ describe('the list of corrections', () => {
     expect(corrected).toEqual(expect.arrayContaining(changed));
   });
 
-  test('is in the documentation, with the same lessons and sentences', () => {
+  test('is in the documentation, with the same lessons and descriptions', () => {
     const page = read('../docs/compatibility.md');
     const section = page.split(/^## /m).find((one) => one.startsWith('Corrected lessons'));
     expect([...new Set(section.match(/\b[a-z]+\/[\w-]+(?=`)/g))].sort()).toEqual(corrected);
@@ -46,13 +46,16 @@ describe('a corrected run', () => {
     const run = '#/raft/forgotten-vote?variant=in-memory&down=3';
     const seeds = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12];
     const failing = seeds.filter((seed) => violated(`${run}&seed=${seed}`).length > 0);
-    const spared = seeds.find((seed) => seed > failing[0] && !failing.includes(seed));
-    const { exit, correction } = replay(`${run}&seed=${spared}&${OLD}`);
+    const passing = seeds.find((seed) => seed > failing[0] && !failing.includes(seed));
+    const { exit, correction } = replay(`${run}&seed=${passing}&${OLD}`);
     expect(exit).toBe(1);
     expect(correction).toMatchObject({
       causes: [expect.stringContaining('always crashes after it grants a vote')],
       showsBug: false,
-      offer: { variant: 'in-memory', seed: failing.includes(spared + 1) ? spared + 1 : spared - 1 },
+      offer: {
+        variant: 'in-memory',
+        seed: failing.includes(passing + 1) ? passing + 1 : passing - 1,
+      },
     });
     expect(correction.offer.link).toContain('down=3');
     expect(replay(correction.offer.link).same).toBe(true);
@@ -75,7 +78,7 @@ describe('a corrected run', () => {
   test('is explained even if another variant still gives its old run', () => {
     const { link } = replay('#/store/reply-means-done?variant=evicted&seed=830&sync=20');
     const { correction } = replay(link.replace('evicted', 'no-memory'));
-    expect(correction.sentence).toContain('A full memory now evicts entries');
+    expect(correction.sentence).toContain('full memory now evicts entries');
   });
 
   test('is explained if it ends before a broker that lost its parent restarts', () => {
@@ -108,7 +111,7 @@ test.each([
   expect(replay(link).correction).toBeUndefined();
 });
 
-test('no correction is blamed for a current link that was changed by hand', () => {
+test('no correction is blamed for a current link that was edited by hand', () => {
   const { link } = replay('#/raft/forgotten-vote?seed=7');
   for (const edited of [link.replace('seed=7', 'seed=8'), `${link}&down=30`]) {
     const { same, correction } = replay(edited);
@@ -136,9 +139,9 @@ describe('an edit of a released link', () => {
   test('is skipped if it contradicts the corrected script, and the others stay', () => {
     const stale = [fault('crash', 25), fault('restart', 30)];
     const valid = [fault('crash', 1), fault('restart', 2)];
-    const made = replay(edited('kvs/replacement-updates', 'appended', [...stale, ...valid]));
-    expect(made.skipped.map(({ intervention }) => intervention)).toEqual(stale);
-    expect(made.fingerprint).toBe(
+    const result = replay(edited('kvs/replacement-updates', 'appended', [...stale, ...valid]));
+    expect(result.skipped.map(({ intervention }) => intervention)).toEqual(stale);
+    expect(result.fingerprint).toBe(
       replay(edited('kvs/replacement-updates', 'appended', valid)).fingerprint,
     );
   });
@@ -149,7 +152,7 @@ describe('an edit of a released link', () => {
   });
 
   test.each([
-    ['kvs/broker-dies', 'leaf', hurry('hartbeat'), /names “hartbeat”; the parts of rank0 are/],
+    ['kvs/broker-dies', 'leaf', hurry('hartbeat'), /“hartbeat”.* Did you mean /],
     [
       'kvs/replacement-updates',
       'appended',

@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { SCENARIOS } from '../scenarios/all.ts';
 import { findCauses } from '../sim-core/run/explain-correction.ts';
-import { parseLink } from '../sim-core/run/link.ts';
+import { parseLink } from '../sim-core/spec/link.ts';
 import { prepareRun } from '../sim-core/run/prepare.ts';
-import { runBuilt } from '../sim-core/run/run.ts';
+import { runCluster } from '../sim-core/run/run.ts';
 
 const LINKS = ['09a683c', '45537a2'].flatMap((release) => {
   const file = new URL(`testdata/links-${release}.json`, import.meta.url);
@@ -26,11 +26,11 @@ test.each(LINKS.map((one) => [one.name, one]))(
     const { value: prepared, error } = prepareRun(SCENARIOS, parsed.value.spec);
     expect(error).toBeUndefined();
     expect(prepared.skipped).toHaveLength(skipped);
-    const result = runBuilt(prepared.built, prepared.spec);
+    const result = runCluster(prepared.cluster, prepared.spec);
     const outcomes = result.verdicts.map(({ claim, outcome }) => [claim, outcome]);
     expect(result.fingerprint).toBe(fingerprint);
     expect(Object.fromEntries(outcomes)).toEqual(verdicts);
-    // Every run that has changed names a correction, and no other run does.
+    // A correction is reported for exactly those runs that have changed.
     expect(findCauses(parsed.value, prepared) !== null).toBe(was !== fingerprint);
   },
 );

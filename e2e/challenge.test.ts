@@ -1,11 +1,8 @@
-/**
- * A visitor who solves a lesson's challenge is told so, and why: in the story, and with the
- * verdict.
- */
+/** Lesson challenges. The story and the verdict both report that a challenge is solved, and why. */
 import { expect } from '@playwright/test';
-import { atRest, open, test, verdict } from './visitor.ts';
+import { waitForIdle, open, test, verdict } from './page-actions.ts';
 
-test('an edit solves a challenge, and undo unsolves it', { tag: '@smoke' }, async ({ page }) => {
+test('an edit solves a challenge, and undo reverts that', { tag: '@smoke' }, async ({ page }) => {
   await open(page, '#/store/put-versus-update?variant=both-put&seed=1&tab=events');
   const story = page.getByRole('complementary', { name: 'Story' });
   await expect(story).not.toContainText('Solved');
@@ -15,23 +12,23 @@ test('an edit solves a challenge, and undo unsolves it', { tag: '@smoke' }, asyn
     .getByRole('row', { name: /B sent put/ })
     .click();
   await page.keyboard.press('Delete');
-  await atRest(page);
-  await expect(story).toContainText('Solved. A client was never answered.');
-  await expect(story).not.toContainText('what the lesson says always holds');
-  await expect(verdict(page, /^Verdict: .* Solved\. A client was never answered/)).toContainText(
+  await waitForIdle(page);
+  await expect(story).toContainText('Solved. A client never got a reply.');
+  await expect(story).not.toContainText('something that the lesson says never happens');
+  await expect(verdict(page, /^Verdict: .* Solved\. A client never got a reply/)).toContainText(
     'Solved',
   );
   await page.keyboard.press('Control+z');
-  await atRest(page);
+  await waitForIdle(page);
   await expect(story).not.toContainText('Solved');
 });
 
-test('a challenge that is solved by turning a parameter says so', async ({ page }) => {
+test('a challenge solved by changing a parameter is reported as solved', async ({ page }) => {
   await open(page, '#/store/two-entries?variant=once-told-so&seed=1&rounds=3');
   const story = page.getByRole('complementary', { name: 'Story' });
   for (let seeds = 0; seeds < 30 && !(await story.textContent())?.includes('Solved'); seeds++) {
     await page.keyboard.press('r');
-    await atRest(page);
+    await waitForIdle(page);
   }
-  await expect(story).toContainText('Solved. A had told B that one pair was complete');
+  await expect(story).toContainText('Solved. A notified B that one pair was complete');
 });

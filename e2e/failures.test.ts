@@ -1,79 +1,79 @@
 /**
- * One failure never takes the page: a part that fails or does not arrive says so where it would be,
- * and what other people's scripts do in this window is not ours to tell.
+ * Failure isolation. A component that throws or fails to load shows an error in its place, and the
+ * rest of the page keeps working. Errors from other scripts in the window are not reported.
  */
 import { expect, type Page, type Route } from '@playwright/test';
-import { stateOf } from './automation.ts';
-import { atRest, inspector, open, pauseClock, test } from './visitor.ts';
+import { getState } from './automation.ts';
+import { waitForIdle, inspector, open, pauseClock, test } from './page-actions.ts';
 
 const LAB = '#/store/put-versus-update?seed=1';
 
-test('a failing panel spares the run', { tag: '@smoke' }, async ({ page, complaints }) => {
+test('a failing panel keeps the run', { tag: '@smoke' }, async ({ page, browserErrors }) => {
   await page.route(/Topology-.*\.js$/, (route) =>
-    answer(route, 'export default function Topology() { throw new Error("no such node"); }'),
+    fulfilScript(route, 'export default function Topology() { throw new Error("no such node"); }'),
   );
   await open(page, LAB);
   await page.getByRole('radio', { name: 'Topology' }).click();
   const alert = page.getByRole('alert');
-  await expect(alert).toContainText('The topology could not be shown.');
+  await expect(alert).toContainText('The topology could not be shown because of a bug');
   await expect(alert).toContainText('no such node');
   await expect(inspector(page)).toBeVisible();
   await page.getByRole('radio', { name: 'Timeline' }).click();
   await expect(diagram(page)).toBeVisible();
   await expect(alert).toHaveCount(0);
-  forgive(complaints);
+  clearErrors(browserErrors);
 });
 
-test('a chart whose layout does not arrive leaves everything else', async ({
+test('the page keeps working if the statechart layout fails to load', async ({
   page,
-  complaints,
+  browserErrors,
 }) => {
   await page.route(/elk-worker.*\.js$/, (route) => route.abort());
   await open(page, `${LAB}&selected=20&at=20`);
-  await expect(inspector(page).getByRole('alert')).toContainText('“Chart” did not arrive.');
+  await expect(inspector(page).getByRole('alert')).toContainText('“State machine” failed to load.');
   await expect(diagram(page)).toBeVisible();
   await page.unroute(/elk-worker.*\.js$/);
-  await inspector(page).getByRole('button', { name: 'Load the page again' }).click();
-  await expect(inspector(page).getByRole('img', { name: /^Chart of/ })).toBeVisible();
-  forgive(complaints);
+  await inspector(page).getByRole('button', { name: 'Reload the page' }).click();
+  await expect(inspector(page).getByRole('img', { name: /^State machine of/ })).toBeVisible();
+  clearErrors(browserErrors);
 });
 
-test('a lost menu, list or comparison takes nothing with it', async ({ page, complaints }) => {
-  const lost = /(?:LaneMenu|LanesList|HandMenu|Compare)-.*\.js$/;
-  await page.route(lost, (route) => route.abort());
-  const ways: readonly (() => Promise<void>)[] = [
+test('a menu, list or comparison that fails to load breaks nothing else', async ({
+  page,
+  browserErrors,
+}) => {
+  const blockedScripts = /(?:LaneMenu|LanesList|EditMenu|Compare)-.*\.js$/;
+  await page.route(blockedScripts, (route) => route.abort());
+  const actions: readonly (() => Promise<void>)[] = [
     () => page.getByRole('list', { name: 'Nodes' }).getByRole('button').first().click(),
     () => page.getByRole('button', { name: 'Lanes', exact: true }).click(),
     () => inspector(page).getByRole('button', { name: 'More …' }).click(),
     () => page.evaluate(() => void (location.hash += '&with-variant=both-put')),
   ];
-  for (const way of ways) {
+  for (const action of actions) {
     await page.goto('about:blank');
     await open(page, LAB);
-    await way();
-    await expect(page.getByRole('alert')).toContainText('did not arrive');
+    await action();
+    await expect(page.getByRole('alert')).toContainText('failed to load');
     await expect(diagram(page)).toBeVisible();
     await expect(page.getByRole('button', { name: 'Compare', exact: true })).toBeInViewport();
   }
-  forgive(complaints);
+  clearErrors(browserErrors);
 });
 
-test('without the part that makes runs, a link says what is missing', async ({
-  page,
-  complaints,
-}) => {
+test('a link shows an error if the worker fails to load', async ({ page, browserErrors }) => {
   await page.route(/worker-.*\.js$/, (route) => route.abort());
   await page.goto(`./${LAB}`);
-  await expect(page.getByRole('alert')).toContainText('A part of Lightcone did not arrive');
+  await expect(page.getByRole('alert')).toContainText('Part of Lightcone failed to load');
   await page.unroute(/worker-.*\.js$/);
-  await page.getByRole('button', { name: 'Try this link again' }).click();
+  await page.getByRole('button', { name: 'Reload this link' }).click();
   await expect(diagram(page)).toBeVisible();
-  forgive(complaints);
+  clearErrors(browserErrors);
 });
 
-test('what our own listeners throw is said above the run; what others throw is not', async ({
+test('uncaught errors are shown if they come from the app, and ignored otherwise', async ({
   page,
-  complaints,
+  browserErrors,
 }) => {
   await open(page, LAB);
   await page.evaluate(() => {
@@ -82,13 +82,13 @@ test('what our own listeners throw is said above the run; what others throw is n
     reportError(fake);
     void Promise.reject(fake);
   });
-  await atRest(page);
+  await waitForIdle(page);
   await expect(page.getByRole('alert')).toHaveCount(0);
   await page.evaluate(
     (home) => {
-      const ours = new Error('a rule was broken');
-      ours.stack = `Error: a rule was broken\n    at step (${home}:1:2)`;
-      reportError(ours);
+      const appError = new Error('a rule was broken');
+      appError.stack = `Error: a rule was broken\n    at step (${home}:1:2)`;
+      reportError(appError);
     },
     await page.locator('script[src]').evaluate((script: HTMLScriptElement) => script.src),
   );
@@ -96,13 +96,13 @@ test('what our own listeners throw is said above the run; what others throw is n
   await expect(diagram(page)).toBeVisible();
   await page.getByRole('alert').getByRole('button', { name: 'Dismiss' }).click();
   await expect(page.getByRole('alert')).toHaveCount(0);
-  forgive(complaints);
+  clearErrors(browserErrors);
 });
 
-test('a press without a pointer is a press, as extensions make them', async ({ page }) => {
+test('synthetic clicks from extensions cause no errors', async ({ page }) => {
   await open(page, `${LAB}&selected=20&at=20`);
   const pressed = [
-    inspector(page).getByRole('group', { name: 'Move and zoom the chart' }),
+    inspector(page).getByRole('group', { name: 'Pan and zoom the state machine' }),
     page.getByRole('slider', { name: 'Time' }),
     page.getByRole('separator').first(),
     diagram(page),
@@ -112,11 +112,11 @@ test('a press without a pointer is a press, as extensions make them', async ({ p
   await page.getByRole('radio', { name: 'Topology' }).click();
   const topology = page.getByRole('region', { name: 'Topology' });
   await pressWithoutPointer(topology.getByRole('button', { name: /^server/ }).first());
-  await atRest(page);
+  await waitForIdle(page);
   await expect(page.getByRole('alert')).toHaveCount(0);
 });
 
-/** The events that Vimium sends for a click on a link hint. */
+/** Dispatches the events that the Vimium extension sends to simulate a click. */
 function pressWithoutPointer(element: ReturnType<Page['locator']>): Promise<void> {
   return element.evaluate((target) => {
     const where = { bubbles: true, cancelable: true, composed: true, button: 0 };
@@ -129,10 +129,10 @@ function pressWithoutPointer(element: ReturnType<Page['locator']>): Promise<void
 }
 
 test.describe('with the style sheet of an extension', () => {
-  // An extension's sheet is not held to the page's policy.
+  // The page's security policy does not apply to an extension's style sheet.
   test.use({ bypassCSP: true });
 
-  test('a picture can be shared', async ({ page }) => {
+  test('the diagram can be exported', async ({ page }) => {
     await page.route('http://elsewhere.test/extension.css', (route) =>
       route.fulfill({ contentType: 'text/css', body: 'body { letter-spacing: 0 }' }),
     );
@@ -140,13 +140,13 @@ test.describe('with the style sheet of an extension', () => {
     await page.addStyleTag({ url: 'http://elsewhere.test/extension.css' });
     await page.getByRole('button', { name: 'Share' }).click();
     const dialog = page.getByRole('dialog', { name: 'Share this run' });
-    await dialog.getByRole('tab', { name: 'Picture' }).click();
-    await expect(dialog.getByRole('img', { name: /^Picture of/ })).toBeVisible();
+    await dialog.getByRole('tab', { name: 'Image' }).click();
+    await expect(dialog.getByRole('img', { name: /^Diagram of/ })).toBeVisible();
     await expect(page.getByRole('alert')).toHaveCount(0);
   });
 });
 
-test('a canvas that the browser has emptied is drawn again', async ({ page }) => {
+test('a canvas is redrawn after the browser clears it', async ({ page }) => {
   await open(page, LAB);
   const canvas = diagram(page).locator('canvas').nth(1);
   const drawn = () => canvas.evaluate((element: HTMLCanvasElement) => element.toDataURL());
@@ -157,15 +157,15 @@ test('a canvas that the browser has emptied is drawn again', async ({ page }) =>
   await expect.poll(drawn).toBe(before);
 });
 
-for (const [browser, refusal] of [
+for (const [browser, limit] of [
   ['Safari, which throws', { after: 100, throws: true }],
-  // Its limit is 200, and would only take longer.
-  ['Chromium, which says nothing', { after: 100, throws: false }],
+  // Chromium's real limit is 200, which would only make the test slower.
+  ['Chromium, which fails silently', { after: 100, throws: false }],
 ] as const) {
-  test(`a held key ends at the right address in ${browser}`, async ({ page }) => {
-    // By the page's own clock, so that the key is as quick on a slow machine.
+  test(`holding a key ends at the right URL in ${browser}`, async ({ page }) => {
+    // Use a fake clock, so that the key repeats at the same rate on a slow machine.
     await page.clock.install({ time: 0 });
-    await page.addInitScript(limitHistory, refusal);
+    await page.addInitScript(limitHistory, limit);
     await open(page, '#/kvs/watch-chaining?at=0&all');
     await pauseClock(page);
     for (let step = 0; step < 110; step++) {
@@ -174,17 +174,17 @@ for (const [browser, refusal] of [
     }
     await page.keyboard.up('ArrowRight');
     await page.clock.resume();
-    await atRest(page);
+    await waitForIdle(page);
     await expect(diagram(page)).toBeVisible();
-    const { link } = await stateOf(page);
+    const { link } = await getState(page);
     await expect.poll(() => page.url()).toBe(link);
   });
 }
 
-/** Between two steps of a held key, in milliseconds. */
+/** Key repeat interval, in milliseconds. */
 const REPEAT = 33;
 
-test('an address that a browser refuses is written when it allows it again', async ({ page }) => {
+test('a URL update that the browser rejects is retried', async ({ page }) => {
   await open(page, `${LAB}&at=3`);
   await page.evaluate(() => {
     const replace = history.replaceState.bind(history);
@@ -192,14 +192,14 @@ test('an address that a browser refuses is written when it allows it again', asy
     addEventListener('allow', () => (history.replaceState = replace));
   });
   await page.keyboard.press('ArrowRight');
-  await atRest(page);
+  await waitForIdle(page);
   expect(page.url()).toContain('at=3');
   await page.evaluate(() => dispatchEvent(new Event('allow')));
   await expect.poll(() => page.url()).not.toContain('at=3&');
-  expect(page.url()).toBe((await stateOf(page)).link);
+  expect(page.url()).toBe((await getState(page)).link);
 });
 
-/** What browsers do to a page that writes its address too often within ten seconds. */
+/** Imitates the browsers' limit on history updates within ten seconds. */
 function limitHistory({ after, throws }: { readonly after: number; readonly throws: boolean }) {
   let written: number[] = [];
   for (const name of ['pushState', 'replaceState'] as const) {
@@ -216,7 +216,7 @@ function limitHistory({ after, throws }: { readonly after: number; readonly thro
   }
 }
 
-function answer(route: Route, body: string): Promise<void> {
+function fulfilScript(route: Route, body: string): Promise<void> {
   return route.fulfill({ contentType: 'text/javascript', body });
 }
 
@@ -224,7 +224,7 @@ function diagram(page: Page) {
   return page.getByRole('img', { name: /^Space-time/ });
 }
 
-/** The browser complains of a part that failed, and rightly. */
-function forgive(complaints: readonly string[]): void {
-  (complaints as string[]).length = 0;
+/** Clears the errors that the browser is expected to log for a failed component. */
+function clearErrors(browserErrors: readonly string[]): void {
+  (browserErrors as string[]).length = 0;
 }

@@ -1,10 +1,10 @@
-/** `lightcone/playwright`, as README shows it to other projects. */
+/** The `lightcone/playwright` fixture, as documented in docs/api.md. */
 import { readFileSync } from 'node:fs';
 import { expect, test, type LessonFixtures } from '../package/playwright/fixture.ts';
 
-test('the README test works without a server', { tag: '@smoke' }, async ({ openLesson }) => {
+test('the documented test works without a server', { tag: '@smoke' }, async ({ openLesson }) => {
   const body = /async \(\{ openLesson \}\) => \{\n(.*?)\n\}\);/s;
-  const [, example = ''] = body.exec(readFileSync('README.md', 'utf8')) ?? [];
+  const [, example = ''] = body.exec(readFileSync('docs/api.md', 'utf8')) ?? [];
   expect(example.split('\n')).toHaveLength(2);
   const run = new Function('openLesson', 'expect', `return (async () => { ${example} })();`);
   await (run as (open: LessonFixtures['openLesson'], check: typeof expect) => Promise<void>)(
@@ -13,7 +13,7 @@ test('the README test works without a server', { tag: '@smoke' }, async ({ openL
   );
 });
 
-test('each lesson that it opens is at rest, at its end', async ({ openLesson }) => {
+test('openLesson leaves each lesson idle, at its end', async ({ openLesson }) => {
   const fingerprints: (string | null)[] = [];
   for (const link of ['store/counter?seed=7', '#/store/counter?seed=8', 'store/counter?seed=7']) {
     const page = await openLesson(link);

@@ -1,6 +1,6 @@
-/** Logs as test harnesses write them open on the page. */
+/** Importing logs in the formats that test harnesses write. */
 import { expect, type Page } from '@playwright/test';
-import { test } from './visitor.ts';
+import { test } from './page-actions.ts';
 
 const LOG = [
   '{"at":1714644000123456789,"kind":"send","node":"default/client",' +
@@ -20,7 +20,7 @@ test('JSON Lines with nanoseconds and pod names are drawn', { tag: '@smoke' }, a
   await expect(rows.last()).toContainText('default/etcd-0');
 });
 
-test('a truncated log is named as such, whatever its extension', async ({ page }) => {
+test('a truncated log is reported as truncated, whatever its extension', async ({ page }) => {
   await openLog(page, 'cluster.log', LOG.slice(0, -5));
   await expect(page.getByText('Line 2 is incomplete')).toBeVisible();
 });
@@ -28,5 +28,5 @@ test('a truncated log is named as such, whatever its extension', async ({ page }
 async function openLog(page: Page, name: string, text: string): Promise<void> {
   await page.goto('/');
   const file = { name, mimeType: 'text/plain', buffer: Buffer.from(text) };
-  await page.getByLabel('File with a run').setInputFiles(file);
+  await page.getByLabel('Run file').setInputFiles(file);
 }

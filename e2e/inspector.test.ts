@@ -1,37 +1,42 @@
-/** A visitor looks into an event: chart, what ran, its source, what changed, the message, why. */
+/**
+ * The inspector. Covers the statechart, executed rules and their source, state changes, messages
+ * and causes.
+ */
 import { expect, type Page } from '@playwright/test';
-import { findingsOf } from './axe.ts';
-import { atRest, inspector, open, test } from './visitor.ts';
+import { findAxeViolations } from './axe.ts';
+import { waitForIdle, inspector, open, test } from './page-actions.ts';
 
-/** A sends its update, and waits. */
+/** A sends its update and waits. */
 const SENT = '#/store/put-versus-update?variant=both-update&seed=1&selected=36';
 
-test('a visitor follows a message through the charts of both ends', async ({ page }) => {
+test('a user follows a message through the statecharts of both ends', async ({ page }) => {
   await open(page, SENT);
-  await expect(chart(page, 'A’s store: in waiting')).toBeVisible();
-  await expect(ran(page)).toContainText('took invoke in idle → waiting');
+  await expect(statechart(page, 'A’s store: in waiting')).toBeVisible();
+  await expect(executed(page)).toContainText('state idle → waiting, trigger invoke');
   await page.keyboard.press(']');
-  await expect(chart(page, 'server’s store: in serving')).toBeVisible();
-  await expect(ran(page)).toContainText('took update in serving');
-  const lit = page.locator('text[data-ran]', { hasText: 'update' });
-  await expect(lit.first()).toBeVisible();
+  await expect(statechart(page, 'server’s store: in serving')).toBeVisible();
+  await expect(executed(page)).toContainText('state serving, trigger update');
+  const highlighted = page.locator('text[data-ran]', { hasText: 'update' });
+  await expect(highlighted.first()).toBeVisible();
   await inspector(page).getByRole('button', { name: '50.422 ms' }).first().click();
-  await expect(chart(page, 'A’s store: in waiting')).toBeVisible();
+  await expect(statechart(page, 'A’s store: in waiting')).toBeVisible();
   await page.keyboard.press('Shift+ArrowRight');
   await expect(inspector(page)).toContainText('A received reply');
   await inspector(page).getByRole('tab', { name: 'store' }).click();
-  await expect(chart(page, 'A’s store: in idle')).toBeVisible();
-  await expect(ran(page)).toContainText('took reply in waiting → idle since isAwaited');
+  await expect(statechart(page, 'A’s store: in idle')).toBeVisible();
+  await expect(executed(page)).toContainText(
+    'state waiting → idle, trigger reply, guard isAwaited',
+  );
 });
 
-test('it shows the rule that ran, and the changed state', { tag: '@smoke' }, async ({ page }) => {
+test('the executed rule and the changed state are shown', { tag: '@smoke' }, async ({ page }) => {
   await open(page, SENT);
-  await ran(page).getByRole('button', { name: 'begin(operation)' }).click();
+  await executed(page).getByRole('button', { name: 'begin(operation)' }).click();
   const source = page.getByRole('figure', { name: 'Source of operation' });
   await expect(source).toContainText('store/client.machine.ts:');
-  await expect(source).toContainText('function operation(library: Library');
-  await ran(page).getByRole('button', { name: 'update(takeUp)' }).click();
-  const other = page.getByRole('figure', { name: 'Source of takeUp' });
+  await expect(source).toContainText('function operation(library: ClientContext');
+  await executed(page).getByRole('button', { name: 'update(startRequest)' }).click();
+  const other = page.getByRole('figure', { name: 'Source of startRequest' });
   await expect(other).toContainText('return { request, sent: sent + 1');
   const tree = inspector(page).getByRole('tree', { name: 'Context of store' });
   const sent = tree.getByRole('treeitem', { name: /^sent/ });
@@ -44,14 +49,14 @@ test('it shows the rule that ran, and the changed state', { tag: '@smoke' }, asy
   await expect(tree.getByRole('treeitem').last()).toBeFocused();
 });
 
-test('the start of a node counts as a cause where it is named as one', async ({ page }) => {
+test('a node’s start is counted as a cause if it is listed as one', async ({ page }) => {
   await open(page, '#/store/put-versus-update?variant=both-update&seed=19&selected=10');
   const why = inspector(page).getByRole('region', { name: 'Why?' });
   await expect(why).toContainText('A starts');
   await expect(why).toContainText('1 event could have caused it');
 });
 
-test('a visitor asks why, step by step, goes back, and folds the answer away', async ({ page }) => {
+test('a user follows causes step by step, goes back, and collapses them', async ({ page }) => {
   await open(page, '#/store/put-versus-update?variant=both-update&seed=1&selected=68');
   const why = inspector(page).getByRole('region', { name: 'Why?' });
   for (let step = 0; step < 3; step++)
@@ -64,10 +69,10 @@ test('a visitor asks why, step by step, goes back, and folds the answer away', a
   await page.keyboard.press('ArrowLeft');
   await expect(fold).toHaveAttribute('aria-expanded', 'false');
   await expect(why.getByRole('listitem')).toHaveCount(0);
-  await expectNoFindings(page);
+  await expectNoAxeViolations(page);
 });
 
-test('every field of a long message is in sight, and its entries are said in words', async ({
+test('every field of a long message is visible, with log entries described in words', async ({
   page,
 }) => {
   await open(page, '#/raft/replication?variant=after-one&seed=7&selected=340');
@@ -80,49 +85,49 @@ test('every field of a long message is in sight, and its entries are said in wor
   }
 });
 
-test('a large chart is read in a window of its own, moved and zoomed by keys', async ({ page }) => {
+test('a large statechart opens in a dialog, and keys pan and zoom it', async ({ page }) => {
   await open(page, '#/raft/election?seed=1&selected=60');
   await page.getByRole('button', { name: 'Enlarge' }).click();
-  const dialog = page.getByRole('dialog', { name: 'The chart of raft' });
-  const picture = dialog.getByRole('img', { name: /^Chart of S\d’s raft/ });
-  await expect(picture).toContainText('RequestVote [mayVoteFor] / update(vote)');
-  const before = await picture.getAttribute('viewBox');
-  await dialog.getByRole('group', { name: 'Move and zoom the chart' }).press('ArrowDown');
-  await dialog.getByRole('group', { name: 'Move and zoom the chart' }).press('-');
-  expect(await picture.getAttribute('viewBox')).not.toBe(before);
-  await dialog.getByRole('button', { name: 'Fit the chart' }).click();
-  await expectNoFindings(page);
+  const dialog = page.getByRole('dialog', { name: 'State machine of raft' });
+  const drawing = dialog.getByRole('img', { name: /^State machine of S\d’s raft/ });
+  await expect(drawing).toContainText('RequestVote [canVoteFor] / update(vote)');
+  const before = await drawing.getAttribute('viewBox');
+  await dialog.getByRole('group', { name: 'Pan and zoom the state machine' }).press('ArrowDown');
+  await dialog.getByRole('group', { name: 'Pan and zoom the state machine' }).press('-');
+  expect(await drawing.getAttribute('viewBox')).not.toBe(before);
+  await dialog.getByRole('button', { name: 'Zoom to fit' }).click();
+  await expectNoAxeViolations(page);
   await page.keyboard.press('Escape');
   await expect(dialog).toBeHidden();
 });
 
-test.describe('by touch, on a phone, in the dark', () => {
+test.describe('by touch, on a phone, in the dark theme', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, colorScheme: 'dark' });
 
-  test('everything is in a sheet, and nothing is cut off', async ({ page }) => {
+  test('the inspector opens in a dialog, and nothing is cut off', async ({ page }) => {
     await open(page, SENT);
     await page.getByRole('button', { name: 'Inspector' }).tap();
     const sheet = page.getByRole('dialog', { name: 'Inspector' });
-    await expect(sheet.getByRole('img', { name: /^Chart of A’s store/ })).toBeVisible();
-    await sheet.getByRole('button', { name: 'update(takeUp)' }).tap();
-    await expect(sheet.getByRole('figure', { name: 'Source of takeUp' })).toBeVisible();
-    const beyond = await sheet.evaluate(
+    await expect(sheet.getByRole('img', { name: /^State machine of A’s store/ })).toBeVisible();
+    await sheet.getByRole('button', { name: 'update(startRequest)' }).tap();
+    await expect(sheet.getByRole('figure', { name: 'Source of startRequest' })).toBeVisible();
+    const overflow = await sheet.evaluate(
       ({ scrollWidth, clientWidth }) => scrollWidth - clientWidth,
     );
-    expect(beyond).toBeLessThanOrEqual(0);
-    await expectNoFindings(page);
+    expect(overflow).toBeLessThanOrEqual(0);
+    await expectNoAxeViolations(page);
   });
 });
 
-function chart(page: Page, words: string) {
-  return inspector(page).getByRole('img', { name: `Chart of ${words}` });
+function statechart(page: Page, label: string) {
+  return inspector(page).getByRole('img', { name: `State machine of ${label}` });
 }
 
-function ran(page: Page) {
-  return inspector(page).getByRole('group', { name: 'What ran' });
+function executed(page: Page) {
+  return inspector(page).getByRole('group', { name: 'Transitions taken' });
 }
 
-async function expectNoFindings(page: Page): Promise<void> {
-  await atRest(page);
-  expect(await findingsOf(page)).toEqual([]);
+async function expectNoAxeViolations(page: Page): Promise<void> {
+  await waitForIdle(page);
+  expect(await findAxeViolations(page)).toEqual([]);
 }

@@ -1,16 +1,16 @@
 /**
- * How each mark of the diagram looks: one small drawing per mark, in both themes, as it is laid out
- * and painted in the product, with the fonts that are shipped. `--update-snapshots` takes them
- * anew; look at what has changed before you keep it.
+ * Snapshot tests of the diagram's marks. Each mark is drawn in both themes, with the product's
+ * layout, painter and fonts. `--update-snapshots` retakes the snapshots. Review the changes before
+ * you keep them.
  */
 import { expect } from '@playwright/test';
 import { fileURLToPath } from 'node:url';
 import { createServer, type ViteDevServer } from 'vite';
-import { test } from './visitor.ts';
+import { test } from './page-actions.ts';
 
 /**
- * Another machine's Chromium may shade the edges of letters and lines a little otherwise. The least
- * mark there is, a crash's tick in the minimap, covers more than these pixels.
+ * Chromium may anti-alias text and lines slightly differently on another machine. The smallest
+ * mark, a crash's tick in the minimap, covers more pixels than this.
  */
 const TOLERANCE = { threshold: 0.2, maxDiffPixels: 18 } as const;
 
@@ -28,9 +28,9 @@ test.beforeAll(async () => {
 
 test.afterAll(() => server.close());
 
-test('every mark looks as it did, in both themes', async ({ page }) => {
+test('every mark matches its snapshot, in both themes', async ({ page }) => {
   for (const theme of ['light', 'dark']) {
-    await page.goto(new URL(`scripts/marks/page.html?${theme}`, addressOf(server)).href);
+    await page.goto(new URL(`scripts/marks/page.html?${theme}`, getUrl(server)).href);
     await expect(page.locator('body[data-drawn]')).toBeAttached();
     const drawn = await page.getByRole('img').evaluateAll((all) =>
       all.flatMap((one) => {
@@ -38,13 +38,13 @@ test('every mark looks as it did, in both themes', async ({ page }) => {
       }),
     );
     expect(drawn.length).toBeGreaterThanOrEqual(24);
-    for (const [name = '', address = ''] of drawn) {
-      const picture = Buffer.from(address.slice(address.indexOf(',') + 1), 'base64');
-      expect.soft(picture).toMatchSnapshot([theme, `${name}.png`], TOLERANCE);
+    for (const [name = '', dataUrl = ''] of drawn) {
+      const image = Buffer.from(dataUrl.slice(dataUrl.indexOf(',') + 1), 'base64');
+      expect.soft(image).toMatchSnapshot([theme, `${name}.png`], TOLERANCE);
     }
   }
 });
 
-function addressOf({ resolvedUrls }: ViteDevServer): string {
+function getUrl({ resolvedUrls }: ViteDevServer): string {
   return resolvedUrls?.local[0] ?? '';
 }

@@ -1,75 +1,83 @@
-/** Races that the page is known for, from seeing one to sharing it. */
+/** Well-known races. A user inspects each race, switches to its fix and shares both runs. */
 import { expect, type Page } from '@playwright/test';
-import { atRest, fingerprintOf, inspector, open, shareLink, test, verdict } from './visitor.ts';
+import {
+  waitForIdle,
+  getFingerprint,
+  inspector,
+  open,
+  getShareLink,
+  test,
+  verdict,
+} from './page-actions.ts';
 
 interface Race {
   readonly lesson: string;
-  /** How the first variant ends, as the header says it. */
-  readonly struck: RegExp;
-  /** The variant in which it cannot. */
+  /** The header's verdict for the first variant. */
+  readonly violation: RegExp;
+  /** The variant in which the race cannot occur. */
   readonly cure: string;
-  readonly spared: RegExp;
+  readonly fixedVerdict: RegExp;
 }
 
 const RACES: readonly Race[] = [
   {
     lesson: 'store/put-versus-update',
-    struck: /^Verdict: It happened: a silent conflict/,
+    violation: /^Verdict: A silent conflict occurred/,
     cure: 'both put',
-    spared: /^Verdict: conflict refused/,
+    fixedVerdict: /^Verdict: a conflicting call is rejected/,
   },
   {
     lesson: 'kvs/watch-chaining',
-    struck: /^Verdict: A watcher was not told of every state/,
-    cure: 'one touch-point',
-    spared: /^Verdict: every (?:exercised )?claim holds/,
+    violation: /^Verdict: A watcher missed a state/,
+    cure: 'all states in one key',
+    fixedVerdict: /^Verdict: every (?:exercised )?claim holds/,
   },
   {
     lesson: 'raft/stale-read',
-    struck: /^Verdict: A client read what was there before the last write/,
+    violation: /^Verdict: A client read a stale value/,
     cure: 'ask the others first',
-    spared: /^Verdict: every (?:exercised )?claim holds/,
+    fixedVerdict: /^Verdict: every (?:exercised )?claim holds/,
   },
 ];
 
-for (const { lesson, struck, cure, spared } of RACES) {
-  test(`a visitor sees the race of ${lesson}, asks why, sees it gone, and shares both`, async ({
+for (const { lesson, violation, cure, fixedVerdict } of RACES) {
+  test(`a user inspects the race in ${lesson}, fixes it, and shares both runs`, async ({
     page,
     context,
   }) => {
     await open(page, `#/${lesson}?show`);
-    await verdict(page, struck).click();
+    await verdict(page, violation).click();
     const why = inspector(page).getByRole('region', { name: 'Why?' });
     await why.getByRole('listitem').first().getByRole('button').click();
     await expect(why).toContainText('1 step back from');
-    const race = await shared(page);
+    const race = await shareRun(page);
     await choose(page, cure);
-    await expect(verdict(page, spared)).toBeVisible();
-    const cured = await shared(page);
-    expect(cured.fingerprint).not.toBe(race.fingerprint);
-    const friend = await context.newPage();
-    for (const [{ link, fingerprint }, ending] of [
-      [race, struck],
-      [cured, spared],
+    await expect(verdict(page, fixedVerdict)).toBeVisible();
+    const fixedRun = await shareRun(page);
+    expect(fixedRun.fingerprint).not.toBe(race.fingerprint);
+    const otherTab = await context.newPage();
+    for (const [{ link, fingerprint }, expectedVerdict] of [
+      [race, violation],
+      [fixedRun, fixedVerdict],
     ] as const) {
-      await friend.goto('about:blank');
-      await friend.goto(link);
-      expect(await fingerprintOf(friend)).toBe(fingerprint);
-      await expect(verdict(friend, ending)).toBeVisible();
+      await otherTab.goto('about:blank');
+      await otherTab.goto(link);
+      expect(await getFingerprint(otherTab)).toBe(fingerprint);
+      await expect(verdict(otherTab, expectedVerdict)).toBeVisible();
     }
   });
 }
 
-async function shared(page: Page) {
-  const fingerprint = await fingerprintOf(page);
-  return { fingerprint, link: await shareLink(page) };
+async function shareRun(page: Page) {
+  const fingerprint = await getFingerprint(page);
+  return { fingerprint, link: await getShareLink(page) };
 }
 
-/** Side by side, or in a list where there are too many for that. */
+/** Selects a variant. The control is a radio group, or a select if the variants do not fit. */
 async function choose(page: Page, variant: string): Promise<void> {
-  const all = page.getByRole('banner').getByLabel('Variant');
-  const list = await all.evaluate((element) => element instanceof HTMLSelectElement);
-  if (list) await all.selectOption({ label: variant });
-  else await all.getByRole('radio', { name: variant }).click();
-  await atRest(page);
+  const control = page.getByRole('banner').getByLabel('Variant');
+  const isSelect = await control.evaluate((element) => element instanceof HTMLSelectElement);
+  if (isSelect) await control.selectOption({ label: variant });
+  else await control.getByRole('radio', { name: variant }).click();
+  await waitForIdle(page);
 }

@@ -1,14 +1,14 @@
-/** What README and the page give to be copied is so, word for word: links, a test, a command. */
+/** Executes the links, test and command that the docs and the page offer for copying, verbatim. */
 import { expect, type Page } from '@playwright/test';
 import { exec } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
-import { atRest, fingerprintOf, open, test } from './visitor.ts';
+import { waitForIdle, getFingerprint, open, test } from './page-actions.ts';
 
-const readme = readFileSync('README.md', 'utf8');
+const lessons = readFileSync('docs/lessons.md', 'utf8');
 
-test('the three lines of a test pass in an ordinary project', async ({ browser, baseURL }) => {
-  const [example = ''] = blocksOf('ts');
+test('the three-line test passes in an ordinary project', async ({ browser, baseURL }) => {
+  const [example = ''] = findCodeBlocks('ts', readFileSync('docs/api.md', 'utf8'));
   expect(example.split('\n')).toHaveLength(3);
   const page = await browser.newPage({ baseURL: baseURL ?? '', reducedMotion: 'reduce' });
   const run = new Function('page', 'expect', `return (async () => { ${example} })();`);
@@ -16,42 +16,44 @@ test('the three lines of a test pass in an ordinary project', async ({ browser, 
   await page.close();
 });
 
-test('its links open what the text says', async ({ page }) => {
-  const links = blocksOf('').filter((text) => text.startsWith('#/'));
-  const [doubled = '', explored = '', shared = '', ...more] = links;
+test('the links in docs/lessons.md open as described', async ({ page }) => {
+  const links = findCodeBlocks('').filter((text) => text.startsWith('#/'));
+  const [duplicated = '', explored = '', shared = '', ...more] = links;
   expect(more).toEqual([]);
 
   await page.goto(`/${explored}`);
-  const shortest = { name: /^The run that failed has 1\s?\d{3} events\. Eight steps are enough/ };
+  const shortest = {
+    name: /^The failing run has 1,\d{3} events\. Eight steps reproduce the result/,
+  };
   await expect(page.getByRole('heading', shortest)).toBeVisible();
 
-  await open(page, doubled);
+  await open(page, duplicated);
   await page.getByRole('tab', { name: 'Verdicts' }).click();
   await page.getByRole('row', { name: /store is linearizable/ }).click();
-  const said = 'B got roadster after its own update of sedan had returned';
-  expect(readme).toContain(said);
-  await expect(page.getByRole('complementary', { name: 'Story' })).toContainText(said);
+  const text = 'B got roadster after its own update of sedan had returned';
+  expect(lessons).toContain(text);
+  await expect(page.getByRole('complementary', { name: 'Story' })).toContainText(text);
 
   await open(page, shared);
   await expect(page.getByRole('textbox', { name: 'seed' })).toHaveValue('19');
-  await atRest(page);
+  await waitForIdle(page);
   expect(new URL(page.url()).hash).toContain('at=40');
 });
 
-test('what is copied for a terminal makes the same run there', async ({ page }) => {
+test('the copied terminal command reproduces the run', async ({ page }) => {
   await open(
     page,
     '#/store/put-versus-update?variant=both-update&seed=2&find=node%3DA%20%24%28B%29',
   );
-  const fingerprint = await fingerprintOf(page);
+  const fingerprint = await getFingerprint(page);
   await page.getByRole('button', { name: 'Share' }).click();
   const command = await page.getByRole('textbox', { name: 'Terminal' }).inputValue();
   const { stdout } = await promisify(exec)(command);
-  expect(stdout).toContain(`The same run, to the last bit: ${fingerprint}.`);
+  expect(stdout).toContain(`The run is identical (fingerprint ${fingerprint}).`);
 });
 
-/** The texts of README that are fenced off and said to be in this language. */
-function blocksOf(language: string): string[] {
-  const fenced = readme.matchAll(/^```(\w*)\n(.*?)\n```$/gms);
-  return [...fenced].filter(([, said]) => said === language).map(([, , text = '']) => text);
+/** Returns the fenced code blocks in this language. */
+function findCodeBlocks(language: string, markdown = lessons): string[] {
+  const fenced = markdown.matchAll(/^```(\w*)\n(.*?)\n```$/gms);
+  return [...fenced].filter(([, text]) => text === language).map(([, , text = '']) => text);
 }

@@ -1,19 +1,17 @@
-/** A recording from elsewhere: what looks at a run works, and what needs its recipe is absent. */
+/** Imported recordings. Viewing works, and features that need a run spec are absent. */
 import { expect } from '@playwright/test';
 import { readFileSync } from 'node:fs';
-import { test } from './visitor.ts';
+import { test } from './page-actions.ts';
 
 const FILE = 'docs/recording-etcd.json';
 
 test.beforeEach(async ({ page }) => {
   await page.goto('/');
-  await page.getByLabel('File with a run').setInputFiles(FILE);
+  await page.getByLabel('Run file').setInputFiles(FILE);
   await expect(page.getByRole('img', { name: /^Space-time diagram/ })).toBeVisible();
 });
 
-test('it opens in the lab: its events are found, asked why, and told in tables', async ({
-  page,
-}) => {
+test('a recording opens in the lab, with search, causes and tables', async ({ page }) => {
   const { title } = JSON.parse(readFileSync(FILE, 'utf8')) as { title: string };
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(title);
   await page.getByRole('tab', { name: 'Events' }).click();
@@ -28,7 +26,7 @@ test('it opens in the lab: its events are found, asked why, and told in tables',
   }
 });
 
-test('what would make it again is absent, by button, menu and key', async ({ page }) => {
+test('buttons, menus and keys that would rerun a recording are absent', async ({ page }) => {
   for (const name of ['New seed', 'Compare', 'Tools', 'Story']) {
     await expect(page.getByRole('button', { name })).toHaveCount(0);
   }
@@ -42,7 +40,7 @@ test('what would make it again is absent, by button, menu and key', async ({ pag
   await expect(page.getByRole('alert')).toHaveCount(0);
 });
 
-test('it is saved as a file, and opens again unchanged', { tag: '@smoke' }, async ({ page }) => {
+test('a recording is saved, and opens again unchanged', { tag: '@smoke' }, async ({ page }) => {
   await page.getByRole('button', { name: 'Share' }).click();
   const saved = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save the recording' }).click();
@@ -50,7 +48,7 @@ test('it is saved as a file, and opens again unchanged', { tag: '@smoke' }, asyn
   expect(JSON.parse(readFileSync(path, 'utf8'))).toMatchObject({ format: 'lightcone-recording' });
   await page.keyboard.press('Escape');
   const title = await page.getByRole('heading', { level: 1 }).textContent();
-  await page.getByRole('link', { name: 'Lightcone: all scenarios' }).click();
-  await page.getByLabel('File with a run').setInputFiles(path);
+  await page.getByRole('link', { name: 'Lightcone: all lessons' }).click();
+  await page.getByLabel('Run file').setInputFiles(path);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(title ?? '');
 });

@@ -1,7 +1,9 @@
-/** Links and run files of an earlier release open, and the page says what was corrected. */
+/**
+ * Links and run files from an earlier release. They open, and the page reports what was corrected.
+ */
 import { expect, type Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
-import { atRest, fingerprintOf, open, shareLink, test } from './visitor.ts';
+import { waitForIdle, getFingerprint, open, getShareLink, test } from './page-actions.ts';
 
 const FIGURE_8 = '#/raft/figure-8?variant=counts-old-terms&seed=181&fp=b4d90289c18a4a5d&v=2';
 
@@ -26,7 +28,7 @@ for (const link of [FIGURE_8, '#/raft/figure-8?seed=181']) {
     await page.goBack();
     await expect(offer).toBeVisible({ timeout: 30_000 });
     await expect(page.getByText('replayed exactly')).toHaveCount(0);
-    expect(await shareLink(page)).toContain(`fp=${await fingerprintOf(page)}`);
+    expect(await getShareLink(page)).toContain(`fp=${await getFingerprint(page)}`);
   });
 }
 
@@ -34,7 +36,7 @@ test('a course’s corrected run is explained after the answer, which counts', a
   const step = { lesson: 'raft/figure-8', seed: 181, fingerprint: 'b4d90289c18a4a5d', engine: 2 };
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openCourse(page, { steps: [step] });
-  // The lesson's default seed is another run than the step's.
+  // The lesson's default seed gives a different run from the course step's.
   await open(page, '#/raft/figure-8');
   await expect(page.getByText('an answer here does not count')).toBeVisible();
   await page.getByRole('link', { name: 'Open the course’s run' }).click();
@@ -66,9 +68,9 @@ test('a teacher previews the students’ copy and returns to the solutions', asy
   await openCourse(page, { steps });
   await reload(page);
   await page.getByRole('radio', { name: 'A', exact: true }).check();
-  await expect(page.getByText(/It is: B|cannot read/)).toHaveCount(0);
+  await expect(page.getByText(/The correct answer is: B|cannot read/)).toHaveCount(0);
   await page.getByRole('button', { name: 'Use the copy with solutions' }).click();
-  await expect(page.getByText('It is: B.')).toBeVisible();
+  await expect(page.getByText('The correct answer is: B.')).toBeVisible();
 });
 
 test('a link opens without the edits that no longer apply', async ({ page }) => {
@@ -81,36 +83,36 @@ test('a link opens without the edits that no longer apply', async ({ page }) => 
     await open(page, link);
     await expect(page.getByText(/no longer applies to this lesson/).first()).toBeVisible();
     await expect(page.getByRole('alert')).toContainText('This lesson was corrected');
-    expect(await fingerprintOf(page)).toBe(fingerprint);
+    expect(await getFingerprint(page)).toBe(fingerprint);
     await reload(page);
     await expect(page.getByText(/no longer applies to this lesson/).first()).toBeVisible();
   }
 });
 
-test('a run file opens with numbers as text, and names what it ignores', async ({ page }) => {
+test('a run file with numbers as text opens, and ignored fields are reported', async ({ page }) => {
   const spec = { scenario: 'store/counter', seed: '7', parameters: { think: '80' } };
   const file = { format: 'lightcone-run', version: '1', spec, view: null, note: 'Monday' };
   await open(page);
-  await page.getByLabel('File with a run').setInputFiles({
+  await page.getByLabel('Run file').setInputFiles({
     name: 'run.json',
     mimeType: 'application/json',
     buffer: Buffer.from(JSON.stringify(file)),
   });
   await expect(page.getByText(/A run has no field/)).toBeVisible();
-  await atRest(page);
+  await waitForIdle(page);
   await expect(page).toHaveURL(/seed=7&think=80/);
 });
 
 async function reload(page: Page): Promise<void> {
-  await atRest(page);
+  await waitForIdle(page);
   await page.reload();
-  await atRest(page);
+  await waitForIdle(page);
 }
 
 async function openCourse(page: Page, fields: object): Promise<void> {
   const pack = { format: 'lightcone-pack', version: 1, id: 'old', title: 'Old', ...fields };
   await open(page);
-  await page.getByLabel('File with a run').setInputFiles({
+  await page.getByLabel('Run file').setInputFiles({
     name: 'old.json',
     mimeType: 'application/json',
     buffer: Buffer.from(JSON.stringify(pack)),

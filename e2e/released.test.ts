@@ -1,7 +1,7 @@
-/** The page uses the browser storage and opens the files that an earlier release wrote. */
+/** Compatibility with the browser storage and the files that an earlier release wrote. */
 import { expect, type Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
-import { fingerprintOf, open, test, verdict } from './visitor.ts';
+import { getFingerprint, open, test, verdict } from './page-actions.ts';
 
 const DATA = 'compatibility/testdata';
 
@@ -23,28 +23,28 @@ test('stored packs, answers, name and draft are used', { tag: '@smoke' }, async 
   await open(page, '#/teach?make');
   await expect(page.getByLabel('Title')).toHaveValue('Locks, autumn 2027');
   await expect(page.getByRole('button', { name: 'Remove A counter' })).toBeVisible();
-  await page.getByText('Words and settings').last().click();
+  await page.getByText('Text and settings').last().click();
   await expect(page.getByRole('textbox', { name: 'Question' })).toHaveValue('Who knew?');
-  await expect(page.getByRole('radio', { name: 'Choice 2 is right' })).toBeChecked();
+  await expect(page.getByRole('radio', { name: 'Choice 2 is correct' })).toBeChecked();
 });
 
 test('the stored theme, panels, course and "Show me" choice are used', async ({ page }) => {
   await restoreStorage(page);
-  // Without `lightcone.shown`, this link asks its question and shows no verdict.
+  // The stored `lightcone.shown` skips the question. Without it, this link would show no verdict.
   await open(page, '#/store/put-versus-update');
   await expect(verdict(page, /^Verdict:/)).toBeVisible();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   const edge = page.getByRole('separator', { name: 'Width of the story' });
   await expect(edge).toHaveAttribute('aria-valuenow', '344');
   const story = page.getByRole('complementary', { name: 'Story' });
-  await expect(story).toContainText('the story is yours to tell');
+  await expect(story).toContainText('This course hides the story');
   await expect(story.getByRole('link', { name: /Which client was told/ })).toBeVisible();
 });
 
 test('a released run file replays exactly', async ({ page }) => {
   await openFile(page, 'run.json');
   await expect(page.getByText('replayed exactly')).toBeVisible();
-  expect(await fingerprintOf(page)).toBe('0abd66f80efbd1f5');
+  expect(await getFingerprint(page)).toBe('0abd66f80efbd1f5');
 });
 
 test('a released recording opens with all its events and its verdict', async ({ page }) => {
@@ -75,5 +75,5 @@ async function restoreStorage(page: Page): Promise<void> {
 
 async function openFile(page: Page, name: string): Promise<void> {
   await open(page);
-  await page.getByLabel('File with a run').setInputFiles(`${DATA}/files/${name}`);
+  await page.getByLabel('Run file').setInputFiles(`${DATA}/files/${name}`);
 }

@@ -1,13 +1,16 @@
-/** Nothing from elsewhere, no code but ours, and whatever comes from outside is text. */
+/**
+ * Security. The page loads nothing from other origins, runs only its own code, and treats all
+ * outside input as text.
+ */
 import { expect, test as plain, type Page } from '@playwright/test';
 import { readdirSync, readFileSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
-import { atRest, open, test } from './visitor.ts';
+import { waitForIdle, open, test } from './page-actions.ts';
 
 const LAB = '#/store/put-versus-update?seed=1';
 
-/** Where a visitor can be, by link. */
-const PLACES: readonly string[] = [
+/** Routes to check. */
+const ROUTES: readonly string[] = [
   '',
   `${LAB}&selected=68&cone&claim=silent-conflict`,
   ...['state', 'operations', 'verdicts'].map((tab) => `${LAB}&tab=${tab}`),
@@ -25,18 +28,16 @@ const POLICY =
   "default-src 'self'; script-src 'self'; style-src 'self'; frame-src 'self'; " +
   "object-src 'none'; base-uri 'none'; form-action 'none'";
 
-test('no place breaks the policy, and none has a style or a script in the page', async ({
-  page,
-}) => {
+test('no route violates the policy or has an inline style or script', async ({ page }) => {
   await listenForViolations(page);
   await open(page);
-  for (const place of PLACES) {
-    await test.step(place, async () => {
-      await follow(page, place);
+  for (const route of ROUTES) {
+    await test.step(route, async () => {
+      await navigate(page, route);
       await expectClean(page);
     });
   }
-  await follow(page, LAB);
+  await navigate(page, LAB);
   for (const name of OVERLAYS) {
     await page.getByRole('button', { name, exact: true }).click();
     await expect(page.getByRole('dialog')).toBeVisible();
@@ -66,29 +67,31 @@ plain('the policy is strict, and the browser enforces it', { tag: '@smoke' }, as
   });
   await expect(page.locator('body')).toBeVisible();
   await expect(page.locator('body')).not.toHaveAttribute('data-injected');
-  expect(await violationsIn(page)).toEqual(
+  expect(await getViolations(page)).toEqual(
     expect.arrayContaining(['script-src-elem', 'style-src-elem']),
   );
 });
 
 test('nothing in the build evaluates text', () => {
-  const found = scripts().flatMap(([file, text]) =>
+  const calls = readScripts().flatMap(([file, text]) =>
     [...text.matchAll(/(?<![.\w])(?:eval|Function)\([^)]*\)/g)].map(([call]) => `${file}: ${call}`),
   );
-  expect(found).toEqual([]);
+  expect(calls).toEqual([]);
   expect(readFileSync('dist/index.html', 'utf8')).not.toMatch(
     /<script(?![^>]* src=)|<style|style=/,
   );
 });
 
-/** Markup, turns of direction, right to left, signs of many parts, and no place to break a line. */
+/**
+ * Markup, bidi controls, right-to-left text, multi-code-point emoji, and a long unbreakable word.
+ */
 const HOSTILE =
   '<img src=x onerror="document.body.dataset.hostile=1"><b data-hostile>' +
   '\u202Egnp.exe\u202C \u2066left\u2069 שלום مرحبا 👩🏽‍💻🇺🇳' +
   'x'.repeat(300);
 
-test('what a link brings is text', async ({ page }) => {
-  // As long as a name may be, and from all of the above.
+test('input from a link is treated as text', async ({ page }) => {
+  // A name of the maximum length, with the same kinds of content.
   const name = `<b data-hostile>\u202Egnp\u202C שלום 👩🏽‍💻${'x'.repeat(64)}`.slice(0, 64);
   const links = [
     `#/${encodeURIComponent(HOSTILE)}`,
@@ -96,31 +99,31 @@ test('what a link brings is text', async ({ page }) => {
     `${LAB}&seed=${encodeURIComponent(HOSTILE)}`,
     `${LAB}&claim=${encodeURIComponent(name)}`,
     `${LAB}&find=${encodeURIComponent(HOSTILE.slice(0, 200))}`,
-    `${LAB}&x=${packed([['drop', name, 'server', 'get', 0, 0]])}`,
-    `${LAB}&x=${packed([['drop', 'A', 'server', name, 0, 0]])}`,
+    `${LAB}&x=${packEdits([['drop', name, 'server', 'get', 0, 0]])}`,
+    `${LAB}&x=${packEdits([['drop', 'A', 'server', name, 0, 0]])}`,
   ];
   await open(page);
   for (const link of links) {
     await test.step(decodeURIComponent(link).slice(0, 60), async () => {
-      await follow(page, link);
+      await navigate(page, link);
       await expectHarmless(page);
     });
   }
 });
 
-test('what a visitor types is text', async ({ page }) => {
+test('typed input is treated as text', async ({ page }) => {
   await open(page);
-  await page.getByRole('searchbox', { name: 'Search scenarios' }).fill(HOSTILE);
-  await expect(page.getByText(/^No scenario matches/)).toBeVisible();
+  await page.getByRole('searchbox', { name: 'Search lessons' }).fill(HOSTILE);
+  await expect(page.getByText(/^No lesson matches/)).toBeVisible();
   await expectHarmless(page);
-  await follow(page, LAB);
+  await navigate(page, LAB);
   await page.getByRole('textbox', { name: 'seed' }).fill(HOSTILE);
   await page.getByRole('textbox', { name: 'seed' }).press('Enter');
-  await expect(page.getByRole('alert')).toContainText('A seed is a whole number');
+  await expect(page.getByRole('alert')).toContainText('The seed must be a whole number');
   await expectHarmless(page);
 });
 
-test('what a file brings is text', async ({ page }) => {
+test('input from a file is treated as text', async ({ page }) => {
   await open(page);
   const run = { format: 'lightcone-run', version: 1, spec: { scenario: 'store/counter', seed: 1 } };
   for (const file of [
@@ -140,77 +143,79 @@ test('what a file brings is text', async ({ page }) => {
   }
 });
 
-test('what a scenario calls its nodes and stores in them is text', async ({ page }) => {
-  // No link can name a node: so the scenario itself is another one, in every script of the page.
+test('a scenario’s node names and stored values are treated as text', async ({ page }) => {
+  // A link cannot rename a node, so the scenario is patched in every script of the page.
   const value = HOSTILE.replaceAll(/[\u202a-\u202e\u2066-\u2069]/g, '');
-  // A name with an angle bracket is refused before a run begins.
+  // A name with an angle bracket is rejected before the run starts.
   const node = value.replaceAll(/[<>]/g, '&');
   await page.route(/assets\/.*\.js$/, async (route) => {
-    const answer = await route.fetch();
-    const script = await answer.text();
+    const response = await route.fetch();
+    const script = await response.text();
     const body = script
       .replaceAll('`server`', `\`${node}\``)
       .replaceAll('`roadster`', `\`${value}\``);
-    await route.fulfill({ response: answer, body });
+    await route.fulfill({ response, body });
   });
   await open(page, '#/store/put-versus-update?variant=both-update&seed=1&selected=45');
   await expect(page.getByRole('list', { name: 'Nodes' })).toContainText('&img src=x');
   for (const tab of ['store', 'events', 'state', 'operations', 'verdicts']) {
-    await follow(page, `#/store/put-versus-update?variant=both-update&seed=1&tab=${tab}`);
+    await navigate(page, `#/store/put-versus-update?variant=both-update&seed=1&tab=${tab}`);
     await expectHarmless(page);
   }
-  await follow(page, '#/store/put-versus-update?variant=both-update&seed=1&show=topology');
+  await navigate(page, '#/store/put-versus-update?variant=both-update&seed=1&show=topology');
   await expectHarmless(page);
 });
 
-/** To another place without loading the page anew. */
-async function follow(page: Page, hash: string): Promise<void> {
+/** Changes the route without reloading the page. */
+async function navigate(page: Page, hash: string): Promise<void> {
   await page.evaluate((to) => void (location.hash = to), hash);
-  await atRest(page);
+  await waitForIdle(page);
 }
 
 async function expectHarmless(page: Page): Promise<void> {
-  await atRest(page);
+  await waitForIdle(page);
   await expect(page.locator('[data-hostile], img')).toHaveCount(0);
-  // What turns the direction of a line is made visible, and does not turn it.
+  // Bidi control characters are made visible and do not change the text direction.
   await expect(page.getByText(/[\u202a-\u202e\u2066-\u2069]/)).toHaveCount(0);
   for (const width of [390, 1440]) {
     await page.setViewportSize({ width, height: 844 });
-    const beyond = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
-    expect(beyond).toBeLessThanOrEqual(0);
+    const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
+    expect(overflow).toBeLessThanOrEqual(0);
   }
 }
 
 async function expectClean(page: Page): Promise<void> {
-  await atRest(page);
-  expect(await violationsIn(page)).toEqual([]);
+  await waitForIdle(page);
+  expect(await getViolations(page)).toEqual([]);
   const inPage = page.locator('style, script:not([src]), [onclick], object, embed, base');
   await expect(inPage).toHaveCount(0);
 }
 
-interface Watched {
+interface ViolationWindow {
   violations?: string[];
 }
 
 async function listenForViolations(page: Page): Promise<void> {
   await page.addInitScript(() => {
-    const seen: string[] = ((window as Watched).violations = []);
+    const seen: string[] = ((window as ViolationWindow).violations = []);
     document.addEventListener('securitypolicyviolation', ({ violatedDirective }) =>
       seen.push(violatedDirective),
     );
   });
 }
 
-function violationsIn(page: Page): Promise<readonly string[]> {
-  return page.evaluate(() => (window as Watched).violations ?? ['nobody listened']);
+function getViolations(page: Page): Promise<readonly string[]> {
+  return page.evaluate(
+    () => (window as ViolationWindow).violations ?? ['no listener was installed'],
+  );
 }
 
-function scripts(): readonly (readonly [file: string, text: string])[] {
+function readScripts(): readonly (readonly [file: string, text: string])[] {
   const files = readdirSync('dist/assets').filter((file) => file.endsWith('.js'));
   return files.map((file) => [file, readFileSync(`dist/assets/${file}`, 'utf8')]);
 }
 
-/** Interventions as a link carries them: a list of lists, deflated. */
-function packed(rows: readonly unknown[]): string {
+/** Encodes interventions as a link does, as a deflated list of lists. */
+function packEdits(rows: readonly unknown[]): string {
   return `1.${deflateRawSync(JSON.stringify(rows)).toString('base64url')}`;
 }

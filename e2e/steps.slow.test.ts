@@ -1,30 +1,30 @@
-/** A link that goes by steps, in the lab. */
+/** Links that contain an explicit list of steps, opened in the lab. */
 import { expect } from '@playwright/test';
-import { findingsOf } from './axe.ts';
-import { atRest, fingerprintOf, open, test } from './visitor.ts';
+import { findAxeViolations } from './axe.ts';
+import { waitForIdle, getFingerprint, open, test } from './page-actions.ts';
 
-/** What `lightcone shrink "#/raft/forgotten-vote"` once gave. */
+/** An earlier output of `lightcone shrink "#/raft/forgotten-vote"`. */
 const STEPS =
   '2.jc47DsIwDAbgqyCzVupry1BxhhaxoA5R64qKkITEGaIqnJ0A5TFQwZTY_iz_-wl6BQwsobaQzC-Lbe' +
   'JHjIOmSA0fKEWBHY1KbscTKkebVQYheavyL1VUTc5qPDu0tFOE6-zyAAN3goBNIFV_l3nMQl7f_p3h9h' +
   'BLJ62XHfaxJZQlCL8WTbzCzQxfQZciPEFeNeUnqFEL_00VC6oN7RU';
 const ORDINARY = '#/raft/forgotten-vote?variant=in-memory&seed=6';
 
-test('its steps are its story, and they can be removed', async ({ page }) => {
+test('the story lists the link’s steps, and they can be removed', async ({ page }) => {
   await open(page, ORDINARY);
-  const ordinary = await fingerprintOf(page);
+  const ordinary = await getFingerprint(page);
   await expect(page.getByRole('group', { name: 'Tools' })).toBeVisible();
 
   await open(page, `${ORDINARY}&x=${STEPS}`);
-  await expect(page.getByRole('banner')).toContainText('goes by 8 steps');
+  await expect(page.getByRole('banner')).toContainText('follows 8 steps');
   await expect(page.getByRole('button', { name: /S1 votes for S\d/ })).toHaveCount(2);
   await expect(page.getByRole('list', { name: 'How it ended' })).toContainText(
-    'both lead in term 1',
+    'are both leader in term 1',
   );
-  await expect(page.getByRole('group', { name: /^Tools|^Do something/ })).toHaveCount(0);
-  expect(await findingsOf(page)).toEqual([]);
+  await expect(page.getByRole('group', { name: /^Tools|^Actions on/ })).toHaveCount(0);
+  expect(await findAxeViolations(page)).toEqual([]);
 
-  await page.getByRole('button', { name: 'Take back: Go by 8 steps, and no further' }).click();
-  await atRest(page);
-  await expect.poll(() => fingerprintOf(page)).toBe(ordinary);
+  await page.getByRole('button', { name: 'Remove: Follow 8 steps, then stop' }).click();
+  await waitForIdle(page);
+  await expect.poll(() => getFingerprint(page)).toBe(ordinary);
 });

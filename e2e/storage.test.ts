@@ -1,8 +1,11 @@
-/** Nobody's work is lost: with several tabs, with full or blocked storage, or in a new browser. */
+/**
+ * Browser storage. No work is lost with several tabs, with full or blocked storage, or in a new
+ * browser.
+ */
 import { expect, type BrowserContext, type Page } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
-import { findingsOf } from './axe.ts';
-import { atRest, open, test } from './visitor.ts';
+import { findAxeViolations } from './axe.ts';
+import { waitForIdle, open, test } from './page-actions.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -44,10 +47,10 @@ test('two tabs edit one draft, and each undoes only its own edits', async ({ con
   await expect(second.getByLabel('Title')).toHaveValue('');
 
   await open(second, COURSE);
-  await second.getByRole('button', { name: 'Make your own from this' }).click();
+  await second.getByRole('button', { name: 'Copy and edit' }).click();
   await first.getByRole('button', { name: 'Open Untitled course' }).click();
   await expect(second.getByRole('button', { name: 'Remove A heading' })).toBeVisible();
-  expect(await findingsOf(second)).toEqual([]);
+  expect(await findAxeViolations(second)).toEqual([]);
 });
 
 test('tabs share the theme, the name and the packs, but not their course', async ({ context }) => {
@@ -95,22 +98,22 @@ test('full storage is reported wherever work is done, until there is room', asyn
   await expect(warning('answers')).toBeVisible();
 
   await open(page, '#/teach?make');
-  await page.getByRole('button', { name: 'Add a question with choices' }).click();
+  await page.getByRole('button', { name: 'Add a multiple-choice question' }).click();
   await expect(warning('draft')).toBeVisible();
-  await expect(page.getByText('kept on this device')).toBeHidden();
+  await expect(page.getByText(/stored (only )?on this device/)).toBeHidden();
   await openFile(page, await download(page, 'Save draft as a file'));
   await expect(warning('courses')).toBeVisible();
   await page.getByRole('radio').first().check();
   await expect(page.getByRole('listitem').getByRole('alert')).toBeVisible();
-  await expect(page.getByText('kept on this device')).toBeHidden();
-  expect(await findingsOf(page)).toEqual([]);
+  await expect(page.getByText(/stored (only )?on this device/)).toBeHidden();
+  expect(await findAxeViolations(page)).toEqual([]);
 
   await page.evaluate(() => localStorage.clear());
   await expect(page.getByRole('alert')).toHaveCount(0);
   await page.reload();
   await expect(page.getByText('1 of 1 answered')).toBeVisible();
   await open(page, '#/teach');
-  await expect(page.getByText('3 answers, kept on this device')).toBeVisible();
+  await expect(page.getByText('3 answers, stored only on this device')).toBeVisible();
 });
 
 for (const failure of ['throws', 'is null']) {
@@ -126,9 +129,9 @@ for (const failure of ['throws', 'is null']) {
     await answerLesson(page);
     await expect(page.getByRole('alert')).toContainText('storage is blocked');
     await open(page, '#/teach');
-    const handIn = page.getByRole('region', { name: 'Hand in' });
-    await expect(handIn).toContainText('storage is blocked');
-    await expect(handIn).not.toContainText('kept on this device');
+    const submission = page.getByRole('region', { name: 'Hand in' });
+    await expect(submission).toContainText('storage is blocked');
+    await expect(submission).not.toContainText(/stored (only )?on this device/);
     expect(await download(page, 'Save as a file')).toContain('store/put-versus-update');
   });
 }
@@ -152,7 +155,7 @@ test('a saved file restores answers, points and name, but only on request', asyn
   expect(await readStorage(page)).toMatchObject({ 'lightcone.answers': '{"answers":[]}' });
   await restore.dblclick();
   await expect(page.getByText('2 new answers restored.')).toBeVisible();
-  expect(await findingsOf(page)).toEqual([]);
+  expect(await findAxeViolations(page)).toEqual([]);
   await open(page, '#/challenges');
   await expect(page.getByRole('banner')).toContainText('6 points');
   await open(page, COURSE);
@@ -178,14 +181,16 @@ test('a second answer to a lesson does not replace the first', async ({ context 
   const first = await openTab(context, LESSON);
   const second = await openTab(context, LESSON);
   await answerLesson(first, 0);
-  await expect(second.getByText('your first answer counts')).toBeVisible();
+  await expect(
+    second.getByText('You have already answered. Your first answer counts.'),
+  ).toBeVisible();
   await answerLesson(second, 1);
   await expect(second.getByText('Your first answer counts:')).toBeVisible();
   const stored = await readStorage(second);
   expect(JSON.parse(stored['lightcone.answers'] ?? '')).toMatchObject({ answers: [{ choice: 0 }] });
 });
 
-test('a course’s question counts the first choice, which arrow keys do not make', async ({
+test('a course’s question counts the first choice, and arrow keys do not choose', async ({
   page,
 }) => {
   await open(page, '#/teach');
@@ -193,7 +198,7 @@ test('a course’s question counts the first choice, which arrow keys do not mak
   await page.getByRole('radio', { name: 'Ada' }).press('ArrowUp');
   await page.keyboard.press('ArrowUp');
   await page.keyboard.press('Space');
-  await expect(page.getByText('It is: neither.')).toBeVisible();
+  await expect(page.getByText('The correct answer is: neither.')).toBeVisible();
   await page.getByRole('radio', { name: 'neither' }).check();
   await expect(page.getByText('Your first answer counts: Bob')).toBeVisible();
   await page.reload();
@@ -219,13 +224,13 @@ async function answerChallenge(page: Page): Promise<void> {
   await expect(choices).toHaveCount(2);
   for (const choice of await choices.all()) await choice.check();
   await page.getByRole('button', { name: 'See what happens' }).click();
-  await atRest(page);
+  await waitForIdle(page);
   await expect(page.getByText('Solved: 6 points.')).toBeVisible();
 }
 
 async function openFile(page: Page, text: string): Promise<void> {
   const file = { name: 'file.json', mimeType: 'application/json', buffer: Buffer.from(text) };
-  await page.getByLabel('File with a run').setInputFiles(file);
+  await page.getByLabel('Run file').setInputFiles(file);
 }
 
 async function download(page: Page, button: string): Promise<string> {

@@ -1,27 +1,27 @@
-/** What a run keeps, beside the timeline: it follows the playhead, and leads back to the events. */
+/** State panels beside the timeline. They follow the playhead and link back to the events. */
 import { expect, type Page } from '@playwright/test';
-import { atRest, inspector, open, test } from './visitor.ts';
+import { waitForIdle, inspector, open, test } from './page-actions.ts';
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1';
-/** The server is down when C asks. */
+/** The server is down when C sends its request. */
 const LATE = '#/rpc/blocked-forever?variant=no-time-out&seed=11&at=36';
-/** A never heard of the new list, and goes on by the old one. */
+/** Node A never received the new member list, and keeps using the old one. */
 const RING = '#/ring/resize?variant=first-only-lossy&seed=2';
 const CHAINED = '#/kvs/watch-chaining?variant=chained';
 
-test('an entry shows its writer, and leads to that moment', { tag: '@smoke' }, async ({ page }) => {
+test('an entry shows its writer and links to the write', { tag: '@smoke' }, async ({ page }) => {
   await open(page, RACE);
   await expect(page.getByRole('tab', { name: 'Store' })).toHaveAttribute('aria-selected', 'true');
   await expect(car(page)).toContainText('roadster');
   await page.getByRole('button', { name: 'version 1 sedan by B' }).click();
-  await expect(inspector(page)).toContainText('server now holds car = sedan');
+  await expect(inspector(page)).toContainText('server stores car = sedan');
   await expect(car(page)).toHaveText(/sedan \(changed\)/);
   await expect(car(page)).not.toContainText('roadster');
   await page.keyboard.press('Home');
-  await expect(page.getByText('There is no entry yet.')).toBeVisible();
+  await expect(page.getByText('There are no entries yet.')).toBeVisible();
 });
 
-test('by keyboard alone, and a link remembers another table', async ({ page }) => {
+test('the store panel works by keyboard, and the link stores the open table', async ({ page }) => {
   await open(page, RACE);
   await page.getByRole('button', { name: 'version 2 roadster by A' }).focus();
   await page.keyboard.press('Enter');
@@ -29,24 +29,22 @@ test('by keyboard alone, and a link remembers another table', async ({ page }) =
   await page.getByRole('tab', { name: 'Store' }).focus();
   await page.keyboard.press('ArrowRight');
   await expect(page.getByRole('grid', { name: 'Events' })).toBeVisible();
-  await atRest(page);
+  await waitForIdle(page);
   expect(page.url()).toContain('&tab=events');
   await open(page, '#/raft/election?tab=store');
-  await expect(page.getByText('The link opens a table “store”')).toBeVisible();
+  await expect(page.getByText('The link names the unknown table “store”')).toBeVisible();
   await expect(page.getByRole('grid', { name: 'Events' })).toBeVisible();
 });
 
-test('a visitor sees what a watcher was told, and what a rank that is behind has', async ({
-  page,
-}) => {
+test('a user sees a watcher’s notifications and a lagging rank’s tree', async ({ page }) => {
   await open(page, CHAINED);
-  const watcher = page.getByRole('table', { name: 'What watchers were told' }).getByRole('row');
-  await expect(watcher.filter({ hasText: 'lwj.next-id' })).toContainText('told');
+  const watcher = page.getByRole('table', { name: 'Notifications to watchers' }).getByRole('row');
+  await expect(watcher.filter({ hasText: 'lwj.next-id' })).toContainText(', notified');
   await watcher
     .filter({ hasText: 'lwj.next-id' })
     .getByRole('button', { name: /^version 1 7/ })
     .click();
-  await expect(inspector(page)).toContainText('JSC.1 is told that lwj.next-id is 7');
+  await expect(inspector(page)).toContainText('JSC.1 is notified that lwj.next-id is 7');
   const ranks = page.getByRole('table', { name: 'Root versions of the ranks' });
   await expect(ranks.getByRole('row', { name: /rank1/ })).toContainText('1 behind');
   await ranks.getByRole('button', { name: 'rank1' }).click();
@@ -54,28 +52,24 @@ test('a visitor sees what a watcher was told, and what a rank that is behind has
   await expect(tree.getByRole('row', { name: /next-id/ })).toContainText('6');
 });
 
-test('a visitor sees what waits between sockets, and goes to where it began to', async ({
-  page,
-}) => {
+test('a user sees queued messages and jumps to where one was queued', async ({ page }) => {
   await open(page, LATE);
   const sockets = page.getByRole('region', { name: 'Sockets' });
   await expect(sockets.getByRole('heading')).toHaveText('C’s request waits for S, which is down');
   await sockets.getByRole('button', { name: /^From C to S: C#1 to be sent/ }).press('Enter');
-  await expect(inspector(page)).toContainText('C’s req takes send');
+  await expect(inspector(page)).toContainText('C’s req handles send');
   await page.keyboard.press('End');
-  await expect(sockets.getByRole('heading')).toHaveText('Nothing waits in a queue');
+  await expect(sockets.getByRole('heading')).toHaveText('All queues are empty');
   await expect(sockets.getByRole('button', { name: 'S/rep: REP, ready' })).toBeVisible();
 });
 
-test('a visitor sees two lists at work, and goes to where a job was run twice', async ({
-  page,
-}) => {
+test('a user sees two lists in use and jumps to a job that ran twice', async ({ page }) => {
   await open(page, RING);
   const ring = page.getByRole('region', { name: 'Ring' });
-  await expect(ring.getByRole('heading')).toHaveText(/^Two lists are at work/);
+  await expect(ring.getByRole('heading')).toHaveText(/^Two lists are in use/);
   await expect(ring.getByRole('row', { name: /^A / })).toContainText('A B C');
   await ring.getByRole('button', { name: 'Job 9: run by A and D' }).press('Enter');
-  await expect(inspector(page)).toContainText('D carried out request job 9');
+  await expect(inspector(page)).toContainText('D executed request job 9');
   await ring.getByRole('button', { name: 'Master phase 0' }).click();
   await expect(ring.getByRole('heading')).not.toHaveText(/^Two lists/);
 });

@@ -1,6 +1,6 @@
-/** The tables: a visitor searches, picks rows, copies them, opens what is cut off. */
+/** The tables. Covers searching, selecting and copying rows, and expanding truncated text. */
 import { expect, type Page } from '@playwright/test';
-import { atRest, currentRow, open, test } from './visitor.ts';
+import { waitForIdle, currentRow, open, test } from './page-actions.ts';
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1';
 const EVENTS = `${RACE}&tab=events`;
@@ -8,16 +8,16 @@ const EVENTS = `${RACE}&tab=events`;
 test.describe('with a clipboard', () => {
   test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
-  test('a visitor asks for events by field, and takes some along', async ({ page }) => {
+  test('a user filters events by field and copies some rows', async ({ page }) => {
     await open(page, EVENTS);
     const field = page.getByRole('combobox', { name: 'Search events' });
     await field.fill('node=server kind=');
-    await expect(page.getByText('Which kind? Write it behind the =.')).toBeVisible();
+    await expect(page.getByText('“kind” needs a value after =.')).toBeVisible();
     await page.getByRole('option', { name: 'kind=deliver' }).click();
     await expect(field).toHaveValue('node=server kind=deliver ');
     await expect(page.getByText('4 of 38')).toBeVisible();
     await expect(events(page).getByRole('row')).toHaveCount(5);
-    await atRest(page);
+    await waitForIdle(page);
     expect(new URL(page.url()).hash).toContain('find=node%3Dserver%20kind%3Ddeliver');
 
     await events(page)
@@ -30,7 +30,7 @@ test.describe('with a clipboard', () => {
       .click({ modifiers: ['Shift'] });
     await page.getByRole('button', { name: 'Copy 3 rows' }).click();
     await expect(page.getByText('Copied 3 rows.')).toBeVisible();
-    const [head, ...rows] = (await clipboardOf(page)).split('\n');
+    const [head, ...rows] = (await readClipboard(page)).split('\n');
     expect(head).toBe('Time\tWhere\tWhat\tEvent');
     expect(rows).toHaveLength(3);
     expect(rows[0]).toMatch(/^[\d.]+ ms\tserver\tserver received update .*\t\d+$/);
@@ -45,7 +45,7 @@ test.describe('with a clipboard', () => {
     }));
     const recording = { format: 'lightcone-recording', version: 1, events: notes };
     await open(page, '#/');
-    await page.getByLabel('File with a run').setInputFiles({
+    await page.getByLabel('Run file').setInputFiles({
       name: 'formulas.json',
       mimeType: 'application/json',
       buffer: Buffer.from(JSON.stringify(recording)),
@@ -53,11 +53,11 @@ test.describe('with a clipboard', () => {
     await page.getByRole('tab', { name: /Events/ }).click();
     await page.getByRole('button', { name: 'Copy 3 rows' }).click();
     await expect(page.getByText('Copied 3 rows.')).toBeVisible();
-    const rows = (await clipboardOf(page)).split('\n').slice(1);
+    const rows = (await readClipboard(page)).split('\n').slice(1);
     expect(rows.map((row) => row.split('\t')[1])).toEqual(["'=1+1", '"""open"', '-5']);
   });
 
-  test('by keyboard alone: complete, pick, copy, walk cells', async ({ page }) => {
+  test('by keyboard alone: complete, select, copy, move between cells', async ({ page }) => {
     await open(page, EVENTS);
     await page.keyboard.press('/');
     await page.keyboard.type('ki');
@@ -69,14 +69,14 @@ test.describe('with a clipboard', () => {
     const field = page.getByRole('combobox', { name: 'Search events' });
     await expect(field).toHaveValue('kind=send ');
     await page.keyboard.type('-server loud=1');
-    await expect(page.getByText('There is no field “loud”')).toBeVisible();
+    await expect(page.getByText('Unknown field “loud”')).toBeVisible();
     await field.fill('kind=send');
     await events(page).focus();
     await page.keyboard.press('Home');
     await page.keyboard.press('Shift+ArrowDown');
     await page.keyboard.press('Control+c');
     await expect(page.getByText('Copied 2 rows.')).toBeVisible();
-    expect(await clipboardOf(page)).toMatch(/^Time\tWhere\tWhat\tEvent\n.*\n.*$/);
+    expect(await readClipboard(page)).toMatch(/^Time\tWhere\tWhat\tEvent\n.*\n.*$/);
     await page.keyboard.press('Control+a');
     await page.keyboard.press('Control+c');
     await expect(page.getByText('Copied 8 rows.')).toBeVisible();
@@ -89,7 +89,7 @@ test.describe('with a clipboard', () => {
   });
 });
 
-test('a visitor searches by the light cone of what is selected', async ({ page }) => {
+test('a user searches by the light cone of the selected event', async ({ page }) => {
   await open(page, EVENTS);
   const field = page.getByRole('combobox', { name: 'Search events' });
   await field.fill('concurrent');
@@ -115,27 +115,27 @@ test('the tables show node states, and sort calls by time', { tag: '@smoke' }, a
 
   await page.getByRole('tab', { name: 'Operations' }).click();
   const calls = page.getByRole('grid', { name: 'Operations' });
-  await calls.getByRole('button', { name: 'Took' }).click();
-  await expect(calls.getByRole('columnheader', { name: 'Took' })).toHaveAttribute(
+  await calls.getByRole('button', { name: 'Duration' }).click();
+  await expect(calls.getByRole('columnheader', { name: 'Duration' })).toHaveAttribute(
     'aria-sort',
     'ascending',
   );
-  const took = await calls.locator('[role=gridcell]:nth-child(2)').allTextContents();
-  const numbers = took.map((words) => Number.parseFloat(words));
+  const durations = await calls.locator('[role=gridcell]:nth-child(2)').allTextContents();
+  const numbers = durations.map((text) => Number.parseFloat(text));
   expect(numbers).toEqual(numbers.toSorted((a, b) => a - b));
 });
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('by touch: a sentence that is cut off opens, whole', async ({ page }) => {
+  test('tapping a truncated row shows its full text', async ({ page }) => {
     await open(page, `${RACE}&find=reply`);
     const row = events(page)
       .getByRole('row', { name: /server sent reply/ })
       .first();
     const before = (await row.boundingBox())?.height ?? 0;
     await row.tap();
-    await atRest(page);
+    await waitForIdle(page);
     const cell = row.getByRole('gridcell').last();
     const fits = await cell.evaluate((one) => one.scrollWidth <= one.clientWidth);
     expect(fits).toBe(true);
@@ -143,9 +143,9 @@ test.describe('on a phone', () => {
   });
 
   for (const tab of ['state', 'operations', 'verdicts']) {
-    test(`what a row says stays within it: ${tab}`, async ({ page }) => {
+    test(`cell text stays within its row: ${tab}`, async ({ page }) => {
       await open(page, `#/raft/figure-8?tab=${tab}`);
-      const beyond = await page
+      const overflowing = await page
         .locator('[role=row][aria-selected] > [role=gridcell]')
         .evaluateAll((cells) =>
           cells.filter((cell) => {
@@ -153,7 +153,7 @@ test.describe('on a phone', () => {
             return cell.getBoundingClientRect().bottom > row.bottom + 1;
           }),
         );
-      expect(beyond).toHaveLength(0);
+      expect(overflowing).toHaveLength(0);
     });
   }
 });
@@ -162,6 +162,6 @@ function events(page: Page) {
   return page.getByRole('grid', { name: 'Events' });
 }
 
-function clipboardOf(page: Page): Promise<string> {
+function readClipboard(page: Page): Promise<string> {
   return page.evaluate(() => navigator.clipboard.readText());
 }

@@ -1,69 +1,69 @@
-/** A course from both sides: a teacher makes one, a student opens it, answers, and hands in. */
+/** Courses. A teacher creates one, and a student opens it, answers it and submits the answers. */
 import { expect, type Page } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
-import { findingsOf } from './axe.ts';
+import { findAxeViolations } from './axe.ts';
 import { runCli } from './node.ts';
-import { atRest, open, test, verdict } from './visitor.ts';
+import { waitForIdle, open, test, verdict } from './page-actions.ts';
 
 test('a course leads from lesson to lesson', { tag: '@smoke' }, async ({ page }) => {
   await open(page, '#/teach');
   await page.getByRole('link', { name: 'Distributed systems in fourteen weeks' }).click();
   await expect(page.getByRole('heading', { name: '1. Order and time' })).toBeVisible();
   await expect(page.getByRole('link', { name: 'A follower too far behind' })).toBeVisible();
-  await page.getByRole('button', { name: 'Make your own from this' }).click();
+  await page.getByRole('button', { name: 'Copy and edit' }).click();
   await expect(page.getByRole('heading', { name: 'Make a course' })).toBeInViewport();
   await page.goBack();
-  await page.getByRole('link', { name: 'Begin' }).click();
-  await atRest(page);
+  await page.getByRole('link', { name: 'Start', exact: true }).click();
+  await waitForIdle(page);
   expect(page.url()).toContain('#/store/client-order');
 });
 
-test('a teacher makes a course, and a student answers it and hands in', async ({ page }) => {
+test('a teacher creates a course, and a student answers and submits it', async ({ page }) => {
   await open(page, '#/teach?make');
   await page.getByLabel('Title').fill('Databases <b>2027</b>');
   await page.getByRole('combobox', { name: 'Lesson' }).selectOption({ label: 'A counter' });
   await page.getByRole('button', { name: 'Add lesson' }).click();
-  await page.getByRole('button', { name: 'Add a question with choices' }).click();
-  await expect(page.getByText(/^Not yet\. Step 2: What a question asks/)).toBeVisible();
+  await page.getByRole('button', { name: 'Add a multiple-choice question' }).click();
+  await expect(page.getByText(/^Not ready yet\. Step 2: The “ask” of a question/)).toBeVisible();
   await page.getByLabel('Question', { exact: true }).fill('Who knew?');
   await page.getByLabel('Choice 1', { exact: true }).fill('A');
   await page.getByLabel('Choice 2', { exact: true }).fill('neither');
-  await page.getByRole('radio', { name: 'Choice 2 is right' }).check();
-  const mine = await savedBy(page, 'Save with the answers, for you');
-  const theirs = await savedBy(page, 'Save for students');
-  expect(theirs.text).not.toContain('solutions');
+  await page.getByRole('radio', { name: 'Choice 2 is correct' }).check();
+  const teacherCopy = await saveFile(page, 'Save with solutions');
+  const studentCopy = await saveFile(page, 'Save for students');
+  expect(studentCopy.text).not.toContain('solutions');
 
   await open(page, '#/');
-  await drop(page, theirs.text);
+  await drop(page, studentCopy.text);
   await expect(page.getByRole('heading', { name: 'Databases <b>2027</b>' })).toBeVisible();
   await page.getByRole('radio', { name: 'neither' }).check();
   await expect(page.getByText('1 of 2 answered')).toBeVisible();
   await page.getByLabel(/^Your name or number/).fill('Ada');
-  const answers = await savedBy(page, 'Save as a file');
+  const answers = await saveFile(page, 'Save as a file');
   expect(answers.name).toBe('Ada.json');
-  const asked = ['grade', '--pack', mine.path, answers.path];
-  const { students } = await runCli<{ students: unknown }>(...asked);
+  const args = ['grade', '--pack', teacherCopy.path, answers.path];
+  const { students } = await runCli<{ students: unknown }>(...args);
   expect(students).toMatchObject([{ name: 'Ada', marks: [null, 'right'] }]);
 
-  await page.getByRole('button', { name: 'Forget everything I answered' }).click();
+  await page.getByRole('button', { name: 'Delete all my answers' }).click();
   await expect(page.getByText('0 of 2 answered')).toBeVisible();
   await page.getByRole('button', { name: 'Undo' }).click();
   await expect(page.getByText('1 of 2 answered')).toBeVisible();
 });
 
-test('a challenge that a student has solved is handed in and graded', async ({ page }) => {
+test('a solved challenge is submitted and graded', async ({ page }) => {
   await open(page, '#/challenges?play=predict/one-more-server');
   for (const no of await page.getByRole('radio', { name: /^No/ }).all()) await no.check();
   await page.getByRole('button', { name: 'See what happens' }).click();
-  await atRest(page);
+  await waitForIdle(page);
   await expect(page.getByText('6 points', { exact: true })).toBeVisible();
   await open(page, '#/teach');
-  const { path } = await savedBy(page, 'Save as a file');
+  const { path } = await saveFile(page, 'Save as a file');
   const graded = await runCli<{ students: unknown }>('grade', path);
   expect(graded.students).toMatchObject([{ marks: ['right'] }]);
 });
 
-test('a lesson in a course keeps to itself what its teacher hides', async ({ page }) => {
+test('a lesson in a course omits what the teacher has hidden', async ({ page }) => {
   const run = '#/store/put-versus-update?variant=both-update&seed=19';
   await open(page, run);
   const story = page.getByRole('complementary', { name: 'Story' });
@@ -75,8 +75,10 @@ test('a lesson in a course keeps to itself what its teacher hides', async ({ pag
   await open(page, run);
   await expect(page.getByRole('img', { name: /^Space-time/ })).toBeVisible();
   await expect(verdict(page, /^Verdict:/)).toBeHidden();
-  await expect(story).toContainText('the story is yours to tell');
-  await expect(story.getByRole('button', { name: 'Find a seed that shows it' })).toBeHidden();
+  await expect(story).toContainText('This course hides the story');
+  await expect(
+    story.getByRole('button', { name: 'Find a seed where the race occurs' }),
+  ).toBeHidden();
   await expect(story.getByRole('heading', { name: 'Your turn' })).toBeHidden();
 
   await open(page, '#/teach');
@@ -86,7 +88,7 @@ test('a lesson in a course keeps to itself what its teacher hides', async ({ pag
   await expect(story.getByRole('heading', { name: 'Your turn' })).toBeVisible();
 });
 
-test('steps are put in order by mouse and by keyboard, and each change is undone', async ({
+test('steps can be reordered by mouse and by keyboard, and changes can be undone', async ({
   page,
 }) => {
   await open(page, '#/teach?make');
@@ -100,7 +102,7 @@ test('steps are put in order by mouse and by keyboard, and each change is undone
   await expect(page.getByRole('button', { name: 'Move A mailbox up' })).toBeFocused();
   await page.keyboard.press('Alt+ArrowUp');
   await expect(rows).toHaveText(['A mailbox', 'A counter', 'The last seat']);
-  const grips = page.getByTitle('Drag to another place');
+  const grips = page.getByTitle('Drag to reorder');
   await grips.nth(0).dragTo(grips.nth(2));
   await expect(rows).toHaveText(['A counter', 'The last seat', 'A mailbox']);
   await page.getByRole('button', { name: 'Remove A counter' }).click();
@@ -110,12 +112,12 @@ test('steps are put in order by mouse and by keyboard, and each change is undone
   await expect(rows).toHaveText(['A counter', 'The last seat', 'A mailbox']);
 });
 
-test('a pack comes from the page’s own host, and a broken one changes nothing', async ({
+test('a pack loads from the page’s own host, and an invalid one changes nothing', async ({
   page,
 }) => {
   const pack = { format: 'lightcone-pack', version: 1, id: 'mine', title: 'Mine', steps: [] };
   await page.route('**/courses/mine.json', (route) => route.fulfill({ json: pack }));
-  // With the end of the sentence that the link stood in.
+  // The link includes the full stop of the sentence that it was copied from.
   await open(page, '#/teach?pack=courses/mine.json.');
   await expect(page.getByRole('heading', { name: 'Mine' })).toBeVisible();
   expect(page.url()).toMatch(/#\/teach\?course=mine$/);
@@ -123,21 +125,23 @@ test('a pack comes from the page’s own host, and a broken one changes nothing'
   await expect(page.getByRole('alert')).toContainText('damaged or cut off');
   await expect(page.getByRole('link', { name: 'Mine' })).toBeVisible();
   await drop(page, JSON.stringify({ ...pack, version: 2 }));
-  await expect(page.getByRole('alert').first()).toContainText('made by a newer Lightcone');
+  await expect(page.getByRole('alert').first()).toContainText(
+    'created by a newer version of Lightcone',
+  );
 });
 
-test('axe finds nothing in courses, in one of them, and where one is made', async ({ page }) => {
-  for (const place of ['#/teach', '#/teach?course=ninety-minutes', '#/teach?make']) {
-    await open(page, place);
-    if (place.endsWith('make')) {
+test('the course list, a course and the course maker pass axe', async ({ page }) => {
+  for (const route of ['#/teach', '#/teach?course=ninety-minutes', '#/teach?make']) {
+    await open(page, route);
+    if (route.endsWith('make')) {
       await page.getByRole('button', { name: 'Add lesson' }).click();
-      await page.getByRole('button', { name: 'Add a question with choices' }).click();
+      await page.getByRole('button', { name: 'Add a multiple-choice question' }).click();
     }
-    expect(await findingsOf(page), place).toEqual([]);
+    expect(await findAxeViolations(page), route).toEqual([]);
   }
 });
 
-async function savedBy(page: Page, button: string) {
+async function saveFile(page: Page, button: string) {
   const downloaded = page.waitForEvent('download');
   await page.getByRole('button', { name: button, exact: true }).click();
   const download = await downloaded;

@@ -1,21 +1,24 @@
 /**
- * A verdict one can argue with: the order of the calls as a path through their bars, what cannot
- * come next in red, and the same argument in words.
+ * Linearizability witnesses. The order of the calls is drawn as a path through their bars, and the
+ * call that cannot come next is red. The inspector explains the same order in text.
  */
 import { deflateRawSync } from 'node:zlib';
 import { expect, type Page } from '@playwright/test';
-import { stateOf } from './automation.ts';
+import { getState } from './automation.ts';
 import { runCli } from './node.ts';
-import { atRest, inspector, open, test } from './visitor.ts';
+import { waitForIdle, inspector, open, test } from './page-actions.ts';
 
-/** A's update is carried out twice, the second time after B's: then B reads what it replaced. */
+/**
+ * A's update is executed twice, the second time after B's. B then reads the value that it had
+ * replaced.
+ */
 const LATE_COPY = [
   { do: 'duplicate', from: 'A', to: 'server', type: 'update', n: 0, copy: 0 },
   { do: 'delay', by: 10_000, from: 'A', to: 'server', type: 'update', n: 0, copy: 1 },
 ];
 const RUN = '#/store/put-versus-update?variant=both-update&seed=2';
-const packed = deflateRawSync(JSON.stringify(LATE_COPY)).toString('base64url');
-const VIOLATED = `${RUN}&x=2.${packed}`;
+const encoded = deflateRawSync(JSON.stringify(LATE_COPY)).toString('base64url');
+const VIOLATED = `${RUN}&x=2.${encoded}`;
 const CLAIM = 'store-is-linearizable';
 
 const SECOND = "2 B's update of sedan — car holds sedan";
@@ -25,31 +28,29 @@ const STEPS = [
   "B's get of roadster cannot come next: car holds sedan",
 ];
 
-test('the key to the next verdict leads to the argument', async ({ page }) => {
+test('the next-verdict key shows the witness', async ({ page }) => {
   await open(page, VIOLATED);
   await press(page, '.');
-  await expect(orderOf(page)).toBeHidden();
+  await expect(callOrder(page)).toBeHidden();
   await press(page, '.');
-  await expect(orderOf(page).getByRole('listitem')).toHaveText(STEPS);
-  await expect(legend(page, 'one order of the calls')).toBeVisible();
+  await expect(callOrder(page).getByRole('listitem')).toHaveText(STEPS);
+  await expect(legend(page, 'call order')).toBeVisible();
   await expect(legend(page, 'cannot come next')).toBeVisible();
   await press(page, 'Escape');
   await expect(legend(page, 'cannot come next')).toBeHidden();
 });
 
-test('a request that was carried out twice is one thread, before it is asked for', async ({
-  page,
-}) => {
+test('a request executed twice is drawn as one thread before it is selected', async ({ page }) => {
   await open(page, VIOLATED);
-  await legend(page, 'one request').click();
+  await legend(page, 'request path').click();
   await expect(inspector(page)).toContainText(
-    'A#1: asked once, doubled once on the way, carried out twice, answered twice',
+    'A#1 was sent once, duplicated once in flight, executed twice, replied to twice',
   );
 });
 
-test('each step of the order leads to its call, by keyboard too', async ({ page }) => {
+test('each step of the order links to its call, also by keyboard', async ({ page }) => {
   await open(page, `${VIOLATED}&claim=${CLAIM}`);
-  const second = orderOf(page).getByRole('button', { name: SECOND });
+  const second = callOrder(page).getByRole('button', { name: SECOND });
   await second.focus();
   await press(page, 'Enter');
   await expect(second).toHaveAttribute('aria-current', 'true');
@@ -57,100 +58,100 @@ test('each step of the order leads to its call, by keyboard too', async ({ page 
   await expect(legend(page, 'cannot come next')).toBeVisible();
 });
 
-test('the red ✕ is on the picture, and gone with the verdict', async ({ page }) => {
+test('the red ✕ is drawn only while its verdict is selected', async ({ page }) => {
   await open(page, `${VIOLATED}&claim=${CLAIM}`);
-  const reds = await redsOf(page);
+  const reds = await countRedPixels(page);
   await open(page, `${VIOLATED}&claim=both-clients-read-back`);
-  expect(reds - (await redsOf(page))).toBeGreaterThan(100);
+  expect(reds - (await countRedPixels(page))).toBeGreaterThan(100);
 });
 
-test('the table says what a terminal says', async ({ page }) => {
+test('the table of verdicts matches the CLI', async ({ page }) => {
   await open(page, `${VIOLATED}&tab=verdicts`);
-  const { link } = await stateOf(page);
-  const there = await runCli<{ readonly verdicts: readonly Judged[] }>('replay', link);
-  const said = there.verdicts.find(({ claim }) => claim === CLAIM);
-  expect(said?.outcome).toBe('violated');
-  const row = page.getByRole('row', { name: /broken store is linearizable/ });
-  await expect(row).toContainText('broken');
-  await expect(row).toContainText(said?.sentence ?? 'a sentence');
+  const { link } = await getState(page);
+  const fromCli = await runCli<{ readonly verdicts: readonly CliVerdict[] }>('replay', link);
+  const reported = fromCli.verdicts.find(({ claim }) => claim === CLAIM);
+  expect(reported?.outcome).toBe('violated');
+  const row = page.getByRole('row', { name: /violated the store is linearizable/ });
+  await expect(row).toContainText('violated');
+  await expect(row).toContainText(reported?.sentence ?? 'a verdict from the CLI');
   await row.click();
-  await expect(orderOf(page).getByRole('listitem')).toHaveText(STEPS);
+  await expect(callOrder(page).getByRole('listitem')).toHaveText(STEPS);
 });
 
 test('a claim that holds shows a valid order of the calls', { tag: '@smoke' }, async ({ page }) => {
   await open(page, `${RUN}&claim=${CLAIM}`);
-  await expect(orderOf(page)).toContainText('An order that explains every answer');
-  await expect(orderOf(page).getByRole('listitem')).toHaveCount(4);
-  await expect(legend(page, 'one order of the calls')).toBeVisible();
+  await expect(callOrder(page)).toContainText('An order that explains every response');
+  await expect(callOrder(page).getByRole('listitem')).toHaveCount(4);
+  await expect(legend(page, 'call order')).toBeVisible();
   await expect(legend(page, 'cannot come next')).toBeHidden();
 });
 
-test('a visitor makes the store wrong by hand', async ({ page }) => {
+test('a user’s edits break linearizability', async ({ page }) => {
   await open(page, `${RUN}&tab=events`);
   await page.getByRole('combobox', { name: 'Search events' }).fill('A sent update');
   await page.getByRole('row', { name: /A sent update/ }).click();
   await inspector(page).getByRole('button', { name: 'Duplicate' }).click();
-  await atRest(page);
-  await page.getByRole('combobox', { name: 'Search events' }).fill('a copy of update');
-  await page.getByRole('row', { name: /server received a copy of update/ }).click();
+  await waitForIdle(page);
+  await page.getByRole('combobox', { name: 'Search events' }).fill('a duplicate update');
+  await page.getByRole('row', { name: /server received a duplicate update/ }).click();
   await inspector(page).getByRole('button', { name: 'Delay by 10 ms' }).click();
-  await atRest(page);
+  await waitForIdle(page);
   await page.getByRole('tab', { name: 'Verdicts' }).click();
-  await page.getByRole('row', { name: /broken store is linearizable/ }).click();
-  await expect(orderOf(page).getByRole('listitem')).toHaveText(STEPS);
+  await page.getByRole('row', { name: /violated the store is linearizable/ }).click();
+  await expect(callOrder(page).getByRole('listitem')).toHaveText(STEPS);
 });
 
-test('a verdict stays open while the run changes under it', async ({ page }) => {
+test('a verdict stays open while the run changes', async ({ page }) => {
   await open(page, `${VIOLATED}&claim=${CLAIM}`);
-  const judged = inspector(page).getByRole('region', { name: 'Verdict' });
-  const said = page.getByRole('status').filter({ hasText: 'The store is not linearizable' });
-  await expect(said).toContainText('no order of these operations allows it');
-  await page.getByRole('button', { name: 'Take back', exact: true }).click();
-  await atRest(page);
-  await expect(judged).toContainText('store is linearizable');
-  await expect(judged).not.toContainText('violated');
-  const done = page.getByRole('status').filter({ hasText: /^Taken back/ });
-  await expect(done).toContainText('Now kept: store is linearizable.');
+  const verdictPanel = inspector(page).getByRole('region', { name: 'Verdict' });
+  const reported = page.getByRole('status').filter({ hasText: 'The store is not linearizable' });
+  await expect(reported).toContainText('car holds sedan in every valid order');
+  await page.getByRole('button', { name: 'Clear', exact: true }).click();
+  await waitForIdle(page);
+  await expect(verdictPanel).toContainText('store is linearizable');
+  await expect(verdictPanel).not.toContainText('violated');
+  const undoNotice = page.getByRole('status').filter({ hasText: /^Removed: / });
+  await expect(undoNotice).toContainText('Now holds: the store is linearizable.');
   await expect(legend(page, 'cannot come next')).toBeHidden();
   await press(page, 'v');
-  await expect(judged).toContainText('store is linearizable');
+  await expect(verdictPanel).toContainText('store is linearizable');
   await expect(page).toHaveURL(new RegExp(`variant=a-put-b-update.*claim=${CLAIM}`));
 });
 
-test('the story tells what a hand broke, and does not contradict it', async ({ page }) => {
+test('the story reports the claims that an edit violated', async ({ page }) => {
   await open(page, VIOLATED);
   const story = page.getByRole('complementary', { name: 'Story' });
   const ended = story.getByRole('list', { name: 'How it ended' });
   await expect(ended.getByRole('button')).toHaveText([
-    /^It happened: a silent conflict\./,
+    /^A silent conflict occurred\./,
     /^The store is not linearizable\./,
-    /^server carried out A#1 twice:/,
-    /^each client reads its own writes, in order:/,
+    /^server executed A#1 twice:/,
+    /^Holds: each client reads its own writes, in order\./,
   ]);
-  const broke = 'You changed this run, and it shows what the lesson says never happens:';
-  await expect(story).toContainText(`${broke} The store is not linearizable,`);
-  await page.getByRole('button', { name: 'Take back', exact: true }).click();
-  await expect(story).not.toContainText(broke);
+  const warning = 'You edited this run, and it shows something that the lesson says never happens:';
+  await expect(story).toContainText(`${warning} The store is not linearizable,`);
+  await page.getByRole('button', { name: 'Clear', exact: true }).click();
+  await expect(story).not.toContainText(warning);
 });
 
-test('a verdict that no event shows leaves none selected', async ({ page }) => {
+test('a verdict without a witness event clears the selected event', async ({ page }) => {
   await open(page, `${RUN}&selected=45&tab=verdicts`);
   await expect(inspector(page)).toContainText('Selected event');
-  await page.getByRole('row', { name: /kept each call is carried out exactly once/ }).click();
-  await atRest(page);
+  await page.getByRole('row', { name: /holds each call is executed exactly once/ }).click();
+  await waitForIdle(page);
   await expect(inspector(page)).not.toContainText('Selected event');
   await inspector(page).getByRole('button', { name: 'Clear selection' }).click();
   await expect(inspector(page).getByRole('region', { name: 'Verdict' })).toBeHidden();
 });
 
-test('an embedded run says what became of the claim that its link asks for', async ({ page }) => {
+test('an embedded run shows the verdict of the claim in its link', async ({ page }) => {
   await open(page, `${VIOLATED}&claim=${CLAIM}&embed`);
   const title = page.getByRole('heading', { level: 1 });
   await expect(title).toContainText('The store is not linearizable');
   await expect(title).toContainText('B got roadster after its own update of sedan');
 });
 
-test('on a phone the sentence of a verdict stands under its claim', async ({ page }) => {
+test('on a phone, a verdict’s text is below its claim', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, `${VIOLATED}&tab=verdicts`);
   const row = page.getByRole('row', { name: /store is linearizable/ });
@@ -162,27 +163,27 @@ test('on a phone the sentence of a verdict stands under its claim', async ({ pag
   expect(head!.height).toBeLessThan(20);
 });
 
-interface Judged {
+interface CliVerdict {
   readonly claim: string;
   readonly outcome: string;
   readonly sentence: string;
 }
 
-function orderOf(page: Page) {
-  return inspector(page).getByRole('group', { name: 'Order of the calls' });
+function callOrder(page: Page) {
+  return inspector(page).getByRole('group', { name: 'Order of operations' });
 }
 
-function legend(page: Page, words: string) {
-  return page.getByRole('list', { name: 'Legend' }).getByText(words, { exact: true });
+function legend(page: Page, label: string) {
+  return page.getByRole('list', { name: 'Legend' }).getByText(label, { exact: true });
 }
 
 async function press(page: Page, key: string): Promise<void> {
   await page.keyboard.press(key);
-  await atRest(page);
+  await waitForIdle(page);
 }
 
-/** Pixels of the diagram in the colour of what is wrong. */
-function redsOf(page: Page): Promise<number> {
+/** Counts the diagram's pixels that have the error colour. */
+function countRedPixels(page: Page): Promise<number> {
   return page.evaluate(() => {
     const layers = [...document.querySelectorAll<HTMLCanvasElement>('[role="img"] canvas')];
     const [width, height] = [layers.map((one) => one.width), layers.map((one) => one.height)];
@@ -190,8 +191,8 @@ function redsOf(page: Page): Promise<number> {
     const context = copy.getContext('2d')!;
     for (const layer of layers) context.drawImage(layer, 0, 0);
     const { data } = context.getImageData(0, 0, copy.width, copy.height);
-    const written = getComputedStyle(document.body).getPropertyValue('--bad').trim();
-    const bad = [1, 3, 5].map((from) => Number.parseInt(written.slice(from, from + 2), 16));
+    const hex = getComputedStyle(document.body).getPropertyValue('--bad').trim();
+    const bad = [1, 3, 5].map((from) => Number.parseInt(hex.slice(from, from + 2), 16));
     let red = 0;
     for (let i = 0; i < data.length; i += 4) {
       if (data[i] === bad[0] && data[i + 1] === bad[1] && data[i + 2] === bad[2]) red++;

@@ -1,14 +1,18 @@
-/** Loose replay of a run's steps, for the test that `lightcone shrink --test` prints. */
-import { allOf } from '../sim-core/base/numbers-in-words.ts';
+/** Tolerant replay of a run's steps, for the test that `lightcone shrink --test` prints. */
+import { suggest } from '../sim-core/base/nearest.ts';
 import { quoted } from '../sim-core/base/quoted.ts';
 import type { Intervention, Step } from '../sim-core/kernel/interventions.ts';
 import { prepareRun } from '../sim-core/run/prepare.ts';
-import { runBuilt } from '../sim-core/run/run.ts';
-import type { Scenario } from '../sim-core/run/scenario.ts';
-import { stepsOf, stepsRun } from '../sim-core/run/steps.ts';
-import { describeIntervention, describeStep, notAppliedWords } from '../sim-core/run/words.ts';
-import { linkOf, runOf } from './convert.ts';
-import { InputError, valueOf } from './input-error.ts';
+import { runCluster } from '../sim-core/run/run.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
+import { findSteps, withSteps } from '../sim-core/run/steps.ts';
+import {
+  describeIntervention,
+  describeStep,
+  describeNotApplied,
+} from '../sim-core/lesson/describe-fault.ts';
+import { toLink, toRun } from './convert.ts';
+import { InputError, unwrap } from './input-error.ts';
 import { loadScenarios } from './load.ts';
 import type { Run, RunSpec } from './runs.ts';
 
@@ -16,8 +20,8 @@ export interface FollowOptions {
   /** The `SCENARIOS` of a family that is not built in. */
   readonly among?: readonly { readonly lesson: { readonly id: string } }[] | undefined;
   /**
-   * Steps and interventions that may find nothing to act on, because a fix has removed them. The
-   * `sentence` of an inconclusive result gives the list to copy.
+   * Steps and interventions that need not apply, because a fix has removed them. The `sentence` of
+   * an inconclusive result gives the list to copy.
    */
   readonly mayMiss?: readonly string[] | undefined;
 }
@@ -31,57 +35,66 @@ export interface Followed {
    * was applied or is listed in `mayMiss`.
    */
   readonly isConclusive: boolean;
-  /** The verdict, the steps that no longer fit, and a link to the run: for a test that fails. */
+  /**
+   * A failure message for a test: the verdict, the steps that no longer fit, and a link to the run.
+   */
   readonly sentence: string;
-  /** Steps that found nothing of their kind. */
+  /** Steps that matched no message or timer of their kind. */
   readonly missed: readonly Step[];
-  /** By the steps that did, with the names that they found. */
+  /**
+   * The run that results from the matched steps. Each step is named after the message or timer that
+   * it matched.
+   */
   readonly run: Run;
 }
 
 export async function followSteps(
   claim: string,
-  what: RunSpec | string,
+  input: RunSpec | string,
   { among, mayMiss = [] }: FollowOptions,
 ): Promise<Followed> {
   if (!Array.isArray(mayMiss) || mayMiss.some((name) => typeof name !== 'string')) {
-    throw new InputError('mayMiss should be a list of the names of steps.');
+    throw new InputError('mayMiss should be a list of step names.');
   }
-  const asked = linkOf(what).spec;
-  // What a scenario is made of is private: a family's author has it from `scenariosOf`.
+  const request = toLink(input).spec;
+  // The Scenario type is private. A family's author gets scenarios from `scenariosOf`.
   const scenarios =
-    (among as readonly Scenario[] | undefined) ?? (await loadScenarios(asked.scenario));
-  const { built, spec, scenario, skipped } = valueOf(prepareRun(scenarios, asked));
-  const { followed, notApplied } = runBuilt(built, spec, { isLoose: true });
-  const own = stepsOf(spec);
+    (among as readonly Scenario[] | undefined) ?? (await loadScenarios(request.scenario));
+  const { cluster, spec, scenario, skipped } = unwrap(prepareRun(scenarios, request));
+  const { followed, notApplied } = runCluster(cluster, spec, { fuzzySteps: true });
+  const stepList = findSteps(spec);
   const found = followed?.taken.flatMap((one) => one?.step ?? []) ?? [];
-  const exact = own ? stepsRun(spec, found, own) : spec;
-  const result = runBuilt(built, exact);
-  const run = runOf({ spec: exact, view: {} }, result, scenario.lesson);
+  const exact = stepList ? withSteps(spec, found, stepList) : spec;
+  const result = runCluster(cluster, exact);
+  const run = toRun({ spec: exact, view: {} }, result, scenario.lesson);
   const verdict = result.verdicts.find((one) => one.claim === claim);
   if (!verdict) {
-    const names = allOf(built.claims.map(({ name }) => name));
-    throw new InputError(`This run has no claim ${quoted(claim)}. There are ${names}.`);
+    const names = cluster.claims.map(({ name }) => name);
+    throw new InputError(`Unknown claim ${quoted(claim)}. ${suggest(claim, names)}`);
   }
   const isViolated = verdict.outcome === 'violated';
-  // An undecided run is no evidence either.
+  // An unknown verdict is not evidence either.
   const isExercised = isViolated || (verdict.outcome === 'holds' && verdict.premises > 0);
-  const missedNames = [...skipped.map((one) => one.intervention), ...notApplied].flatMap(nameParts);
-  const doFit = areAllListed(missedNames, mayMiss);
+  const missedNames = [...skipped.map((one) => one.intervention), ...notApplied].flatMap(
+    listStepNames,
+  );
+  const areMissesAccepted = areAllListed(missedNames, mayMiss);
   const sentences = [
     `${claim}: ${verdict.outcome}.`,
     verdict.sentence,
-    ...notApplied.map(notAppliedWords),
-    ...(doFit ? [] : [adviseOnMissed(missedNames)]),
-    ...(isExercised ? [] : [own && !own.goesOn ? `${UNEXERCISED} ${GO_ON}` : UNEXERCISED]),
+    ...notApplied.map(describeNotApplied),
+    ...(areMissesAccepted ? [] : [adviseOnMissed(missedNames)]),
+    ...(isExercised
+      ? []
+      : [stepList && !stepList.goesOn ? `${UNEXERCISED} ${GO_ON}` : UNEXERCISED]),
     `The run: ${run.link}`,
   ];
   return {
     isViolated,
     isExercised,
-    isConclusive: isExercised && doFit,
+    isConclusive: isExercised && areMissesAccepted,
     sentence: sentences.join(' '),
-    missed: stepsOf({ interventions: notApplied })?.steps ?? [],
+    missed: findSteps({ interventions: notApplied })?.steps ?? [],
     run,
   };
 }
@@ -89,7 +102,7 @@ export async function followSteps(
 const UNEXERCISED = 'The claim was not exercised, so this run says nothing about it.';
 const GO_ON = 'To let the run continue after its last step, add goesOn: true beside the steps.';
 
-function nameParts(intervention: Intervention): string[] {
+function listStepNames(intervention: Intervention): string[] {
   if (intervention.do === 'steps') return intervention.steps.map(describeStep);
   return [describeIntervention(intervention)];
 }

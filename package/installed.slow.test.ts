@@ -1,4 +1,4 @@
-/** The package as others get it: packed, and from a git URL, where npm builds it. */
+/** Installation of the package from a packed file, and from a git URL, where npm builds it. */
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
@@ -14,19 +14,19 @@ import { tool } from '../scripts/command.ts';
 const root = fileURLToPath(new URL('..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-installed-'));
 
-/** The library's example in README. */
-const example = partOf('README.md', /^```js\n(.*?)^```$/ms);
+/** The library example in docs/api.md. */
+const example = extract('docs/api.md', /^```js\n(.*?)^```$/ms);
 
-/** Of the first run that links promise of this lesson. */
-const fingerprint = partOf(
+/** The stored fingerprint of this lesson's first seed. */
+const fingerprint = extract(
   'scenarios/store/fingerprints.txt',
   /^store\/counter get-and-update +\w+ +(\w+)/m,
 );
 
 beforeAll(async () => {
   await Promise.all([
-    packed().then((file) => install('file', file)),
-    committed().then((url) => install('git', url)),
+    pack().then((file) => install('file', file)),
+    commitTree().then((url) => install('git', url)),
   ]);
 });
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -34,12 +34,12 @@ afterAll(() => rmSync(folder, { recursive: true }));
 describe.concurrent.each([
   ['a packed file', 'file'],
   ['a git URL', 'git'],
-])('installed from %s', (_, way) => {
-  const home = join(folder, way);
-  const here = join(home, 'node_modules/lightcone');
+])('installed from %s', (_, source) => {
+  const home = join(folder, source);
+  const packageFolder = join(home, 'node_modules/lightcone');
   const command = join(home, 'node_modules/.bin/lightcone');
 
-  test('it brings six packages, and all that it exports', () => {
+  test('it installs six dependencies and every exported file', () => {
     const packages = readdirSync(join(home, 'node_modules')).filter(
       (name) => !name.startsWith('.'),
     );
@@ -52,11 +52,13 @@ describe.concurrent.each([
       'xstate',
       'zod',
     ]);
-    const { exports } = JSON.parse(readFileSync(join(here, 'package.json'), 'utf8')) as Manifest;
-    const files = Object.values(exports).flatMap((door) => {
-      return typeof door === 'string' ? [door] : Object.values(door);
+    const { exports } = JSON.parse(
+      readFileSync(join(packageFolder, 'package.json'), 'utf8'),
+    ) as Manifest;
+    const files = Object.values(exports).flatMap((entry) => {
+      return typeof entry === 'string' ? [entry] : Object.values(entry);
     });
-    expect(files.filter((file) => !existsSync(join(here, file)))).toEqual([]);
+    expect(files.filter((file) => !existsSync(join(packageFolder, file)))).toEqual([]);
   });
 
   test('it gets the version of XState that the page was built with', () => {
@@ -65,18 +67,18 @@ describe.concurrent.each([
   });
 
   test('its command runs a lesson, checks one, and judges a history', async () => {
-    const made = await ended(command, ['run', 'store/counter', '--seed', '1', '--json']);
-    expect(JSON.parse(made.out)).toMatchObject({ fingerprint });
-    const checked = await ended(command, ['check', 'store/counter', '--seeds', '5']);
+    const result = await runProgram(command, ['run', 'store/counter', '--seed', '1', '--json']);
+    expect(JSON.parse(result.out)).toMatchObject({ fingerprint });
+    const checked = await runProgram(command, ['check', 'store/counter', '--seeds', '5']);
     expect(checked).toMatchObject({ exit: 0, error: '' });
     expect(checked.out).toMatch(/\nAll \d+ expectations are met\.\n$/);
-    const history = partOf('docs/install.md', /^npx lightcone judge (\S+)$/m);
-    const judged = await ended(command, ['judge', history], home);
+    const history = extract('docs/install.md', /^npx lightcone judge (\S+)$/m);
+    const judged = await runProgram(command, ['judge', history], home);
     expect(judged).toMatchObject({ exit: 1, error: '' });
   });
 
   test('its command serves the page', async () => {
-    const server = spawn(process.execPath, [join(here, 'lightcone.js'), 'serve']);
+    const server = spawn(process.execPath, [join(packageFolder, 'lightcone.js'), 'serve']);
     const [line] = (await once(server.stdout, 'data')) as [Buffer];
     const [address = ''] = /http:\S+/.exec(line.toString()) ?? [];
     const page = await fetch(address);
@@ -87,7 +89,7 @@ describe.concurrent.each([
 
     const { port } = new URL(address);
     const args = ['serve', '--host', '127.0.0.1', '--port', port];
-    const second = spawn(process.execPath, [join(here, 'lightcone.js'), ...args]);
+    const second = spawn(process.execPath, [join(packageFolder, 'lightcone.js'), ...args]);
     const warning = text(second.stderr);
     expect(String(await once(second.stdout, 'data'))).toContain('http://127.0.0.1:');
     second.kill('SIGINT');
@@ -96,17 +98,17 @@ describe.concurrent.each([
     expect(await once(server, 'close')).toEqual([0, null]);
   });
 
-  test('the example of its library runs, and has types', async () => {
-    const says = 'console.log(link, events.length, rows.every(({ ok }) => ok), verdict);';
-    writeFileSync(join(home, 'example.mjs'), `${example}${says}`);
-    const { out, error } = await ended(process.execPath, [join(home, 'example.mjs')]);
+  test('the documented library example runs and type-checks', async () => {
+    const print = 'console.log(link, events.length, rows.every(({ ok }) => ok), verdict);';
+    writeFileSync(join(home, 'example.mjs'), `${example}${print}`);
+    const { out, error } = await runProgram(process.execPath, [join(home, 'example.mjs')]);
     expect(error).toBe('');
     expect(out).toMatch(/^#\/store\/counter\?\S+ \d+ true not linearizable\n$/);
 
     writeFileSync(join(home, 'example.mts'), example);
     writeFileSync(join(home, 'tsconfig.json'), JSON.stringify({ compilerOptions: STRICT }));
     const { program, args } = tool('tsc', '-p', home);
-    expect(await ended(program, args)).toEqual({ exit: 0, out: '', error: '' });
+    expect(await runProgram(program, args)).toEqual({ exit: 0, out: '', error: '' });
   });
 });
 
@@ -114,27 +116,33 @@ interface Manifest {
   readonly exports: Readonly<Record<string, string | Readonly<Record<string, string>>>>;
 }
 
-/** Without Node and without a browser, and with a look into the types that are installed. */
+/** Uses neither Node's nor the DOM's types, and checks the installed declarations too. */
 const STRICT = {
-  ...{ strict: true, exactOptionalPropertyTypes: true, noUncheckedIndexedAccess: true },
-  ...{ target: 'es2023', lib: ['es2023'], module: 'nodenext', types: [], skipLibCheck: false },
+  strict: true,
+  exactOptionalPropertyTypes: true,
+  noUncheckedIndexedAccess: true,
+  target: 'es2023',
+  lib: ['es2023'],
+  module: 'nodenext',
+  types: [],
+  skipLibCheck: false,
   noEmit: true,
 };
 
-function partOf(file: string, pattern: RegExp): string {
+function extract(file: string, pattern: RegExp): string {
   return pattern.exec(readFileSync(join(root, file), 'utf8'))?.[1] ?? '';
 }
 
-async function packed(): Promise<string> {
-  await done('npm', ['pack', '--pack-destination', folder], root);
+async function pack(): Promise<string> {
+  await runOrThrow('npm', ['pack', '--pack-destination', folder], root);
   return join(folder, readdirSync(folder).find((name) => name.endsWith('.tgz')) ?? '');
 }
 
-/** The files of this checkout as they are now, in a repository of their own. */
-async function committed(): Promise<string> {
+/** Commits the current working tree to a temporary repository. */
+async function commitTree(): Promise<string> {
   const repository = join(folder, 'repository');
   const git = (...args: readonly string[]) =>
-    done('git', [`--git-dir=${repository}`, `--work-tree=${root}`, ...args], root);
+    runOrThrow('git', [`--git-dir=${repository}`, `--work-tree=${root}`, ...args], root);
   await git('init', '--quiet');
   await git('add', '--all');
   const author = ['-c', 'user.name=test', '-c', 'user.email=test@localhost'];
@@ -142,24 +150,28 @@ async function committed(): Promise<string> {
   return `git+${pathToFileURL(repository).href}`;
 }
 
-async function install(way: string, source: string): Promise<void> {
-  const home = join(folder, way);
+async function install(method: string, source: string): Promise<void> {
+  const home = join(folder, method);
   mkdirSync(home);
   writeFileSync(join(home, 'package.json'), '{}');
   // The opt-in that docs/install.md gives for npm 12.
-  if (way === 'git') writeFileSync(join(home, '.npmrc'), 'allow-git=root\n');
-  await done('npm', ['install', '--prefer-offline', '--no-audit', '--no-fund', source], home);
+  if (method === 'git') writeFileSync(join(home, '.npmrc'), 'allow-git=root\n');
+  await runOrThrow('npm', ['install', '--prefer-offline', '--no-audit', '--no-fund', source], home);
 }
 
-/** On Windows, npm and what it installs are scripts for the shell. */
+/** On Windows, npm and installed commands are shell scripts. */
 const shell = process.platform === 'win32';
 
-async function done(program: string, args: readonly string[], cwd: string): Promise<void> {
-  const { exit, out, error } = await ended(program, args, cwd);
+async function runOrThrow(program: string, args: readonly string[], cwd: string): Promise<void> {
+  const { exit, out, error } = await runProgram(program, args, cwd);
   if (exit !== 0) throw new Error(`${program} ${args[0]} failed.\n${out}${error}`);
 }
 
-function ended(program: string, args: readonly string[], cwd = folder): Promise<Ended> {
+function runProgram(
+  program: string,
+  args: readonly string[],
+  cwd = folder,
+): Promise<ProcessOutput> {
   return new Promise((resolve) => {
     execFile(program, args, { cwd, shell }, (failure, out, error) => {
       resolve({ exit: failure?.code ?? 0, out, error });
@@ -167,7 +179,7 @@ function ended(program: string, args: readonly string[], cwd = folder): Promise<
   });
 }
 
-interface Ended {
+interface ProcessOutput {
   readonly exit: number | string;
   readonly out: string;
   readonly error: string;

@@ -1,39 +1,39 @@
-/** Runs for programs: one, one with all that happened in it, or many. */
+/** Library API for single runs, traces and checks over many seeds. */
 import { assert } from '../sim-core/base/assert.ts';
 import type { Judgement } from '../sim-core/checkers/claim.ts';
-import type { Measured } from '../sim-core/checkers/measure.ts';
+import type { Measurement } from '../sim-core/checkers/measure.ts';
 import { writeHistory } from '../sim-core/exchange/write-history.ts';
-import { lessonRows, lotsOf } from '../sim-core/explore/lesson-rows.ts';
+import { lessonRows, listBatches } from '../sim-core/explore/lesson-rows.ts';
 import { tallyRuns } from '../sim-core/explore/tally.ts';
 import type { Intervention } from '../sim-core/kernel/interventions.ts';
-import type { CheckRow } from '../sim-core/run/check-row.ts';
+import type { CheckRow } from '../sim-core/lesson/check-row.ts';
 import { findCauses } from '../sim-core/run/explain-correction.ts';
-import { CHECKED_SEEDS, withFootings } from '../sim-core/run/footings.ts';
+import { DEFAULT_CHECK_SEEDS, withCoverage } from '../sim-core/run/claim-coverage.ts';
 import { findScenario, prepareRun } from '../sim-core/run/prepare.ts';
-import { resolveSpec } from '../sim-core/run/resolve.ts';
-import { runBuilt, type RunResult } from '../sim-core/run/run.ts';
-import { parseSpec } from '../sim-core/run/schema.ts';
-import type { VerdictFlags } from '../sim-core/run/verdict-flags.ts';
+import { resolveSpec } from '../sim-core/lesson/resolve.ts';
+import { runCluster, type RunResult } from '../sim-core/run/run.ts';
+import { parseSpec } from '../sim-core/spec/schema.ts';
+import type { VerdictFlags } from '../sim-core/lesson/verdict-flags.ts';
 import type { TraceEvent as RecordedEvent } from '../sim-core/trace/event.ts';
 import type { NodeSnapshot } from '../sim-core/trace/states.ts';
 import { openTrace } from '../sim-core/trace/trace.ts';
-import { given, linkOf, runOf } from './convert.ts';
-import { countOf, valueOf } from './input-error.ts';
+import { omitUndefined, toLink, toRun } from './convert.ts';
+import { validateCount, unwrap } from './input-error.ts';
 import type { History } from './judging.ts';
 import { loadScenarios } from './load.ts';
 
 export type { Intervention } from '../sim-core/kernel/interventions.ts';
 
-/** The whole input of a run. What is left out is as in the lesson. */
+/** The complete input of a run. Omitted fields take the lesson's defaults. */
 export interface RunSpec {
   /** The lesson's id: `store/counter`. */
   readonly scenario: string;
   readonly variant?: string | undefined;
-  /** By name: whole numbers, each in its parameter's unit, and texts. */
+  /** Values by name: integers in each parameter's unit, or text. */
   readonly parameters?: { readonly [name: string]: number | string } | undefined;
-  /** A whole number from 0 to 2^32 - 1. */
+  /** An integer from 0 to 2^32 - 1. */
   readonly seed?: number | undefined;
-  /** What is done to it by hand: messages dropped or delayed, nodes crashed, walls, and more. */
+  /** Edits to the run, such as dropped or delayed messages, crashes and partitions. */
   readonly interventions?: readonly Intervention[] | undefined;
 }
 
@@ -41,63 +41,65 @@ export interface Run {
   readonly scenario: string;
   readonly variant: string;
   readonly seed: number;
-  /** How many there were. */
+  /** Number of events. */
   readonly events: number;
-  /** How long it took, in its own time: microseconds. */
+  /** Simulated duration in microseconds. */
   readonly ends: number;
-  /** Sixteen hexadecimal digits. Two runs with the same ones are the same, to the last bit. */
+  /** Sixteen hexadecimal digits. Runs with equal fingerprints are bit-identical. */
   readonly fingerprint: string;
   readonly verdicts: readonly Verdict[];
-  /** Numbers of the run, where the lesson is about cost. */
-  readonly measured: readonly Measured[];
-  /** Opens the run in the page, below its address. */
+  /** Measurements, for lessons about cost. */
+  readonly measured: readonly Measurement[];
+  /** A fragment that opens the run when appended to the page's URL. */
   readonly link: string;
-  /** Whether it is the run that a link was made of; null where no fingerprint was given. */
+  /** True if the run matches the link's fingerprint; null if no fingerprint was given. */
   readonly same: boolean | null;
-  /** Interventions that found nothing to act on, or were skipped because they no longer apply. */
+  /** Interventions that matched nothing, or were skipped because they no longer apply. */
   readonly notApplied: readonly Intervention[];
   /** The corrections since an earlier release that changed this link's run, if there are any. */
   readonly corrections?: readonly string[];
 }
 
-/** What is said of a claim: an outcome, a sentence about this run, the events that show it. */
+/** The verdict on a claim: its outcome, an explanation, and the witness events. */
 export interface Verdict extends Pick<Judgement, 'outcome' | 'sentence' | 'witness'>, VerdictFlags {
   readonly claim: string;
 }
 
 export interface Trace {
   readonly run: Run;
-  /** In the order in which the page shows them. */
+  /** Nodes in the order of their lanes. */
   readonly nodes: readonly { readonly name: string; readonly group: string }[];
-  /** In the order in which they happened; an event's `index` is its place. */
+  /** Events in order. An event's `index` is its position in this array. */
   readonly events: readonly TraceEvent[];
-  /** The calls of the run's clients, as `judge` takes them. */
+  /** The clients' operations, in the format that `judge` accepts. */
   readonly history: History;
 }
 
 export interface TraceEvent extends Omit<RecordedEvent, 'at' | 'text'> {
   /** Microseconds since the run began. */
   readonly at: number;
-  /** After a `step`, what its node was like; null after other events. */
+  /** The node's state after a `step` event; null for other events. */
   readonly state: NodeSnapshot | null;
 }
 
 export interface CheckOptions {
-  /** Left out: all. */
+  /** The default is all variants. */
   readonly variant?: string | undefined;
-  /** How many runs of each variant, with the seeds from 1 on: 200, and at most a million. */
+  /**
+   * Runs per variant, with the seeds from 1 up. The default is 200 and the limit is one million.
+   */
   readonly seeds?: number | undefined;
 }
 
-const MOST_SEEDS = 1_000_000;
+const MAX_SEEDS = 1_000_000;
 
-export async function makeRun(what: RunSpec | string): Promise<Run> {
-  return (await execute(what, false)).run;
+export async function makeRun(input: RunSpec | string): Promise<Run> {
+  return (await execute(input, false)).run;
 }
 
-export async function traceRun(what: RunSpec | string): Promise<Trace> {
-  const { run, result } = await execute(what, true);
-  assert(result.trace !== null, 'a run of which all is to be told was recorded');
+export async function traceRun(input: RunSpec | string): Promise<Trace> {
+  const { run, result } = await execute(input, true);
+  assert(result.trace !== null, 'the run was recorded, because its trace is needed');
   const trace = openTrace(result.trace);
   const events = Array.from({ length: trace.length }, (_, index) => trace.event(index));
   return {
@@ -107,36 +109,37 @@ export async function traceRun(what: RunSpec | string): Promise<Trace> {
       ...event,
       state: event.kind === 'step' ? trace.stateAt(trace.lane(event.index), event.index) : null,
     })),
-    history: JSON.parse(writeHistory(events, result.historyModel)) as History, // Our own text.
+    // The engine wrote this text.
+    history: JSON.parse(writeHistory(events, result.historyModel)) as History,
   };
 }
 
 export async function checkLesson(
   id: string,
-  { variant, seeds = CHECKED_SEEDS }: CheckOptions,
+  { variant, seeds = DEFAULT_CHECK_SEEDS }: CheckOptions,
 ): Promise<readonly CheckRow[]> {
-  const asked = valueOf(parseSpec(given({ scenario: id, variant })));
-  const runs = countOf('seeds', seeds, MOST_SEEDS);
-  const scenario = valueOf(findScenario(asked.scenario, await loadScenarios(asked.scenario)));
+  const request = unwrap(parseSpec(omitUndefined({ scenario: id, variant })));
+  const runs = validateCount('seeds', seeds, MAX_SEEDS);
+  const scenario = unwrap(findScenario(request.scenario, await loadScenarios(request.scenario)));
   const { lesson } = scenario;
-  const spec = valueOf(resolveSpec(asked, lesson));
+  const spec = unwrap(resolveSpec(request, lesson));
   const variants = variant === undefined ? lesson.variants.map((one) => one.id) : [spec.variant];
-  const lots = lotsOf(lesson, variants).map((lot) => {
-    return { ...lot, tally: tallyRuns(scenario, lot, { first: 1, last: runs }) };
+  const batches = listBatches(lesson, variants).map((batch) => {
+    return { ...batch, tally: tallyRuns(scenario, batch, { first: 1, last: runs }) };
   });
-  return withFootings(lessonRows(lesson, lots), scenario);
+  return withCoverage(lessonRows(lesson, batches), scenario);
 }
 
 async function execute(
-  what: RunSpec | string,
+  input: RunSpec | string,
   record: boolean,
 ): Promise<{ readonly run: Run; readonly result: RunResult }> {
-  const asked = linkOf(what);
-  const prepared = valueOf(prepareRun(await loadScenarios(asked.spec.scenario), asked.spec));
-  const result = runBuilt(prepared.built, prepared.spec, { record });
-  const run = runOf(asked, result, prepared.scenario.lesson);
+  const request = toLink(input);
+  const prepared = unwrap(prepareRun(await loadScenarios(request.spec.scenario), request.spec));
+  const result = runCluster(prepared.cluster, prepared.spec, { record });
+  const run = toRun(request, result, prepared.scenario.lesson);
   const skipped = prepared.skipped.map(({ intervention }) => intervention);
-  const causes = run.same === false ? findCauses(asked, prepared) : null;
+  const causes = run.same === false ? findCauses(request, prepared) : null;
   const corrections = causes?.corrections.map(({ sentence }) => sentence);
   const notApplied = [...skipped, ...run.notApplied];
   return { result, run: { ...run, notApplied, ...(corrections && { corrections }) } };

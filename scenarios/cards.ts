@@ -1,17 +1,16 @@
 /**
- * The catalogue as the page has it before a lesson is opened. The build works these lists out and
- * writes them into the page (`vite.config.ts`), so that the texts of lessons that are not open are
- * not loaded.
+ * Lesson cards: the catalogue that the page shows before a lesson is opened. The build computes
+ * these lists and inlines them (`vite.config.ts`), so the page loads only the open lesson's text.
  */
-import { cardOf, type LessonCard, type ThemeWords } from '../sim-core/run/lesson.ts';
+import { toLessonCard, type LessonCard, type ThemeInfo } from '../sim-core/lesson/lesson.ts';
 import { CATALOGUE } from './catalogue.ts';
 import { FAMILIES } from './families.ts';
 import { THEMES as SHARED } from './themes.ts';
 
-export const CARDS: readonly LessonCard[] = CATALOGUE.map(cardOf);
+export const CARDS: readonly LessonCard[] = CATALOGUE.map(toLessonCard);
 
-/** As they stand in the gallery: those of all families, then what one brings along. */
-export const THEMES: readonly ThemeWords[] = [
+/** Themes in gallery order: the shared ones first, then those of individual families. */
+export const THEMES: readonly ThemeInfo[] = [
   ...SHARED,
   ...FAMILIES.flatMap(({ themes = [] }) => themes),
 ];

@@ -1,72 +1,85 @@
-/** What claims remember, held against their monitors: on seeds, under faults, in random orders. */
+/**
+ * Claim memories, compared with the claims' monitors over seeds, faults and random orders. A memory
+ * is the state that the model checker keeps for a claim.
+ */
 import { describe, expect, it } from 'vitest';
-import { pickWith, type Pick } from '../scripts/soak/pick.ts';
+import { createPicker, type Picker } from '../scripts/soak/pick.ts';
 import { randomFaults } from '../scripts/soak/random-faults.ts';
-import { hear } from '../scripts/soak/random-spec.ts';
+import { scanRun } from '../scripts/soak/random-spec.ts';
 import type { Claim, Monitor } from '../sim-core/checkers/claim.ts';
-import { NEEDS_TIME, type Memory } from '../sim-core/checkers/memory.ts';
-import { limitsOf } from '../sim-core/explore/limits.ts';
+import { NEEDS_TIME, type ClaimMemory } from '../sim-core/checkers/memory.ts';
+import { getLimits } from '../sim-core/explore/limits.ts';
 import type { SearchReport } from '../sim-core/explore/states/report.ts';
 import { searchAll, searchStates } from '../sim-core/explore/states/search.ts';
-import { choosing } from '../sim-core/kernel/orders.ts';
-import type { Variant } from '../sim-core/run/lesson.ts';
+import { createScheduler } from '../sim-core/kernel/enumerate-interleavings.ts';
+import type { Variant } from '../sim-core/lesson/lesson.ts';
 import { prepareRun } from '../sim-core/run/prepare.ts';
-import { boundOf, builtOf, runBuilt, type RunOptions } from '../sim-core/run/run.ts';
-import type { Built, Scenario } from '../sim-core/run/scenario.ts';
-import type { RunSpec } from '../sim-core/run/spec.ts';
-import { MemoryTrial } from '../sim-core/testing/memory-laws.ts';
+import {
+  getExceededBound,
+  buildCluster,
+  runCluster,
+  type RunOptions,
+} from '../sim-core/run/run.ts';
+import type { Cluster, Scenario } from '../sim-core/lesson/scenario.ts';
+import type { RunSpec } from '../sim-core/spec/spec.ts';
+import { MemoryChecker } from '../sim-core/testing/memory-checker.ts';
 import type { TraceEvent } from '../sim-core/trace/event.ts';
 import { SCENARIOS } from './all.ts';
 
-/** Of each kind, for each variant. */
+/** Runs of each kind per variant. */
 const RUNS = 1;
 
-/** Seeds among which the first that violates a claim is looked for. */
-const MOST_SEEDS = 400;
+/** Maximum number of seeds to try for a run that violates a claim. */
+const MAX_SEEDS = 400;
 
-/** A random order ends after so many steps. */
-const MOST_STEPS = 200;
+/** Maximum length of a random order. */
+const MAX_STEPS = 200;
 
-/** With all events as a memory states are a tree: of that, so many are gone on from. */
-const MOST_STATES = 100;
+/** Maximum number of states to expand. With all events as the memory, the states form a tree. */
+const MAX_STATES = 100;
 
-it('every claim of every variant says what it remembers, or that it needs time', () => {
-  const silent = SCENARIOS.flatMap((scenario) => {
+it('every claim declares its memory or that it depends on time', () => {
+  const undeclared = SCENARIOS.flatMap((scenario) => {
     const claims = scenario.lesson.variants.flatMap(({ id }) => [
-      ...builtOf(scenario, { variant: id, parameters: {} }).claims,
+      ...buildCluster(scenario, { variant: id, parameters: {} }).claims,
       ...(scenario.smallest?.(id)?.claims ?? []),
     ]);
-    return claims.filter(isSilent).map(({ name }) => `${scenario.lesson.id} ${name}`);
+    return claims.filter(lacksMemory).map(({ name }) => `${scenario.lesson.id} ${name}`);
   });
-  expect([...new Set(silent)]).toEqual([]);
+  expect([...new Set(undeclared)]).toEqual([]);
 });
 
-function isSilent({ memory, monitor }: Claim): boolean {
+function lacksMemory({ memory, monitor }: Claim): boolean {
   if (memory === NEEDS_TIME) return false;
-  return memory === undefined || (memory.monitor ?? monitor)().kept === undefined;
+  return memory === undefined || (memory.monitor ?? monitor)().state === undefined;
 }
 
 describe.each(SCENARIOS)('the memories of $lesson.id', (scenario) => {
-  it.each(scenario.lesson.variants)('judge runs as their claims do: $id', (variant) => {
-    const spec = specOf(scenario, variant);
-    const pick = pickWith(1, `${spec.scenario} ${spec.variant}`);
-    const court = new Court(builtOf(scenario, spec));
+  it.each(scenario.lesson.variants)('give the same verdicts as the monitors: $id', (variant) => {
+    const spec = createSpec(scenario, variant);
+    const pick = createPicker(1, `${spec.scenario} ${spec.variant}`);
+    const checker = new MemoryCheckerHarness(buildCluster(scenario, spec));
     for (let seed = 1; seed <= RUNS; seed++) {
-      court.try({ ...spec, seed });
-      court.try(struck(scenario, { ...spec, seed }, pick));
+      checker.try({ ...spec, seed });
+      checker.try(withRandomFaults(scenario, { ...spec, seed }, pick));
     }
-    for (let seed = RUNS + 1; seed <= MOST_SEEDS && court.spared(variant).length > 0; seed++) {
-      if (court.violates({ ...spec, seed }, court.spared(variant))) court.try({ ...spec, seed });
+    for (
+      let seed = RUNS + 1;
+      seed <= MAX_SEEDS && checker.listUnviolated(variant).length > 0;
+      seed++
+    ) {
+      if (checker.violates({ ...spec, seed }, checker.listUnviolated(variant)))
+        checker.try({ ...spec, seed });
     }
-    expect(court.spared(variant)).toEqual([]);
+    expect(checker.listUnviolated(variant)).toEqual([]);
 
     const smallest = scenario.smallest?.(variant.id);
     if (!smallest) return;
-    const small = new Court(smallest);
-    const limits = { ...limitsOf(smallest), prompt: () => false };
+    const small = new MemoryCheckerHarness(smallest);
+    const limits = { ...getLimits(smallest), eager: () => false };
     for (let run = 0; run < 3 * RUNS; run++) {
       let steps = 0;
-      const order = choosing((of) => (steps++ < MOST_STEPS ? pick.below(of) : null), limits);
+      const order = createScheduler((of) => (steps++ < MAX_STEPS ? pick.below(of) : null), limits);
       small.try(spec, { order });
     }
   });
@@ -79,20 +92,22 @@ describe.each(SEARCHED)('a search of $lesson.id', (scenario) => {
     const config = scenario.smallest?.(id);
     return config ? [{ id, config }] : [];
   });
-  it.each(configs)('finds with what is kept what it finds with all events: $id', ({ config }) => {
+  it.each(configs)('finds the same with the memory as with all events: $id', ({ config }) => {
     for (const claim of config.claims) {
       if (typeof claim.memory !== 'object') continue;
-      const byEvents = searchStates({ ...config, claims: [keepingNothing(claim, claim.memory)] });
-      byEvents.advance(MOST_STATES);
+      const byEvents = searchStates({ ...config, claims: [withEventMemory(claim, claim.memory)] });
+      byEvents.advance(MAX_STATES);
       const { depth } = byEvents.report();
-      const byKept = searchAll({ ...config, claims: [claim] }, { depth });
-      expect(shortestIn(byKept, depth), claim.name).toBe(shortestIn(byEvents.report(), depth));
+      const byMemory = searchAll({ ...config, claims: [claim] }, { depth });
+      expect(getCounterexampleLength(byMemory, depth), claim.name).toBe(
+        getCounterexampleLength(byEvents.report(), depth),
+      );
     }
   });
 });
 
-/** Its memory is the list of the events that it looks at. */
-function keepingNothing(claim: Claim, memory: Memory): Claim {
+/** Returns the claim with its memory replaced by the list of events that it observes. */
+function withEventMemory(claim: Claim, memory: ClaimMemory): Claim {
   const monitor = (): Monitor => {
     const own = memory.monitor?.() ?? claim.monitor();
     return { see: (event) => own.see(event), verdict: (run) => own.verdict(run) };
@@ -100,52 +115,55 @@ function keepingNothing(claim: Claim, memory: Memory): Claim {
   return { ...claim, memory: { ...memory, monitor } };
 }
 
-/** The steps of the shortest run that violates its one claim; null if none within so many does. */
-function shortestIn({ findings: [found] }: SearchReport, depth: number): number | null {
+/** Returns the length of the minimal counterexample, or null if there is none within `depth`. */
+function getCounterexampleLength(
+  { findings: [found] }: SearchReport,
+  depth: number,
+): number | null {
   return found?.outcome === 'violated' && found.steps.length <= depth ? found.steps.length : null;
 }
 
-function specOf({ lesson }: Scenario, { id }: Variant): RunSpec {
+function createSpec({ lesson }: Scenario, { id }: Variant): RunSpec {
   return { scenario: lesson.id, variant: id, parameters: {}, seed: 1, interventions: [] };
 }
 
-/** With random faults, unless two of them get in each other's way. */
-function struck(scenario: Scenario, spec: RunSpec, pick: Pick): RunSpec {
-  const heard = hear(scenario, spec);
-  const odd = { ...spec, interventions: heard ? randomFaults(heard, pick) : [] };
-  return prepareRun([scenario], odd).ok ? odd : spec;
+/** Adds random faults to a spec, unless they conflict. */
+function withRandomFaults(scenario: Scenario, spec: RunSpec, pick: Picker): RunSpec {
+  const contents = scanRun(scenario, spec);
+  const faulty = { ...spec, interventions: contents ? randomFaults(contents, pick) : [] };
+  return prepareRun([scenario], faulty).ok ? faulty : spec;
 }
 
-/** The claims of one configuration that have a memory. */
-class Court {
-  private readonly trials = new Map<string, MemoryTrial>();
+/** Compares memory and monitor for each claim of a cluster that has a memory. */
+class MemoryCheckerHarness {
+  private readonly trials = new Map<string, MemoryChecker>();
 
-  constructor(private readonly built: Built) {
-    for (const claim of built.claims) {
+  constructor(private readonly cluster: Cluster) {
+    for (const claim of cluster.claims) {
       const { name, memory = NEEDS_TIME } = claim;
-      if (memory !== NEEDS_TIME) this.trials.set(name, new MemoryTrial(claim, memory));
+      if (memory !== NEEDS_TIME) this.trials.set(name, new MemoryChecker(claim, memory));
     }
   }
 
   try(spec: RunSpec, options: RunOptions = {}): void {
     const events: TraceEvent[] = [];
     const recorder = { event: (event: TraceEvent) => void events.push(event) };
-    const unjudged = { ...this.built, claims: [] };
-    const result = runBuilt(unjudged, spec, { ...options, recorder, isAnonymous: true });
+    const unjudged = { ...this.cluster, claims: [] };
+    const result = runCluster(unjudged, spec, { ...options, recorder, skipFingerprint: true });
     const problems = [...this.trials].flatMap(([claim, trial]) => {
-      const problem = trial.problemIn(events, boundOf(result) !== null);
+      const problem = trial.findProblem(events, getExceededBound(result) !== null);
       return problem === null ? [] : [`${claim}: ${problem}`];
     });
     expect(problems, JSON.stringify(spec)).toEqual([]);
   }
 
   violates(spec: RunSpec, claims: readonly string[]): boolean {
-    const { verdicts } = runBuilt(this.built, spec, { isAnonymous: true });
+    const { verdicts } = runCluster(this.cluster, spec, { skipFingerprint: true });
     return verdicts.some(({ claim, outcome }) => outcome === 'violated' && claims.includes(claim));
   }
 
-  /** Those that one run in fifty is to violate, and none has yet. */
-  spared({ expect }: Variant): string[] {
+  /** Returns the claims that should be violated in at least 1 run in 50, but have not been yet. */
+  listUnviolated({ expect }: Variant): string[] {
     return [...this.trials].flatMap(([claim, { outcomes }]) => {
       const stated = expect[claim] ?? { is: 'holds' };
       const isOften = stated.is === 'sometimes' && 50 * stated.share.num >= stated.share.of;

@@ -1,28 +1,32 @@
-/** What lessons ask: exactly one choice is right in every run, and the run itself says which. */
+/** Lesson questions. In every run exactly one choice is correct, and the run determines which. */
 import { describe, expect, it } from 'vitest';
-import { questionOf, seedPlayer } from '../sim-core/explore/often.ts';
-import { askedSpec, poseQuestion, type PosedQuestion } from '../sim-core/run/question.ts';
-import type { Scenario } from '../sim-core/run/scenario.ts';
+import { findQuestion, createSeedPlayer } from '../sim-core/explore/outcome-rates.ts';
+import {
+  withQuestionParameters,
+  poseQuestion,
+  type PosedQuestion,
+} from '../sim-core/lesson/question.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { SCENARIOS } from './all.ts';
 import { FAMILIES } from './families.ts';
 
 const SEEDS = 200;
-/** So many of the runs have the moment at which they stop, of a hundred. */
-const MOST_RUNS = 80;
-/** Where luck decides, no choice is right more often than this. */
-const TOO_EASY = 0.85;
-/** A race that is seldom lost. With fewer of the runs that go well, too few would be left. */
-const RARELY_LOST: Readonly<Record<string, number>> = { 'ring/job-under-lock': 0.86 };
+/** Minimum percentage of runs that reach the event at which the question is asked. */
+const MIN_PERCENT_ASKED = 80;
+/** If the answer depends on the seed, no choice may be correct more often than this. */
+const MAX_CORRECT_RATE = 0.85;
+/** Higher limits for rare races. Making them more frequent would leave too few usable runs. */
+const RARE_RACE_RATES: Readonly<Record<string, number>> = { 'ring/job-under-lock': 0.86 };
 
-/** In letters: a question is read from the back row, a choice and its reason at a glance. */
-const LONGEST = { text: 190, choice: 70, because: 70, happened: 90, label: 48 } as const;
+/** Maximum lengths in characters, so that the text can be read from the back of a classroom. */
+const MAX_LENGTH = { text: 190, choice: 70, because: 70, happened: 90, label: 48 } as const;
 
 describe.each(SCENARIOS)('$lesson.id', (scenario) => {
   const { question, lesson } = scenario;
-  const posed = questionOf(scenario, firstRun(scenario))!;
+  const posed = findQuestion(scenario, createDefaultSpec(scenario))!;
 
-  it('asks before it shows', () => {
-    expect(posed, 'the first run has the moment that is asked about').not.toBeNull();
+  it('asks its question before the answer is visible', () => {
+    expect(posed, 'the default run reaches the question').not.toBeNull();
     const { text, choices, stop, answer } = posed;
     expect(text).toMatch(/\?$/);
     expect(choices.length).toBeGreaterThan(1);
@@ -30,71 +34,71 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
     expect(new Set(choices.map((choice) => choice.text)).size).toBe(choices.length);
     expect(answer.shows).toBeGreaterThanOrEqual(stop);
     expect(answer.decides ?? stop).toBeGreaterThanOrEqual(stop);
-    const said = [answer.happened, answer.because, ...choices.map(({ because }) => because)];
-    expect(said.filter((words) => words === '')).toEqual([]);
-    expect(said.join(' ')).not.toMatch(/undefined|null|NaN|\[object/);
+    const texts = [answer.happened, answer.because, ...choices.map(({ because }) => because)];
+    expect(texts.filter((words) => words === '')).toEqual([]);
+    expect(texts.join(' ')).not.toMatch(/undefined|null|NaN|\[object/);
   });
 
-  it('says it in few words', () => {
+  it('keeps its texts short', () => {
     const { choices, answer } = posed;
-    expect(posed.text.length).toBeLessThanOrEqual(LONGEST.text);
-    expect(answer.happened.length).toBeLessThanOrEqual(LONGEST.happened);
-    expect((answer.label ?? '').length).toBeLessThanOrEqual(LONGEST.label);
+    expect(posed.text.length).toBeLessThanOrEqual(MAX_LENGTH.text);
+    expect(answer.happened.length).toBeLessThanOrEqual(MAX_LENGTH.happened);
+    expect((answer.label ?? '').length).toBeLessThanOrEqual(MAX_LENGTH.label);
     for (const { text, because } of choices) {
-      expect(text.length, text).toBeLessThanOrEqual(LONGEST.choice);
-      expect(because.length, because).toBeLessThanOrEqual(LONGEST.because);
+      expect(text.length, text).toBeLessThanOrEqual(MAX_LENGTH.choice);
+      expect(because.length, because).toBeLessThanOrEqual(MAX_LENGTH.because);
     }
   });
 
-  it('has one right choice in every run, not seen before, and not the same in all', () => {
-    const found = askedIn(scenario, SEEDS);
-    expect(found.length).toBeGreaterThanOrEqual((SEEDS * MOST_RUNS) / 100);
+  it('has one correct choice per run, which is hidden and varies by seed', () => {
+    const found = collectOutcomes(scenario, SEEDS);
+    expect(found.length).toBeGreaterThanOrEqual((SEEDS * MIN_PERCENT_ASKED) / 100);
     expect(found.filter((run) => run.isGivenAway).map(({ seed }) => seed)).toEqual([]);
-    // Where every run ends in the same way, the question is about a rule: no hundred runs are made.
+    // If all runs end alike, the question is about a rule and no outcome rate is shown.
     if (!posed.often) return;
-    const times = posed.choices.map((_, choice) => {
+    const rates = posed.choices.map((_, choice) => {
       return found.filter(({ right }) => right === choice).length / found.length;
     });
-    expect(Math.max(...times)).toBeLessThan(RARELY_LOST[lesson.id] ?? TOO_EASY);
+    expect(Math.max(...rates)).toBeLessThan(RARE_RACE_RATES[lesson.id] ?? MAX_CORRECT_RATE);
     expect(posed.often.counts.every((choice) => posed.choices[choice])).toBe(true);
-    const counted = posed.often.counts.reduce((sum, choice) => sum + (times[choice] ?? 0), 0);
+    const counted = posed.often.counts.reduce((sum, choice) => sum + (rates[choice] ?? 0), 0);
     expect(counted).toBeGreaterThan(0.02);
     expect(counted).toBeLessThan(0.98);
   });
 
-  it('asks of variants that it has, the first among them', () => {
+  it('asks about existing variants, including the first', () => {
     const known = lesson.variants.map(({ id }) => id);
     const asked = question?.variants ?? known;
     expect(known).toEqual(expect.arrayContaining([...asked]));
     expect(asked).toContain(known[0]);
     for (const variant of asked.slice(1)) {
-      const other = questionOf(scenario, { ...firstRun(scenario), variant });
+      const other = findQuestion(scenario, { ...createDefaultSpec(scenario), variant });
       expect(other, variant).not.toBeNull();
       expect(other && isGivenAway(other), variant).toBe(false);
     }
   });
 
-  it('ends otherwise after the change that it names', () => {
+  it('has a different answer after its suggested edit', () => {
     const change = question?.next?.change;
     if (!change) return;
-    const spec = firstRun(scenario);
-    const changed = questionOf(scenario, { ...spec, interventions: [change] })?.answer.right;
+    const spec = createDefaultSpec(scenario);
+    const changed = findQuestion(scenario, { ...spec, interventions: [change] })?.answer.right;
     expect(changed).toBeDefined();
     expect(changed).not.toBe(posed.answer.right);
   });
 });
 
-it.each(FAMILIES)('$title asks a question of its own in each lesson', ({ id }) => {
+it.each(FAMILIES)('$title asks a different question in each lesson', ({ id }) => {
   const asked = SCENARIOS.filter(({ lesson }) => lesson.id.startsWith(`${id}/`)).map(
-    (scenario) => questionOf(scenario, firstRun(scenario))?.text ?? scenario.lesson.id,
+    (scenario) => findQuestion(scenario, createDefaultSpec(scenario))?.text ?? scenario.lesson.id,
   );
   expect(new Set(asked).size).toBe(asked.length);
 });
 
-function firstRun({ lesson, question }: Scenario) {
+function createDefaultSpec({ lesson, question }: Scenario) {
   const variant = lesson.variants[0]?.id ?? '';
-  const plain = { scenario: lesson.id, variant, parameters: {}, interventions: [] };
-  return askedSpec(question, { ...plain, seed: lesson.seed });
+  const baseSpec = { scenario: lesson.id, variant, parameters: {}, interventions: [] };
+  return withQuestionParameters(question, { ...baseSpec, seed: lesson.seed });
 }
 
 interface Outcome {
@@ -103,18 +107,18 @@ interface Outcome {
   readonly isGivenAway: boolean;
 }
 
-/** How the first variant's runs end, of those that are asked about. */
-function askedIn(scenario: Scenario, seeds: number): readonly Outcome[] {
+/** Returns the outcomes of the first variant's runs that reach the question. */
+function collectOutcomes(scenario: Scenario, seeds: number): readonly Outcome[] {
   const { question } = scenario;
-  const play = seedPlayer(scenario, firstRun(scenario));
-  return Array.from({ length: seeds }, (_, place) => place + 1).flatMap((seed) => {
+  const play = createSeedPlayer(scenario, createDefaultSpec(scenario));
+  return Array.from({ length: seeds }, (_, index) => index + 1).flatMap((seed) => {
     const run = play(seed);
     const posed = question && run ? poseQuestion(question, run) : null;
     return posed ? [{ seed, right: posed.answer.right, isGivenAway: isGivenAway(posed) }] : [];
   });
 }
 
-/** Whether the answer, or what decides it, is on the screen when the question is asked. */
+/** True if the answer, or the event that decides it, is visible when the question is asked. */
 function isGivenAway({ stop, answer }: PosedQuestion): boolean {
   return Math.min(answer.shows, answer.decides ?? stop) < stop;
 }

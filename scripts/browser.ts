@@ -1,6 +1,6 @@
 /**
- * Finds a browser for the tests: Playwright's own, else the system's Chrome or Chromium, else one
- * that Playwright or apt installs. What it did is one sentence.
+ * Browser discovery for tests. Tries Playwright's own browser, then the system's Chrome or
+ * Chromium, then installs one with Playwright or apt. The result includes a one-line report.
  */
 import { chromium } from '@playwright/test';
 import { existsSync } from 'node:fs';
@@ -8,23 +8,23 @@ import { delimiter, join } from 'node:path';
 import { runCommand, tool, type CommandResult, type ToolCommand } from './command.ts';
 
 export interface Browser {
-  /** Null if there is none. */
+  /** Path of the executable, or null if no browser was found. */
   readonly path: string | null;
   readonly sentence: string;
 }
 
-/** What the search asks of the machine; a test answers for it. */
+/** Access to the host machine. Tests substitute a fake. */
 export interface Machine {
   readonly platform: NodeJS.Platform;
   readonly isRoot: boolean;
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Where Playwright would have put its own. */
+  /** Path at which Playwright installs its own browser. */
   readonly own: string;
   exists(path: string): boolean;
   run(command: ToolCommand): Promise<Pick<CommandResult, 'code' | 'output'>>;
 }
 
-/** Nothing of its own on the network, and the same pixels everywhere, with a window or without. */
+/** Flags that disable background networking and make rendering identical, headless or not. */
 export const BROWSER_ARGS = [
   '--disable-background-networking',
   '--disable-component-update',
@@ -33,15 +33,15 @@ export const BROWSER_ARGS = [
   '--no-first-run',
   '--force-color-profile=srgb',
   '--font-render-hinting=slight',
-  ...(isRoot() ? ['--no-sandbox'] : []), // Chromium refuses to sandbox the superuser's processes.
+  ...(isRoot() ? ['--no-sandbox'] : []), // Chromium cannot use its sandbox when it runs as root.
 ];
 
 export async function findBrowser(machine: Machine = thisMachine()): Promise<Browser> {
   return (
-    (await ownBrowser(machine, "Playwright's own")) ??
-    (await systemBrowser(machine, "the system's")) ??
-    (await installedByPlaywright(machine)) ??
-    (await installedByApt(machine)) ?? {
+    (await findPlaywrightBrowser(machine, "Playwright's own")) ??
+    (await findSystemBrowser(machine, "the system's")) ??
+    (await installWithPlaywright(machine)) ??
+    (await installWithApt(machine)) ?? {
       path: null,
       sentence:
         'Browser tests need Chrome or Chromium: none was found, and none could be installed.',
@@ -49,7 +49,7 @@ export async function findBrowser(machine: Machine = thisMachine()): Promise<Bro
   );
 }
 
-/** Where Chrome and Chromium usually live, the likelier first. */
+/** Returns the standard paths of Chrome and Chromium, most likely first. */
 export function systemPlaces({ platform, env }: Pick<Machine, 'platform' | 'env'>): string[] {
   switch (platform) {
     case 'darwin':
@@ -69,7 +69,7 @@ export function systemPlaces({ platform, env }: Pick<Machine, 'platform' | 'env'
   }
 }
 
-/** The one without windows first: same engine, and the browser tests take it a third less time. */
+/** The headless shell comes first. It has the same engine, and runs the tests a third faster. */
 const ON_PATH = [
   'chromium-headless-shell',
   'google-chrome',
@@ -78,29 +78,29 @@ const ON_PATH = [
   'chromium-browser',
 ];
 
-/** Debian has both, some of its descendants only the second. */
+/** The apt packages to try. Debian has both. Some derived distributions have only the second. */
 const PACKAGES = ['chromium-headless-shell', 'chromium'];
 
-async function ownBrowser(machine: Machine, whose: string): Promise<Browser | null> {
-  return machine.exists(machine.own) ? usable(machine, machine.own, whose) : null;
+async function findPlaywrightBrowser(machine: Machine, origin: string): Promise<Browser | null> {
+  return machine.exists(machine.own) ? probeBrowser(machine, machine.own, origin) : null;
 }
 
-async function systemBrowser(machine: Machine, whose: string): Promise<Browser | null> {
-  for (const place of systemPlaces(machine)) {
-    const browser = machine.exists(place) ? await usable(machine, place, whose) : null;
+async function findSystemBrowser(machine: Machine, origin: string): Promise<Browser | null> {
+  for (const path of systemPlaces(machine)) {
+    const browser = machine.exists(path) ? await probeBrowser(machine, path, origin) : null;
     if (browser) return browser;
   }
   return null;
 }
 
-async function installedByPlaywright(machine: Machine): Promise<Browser | null> {
+async function installWithPlaywright(machine: Machine): Promise<Browser | null> {
   const withLibraries = machine.platform === 'linux' && machine.isRoot ? ['--with-deps'] : [];
   const install = tool('playwright', 'install', ...withLibraries, 'chromium');
   await machine.run({ ...install, limitSeconds: 120 });
-  return ownBrowser(machine, 'a freshly installed');
+  return findPlaywrightBrowser(machine, 'a freshly installed');
 }
 
-async function installedByApt(machine: Machine): Promise<Browser | null> {
+async function installWithApt(machine: Machine): Promise<Browser | null> {
   if (machine.platform !== 'linux' || !machine.isRoot) return null;
   const env = { DEBIAN_FRONTEND: 'noninteractive' };
   const aptGet = (...args: string[]) =>
@@ -108,29 +108,34 @@ async function installedByApt(machine: Machine): Promise<Browser | null> {
   await aptGet('update');
   for (const name of PACKAGES) {
     await aptGet('install', '--yes', '--no-install-recommends', name);
-    const browser = await systemBrowser(machine, 'a freshly installed');
+    const browser = await findSystemBrowser(machine, 'a freshly installed');
     if (browser) return browser;
   }
   return null;
 }
 
-/** A browser counts if it can say its version: some systems put a mere signpost in its place. */
-async function usable(machine: Machine, path: string, whose: string): Promise<Browser | null> {
-  // On Windows, asking would open a window.
-  if (machine.platform === 'win32') return { path, sentence: sentenceOf(whose, 'browser', path) };
+/** Accepts a browser only if it reports its version, because some systems install only a stub. */
+async function probeBrowser(
+  machine: Machine,
+  path: string,
+  origin: string,
+): Promise<Browser | null> {
+  // On Windows, `--version` would open a window.
+  if (machine.platform === 'win32')
+    return { path, sentence: describeBrowser(origin, 'browser', path) };
   const { code, output } = await machine.run({
     program: path,
     args: ['--version'],
     limitSeconds: 30,
   });
-  const said = /(Chrome|Chromium)\b\D*?(\d+)\./.exec(output);
-  return code === 0 && said
-    ? { path, sentence: sentenceOf(whose, `${said[1]} ${said[2]}`, path) }
+  const version = /(Chrome|Chromium)\b\D*?(\d+)\./.exec(output);
+  return code === 0 && version
+    ? { path, sentence: describeBrowser(origin, `${version[1]} ${version[2]}`, path) }
     : null;
 }
 
-function sentenceOf(whose: string, what: string, path: string): string {
-  return `Browser tests use ${whose} ${what} at ${path}.`;
+function describeBrowser(origin: string, what: string, path: string): string {
+  return `Browser tests use ${origin} ${what} at ${path}.`;
 }
 
 function thisMachine(): Machine {

@@ -1,4 +1,4 @@
-/** Runs a command to its end: its output, its exit code and its duration. */
+/** Child processes. Runs a command and returns its output, exit code and duration. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
@@ -8,16 +8,16 @@ import { fileURLToPath } from 'node:url';
 export interface ToolCommand {
   readonly program: string;
   readonly args: readonly string[];
-  /** Beside those of this process. */
+  /** Environment variables to add to those of this process. */
   readonly env?: Readonly<Record<string, string>>;
-  /** Left out: the command may take as long as it needs. */
+  /** Time limit. There is none by default. */
   readonly limitSeconds?: number;
-  /** Left out: the root of this repository. */
+  /** Working directory. Defaults to the repository root. */
   readonly cwd?: string;
 }
 
 export interface CommandResult {
-  /** 0 is well. Null if it could not start or was ended from outside. */
+  /** Exit code, or null if the command could not start or was killed. */
   readonly code: number | null;
   readonly output: string;
   readonly seconds: number;
@@ -26,7 +26,7 @@ export interface CommandResult {
 
 export const ROOT = fileURLToPath(new URL('..', import.meta.url));
 
-const PATIENCE_SECONDS = 5;
+const GRACE_SECONDS = 5;
 
 export async function runCommand(command: ToolCommand): Promise<CommandResult> {
   const { limitSeconds } = command;
@@ -34,26 +34,28 @@ export async function runCommand(command: ToolCommand): Promise<CommandResult> {
   const child = spawn(command.program, command.args, {
     cwd: command.cwd ?? ROOT,
     env: { ...process.env, ...command.env },
-    // In a group of its own, so that what it started ends with it.
+    // Use a new process group, so that the command's children are killed with it.
     detached: process.platform !== 'win32',
     stdio: ['ignore', 'pipe', 'pipe'],
   });
-  const pieces: string[] = [];
-  child.stdout.setEncoding('utf8').on('data', (piece: string) => pieces.push(piece));
-  child.stderr.setEncoding('utf8').on('data', (piece: string) => pieces.push(piece));
-  const watch = watchOver(child, limitSeconds);
-  const code = await endOf(child).catch((error: unknown) => {
-    pieces.push(`${String(error)}\n`);
+  const chunks: string[] = [];
+  child.stdout.setEncoding('utf8').on('data', (chunk: string) => chunks.push(chunk));
+  child.stderr.setEncoding('utf8').on('data', (chunk: string) => chunks.push(chunk));
+  const watch = supervise(child, limitSeconds);
+  const code = await waitForExit(child).catch((error: unknown) => {
+    chunks.push(`${String(error)}\n`);
     return null;
   });
   watch.stop();
   if (watch.interrupted()) process.exit(130);
-  if (watch.late()) pieces.push(`\nEnded: it took longer than ${limitSeconds} seconds.\n`);
+  if (watch.late()) chunks.push(`\nKilled after the time limit of ${limitSeconds} seconds.\n`);
   const seconds = (performance.now() - started) / 1000;
-  return { code, output: pieces.join(''), seconds, late: watch.late() };
+  return { code, output: chunks.join(''), seconds, late: watch.late() };
 }
 
-/** A tool from `node_modules`, started by this same Node: no shell, no search path. */
+/**
+ * Builds the command for a tool in `node_modules`. It runs on this Node, without a shell or PATH.
+ */
 export function tool(name: string, ...args: readonly string[]): ToolCommand {
   const home = TOOL_PACKAGES[name] ?? name;
   const manifest = join(ROOT, 'node_modules', home, 'package.json');
@@ -65,24 +67,24 @@ export function tool(name: string, ...args: readonly string[]): ToolCommand {
 
 type Bins = Readonly<Record<string, string>>;
 
-/** Where the command has another name than its package. */
+/** Packages whose name differs from their command's. */
 const TOOL_PACKAGES: Readonly<Record<string, string>> = {
   tsc: 'typescript',
   playwright: '@playwright/test',
 };
 
-/** Ends a command that takes too long, and all that it started when the terminal says stop. */
-function watchOver(child: ChildProcess, limitSeconds: number | undefined) {
+/** Kills the command and its children on timeout, SIGINT or SIGTERM. */
+function supervise(child: ChildProcess, limitSeconds: number | undefined) {
   let late = false;
   let interrupted = false;
   const expire = () => {
     late = true;
-    endGroup(child);
+    killGroup(child);
   };
   const limit = limitSeconds === undefined ? undefined : setTimeout(expire, limitSeconds * 1000);
   const interrupt = () => {
     interrupted = true;
-    endGroup(child);
+    killGroup(child);
   };
   process.on('SIGINT', interrupt).on('SIGTERM', interrupt);
   return {
@@ -95,15 +97,15 @@ function watchOver(child: ChildProcess, limitSeconds: number | undefined) {
   };
 }
 
-async function endOf(child: ChildProcess): Promise<number | null> {
+async function waitForExit(child: ChildProcess): Promise<number | null> {
   const [status] = (await once(child, 'close')) as [number | null];
   return status;
 }
 
-/** Asked first, so that a test runner can end the servers it started; then made to. */
-function endGroup(child: ChildProcess): void {
+/** Sends SIGINT first, so that a test runner can stop its servers, and SIGKILL later. */
+function killGroup(child: ChildProcess): void {
   signalGroup(child, 'SIGINT');
-  setTimeout(() => signalGroup(child, 'SIGKILL'), PATIENCE_SECONDS * 1000).unref();
+  setTimeout(() => signalGroup(child, 'SIGKILL'), GRACE_SECONDS * 1000).unref();
 }
 
 function signalGroup({ pid }: ChildProcess, signal: NodeJS.Signals): void {
@@ -111,6 +113,6 @@ function signalGroup({ pid }: ChildProcess, signal: NodeJS.Signals): void {
   try {
     process.kill(process.platform === 'win32' ? pid : -pid, signal);
   } catch {
-    // It has just ended by itself.
+    // The process has already exited.
   }
 }

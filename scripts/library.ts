@@ -1,46 +1,48 @@
 /**
- * How the library and the command are built: `lib/`, in plain JavaScript, with their types. They
- * are bundled because a run takes half as long again if it is loaded from four hundred files.
+ * Build configuration for the library and the CLI: plain JavaScript and type declarations in
+ * `lib/`. The code is bundled, because a run takes 50% longer if the engine is loaded from 400
+ * files.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defineConfig, transformWithOxc, type Plugin } from 'vite';
 import { ROOT } from './command.ts';
-import { importsOf } from './tidy/imports.ts';
+import { parseImports } from './tidy/imports.ts';
 
-/** What may be imported by others, by the name of its file. */
-const DOORS = { index: 'package/index.ts', playwright: 'package/playwright/fixture.ts' };
+/** Public entry points, by output file name. */
+const ENTRY_POINTS = { index: 'package/index.ts', playwright: 'package/playwright/fixture.ts' };
 
 export default defineConfig({
   root: ROOT,
   publicDir: false,
-  plugins: [types()],
+  plugins: [emitDeclarations()],
   build: {
-    // For Node: what is installed beside it is imported, not taken in.
+    // Build for Node, so that dependencies are imported instead of bundled.
     ssr: true,
     outDir: 'lib',
     minify: false,
     target: 'es2023',
     rolldownOptions: {
-      input: { ...DOORS, command: 'cli/main.ts', 'check-worker': 'cli/check-worker.ts' },
-      // Rules are named by their functions. All files are side by side: some look for others.
+      input: { ...ENTRY_POINTS, command: 'cli/main.ts', 'check-worker': 'cli/check-worker.ts' },
+      // Keep function names, because they are shown as rule names. Keep all output files in one
+      // folder, because some of them locate others by path.
       output: { keepNames: true, entryFileNames: '[name].js', chunkFileNames: '[name]-[hash].js' },
     },
   },
 });
 
-/** The types of the doors, and of what these speak of: each source's own, and no more of them. */
-function types(): Plugin {
+/** Emits declarations for the entry points and for the files that their types refer to. */
+function emitDeclarations(): Plugin {
   return {
     name: 'lightcone:types',
     async generateBundle() {
-      const reached = new Set<string>(Object.values(DOORS));
+      const reached = new Set<string>(Object.values(ENTRY_POINTS));
       for (const path of reached) {
         const source = readFileSync(join(ROOT, path), 'utf8');
         const { declaration = '' } = await transformWithOxc(source, join(ROOT, path), {
           typescript: { declaration: {} },
         });
-        for (const { target, isPackage } of importsOf(path, declaration)) {
+        for (const { target, isPackage } of parseImports(path, declaration)) {
           if (!isPackage) reached.add(target);
         }
         this.emitFile({

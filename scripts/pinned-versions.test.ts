@@ -1,6 +1,7 @@
 /**
- * The kernel's fast path copies private fields of XState's snapshots. The page bundles XState and
- * `lib/` imports it, so only an exact version gives both of them the same code.
+ * Version consistency tests. XState must be pinned, because the kernel's fast path copies private
+ * fields of its snapshots. The page bundles XState and `lib/` imports it, so only an exact version
+ * gives both the same code.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -27,7 +28,7 @@ test('the lock file has the version of the package', () => {
   expect([lock.version, lock.packages['']?.version]).toEqual([manifest.version, manifest.version]);
 });
 
-test('the instructions name the packed file of this version', () => {
+test('the install guide names the tarball of this version', () => {
   const text = readFileSync(join(ROOT, 'docs/install.md'), 'utf8');
   const names = new Set(text.match(/lightcone-[\d.]+tgz/g));
   expect([...names]).toEqual([`lightcone-${manifest.version}.tgz`]);

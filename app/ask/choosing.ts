@@ -1,34 +1,34 @@
-/** Which choice is marked, before it is given as the answer. */
+/** Selected choice, before it is submitted as the answer. */
 import { createStore } from 'zustand/vanilla';
 import { beginStory } from '../session/story-steps.ts';
-import type { Sureness } from '../../sim-core/teaching/answer.ts';
-import { wantsNoMotion } from '../page/motion.ts';
+import type { Confidence } from '../../sim-core/teaching/answer.ts';
+import { prefersReducedMotion } from '../page/motion.ts';
 import { current } from '../session/current.ts';
-import { lookInside, predict } from '../session/asking.ts';
+import { openInLab, predict } from '../session/asking.ts';
 
-export interface Chosen {
+export interface ChoiceState {
   readonly choice: number | null;
 }
 
-export const chosen = createStore<Chosen>(() => ({ choice: null }));
+export const chosen = createStore<ChoiceState>(() => ({ choice: null }));
 
 export function choose(choice: number): void {
   const { asking } = current.getState();
   if (asking && !asking.given && asking.question.choices[choice]) chosen.setState({ choice });
 }
 
-/** Without a choice a whole room has voted. */
-export function playOn(sure: Sureness): void {
-  predict({ choice: chosen.getState().choice, sure }, wantsNoMotion());
+/** Submits the answer and resumes the run. The choice is null after a show of hands. */
+export function submitAnswer(sure: Confidence): void {
+  predict({ choice: chosen.getState().choice, sure }, prefersReducedMotion());
 }
 
-/** Into the lesson's story, from its first step on. */
-export function tellStepByStep(): void {
-  lookInside();
+/** Opens the lesson's story at its first step. */
+export function openStory(): void {
+  openInLab();
   beginStory();
 }
 
-// Another question begins without one.
+// Clear the selection when the question changes.
 current.subscribe((now, before) => {
   if (now.asking?.question !== before.asking?.question) chosen.setState({ choice: null });
 });

@@ -1,12 +1,12 @@
-/** How many runs end, as they come in. */
+/** Hook that collects the outcomes of many runs as they arrive. */
 import { useEffect, useRef, useState } from 'react';
-import type { SeedOutcome } from '../../sim-core/explore/often.ts';
-import { runSeeds, type Crew, type SeedsWanted } from '../session/crew.ts';
+import type { SeedOutcome } from '../../sim-core/explore/outcome-rates.ts';
+import { runSeeds, type WorkerPool, type SeedJob } from '../session/worker-pool.ts';
 
 export interface Outcomes {
-  /** By what was wanted: those that have come, in the order of their seeds. */
+  /** Outcomes received so far for each request, sorted by seed. */
   readonly found: readonly (readonly SeedOutcome[])[];
-  /** Runs that have come, and those that were asked for. */
+  /** Number of completed runs. `of` is the number requested. */
   readonly done: number;
   readonly of: number;
   readonly isRunning: boolean;
@@ -14,43 +14,47 @@ export interface Outcomes {
   readonly stop: () => void;
 }
 
-const NOTHING = { found: [], isRunning: true, trouble: null } as const;
+const INITIAL = { found: [], isRunning: true, trouble: null } as const;
 
 interface State extends Omit<Outcomes, 'done' | 'of' | 'stop'> {
-  /** What it is the answer to. */
-  readonly wanted: readonly SeedsWanted[];
+  /** The request that this state belongs to. */
+  readonly wanted: readonly SeedJob[];
 }
 
-/** @param wanted another list asks anew, and gives up what is still on its way */
-export function useOutcomes(wanted: readonly SeedsWanted[]): Outcomes {
-  const [state, setState] = useState<State>({ wanted, ...NOTHING });
-  if (state.wanted !== wanted) setState({ wanted, ...NOTHING });
-  const crew = useRef<Crew>(null);
+/** @param jobs a new list cancels the pending runs and starts again */
+export function useOutcomes(jobs: readonly SeedJob[]): Outcomes {
+  const [state, setState] = useState<State>({ wanted: jobs, ...INITIAL });
+  if (state.wanted !== jobs) setState({ wanted: jobs, ...INITIAL });
+  const pool = useRef<WorkerPool>(null);
   useEffect(() => {
-    const begun = runSeeds('often', wanted, {
-      found: (place, { outcomes }) => {
-        setState((before) => ({ ...before, found: withMore(before.found, place, outcomes) }));
+    const started = runSeeds('outcomes', jobs, {
+      onResult: (index, { outcomes }) => {
+        setState((before) => ({ ...before, found: addOutcomes(before.found, index, outcomes) }));
       },
-      over: (trouble) => setState((before) => ({ ...before, isRunning: false, trouble })),
+      onDone: (trouble) => setState((before) => ({ ...before, isRunning: false, trouble })),
     });
-    crew.current = begun;
-    return begun.stop;
-  }, [wanted]);
+    pool.current = started;
+    return started.stop;
+  }, [jobs]);
   return {
     ...state,
     done: state.found.reduce((sum, outcomes) => sum + (outcomes?.length ?? 0), 0),
-    of: wanted.reduce((sum, { seeds }) => sum + seeds, 0),
+    of: jobs.reduce((sum, { seeds }) => sum + seeds, 0),
     stop: () => {
-      crew.current?.stop();
+      pool.current?.stop();
       setState((before) => ({ ...before, isRunning: false }));
     },
   };
 }
 
-type Found = Outcomes['found'];
+type OutcomeLists = Outcomes['found'];
 
-function withMore(found: Found, place: number, more: readonly SeedOutcome[]): Found {
+function addOutcomes(
+  found: OutcomeLists,
+  index: number,
+  more: readonly SeedOutcome[],
+): OutcomeLists {
   const next = [...found];
-  next[place] = [...(found[place] ?? []), ...more].sort((a, b) => a.seed - b.seed);
+  next[index] = [...(found[index] ?? []), ...more].sort((a, b) => a.seed - b.seed);
   return next;
 }

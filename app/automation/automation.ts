@@ -1,39 +1,39 @@
-/** `window.lightcone`: the page for scripts. Stable, documented, and nothing else is promised. */
+/** Automation API (`window.lightcone`). This is the page's only stable interface for scripts. */
 import { CARDS } from '../../scenarios/cards.ts';
 import type { Result } from '../../sim-core/base/result.ts';
-import type { Measured } from '../../sim-core/checkers/measure.ts';
+import type { Measurement } from '../../sim-core/checkers/measure.ts';
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
-import type { CheckRow } from '../../sim-core/run/check-row.ts';
-import { findLesson, resolveSpec } from '../../sim-core/run/resolve.ts';
-import { parseSpec, type LooseSpec } from '../../sim-core/run/schema.ts';
-import { flagVerdict, type VerdictFlags } from '../../sim-core/run/verdict-flags.ts';
+import type { CheckRow } from '../../sim-core/lesson/check-row.ts';
+import { findLesson, resolveSpec } from '../../sim-core/lesson/resolve.ts';
+import { parseSpec, type PartialSpec } from '../../sim-core/spec/schema.ts';
+import { flagVerdict, type VerdictFlags } from '../../sim-core/lesson/verdict-flags.ts';
 import { currentEvent, player } from '../session/player.ts';
-import { askCheck, askRun } from '../session/client.ts';
+import { requestCheck, requestRun } from '../session/client.ts';
 import { current } from '../session/current.ts';
-import type { PageName } from '../session/page-names.ts';
+import type { PageName } from '../session/routes.ts';
 import { follow } from '../session/visit.ts';
-import { addressOf, hashOf } from '../session/link-now.ts';
-import { entryOf, type CatalogueEntry } from './entry.ts';
+import { toFullUrl, buildHash } from '../session/build-link.ts';
+import { toCatalogueEntry, type CatalogueEntry } from './entry.ts';
 import { whenIdle } from './page-state.ts';
-import { hasRecipe } from '../run/open-run.ts';
+import { hasSpec } from '../run/open-run.ts';
 
 interface Lightcone {
   catalogue(): readonly CatalogueEntry[];
-  /** Makes a run without showing it. What the spec leaves out is the lesson's. */
-  run(spec: Partial<LooseSpec> & { readonly scenario: string }): Promise<RunMade>;
-  /** Holds a scenario's expectations against seeds 1 .. seeds. */
+  /** Computes a run without showing it. Omitted fields take the lesson's defaults. */
+  run(spec: Partial<PartialSpec> & { readonly scenario: string }): Promise<RunSummary>;
+  /** Checks a lesson's expectations on seeds 1 to `seeds`. */
   check(scenario: string, options?: CheckOptions): Promise<readonly CheckRow[]>;
-  /** Follows a link, and is done when the page is at rest. */
+  /** Opens a link. Resolves when the page is idle. */
   open(link: string): Promise<void>;
   state(): PageState;
 }
 
-interface RunMade {
+interface RunSummary {
   readonly fingerprint: string;
   readonly events: number;
   readonly verdicts: readonly (Verdict & VerdictFlags)[];
-  /** Numbers of the run, for lessons about cost. */
-  readonly measured: readonly Measured[];
+  /** Measurements of the run, for lessons about cost. */
+  readonly measured: readonly Measurement[];
 }
 
 interface CheckOptions {
@@ -48,7 +48,7 @@ interface PageState {
   /** The event at the playhead. */
   readonly event: number | null;
   readonly selected: number | null;
-  /** Microseconds. */
+  /** Playhead time in microseconds. */
   readonly at: number;
   readonly playing: boolean;
   readonly problem: string | null;
@@ -61,48 +61,48 @@ declare global {
 }
 
 export function startAutomation(): void {
-  window.lightcone = { catalogue: () => CARDS.map(entryOf), run, check, open, state };
+  window.lightcone = { catalogue: () => CARDS.map(toCatalogueEntry), run, check, open, state };
 }
 
-async function run(asked: Parameters<Lightcone['run']>[0]): Promise<RunMade> {
-  const loose = valueOf(parseSpec(asked));
-  const lesson = valueOf(findLesson(loose.scenario, CARDS));
-  const made = valueOf(await askRun(valueOf(resolveSpec(loose, lesson))).answer);
-  const { fingerprint, trace, measured, spec } = made;
-  const verdicts = made.verdicts.map((one) => ({
-    ...one,
-    ...flagVerdict(one, made.lesson, spec.variant),
+async function run(request: Parameters<Lightcone['run']>[0]): Promise<RunSummary> {
+  const loose = unwrap(parseSpec(request));
+  const lesson = unwrap(findLesson(loose.scenario, CARDS));
+  const result = unwrap(await requestRun(unwrap(resolveSpec(loose, lesson))).answer);
+  const { fingerprint, trace, measured, spec } = result;
+  const verdicts = result.verdicts.map((verdict) => ({
+    ...verdict,
+    ...flagVerdict(verdict, result.lesson, spec.variant),
   }));
   return { fingerprint, events: trace.length, verdicts, measured };
 }
 
 async function check(scenario: string, options: CheckOptions = {}): Promise<readonly CheckRow[]> {
   const { variant, seeds = 200 } = options;
-  const asked = { scenario, seeds, ...(variant === undefined ? {} : { variant }) };
-  return valueOf(await askCheck(asked).answer);
+  const request = { scenario, seeds, ...(variant === undefined ? {} : { variant }) };
+  return unwrap(await requestCheck(request).answer);
 }
 
 function open(link: string): Promise<void> {
   const before = location.hash;
   const hash = link.includes('#') ? link.slice(link.indexOf('#')) : `#${link}`;
-  // For a visitor a lesson that is named alone asks before it shows; a script is not asked.
+  // A bare lesson link opens with a question for the user. Scripts skip the question.
   location.hash = /^#\/?[\w-]+\/[\w-]+$/.test(hash) ? `${hash}?show` : hash;
   return new Promise((done) => {
-    // An address that stays as it is changes nothing that could be heard of.
+    // Setting the same hash fires no `hashchange` event.
     if (location.hash === before) {
       void follow(before);
       whenIdle(done);
       return;
     }
-    onHeard(() => whenIdle(done));
+    afterHashChange(() => whenIdle(done));
   });
 }
 
-/** The address is heard of after this turn; by then the page has begun to move. */
-function onHeard(heard: () => void): void {
-  const turn = new MessageChannel();
-  turn.port1.onmessage = heard;
-  addEventListener('hashchange', () => turn.port2.postMessage(null), { once: true });
+/** Calls back one task after the next `hashchange`. By then the page has started to navigate. */
+function afterHashChange(callback: () => void): void {
+  const channel = new MessageChannel();
+  channel.port1.onmessage = callback;
+  addEventListener('hashchange', () => channel.port2.postMessage(null), { once: true });
 }
 
 function state(): PageState {
@@ -112,8 +112,8 @@ function state(): PageState {
   return {
     place,
     link:
-      shown && hasRecipe(shown) && place === 'lab'
-        ? addressOf(hashOf(shown, now, embed))
+      shown && hasSpec(shown) && place === 'lab'
+        ? toFullUrl(buildHash(shown, now, embed))
         : location.href,
     fingerprint: shown?.fingerprint ?? null,
     event: shown ? currentEvent(now, shown.trace) : null,
@@ -124,8 +124,8 @@ function state(): PageState {
   };
 }
 
-/** A script is told what is wrong by a rejection, with the sentence a visitor would read. */
-function valueOf<T>(result: Result<T>): T {
+/** Unwraps a result. Throws the error message that a user would see. */
+function unwrap<T>(result: Result<T>): T {
   if (!result.ok) throw new Error(result.error);
   return result.value;
 }

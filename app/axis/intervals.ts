@@ -1,152 +1,168 @@
 /**
- * Stretches of time, kept so that a frame pays for what it shows. They are sorted into classes by
- * length, each twice as long as the one before, and by start within a class: what touches a window
- * starts at most one class length before it. Where too many touch it, the longest stand for them.
+ * Interval index. It makes the cost of a frame depend only on what is visible.
+ *
+ * Intervals are grouped into length classes, each twice as long as the previous one, and sorted by
+ * start within a class. An interval that overlaps a window therefore starts at most one class
+ * length before the window. If too many intervals overlap the window, only the longest are
+ * returned.
  */
 import { bisectLeft as before, bisectRight as after } from 'd3-array';
 
-/** How many of these ascending numbers are less than a value, and how many are no greater. */
+/** Binary searches: the number of sorted values below a value, and the number at or below it. */
 export { before, after };
 
 export interface Intervals {
   readonly starts: Float64Array;
   readonly ends: Float64Array;
-  /** How many touch the window. */
+  /** Counts the intervals that overlap the window. */
   count(from: number, until: number): number;
   /**
-   * Of those that touch the window and are no shorter than `least`, at most `most`: the longest,
-   * and of equally long ones the first.
+   * Returns up to `limit` intervals that overlap the window and are at least `minLength` long.
+   * Prefers longer intervals, then earlier ones.
    */
-  longest(window: Window, most: number): number[];
+  longest(window: Window, limit: number): number[];
 }
 
 interface Window {
   readonly from: number;
   readonly until: number;
-  /** Shorter ones are left out. */
-  readonly least?: number;
+  /** Shorter intervals are omitted. */
+  readonly minLength?: number;
 }
 
-interface Class {
-  /** The longest that can be in it. */
+interface LengthClass {
+  /** Maximum length of an interval in this class. */
   readonly length: number;
   readonly starts: Float64Array;
   readonly members: Uint32Array;
 }
 
-interface Kept {
+interface IntervalData {
   readonly starts: Float64Array;
   readonly ends: Float64Array;
-  readonly classes: readonly Class[];
+  readonly classes: readonly LengthClass[];
 }
 
-/** Prepares intervals given by their starts and ends; one is named by its index. */
-export function intervalsOf(starts: Float64Array, ends: Float64Array): Intervals {
+/** Indexes intervals given by their starts and ends. An interval's id is its array index. */
+export function indexIntervals(starts: Float64Array, ends: Float64Array): Intervals {
   const sortedStarts = starts.slice().sort();
   const sortedEnds = ends.slice().sort();
-  const kept = { starts, ends, classes: classesOf(starts, ends) };
+  const data = { starts, ends, classes: groupByLength(starts, ends) };
   let byLength: Uint32Array | null = null;
   const count = (from: number, until: number): number =>
     after(sortedStarts, until) - before(sortedEnds, from);
   return {
-    ...{ starts, ends },
+    starts,
+    ends,
     count,
-    longest(window, most) {
-      const touching = count(window.from, window.until);
-      if (touching <= most) return allOf(kept, window);
-      if (touching * RARE < starts.length) return pickOf(kept, allOf(kept, window), most);
-      byLength ??= longestFirst(starts, ends);
-      return firstOf(kept, byLength, window, most);
+    longest(window, limit) {
+      const overlapCount = count(window.from, window.until);
+      if (overlapCount <= limit) return findOverlapping(data, window);
+      if (overlapCount * SPARSE_RATIO < starts.length)
+        return pickLongest(data, findOverlapping(data, window), limit);
+      byLength ??= sortByLength(starts, ends);
+      return scanByLength(data, byLength, window, limit);
     },
   };
 }
 
-/** Some of the intervals, under the names that they have among all. */
-export function subsetOf(
+/** Returns a subset of the intervals, which keep their original ids. */
+export function filterIntervals(
   { starts, ends }: Intervals,
-  isOf: (member: number) => boolean,
+  isIncluded: (member: number) => boolean,
 ): Intervals {
-  const members = Uint32Array.from(starts.keys()).filter(isOf);
-  const own = intervalsOf(
+  const members = Uint32Array.from(starts.keys()).filter(isIncluded);
+  const own = indexIntervals(
     Float64Array.from(members, (member) => starts[member] ?? 0),
     Float64Array.from(members, (member) => ends[member] ?? 0),
   );
   return {
     ...own,
-    longest: (window, most) => own.longest(window, most).map((place) => members[place] ?? 0),
+    longest: (window, limit) => own.longest(window, limit).map((index) => members[index] ?? 0),
   };
 }
 
-/** Where but one of so many is in sight, those in sight are fewer than those that are longer. */
-const RARE = 12;
+/**
+ * If under 1 in 12 intervals is visible, sorting the visible ones is faster than a scan by length.
+ */
+const SPARSE_RATIO = 12;
 
-/** Few touch the window: they are looked up. */
-function allOf({ starts, ends, classes }: Kept, { from, until, least = 0 }: Window): number[] {
+/** Looks up all intervals that overlap the window. Used when there are few. */
+function findOverlapping(
+  { starts, ends, classes }: IntervalData,
+  { from, until, minLength = 0 }: Window,
+): number[] {
   const found: number[] = [];
   for (const { length, starts: own, members } of classes) {
-    if (length < least) continue;
+    if (length < minLength) continue;
     for (let i = before(own, from - length); i < own.length; i++) {
       const start = own[i] ?? 0;
       if (start > until) break;
       const member = members[i] ?? 0;
       const end = ends[member] ?? 0;
-      if (end >= from && end - (starts[member] ?? 0) >= least) found.push(member);
+      if (end >= from && end - (starts[member] ?? 0) >= minLength) found.push(member);
     }
   }
   return found;
 }
 
-/** Many touch the window: going by length, enough of them are soon met. */
-function firstOf({ starts, ends }: Kept, order: Uint32Array, window: Window, most: number) {
-  const { from, until, least = 0 } = window;
+/** Scans from longest to shortest. This ends early when many intervals overlap the window. */
+function scanByLength(
+  { starts, ends }: IntervalData,
+  order: Uint32Array,
+  window: Window,
+  limit: number,
+) {
+  const { from, until, minLength = 0 } = window;
   const found: number[] = [];
   for (const member of order) {
     const [start = 0, end = 0] = [starts[member], ends[member]];
-    if (found.length >= most || end - start < least) break;
+    if (found.length >= limit || end - start < minLength) break;
     if (start <= until && end >= from) found.push(member);
   }
   return found;
 }
 
-function pickOf({ starts, ends }: Kept, members: number[], most: number): number[] {
+function pickLongest({ starts, ends }: IntervalData, members: number[], limit: number): number[] {
   const length = (member: number): number => (ends[member] ?? 0) - (starts[member] ?? 0);
-  return members.sort((a, b) => length(b) - length(a) || a - b).slice(0, most);
+  return members.sort((a, b) => length(b) - length(a) || a - b).slice(0, limit);
 }
 
 /**
- * Numbers made of both, length and member, sort many times as fast as a function that compares
- * would. Lengths are whole microseconds, or told apart as far as a double has bits for them.
+ * Sorts ids by descending length. Packing length and id into one number sorts many times faster
+ * than a comparator does. Lengths are compared to the microsecond, or as precisely as a double
+ * allows.
  */
-function longestFirst(starts: Float64Array, ends: Float64Array): Uint32Array {
+function sortByLength(starts: Float64Array, ends: Float64Array): Uint32Array {
   const lengths = ends.map((end, member) => end - (starts[member] ?? 0));
-  const most = lengths.reduce((a, b) => Math.max(a, b), 1);
-  const fine = Math.min(1, FINEST / most);
+  const limit = lengths.reduce((a, b) => Math.max(a, b), 1);
+  const precision = Math.min(1, MAX_LENGTH_KEY / limit);
   const size = Math.max(1, lengths.length);
   const keys = lengths.map((length, member) => {
-    return Math.round((most - length) * fine) * size + member;
+    return Math.round((limit - length) * precision) * size + member;
   });
   return Uint32Array.from(keys.sort(), (key) => key % size);
 }
 
-/** Two million intervals times this is a whole number that a double holds. */
-const FINEST = 2 ** 32;
+/** Largest length key. Multiplied by two million intervals, it is still exact in a double. */
+const MAX_LENGTH_KEY = 2 ** 32;
 
-/** There is a class for every length that a double can have, so many at most. */
-const CLASSES = 64;
+/** Maximum number of length classes, enough for any length. */
+const MAX_CLASSES = 64;
 
-function classesOf(starts: Float64Array, ends: Float64Array): Class[] {
+function groupByLength(starts: Float64Array, ends: Float64Array): LengthClass[] {
   const numbers = Uint8Array.from(starts, (start, member) => {
-    return Math.min(CLASSES - 1, classOf((ends[member] ?? start) - start));
+    return Math.min(MAX_CLASSES - 1, getLengthClass((ends[member] ?? start) - start));
   });
-  const sizes = new Uint32Array(CLASSES);
+  const sizes = new Uint32Array(MAX_CLASSES);
   for (const number of numbers) sizes[number] = (sizes[number] ?? 0) + 1;
   const members = Array.from(sizes, (size) => new Uint32Array(size));
-  const filled = new Uint32Array(CLASSES);
-  for (const member of byStart(starts)) {
+  const filled = new Uint32Array(MAX_CLASSES);
+  for (const member of sortByStart(starts)) {
     const number = numbers[member] ?? 0;
-    const place = filled[number] ?? 0;
-    members[number]![place] = member;
-    filled[number] = place + 1;
+    const index = filled[number] ?? 0;
+    members[number]![index] = member;
+    filled[number] = index + 1;
   }
   return members.flatMap((own, number) => {
     if (own.length === 0) return [];
@@ -155,8 +171,8 @@ function classesOf(starts: Float64Array, ends: Float64Array): Class[] {
   });
 }
 
-/** Most often they are in that order already. */
-function byStart(starts: Float64Array): Uint32Array {
+/** Sorts ids by start time. They are usually sorted already. */
+function sortByStart(starts: Float64Array): Uint32Array {
   const members = Uint32Array.from(starts, (_start, member) => member);
   if (starts.every((start, member) => member === 0 || (starts[member - 1] ?? 0) <= start)) {
     return members;
@@ -164,12 +180,12 @@ function byStart(starts: Float64Array): Uint32Array {
   return members.sort((a, b) => (starts[a] ?? 0) - (starts[b] ?? 0) || a - b);
 }
 
-/** 0 for lengths up to 1, 1 up to 2, 2 up to 4 ... */
-function classOf(length: number): number {
+/** Returns 0 for lengths up to 1, 1 for lengths up to 2, 2 for lengths up to 4, and so on. */
+function getLengthClass(length: number): number {
   return length <= 1 ? 0 : Math.ceil(Math.log2(length));
 }
 
-/** Adds to the counts how many of these ascending values are from each edge up to the next. */
+/** Adds to `counts` the number of sorted values between each edge and the next. */
 export function addHistogram(
   counts: Uint32Array,
   values: Uint32Array,
@@ -184,8 +200,9 @@ export function addHistogram(
 }
 
 /**
- * As `before`, for a place known to be at or after `start`. Asked of every lane for every column of
- * pixels, near ones are found in few steps: D3's search from there takes 3 to 15 times as long.
+ * Galloping search: like `before`, for a result known to be at or after `start`. It runs for every
+ * lane and pixel column, and the result is usually near. D3's bisection from `start` takes 3 to 15
+ * times as long.
  */
 function seek(values: Uint32Array, start: number, value: number): number {
   let step = 1;

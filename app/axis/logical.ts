@@ -1,58 +1,61 @@
 /**
- * The logical axis: one event after the other, evenly, in the order in which they came about. What
- * happened at one instant is side by side, and a minute of silence is as long as a microsecond.
- * Bookkeeping is where the event is that it belongs to.
+ * Logical time axis. Events are evenly spaced in execution order. Simultaneous events appear side
+ * by side, and an idle minute is as wide as a microsecond. A bookkeeping event shares the position
+ * of the event that it belongs to.
  */
 import { EVENT_KINDS } from '../../sim-core/trace/event.ts';
 import { isShown } from './steps.ts';
 import { before } from './intervals.ts';
-import { along, withAir } from './line.ts';
-import type { Pace, TimedRun } from './axis.ts';
+import { interpolate, addMargins } from './line.ts';
+import type { TimeScale, TimedRun } from './axis.ts';
 
-/** So few events fill the sheet when one is as near as it gets. */
-const SHORTEST = 4;
+/** Number of events that fill the plot at maximum zoom. */
+const MIN_SPAN = 4;
 
-const COUNTS = Uint8Array.from(EVENT_KINDS, (kind) => (isShown(kind, false) ? 1 : 0));
+const IS_VISIBLE = Uint8Array.from(EVENT_KINDS, (kind) => (isShown(kind, false) ? 1 : 0));
 
-export function logicalPace({ data, length, ends }: TimedRun): Pace {
-  const places = placesOf(data.kind, length);
-  const { x, y } = withAir(cornersOf(data.at, places, ends));
+export function createLogicalScale({ data, length, ends }: TimedRun): TimeScale {
+  const positions = computePositions(data.kind, length);
+  const { x, y } = addMargins(computeBreakpoints(data.at, positions, ends));
   return {
-    ...{ axis: 'logical', ends, breaks: [], shortest: SHORTEST },
-    shown: (at) => along(x, y, at),
-    at: (shown) => along(y, x, shown),
-    place: (event) => places[event] ?? along(x, y, ends),
-    first: (shown) => before(places, shown),
+    axis: 'logical',
+    ends,
+    breaks: [],
+    minSpan: MIN_SPAN,
+    toAxis: (at) => interpolate(x, y, at),
+    at: (axisPosition) => interpolate(y, x, axisPosition),
+    position: (event) => positions[event] ?? interpolate(x, y, ends),
+    firstEvent: (axisPosition) => before(positions, axisPosition),
   };
 }
 
-/** How many events have happened, that one included. */
-function placesOf(kinds: Uint8Array, length: number): Uint32Array {
-  const places = new Uint32Array(length);
+/** Returns each event's position: the number of visible events up to and including it. */
+function computePositions(kinds: Uint8Array, length: number): Uint32Array {
+  const positions = new Uint32Array(length);
   let count = 0;
   for (let event = 0; event < length; event++) {
-    count += COUNTS[kinds[event] ?? 0] ?? 0;
-    places[event] = count;
+    count += IS_VISIBLE[kinds[event] ?? 0] ?? 0;
+    positions[event] = count;
   }
-  return places;
+  return positions;
 }
 
 /**
- * Every instant at which something happened is where the last of it is: a playhead there has passed
- * all of it.
+ * Maps each instant to the position of its last event, so that a playhead at that instant has
+ * passed all events of the instant.
  */
-function cornersOf(times: Uint32Array, places: Uint32Array, ends: number) {
-  const { length } = places;
+function computeBreakpoints(times: Uint32Array, positions: Uint32Array, ends: number) {
+  const { length } = positions;
   const [x, y] = [new Float64Array(length + 2), new Float64Array(length + 2)];
-  let corner = 0;
+  let breakpoint = 0;
   for (let event = 0; event < length; event++) {
-    const [at = 0, place = 0] = [times[event], places[event]];
-    if (place > (y[corner] ?? 0) && at > (x[corner] ?? 0)) x[++corner] = at;
-    if (at === x[corner]) y[corner] = place;
+    const [at = 0, position = 0] = [times[event], positions[event]];
+    if (position > (y[breakpoint] ?? 0) && at > (x[breakpoint] ?? 0)) x[++breakpoint] = at;
+    if (at === x[breakpoint]) y[breakpoint] = position;
   }
-  if (ends > (x[corner] ?? 0)) {
-    x[++corner] = ends;
-    y[corner] = (y[corner - 1] ?? 0) + 1;
+  if (ends > (x[breakpoint] ?? 0)) {
+    x[++breakpoint] = ends;
+    y[breakpoint] = (y[breakpoint - 1] ?? 0) + 1;
   }
-  return { x: x.subarray(0, corner + 1), y: y.subarray(0, corner + 1) };
+  return { x: x.subarray(0, breakpoint + 1), y: y.subarray(0, breakpoint + 1) };
 }

@@ -1,10 +1,10 @@
-/** From one event to another: in order, on one lane, along a message, to the next verdict. */
+/** Event navigation: in execution order, within a lane, or along a message. */
 import { bisectRight } from 'd3-array';
 import { isInTransit, type EventKind } from '../../sim-core/trace/event.ts';
-import type { Journey } from '../../sim-core/trace/spans.ts';
+import type { MessageSpan } from '../../sim-core/trace/spans.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 
-/** What a viewer need not see to follow a run: it repeats what its neighbours say. */
+/** Event kinds that are hidden by default, because neighbouring events imply them. */
 const BOOKKEEPING: ReadonlySet<EventKind> = new Set<EventKind>([
   'start',
   'step',
@@ -18,59 +18,63 @@ const BOOKKEEPING: ReadonlySet<EventKind> = new Set<EventKind>([
   'unblocked',
 ]);
 
-export function isShown(kind: EventKind, all: boolean): boolean {
-  return all || !BOOKKEEPING.has(kind);
+export function isShown(kind: EventKind, showAll: boolean): boolean {
+  return showAll || !BOOKKEEPING.has(kind);
 }
 
-/** The numbers of the events that are shown, in order. */
-export function shownEvents(trace: Trace, all: boolean): readonly number[] {
-  const shown: number[] = [];
+/** Returns the indices of the visible events, in order. */
+export function listVisibleEvents(trace: Trace, showAll: boolean): readonly number[] {
+  const visible: number[] = [];
   for (let index = 0; index < trace.length; index++) {
-    if (isShown(trace.kind(index), all)) shown.push(index);
+    if (isShown(trace.kind(index), showAll)) visible.push(index);
   }
-  return shown;
+  return visible;
 }
 
 export type Direction = 1 | -1;
 
-/** The nearest shown event after or before one, or null where the run ends. */
-export function neighbour(shown: readonly number[], from: number, by: Direction): number | null {
-  const place = countUpTo(shown, by === 1 ? from : from - 1);
-  return shown[by === 1 ? place : place - 1] ?? null;
+/** Returns the next or previous visible event, or null at either end of the run. */
+export function findNeighbour(
+  visible: readonly number[],
+  from: number,
+  by: Direction,
+): number | null {
+  const index = countUpTo(visible, by === 1 ? from : from - 1);
+  return visible[by === 1 ? index : index - 1] ?? null;
 }
 
-/** The same, on the line of that event only. */
-export function neighbourOnLane(
+/** Like `findNeighbour`, but stays on the event's lane. */
+export function findNeighbourOnLane(
   trace: Trace,
-  shown: readonly number[],
+  visible: readonly number[],
   from: number,
   by: Direction,
 ): number | null {
   const lane = trace.lane(from);
-  for (let next = neighbour(shown, from, by); next !== null;) {
+  for (let next = findNeighbour(visible, from, by); next !== null;) {
     if (trace.lane(next) === lane) return next;
-    next = neighbour(shown, next, by);
+    next = findNeighbour(visible, next, by);
   }
   return null;
 }
 
-/** The other end of the message that this event sent or ended, or null. */
-export function alongMessage(
+/** Returns the other end of the message that this event sent or ended, or null. */
+export function findOtherEnd(
   trace: Trace,
-  journeys: readonly Journey[],
+  messages: readonly MessageSpan[],
   from: number,
   by: Direction,
 ): number | null {
   const kind = trace.kind(from);
   if (by === -1) {
-    const carried = kind === 'deliver' || isInTransit(kind);
-    return carried && trace.cause(from) >= 0 ? trace.cause(from) : null;
+    const hasMessage = kind === 'deliver' || isInTransit(kind);
+    return hasMessage && trace.cause(from) >= 0 ? trace.cause(from) : null;
   }
-  const journey = journeys.find(({ sent, from: set }) => sent === from || set === from);
-  return journey && journey.until >= 0 ? journey.until : null;
+  const message = messages.find(({ sent, from: set }) => sent === from || set === from);
+  return message && message.until >= 0 ? message.until : null;
 }
 
-/** How many of these ascending numbers are at most `limit`: where the next one would stand. */
+/** Counts the sorted numbers that are at most `limit`. This is also the insertion index. */
 export function countUpTo(ascending: readonly number[], limit: number): number {
   return bisectRight(ascending, limit);
 }

@@ -1,110 +1,129 @@
 /**
- * Which stretch of a run is on the screen, and how keys, buttons and the playhead change it. A
- * view's times are those of the run; changes are reckoned in shown time, so that they feel the same
- * everywhere. On gestures, D3 changes it (`timeline/gestures.ts`).
+ * The view: the visible time range, and the operations by which keys, buttons and the playhead
+ * change it. A view is stored in simulated time. Zooms and pans are computed in axis units, so that
+ * they feel the same in every part of the run. D3 handles gestures (`timeline/gestures.ts`).
  */
 import { scaleLinear, type ScaleLinear } from 'd3-scale';
-import type { Pace } from './axis.ts';
+import type { TimeScale } from './axis.ts';
 
-/** From and until when, in microseconds of the run. */
+/** A time range in microseconds of the run. */
 export interface TimeView {
   readonly from: number;
   readonly until: number;
 }
 
-/** Room on both sides of a run that fits exactly. */
+/** Margin on each side of a fitted run, as a fraction of its length. */
 const MARGIN = 0.02;
 
-/** The whole run. */
-export function fit(pace: Pace): TimeView {
-  return inTime(wholeOf(pace), pace);
+/** Returns the view of the whole run. */
+export function fit(timeScale: TimeScale): TimeView {
+  return toTimeView(getFullRange(timeScale), timeScale);
 }
 
-/** The whole run along a stretch of the screen: from shown time to x. */
-export function wholeScale(pace: Pace, left: number, right: number): ScaleLinear<number, number> {
-  const { from, until } = wholeOf(pace);
+/** Returns a scale from axis units to x that fits the whole run between `left` and `right`. */
+export function createFullScale(
+  timeScale: TimeScale,
+  left: number,
+  right: number,
+): ScaleLinear<number, number> {
+  const { from, until } = getFullRange(timeScale);
   return scaleLinear([from, until], [left, right]);
 }
 
-/** These times, with air around them, or the whole run when there are none. */
-export function fitTo(times: readonly number[], pace: Pace): TimeView {
-  if (times.length === 0) return fit(pace);
-  const from = pace.shown(Math.min(...times));
-  const until = pace.shown(Math.max(...times));
-  const least = (until - from) * 0.25;
-  const air = Math.max(least, pace.shown(pace.ends) * MARGIN);
-  // Before the run there is nothing to see.
-  const before = Math.min(air, from + least);
-  return inTime(within({ from: from - before, until: until + air }, pace), pace);
+/** Returns a view of these times with a margin, or of the whole run if there are none. */
+export function fitTo(times: readonly number[], timeScale: TimeScale): TimeView {
+  if (times.length === 0) return fit(timeScale);
+  const from = timeScale.toAxis(Math.min(...times));
+  const until = timeScale.toAxis(Math.max(...times));
+  const minMargin = (until - from) * 0.25;
+  const margin = Math.max(minMargin, timeScale.toAxis(timeScale.ends) * MARGIN);
+  // Limit the left margin, because nothing happens before the run starts.
+  const before = Math.min(margin, from + minMargin);
+  return toTimeView(
+    clampRange({ from: from - before, until: until + margin }, timeScale),
+    timeScale,
+  );
 }
 
-/** Longer by `factor`, with the moment `about` where it was on the screen. */
-export function zoom(view: TimeView, about: number, factor: number, pace: Pace): TimeView {
-  const { from, until } = shown(view, pace);
-  const whole = wholeOf(pace);
+/** Multiplies the view's span by `factor`, keeping `anchorTime` fixed on screen. */
+export function zoom(
+  view: TimeView,
+  anchorTime: number,
+  factor: number,
+  timeScale: TimeScale,
+): TimeView {
+  const { from, until } = toAxisRange(view, timeScale);
+  const whole = getFullRange(timeScale);
   const longest = whole.until - whole.from;
-  const by = Math.max(pace.shortest, Math.min(longest, (until - from) * factor)) / (until - from);
-  const still = pace.shown(about);
-  const zoomed = { from: still + (from - still) * by, until: still + (until - still) * by };
-  return inTime(within(zoomed, pace), pace);
+  const by =
+    Math.max(timeScale.minSpan, Math.min(longest, (until - from) * factor)) / (until - from);
+  const anchor = timeScale.toAxis(anchorTime);
+  const zoomed = { from: anchor + (from - anchor) * by, until: anchor + (until - anchor) * by };
+  return toTimeView(clampRange(zoomed, timeScale), timeScale);
 }
 
-/** On by a share of what is on the screen; back if it is negative. */
-export function pan(view: TimeView, share: number, pace: Pace): TimeView {
-  const { from, until } = shown(view, pace);
-  const by = (until - from) * share;
-  return inTime(within({ from: from + by, until: until + by }, pace), pace);
+/** Pans by a fraction of the visible span. A negative fraction pans backwards. */
+export function pan(view: TimeView, fraction: number, timeScale: TimeScale): TimeView {
+  const { from, until } = toAxisRange(view, timeScale);
+  const by = (until - from) * fraction;
+  return toTimeView(clampRange({ from: from + by, until: until + by }, timeScale), timeScale);
 }
 
-/** The same length, moved as little as brings a moment well into sight. */
-export function reveal(view: TimeView, at: number, pace: Pace): TimeView {
-  const { from, until } = shown(view, pace);
+/** Pans as little as needed to bring a time well inside the view. */
+export function reveal(view: TimeView, at: number, timeScale: TimeScale): TimeView {
+  const { from, until } = toAxisRange(view, timeScale);
   const length = until - from;
-  const place = (pace.shown(at) - from) / length;
-  if (place < 0.08) return pan(view, place - 0.08, pace);
-  return place > 0.92 ? pan(view, place - 0.92, pace) : view;
+  const position = (timeScale.toAxis(at) - from) / length;
+  if (position < 0.08) return pan(view, position - 0.08, timeScale);
+  return position > 0.92 ? pan(view, position - 0.92, timeScale) : view;
 }
 
-/** The view as it is, if the moment is in it; else moved there. */
-export function inSight(view: TimeView | null, at: number, pace: Pace): TimeView | null {
-  return view === null || (view.from <= at && at <= view.until) ? view : reveal(view, at, pace);
+/** Returns the view unchanged if it contains the time `at`, and otherwise pans to that time. */
+export function keepVisible(
+  view: TimeView | null,
+  at: number,
+  timeScale: TimeScale,
+): TimeView | null {
+  return view === null || (view.from <= at && at <= view.until)
+    ? view
+    : reveal(view, at, timeScale);
 }
 
-/** Within the run, and no shorter than can be drawn. */
-export function clamp(view: TimeView, pace: Pace): TimeView {
-  return inTime(within(shown(view, pace), pace), pace);
+/** Clamps the view to the run and to the minimum span. */
+export function clamp(view: TimeView, timeScale: TimeScale): TimeView {
+  return toTimeView(clampRange(toAxisRange(view, timeScale), timeScale), timeScale);
 }
 
-/** Whether it is all of the run: then it need not be remembered. */
-export function isWhole(view: TimeView, pace: Pace): boolean {
-  const { from, until } = shown(view, pace);
-  const whole = wholeOf(pace);
+/** True if the view covers the whole run. Such a view need not be stored. */
+export function isWhole(view: TimeView, timeScale: TimeScale): boolean {
+  const { from, until } = toAxisRange(view, timeScale);
+  const whole = getFullRange(timeScale);
   const slack = (whole.until - whole.from) / 1e6;
   return from <= whole.from + slack && until >= whole.until - slack;
 }
 
-/** A stretch of shown time. */
-interface Shown {
+/** A range in axis units. */
+interface AxisRange {
   readonly from: number;
   readonly until: number;
 }
 
-function shown({ from, until }: TimeView, pace: Pace): Shown {
-  return { from: pace.shown(from), until: pace.shown(until) };
+function toAxisRange({ from, until }: TimeView, timeScale: TimeScale): AxisRange {
+  return { from: timeScale.toAxis(from), until: timeScale.toAxis(until) };
 }
 
-function inTime({ from, until }: Shown, pace: Pace): TimeView {
-  return { from: pace.at(from), until: pace.at(until) };
+function toTimeView({ from, until }: AxisRange, timeScale: TimeScale): TimeView {
+  return { from: timeScale.at(from), until: timeScale.at(until) };
 }
 
-function wholeOf(pace: Pace): Shown {
-  const length = Math.max(pace.shown(pace.ends), pace.shortest);
+function getFullRange(timeScale: TimeScale): AxisRange {
+  const length = Math.max(timeScale.toAxis(timeScale.ends), timeScale.minSpan);
   return { from: -length * MARGIN, until: length * (1 + MARGIN) };
 }
 
-function within({ from, until }: Shown, pace: Pace): Shown {
-  const whole = wholeOf(pace);
-  const length = Math.min(Math.max(until - from, pace.shortest), whole.until - whole.from);
+function clampRange({ from, until }: AxisRange, timeScale: TimeScale): AxisRange {
+  const whole = getFullRange(timeScale);
+  const length = Math.min(Math.max(until - from, timeScale.minSpan), whole.until - whole.from);
   const start = Math.max(whole.from, Math.min(from, whole.until - length));
   return { from: start, until: start + length };
 }

@@ -1,8 +1,8 @@
 /**
- * A term is told by its colour, so any two must look different to every viewer: the tints are seen
- * with each of the three common deficiencies of colour vision (Machado, Oliveira and Fernandes, "A
+ * Election terms are identified by colour, so every user must be able to distinguish any two. The
+ * tests simulate the three common colour vision deficiencies (Machado, Oliveira and Fernandes, "A
  * Physiologically-based Model for Simulation of Color Vision Deficiency", 2009, at full severity)
- * and held apart in CIELAB.
+ * and measure distances in CIELAB.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
@@ -14,39 +14,37 @@ const THEMES = [
   ['dark', css.slice(css.indexOf(":root[data-theme='dark']"))],
 ] as const;
 
-const EYES = {
+const VISION_MATRICES = {
   ordinary: [1, 0, 0, 0, 1, 0, 0, 0, 1],
   protan: [
-    ...[0.152286, 1.052583, -0.204868, 0.114503, 0.786281, 0.099216, -0.003882, -0.048116],
-    1.051998,
+    0.152286, 1.052583, -0.204868, 0.114503, 0.786281, 0.099216, -0.003882, -0.048116, 1.051998,
   ],
   deutan: [
-    ...[0.367322, 0.860646, -0.227968, 0.280085, 0.672501, 0.047413, -0.01182, 0.04294],
-    0.968881,
+    0.367322, 0.860646, -0.227968, 0.280085, 0.672501, 0.047413, -0.01182, 0.04294, 0.968881,
   ],
   tritan: [
-    ...[1.255528, -0.076749, -0.178779, -0.078411, 0.930809, 0.147602, 0.004733, 0.691367],
-    0.3039,
+    1.255528, -0.076749, -0.178779, -0.078411, 0.930809, 0.147602, 0.004733, 0.691367, 0.3039,
   ],
 } as const;
 
-/** A difference that is easy to see when looked for; 2 is about the least that can be seen. */
-const APART = 6;
+/** A CIELAB distance that is easy to see. About 2 is the just-noticeable difference. */
+const MIN_DISTANCE = 6;
 
-describe.each(THEMES)('the terms of the %s theme', (_name, text) => {
+describe.each(THEMES)('term colours of the %s theme', (_name, text) => {
   const terms = [0, 1, 2, 3, 4, 5].map((term) => colour(text, `term-${term}-soft`));
   const lane = colour(text, 'lane');
 
-  it.each(Object.entries(EYES))('are told apart by %s eyes', (_eye, matrix) => {
+  it.each(Object.entries(VISION_MATRICES))('are distinguishable with %s vision', (_eye, matrix) => {
     for (const tint of [TERM_TINT.faint, TERM_TINT.strong]) {
-      const seen = terms.map((term) => lab(seenBy(matrix, blend(term, lane, tint))));
+      const seen = terms.map((term) => lab(simulateVision(matrix, blend(term, lane, tint))));
       seen.forEach((one, i) => {
-        for (const other of seen.slice(i + 1)) expect(away(one, other)).toBeGreaterThan(APART);
+        for (const other of seen.slice(i + 1))
+          expect(labDistance(one, other)).toBeGreaterThan(MIN_DISTANCE);
       });
     }
   });
 
-  it.each(['strong', 'faint'] as const)('keep words on their %s tints readable', (tint) => {
+  it.each(['strong', 'faint'] as const)('keep text readable on their %s tints', (tint) => {
     const ink = luminance(colour(text, 'ink'));
     for (const term of terms) {
       const ground = luminance(blend(term, lane, TERM_TINT[tint]));
@@ -60,17 +58,17 @@ type Triple = readonly [number, number, number];
 
 function colour(text: string, token: string): Triple {
   const [, hex = ''] = new RegExp(`--${token}: #([0-9a-f]{6})`).exec(text) ?? [];
-  return each((i) => parseInt(hex.slice(2 * i, 2 * i + 2), 16) / 255);
+  return mapChannels((i) => parseInt(hex.slice(2 * i, 2 * i + 2), 16) / 255);
 }
 
-function blend(a: Triple, b: Triple, share: number): Triple {
-  return each((i) => (a[i] ?? 0) * share + (b[i] ?? 0) * (1 - share));
+function blend(a: Triple, b: Triple, fraction: number): Triple {
+  return mapChannels((i) => (a[i] ?? 0) * fraction + (b[i] ?? 0) * (1 - fraction));
 }
 
-/** Linear light, as these eyes take it. */
-function seenBy(matrix: readonly number[], colour: Triple): Triple {
+/** Converts a colour to linear RGB and applies a vision matrix. */
+function simulateVision(matrix: readonly number[], colour: Triple): Triple {
   const [r, g, b] = colour.map(linear);
-  return each((row) => {
+  return mapChannels((row) => {
     const [x = 0, y = 0, z = 0] = matrix.slice(3 * row, 3 * row + 3);
     return Math.max(0, Math.min(1, x * (r ?? 0) + y * (g ?? 0) + z * (b ?? 0)));
   });
@@ -96,10 +94,10 @@ function root(value: number): number {
   return value > 0.008856 ? Math.cbrt(value) : 7.787 * value + 16 / 116;
 }
 
-function away(a: Triple, b: Triple): number {
+function labDistance(a: Triple, b: Triple): number {
   return Math.hypot(a[0] - b[0], a[1] - b[1], a[2] - b[2]);
 }
 
-function each(of: (i: number) => number): Triple {
+function mapChannels(of: (i: number) => number): Triple {
   return [of(0), of(1), of(2)];
 }

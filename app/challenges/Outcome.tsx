@@ -1,8 +1,11 @@
-/** What came of an attempt: solved, and what that shows; or a run that goes wrong, and a hint. */
+/**
+ * Result of an attempt. Shows the takeaway for a correct attempt, and a failing run and a hint for
+ * a wrong one.
+ */
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import type { ChallengeCard } from '../../sim-core/teaching/challenge.ts';
-import { linkOfChallenge } from '../../sim-core/teaching/pack.ts';
+import { writeChallengeLink } from '../../sim-core/teaching/pack.ts';
 import { HoldsIcon, ViolatedIcon } from '../controls/icons.tsx';
 import { AnswersNotice } from '../panels/notices/AnswersNotice.tsx';
 import { Prose } from '../panels/story/Prose.tsx';
@@ -10,7 +13,7 @@ import { notebook } from '../session/notebook.ts';
 import controls from '../style/controls.module.css';
 import styles from './challenges.module.css';
 import { Exhibit } from './Exhibit.tsx';
-import { nextAfter } from './progress.ts';
+import { findNextUnsolved } from './progress.ts';
 import type { Grading } from './use-grade.ts';
 
 export interface OutcomeProps {
@@ -19,16 +22,16 @@ export interface OutcomeProps {
 }
 
 export function Outcome({ card, grading }: OutcomeProps) {
-  const { grade, trouble, isRunning, isFirst } = grading;
-  if (isRunning) return <p role="status">It is being run …</p>;
-  if (trouble !== null) return <p role="alert">{trouble}</p>;
+  const { grade, error, isRunning, isFirst } = grading;
+  if (isRunning) return <p role="status">Running …</p>;
+  if (error !== null) return <p role="alert">{error}</p>;
   if (!grade) return null;
   return (
     <section aria-label="What came of it" className={styles['outcome']}>
       <p role="status" data-solved={grade.solved || undefined}>
         {grade.solved ? <HoldsIcon /> : <ViolatedIcon />}
         <span>
-          <strong>{grade.solved ? solvedWords(grade.points, isFirst) : 'Not yet.'}</strong>{' '}
+          <strong>{grade.solved ? describeSolved(grade.points, isFirst) : 'Not yet.'}</strong>{' '}
           <Prose text={grade.sentence} />
         </span>
       </p>
@@ -46,8 +49,8 @@ export function Outcome({ card, grading }: OutcomeProps) {
   );
 }
 
-function solvedWords(points: number, isFirst: boolean): string {
-  return isFirst ? `Solved: ${points} points.` : 'Right. Only the first prediction has points.';
+function describeSolved(points: number, isFirst: boolean): string {
+  return isFirst ? `Solved: ${points} points.` : 'Correct. Only the first prediction earns points.';
 }
 
 interface HintProps {
@@ -55,7 +58,7 @@ interface HintProps {
   readonly onShow: () => void;
 }
 
-/** One next step to think about, and only when it is asked for. */
+/** A hint that stays hidden until the user asks for it. */
 function Hint({ text, onShow }: HintProps) {
   const [shown, setShown] = useState(false);
   if (shown) {
@@ -74,20 +77,20 @@ function Hint({ text, onShow }: HintProps) {
         onShow();
       }}
     >
-      Give me a hint
+      Show a hint
     </button>
   );
 }
 
 function Next({ card }: Pick<OutcomeProps, 'card'>) {
-  const next = useStore(notebook, (notes) => nextAfter(notes, card.id));
+  const next = useStore(notebook, (notes) => findNextUnsolved(notes, card.id));
   return (
     <p>
       <a
         className={controls['primary']}
-        href={next ? linkOfChallenge({ challenge: next.id }) : '#/challenges'}
+        href={next ? writeChallengeLink({ challenge: next.id }) : '#/challenges'}
       >
-        {next ? `Next: ${next.title}` : 'All are solved'}
+        {next ? `Next: ${next.title}` : 'All solved'}
       </a>
     </p>
   );

@@ -1,9 +1,9 @@
-/** A challenge above the run in which it is to be brought about: every change is graded at once. */
+/** Challenge banner above the run that the user edits. Every edit is graded immediately. */
 import { useEffect, useEffectEvent } from 'react';
 import { CHALLENGES } from '../../scenarios/challenges/all.ts';
 import type { ChallengeCard } from '../../sim-core/teaching/challenge.ts';
-import { toolsInWords } from '../../sim-core/teaching/deeds.ts';
-import { writeLink } from '../../sim-core/run/link.ts';
+import { describeTools } from '../../sim-core/teaching/player-actions.ts';
+import { writeLink } from '../../sim-core/spec/link.ts';
 import type { OpenRun } from '../run/open-run.ts';
 import { Prose } from '../panels/story/Prose.tsx';
 import { current } from '../session/current.ts';
@@ -14,25 +14,25 @@ import { useGrade } from './use-grade.ts';
 
 export interface StripProps {
   readonly run: OpenRun;
-  /** `make/lost-booking` */
+  /** Challenge id, such as `make/lost-booking`. */
   readonly challenge: string;
 }
 
 export function Strip({ run, challenge }: StripProps) {
   const card = CHALLENGES.find(({ id }) => id === challenge);
-  return card ? <StripOf key={card.id} run={run} card={card} /> : null;
+  return card ? <Banner key={card.id} run={run} card={card} /> : null;
 }
 
-interface StripOfProps {
+interface BannerProps {
   readonly run: OpenRun;
   readonly card: ChallengeCard;
 }
 
-function StripOf({ run, card }: StripOfProps) {
+function Banner({ run, card }: BannerProps) {
   const grading = useGrade(card);
   const link = writeLink({ spec: run.spec, view: {} });
   const isChanged = run.spec.interventions.length > 0;
-  useTry(isChanged ? link : null, card, grading.tryIt);
+  useAutoGrade(isChanged ? link : null, card, grading.submit);
   const { play } = card;
   return (
     <section className={styles['strip']} aria-label={`Challenge: ${card.title}`}>
@@ -43,8 +43,8 @@ function StripOf({ run, card }: StripOfProps) {
         </span>{' '}
         {play.by === 'hand' && (
           <>
-            <small>{`You can ${toolsInWords(play.tools)}.`}</small>{' '}
-            <a href={`${play.start}&challenge=${card.id}`}>Start again</a>
+            <small>{`You can ${describeTools(play.tools)}.`}</small>{' '}
+            <a href={`${play.start}&challenge=${card.id}`}>Start over</a>
           </>
         )}
       </p>
@@ -62,13 +62,13 @@ function StripOf({ run, card }: StripOfProps) {
   );
 }
 
-/** Each run once, when it has come. */
-function useTry(
+/** Grades each run once, when it arrives. */
+function useAutoGrade(
   link: string | null,
   { id }: ChallengeCard,
-  tryIt: ReturnType<typeof useGrade>['tryIt'],
+  submit: ReturnType<typeof useGrade>['submit'],
 ): void {
-  const attempt = useEffectEvent((tried: string) => tryIt({ challenge: id, link: tried }));
+  const attempt = useEffectEvent((tried: string) => submit({ challenge: id, link: tried }));
   useEffect(() => {
     if (link !== null) attempt(link);
   }, [link]);

@@ -1,51 +1,51 @@
-/** An attempt is run and graded; what is solved is remembered on this device. */
+/** Grading hook. Runs and grades an attempt, and stores solved challenges on this device. */
 import { useRef, useState } from 'react';
 import type { Attempt, ChallengeCard } from '../../sim-core/teaching/challenge.ts';
-import { askGrade, type PendingAnswer } from '../session/client.ts';
-import { failToRun } from '../session/current.ts';
+import { requestGrade, type PendingRequest } from '../session/client.ts';
+import { reportRunFailure } from '../session/current.ts';
 import { noteAttempt, notebook } from '../session/notebook.ts';
 import type { Grade } from '../worker/messages.ts';
-import { answerTo } from './progress.ts';
+import { findAnswer } from './progress.ts';
 
 export interface Grading {
-  /** Null: nothing was tried yet, or it is being run. */
+  /** Null before the first attempt and while an attempt is running. */
   readonly grade: Grade | null;
-  /** A sentence about an attempt that cannot be graded. */
-  readonly trouble: string | null;
+  /** Error message if the attempt cannot be graded. */
+  readonly error: string | null;
   readonly isRunning: boolean;
-  /** Of a prediction only the first attempt counts: after it the truth is known. */
+  /** False for a repeated prediction. Only the first counts, because it reveals the outcome. */
   readonly isFirst: boolean;
-  readonly tryIt: (attempt: Attempt) => void;
+  readonly submit: (attempt: Attempt) => void;
   readonly showHint: () => void;
-  /** The answer is another one now: what was said of the last one is over. */
+  /** Discards the last grade because the answer has changed. */
   readonly clear: () => void;
 }
 
-const NOTHING = { grade: null, trouble: null, isRunning: false } as const;
+const IDLE = { grade: null, error: null, isRunning: false } as const;
 
 export function useGrade({ id }: Pick<ChallengeCard, 'id'>): Grading {
-  const [state, setState] = useState<Pick<Grading, 'grade' | 'trouble' | 'isRunning'>>(NOTHING);
-  const [hints, setHints] = useState(() => answerTo(notebook.getState(), id)?.hints ?? 0);
+  const [state, setState] = useState<Pick<Grading, 'grade' | 'error' | 'isRunning'>>(IDLE);
+  const [hints, setHints] = useState(() => findAnswer(notebook.getState(), id)?.hints ?? 0);
   const [isFirst, setIsFirst] = useState(true);
-  const asked = useRef<PendingAnswer<Grade>>(null);
+  const pending = useRef<PendingRequest<Grade>>(null);
   const clear = (): void => {
-    asked.current?.stop();
-    setState(NOTHING);
+    pending.current?.stop();
+    setState(IDLE);
   };
-  const tryIt = (attempt: Attempt): void => {
-    asked.current?.stop();
-    const given = hints > 0 ? { ...attempt, hints } : attempt;
-    const question = askGrade(given);
-    asked.current = question;
-    setState({ ...NOTHING, isRunning: true });
-    question.answer
+  const submit = (attempt: Attempt): void => {
+    pending.current?.stop();
+    const attemptWithHints = hints > 0 ? { ...attempt, hints } : attempt;
+    const request = requestGrade(attemptWithHints);
+    pending.current = request;
+    setState({ ...IDLE, isRunning: true });
+    request.answer
       .then((answer) => {
-        if (!answer.ok) return setState({ ...NOTHING, trouble: answer.error });
-        setState({ ...NOTHING, grade: answer.value });
+        if (!answer.ok) return setState({ ...IDLE, error: answer.error });
+        setState({ ...IDLE, grade: answer.value });
         const { solved, points } = answer.value;
-        setIsFirst(noteAttempt(solved ? { ...given, points } : given));
+        setIsFirst(noteAttempt(solved ? { ...attemptWithHints, points } : attemptWithHints));
       })
-      .catch(failToRun);
+      .catch(reportRunFailure);
   };
-  return { ...state, isFirst, tryIt, showHint: () => setHints(hints + 1), clear };
+  return { ...state, isFirst, submit, showHint: () => setHints(hints + 1), clear };
 }

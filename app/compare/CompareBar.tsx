@@ -1,33 +1,33 @@
-/** What the comparison found: how many events differ, where the runs part, and the ways there. */
+/** Comparison toolbar: the number of differing events, the first divergence and navigation. */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import { player, scrollApart } from '../session/player.ts';
-import { stopComparing } from '../session/beside.ts';
+import { player, unlinkScrolling } from '../session/player.ts';
+import { stopComparing } from '../session/comparison.ts';
 import type { Direction } from '../axis/steps.ts';
 import { BackIcon, CloseIcon, ForwardIcon } from '../controls/icons.tsx';
 import { BothVerdicts } from './BothVerdicts.tsx';
 import {
-  countsOf,
-  differencesOf,
+  countDifferences,
+  listDifferences,
   goToDifference,
   stepDifference,
-  type Differing,
+  type RunDifference,
   type RunPair,
   verdictRows,
 } from '../session/pair.ts';
-import { countWords, partingWords } from './words.ts';
+import { describeCounts, describeDivergence } from './compare-text.ts';
 import styles from './compare.module.css';
 import controls from '../style/controls.module.css';
 
 export function CompareBar({ pair }: { readonly pair: RunPair }) {
   const all = useStore(player, (state) => state.all);
-  const differences = useMemo(() => differencesOf(pair, all), [pair, all]);
+  const differences = useMemo(() => listDifferences(pair, all), [pair, all]);
   const differ = differences.length > 0;
   return (
     <div className={styles['bar']}>
       {differ && <Steps pair={pair} differences={differences} />}
       <BothVerdicts pair={pair} />
-      <Apart />
+      <UnlinkScrolling />
       <span className={styles['space']} />
       <button
         type="button"
@@ -39,33 +39,37 @@ export function CompareBar({ pair }: { readonly pair: RunPair }) {
         <CloseIcon />
       </button>
       <p className={styles['found']} role="status">
-        <strong>{differ ? countWords(countsOf(differences)) : sameWords(pair)}</strong>{' '}
-        {partingWords(pair, differences)}
+        <strong>
+          {differ ? describeCounts(countDifferences(differences)) : describeSameEvents(pair)}
+        </strong>{' '}
+        {describeDivergence(pair, differences)}
       </p>
     </div>
   );
 }
 
-/** What a node keeps to itself is in no event, and a claim may be about it. */
-function sameWords(pair: RunPair): string {
-  const isJudgedOtherwise = verdictRows(pair).some(({ above, below }) => {
+/**
+ * Describes runs with equal events. Verdicts can still differ, because claims can read node state.
+ */
+function describeSameEvents(pair: RunPair): string {
+  const verdictsDiffer = verdictRows(pair).some(({ above, below }) => {
     return above && below && above.outcome !== below.outcome;
   });
-  return isJudgedOtherwise
-    ? 'The same messages and timers, but nodes make something else of them: see the verdicts.'
-    : 'The two runs are the same, event by event.';
+  return verdictsDiffer
+    ? 'Same messages and timers, but the nodes’ states differ. See the verdicts.'
+    : 'The two runs have identical events.';
 }
 
 interface StepsProps {
   readonly pair: RunPair;
-  readonly differences: readonly Differing[];
+  readonly differences: readonly RunDifference[];
 }
 
-/** Where the viewer is among the differences, and from one to the next. */
+/** Shows the index of the selected difference, with buttons to step between differences. */
 function Steps({ pair, differences }: StepsProps) {
   const first = differences[0];
   const { looked } = pair;
-  const here = useStore(player, ({ selected }) => {
+  const selectedIndex = useStore(player, ({ selected }) => {
     return selected === null ? -1 : differences.findIndex((one) => one[looked] === selected);
   });
   const step = (name: string, keys: string, by: Direction) => (
@@ -90,15 +94,17 @@ function Steps({ pair, differences }: StepsProps) {
       </button>
       {step('Previous difference', 'Shift N', -1)}
       <span className={styles['here']}>
-        {here < 0 ? `${differences.length} in all` : `${here + 1} of ${differences.length}`}
+        {selectedIndex < 0
+          ? `${differences.length} in total`
+          : `${selectedIndex + 1} of ${differences.length}`}
       </span>
       {step('Next difference', 'N', 1)}
     </div>
   );
 }
 
-/** One view of both, or one of each. */
-function Apart() {
+/** Toggle between one time window for both runs and a separate window for each. */
+function UnlinkScrolling() {
   const apart = useStore(player, (state) => state.apart);
   return (
     <label className={styles['apart']}>
@@ -106,9 +112,9 @@ function Apart() {
         type="checkbox"
         role="switch"
         checked={apart}
-        onChange={({ target }) => player.setState(scrollApart(target.checked))}
+        onChange={({ target }) => player.setState(unlinkScrolling(target.checked))}
       />
-      Scroll apart
+      Unlink scrolling
     </label>
   );
 }

@@ -1,15 +1,15 @@
-/** Chooses the run that this one is compared with. */
+/** Menu content for choosing the run to compare with. */
 import { useEffect, useRef, useState } from 'react';
 import type { ComponentProps, FormEvent, ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { ok, type Result } from '../../sim-core/base/result.ts';
-import { interventionWords } from '../editing/offers/interventions.ts';
-import { Said } from '../controls/Said.tsx';
-import { compareWith, stopComparing, type Beside } from '../session/beside.ts';
+import { formatIntervention } from '../editing/offers/interventions.ts';
+import { SafeText } from '../controls/SafeText.tsx';
+import { compareWith, stopComparing, type ComparedSpec } from '../session/comparison.ts';
 import { current } from '../session/current.ts';
 import type { OpenRun } from '../run/open-run.ts';
 import { parseSeed, seedAfter } from '../session/seeds.ts';
-import { besideInLink } from '../session/pasted.ts';
+import { parseComparedLink } from '../session/pasted.ts';
 import styles from './menu.module.css';
 import controls from '../style/controls.module.css';
 
@@ -19,28 +19,29 @@ export interface CompareChoicesProps {
 }
 
 export function CompareChoices({ run, onChosen }: CompareChoicesProps) {
-  const compares = useStore(current, ({ beside }) => beside !== null);
-  const all = useRef<HTMLDivElement>(null);
-  // The menu was open before they came, and had nothing to give the focus to.
-  useEffect(() => all.current?.querySelector<HTMLElement>('button, input')?.focus(), []);
-  const choose = (beside: Beside): void => {
+  const isComparing = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
+  const container = useRef<HTMLDivElement>(null);
+  // Focus the first control. The menu opened before this component loaded and found nothing to
+  // focus.
+  useEffect(() => container.current?.querySelector<HTMLElement>('button, input')?.focus(), []);
+  const choose = (compared: ComparedSpec): void => {
     onChosen();
-    void compareWith(beside);
+    void compareWith(compared);
   };
   return (
-    <div ref={all} className={styles['choices']}>
+    <div ref={container} className={styles['choices']}>
       <Variants run={run} onChoose={choose} />
-      <Hands run={run} onChoose={choose} />
+      <WithoutEdits run={run} onChoose={choose} />
       <Seed key={run.spec.seed} run={run} onChoose={choose} />
-      <Pasted run={run} onChoose={choose} />
-      {compares && <Stop onStop={onChosen} />}
+      <LinkChoice run={run} onChoose={choose} />
+      {isComparing && <Stop onStop={onChosen} />}
     </div>
   );
 }
 
 interface ChoiceProps {
   readonly run: OpenRun;
-  readonly onChoose: (beside: Beside) => void;
+  readonly onChoose: (compared: ComparedSpec) => void;
 }
 
 function Group({ title, children }: { readonly title: string; readonly children: ReactNode }) {
@@ -56,7 +57,7 @@ function Variants({ run: { lesson, variant }, onChoose }: ChoiceProps) {
   const others = lesson.variants.filter(({ id }) => id !== variant.id);
   if (others.length === 0) return null;
   return (
-    <Group title="Another variant, the same luck">
+    <Group title="Another variant, same seed">
       {others.map(({ id, title }) => (
         <button
           key={id}
@@ -71,62 +72,72 @@ function Variants({ run: { lesson, variant }, onChoose }: ChoiceProps) {
   );
 }
 
-/** The same run without what was done to it: all of it, or one thing. */
-function Hands({ run: { spec, links }, onChoose }: ChoiceProps) {
+/** Offers the same run without all of its edits, or without one of them. */
+function WithoutEdits({ run: { spec, links }, onChoose }: ChoiceProps) {
   const { interventions, variant } = spec;
   if (interventions.length === 0) return null;
-  const without = (words: string, left: typeof interventions, key: string) => (
+  const renderChoice = (words: string, remaining: typeof interventions, key: string) => (
     <button
       key={key}
       type="button"
       className={controls['button']}
-      onClick={() => onChoose({ variant, interventions: left })}
+      onClick={() => onChoose({ variant, interventions: remaining })}
     >
       {words}
     </button>
   );
   return (
     <Group title="The same run, without">
-      {interventions.length > 1 && without(`All ${interventions.length} changes`, [], 'all')}
-      {interventions.map((one, place) => {
-        const words = interventionWords(one, links);
-        const left = interventions.filter((other) => other !== one);
-        return without(`“${words}”`, left, `${place} ${words}`);
+      {interventions.length > 1 && renderChoice(`All ${interventions.length} changes`, [], 'all')}
+      {interventions.map((one, index) => {
+        const words = formatIntervention(one, links);
+        const remaining = interventions.filter((other) => other !== one);
+        return renderChoice(`“${words}”`, remaining, `${index} ${words}`);
       })}
     </Group>
   );
 }
 
 function Seed({ run: { spec }, onChoose }: ChoiceProps) {
-  const read = (typed: string): Result<Beside> => {
+  const read = (typed: string): Result<ComparedSpec> => {
     const seed = parseSeed(typed);
     return seed.ok ? ok({ variant: spec.variant, seed: seed.value }) : seed;
   };
   const field = { inputMode: 'numeric', defaultValue: seedAfter(spec.seed) } as const;
-  return <Typed title="Another seed" what="seed" {...{ field, read, onChoose }} />;
+  return (
+    <TextChoice title="Another seed" what="seed" field={field} read={read} onChoose={onChoose} />
+  );
 }
 
-function Pasted({ run: { spec }, onChoose }: ChoiceProps) {
-  const read = (typed: string) => besideInLink(typed, spec);
+function LinkChoice({ run: { spec }, onChoose }: ChoiceProps) {
+  const read = (typed: string) => parseComparedLink(typed, spec);
   const field = { placeholder: 'paste its link', spellCheck: false };
-  return <Typed title="Any run of this scenario" what="link" {...{ field, read, onChoose }} />;
+  return (
+    <TextChoice
+      title="Any run of this lesson"
+      what="link"
+      field={field}
+      read={read}
+      onChoose={onChoose}
+    />
+  );
 }
 
-interface TypedProps extends Pick<ChoiceProps, 'onChoose'> {
+interface TextChoiceProps extends Pick<ChoiceProps, 'onChoose'> {
   readonly title: string;
   readonly what: 'seed' | 'link';
   readonly field: ComponentProps<'input'>;
-  readonly read: (typed: string) => Result<Beside>;
+  readonly read: (typed: string) => Result<ComparedSpec>;
 }
 
-/** The other run is typed; what cannot be one is refused in a sentence. */
-function Typed({ title, what, field, read, onChoose }: TypedProps) {
+/** Text field that names the other run. Invalid input shows an error message. */
+function TextChoice({ title, what, field, read, onChoose }: TextChoiceProps) {
   const [problem, setProblem] = useState('');
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
-    const beside = read(String(new FormData(event.currentTarget).get(what)));
-    if (beside.ok) onChoose(beside.value);
-    else setProblem(beside.error);
+    const compared = read(String(new FormData(event.currentTarget).get(what)));
+    if (compared.ok) onChoose(compared.value);
+    else setProblem(compared.error);
   };
   return (
     <Group title={title}>
@@ -148,7 +159,7 @@ function Typed({ title, what, field, read, onChoose }: TypedProps) {
       </form>
       {problem !== '' && (
         <p role="alert" className={styles['wrong']}>
-          <Said text={problem} />
+          <SafeText text={problem} />
         </p>
       )}
     </Group>

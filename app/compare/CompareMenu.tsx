@@ -1,22 +1,22 @@
-/** The button that opens what this run can be compared with. */
+/** Button that opens the Compare menu. */
 import { Popover } from 'radix-ui';
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { fetched } from '../controls/fetched.tsx';
+import { lazyComponent } from '../controls/lazy-component.tsx';
 import { Popup } from '../controls/Popup.tsx';
 import type { OpenRun } from '../run/open-run.ts';
 import { current } from '../session/current.ts';
 import styles from './menu.module.css';
 import controls from '../style/controls.module.css';
 
-const Choices = fetched(async () => (await import('./CompareChoices.tsx')).CompareChoices);
+const Choices = lazyComponent(async () => (await import('./CompareChoices.tsx')).CompareChoices);
 
 export function CompareMenu({ run }: { readonly run: OpenRun }) {
   const [open, setOpen] = useState(false);
-  const compares = useStore(current, ({ beside }) => beside !== null);
+  const isComparing = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
   return (
     <Popover.Root open={open} onOpenChange={setOpen}>
-      <Popover.Trigger className={controls['button'] ?? ''} data-on={compares || undefined}>
+      <Popover.Trigger className={controls['button'] ?? ''} data-on={isComparing || undefined}>
         Compare
       </Popover.Trigger>
       <Popup className={styles['menu']} aria-label="Compare with" align="end">

@@ -1,17 +1,17 @@
-/** One of two runs: what it is, how it ended, and its picture. */
+/** Half of the comparison view: one run's title, verdict and diagram. */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import { count as counted } from '../../sim-core/base/numbers-in-words.ts';
-import { Picture, type PictureHalf } from '../picture/Picture.tsx';
+import { count as counted } from '../../sim-core/base/format.ts';
+import { Diagram, type ComparedDiagram } from '../diagram/Diagram.tsx';
 import { VerdictChip } from '../panels/verdicts/VerdictChip.tsx';
-import { lookAt, lookThere, player } from '../session/player.ts';
-import { turnToOther } from '../session/beside.ts';
+import { setView, setOtherView, player } from '../session/player.ts';
+import { swapRuns } from '../session/comparison.ts';
 import type { OpenRun } from '../run/open-run.ts';
-import { leastHeight } from '../timeline/sheet/sheet.ts';
-import { surveyOf } from '../survey/survey.ts';
-import { likeOf, type RunPair, type HalfName } from '../session/pair.ts';
-import { mergedOf, sharedPace } from '../session/shared-pace.ts';
-import { editsOf, runWords } from './words.ts';
+import { computeMinHeight } from '../timeline/plot/plot.ts';
+import { getTraceIndex } from '../trace-index/trace-index.ts';
+import { findCounterpart, type RunPair, type HalfName } from '../session/pair.ts';
+import { getMergedRun, sharedTimeScale } from '../session/shared-time-scale.ts';
+import { describeEdits, describeRun } from './compare-text.ts';
 import styles from './compare.module.css';
 
 export interface HalfProps {
@@ -21,49 +21,49 @@ export interface HalfProps {
 
 export function Half({ pair, place }: HalfProps) {
   const run = pair[place];
-  const looked = pair.looked === place;
+  const isActive = pair.looked === place;
   const half = useHalf(pair, place);
   return (
     <section
       className={styles['half']}
-      aria-label={`${place === 'upper' ? 'Above' : 'Below'}: ${runWords(run)}`}
-      data-looked={looked || undefined}
-      style={{ gridTemplateRows: `auto minmax(${heightOf(run)}px, 1fr)` }}
+      aria-label={`${place === 'upper' ? 'Above' : 'Below'}: ${describeRun(run)}`}
+      data-looked={isActive || undefined}
+      style={{ gridTemplateRows: `auto minmax(${computeHeight(run)}px, 1fr)` }}
     >
-      {/* Whatever is touched in the head of a run is about that run. */}
-      <header onClickCapture={() => half.turn()}>
+      {/* Any click in a run's header activates that run. */}
+      <header onClickCapture={() => half.activate()}>
         <Title run={run} other={pair[place === 'upper' ? 'lower' : 'upper']} />
         <VerdictChip run={run} />
         <span className={styles['space']} />
-        <button type="button" className={styles['look']} aria-pressed={looked}>
-          {looked ? 'Inspected' : 'Inspect'}
+        <button type="button" className={styles['look']} aria-pressed={isActive}>
+          {isActive ? 'Inspected' : 'Inspect'}
         </button>
       </header>
-      <Picture run={run} half={half} />
+      <Diagram run={run} half={half} />
     </section>
   );
 }
 
-/** Every lane is to be seen: two pictures scroll together, and neither in itself. */
-function heightOf({ trace, spans }: OpenRun): number {
-  return leastHeight(surveyOf(trace, spans)) + CAPTION;
+/** Returns the height that shows every lane. The diagrams scroll together, not individually. */
+function computeHeight({ trace, spans }: OpenRun): number {
+  return computeMinHeight(getTraceIndex(trace, spans)) + CAPTION;
 }
 
-/** In CSS pixels: what a picture says of what it left out. */
+/** Height of the caption that lists what a diagram omits, in CSS pixels. */
 const CAPTION = 32;
 
-/** While the other run is on its way: where it will be, and that it will. */
-export function HalfEmpty({ run }: { readonly run: OpenRun }) {
+/** Placeholder layout while the other run is computed. */
+export function PendingHalves({ run }: { readonly run: OpenRun }) {
   return (
     <div className={styles['halves']}>
-      <section className={styles['half']} aria-label={`Above: ${runWords(run)}`}>
+      <section className={styles['half']} aria-label={`Above: ${describeRun(run)}`}>
         <header>
           <Title run={run} other={null} />
         </header>
-        <Picture run={run} />
+        <Diagram run={run} />
       </section>
       <p className={styles['coming']} role="status">
-        The other run is being made.
+        Computing the other run …
       </p>
     </div>
   );
@@ -74,46 +74,53 @@ interface TitleProps {
   readonly other: OpenRun | null;
 }
 
-/** Its variant, and what else tells it from the other. */
+/** Shows the variant and anything else that distinguishes this run from the other. */
 function Title({ run, other }: TitleProps) {
   const { variant, spec } = run;
   const { length } = spec.interventions;
-  const touched = length > 0 || (other?.spec.interventions.length ?? 0) > 0;
+  const hasEdits = length > 0 || (other?.spec.interventions.length ?? 0) > 0;
   return (
     <>
       <h2>{variant.title}</h2>
       {other && other.spec.seed !== spec.seed && (
         <span className={styles['seed']}>seed {spec.seed}</span>
       )}
-      {touched && (
-        <span title={editsOf(run)}>{length > 0 ? counted(length, 'change') : 'unchanged'}</span>
+      {hasEdits && (
+        <span title={describeEdits(run)}>
+          {length > 0 ? counted(length, 'change') : 'unchanged'}
+        </span>
       )}
     </>
   );
 }
 
-function useHalf(pair: RunPair, place: HalfName): PictureHalf {
-  const looked = pair.looked === place;
+function useHalf(pair: RunPair, place: HalfName): ComparedDiagram {
+  const isActive = pair.looked === place;
   const { first, differsA, differsB } = pair.comparison;
-  // Where nothing differs nothing is beside the point, and nothing fades.
+  // If the runs are identical, no event is faded.
   const differs = first && (place === 'upper' ? differsA : differsB);
-  const other = !looked;
+  const other = !isActive;
   const selected = useStore(player, ({ selected: event }) => {
-    return event !== null && other ? likeOf(pair, pair.looked, event) : event;
+    return event !== null && other ? findCounterpart(pair, pair.looked, event) : event;
   });
-  const there = useStore(player, ({ apart }) => apart && other);
-  const view = useStore(player, (state) => (there ? state.viewThere : state.view));
+  const hasOwnView = useStore(player, ({ apart }) => apart && other);
+  const view = useStore(player, (state) => (hasOwnView ? state.viewThere : state.view));
   const axis = useStore(player, (state) => state.axis);
-  const pace = useMemo(() => sharedPace(pair, place, axis), [pair, place, axis]);
-  const span = mergedOf(pair);
+  const timeScale = useMemo(() => sharedTimeScale(pair, place, axis), [pair, place, axis]);
+  const span = getMergedRun(pair);
   return useMemo(
     () => ({
-      ...{ selected, view, differs, pace, span, looked },
-      onView: (next) => player.setState(there ? lookThere(next) : lookAt(next)),
-      turn: () => {
-        if (other) turnToOther(selected);
+      selected,
+      view,
+      differs,
+      pace: timeScale,
+      span,
+      isActive,
+      onView: (next) => player.setState(hasOwnView ? setOtherView(next) : setView(next)),
+      activate: () => {
+        if (other) swapRuns(selected);
       },
     }),
-    [selected, view, differs, pace, span, looked, there, other],
+    [selected, view, differs, timeScale, span, isActive, hasOwnView, other],
   );
 }

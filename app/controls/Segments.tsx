@@ -1,11 +1,11 @@
-/** One of a few, side by side. */
+/** Segmented control: a horizontal radio group. */
 import { RadioGroup } from 'radix-ui';
 import type { MouseEvent } from 'react';
 import controls from '../style/controls.module.css';
 
 export interface SegmentsProps<T extends string> {
   readonly name: string;
-  /** What each is called, in order. */
+  /** Label of each option, in display order. */
   readonly words: Readonly<Record<T, string>>;
   readonly hints?: Readonly<Record<T, string>>;
   readonly value: T;
@@ -15,7 +15,7 @@ export interface SegmentsProps<T extends string> {
 
 export function Segments<T extends string>(props: SegmentsProps<T>) {
   const { name, words, hints, value, onChange, onMouseDown } = props;
-  // The keys are those of the words.
+  // `Object.keys` loses the key type.
   const values = Object.keys(words) as T[];
   return (
     <RadioGroup.Root
@@ -24,13 +24,18 @@ export function Segments<T extends string>(props: SegmentsProps<T>) {
       orientation="horizontal"
       value={value}
       onValueChange={(chosen) => {
-        const known = values.find((one) => one === chosen);
-        if (known) onChange(known);
+        const match = values.find((option) => option === chosen);
+        if (match) onChange(match);
       }}
     >
-      {values.map((one) => (
-        <RadioGroup.Item key={one} value={one} title={hints?.[one]} onMouseDown={onMouseDown}>
-          {words[one]}
+      {values.map((option) => (
+        <RadioGroup.Item
+          key={option}
+          value={option}
+          title={hints?.[option]}
+          onMouseDown={onMouseDown}
+        >
+          {words[option]}
         </RadioGroup.Item>
       ))}
     </RadioGroup.Root>

@@ -1,4 +1,4 @@
-/** Dark or light: as the system says, unless the visitor chose; a choice is kept. */
+/** Colour theme. It follows the system setting until the user chooses one. The choice is stored. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { StoredValue } from '../page/storage.ts';
@@ -7,16 +7,16 @@ export type ColourTheme = 'light' | 'dark';
 
 export interface ThemeState {
   readonly system: ColourTheme;
-  /** The visitor's own choice, or null: as the system. */
+  /** The user's choice, or null to follow the system. */
   readonly chosen: ColourTheme | null;
-  /** Fixed by the page that embeds this one; null: not fixed. */
+  /** The theme set by the embedding page, or null. */
   readonly fixed: ColourTheme | null;
 }
 
 const storedTheme = new StoredValue<ColourTheme | null>({
   key: 'lightcone.theme',
   empty: () => null,
-  parse: (text) => themeIn(text) ?? undefined,
+  parse: (text) => parseTheme(text) ?? undefined,
   serialise: (chosen) => chosen ?? '',
 });
 
@@ -26,43 +26,43 @@ export const theme = createStore<ThemeState>(() => ({
   fixed: null,
 }));
 
-function shownTheme({ system, chosen, fixed }: ThemeState): ColourTheme {
+function effectiveTheme({ system, chosen, fixed }: ThemeState): ColourTheme {
   return fixed ?? chosen ?? system;
 }
 
-/** As the link of an embedded run says; anywhere else the visitor alone chooses. */
-export function fixTheme(asked: string | undefined) {
-  const fixed = themeIn(asked);
+/** Applies the theme of an embed link. Other links cannot override the user's choice. */
+export function fixTheme(requested: string | undefined) {
+  const fixed = parseTheme(requested);
   return (): Partial<ThemeState> => ({ fixed });
 }
 
 export function useTheme(): ColourTheme {
-  return useStore(theme, shownTheme);
+  return useStore(theme, effectiveTheme);
 }
 
-/** Watches system and choice, and writes the theme where the style sheets read it. */
+/** Watches the system setting and the user's choice, and sets `data-theme` for the style sheets. */
 export function startTheme(): void {
   const dark = matchMedia('(prefers-color-scheme: dark)');
   const system = (): ColourTheme => (dark.matches ? 'dark' : 'light');
-  theme.subscribe(show);
+  theme.subscribe(applyTheme);
   theme.setState({ system: system(), chosen: storedTheme.getState() });
   storedTheme.subscribe((chosen) => theme.setState({ chosen }));
   dark.addEventListener('change', () => theme.setState({ system: system() }));
 }
 
 export function switchTheme(): void {
-  const other = shownTheme(theme.getState()) === 'dark' ? 'light' : 'dark';
+  const other = effectiveTheme(theme.getState()) === 'dark' ? 'light' : 'dark';
   storedTheme.update(() => other);
 }
 
-function show(state: ThemeState): void {
-  document.documentElement.dataset['theme'] = shownTheme(state);
+function applyTheme(state: ThemeState): void {
+  document.documentElement.dataset['theme'] = effectiveTheme(state);
   const paper = getComputedStyle(document.documentElement).getPropertyValue('--paper');
   for (const meta of document.querySelectorAll('meta[name="theme-color"]')) {
     meta.setAttribute('content', paper.trim());
   }
 }
 
-function themeIn(text: string | null | undefined): ColourTheme | null {
+function parseTheme(text: string | null | undefined): ColourTheme | null {
   return text === 'dark' || text === 'light' ? text : null;
 }

@@ -1,19 +1,19 @@
-/** What was done to the run, in order: gone to, changed, taken back, undone and redone. */
+/** List of the run's interventions. The user can jump to, change, remove, undo and redo them. */
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { notAppliedWords } from '../../sim-core/run/words.ts';
+import { describeNotApplied } from '../../sim-core/lesson/describe-fault.ts';
 import { goTo, player } from '../session/player.ts';
 import { current } from '../session/current.ts';
 import type { Intervention } from '../session/history.ts';
 import type { OpenRun } from '../run/open-run.ts';
 import { intervene, redoLast, undo } from '../session/visit.ts';
 import { CloseIcon, SlidersIcon } from '../controls/icons.tsx';
-import { actedAt } from './acted.ts';
-import { interventionWords, withoutIntervention } from './offers/interventions.ts';
-import { Numbers } from './Numbers.tsx';
-import { numbersIn } from './numbers.ts';
-import { Said } from '../controls/Said.tsx';
-import styles from './hand.module.css';
+import { findEffectEvent } from './find-effect.ts';
+import { formatIntervention, withoutIntervention } from './offers/interventions.ts';
+import { NumberFields } from './NumberFields.tsx';
+import { getNumberFields } from './numbers.ts';
+import { SafeText } from '../controls/SafeText.tsx';
+import styles from './edit-actions.module.css';
 import controls from '../style/controls.module.css';
 
 export function Interventions({ run }: { readonly run: OpenRun }) {
@@ -24,63 +24,73 @@ export function Interventions({ run }: { readonly run: OpenRun }) {
     <section aria-label="Your interventions" className={styles['list']}>
       <h3 className={controls['heading']}>Your interventions</h3>
       <ol className={styles['done']}>
-        {interventions.map((one, place) => (
-          <Done key={`${place} ${interventionWords(one, run.links)}`} {...{ run, one, place }} />
+        {interventions.map((intervention, index) => (
+          <Row
+            key={`${index} ${formatIntervention(intervention, run.links)}`}
+            run={run}
+            intervention={intervention}
+            index={index}
+          />
         ))}
       </ol>
-      {interventions.length === 0 && <p className={styles['fine']}>None any more.</p>}
+      {interventions.length === 0 && <p className={styles['fine']}>None left.</p>}
       <div className={styles['hand']}>
-        <Turn name="Undo" keys="Ctrl Z" can={before.length > 0} turn={undo} />
-        <Turn name="Redo" keys="Ctrl Shift Z" can={after.length > 0} turn={redoLast} />
+        <HistoryButton name="Undo" keys="Ctrl Z" isEnabled={before.length > 0} action={undo} />
+        <HistoryButton
+          name="Redo"
+          keys="Ctrl Shift Z"
+          isEnabled={after.length > 0}
+          action={redoLast}
+        />
         {interventions.length > 1 && (
-          <Turn name="Take back all" can turn={() => intervene(() => [])} />
+          <HistoryButton name="Remove all" isEnabled action={() => intervene(() => [])} />
         )}
       </div>
     </section>
   );
 }
 
-interface TurnProps {
+interface HistoryButtonProps {
   readonly name: string;
   readonly keys?: string;
-  readonly can: boolean;
-  readonly turn: () => Promise<void>;
+  readonly isEnabled: boolean;
+  readonly action: () => Promise<void>;
 }
 
-function Turn({ name, keys, can, turn }: TurnProps) {
+function HistoryButton({ name, keys, isEnabled, action }: HistoryButtonProps) {
   return (
     <button
       type="button"
       className={controls['button']}
       title={keys && `${name} (${keys})`}
-      disabled={!can}
-      onClick={() => void turn()}
+      disabled={!isEnabled}
+      onClick={() => void action()}
     >
       {name}
     </button>
   );
 }
 
-interface DoneProps {
+interface RowProps {
   readonly run: OpenRun;
-  readonly one: Intervention;
-  readonly place: number;
+  readonly intervention: Intervention;
+  readonly index: number;
 }
 
-function Done({ run, one, place }: DoneProps) {
-  const [changing, change] = useState(false);
-  const words = interventionWords(one, run.links);
-  const numbers = numbersIn(one);
+function Row({ run, intervention, index }: RowProps) {
+  const [isEditing, setEditing] = useState(false);
+  const words = formatIntervention(intervention, run.links, run.trace.data.guide?.words);
+  const numbers = getNumberFields(intervention);
   return (
     <li>
-      <Words run={run} one={one} words={words} />
+      <Label run={run} intervention={intervention} words={words} />
       {numbers.length > 0 ? (
         <button
           type="button"
           className={styles['small']}
           aria-label={`Change: ${words}`}
-          aria-expanded={changing}
-          onClick={() => change(!changing)}
+          aria-expanded={isEditing}
+          onClick={() => setEditing(!isEditing)}
         >
           <SlidersIcon />
         </button>
@@ -90,29 +100,29 @@ function Done({ run, one, place }: DoneProps) {
       <button
         type="button"
         className={styles['small']}
-        aria-label={`Take back: ${words}`}
-        onClick={() => void intervene((before) => withoutIntervention(before, one))}
+        aria-label={`Remove: ${words}`}
+        onClick={() => void intervene((before) => withoutIntervention(before, intervention))}
       >
         <CloseIcon />
       </button>
-      {changing && <Numbers numbers={numbers} place={place} />}
+      {isEditing && <NumberFields numbers={numbers} index={index} />}
     </li>
   );
 }
 
-interface WordsProps {
+interface LabelProps {
   readonly run: OpenRun;
-  readonly one: Intervention;
+  readonly intervention: Intervention;
   readonly words: string;
 }
 
-/** A way to where it acted; one in vain says so. */
-function Words({ run: { trace, notApplied }, one, words }: WordsProps) {
-  const event = actedAt(trace, one);
-  if (notApplied.includes(notAppliedWords(one))) {
+/** Links to the event where the intervention took effect, or notes that it matched nothing. */
+function Label({ run: { trace, notApplied }, intervention, words }: LabelProps) {
+  const event = findEffectEvent(trace, intervention);
+  if (notApplied.includes(describeNotApplied(intervention))) {
     return (
       <span className={`${styles['words']} ${styles['vain']}`}>
-        <Said text={words} /> <em>(found nothing)</em>
+        <SafeText text={words} /> <em>(matched nothing)</em>
       </span>
     );
   }
@@ -121,7 +131,7 @@ function Words({ run: { trace, notApplied }, one, words }: WordsProps) {
     <button
       type="button"
       className={styles['words']}
-      title="Go to where it acted"
+      title="Go to where it took effect"
       onClick={() => player.setState(goTo(event, trace))}
     >
       {words}

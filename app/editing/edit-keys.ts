@@ -1,4 +1,4 @@
-/** Keys of edits, beside them in menus. What the keys do is in the table of keys. */
+/** Keyboard shortcuts shown beside edits in menus. The key table defines the actual bindings. */
 import type { Edit } from './offers/edit.ts';
 
 const KEYS: Readonly<Record<string, string>> = {
@@ -8,6 +8,6 @@ const KEYS: Readonly<Record<string, string>> = {
   partition: 'P',
 };
 
-export function keyOf({ id }: Edit): string | null {
+export function getShortcut({ id }: Edit): string | null {
   return KEYS[id] ?? null;
 }

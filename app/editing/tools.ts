@@ -1,20 +1,20 @@
-/** The tools: each does one edit to what is clicked next. */
+/** Edit tools. The selected tool applies one edit to whatever the user clicks next. */
 import type { OpenRun } from '../run/open-run.ts';
-import type { Aim } from '../timeline/aim.ts';
+import type { TargetKind } from '../timeline/aim.ts';
 import type { Edit } from './offers/edit.ts';
-import { editAt } from './offers/offers.ts';
-import type { EditTarget } from './offers/place.ts';
+import { findEdit } from './offers/offers.ts';
+import type { EditTarget } from './offers/edit-context.ts';
 
 export type ToolId = 'drop' | 'delay' | 'duplicate' | 'crash' | 'pause' | 'wall';
 
 export interface Tool {
   readonly id: ToolId;
-  /** With what it is used on: "Crash a node". */
+  /** Label, including the kind of target: "Crash a node". */
   readonly name: string;
-  /** What it can be used on: what the picture lights under the pointer. */
-  readonly aim: Aim;
+  /** Kind of target. The diagram highlights such targets under the pointer. */
+  readonly aim: TargetKind;
   readonly hint: string;
-  /** The first of these that can be done there is done. */
+  /** Edit ids. The tool applies the first edit that the target allows. */
   readonly edits: readonly string[];
 }
 
@@ -30,7 +30,7 @@ export const TOOLS: readonly Tool[] = [
     id: 'delay',
     name: 'Delay a message',
     aim: 'message',
-    hint: 'Choose a message: 10 ms later each time.',
+    hint: 'Choose a message. Each click adds 10 ms.',
     edits: ['delay'],
   },
   {
@@ -44,30 +44,30 @@ export const TOOLS: readonly Tool[] = [
     id: 'crash',
     name: 'Crash a node',
     aim: 'lane',
-    hint: 'Choose where on a lane.',
+    hint: 'Choose a point on a lane.',
     edits: ['crash', 'restart'],
   },
   {
     id: 'pause',
     name: 'Pause a node',
     aim: 'lane',
-    hint: 'Choose where on a lane.',
+    hint: 'Choose a point on a lane.',
     edits: ['pause', 'resume'],
   },
   {
     id: 'wall',
-    name: 'Draw a wall',
+    name: 'Partition the network',
     aim: 'gap',
-    hint: 'Choose where between two lanes.',
+    hint: 'Choose a point between two lanes.',
     edits: ['partition', 'isolate'],
   },
 ];
 
-export function toolOf(id: ToolId | null): Tool | null {
+export function findTool(id: ToolId | null): Tool | null {
   return TOOLS.find((tool) => tool.id === id) ?? null;
 }
 
-/** What the tool would do there, or null: nothing. */
+/** Returns the edit that the tool would make on the target, or null. */
 export function toolEdit(
   run: OpenRun,
   tool: Tool,
@@ -75,7 +75,7 @@ export function toolEdit(
   order?: readonly number[],
 ): Edit | null {
   for (const id of tool.edits) {
-    const found = editAt(run, target, id, order);
+    const found = findEdit(run, target, id, order);
     if (found) return found;
   }
   return null;

@@ -1,38 +1,38 @@
-/** One scenario in the gallery: a live picture of its first run, and what it is about. */
+/** Gallery card for one lesson, with a live thumbnail of its default run. */
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import type { LessonCard } from '../../sim-core/run/lesson.ts';
-import { count as counted } from '../../sim-core/base/numbers-in-words.ts';
-import { wait, NotFetched, WHY_LOST } from '../page/loads.ts';
-import { beginningOf } from '../run/asking.ts';
-import { wantsAllShown } from '../session/asking.ts';
+import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
+import { count as counted } from '../../sim-core/base/format.ts';
+import { trackPending, FetchError, FETCH_ERROR_HINT } from '../page/loads.ts';
+import { truncateRun } from '../run/question-state.ts';
+import { isSkippingQuestions } from '../session/asking.ts';
 import { hasPlayed, notebook } from '../session/notebook.ts';
-import { askRun } from '../session/client.ts';
-import { spaced } from '../words/claim-words.ts';
-import { storyStretch } from '../run/stretch.ts';
+import { requestRun } from '../session/client.ts';
+import { formatClaimId } from '../text/claim-text.ts';
+import { findStoryView } from '../run/story-view.ts';
 import { openRun, type OpenRun } from '../run/open-run.ts';
 import { Miniature } from '../timeline/Miniature.tsx';
-import { strikes } from '../run/shares.ts';
+import { describeRaceRate } from '../run/race-rates.ts';
 import styles from './gallery.module.css';
 
 export interface CardProps {
   readonly lesson: LessonCard;
-  /** One that answers what was searched for, where the rest of the card does not say it. */
+  /** The claim that matched the search, if nothing else on the card did. */
   readonly claim?: LessonCard['claims'][number] | null;
 }
 
 export function Card({ lesson, claim }: CardProps) {
   const { id, title, question, source, variants } = lesson;
   const card = useRef<HTMLLIElement>(null);
-  const isKnown = useStore(notebook, (notes) => wantsAllShown() || hasPlayed(notes, id));
-  const { run, failure } = useFirstRun(lesson, card, isKnown);
+  const showsOutcome = useStore(notebook, (notes) => isSkippingQuestions() || hasPlayed(notes, id));
+  const { run, failure } = useFirstRun(lesson, card, showsOutcome);
   return (
     <li className={styles['card']} ref={card}>
       <div className={styles['picture']} aria-hidden="true">
         {run ? (
-          <Miniature trace={run.trace} spans={run.spans} view={storyStretch(run, 'physical')} />
+          <Miniature trace={run.trace} spans={run.spans} view={findStoryView(run, 'physical')} />
         ) : (
-          <Waiting />
+          <Placeholder />
         )}
       </div>
       <div className={styles['words']}>
@@ -42,16 +42,16 @@ export function Card({ lesson, claim }: CardProps) {
           </a>
         </h3>
         <p className={styles['question']}>{question}</p>
-        {claim && isKnown && (
+        {claim && showsOutcome && (
           <p className={styles['claim']}>
-            <strong>{spaced(claim.name)}:</strong> {claim.sentence}
+            <strong>{formatClaimId(claim.name)}:</strong> {claim.sentence}
           </p>
         )}
-        {failure && <p className={styles['failed']}>{failureWords(failure)}</p>}
-        {isKnown ? (
+        {failure && <p className={styles['failed']}>{describeFailure(failure)}</p>}
+        {showsOutcome ? (
           <Variants lesson={lesson} />
         ) : (
-          <p className={styles['unplayed']}>What will happen? You predict it first.</p>
+          <p className={styles['unplayed']}>Predict the outcome first.</p>
         )}
         <p className={styles['source']}>
           <span>{source.document}</span> <span>{counted(variants.length, 'variant')}</span>
@@ -61,8 +61,8 @@ export function Card({ lesson, claim }: CardProps) {
   );
 }
 
-/** Lanes on which nothing has happened yet, where the picture will be. */
-function Waiting() {
+/** Empty lanes, shown until the thumbnail is ready. */
+function Placeholder() {
   return (
     <div className={styles['waiting']}>
       <i />
@@ -72,21 +72,24 @@ function Waiting() {
   );
 }
 
-/** The variant a visitor meets first, and one that is spared, where there is one. */
+/** Shows the rate for the default variant, and for a safe variant if there is one. */
 function Variants({ lesson }: { readonly lesson: LessonCard }) {
-  const rates = lesson.variants.map((variant) => ({ variant, rate: strikes(lesson, variant) }));
+  const rates = lesson.variants.map((variant) => ({
+    variant,
+    rate: describeRaceRate(lesson, variant),
+  }));
   const first = rates[0];
-  const spared = rates.find(({ rate }) => rate === 'no run');
+  const safe = rates.find(({ rate }) => rate === 'no run');
   return (
     <dl className={styles['rates']}>
-      {[first, spared === first ? undefined : spared].map(
+      {[first, safe === first ? undefined : safe].map(
         (shown) =>
           shown && (
             <div key={shown.variant.id}>
               <dt>{shown.variant.title}</dt>
               <dd data-spared={shown.rate === 'no run' || undefined}>
                 {shown.rate === 'no run'
-                  ? 'strikes in no run'
+                  ? 'does not occur'
                   : `${shown.rate}: ${shown.variant.ends}`}
               </dd>
             </div>
@@ -96,11 +99,11 @@ function Variants({ lesson }: { readonly lesson: LessonCard }) {
   );
 }
 
-/** The other cards are none the worse for it. */
-function failureWords(failure: Error): string {
-  return failure instanceof NotFetched
-    ? `Its picture did not arrive. ${WHY_LOST}`
-    : `Its first run could not be made: ${failure.message}`;
+/** A failure affects only this card. */
+function describeFailure(failure: Error): string {
+  return failure instanceof FetchError
+    ? `The preview failed to load. ${FETCH_ERROR_HINT}`
+    : `The preview run failed: ${failure.message}`;
 }
 
 interface FirstRun {
@@ -110,56 +113,56 @@ interface FirstRun {
 
 const NOT_YET: FirstRun = { run: null, failure: null };
 
-/** Run in the worker once the card comes near the screen; given up if the card goes. */
-/** @param isKnown how it ends may be seen; else only its beginning is drawn */
+/** Computes the run in the worker when the card nears the viewport. Cancels on unmount. */
+/** @param showsOutcome true if the outcome may be shown; otherwise only the start is drawn */
 function useFirstRun(
   lesson: LessonCard,
   card: React.RefObject<HTMLElement | null>,
-  isKnown: boolean,
+  showsOutcome: boolean,
 ): FirstRun {
   const [first, setFirst] = useState(NOT_YET);
   useEffect(() => {
     let stop = () => undefined as void;
-    // Whether it is near is told a little later; until then the page is not at rest.
-    const isTold = wait();
-    const seen = new IntersectionObserver(
+    // The observer reports asynchronously. The page is not idle until it has.
+    const release = trackPending();
+    const observer = new IntersectionObserver(
       (entries) => {
-        isTold();
+        release();
         if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
-        seen.disconnect();
-        stop = showFirstRun(lesson, isKnown, setFirst);
+        observer.disconnect();
+        stop = showFirstRun(lesson, showsOutcome, setFirst);
       },
       { rootMargin: '200px' },
     );
-    if (card.current) seen.observe(card.current);
+    if (card.current) observer.observe(card.current);
     return () => {
-      seen.disconnect();
-      isTold();
+      observer.disconnect();
+      release();
       stop();
     };
-  }, [lesson, card, isKnown]);
+  }, [lesson, card, showsOutcome]);
   return first;
 }
 
 function showFirstRun(
   lesson: LessonCard,
-  isKnown: boolean,
+  showsOutcome: boolean,
   show: (first: FirstRun) => void,
 ): () => void {
   const { id: scenario, seed } = lesson;
   const variant = lesson.variants[0]?.id ?? '';
   const spec = { scenario, variant, seed, parameters: {}, interventions: [] };
-  const asked = askRun(spec, !isKnown);
-  // A card without a picture is still a card: what is wrong with the run, the lab will say.
-  const draw = (answer: Awaited<typeof asked.answer>) => {
-    if (!answer.ok) return;
-    const run = openRun(answer.value);
-    const { question } = answer.value;
-    show({ ...NOT_YET, run: question ? beginningOf(run, question.stop) : run });
+  const request = requestRun(spec, !showsOutcome);
+  // The card works without a thumbnail. The lab reports the error when the run is opened.
+  const draw = (response: Awaited<typeof request.answer>) => {
+    if (!response.ok) return;
+    const run = openRun(response.value);
+    const { question } = response.value;
+    show({ ...NOT_YET, run: question ? truncateRun(run, question.stop) : run });
   };
   const fail = (thrown: unknown) => {
     show({ ...NOT_YET, failure: thrown instanceof Error ? thrown : new Error(String(thrown)) });
   };
-  asked.answer.then(draw).catch(fail);
-  return asked.stop;
+  request.answer.then(draw).catch(fail);
+  return request.stop;
 }

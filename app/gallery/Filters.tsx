@@ -1,9 +1,9 @@
-/** A search field, and the themes to choose from. */
+/** Gallery filters: a search field and theme buttons. */
 import { ToggleGroup } from 'radix-ui';
 import { CARDS } from '../../scenarios/cards.ts';
-import type { Theme } from '../../sim-core/run/lesson.ts';
+import type { Theme } from '../../sim-core/lesson/lesson.ts';
 import { LensIcon } from '../controls/icons.tsx';
-import { themesOf } from '../session/themes.ts';
+import { listThemes } from '../session/themes.ts';
 import styles from './gallery.module.css';
 import controls from '../style/controls.module.css';
 
@@ -15,12 +15,12 @@ export interface FiltersProps {
 }
 
 export function Filters({ words, theme, onWords, onTheme }: FiltersProps) {
-  const themes = themesOf(CARDS);
+  const themes = listThemes(CARDS);
   return (
     <div className={styles['filters']} role="search">
       <label className={styles['search']}>
         <LensIcon />
-        <span className={controls['hidden']}>Search scenarios</span>
+        <span className={controls['hidden']}>Search lessons</span>
         <input
           id="find-scenario"
           type="search"
@@ -36,15 +36,19 @@ export function Filters({ words, theme, onWords, onTheme }: FiltersProps) {
         className={styles['themes'] ?? ''}
         value={theme ?? 'all'}
         onValueChange={(chosen) =>
-          onTheme(themes.find((one) => one.theme === chosen)?.theme ?? null)
+          onTheme(themes.find((item) => item.theme === chosen)?.theme ?? null)
         }
       >
         <ToggleGroup.Item value="all" className={controls['button'] ?? ''}>
           All themes
         </ToggleGroup.Item>
-        {themes.map((one) => (
-          <ToggleGroup.Item key={one.theme} value={one.theme} className={controls['button'] ?? ''}>
-            {one.title}
+        {themes.map((item) => (
+          <ToggleGroup.Item
+            key={item.theme}
+            value={item.theme}
+            className={controls['button'] ?? ''}
+          >
+            {item.title}
           </ToggleGroup.Item>
         ))}
       </ToggleGroup.Root>

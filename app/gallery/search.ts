@@ -1,80 +1,90 @@
-/**
- * Finds lessons by the words that visitors search with. Fetched with the first query: the first
- * picture does not wait for it.
- */
-import type { LessonCard } from '../../sim-core/run/lesson.ts';
+/** Lesson search. It is loaded with the first query, so that it does not delay the first render. */
+import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
 import { nearest } from '../../sim-core/base/nearest.ts';
-import { RACE, SYNONYMS, TRY } from './synonyms.ts';
+import { RACE_TERMS, SYNONYMS, DEFAULT_SUGGESTIONS } from './synonyms.ts';
 import { themeTitle } from '../session/themes.ts';
-import type { Wanted } from '../session/wanted.ts';
+import type { GalleryFilter } from '../session/gallery-filter.ts';
 
-export interface Found {
+export interface SearchMatch {
   readonly lesson: LessonCard;
-  /** The claim by which it was found, where its card says nothing of what was typed. */
+  /** The claim that matched, if no other text on the card did. */
   readonly claim: LessonCard['claims'][number] | null;
 }
 
-/** The lessons of which every word is true in some way, the best matches first. */
-export function search(lessons: readonly LessonCard[], wanted: Wanted): readonly Found[] {
-  const terms = termsOf(wanted.words);
+/** Returns the lessons that match every term or one of its synonyms, best match first. */
+export function search(
+  lessons: readonly LessonCard[],
+  wanted: GalleryFilter,
+): readonly SearchMatch[] {
+  const terms = parseTerms(wanted.words);
   return lessons
     .filter(({ theme }) => wanted.theme === null || theme === wanted.theme)
-    .map((lesson) => ({ lesson, hits: terms.map((term) => bestHit(saidOf(lesson), term)) }))
-    .filter(({ hits }) => hits.every(({ worth }) => worth > 0))
+    .map((lesson) => ({
+      lesson,
+      hits: terms.map((term) => bestHit(getSearchFields(lesson), term)),
+    }))
+    .filter(({ hits }) => hits.every(({ weight }) => weight > 0))
     .toSorted((a, b) => sum(b.hits) - sum(a.hits))
     .map(({ lesson, hits }) => ({ lesson, claim: hits.find(({ claim }) => claim)?.claim ?? null }));
 }
 
-/** What to type instead: a word that was meant, those that find something by themselves, others. */
-export function suggest(lessons: readonly LessonCard[], { words }: Wanted): readonly string[] {
-  const typed = plain(words);
-  const meant = typed.length > 3 ? nearest(typed, KNOWN) : null;
-  const parts = typed.split(' ').filter((part) => part.length > 3 && !IDLE.has(part));
-  const found = [...(meant === null ? [] : [meant]), ...parts].filter((one) => {
+/** Suggests queries: a spelling correction, then single words that have results, then defaults. */
+export function suggest(
+  lessons: readonly LessonCard[],
+  { words }: GalleryFilter,
+): readonly string[] {
+  const typed = normalize(words);
+  const corrected = typed.length > 3 ? nearest(typed, VOCABULARY) : null;
+  const parts = typed.split(' ').filter((part) => part.length > 3 && !STOP_WORDS.has(part));
+  const found = [...(corrected === null ? [] : [corrected]), ...parts].filter((one) => {
     return search(lessons, { words: one, theme: null }).length > 0;
   });
-  return [...new Set([...found, ...TRY])].slice(0, TRY.length);
+  return [...new Set([...found, ...DEFAULT_SUGGESTIONS])].slice(0, DEFAULT_SUGGESTIONS.length);
 }
 
-const KNOWN = SYNONYMS.flatMap(({ typed, said }) => [...typed, ...said]);
+const VOCABULARY = SYNONYMS.flatMap(({ typed, phrases }) => [...typed, ...phrases]);
 
-/** One thing that was typed, in all the ways in which a card may say it, the plainest first. */
+/** A search term followed by its synonyms, closest first. */
 type Term = readonly string[];
 
-/** Words that are in every question. */
-const IDLE = new Set(
+/** Stop words, which a query ignores. */
+const STOP_WORDS = new Set(
   'a an and are by do does for how i in is it my no of on or the to what when why with'.split(' '),
 );
 
-function termsOf(words: string): readonly Term[] {
-  const typed = plain(words).split(' ').filter(Boolean);
-  // An id is meant whole.
+function parseTerms(words: string): readonly Term[] {
+  const typed = normalize(words).split(' ').filter(Boolean);
+  // A lesson id is a single term.
   if (/^\s*\w+\/[\w-]*\s*$/.test(words)) return [[typed.join(' ')]];
   const terms: Term[] = [];
-  for (let place = 0; place < typed.length;) {
-    const rest = typed.slice(place);
-    const known = SYNONYMS.flatMap((one) => one.typed.map((words) => ({ words, said: one.said })));
-    const begun = known.map((one) => ({ ...one, length: lengthIn(rest, one.words.split(' ')) }));
+  for (let index = 0; index < typed.length;) {
+    const rest = typed.slice(index);
+    const known = SYNONYMS.flatMap((one) =>
+      one.typed.map((words) => ({ words, said: one.phrases })),
+    );
+    const begun = known.map((one) => ({ ...one, length: matchPhrase(rest, one.words.split(' ')) }));
     const longest = Math.max(1, ...begun.map(({ length }) => length));
-    const said = begun.flatMap((one) => (one.length === longest ? one.said : []));
+    const matched = begun.flatMap((one) => (one.length === longest ? one.said : []));
     const term = rest.slice(0, longest).join(' ');
-    if (!IDLE.has(term)) terms.push([stem(term), ...said]);
-    place += longest;
+    if (!STOP_WORDS.has(term)) terms.push([stem(term), ...matched]);
+    index += longest;
   }
   return terms;
 }
 
-/** How many of the words are this phrase; 0 if they are not. The last one may still be typed. */
-function lengthIn(words: readonly string[], phrase: readonly string[]): number {
-  const fits = phrase.every((word, place) => {
-    const typed = words[place] ?? '';
-    const isLast = place === words.length - 1 && typed.length >= (place === 0 ? 4 : 1);
+/**
+ * Returns the phrase's length if the words start with it, or 0. The last word may be incomplete.
+ */
+function matchPhrase(words: readonly string[], phrase: readonly string[]): number {
+  const fits = phrase.every((word, index) => {
+    const typed = words[index] ?? '';
+    const isLast = index === words.length - 1 && typed.length >= (index === 0 ? 4 : 1);
     return stem(typed) === stem(word) || (isLast && word.startsWith(typed));
   });
   return fits ? phrase.length : 0;
 }
 
-/** Without its ending: "elections" finds an election, "locking" a lock. */
+/** Strips a suffix, so that "elections" matches "election" and "locking" matches "lock". */
 function stem(word: string): string {
   const ending = ['ing', 'es', 'ed', 's'].find((end) => {
     return word.endsWith(end) && word.length - end.length >= 4;
@@ -82,65 +92,67 @@ function stem(word: string): string {
   return ending === undefined ? word : word.slice(0, -ending.length);
 }
 
-/** Only letters and digits, so that `compare_and_swap` and "exactly-once" are words. */
-function plain(text: string): string {
+/**
+ * Keeps only letters and digits, so that `compare_and_swap` and "exactly-once" split into words.
+ */
+function normalize(text: string): string {
   return text
     .toLowerCase()
     .replace(/[^\p{L}\p{N}]+/gu, ' ')
     .trim();
 }
 
-/** Something that a card says, and how much a word in it tells of the lesson. */
-interface Said {
+/** A searchable text of a lesson, with the weight of a match in it. */
+interface SearchField {
   readonly text: string;
-  readonly worth: number;
+  readonly weight: number;
   readonly claim?: LessonCard['claims'][number];
 }
 
-function saidOf(lesson: LessonCard): readonly Said[] {
+function getSearchFields(lesson: LessonCard): readonly SearchField[] {
   const { id, title, alsoCalled = [], question, source, theme, variants, claims } = lesson;
-  const isAtStake = (claim: string, by: readonly string[]): boolean =>
+  const hasExpectation = (claim: string, by: readonly string[]): boolean =>
     variants.some(({ expect }) => by.includes(expect[claim]?.is ?? ''));
-  const isRace = claims.some(({ name }) => isAtStake(name, ['sometimes']));
+  const isRace = claims.some(({ name }) => hasExpectation(name, ['sometimes']));
   return [
-    { text: title, worth: 10 },
-    ...alsoCalled.map((text) => ({ text, worth: 8 })),
-    { text: question, worth: 7 },
-    { text: id, worth: 6 },
-    ...variants.map((variant) => ({ text: `${variant.title}, ${variant.ends}`, worth: 5 })),
+    { text: title, weight: 10 },
+    ...alsoCalled.map((text) => ({ text, weight: 8 })),
+    { text: question, weight: 7 },
+    { text: id, weight: 6 },
+    ...variants.map((variant) => ({ text: `${variant.title}, ${variant.ends}`, weight: 5 })),
     ...claims.flatMap((claim) => {
-      const worth = isAtStake(claim.name, ['sometimes', 'breaks']) ? 6 : 2;
+      const weight = hasExpectation(claim.name, ['sometimes', 'breaks']) ? 6 : 2;
       return [
-        { text: claim.name, worth, claim },
-        { text: claim.sentence, worth: worth / 2, claim },
+        { text: claim.name, weight, claim },
+        { text: claim.sentence, weight: weight / 2, claim },
       ];
     }),
-    { text: isRace ? RACE : '', worth: 3 },
-    { text: themeTitle(theme), worth: 3 },
-    { text: source.document, worth: 1 },
-  ].map((said) => ({ ...said, text: ` ${plain(said.text)}` }));
+    { text: isRace ? RACE_TERMS : '', weight: 3 },
+    { text: themeTitle(theme), weight: 3 },
+    { text: source.document, weight: 1 },
+  ].map((matched) => ({ ...matched, text: ` ${normalize(matched.text)}` }));
 }
 
 interface Hit {
-  readonly worth: number;
+  readonly weight: number;
   readonly claim?: LessonCard['claims'][number];
 }
 
-function bestHit(said: readonly Said[], term: Term): Hit {
-  let best: Hit = { worth: 0 };
-  for (const [place, words] of term.entries()) {
-    // What was typed tells more than what it may stand for.
-    const share = 1 - place / 20;
-    for (const one of said) {
-      // All that it says: "lease" is more about leases than "lease read".
+function bestHit(matched: readonly SearchField[], term: Term): Hit {
+  let best: Hit = { weight: 0 };
+  for (const [index, words] of term.entries()) {
+    // The typed term scores higher than its synonyms.
+    const factor = 1 - index / 20;
+    for (const one of matched) {
+      // An exact match scores higher: "lease" ranks above "lease read".
       const whole = one.text === ` ${words}` ? 1 : 0;
-      const worth = (one.worth + whole) * share;
-      if (worth > best.worth && one.text.includes(` ${words}`)) best = { ...one, worth };
+      const weight = (one.weight + whole) * factor;
+      if (weight > best.weight && one.text.includes(` ${words}`)) best = { ...one, weight };
     }
   }
   return best;
 }
 
 function sum(hits: readonly Hit[]): number {
-  return hits.reduce((total, { worth }) => total + worth, 0);
+  return hits.reduce((total, { weight }) => total + weight, 0);
 }

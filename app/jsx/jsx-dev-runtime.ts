@@ -1,4 +1,4 @@
-/** The same while the page is being developed, where React also wants to know who wrote what. */
+/** Development version of the JSX runtime. It also passes source locations to React. */
 import type { ElementType } from 'react';
 import * as react from 'react/jsx-dev-runtime';
 import { withOwnTexts } from './jsx-runtime.ts';
@@ -6,11 +6,11 @@ import { withOwnTexts } from './jsx-runtime.ts';
 export { Fragment } from 'react';
 export type { JSX } from 'react/jsx-runtime';
 
-type Written = Parameters<typeof react.jsxDEV>;
+type JsxDevArgs = Parameters<typeof react.jsxDEV>;
 
-export function jsxDEV(type: ElementType, props: Written[1], ...written: Rest) {
-  return react.jsxDEV(type, withOwnTexts(type, props as object), ...written);
+export function jsxDEV(type: ElementType, props: JsxDevArgs[1], ...rest: Rest) {
+  return react.jsxDEV(type, withOwnTexts(type, props as object), ...rest);
 }
 
-/** The key, whether the children are written out, and where. */
-type Rest = Written extends [unknown, unknown, ...infer More] ? More : never;
+/** The remaining arguments: the key, the static-children flag and the source location. */
+type Rest = JsxDevArgs extends [unknown, unknown, ...infer More] ? More : never;

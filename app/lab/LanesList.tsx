@@ -1,29 +1,29 @@
-/** Every lane with what can be done to it, and a way back. Fetched when it is first wanted. */
+/** Lane menu: controls for each lane and a reset button. Loaded on first use. */
 import { useStore } from 'zustand';
 import { arrange, player } from '../session/player.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { OpenRecording } from '../run/open-run.ts';
-import { firstArrangement, isAsAtFirst, type Arrangement } from '../run/arrangement.ts';
-import { allShown, laneEdits, type LaneEdit } from '../timeline/arranging.ts';
+import { defaultArrangement, isDefaultArrangement, type Arrangement } from '../run/arrangement.ts';
+import { showAllLanes, listLaneEdits, type LaneEdit } from '../timeline/arranging.ts';
 import styles from './lanes-list.module.css';
 import controls from '../style/controls.module.css';
 
 export default function LanesList({ run: { trace } }: { readonly run: OpenRecording }) {
-  const lanes = useStore(player, (state) => state.lanes) ?? firstArrangement(trace);
-  const hidden = lanes.lanes.some((one) => one.hidden);
+  const lanes = useStore(player, (state) => state.lanes) ?? defaultArrangement(trace);
+  const hidden = lanes.lanes.some((lane) => lane.hidden);
   return (
     <>
       <ul className={styles['lanes']}>
-        {lanes.lanes.map(({ lane, hidden: away, pinned, folded, unfolded }) => (
-          <li key={lane} className={styles['lane']} data-hidden={away || undefined}>
+        {lanes.lanes.map(({ lane, hidden: isHidden, pinned, folded, unfolded }) => (
+          <li key={lane} className={styles['lane']} data-hidden={isHidden || undefined}>
             <span className={styles['name']}>{trace.nodes[lane]?.name}</span>
-            {laneEdits(lanes, lane, trace).map((edit) => (
+            {listLaneEdits(lanes, lane, trace).map((edit) => (
               <Edit
                 key={edit.id}
                 edit={edit}
                 trace={trace}
                 name={trace.nodes[lane]?.name ?? ''}
-                pressed={{ fold: folded, unfold: unfolded, pin: pinned, hide: away }}
+                pressed={{ fold: folded, unfold: unfolded, pin: pinned, hide: isHidden }}
               />
             ))}
           </li>
@@ -34,25 +34,25 @@ export default function LanesList({ run: { trace } }: { readonly run: OpenRecord
           type="button"
           className={controls['button']}
           disabled={!hidden}
-          onClick={() => set(allShown(lanes), trace)}
+          onClick={() => set(showAllLanes(lanes), trace)}
         >
           Show all
         </button>
         <button
           type="button"
           className={controls['button']}
-          disabled={isAsAtFirst(lanes, trace)}
+          disabled={isDefaultArrangement(lanes, trace)}
           onClick={() => player.setState(arrange(null))}
         >
-          As at first
+          Reset
         </button>
       </div>
     </>
   );
 }
 
-/** What a toggle says, whether it is on or not. */
-const TOGGLES = { fold: 'Fold', unfold: 'Apart', pin: 'Pin', hide: 'Hide' } as const;
+/** Toggle labels, which are the same in both states. */
+const TOGGLES = { fold: 'Collapse', unfold: 'Split', pin: 'Pin', hide: 'Hide' } as const;
 const ARROWS = { up: '↑', down: '↓' } as const;
 
 interface EditProps {
@@ -62,23 +62,23 @@ interface EditProps {
   readonly pressed: Readonly<Record<keyof typeof TOGGLES, boolean>>;
 }
 
-function Edit({ edit: { id, words, next }, trace, name, pressed }: EditProps) {
+function Edit({ edit: { id, label, next }, trace, name, pressed }: EditProps) {
   const moves = id === 'up' || id === 'down';
-  const said = moves ? words : TOGGLES[id];
+  const toggleLabel = moves ? label : TOGGLES[id];
   return (
     <button
       type="button"
       className={styles['edit']}
       disabled={next === null}
-      aria-label={`${said} ${name}`}
+      aria-label={`${toggleLabel} ${name}`}
       aria-pressed={moves ? undefined : pressed[id]}
       onClick={() => next && set(next, trace)}
     >
-      {moves ? ARROWS[id] : said}
+      {moves ? ARROWS[id] : toggleLabel}
     </button>
   );
 }
 
 function set(lanes: Arrangement, trace: Trace): void {
-  player.setState(arrange(isAsAtFirst(lanes, trace) ? null : lanes));
+  player.setState(arrange(isDefaultArrangement(lanes, trace) ? null : lanes));
 }

@@ -1,19 +1,19 @@
 /**
- * What is projected: drawn so much larger that no letter is smaller than a forty-fifth of the
- * screen's height. The back row can read that.
+ * Zoom for presentation mode. The smallest text is scaled to 1/45 of the screen height, so that the
+ * back row can read it.
  */
 import { useLayoutEffect, useSyncExternalStore, type ReactNode } from 'react';
 import { magnify } from '../page/magnified.ts';
 import styles from './presented.module.css';
 
-/** Letters over one another on a screen. */
+/** Screen height divided by the height of the smallest text. */
 const LINES = 45;
-/** The smallest letters of the page, in pixels. */
-const SMALLEST = 11;
+/** The page's smallest font size, in pixels. */
+const MIN_FONT_SIZE = 11;
 
 export function Magnified({ children }: { readonly children: ReactNode }) {
   const height = useSyncExternalStore(onResize, () => innerHeight);
-  const zoom = Math.max(1, Math.round((100 * height) / (LINES * SMALLEST)) / 100);
+  const zoom = Math.max(1, Math.round((100 * height) / (LINES * MIN_FONT_SIZE)) / 100);
   useLayoutEffect(() => {
     magnify(zoom);
     return () => magnify(1);

@@ -1,4 +1,4 @@
-/** A panel beside the picture, or, where there is no room, a sheet; and the button for either. */
+/** Side panels and their buttons. On a narrow screen a panel opens as a sheet. */
 import { Dialog } from 'radix-ui';
 import { useRef, useState, type MouseEvent, type ReactNode } from 'react';
 import { useStore } from 'zustand';
@@ -10,7 +10,7 @@ import { NARROW, useMedia } from '../page/use-media.ts';
 import { Window } from '../controls/Window.tsx';
 import styles from './lab.module.css';
 import controls from '../style/controls.module.css';
-import { AfterPicture } from '../controls/AfterPicture.tsx';
+import { AfterDiagram } from '../controls/AfterDiagram.tsx';
 
 type SideName = 'story' | 'inspector';
 
@@ -20,9 +20,9 @@ export interface SideProps {
 }
 
 const TITLES = { story: 'Story', inspector: 'Inspector' } as const;
-const WHERE = { story: 'left', inspector: 'right' } as const;
+const SIDES = { story: 'left', inspector: 'right' } as const;
 
-/** Nothing where it is folded, or where its button opens a sheet. */
+/** Renders nothing if the panel is collapsed or the screen is narrow. */
 export function Side({ side, children }: SideProps) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
@@ -30,9 +30,9 @@ export function Side({ side, children }: SideProps) {
   const narrow = useMedia(NARROW);
   if (narrow || !open) return null;
   return (
-    <div className={styles[WHERE[side]]} ref={box}>
+    <div className={styles[SIDES[side]]} ref={box}>
       <aside aria-label={TITLES[side]} tabIndex={0}>
-        <AfterPicture>{children}</AfterPicture>
+        <AfterDiagram>{children}</AfterDiagram>
       </aside>
       <Splitter
         panel={side}
@@ -44,40 +44,40 @@ export function Side({ side, children }: SideProps) {
   );
 }
 
-/** Folds the panel away and back; or opens its sheet. */
+/** Toggles the panel, or opens its sheet on a narrow screen. */
 export function SideButton({ side, children }: SideProps) {
   const open = useStore(panels, (state) => state[side].open ?? true);
   const narrow = useMedia(NARROW);
-  if (narrow) return <Sheet side={side}>{children}</Sheet>;
+  if (narrow) return <SideSheet side={side}>{children}</SideSheet>;
   return (
     <button
       type="button"
       className={controls['icon']}
       aria-label={TITLES[side]}
       aria-expanded={open}
-      title={`${open ? 'Fold' : 'Show'} the ${side}`}
+      title={`${open ? 'Hide' : 'Show'} the ${side}`}
       onClick={() => openPanel(side, !open)}
     >
-      <SideIcon side={WHERE[side]} open={open} />
+      <SideIcon side={SIDES[side]} open={open} />
     </button>
   );
 }
 
-/** What in a sheet leads to something in the picture. */
-const LEAVING = 'li button, [data-leaves-story]';
+/** Selector for the controls in a sheet that navigate in the diagram. */
+const NAVIGATING_CONTROLS = 'li button, [data-leaves-story]';
 
-/** The sheet closes when a link in the story leads to a moment: it would cover the picture. */
-function Sheet({ side, children }: SideProps) {
+/** The sheet covers the diagram, so it closes when a story link moves the playhead. */
+function SideSheet({ side, children }: SideProps) {
   const [open, setOpen] = useState(false);
   const leave = ({ target }: MouseEvent): void => {
-    if (side === 'story' && target instanceof Element && target.closest(LEAVING)) {
+    if (side === 'story' && target instanceof Element && target.closest(NAVIGATING_CONTROLS)) {
       setOpen(false);
     }
   };
   return (
     <Dialog.Root open={open} onOpenChange={setOpen}>
       <Dialog.Trigger className={controls['button'] ?? ''}>{TITLES[side]}</Dialog.Trigger>
-      <Window title={TITLES[side]} side={WHERE[side]}>
+      <Window title={TITLES[side]} side={SIDES[side]}>
         <div onClick={leave}>{children}</div>
       </Window>
     </Dialog.Root>

@@ -1,6 +1,9 @@
-/** The edge between a panel and the picture: pulled, pushed by keys, put back by a double click. */
+/**
+ * Resize handle between a panel and the diagram. It supports dragging and keys, and a double click
+ * resets it.
+ */
 import type { KeyboardEvent, PointerEvent, RefObject } from 'react';
-import { holdPointer } from '../page/hold-pointer.ts';
+import { capturePointer } from '../page/capture-pointer.ts';
 import type { Size } from '../page/use-size.ts';
 import { LIMITS, openPanel, resetSize, resize, type PanelName } from './keys/panels.ts';
 import styles from './splitter.module.css';
@@ -9,33 +12,33 @@ export interface SplitterProps {
   readonly panel: PanelName;
   readonly label: string;
   readonly box: RefObject<HTMLElement | null>;
-  /** Of the box, as it was drawn last. */
+  /** Size of the panel at the last render. */
   readonly size: Size | null;
 }
 
-/** Which way a panel grows, and along which axis. */
-const GROWS = {
+/** The axis and direction in which each panel grows. */
+const GROWTH = {
   story: { axis: 'x', by: 1 },
   inspector: { axis: 'x', by: -1 },
   tables: { axis: 'y', by: -1 },
 } as const;
 
 const STEP = 16;
-const STRIDE = 64;
+const LARGE_STEP = 64;
 
 export function Splitter({ panel, label, box, size }: SplitterProps) {
-  const { axis, by } = GROWS[panel];
-  const { least, most } = LIMITS[panel];
-  const across = axis === 'x';
-  const now = Math.round((across ? size?.width : size?.height) ?? 0);
-  // Of this moment: keys and pointers are quicker than what is drawn.
+  const { axis, by } = GROWTH[panel];
+  const { min, max } = LIMITS[panel];
+  const isHorizontal = axis === 'x';
+  const now = Math.round((isHorizontal ? size?.width : size?.height) ?? 0);
+  // Reads the live size, because input events can arrive faster than renders.
   const measured = (): number =>
-    (across ? box.current?.clientWidth : box.current?.clientHeight) ?? now;
-  const pull = (event: PointerEvent<HTMLElement>): void => {
+    (isHorizontal ? box.current?.clientWidth : box.current?.clientHeight) ?? now;
+  const drag = (event: PointerEvent<HTMLElement>): void => {
     const edge = event.currentTarget;
     if (!edge.hasPointerCapture(event.pointerId)) return;
     const { left, top } = edge.getBoundingClientRect();
-    const moved = across ? event.clientX - left : event.clientY - top;
+    const moved = isHorizontal ? event.clientX - left : event.clientY - top;
     const grip = Number(edge.dataset['grip'] ?? 0);
     if (moved !== grip) resize(panel, measured() + by * (moved - grip));
   };
@@ -46,37 +49,37 @@ export function Splitter({ panel, label, box, size }: SplitterProps) {
       className={styles['splitter']}
       data-panel={panel}
       aria-label={label}
-      aria-orientation={across ? 'vertical' : 'horizontal'}
-      aria-valuemin={Math.min(least, now)}
-      aria-valuemax={Math.max(most, now)}
+      aria-orientation={isHorizontal ? 'vertical' : 'horizontal'}
+      aria-valuemin={Math.min(min, now)}
+      aria-valuemax={Math.max(max, now)}
       aria-valuenow={now}
-      title="Drag to resize, double-click to put back"
-      onPointerDown={(event) => takeHold(event, axis)}
-      onPointerMove={pull}
+      title="Drag to resize, double-click to reset"
+      onPointerDown={(event) => startDrag(event, axis)}
+      onPointerMove={drag}
       onDoubleClick={() => resetSize(panel)}
-      onKeyDown={(event) => pushBy(event, panel, measured())}
+      onKeyDown={(event) => resizeByKey(event, panel, measured())}
     />
   );
 }
 
-/** The edge stays under the finger where it was taken. */
-function takeHold(event: PointerEvent<HTMLElement>, axis: 'x' | 'y'): void {
+/** Records the grab offset, so that the edge stays under the pointer. */
+function startDrag(event: PointerEvent<HTMLElement>, axis: 'x' | 'y'): void {
   const edge = event.currentTarget;
   const { left, top } = edge.getBoundingClientRect();
   edge.dataset['grip'] = String(axis === 'x' ? event.clientX - left : event.clientY - top);
-  holdPointer(edge, event.pointerId);
+  capturePointer(edge, event.pointerId);
 }
 
-function pushBy(event: KeyboardEvent, panel: PanelName, size: number): void {
-  const { axis, by } = GROWS[panel];
-  const { least, most } = LIMITS[panel];
-  const step = by * (event.shiftKey ? STRIDE : STEP);
+function resizeByKey(event: KeyboardEvent, panel: PanelName, size: number): void {
+  const { axis, by } = GROWTH[panel];
+  const { min, max } = LIMITS[panel];
+  const step = by * (event.shiftKey ? LARGE_STEP : STEP);
   const [less, more] = axis === 'x' ? ['ArrowLeft', 'ArrowRight'] : ['ArrowUp', 'ArrowDown'];
   if (event.key === 'Enter') openPanel(panel, false);
-  else if (event.key === 'Home') resize(panel, least);
-  else if (event.key === 'End') resize(panel, most);
-  else if (event.key === less) resize(panel, Math.max(least, size - step));
-  else if (event.key === more) resize(panel, Math.max(least, size + step));
+  else if (event.key === 'Home') resize(panel, min);
+  else if (event.key === 'End') resize(panel, max);
+  else if (event.key === less) resize(panel, Math.max(min, size - step));
+  else if (event.key === more) resize(panel, Math.max(min, size + step));
   else return;
   event.preventDefault();
 }

@@ -1,26 +1,26 @@
-/** Puts a text where Ctrl+V finds it. */
+/** Clipboard access. */
 
-/** Whether it is there now: a page in a frame, or without a secure origin, may not be let. */
+/** Returns true on success. A frame or an insecure origin may be denied access. */
 export async function copyText(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);
     return true;
   } catch {
-    return copyAsKeysDo(text);
+    return copyWithExecCommand(text);
   }
 }
 
-/** The older way, for pages without the newer one: as if Ctrl+C had been pressed. */
-function copyAsKeysDo(text: string): boolean {
-  let taken = false;
-  const give = (event: ClipboardEvent): void => {
+/** Fallback without the Clipboard API: triggers a copy event, as Ctrl+C does. */
+function copyWithExecCommand(text: string): boolean {
+  let isCopied = false;
+  const onCopy = (event: ClipboardEvent): void => {
     event.clipboardData?.setData('text/plain', text);
     event.preventDefault();
     event.stopImmediatePropagation();
-    taken = true;
+    isCopied = true;
   };
-  addEventListener('copy', give, { capture: true });
+  addEventListener('copy', onCopy, { capture: true });
   document.execCommand('copy');
-  removeEventListener('copy', give, { capture: true });
-  return taken;
+  removeEventListener('copy', onCopy, { capture: true });
+  return isCopied;
 }

@@ -1,18 +1,20 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { drawOnNextFrame, forgetDrawing, onEveryFrame, onRest } from './frames.ts';
+import { drawOnNextFrame, cancelDraw, onEveryFrame, onFramesIdle } from './frames.ts';
 
-let asked: FrameRequestCallback[] = [];
+let requests: FrameRequestCallback[] = [];
 
 beforeEach(() => {
-  vi.stubGlobal('requestAnimationFrame', (callback: FrameRequestCallback) => asked.push(callback));
+  vi.stubGlobal('requestAnimationFrame', (callback: FrameRequestCallback) =>
+    requests.push(callback),
+  );
 });
 
 afterEach(() => {
-  while (asked.length > 0) frame(0);
+  while (requests.length > 0) frame(0);
   vi.unstubAllGlobals();
 });
 
-it('advances before it draws, and draws what was asked twice once', () => {
+it('advances before drawing, and coalesces repeated draws', () => {
   const log: string[] = [];
   const draw = () => void log.push('draw');
   drawOnNextFrame(draw);
@@ -25,18 +27,18 @@ it('advances before it draws, and draws what was asked twice once', () => {
   expect(log).toEqual(['advance to 16', 'draw']);
 });
 
-it('asks for one frame at a time, and for none once nothing moves', () => {
+it('requests one frame at a time, and none when idle', () => {
   const stop = onEveryFrame(() => true);
   drawOnNextFrame(() => {});
-  expect(asked).toHaveLength(1);
+  expect(requests).toHaveLength(1);
   frame(16);
-  expect(asked).toHaveLength(1);
+  expect(requests).toHaveLength(1);
   stop();
   frame(32);
-  expect(asked).toHaveLength(0);
+  expect(requests).toHaveLength(0);
 });
 
-it('draws at once what an advance asks for, and in the next frame what a drawing asks for', () => {
+it('draws an animation’s request in this frame, and a draw’s in the next', () => {
   const log: string[] = [];
   onEveryFrame(() => {
     drawOnNextFrame(() => {
@@ -51,7 +53,7 @@ it('draws at once what an advance asks for, and in the next frame what a drawing
   expect(log).toEqual(['first', 'second']);
 });
 
-it('goes on with the rest after one that fails, and reports it', () => {
+it('reports a failing task and runs the others', () => {
   const reported = vi.fn<(thrown: unknown) => void>();
   vi.stubGlobal('reportError', reported);
   const log: string[] = [];
@@ -72,28 +74,28 @@ it('goes on with the rest after one that fails, and reports it', () => {
   ]);
 });
 
-it('says when all has come to rest, and not before', () => {
-  const rested = vi.fn<() => void>();
-  const stop = onRest(rested);
+it('calls idle listeners only when all animations have ended', () => {
+  const onIdle = vi.fn<() => void>();
+  const stop = onFramesIdle(onIdle);
   let left = 2;
   onEveryFrame(() => --left > 0);
   frame(16);
-  expect(rested).not.toHaveBeenCalled();
+  expect(onIdle).not.toHaveBeenCalled();
   frame(32);
-  expect(rested).toHaveBeenCalledOnce();
+  expect(onIdle).toHaveBeenCalledOnce();
   stop();
 });
 
-it('forgets a drawing that is no longer wanted', () => {
+it('cancels a scheduled draw', () => {
   const draw = vi.fn<() => void>();
   drawOnNextFrame(draw);
-  forgetDrawing(draw);
+  cancelDraw(draw);
   frame(16);
   expect(draw).not.toHaveBeenCalled();
 });
 
 function frame(now: number): void {
-  const due = asked;
-  asked = [];
+  const due = requests;
+  requests = [];
   for (const callback of due) callback(now);
 }

@@ -1,66 +1,69 @@
-/**
- * Parts of the page that are fetched when they are first wanted. While one is under way the page is
- * not at rest.
- */
+/** Lazy loading. The page is not idle while a load is pending. */
 
-/** Fetches a part, as `React.lazy` and `import()` want it. */
+/** Wraps a dynamic `import()`. The result can be passed to `React.lazy`. */
 export function load<T>(fetch: () => Promise<T>): () => Promise<T> {
   return async () => {
-    const isOver = wait();
+    const isDone = trackPending();
     try {
       return await fetch();
     } catch (thrown) {
-      throw thrown instanceof Error ? failureOf(thrown.message, thrown) : thrown;
+      throw thrown instanceof Error ? classifyLoadError(thrown.message, thrown) : thrown;
     } finally {
-      isOver();
+      isDone();
     }
   };
 }
 
-/** A part that arrived and then failed is a mistake of ours; one that did not is none. */
-export function failureOf(message: string, thrown = new Error(message)): Error {
-  return LOST.test(message) ? new NotFetched({ cause: thrown }) : thrown;
+/**
+ * Returns a `FetchError` for a network failure. Any other error is a bug in the loaded module and
+ * is returned unchanged.
+ */
+export function classifyLoadError(message: string, thrown = new Error(message)): Error {
+  return FETCH_FAILURE.test(message) ? new FetchError({ cause: thrown }) : thrown;
 }
 
-/** Browsers have no name for it: Chromium and Firefox, Safari, and Vite of a style sheet. */
-const LOST = /dynamically imported module|^Importing a module script|^Unable to preload/;
+/**
+ * A failed import has no error type of its own, so this matches the messages of Chromium, Firefox,
+ * Safari and Vite's CSS preloader.
+ */
+const FETCH_FAILURE = /dynamically imported module|^Importing a module script|^Unable to preload/;
 
-/** Without a connection, or where the page has been published anew since it was opened. */
-export class NotFetched extends Error {
+/** Thrown when offline, or when a new version was deployed after the page was opened. */
+export class FetchError extends Error {
   constructor(options?: ErrorOptions) {
-    super('A part of the page could not be fetched.', options);
+    super('Part of the page could not be fetched.', options);
   }
 }
 
-export const WHY_LOST =
+export const FETCH_ERROR_HINT =
   'The connection was lost, or Lightcone has been updated since you opened this page.';
 
-/** For what else has to be waited for; returns how to say that it is over. */
-export function wait(): () => void {
-  let isOver = false;
-  underWay++;
-  tell();
+/** Registers pending work other than a load. Returns a function that marks the work as done. */
+export function trackPending(): () => void {
+  let isDone = false;
+  pending++;
+  notify();
   return () => {
-    if (isOver) return;
-    isOver = true;
-    underWay--;
-    tell();
+    if (isDone) return;
+    isDone = true;
+    pending--;
+    notify();
   };
 }
 
-/** How many are under way. */
+/** Returns the number of pending loads. */
 export function pendingLoads(): number {
-  return underWay;
+  return pending;
 }
 
-/** Calls back when a fetch begins, and when it is over. */
+/** Calls back when a load starts or ends. */
 export function onLoads(callback: () => void): void {
-  told.add(callback);
+  listeners.add(callback);
 }
 
-let underWay = 0;
-const told = new Set<() => void>();
+let pending = 0;
+const listeners = new Set<() => void>();
 
-function tell(): void {
-  for (const callback of told) callback();
+function notify(): void {
+  for (const callback of listeners) callback();
 }

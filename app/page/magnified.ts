@@ -1,23 +1,23 @@
 /**
- * How many times larger than usual the page is drawn. What is on a canvas has to know: the browser
- * enlarges the element, and its pixels would be seen.
+ * The page's zoom factor. Canvases must render at this scale, or the browser would enlarge their
+ * pixels.
  */
 import { useSyncExternalStore } from 'react';
 
-let times = 1;
-const told = new Set<() => void>();
+let factor = 1;
+const listeners = new Set<() => void>();
 
 export function magnify(by: number): void {
-  times = by;
-  for (const callback of told) callback();
+  factor = by;
+  for (const callback of listeners) callback();
 }
 
 export function useMagnified(): number {
   return useSyncExternalStore(
     (changed) => {
-      told.add(changed);
-      return () => told.delete(changed);
+      listeners.add(changed);
+      return () => listeners.delete(changed);
     },
-    () => times,
+    () => factor,
   );
 }

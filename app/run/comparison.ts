@@ -1,41 +1,43 @@
 /**
- * Two runs, event by event: which events of one have their like in the other. Up to where the runs
- * part, they are paired one by one. From there on an event is known by its identity, not by when
- * it was or by its number in the run:
+ * Run comparison. Pairs each event of one run with its counterpart in the other.
  *
- *     send            its node, peer and type, and the how-manieth for its request, or on its link
- *     deliver, lose   the sending it ends, and which copy
- *     timer           its name and key, and the how-manieth setting
- *     begin, end      its client and the how-manieth operation
- *     all others      where it is, what caused it, and the how-manieth that this caused
+ * Before the runs diverge, events are paired in order. After that, an event is matched by its
+ * identity and not by its time or index:
  *
- * So what one lost message puts off is the same, later; what follows from it alone is only here.
+ *     send            its node, peer and type, and its ordinal for its request or on its link
+ *     deliver, lose   its send and its copy number
+ *     timer           its name and key, and how many times it has been set
+ *     begin, end      its client and the ordinal of the operation
+ *     all others      its location, its cause, and its ordinal among that cause's effects
+ *
+ * If a lost message merely postpones an event, that event is therefore still paired, at a later
+ * time. An event that occurs only because of the loss has no counterpart.
  */
-import type { Narrow } from '../../sim-core/trace/columns.ts';
+import type { NarrowArray } from '../../sim-core/trace/columns.ts';
 import { firstDifference, type Difference } from '../../sim-core/trace/difference.ts';
 import { isInTransit, isSilent, type EventKind } from '../../sim-core/trace/event.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 
-/** What an event is to the other run. Notes, facts and waits are never held against a run. */
+/** The event is the same in the other run. Notes, facts and waits never count as differences. */
 export const SAME = 0;
-/** None there. */
+/** The event has no counterpart. */
 export const ABSENT = 1;
-/** There, but at another time, with other data or for another reason. */
+/** The counterpart has a different time, different data or a different cause. */
 export const CHANGED = 2;
 
 export interface Comparison {
-  /** Where the runs part: the event of each, or its length where it is already over. */
+  /** Index in each run at which the runs diverge, or the run's length if it has ended by then. */
   readonly first: readonly [a: number, b: number] | null;
-  /** The same in full, for the sentence. */
+  /** Details of the first difference, used to describe it. */
   readonly difference: Difference | null;
-  /** By event of each run: SAME, ABSENT or CHANGED. */
+  /** SAME, ABSENT or CHANGED for each event of the run. */
   readonly differsA: Uint8Array;
   readonly differsB: Uint8Array;
-  /** By event of a: its like in b, or -1. */
+  /** For each event of `a`, the index of its counterpart in `b`, or -1. */
   readonly pairs: Int32Array;
 }
 
-/** O(events), and little for those before the runs part. */
+/** Compares two runs in O(events). Events before the divergence cost little. */
 export function compareRuns(a: Trace, b: Trace): Comparison {
   const difference = firstDifference(a, b);
   const first =
@@ -44,7 +46,7 @@ export function compareRuns(a: Trace, b: Trace): Comparison {
   const pairs = new Int32Array(a.length).fill(-1);
   pairBefore(a, b, [i, j], pairs);
   if (first) pairAfter(a, b, [i, j], pairs);
-  const differsA = differencesFrom(a, b, i, pairs);
+  const differsA = classifyEvents(a, b, i, pairs);
   const differsB = new Uint8Array(b.length).fill(ABSENT, j);
   pairs.forEach((other, index) => {
     if (other >= 0) differsB[other] = differsA[index] ?? SAME;
@@ -55,37 +57,42 @@ export function compareRuns(a: Trace, b: Trace): Comparison {
   return { first, difference, differsA, differsB, pairs };
 }
 
-type Ends = readonly [a: number, b: number];
+type Divergence = readonly [a: number, b: number];
 
-/** Up to where the runs part all that counts is the same; what does not may be said by one only. */
-function pairBefore(a: Trace, b: Trace, [i, j]: Ends, pairs: Int32Array): void {
+/**
+ * Pairs the events before the divergence. In that range, only silent events (notes, facts and
+ * waits) can be missing from one run.
+ */
+function pairBefore(a: Trace, b: Trace, [i, j]: Divergence, pairs: Int32Array): void {
   let [one, other] = [0, 0];
   while (one < i && other < j) {
-    const alike = a.kind(one) === b.kind(other) && a.type(one) === b.type(other);
-    if (alike) pairs[one++] = other++;
+    const matches = a.kind(one) === b.kind(other) && a.type(one) === b.type(other);
+    if (matches) pairs[one++] = other++;
     else if (isSilent(a.kind(one))) one++;
     else other++;
   }
 }
 
-function pairAfter(a: Trace, b: Trace, [i, j]: Ends, pairs: Int32Array): void {
-  const numbers = new Numbers();
+function pairAfter(a: Trace, b: Trace, [i, j]: Divergence, pairs: Int32Array): void {
+  const interner = new Interner();
   const shared = new Map<number, number>();
   for (let index = 0; index < i; index++) {
     const other = pairs[index] ?? -1;
     if (other >= 0) shared.set(other, index);
   }
-  const own = identitiesOf(a, i, numbers, (index) => index);
-  const there = identitiesOf(b, j, numbers, (index) => shared.get(index) ?? -1);
+  const identitiesA = computeIdentities(a, i, interner, (index) => index);
+  const identitiesB = computeIdentities(b, j, interner, (index) => shared.get(index) ?? -1);
   const places = new Map<number, number>();
-  there.forEach((identity, place) => places.set(identity, j + place));
-  own.forEach((identity, place) => {
+  identitiesB.forEach((identity, place) => places.set(identity, j + place));
+  identitiesA.forEach((identity, place) => {
     pairs[i + place] = places.get(identity) ?? -1;
   });
 }
 
-/** Texts, and couples of numbers, as numbers that both runs share: below 2^26, so couples fit. */
-class Numbers {
+/**
+ * Interns strings and number pairs as ids that both runs share. Ids stay below 2^26, so pairs fit.
+ */
+class Interner {
   private readonly texts = new Map<string, number>();
   private readonly couples = new Map<number, number>();
 
@@ -105,79 +112,89 @@ class Numbers {
 }
 
 /**
- * Who each event from `start` on is, as a number that both runs share. No identity is met twice in
- * a run. @param before who an earlier event is
+ * Returns the identity of each event from `start` on, as an id that both runs share. Identities are
+ * unique within a run. @param before returns the identity of an earlier event
  */
-function identitiesOf(
+function computeIdentities(
   trace: Trace,
   start: number,
-  numbers: Numbers,
+  interner: Interner,
   before: (index: number) => number,
 ): Int32Array {
   const { data } = trace;
   const [places, types] = [data.places, data.types].map((names) =>
-    Int32Array.from(names, (name) => numbers.text(name)),
+    Int32Array.from(names, (name) => interner.text(name)),
   );
   const found = new Int32Array(trace.length - start);
-  const met = new Map<number, number>();
-  const place = (column: Narrow, index: number): number => places?.[column[index] ?? 0] ?? 0;
+  const counts = new Map<number, number>();
+  const place = (column: NarrowArray, index: number): number => places?.[column[index] ?? 0] ?? 0;
   for (let index = start; index < trace.length; index++) {
-    const origin = originOf(trace, index);
+    const origin = getOrigin(trace, index);
     const from = origin < start ? 2 * before(origin) + 3 : 2 * (found[origin - start] ?? 0);
-    const where = numbers.couple(place(data.place, index), place(data.peer, index));
-    const type = numbers.couple(where, types?.[data.type[index] ?? 0] ?? 0);
-    const what = numbers.couple(type, (data.kind[index] ?? 0) * COPIES + trace.copy(index));
-    const who = numbers.couple(what, whichOf(trace, index, numbers) ?? from);
-    const count = met.get(who) ?? 0;
-    met.set(who, count + 1);
-    found[index - start] = numbers.couple(who, count);
+    const locationKey = interner.couple(place(data.place, index), place(data.peer, index));
+    const type = interner.couple(locationKey, types?.[data.type[index] ?? 0] ?? 0);
+    const kindKey = interner.couple(type, (data.kind[index] ?? 0) * MAX_COPIES + trace.copy(index));
+    const identity = interner.couple(kindKey, getOwnKey(trace, index, interner) ?? from);
+    const count = counts.get(identity) ?? 0;
+    counts.set(identity, count + 1);
+    found[index - start] = interner.couple(identity, count);
   }
   return found;
 }
 
-/** More than the network makes of any message. */
-const COPIES = 0x10000;
+/** Upper bound on the number of copies of one message. */
+const MAX_COPIES = 0x10000;
 
-/** Kinds that are counted where they happen. */
+/** Event kinds that have their own sequence number. */
 const COUNTED: ReadonlySet<EventKind> = new Set<EventKind>([
   ...(['timerSet', 'timerFired', 'timerCancelled', 'begin', 'end'] as const),
 ]);
 
-/** Of what is known by a number or a request of its own; null where its origin tells. */
-function whichOf(trace: Trace, index: number, numbers: Numbers): number | null {
+/**
+ * Returns a key from the event's sequence number or request id. Returns null for an event that is
+ * identified by its cause.
+ */
+function getOwnKey(trace: Trace, index: number, interner: Interner): number | null {
   const kind = trace.kind(index);
   const n = trace.data.n[index] ?? 0;
   if (COUNTED.has(kind)) return n;
   if (kind !== 'send') return null;
   const { request } = trace.event(index);
-  return request === '' ? 2 * n : 2 * numbers.text(request) + 1;
+  return request === '' ? 2 * n : 2 * interner.text(request) + 1;
 }
 
-/** What is told of a message underway, and its delivery, belong to its sending. */
-function originOf(trace: Trace, index: number): number {
+/** Returns the event's cause, skipping an in-transit event so that a delivery maps to its send. */
+function getOrigin(trace: Trace, index: number): number {
   const cause = trace.cause(index);
   return cause >= 0 && isInTransit(trace.kind(cause)) ? trace.cause(cause) : cause;
 }
 
-/** By event of a, from where the runs part. An event whose cause was otherwise is so, too. */
-function differencesFrom(a: Trace, b: Trace, start: number, pairs: Int32Array): Uint8Array {
+/**
+ * Classifies the events of `a` from the divergence on. An event with a changed cause is CHANGED.
+ */
+function classifyEvents(a: Trace, b: Trace, start: number, pairs: Int32Array): Uint8Array {
   const differs = new Uint8Array(a.length);
-  const itself = new Uint8Array(a.length);
+  const ownStatus = new Uint8Array(a.length);
   for (let index = start; index < a.length; index++) {
     const other = pairs[index] ?? -1;
-    itself[index] = other < 0 ? ABSENT : isSame(a, b, index, other) ? SAME : CHANGED;
+    ownStatus[index] = other < 0 ? ABSENT : isSame(a, b, index, other) ? SAME : CHANGED;
     if (isSilent(a.kind(index))) continue;
     const cause = a.cause(index);
-    const like = cause < 0 ? -1 : (pairs[cause] ?? -1);
-    const isMoved = other >= 0 && (b.cause(other) !== like || (itself[cause] ?? SAME) !== SAME);
-    differs[index] = itself[index] === SAME && isMoved ? CHANGED : (itself[index] ?? SAME);
+    const counterpart = cause < 0 ? -1 : (pairs[cause] ?? -1);
+    const isMoved =
+      other >= 0 && (b.cause(other) !== counterpart || (ownStatus[cause] ?? SAME) !== SAME);
+    differs[index] = ownStatus[index] === SAME && isMoved ? CHANGED : (ownStatus[index] ?? SAME);
   }
   return differs;
 }
 
-/** Of two that are known to be alike in place and type. */
+/** Compares two events that are known to have the same location and type. */
 function isSame(a: Trace, b: Trace, index: number, other: number): boolean {
   if (a.at(index) !== b.at(other) || a.data.n[index] !== b.data.n[other]) return false;
-  const [one, like] = [a.event(index), b.event(other)];
-  return one.why === like.why && one.text === like.text && one.request === like.request;
+  const [one, counterpart] = [a.event(index), b.event(other)];
+  return (
+    one.why === counterpart.why &&
+    one.text === counterpart.text &&
+    one.request === counterpart.request
+  );
 }

@@ -1,4 +1,4 @@
-/** A recording that came as a file, opened to be looked at. */
+/** Recording import. Opens a recording from a file for viewing. */
 import { unreachable } from '../../sim-core/base/assert.ts';
 import { isExercised } from '../../sim-core/checkers/claim.ts';
 import type {
@@ -6,30 +6,36 @@ import type {
   Recording as Recorded,
 } from '../../sim-core/exchange/recording/recording.ts';
 import { openMoments } from '../../sim-core/trace/moment.ts';
-import { spansOf } from '../../sim-core/trace/spans.ts';
+import { computeSpans } from '../../sim-core/trace/spans.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
-import { gravestFirst, type Tone } from '../words/tone.ts';
+import { sortBySeverity, type Tone } from '../text/tone.ts';
 import type { OpenRecording } from './open-run.ts';
 
-/** @param name of the file, for one without a title */
+/** @param name the file name, used if the recording has no title */
 export function openRecording(recorded: Recorded, name: string): OpenRecording {
   const { title, links, verdicts, measured } = recorded;
   const trace = openTrace(recorded.trace);
-  const spans = spansOf(trace);
+  const spans = computeSpans(trace);
   return {
     title: title === '' ? name : title,
-    ...{ links, trace, spans, measured, recorded },
+    links,
+    trace,
+    spans,
+    measured,
+    recorded,
     momentAt: openMoments(trace, spans),
-    verdicts: gravestFirst(verdicts.map((verdict) => ({ ...verdict, tone: toneOf(verdict) }))),
+    verdicts: sortBySeverity(verdicts.map((verdict) => ({ ...verdict, tone: getTone(verdict) }))),
     claims: verdicts.flatMap(({ claim, kind, promise, source = '' }) =>
       promise === undefined ? [] : [{ name: claim, kind, sentence: promise, source }],
     ),
     conflict: verdicts.find(({ conflict }) => conflict)?.conflict ?? null,
-    ...{ beats: [], solved: null, fingerprint: null },
+    beats: [],
+    solved: null,
+    fingerprint: null,
   };
 }
 
-function toneOf({ kind, outcome, conflict, hoped, premises }: RecordedVerdict): Tone {
+function getTone({ kind, outcome, conflict, hoped, premises }: RecordedVerdict): Tone {
   if (conflict === 'noticed' || conflict === 'refused') return conflict;
   if (!isExercised({ outcome, premises })) return 'untested';
   switch (outcome) {

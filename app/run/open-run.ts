@@ -1,87 +1,99 @@
-/** What the page holds of a run: its trace opened, its spans found; and how it was made. */
+/**
+ * The page's model of a run: its trace, its spans and, if known, the spec that produced it.
+ *
+ * Views that only display a run take an `OpenRecording`. A run simulated by the page also has a
+ * spec (`hasSpec`). A file from another program has no spec, so the page hides every feature that
+ * needs a rerun.
+ */
 import { assert } from '../../sim-core/base/assert.ts';
 import {
-  conflictOf,
-  type ClaimWords,
+  classifyConflict,
+  type ClaimInfo,
   type ConflictOutcome,
 } from '../../sim-core/checkers/claim.ts';
 import type { Recording as Recorded } from '../../sim-core/exchange/recording/recording.ts';
-import type { Measured } from '../../sim-core/checkers/measure.ts';
-import type { Lesson, Variant } from '../../sim-core/run/lesson.ts';
-import type { LinkKind, RunSpec } from '../../sim-core/run/spec.ts';
-import { stepsOf } from '../../sim-core/run/steps.ts';
+import type { Measurement } from '../../sim-core/checkers/measure.ts';
+import type { Lesson, Variant } from '../../sim-core/lesson/lesson.ts';
+import type { LinkKind, RunSpec } from '../../sim-core/spec/spec.ts';
+import { findSteps } from '../../sim-core/run/steps.ts';
 import { openMoments, type MomentAt } from '../../sim-core/trace/moment.ts';
-import { spansOf, type Spans } from '../../sim-core/trace/spans.ts';
+import { computeSpans, type Spans } from '../../sim-core/trace/spans.ts';
 import { openTrace, type Trace } from '../../sim-core/trace/trace.ts';
-import type { BeatFound, ShownRun } from '../worker/messages.ts';
-import { tellVerdicts, type ToldVerdict } from '../words/tone.ts';
+import type { LocatedBeat, RunPayload } from '../worker/messages.ts';
+import { annotateVerdicts, type DisplayVerdict } from '../text/tone.ts';
 
-/** What there is to look at. It knows no source: a run made here has one, a file's has none. */
+/** Everything needed to display a run, whether it was simulated here or loaded from a file. */
 export interface OpenRecording {
   readonly title: string;
-  /** Datagrams, or connections. */
+  /** Datagrams or connections. */
   readonly links: LinkKind;
   readonly trace: Trace;
   readonly spans: Spans;
   readonly momentAt: MomentAt;
-  /** The gravest first. */
-  readonly verdicts: readonly ToldVerdict[];
-  readonly measured: readonly Measured[];
-  /** What is claimed: a sentence for each verdict, where there is one. */
-  readonly claims: readonly ClaimWords[];
-  /** What became of a conflict; null if there was none. */
+  /** Most severe first. */
+  readonly verdicts: readonly DisplayVerdict[];
+  readonly measured: readonly Measurement[];
+  /** The statement of each verdict's claim, where one is available. */
+  readonly claims: readonly ClaimInfo[];
+  /** Outcome of the conflict, or null if there was none. */
   readonly conflict: ConflictOutcome | null;
-  /** The lesson's story in it; none where it came from elsewhere. */
-  readonly beats: readonly BeatFound[];
-  /** Why it solves the lesson's challenge; null if it does not. */
+  /**
+   * The lesson's story beats (its narrated key events) in this run. Empty for an imported
+   * recording.
+   */
+  readonly beats: readonly LocatedBeat[];
+  /** Explanation of why the run solves the lesson's challenge, or null if it does not. */
   readonly solved: string | null;
-  /** Null where it came from elsewhere. */
+  /** Null for an imported recording. */
   readonly fingerprint: string | null;
-  /** As it came in a file; null for a run made here. */
+  /** The imported file's content, or null for a run simulated here. */
   readonly recorded: Recorded | null;
 }
 
-/** A recording with its recipe: it can be made again, and otherwise. */
+/** A recording with its spec, so that it can be rerun or edited. */
 export interface OpenRun extends OpenRecording {
   readonly spec: RunSpec;
   readonly lesson: Lesson;
   readonly variant: Variant;
   readonly fingerprint: string;
-  /** Folders of protocols in which its rules are written. */
+  /** Protocol folders that contain the run's rules. */
   readonly protocols: readonly string[];
   readonly notApplied: readonly string[];
 }
 
-/** Whether it can be made again. What needs that is not offered where it cannot. */
-export function hasRecipe(recording: OpenRecording): recording is OpenRun {
+/** True if the recording can be rerun. Features that need a rerun are hidden otherwise. */
+export function hasSpec(recording: OpenRecording): recording is OpenRun {
   return 'spec' in recording;
 }
 
-/** Whether a hand can change it. Steps say all that happens: beside them nothing else does. */
-export function takesEdits(recording: OpenRecording): recording is OpenRun {
-  return hasRecipe(recording) && stepsOf(recording.spec) === null;
+/**
+ * True if the user can edit the run. A run given as a list of steps cannot be edited, because the
+ * list determines every event.
+ */
+export function isEditable(recording: OpenRecording): recording is OpenRun {
+  return hasSpec(recording) && findSteps(recording.spec) === null;
 }
 
-/** What a file about it is called after. */
-export function nameOf(recording: OpenRecording): readonly (string | number)[] {
-  if (!hasRecipe(recording)) return [recording.title];
+/** Returns the parts of a file name for the recording. */
+export function getFileNameParts(recording: OpenRecording): readonly (string | number)[] {
+  if (!hasSpec(recording)) return [recording.title];
   const { scenario, variant, seed } = recording.spec;
   return [scenario, variant, seed];
 }
 
-export function openRun(shown: ShownRun): OpenRun {
-  const { lesson, spec, fingerprint, links, measured, beats, notApplied } = shown;
+export function openRun(payload: RunPayload): OpenRun {
+  const { lesson, spec, fingerprint, links, measured, beats, notApplied } = payload;
   const variant = lesson.variants.find(({ id }) => id === spec.variant);
-  assert(variant !== undefined, 'a run is of a variant that its lesson has');
-  const trace = openTrace(shown.trace);
-  const spans = spansOf(trace);
+  assert(variant !== undefined, "the run's variant must exist in its lesson");
+  const trace = openTrace(payload.trace);
+  const spans = computeSpans(trace);
   const momentAt = openMoments(trace, spans);
-  const verdicts = tellVerdicts(shown.verdicts, lesson, variant, shown.trace.guide);
-  const conflict = conflictOf(lesson.claims, shown.verdicts);
+  const verdicts = annotateVerdicts(payload.verdicts, lesson, variant, payload.trace.guide);
+  const conflict = classifyConflict(lesson.claims, payload.verdicts);
   return {
     title: `${lesson.title}: ${variant.title}`,
     claims: lesson.claims,
-    protocols: shown.protocols,
+    protocols: payload.protocols,
     recorded: null,
     spec,
     lesson,
@@ -95,7 +107,7 @@ export function openRun(shown: ShownRun): OpenRun {
     measured,
     conflict,
     beats,
-    solved: shown.solved ? (lesson.goal?.why ?? null) : null,
+    solved: payload.solved ? (lesson.goal?.why ?? null) : null,
     notApplied,
   };
 }

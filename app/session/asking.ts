@@ -1,30 +1,40 @@
-/** Asking before showing: a prediction, the run played on to its answer, and ways past all that. */
-import type { PosedQuestion } from '../../sim-core/run/question.ts';
-import { beginningOf, stretchAsked, stretchTold } from '../run/asking.ts';
-import type { Asking, GivenChoice } from '../run/asking.ts';
+/**
+ * Prediction flow. A lesson asks its question first, then plays the run to the answer. Users can
+ * also skip the question.
+ *
+ * Until the user answers, the page holds only the start of the run, so that the tables, the
+ * inspector and the URL cannot reveal the outcome. The worker derives the question and its answer
+ * from the run.
+ */
+import type { PosedQuestion } from '../../sim-core/lesson/question.ts';
+import { truncateRun, viewForQuestion, viewForAnswer } from '../run/question-state.ts';
+import type { QuestionState, GivenChoice } from '../run/question-state.ts';
 import type { OpenRun } from '../run/open-run.ts';
 import { arriveByLink } from './arrive.ts';
 import { current } from './current.ts';
-import { noteOften, notePrediction } from './notebook.ts';
+import { noteRateGuess, notePrediction } from './notebook.ts';
 import { player, START, type Player } from './player.ts';
 
-/** Where a visitor stands in a run that is asked about: at its beginning, which plays. */
+/**
+ * Returns the initial state for a question. The run is cut off at the question and plays from its
+ * start.
+ */
 export function arriveAsking(
   whole: OpenRun,
   question: PosedQuestion,
-  still: boolean,
-): { readonly asking: Asking; readonly run: OpenRun; readonly player: Player } {
-  const asking: Asking = { question, whole, given: null, told: false };
-  const run = beginningOf(whole, question.stop);
-  const view = stretchAsked(asking, START.axis);
+  reducedMotion: boolean,
+): { readonly asking: QuestionState; readonly run: OpenRun; readonly player: Player } {
+  const asking: QuestionState = { question, whole, given: null, isRevealed: false };
+  const run = truncateRun(whole, question.stop);
+  const view = viewForQuestion(asking, START.axis);
   const from = Math.max(0, Math.floor(view.from));
   const { ends } = run.trace;
-  const moves = still ? { at: ends } : { at: Math.min(from, ends), playing: true };
-  return { asking, run, player: { ...START, view, ...moves } };
+  const playback = reducedMotion ? { at: ends } : { at: Math.min(from, ends), playing: true };
+  return { asking, run, player: { ...START, view, ...playback } };
 }
 
-/** The visitor has predicted: now the run goes on, until the answer can be seen. */
-export function predict(given: GivenChoice, still: boolean): void {
+/** Records the user's prediction, and plays the run until the answer is visible. */
+export function predict(given: GivenChoice, reducedMotion: boolean): void {
   const { asking } = current.getState();
   if (!asking || asking.given) return;
   const { whole, question } = asking;
@@ -35,62 +45,63 @@ export function predict(given: GivenChoice, still: boolean): void {
   const recorded = earlier ? { ...given, firstChoice: earlier.choice } : given;
   const until = whole.trace.at(question.answer.shows);
   const at = whole.trace.at(question.stop);
-  const moves = still || until <= at ? { at: until } : { at, playing: true, pauseAt: until };
-  // The player first: what is on the screen is of the run that it knows.
+  const playback =
+    reducedMotion || until <= at ? { at: until } : { at, playing: true, pauseAt: until };
+  // Update the player first, so that its state never refers to a different run than the one shown.
   player.setState(({ view, axis }) => {
-    return { ...START, view: view && stretchTold(asking, view, axis), axis, ...moves };
+    return { ...START, view: view && viewForAnswer(asking, view, axis), axis, ...playback };
   });
-  current.setState({ run: unjudged(whole), asking: { ...asking, given: recorded } });
-  tellWhenSeen();
+  current.setState({ run: withoutVerdicts(whole), asking: { ...asking, given: recorded } });
+  revealWhenReached();
 }
 
-/** While it plays on, its verdicts would tell how it ends. */
-function unjudged(run: OpenRun): OpenRun {
+/** Removes the verdicts, which would reveal the outcome during playback. */
+function withoutVerdicts(run: OpenRun): OpenRun {
   return { ...run, verdicts: [], measured: [], conflict: null, solved: null };
 }
 
-/** How many of a hundred runs were guessed to end so. */
-export function guessOften(often: number): void {
+/** Records the user's guess of how many of 100 runs have this outcome. */
+export function guessRate(often: number): void {
   const { asking } = current.getState();
   const { choice = null, sure = 'guess' } = asking?.given ?? {};
   if (!asking || choice === null) return;
   const { scenario: lesson, variant, seed, parameters } = asking.whole.spec;
-  noteOften({ lesson, variant, seed, parameters, choice, sure }, often);
+  noteRateGuess({ lesson, variant, seed, parameters, choice, sure }, often);
 }
 
-/** All of the run at once, and of those that are opened after it. */
-export function showAtOnce(): void {
-  remember(true);
+/** Skips the question of this lesson and of later ones. */
+export function skipQuestion(): void {
+  storeSkipping(true);
   const { asking } = current.getState();
   if (!asking) return;
   player.setState(arriveByLink(asking.whole, {}, true).player);
   current.setState({ run: asking.whole, asking: null });
 }
 
-/** Into the lab, where the visitor stands. */
-export function lookInside(): void {
+/** Opens the full lab at the current position. */
+export function openInLab(): void {
   const { asking } = current.getState();
   if (asking?.given) current.setState({ run: asking.whole, asking: null });
 }
 
-/** From the player's last move on the answer is there to be seen. */
+/** Reveals the answer when playback reaches it. */
 export function startAsking(): void {
-  player.subscribe(tellWhenSeen);
+  player.subscribe(revealWhenReached);
 }
 
-function tellWhenSeen(): void {
+function revealWhenReached(): void {
   const { asking } = current.getState();
-  if (!asking?.given || asking.told) return;
+  if (!asking?.given || asking.isRevealed) return;
   const { at, playing } = player.getState();
   const { trace } = asking.whole;
   if (playing || at < trace.at(asking.question.answer.shows)) return;
-  current.setState({ run: asking.whole, asking: { ...asking, told: true } });
+  current.setState({ run: asking.whole, asking: { ...asking, isRevealed: true } });
 }
 
 const KEY = 'lightcone.shown';
 
-/** Whether this visitor would rather see lessons at once, for as long as this visit. */
-export function wantsAllShown(): boolean {
+/** True if the user has chosen to skip questions in this browser session. */
+export function isSkippingQuestions(): boolean {
   try {
     return sessionStorage.getItem(KEY) !== null;
   } catch {
@@ -98,15 +109,15 @@ export function wantsAllShown(): boolean {
   }
 }
 
-/** A visitor who asks for a question wants the next ones as well. */
-export function askFirstAgain(): void {
-  remember(false);
+/** Turns questions back on, for this lesson and later ones. */
+export function enableQuestions(): void {
+  storeSkipping(false);
 }
 
-/** Without storage it is forgotten with the next lesson. */
-function remember(shown: boolean): void {
+/** If storage is unavailable, the choice applies only to the current lesson. */
+function storeSkipping(isSkipping: boolean): void {
   try {
-    if (shown) sessionStorage.setItem(KEY, '1');
+    if (isSkipping) sessionStorage.setItem(KEY, '1');
     else sessionStorage.removeItem(KEY);
   } catch {
     return;

@@ -1,255 +1,264 @@
-/** The page's side of the worker: a question, and a promise of its answer. */
+/** Worker client. Sends requests to the simulation worker and returns promises of the responses. */
 import { unreachable } from '../../sim-core/base/assert.ts';
-import { ok, wrong, type Result } from '../../sim-core/base/result.ts';
+import { ok, err, type Result } from '../../sim-core/base/result.ts';
 import type { Recording } from '../../sim-core/exchange/recording/recording.ts';
-import type { Chances } from '../../sim-core/explore/chance.ts';
-import type { Races } from '../../sim-core/explore/races.ts';
-import type { CheckRow } from '../../sim-core/run/check-row.ts';
-import type { NodeChart, StepTaken } from '../../sim-core/run/charts.ts';
+import type { ProbabilityCurve } from '../../sim-core/explore/probability.ts';
+import type { RaceReport } from '../../sim-core/explore/races.ts';
+import type { CheckRow } from '../../sim-core/lesson/check-row.ts';
+import type { NodeMachine, ExplainedStep } from '../../sim-core/run/inspect-machines.ts';
 import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
-import type { ParsedLink } from '../../sim-core/run/link.ts';
-import type { Footings } from '../../sim-core/run/footings.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
-import { NotFetched, failureOf } from '../page/loads.ts';
+import type { ParsedLink } from '../../sim-core/spec/link.ts';
+import type { CoverageByClaim } from '../../sim-core/run/claim-coverage.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
+import { FetchError, classifyLoadError } from '../page/loads.ts';
 import type { ChallengeAnswer } from '../../sim-core/teaching/answer.ts';
-import type { Ask, Grade, ShownRun, Tell } from '../worker/messages.ts';
-import { isForbidden, nextWorker } from '../worker/begin.ts';
+import type { WorkerRequest, Grade, RunPayload, WorkerResponse } from '../worker/messages.ts';
+import { isWorkerForbidden, nextWorker } from '../worker/start-worker.ts';
 
-/** A question under way. Rejects only where an invariant of ours is broken. */
-export interface PendingAnswer<T> {
+/** A pending request. The promise rejects only on an internal error. */
+export interface PendingRequest<T> {
   readonly answer: Promise<Result<T>>;
-  /** No answer is wanted any more: the promise stays open for ever. */
+  /** Cancels the request. The promise then never settles. */
   stop(): void;
 }
 
 export type Progress = (done: number, of: number) => void;
 
-/** @param asks the lesson's question is wanted too */
-export function askRun(spec: RunSpec, asks = false): PendingAnswer<ShownRun> {
-  return ask<ShownRun>((id) => ({ ask: 'run', id, spec, asks }));
+/** @param withQuestion true to include the lesson's question */
+export function requestRun(spec: RunSpec, withQuestion = false): PendingRequest<RunPayload> {
+  return sendRequest<RunPayload>((id) => ({ type: 'run', id, spec, asks: withQuestion }));
 }
 
-/** Asks which corrections changed the run of a link. The answer is null if none did. */
-export function askCorrection(link: ParsedLink): PendingAnswer<CorrectionReport | null> {
-  return ask<CorrectionReport | null>((id) => ({ ask: 'correction', id, ...link }));
+/** Finds the corrections that changed a link's run. The response is null if none did. */
+export function requestCorrection(link: ParsedLink): PendingRequest<CorrectionReport | null> {
+  return sendRequest<CorrectionReport | null>((id) => ({ type: 'correction', id, ...link }));
 }
 
-/** Reads a file off the page: a large one takes a second or two. */
-export function askRecording(file: Blob): PendingAnswer<Recording> {
-  return ask<Recording>((id) => ({ ask: 'recording', id, file }));
+/** Parses a recording off the main thread, because a large file takes a second or two. */
+export function requestRecording(file: Blob): PendingRequest<Recording> {
+  return sendRequest<Recording>((id) => ({ type: 'recording', id, file }));
 }
 
-/** The charts of every node of a run, as data. */
-export function askCharts(spec: RunSpec): PendingAnswer<readonly NodeChart[]> {
-  return ask<readonly NodeChart[]>((id) => ({ ask: 'charts', id, spec }));
+/** Requests the state machines of every node in a run, as data. */
+export function requestMachines(spec: RunSpec): PendingRequest<readonly NodeMachine[]> {
+  return sendRequest<readonly NodeMachine[]>((id) => ({ type: 'machines', id, spec }));
 }
 
-/** What the *nevers* of a run's variant stand on. */
-export function askFootings(spec: RunSpec): PendingAnswer<Footings> {
-  return ask<Footings>((id) => ({ ask: 'footings', id, spec }));
+/** Requests the coverage of the safety claims of a run's variant. */
+export function requestCoverage(spec: RunSpec): PendingRequest<CoverageByClaim> {
+  return sendRequest<CoverageByClaim>((id) => ({ type: 'coverage', id, spec }));
 }
 
-/** Which transitions these steps of a run took. */
-export function askSteps(
+/** Requests the transitions that the given steps took. */
+export function requestSteps(
   spec: RunSpec,
   events: readonly number[],
-): PendingAnswer<readonly StepTaken[]> {
-  return ask<readonly StepTaken[]>((id) => ({ ask: 'steps', id, spec, events }));
+): PendingRequest<readonly ExplainedStep[]> {
+  return sendRequest<readonly ExplainedStep[]>((id) => ({ type: 'steps', id, spec, events }));
 }
 
-/** Whether an attempt solves its challenge: it is run, which takes up to two seconds. */
-export function askGrade(attempt: ChallengeAnswer): PendingAnswer<Grade> {
-  return ask<Grade>((id) => ({ ask: 'grade', id, attempt }));
+/** Grades an attempt at a challenge by running it, which takes up to two seconds. */
+export function requestGrade(attempt: ChallengeAnswer): PendingRequest<Grade> {
+  return sendRequest<Grade>((id) => ({ type: 'grade', id, attempt }));
 }
 
-/** Which pairs of deliveries decide a verdict. */
-export function askRaces(
-  { spec, most }: Pick<Exploring, 'spec' | 'most'>,
-  onSoFar: (races: Races) => void,
-): PendingAnswer<Races> {
-  return ask<Races>((id) => ({ ask: 'races', id, spec, most }), undefined, onSoFar);
+/** Finds the pairs of deliveries whose order decides a verdict. */
+export function requestRaces(
+  { spec, most }: Pick<ExploreRequest, 'spec' | 'most'>,
+  onPartial: (races: RaceReport) => void,
+): PendingRequest<RaceReport> {
+  return sendRequest<RaceReport>((id) => ({ type: 'races', id, spec, most }), undefined, onPartial);
 }
 
-/** The chance that a claim is violated, along a run. */
-export function askChances(
-  asked: Exploring,
-  onSoFar: (chances: Chances) => void,
-): PendingAnswer<Chances> {
-  return ask<Chances>((id) => ({ ask: 'chances', id, ...asked }), undefined, onSoFar);
+/** Estimates the probability of a violation at points along a run. */
+export function requestChances(
+  request: ExploreRequest,
+  onPartial: (chances: ProbabilityCurve) => void,
+): PendingRequest<ProbabilityCurve> {
+  return sendRequest<ProbabilityCurve>(
+    (id) => ({ type: 'probability', id, ...request }),
+    undefined,
+    onPartial,
+  );
 }
 
-type Exploring = Omit<Extract<Ask, { ask: 'chances' }>, 'ask' | 'id'>;
+type ExploreRequest = Omit<Extract<WorkerRequest, { type: 'probability' }>, 'type' | 'id'>;
 
-export interface CheckAsked {
+export interface CheckRequest {
   readonly scenario: string;
   readonly variant?: string;
   readonly seeds: number;
 }
 
-export function askCheck(
-  check: CheckAsked,
+export function requestCheck(
+  check: CheckRequest,
   onProgress?: Progress,
-): PendingAnswer<readonly CheckRow[]> {
-  return ask<readonly CheckRow[]>((id) => ({ ask: 'check', id, ...check }), onProgress);
+): PendingRequest<readonly CheckRow[]> {
+  return sendRequest<readonly CheckRow[]>((id) => ({ type: 'check', id, ...check }), onProgress);
 }
 
-/** Questions that wait for an answer. */
-export function pendingAnswers(): number {
-  return waiting.size;
+/** Returns the number of pending requests. */
+export function pendingRequests(): number {
+  return pending.size;
 }
 
-/** Calls back when the last answer has come, or was given up. */
-export function onAnswered(callback: () => void): void {
-  answered.add(callback);
+/** Calls back when the last pending request completes or is cancelled. */
+export function onRequestsDone(callback: () => void): void {
+  doneListeners.add(callback);
 }
 
-/** How long a new question waits for a run that is no longer wanted, in milliseconds. */
-const PATIENCE = 500;
+/** If a cancelled request is older than this many milliseconds, the worker is replaced. */
+const CANCEL_TIMEOUT = 500;
 
-type Answer =
-  | ShownRun
+type ResponseValue =
+  | RunPayload
   | Recording
   | Grade
-  | Footings
+  | CoverageByClaim
   | CorrectionReport
   | null
-  | Races
-  | Chances
+  | RaceReport
+  | ProbabilityCurve
   | readonly CheckRow[]
-  | readonly NodeChart[]
-  | readonly StepTaken[];
+  | readonly NodeMachine[]
+  | readonly ExplainedStep[];
 
-interface Waiting {
-  readonly question: Ask;
-  /** When it was asked, by the page's clock. */
+interface PendingEntry {
+  readonly question: WorkerRequest;
+  /** Time of the request, from `performance.now()`. */
   readonly since: number;
-  readonly settle: (answer: Result<Answer>) => void;
+  readonly settle: (answer: Result<ResponseValue>) => void;
   readonly fail: (error: Error) => void;
   readonly onProgress: Progress | undefined;
-  readonly onSoFar: ((answer: Answer) => void) | undefined;
+  readonly onSoFar: ((answer: ResponseValue) => void) | undefined;
 }
 
-const waiting = new Map<number, Waiting>();
-const answered = new Set<() => void>();
+const pending = new Map<number, PendingEntry>();
+const doneListeners = new Set<() => void>();
 let worker: Worker | null = null;
-let asked = 0;
+let lastId = 0;
 
-function ask<T extends Answer>(
-  question: (id: number) => Ask,
+function sendRequest<T extends ResponseValue>(
+  question: (id: number) => WorkerRequest,
   onProgress?: Progress,
-  onSoFar?: (answer: T) => void,
-): PendingAnswer<T> {
-  const id = ++asked;
-  const asking = question(id);
+  onPartial?: (answer: T) => void,
+): PendingRequest<T> {
+  const id = ++lastId;
+  const message = question(id);
   const answer = new Promise<Result<T>>((settle, fail) => {
     const since = performance.now();
-    // Which of the answers it is follows from the question.
-    const told = { settle, onSoFar } as Pick<Waiting, 'settle' | 'onSoFar'>;
-    waiting.set(id, { question: asking, since, ...told, fail, onProgress });
+    // The request determines the response type.
+    const callbacks = { settle, onSoFar: onPartial } as Pick<PendingEntry, 'settle' | 'onSoFar'>;
+    pending.set(id, { question: message, since, ...callbacks, fail, onProgress });
   });
-  if (isForbidden()) {
-    waiting.get(id)?.settle(wrong(SANDBOXED));
+  if (isWorkerForbidden()) {
+    pending.get(id)?.settle(err(SANDBOXED));
     done(id);
   } else {
-    theWorker().postMessage(asking);
+    getWorker().postMessage(message);
   }
-  return { answer, stop: () => giveUp(id) };
+  return { answer, stop: () => cancel(id) };
 }
 
 const SANDBOXED =
-  'The frame that Lightcone is in does not let it make runs: its sandbox has to say ' +
-  '“allow-scripts allow-same-origin”.';
+  'Lightcone cannot run in this frame. Add “allow-scripts allow-same-origin” to the frame’s ' +
+  'sandbox attribute.';
 
-/** A worker in the middle of a long run hears nothing: it is replaced, and the others ask anew. */
-function giveUp(id: number): void {
-  const given = waiting.get(id);
-  if (!given) return;
+/**
+ * Cancels a request. A worker in a long run cannot receive messages, so it is replaced and the
+ * other requests are sent again.
+ */
+function cancel(id: number): void {
+  const entry = pending.get(id);
+  if (!entry) return;
   done(id);
-  if (performance.now() - given.since < PATIENCE) {
-    theWorker().postMessage({ ask: 'stop', id } satisfies Ask);
+  if (performance.now() - entry.since < CANCEL_TIMEOUT) {
+    getWorker().postMessage({ type: 'stop', id } satisfies WorkerRequest);
     return;
   }
   worker?.terminate();
   worker = null;
-  for (const { question } of waiting.values()) theWorker().postMessage(question);
+  for (const { question } of pending.values()) getWorker().postMessage(question);
 }
 
 function done(id: number): void {
-  waiting.delete(id);
-  if (waiting.size === 0) for (const callback of answered) callback();
+  pending.delete(id);
+  if (pending.size === 0) for (const callback of doneListeners) callback();
 }
 
-function theWorker(): Worker {
+function getWorker(): Worker {
   if (worker) return worker;
   worker = nextWorker();
-  worker.addEventListener('message', ({ data }: MessageEvent<Tell>) => hear(data));
-  worker.addEventListener('error', ({ message }) => breakDown(message));
+  worker.addEventListener('message', ({ data }: MessageEvent<WorkerResponse>) =>
+    handleResponse(data),
+  );
+  worker.addEventListener('error', ({ message }) => failAll(message));
   return worker;
 }
 
-/** An answer that is no longer waited for is ignored. */
-function hear(said: Tell): void {
-  const who = waiting.get(said.id);
-  if (!who) return;
-  switch (said.tell) {
+/** Handles a response. Responses to cancelled requests are ignored. */
+function handleResponse(response: WorkerResponse): void {
+  const entry = pending.get(response.id);
+  if (!entry) return;
+  switch (response.type) {
     case 'progress':
-      who.onProgress?.(said.done, said.of);
+      entry.onProgress?.(response.done, response.of);
       return;
     case 'run':
-      who.settle(ok(said.run));
+      entry.settle(ok(response.run));
       break;
     case 'recording':
-      who.settle(ok(said.recording));
+      entry.settle(ok(response.recording));
       break;
     case 'check':
-      who.settle(ok(said.rows));
+      entry.settle(ok(response.rows));
       break;
     case 'races':
-    case 'chances':
-      if (!said.report.isOver) return who.onSoFar?.(said.report);
-      who.settle(ok(said.report));
+    case 'probability':
+      if (!response.report.isOver) return entry.onSoFar?.(response.report);
+      entry.settle(ok(response.report));
       break;
-    case 'endings':
-    case 'often':
+    case 'samples':
+    case 'outcomes':
     case 'tally':
     case 'search':
-      // Asked by a crew of its own.
+      // Only dedicated workers get these requests.
       return;
     case 'grade':
-      who.settle(ok(said.grade));
+      entry.settle(ok(response.grade));
       break;
-    case 'charts':
-      who.settle(ok(said.charts));
+    case 'machines':
+      entry.settle(ok(response.machines));
       break;
-    case 'footings':
-      who.settle(ok(said.footings));
+    case 'coverage':
+      entry.settle(ok(response.coverage));
       break;
     case 'steps':
-      who.settle(ok(said.steps));
+      entry.settle(ok(response.steps));
       break;
     case 'correction':
-      who.settle(ok(said.correction));
+      entry.settle(ok(response.correction));
       break;
-    case 'wrong':
-      who.settle(wrong(said.error));
+    case 'inputError':
+      entry.settle(err(response.error));
       break;
-    case 'broken':
-      who.fail(failureOf(said.error));
+    case 'internalError':
+      entry.fail(classifyLoadError(response.error));
       break;
     default:
-      unreachable(said);
+      unreachable(response);
   }
-  done(said.id);
+  done(response.id);
 }
 
 /**
- * The worker did not arrive, which has no message, or died of a fault: it will answer nothing. The
- * next question starts another.
+ * Fails all pending requests after the worker crashed or failed to load. A load failure has no
+ * message. The next request starts a new worker.
  */
-function breakDown(message: string | undefined): void {
+function failAll(message: string | undefined): void {
   worker = null;
-  for (const [id, { fail }] of waiting) {
-    fail(message ? new Error(message) : new NotFetched());
+  for (const [id, { fail }] of pending) {
+    fail(message ? new Error(message) : new FetchError());
     done(id);
   }
 }

@@ -1,11 +1,11 @@
-/** Where a lesson stands in the open course, and what comes after it. */
+/** A lesson's position in the open course, and the step after it. */
 import { beforeEach, expect, test } from 'vitest';
 import { CARDS } from '../../scenarios/cards.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { Pack } from '../../sim-core/teaching/pack.ts';
 import { SAMPLE, sampleRun, shownSample } from '../testing/sample-run.ts';
 import { current } from './current.ts';
-import { asInCourse, enterCourse, leaveCourse, stepAfter } from './course.ts';
+import { applyCourseHiding, enterCourse, leaveCourse, findCoursePosition } from './course.ts';
 
 const PACK: Pack = {
   id: 'mine',
@@ -21,17 +21,17 @@ const PACK: Pack = {
 
 beforeEach(() => enterCourse(PACK));
 
-test('lessons are counted, and what comes next may be a question', () => {
+test('only lessons are counted, and the next step may be a question', () => {
   const question = { title: 'Who knew?', href: '#/teach?course=mine&step=3' };
-  expect(stepAfter('store/counter')).toMatchObject({ number: 1, of: 2, next: question });
-  expect(stepAfter('store/last-seat')).toMatchObject({ number: 2, of: 2, next: null });
+  expect(findCoursePosition('store/counter')).toMatchObject({ number: 1, of: 2, next: question });
+  expect(findCoursePosition('store/last-seat')).toMatchObject({ number: 2, of: 2, next: null });
 });
 
-test('a course that comes back to a lesson goes on from the run that is on the screen', () => {
+test('a repeated lesson continues from the step that matches the open run', () => {
   const lesson = SAMPLE.scenario;
   const at = (change: Partial<RunSpec>) => {
     current.setState({ run: sampleRun(change) });
-    const { number, next } = stepAfter(lesson)!;
+    const { number, next } = findCoursePosition(lesson)!;
     return [number, next?.title];
   };
   enterCourse({
@@ -45,38 +45,44 @@ test('a course that comes back to a lesson goes on from the run that is on the s
     ],
   });
   const seed = CARDS.find(({ id }) => id === lesson)!.seed;
-  const again = 'Put versus update';
-  expect(at({ variant: 'a-put-b-update', seed })).toEqual([1, again]);
-  expect(at({ seed })).toEqual([2, again]);
-  expect(at({ seed: 2 })).toEqual([3, again]);
+  const sameTitle = 'Put versus update';
+  expect(at({ variant: 'a-put-b-update', seed })).toEqual([1, sameTitle]);
+  expect(at({ seed })).toEqual([2, sameTitle]);
+  expect(at({ seed: 2 })).toEqual([3, sameTitle]);
   expect(at({ seed: 2, parameters: { think: 80 } })).toEqual([4, 'The last seat']);
 });
 
-test('other lessons are in no course, and none is once it is left', () => {
-  expect(stepAfter('store/aba')).toBeNull();
+test('a lesson has no position outside the course, or after leaving it', () => {
+  expect(findCoursePosition('store/aba')).toBeNull();
   leaveCourse();
-  expect(stepAfter('store/counter')).toBeNull();
+  expect(findCoursePosition('store/counter')).toBeNull();
 });
 
-test('a run is shown without what its course hides, and whole again outside of it', () => {
+test('a course hides parts of a run, and leaving the course restores them', () => {
   const shown = shownSample(SAMPLE, true);
   expect(shown.question?.next).toBeTruthy();
   const { scenario: lesson } = SAMPLE;
-  expect(asInCourse(shown)).toBe(shown);
+  expect(applyCourseHiding(shown)).toBe(shown);
   enterCourse({ ...PACK, steps: [{ lesson, hide: ['text'] }] });
-  const told = JSON.stringify([asInCourse(shown).beats, asInCourse(shown).lesson.text]);
+  const visibleText = JSON.stringify([
+    applyCourseHiding(shown).beats,
+    applyCourseHiding(shown).lesson.text,
+  ]);
   for (const text of [...shown.lesson.text, ...shown.beats.map((beat) => beat.text)]) {
-    expect(told).not.toContain(text);
+    expect(visibleText).not.toContain(text);
   }
-  expect(asInCourse(shown).verdicts).toBe(shown.verdicts);
-  expect(asInCourse(shown)).toMatchObject({ lesson: { challenge: '' }, question: { next: null } });
+  expect(applyCourseHiding(shown).verdicts).toBe(shown.verdicts);
+  expect(applyCourseHiding(shown)).toMatchObject({
+    lesson: { challenge: '' },
+    question: { next: null },
+  });
   enterCourse({ ...PACK, steps: [{ lesson, hide: ['verdicts'] }] });
-  expect(asInCourse(shown)).toMatchObject({ verdicts: [], lesson: { claims: [] } });
-  expect(asInCourse(shown).lesson.text).toBe(shown.lesson.text);
+  expect(applyCourseHiding(shown)).toMatchObject({ verdicts: [], lesson: { claims: [] } });
+  expect(applyCourseHiding(shown).lesson.text).toBe(shown.lesson.text);
   const outcomes = { parameter: 'think', claim: 'silent-conflict', title: 'How often' };
-  expect(asInCourse({ ...shown, lesson: { ...shown.lesson, outcomes } }).lesson.outcomes).toBe(
-    undefined,
-  );
+  expect(
+    applyCourseHiding({ ...shown, lesson: { ...shown.lesson, outcomes } }).lesson.outcomes,
+  ).toBe(undefined);
   leaveCourse();
-  expect(asInCourse(shown)).toBe(shown);
+  expect(applyCourseHiding(shown)).toBe(shown);
 });

@@ -1,20 +1,20 @@
-/** What the visitor has before them: the gallery or a run, and what is said about it. */
+/** Session store: the current route, the open run, and the notices about it. */
 import { createStore } from 'zustand/vanilla';
 import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
-import type { Link } from '../../sim-core/run/link.ts';
-import type { Replay } from '../../sim-core/run/replay.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
-import { breakDown } from '../failures/broken.ts';
-import type { Beside } from './beside.ts';
+import type { Link } from '../../sim-core/spec/link.ts';
+import type { Replay } from '../../sim-core/spec/replay.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
+import { reportPageError } from '../failures/page-error.ts';
+import type { ComparedSpec } from './comparison.ts';
 import { NO_HISTORY, type EditHistory } from './history.ts';
-import type { Asking } from '../run/asking.ts';
+import type { QuestionState } from '../run/question-state.ts';
 import type { OpenRun, OpenRecording } from '../run/open-run.ts';
-import type { AskedPage, PageName } from './page-names.ts';
+import type { PageRoute, PageName } from './routes.ts';
 
-/** What was asked for cannot be shown: why, and where one can go from here. */
+/** An error that prevents showing what was requested, with links that let the user continue. */
 export interface PageProblem {
   readonly sentence: string;
-  readonly ways: readonly ExitLink[];
+  readonly links: readonly ExitLink[];
 }
 
 interface ExitLink {
@@ -22,13 +22,16 @@ interface ExitLink {
   readonly href: string;
 }
 
-/** A run that was asked for, and what undo and redo will know once it is there. */
-export interface Wish {
+/** A requested run, with the edit history that applies once it has loaded. */
+export interface RunRequest {
   readonly spec: RunSpec;
   readonly history: EditHistory;
 }
 
-/** A link's run compared with the one that its maker saw, and the corrections that explain it. */
+/**
+ * The result of comparing a run with its link's fingerprint, and the corrections that explain a
+ * difference.
+ */
 interface LinkReplay extends Replay {
   readonly correction?: CorrectionReport;
 }
@@ -36,42 +39,47 @@ interface LinkReplay extends Replay {
 /** A link whose run has changed since the link was made. */
 export interface OutdatedLink {
   readonly link: Link;
-  /** The run that it gives today, without the skipped edits. */
+  /** The run that the link gives today, without the skipped edits. */
   readonly spec: RunSpec;
 }
 
-export interface Current {
+export interface SessionState {
   readonly place: PageName;
-  /** What the address asks of the place, where that is neither the gallery nor a run. */
+  /** The URL's query string, for routes other than the gallery and runs. */
   readonly query: string;
   readonly run: OpenRecording | null;
-  /** What is being run. */
-  readonly pending: Wish | null;
+  /** The run that is being computed. */
+  readonly pending: RunRequest | null;
   readonly problem: PageProblem | null;
-  /** What became of the fingerprint in the link; null once the viewer has gone elsewhere. */
+  /** The result of checking the link's fingerprint. Null once the user opens another run. */
   readonly replay: LinkReplay | null;
-  /** The last followed link, if it is or may be outdated. The address of its run repeats it. */
+  /**
+   * The last followed link, if it is or may be outdated. The address bar keeps this link while its
+   * run is open.
+   */
   readonly outdated: OutdatedLink | null;
-  /** Sentences about what the link asked for and this run does not have. */
+  /** Notices about things that the link refers to and this run does not have. */
   readonly notices: readonly string[];
   readonly history: EditHistory;
-  /** The run as it was before the viewer's last edits, drawn behind it until dismissed. */
-  readonly ghost: OpenRun | null;
-  /** The run that the viewer's last change was made to; null where this one was asked for anew. */
+  /** The run before the user's last edit. It is drawn behind the current run until dismissed. */
+  readonly previousRun: OpenRun | null;
+  /**
+   * The run that the user's last edit was applied to. Null if this run did not come from an edit.
+   */
   readonly before: OpenRun | null;
-  /** The run that this one is compared with; null too while it is being made. */
+  /** The compared run. Null when not comparing, and while the run is being computed. */
   readonly against: OpenRun | null;
-  /** What that one has otherwise; null if there is to be none. */
-  readonly beside: Beside | null;
-  /** Timeline, transport and a link out; nothing else. */
+  /** The fields in which the compared run differs from this one. Null when not comparing. */
+  readonly comparedSpec: ComparedSpec | null;
+  /** True in an embed, which shows only the timeline, playback controls and a link. */
   readonly embed: boolean;
-  /** The run's end is held back, or has just been told; null: it is looked at as it is. */
-  readonly asking: Asking | null;
-  /** What is to be brought about in the run by hand: `make/lost-booking`. */
+  /** State of the lesson's question, before or just after the answer. Null if none is shown. */
+  readonly asking: QuestionState | null;
+  /** Id of the active challenge, such as `make/lost-booking`. */
   readonly challenge: string | null;
 }
 
-export const current = createStore<Current>(() => ({
+export const current = createStore<SessionState>(() => ({
   place: 'gallery',
   query: '',
   run: null,
@@ -81,23 +89,24 @@ export const current = createStore<Current>(() => ({
   outdated: null,
   notices: [],
   history: NO_HISTORY,
-  ghost: null,
+  previousRun: null,
   before: null,
   against: null,
-  beside: null,
+  comparedSpec: null,
   embed: false,
   asking: null,
   challenge: null,
 }));
 
-export function enterGallery(): Partial<Current> {
+export function enterGallery(): Partial<SessionState> {
   return enterPage({ place: 'gallery', query: '' });
 }
 
-/** A place without a run. The run that was open stays, for the way back. */
-export function enterPage({ place, query }: AskedPage): Partial<Current> {
+/** Enters a route without a run. The open run is kept, so that Back can return to it. */
+export function enterPage({ place, query }: PageRoute): Partial<SessionState> {
   return {
-    ...{ place, query },
+    place,
+    query,
     pending: null,
     problem: null,
     notices: [],
@@ -107,35 +116,35 @@ export function enterPage({ place, query }: AskedPage): Partial<Current> {
   };
 }
 
-export function beginRun(pending: Wish) {
-  return (): Partial<Current> => ({ pending });
+export function beginRun(pending: RunRequest) {
+  return (): Partial<SessionState> => ({ pending });
 }
 
-/** Where the visitor is, and what they had there, stays on the screen beside the sentence. */
-export function meetProblem(problem: PageProblem) {
-  return (): Partial<Current> => ({ problem, pending: null });
+/** Shows an error. The current route and run stay on the screen. */
+export function showProblem(problem: PageProblem) {
+  return (): Partial<SessionState> => ({ problem, pending: null });
 }
 
-export function dismissProblem(): Partial<Current> {
+export function dismissProblem(): Partial<SessionState> {
   return { problem: null };
 }
 
-export function dismissGhost(): Partial<Current> {
-  return { ghost: null };
+export function dismissPreviousRun(): Partial<SessionState> {
+  return { previousRun: null };
 }
 
 export function addNotices(added: readonly string[] = []) {
-  return (now: Current): Partial<Current> => {
+  return (now: SessionState): Partial<SessionState> => {
     return added.length === 0 ? now : { notices: [...new Set([...added, ...now.notices])] };
   };
 }
 
-export function dismissNotices(): Partial<Current> {
+export function dismissNotices(): Partial<SessionState> {
   return { notices: [] };
 }
 
-/** A run could not be made, by a fault of ours. What is on the screen stays there. */
-export function failToRun(thrown: unknown): void {
+/** Reports an internal error in computing a run. The current run stays on the screen. */
+export function reportRunFailure(thrown: unknown): void {
   current.setState({ pending: null });
-  breakDown(thrown);
+  reportPageError(thrown);
 }

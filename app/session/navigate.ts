@@ -1,41 +1,44 @@
-/** What a viewer does, by button and by key alike. */
+/** Navigation actions, shared by buttons and keyboard shortcuts. */
 import type { ComponentProps } from 'react';
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { leaveFocus } from '../page/leave-focus.ts';
-import { spanNow } from './span.ts';
+import { currentSpan } from './span.ts';
 import {
   currentEvent,
   goTo,
   inspectedEvent,
-  lookAt,
+  setView,
   player,
   playOrPause,
   showWitness,
 } from './player.ts';
 import {
-  alongMessage,
-  neighbour,
-  neighbourOnLane,
-  shownEvents,
+  findOtherEnd,
+  findNeighbour,
+  findNeighbourOnLane,
+  listVisibleEvents,
   type Direction,
 } from '../axis/steps.ts';
 import { current } from './current.ts';
-import { type OpenRecording, hasRecipe } from '../run/open-run.ts';
-import { isMarked } from '../words/tone.ts';
+import { type OpenRecording, hasSpec } from '../run/open-run.ts';
+import { isMarked } from '../text/tone.ts';
 import { seedAfter } from './seeds.ts';
 import { vary } from './visit.ts';
-import { paceOf } from '../axis/pace.ts';
+import { getTimeScale } from '../axis/time-scale.ts';
 import { fit, fitTo, isWhole, pan, zoom } from '../axis/view.ts';
 
-/** The next seed, in the order of the checks: so a visitor counts the same races as they do. */
+/**
+ * Opens the next seed. Checks run the seeds in the same order, so the user sees the same races that
+ * a check counts.
+ */
 export function newSeed(): void {
   withRun(() => void vary(({ seed }) => ({ seed: seedAfter(seed) })));
 }
 
 export function nextVariant(): void {
   withRun((run) => {
-    if (!hasRecipe(run)) return;
+    if (!hasSpec(run)) return;
     const { variants } = run.lesson;
     void vary(({ variant }) => {
       const next = (variants.findIndex(({ id }) => id === variant) + 1) % variants.length;
@@ -45,17 +48,19 @@ export function nextVariant(): void {
 }
 
 export function togglePlay(): void {
-  withRun((run) => player.setState(playOrPause(spanNow(run))));
+  withRun((run) => player.setState(playOrPause(currentSpan(run))));
 }
 
-/** To the next or previous event; of the same lane only, if asked. */
+/** Moves to the next or previous event, optionally on the same lane. */
 export function step(by: Direction, onLane = false): void {
   withRun(({ trace }) => {
     const state = player.getState();
-    const shown = shownEvents(trace, state.all);
+    const shown = listVisibleEvents(trace, state.all);
     const from = currentEvent(state, trace);
     const inspected = inspectedEvent(state, trace);
-    const next = onLane ? neighbourOnLane(trace, shown, inspected, by) : neighbour(shown, from, by);
+    const next = onLane
+      ? findNeighbourOnLane(trace, shown, inspected, by)
+      : findNeighbour(shown, from, by);
     if (next !== null) player.setState(goTo(next, trace));
   });
 }
@@ -70,16 +75,16 @@ export function toEnd(): void {
 
 function toEdge(pick: (shown: readonly number[]) => number | undefined): void {
   withRun(({ trace }) => {
-    const event = pick(shownEvents(trace, player.getState().all));
+    const event = pick(listVisibleEvents(trace, player.getState().all));
     if (event !== undefined) player.setState(goTo(event, trace));
   });
 }
 
-/** To the other end of the message that the inspected event sent or ended. */
+/** Moves to the other end of the inspected event's message. */
 export function followMessage(by: Direction): void {
   withRun(({ trace, spans }) => {
     const from = inspectedEvent(player.getState(), trace);
-    const other = alongMessage(trace, spans.journeys, from, by);
+    const other = findOtherEnd(trace, spans.messages, from, by);
     if (other !== null) player.setState(goTo(other, trace));
   });
 }
@@ -100,38 +105,38 @@ export function jumpTo(trace: Trace, target: number | (() => number | null)): Ju
   };
 }
 
-/** A window half or twice as long, about the playhead. */
+/** Scales the visible time range by a factor, around the playhead. */
 export function zoomBy(factor: number): void {
   withRun(({ trace }) => {
     const { view, at, axis } = player.getState();
-    const pace = paceOf(trace, axis);
-    const next = zoom(view ?? fit(pace), at, factor, pace);
-    player.setState(lookAt(isWhole(next, pace) ? null : next));
+    const scale = getTimeScale(trace, axis);
+    const next = zoom(view ?? fit(scale), at, factor, scale);
+    player.setState(setView(isWhole(next, scale) ? null : next));
   });
 }
 
-/** To one side by a share of what is on the screen. */
-export function panBy(share: number): void {
+/** Pans by a fraction of the visible range. */
+export function panBy(fraction: number): void {
   withRun(({ trace }) => {
     const { view, axis } = player.getState();
     if (!view) return;
-    player.setState(lookAt(pan(view, share, paceOf(trace, axis))));
+    player.setState(setView(pan(view, fraction, getTimeScale(trace, axis))));
   });
 }
 
 /**
- * From the whole run to what is selected, its message whole; from anywhere else to the whole run.
+ * Zooms from the whole run to the selected event and its message. Otherwise shows the whole run.
  */
 export function fitSelection(): void {
   withRun(({ trace, spans }) => {
     const { view, selected, axis } = player.getState();
     if (view !== null || selected === null) {
-      player.setState(lookAt(null));
+      player.setState(setView(null));
       return;
     }
-    const ends = ([-1, 1] as const).map((by) => alongMessage(trace, spans.journeys, selected, by));
+    const ends = ([-1, 1] as const).map((by) => findOtherEnd(trace, spans.messages, selected, by));
     const times = [selected, ...ends].filter((event) => event !== null).map((it) => trace.at(it));
-    player.setState(lookAt(fitTo(times, paceOf(trace, axis))));
+    player.setState(setView(fitTo(times, getTimeScale(trace, axis))));
   });
 }
 
@@ -139,18 +144,18 @@ export function showVerdict({ claim, witness }: Verdict): void {
   withRun(({ trace }) => player.setState(showWitness(claim, witness, trace)));
 }
 
-/** From verdict to verdict: those that are marked on the axis, the gravest first. */
+/** Cycles through the verdicts that are marked on the axis, most severe first. */
 export function nextVerdict(): void {
   withRun(({ verdicts }) => {
     const shown = verdicts.filter(isMarked);
-    const among = shown.length > 0 ? shown : verdicts;
-    const place = among.findIndex(({ claim }) => claim === player.getState().claim);
-    const next = among[(place + 1) % among.length];
+    const candidates = shown.length > 0 ? shown : verdicts;
+    const index = candidates.findIndex(({ claim }) => claim === player.getState().claim);
+    const next = candidates[(index + 1) % candidates.length];
     if (next) showVerdict(next);
   });
 }
 
-/** Only where a run is on the screen. */
+/** Runs an action only if the lab shows a run. */
 export function withRun(act: (run: OpenRecording) => void): void {
   const { run, place } = current.getState();
   if (run && place === 'lab') act(run);

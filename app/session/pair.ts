@@ -1,17 +1,17 @@
 /**
- * Two runs on the screen, the upper and the lower one: where they differ, and the way from one
- * difference to the next.
+ * Differences between two compared runs, and navigation from one difference to the next. Events are
+ * paired by identity, not by time. An event still has its counterpart if a lost message delays it.
  */
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { goTo, player, type Player } from './player.ts';
 import { isShown, type Direction } from '../axis/steps.ts';
-import { turnToOther } from './beside.ts';
+import { swapRuns } from './comparison.ts';
 import { ABSENT, compareRuns, SAME, type Comparison } from '../run/comparison.ts';
-import { nameWords } from '../words/claim-words.ts';
-import { current, type Current } from './current.ts';
-import { once } from '../page/once.ts';
-import { type OpenRun, hasRecipe } from '../run/open-run.ts';
-import type { ToldVerdict } from '../words/tone.ts';
+import { formatClaimName } from '../text/claim-text.ts';
+import { current, type SessionState } from './current.ts';
+import { memoize } from '../page/memoize.ts';
+import { type OpenRun, hasSpec } from '../run/open-run.ts';
+import type { DisplayVerdict } from '../text/tone.ts';
 
 export type HalfName = 'upper' | 'lower';
 
@@ -19,80 +19,86 @@ export interface RunPair {
   readonly upper: OpenRun;
   readonly lower: OpenRun;
   readonly comparison: Comparison;
-  /** By event of the lower run: its like in the upper one, or -1. */
+  /** For each event of the lower run, its counterpart in the upper run, or -1. */
   readonly back: Int32Array;
-  /** The run that the viewer looks at: inspected, stepped through, done things to. */
+  /** The active run, which the user inspects, steps through and edits. */
   readonly looked: HalfName;
 }
 
-/** An event of one run that has no like in the other, or two that are like and not the same. */
-export interface Differing {
-  /** -1 where it is in the other run only. */
+/** An event without a counterpart in the other run, or two counterparts that differ. */
+export interface RunDifference {
+  /** -1 if the event occurs only in the other run. */
   readonly upper: number;
   readonly lower: number;
-  /** When, in the upper run if it is there. */
+  /** The event's time, in the upper run if it occurs there. */
   readonly at: number;
 }
 
-export function pairOf(
-  { run, against }: Pick<Current, 'run' | 'against'>,
+export function getRunPair(
+  { run, against }: Pick<SessionState, 'run' | 'against'>,
   { under }: Pick<Player, 'under'>,
 ): RunPair | null {
-  if (!run || !against || !hasRecipe(run)) return null;
+  if (!run || !against || !hasSpec(run)) return null;
   const [upper, lower] = under ? [against, run] : [run, against];
-  return { upper, lower, looked: under ? 'lower' : 'upper', ...compared(upper.trace, lower.trace) };
+  return {
+    upper,
+    lower,
+    looked: under ? 'lower' : 'upper',
+    ...compareCached(upper.trace, lower.trace),
+  };
 }
 
-/** The event of the other run that this one of the run at `place` is like, or null. */
-export function likeOf(
+/** Returns an event's counterpart in the other run, or null. */
+export function findCounterpart(
   { comparison, back }: RunPair,
-  place: HalfName,
+  half: HalfName,
   event: number,
 ): number | null {
-  const like = (place === 'upper' ? comparison.pairs : back)[event] ?? -1;
-  return like < 0 ? null : like;
+  const counterpart = (half === 'upper' ? comparison.pairs : back)[event] ?? -1;
+  return counterpart < 0 ? null : counterpart;
 }
 
 /**
- * All differences, in order of time. Of bookkeeping only if it is shown, or nothing else differs.
+ * Lists the differences in time order. Includes bookkeeping events only if they are shown or
+ * nothing else differs.
  */
-export function differencesOf(pair: RunPair, all: boolean): readonly Differing[] {
+export function listDifferences(pair: RunPair, all: boolean): readonly RunDifference[] {
   const { upper, lower, comparison } = pair;
-  const isOn = (trace: Trace, event: number) => isShown(trace.kind(event), all);
-  const found: Differing[] = [];
+  const isVisible = (trace: Trace, event: number) => isShown(trace.kind(event), all);
+  const differences: RunDifference[] = [];
   comparison.differsA.forEach((differs, event) => {
-    if (differs === SAME || !isOn(upper.trace, event)) return;
-    const like = comparison.pairs[event] ?? -1;
-    found.push({ upper: event, lower: like, at: upper.trace.at(event) });
+    if (differs === SAME || !isVisible(upper.trace, event)) return;
+    const counterpart = comparison.pairs[event] ?? -1;
+    differences.push({ upper: event, lower: counterpart, at: upper.trace.at(event) });
   });
   comparison.differsB.forEach((differs, event) => {
-    if (differs !== ABSENT || !isOn(lower.trace, event)) return;
-    found.push({ upper: -1, lower: event, at: lower.trace.at(event) });
+    if (differs !== ABSENT || !isVisible(lower.trace, event)) return;
+    differences.push({ upper: -1, lower: event, at: lower.trace.at(event) });
   });
-  if (found.length === 0 && !all && comparison.first) return differencesOf(pair, true);
-  return found.sort((a, b) => a.at - b.at || sideOf(a) - sideOf(b));
+  if (differences.length === 0 && !all && comparison.first) return listDifferences(pair, true);
+  return differences.sort((a, b) => a.at - b.at || sideRank(a) - sideRank(b));
 }
 
-export interface Counts {
+export interface DifferenceCounts {
   readonly above: number;
   readonly below: number;
-  /** In both, at another time or with other data. */
+  /** Events that occur in both runs, with a different time or data. */
   readonly changed: number;
 }
 
-export function countsOf(differences: readonly Differing[]): Counts {
+export function countDifferences(differences: readonly RunDifference[]): DifferenceCounts {
   const above = differences.filter(({ lower }) => lower < 0).length;
   const below = differences.filter(({ upper }) => upper < 0).length;
   return { above, below, changed: differences.length - above - below };
 }
 
-/** The next or previous difference from where the viewer is, or null. */
+/** Returns the next or previous difference from the current position, or null. */
 export function nextDifference(
-  differences: readonly Differing[],
+  differences: readonly RunDifference[],
   { looked }: Pick<RunPair, 'looked'>,
   { selected, at }: Pick<Player, 'selected' | 'at'>,
   by: Direction,
-): Differing | null {
+): RunDifference | null {
   const here = differences.findIndex((one) => selected !== null && one[looked] === selected);
   if (here >= 0) return differences[here + by] ?? null;
   const after = differences.findIndex((one) => one.at > at);
@@ -103,16 +109,19 @@ export function nextDifference(
 export interface VerdictRow {
   readonly claim: string;
   readonly words: string;
-  /** Null where that variant is not asked. */
-  readonly above: ToldVerdict | null;
-  readonly below: ToldVerdict | null;
+  /** Null if the claim is not checked in that variant. */
+  readonly above: DisplayVerdict | null;
+  readonly below: DisplayVerdict | null;
   readonly differs: boolean;
 }
 
-/** Every claim that either run is asked, in the order of the upper one; what differs first. */
+/**
+ * Lists the claims of both runs. Those with different verdicts come first, in the upper run's
+ * order.
+ */
 export function verdictRows({ upper, lower }: RunPair): readonly VerdictRow[] {
   const claims = new Map(
-    [...upper.verdicts, ...lower.verdicts].map((one) => [one.claim, nameWords(one)]),
+    [...upper.verdicts, ...lower.verdicts].map((one) => [one.claim, formatClaimName(one)]),
   );
   const of = (run: OpenRun, claim: string) =>
     run.verdicts.find((verdict) => verdict.claim === claim) ?? null;
@@ -123,31 +132,31 @@ export function verdictRows({ upper, lower }: RunPair): readonly VerdictRow[] {
   return [...rows.filter(({ differs }) => differs), ...rows.filter(({ differs }) => !differs)];
 }
 
-/** By key and by button; after the last comes the first. */
+/** Moves to the next or previous difference, wrapping around at the ends. */
 export function stepDifference(by: Direction): void {
-  const pair = pairOf(current.getState(), player.getState());
+  const pair = getRunPair(current.getState(), player.getState());
   if (!pair) return;
   const state = player.getState();
-  const differences = differencesOf(pair, state.all);
+  const differences = listDifferences(pair, state.all);
   const next = nextDifference(differences, pair, state, by) ?? differences.at(by === 1 ? 0 : -1);
   if (next) goToDifference(pair, next);
 }
 
-/** In the run that the viewer looks at, if it is there; otherwise the viewer turns to the other. */
-export function goToDifference(pair: RunPair, events: Pick<Differing, HalfName>): void {
+/** Goes to a difference. Swaps the active run if the event occurs only in the other run. */
+export function goToDifference(pair: RunPair, events: Pick<RunDifference, HalfName>): void {
   const { looked } = pair;
-  const place = events[looked] >= 0 ? looked : looked === 'upper' ? 'lower' : 'upper';
-  if (place !== looked) turnToOther(events[place]);
-  player.setState(goTo(events[place], pair[place].trace));
+  const half = events[looked] >= 0 ? looked : looked === 'upper' ? 'lower' : 'upper';
+  if (half !== looked) swapRuns(events[half]);
+  player.setState(goTo(events[half], pair[half].trace));
 }
 
-type Compared = Pick<RunPair, 'comparison' | 'back'>;
+type Pairing = Pick<RunPair, 'comparison' | 'back'>;
 
-const known = new WeakMap<Trace, WeakMap<Trace, Compared>>();
+const cache = new WeakMap<Trace, WeakMap<Trace, Pairing>>();
 
-function compared(a: Trace, b: Trace): Compared {
-  const others = once(known, a, () => new WeakMap<Trace, Compared>());
-  return once(others, b, () => {
+function compareCached(a: Trace, b: Trace): Pairing {
+  const others = memoize(cache, a, () => new WeakMap<Trace, Pairing>());
+  return memoize(others, b, () => {
     const comparison = compareRuns(a, b);
     const back = new Int32Array(b.length).fill(-1);
     comparison.pairs.forEach((other, index) => {
@@ -157,6 +166,6 @@ function compared(a: Trace, b: Trace): Compared {
   });
 }
 
-function sideOf({ upper }: Differing): number {
+function sideRank({ upper }: RunDifference): number {
   return upper >= 0 ? 0 : 1;
 }

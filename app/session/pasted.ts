@@ -1,23 +1,23 @@
-/** A pasted link: the run it leads to, if that can be compared with this one. */
+/** Comparison with a pasted link. */
 import { CARDS } from '../../scenarios/cards.ts';
 import { canonical } from '../../sim-core/base/json.ts';
-import { ok, wrong, type Result } from '../../sim-core/base/result.ts';
-import { parseLink } from '../../sim-core/run/link.ts';
-import { resolveLink } from '../../sim-core/run/resolve.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
-import { besideOf, type Beside } from './beside.ts';
+import { ok, err, type Result } from '../../sim-core/base/result.ts';
+import { parseLink } from '../../sim-core/spec/link.ts';
+import { resolveLink } from '../../sim-core/lesson/resolve.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
+import { diffSpecs, type ComparedSpec } from './comparison.ts';
 
-/** Two runs are compared whose nodes are the same: of one scenario, with the same parameters. */
-export function besideInLink(text: string, spec: RunSpec): Result<Beside> {
+/** Both runs must have the same nodes, so they need the same lesson and parameters. */
+export function parseComparedLink(text: string, spec: RunSpec): Result<ComparedSpec> {
   const parsed = parseLink(text);
   const resolved = parsed.ok ? resolveLink(parsed.value, CARDS) : parsed;
   if (!resolved.ok) return resolved;
   const { link, lesson } = resolved.value;
   if (link.spec.scenario !== spec.scenario) {
-    return wrong(`That link leads to “${lesson.title}”. Only runs of one scenario are compared.`);
+    return err(`That link opens “${lesson.title}”. Only runs of the same lesson can be compared.`);
   }
   if (canonical(link.spec.parameters) !== canonical(spec.parameters)) {
-    return wrong('That run has other parameters. Give this one the same, then compare.');
+    return err('That run has different parameters. Set the same parameters here, then compare.');
   }
-  return ok(besideOf(spec, link.spec));
+  return ok(diffSpecs(spec, link.spec));
 }

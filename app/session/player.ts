@@ -1,14 +1,15 @@
 /**
- * Where the viewer is in a run. What can be worked out from these is worked out, never stored.
- * Actions are functions from the state to what changes.
+ * View state of a run: playhead, selection and display options. The whole page is a function of
+ * this state and the run spec, and the link holds both. Derived values are computed, never stored.
+ * An action is a function from the state to the changed fields.
  */
 import { createStore } from 'zustand/vanilla';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Arrangement } from '../run/arrangement.ts';
 import { isShown } from '../axis/steps.ts';
 import type { Axis, TimedRun } from '../axis/axis.ts';
-import { paceOf } from '../axis/pace.ts';
-import { inSight, reveal, type TimeView } from '../axis/view.ts';
+import { getTimeScale } from '../axis/time-scale.ts';
+import { keepVisible, reveal, type TimeView } from '../axis/view.ts';
 
 export const TABS = [
   ...(['store', 'waits', 'majorities'] as const),
@@ -16,53 +17,57 @@ export const TABS = [
 ] as const;
 export type Tab = (typeof TABS)[number];
 
-/** What is drawn of a run. */
-export const SHOWS = ['timeline', 'topology'] as const;
-export type Show = (typeof SHOWS)[number];
+/** Views of a run. */
+export const VIEW_KINDS = ['timeline', 'topology'] as const;
+export type ViewKind = (typeof VIEW_KINDS)[number];
 
 export const SPEEDS = [0.25, 0.5, 1, 2, 4] as const;
 
-/** What is on the screen takes this long at speed 1, in milliseconds. */
+/** Time to play the visible range at speed 1, in milliseconds. */
 export const SCREENFUL = 10_000;
 
 export interface Player {
-  /** The playhead, in microseconds of the run; between two whole ones while playing. */
+  /** Playhead position in simulated microseconds. May be fractional during playback. */
   readonly at: number;
-  /** The event that was stepped to, or null: then the last one at or before the playhead counts. */
+  /**
+   * The event that was stepped to. If null, the current event is the last one up to the playhead.
+   */
   readonly stepped: number | null;
   readonly playing: boolean;
-  /** Where a run that began to play by itself pauses; null: at its end. */
+  /** The time at which automatic playback pauses, or null for the end of the run. */
   readonly pauseAt: number | null;
   readonly speed: number;
   readonly selected: number | null;
-  /** Events from which "Why?" was asked on the way to the selected one, the first one first. */
+  /**
+   * The chain of events, in order, on which the user clicked "Why?" to reach the selected event.
+   */
   readonly causes: readonly number[];
-  /** Whether the light cone of the selected event is shown. */
+  /** True if the selected event's light cone is shown. */
   readonly cone: boolean;
-  /** Null: the whole run. */
+  /** The visible time range, or null for the whole run. */
   readonly view: TimeView | null;
-  /** The claim whose witness is lit. */
+  /** The claim whose witness is highlighted. */
   readonly claim: string | null;
-  /** Which of the orders that its verdict rests on is drawn, from 0. */
+  /** Index of the operation order to draw, among those of the open verdict. */
   readonly order: number;
-  /** Null: the one that a run is best met by (`tabs.ts`). */
+  /** The open tab, or null for the run's default (`tabs.ts`). */
   readonly tab: Tab | null;
   /**
-   * Bookkeeping events too, in the table and when stepping; and in the picture messages that the
-   * lesson is not about, as the others.
+   * True to include bookkeeping events in the table and in stepping, and to draw background traffic
+   * like other messages.
    */
   readonly all: boolean;
   readonly axis: Axis;
-  /** Null: every node, in the order of the run. */
+  /** The lane arrangement, or null for all nodes in their original order. */
   readonly lanes: Arrangement | null;
-  readonly show: Show;
-  /** What the events table is searched for. */
+  readonly show: ViewKind;
+  /** Search query of the events table. */
   readonly find: string;
-  /** Beside another run: each of the two is scrolled by itself. */
+  /** True if two compared runs scroll independently. */
   readonly apart: boolean;
-  /** What is then on the screen of the other one; null: the whole run. */
+  /** The other run's visible range when scrolling is unlinked, or null for the whole run. */
   readonly viewThere: TimeView | null;
-  /** This run is the lower one of the two. */
+  /** True if this run is the lower of two compared runs. */
   readonly under: boolean;
 }
 
@@ -98,28 +103,28 @@ export const player = createStore<Player>(() => START);
 
 export type PlayerChange = (player: Player) => Partial<Player>;
 
-/** The playhead is put to a time by hand, in whole microseconds as a link has them. */
+/** Moves the playhead to a time, rounded down to whole microseconds as in a link. */
 export function seek(at: number, span: TimedRun): PlayerChange {
   const whole = Math.max(0, Math.min(Math.floor(at), span.ends));
   return ({ view, axis }) => {
-    return { at: whole, ...STOPPED, view: inSight(view, whole, paceOf(span, axis)) };
+    return { at: whole, ...STOPPED, view: keepVisible(view, whole, getTimeScale(span, axis)) };
   };
 }
 
-/** The viewer goes to one event, and looks at it. */
+/** Moves the playhead to an event and selects it. */
 export function goTo(event: number, trace: Trace): PlayerChange {
   return (before) => {
     const at = trace.at(event);
     const chosen = { stepped: event, selected: event, causes: NO_CAUSES };
-    return { at, ...chosen, playing: false, view: seen(before, at, trace) };
+    return { at, ...chosen, playing: false, view: followPlayhead(before, at, trace) };
   };
 }
 
-/** From an event to its cause: the way back stays lit. */
+/** Goes from an event to its cause, and keeps the path highlighted. */
 export function goToCause(cause: number, of: number, trace: Trace): PlayerChange {
   return (before) => {
-    const way = before.causes.filter((event) => event > of);
-    return { ...goTo(cause, trace)(before), causes: [...way, of] };
+    const path = before.causes.filter((event) => event > of);
+    return { ...goTo(cause, trace)(before), causes: [...path, of] };
   };
 }
 
@@ -131,15 +136,15 @@ export function showOrder(order: number): PlayerChange {
   return () => ({ order });
 }
 
-export function showCone({ cone }: Player): Partial<Player> {
+export function toggleCone({ cone }: Player): Partial<Player> {
   return { cone: !cone };
 }
 
-export function showAll({ all }: Player): Partial<Player> {
+export function toggleAll({ all }: Player): Partial<Player> {
   return { all: !all };
 }
 
-export function runAlong(axis: Axis): PlayerChange {
+export function setAxis(axis: Axis): PlayerChange {
   return () => ({ axis });
 }
 
@@ -147,7 +152,7 @@ export function arrange(lanes: Arrangement | null): PlayerChange {
   return () => ({ lanes });
 }
 
-export function showAs(show: Show): PlayerChange {
+export function setViewKind(show: ViewKind): PlayerChange {
   return () => ({ show });
 }
 
@@ -155,16 +160,16 @@ export function findEvents(find: string): PlayerChange {
   return () => ({ find });
 }
 
-export function lookAt(view: TimeView | null): PlayerChange {
+export function setView(view: TimeView | null): PlayerChange {
   return () => ({ view });
 }
 
-export function lookThere(viewThere: TimeView | null): PlayerChange {
+export function setOtherView(viewThere: TimeView | null): PlayerChange {
   return () => ({ viewThere });
 }
 
-/** From one view of both runs to one of each, which begin as that one; or back. */
-export function scrollApart(apart: boolean): PlayerChange {
+/** Unlinks or links the scrolling of compared runs. Both start from the shared view. */
+export function unlinkScrolling(apart: boolean): PlayerChange {
   return ({ view }) => ({ apart, viewThere: apart ? view : null });
 }
 
@@ -172,13 +177,13 @@ export function openTab(tab: Tab): PlayerChange {
   return () => ({ tab });
 }
 
-export function playAt(speed: number): PlayerChange {
+export function setSpeed(speed: number): PlayerChange {
   return () => ({ speed });
 }
 
 /**
- * Plays or pauses; at the end, from the start again. What was drawn for a verdict or an event goes:
- * it would tell how the run ends.
+ * Plays or pauses. At the end, restarts from the beginning. Playing clears the selection and the
+ * open verdict, whose marks would reveal the outcome.
  */
 export function playOrPause(trace: TimedRun): PlayerChange {
   return (state) => {
@@ -188,30 +193,33 @@ export function playOrPause(trace: TimedRun): PlayerChange {
   };
 }
 
-/** What plays stops, at a whole microsecond. No event lies between it and where it was. */
+/** Pauses at a whole microsecond. Rounding down never passes an event. */
 export function pause({ at }: Player): Partial<Player> {
   return { playing: false, at: Math.floor(at) };
 }
 
 /**
- * Time goes on by some milliseconds of the viewer's, at the pace of the picture: what is drawn
- * short is passed quickly, and what is seen from near takes its time. At the end it stops.
+ * Advances the playhead by some milliseconds of real time, and stops at the end. The playhead moves
+ * at a constant speed on the screen, so compressed intervals pass quickly and zooming in slows
+ * playback.
  */
 export function advance(millis: number, trace: TimedRun): PlayerChange {
   return (state) => {
     const { at: before, speed, view, pauseAt } = state;
-    const pace = paceOf(trace, state.axis);
-    const length = view ? pace.shown(view.until) - pace.shown(view.from) : pace.shown(trace.ends);
+    const scale = getTimeScale(trace, state.axis);
+    const length = view
+      ? scale.toAxis(view.until) - scale.toAxis(view.from)
+      : scale.toAxis(trace.ends);
     const by = (millis * speed * length) / SCREENFUL;
     const end = pauseAt ?? trace.ends;
-    const at = Math.min(pace.at(pace.shown(before) + by), end);
-    return { at, stepped: null, playing: at < end, view: seen(state, at, trace) };
+    const at = Math.min(scale.at(scale.toAxis(before) + by), end);
+    return { at, stepped: null, playing: at < end, view: followPlayhead(state, at, trace) };
   };
 }
 
 /**
- * A verdict is asked for its evidence: its witness is lit, and its last event gone to. Where no
- * event shows it, none is left selected that could be taken for one.
+ * Highlights a verdict's witness and goes to its last event. If the witness is empty, the selection
+ * is cleared so that it is not mistaken for evidence.
  */
 export function showWitness(claim: string, witness: readonly number[], trace: Trace): PlayerChange {
   return (before) => {
@@ -220,12 +228,12 @@ export function showWitness(claim: string, witness: readonly number[], trace: Tr
   };
 }
 
-/** The last event that has happened, or -1 before the first. */
+/** Returns the last event up to the playhead, or -1 before the first. */
 export function currentEvent({ at, stepped }: Player, trace: Trace): number {
   return stepped ?? trace.lastBefore(at);
 }
 
-/** What the inspector looks at: what was selected, or the last thing worth seeing. */
+/** Returns the inspector's event: the selection, or else the last shown event. */
 export function inspectedEvent(state: Player, trace: Trace): number {
   if (state.selected !== null) return state.selected;
   let event = currentEvent(state, trace);
@@ -237,7 +245,7 @@ export function isAtEnd({ at }: Player, trace: TimedRun): boolean {
   return at >= trace.ends;
 }
 
-/** The part of the run on the screen, moved as little as brings the playhead into sight. */
-function seen({ view, axis }: Player, at: number, trace: TimedRun): TimeView | null {
-  return view && reveal(view, at, paceOf(trace, axis));
+/** Returns the visible range, moved as little as needed to show the playhead. */
+function followPlayhead({ view, axis }: Player, at: number, trace: TimedRun): TimeView | null {
+  return view && reveal(view, at, getTimeScale(trace, axis));
 }

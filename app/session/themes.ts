@@ -1,20 +1,23 @@
-/** Lessons by theme, as they stand in the gallery. */
+/** Lesson themes, which are the gallery's sections. */
 import { THEMES } from '../../scenarios/cards.ts';
-import type { LessonCard, Theme, ThemeWords } from '../../sim-core/run/lesson.ts';
+import type { LessonCard, Theme, ThemeInfo } from '../../sim-core/lesson/lesson.ts';
 
-export interface Shelf extends ThemeWords {
+export interface ThemeGroup extends ThemeInfo {
   readonly lessons: readonly LessonCard[];
 }
 
-/** The lessons by theme; themes with nothing on them are left out. */
-export function shelve(lessons: readonly LessonCard[], theme: Theme | null): readonly Shelf[] {
-  return THEMES.filter((shelf) => theme === null || shelf.theme === theme)
-    .map((shelf) => ({ ...shelf, lessons: lessons.filter((one) => one.theme === shelf.theme) }))
-    .filter((shelf) => shelf.lessons.length > 0);
+/** Groups lessons by theme, and omits empty themes. */
+export function groupByTheme(
+  lessons: readonly LessonCard[],
+  theme: Theme | null,
+): readonly ThemeGroup[] {
+  return THEMES.filter((group) => theme === null || group.theme === theme)
+    .map((group) => ({ ...group, lessons: lessons.filter((one) => one.theme === group.theme) }))
+    .filter((group) => group.lessons.length > 0);
 }
 
-/** Themes that have lessons at all: the others are no filter. */
-export function themesOf(lessons: readonly LessonCard[]): readonly ThemeWords[] {
+/** Returns the themes that have lessons, for the gallery's filter. */
+export function listThemes(lessons: readonly LessonCard[]): readonly ThemeInfo[] {
   return THEMES.filter(({ theme }) => lessons.some((lesson) => lesson.theme === theme));
 }
 

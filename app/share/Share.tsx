@@ -1,31 +1,31 @@
-/** Ways to hand a run on, behind one button. What is in the window is fetched when it opens. */
+/** Share button and dialog. The dialog's content is loaded when it opens. */
 import { Dialog } from 'radix-ui';
 import { lazy, Suspense } from 'react';
 import { load } from '../page/loads.ts';
 import { Fetching } from '../controls/Fetching.tsx';
 import { Window } from '../controls/Window.tsx';
-import { hasRecipe, type OpenRecording } from '../run/open-run.ts';
+import { hasSpec, type OpenRecording } from '../run/open-run.ts';
 import styles from './share.module.css';
 import controls from '../style/controls.module.css';
 
-const Ways = lazy(load(() => import('./Ways.tsx')));
+const ShareTabs = lazy(load(() => import('./ShareTabs.tsx')));
 
 export function Share({ run }: { readonly run: OpenRecording }) {
   return (
-    // Another run closes it.
+    // The key closes the dialog when the run changes.
     <Dialog.Root key={run.fingerprint ?? run.title}>
       <Dialog.Trigger className={controls['primary'] ?? ''}>Share</Dialog.Trigger>
-      <Window title={hasRecipe(run) ? 'Share this run' : 'Share this recording'}>
-        <Suspense fallback={<Waits />}>
-          <Ways run={run} />
+      <Window title={hasSpec(run) ? 'Share this run' : 'Share this recording'}>
+        <Suspense fallback={<Placeholder />}>
+          <ShareTabs run={run} />
         </Suspense>
       </Window>
     </Dialog.Root>
   );
 }
 
-/** As high as what will stand there, so that the window does not jump. */
-function Waits() {
+/** Placeholder with the height of the content, so that the dialog does not jump. */
+function Placeholder() {
   return (
     <div className={styles['waits']}>
       <Fetching />

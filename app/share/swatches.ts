@@ -1,12 +1,12 @@
-/** The legend of a picture to be taken along: each mark in small, as strokes, with its words. */
+/** Legend of an exported image: a small drawing of each mark, with its label. */
 import { fillBox, fillDisc, fillPath, hatch, strokeBox, strokePath } from '../canvas/brush.ts';
-import { write, type Brush } from '../canvas/brush.ts';
+import { drawLabel, type Brush } from '../canvas/brush.ts';
 import { line, type Polyline } from '../canvas/geometry.ts';
 import type { LegendItem } from '../timeline/legend.ts';
 import { toneColor, type Palette } from '../canvas/palette.ts';
-import { widthOf } from '../canvas/room.ts';
+import { textWidth } from '../canvas/label-placer.ts';
 
-type Item = Pick<LegendItem, 'kind' | 'words' | 'tone'>;
+type Item = Pick<LegendItem, 'kind' | 'label' | 'tone'>;
 
 export interface PlacedItem extends Item {
   readonly x: number;
@@ -16,11 +16,11 @@ export interface PlacedItem extends Item {
 const SWATCH = { width: 26, height: 14 } as const;
 const LINE = 20;
 
-/** In lines of that width. */
+/** Wraps the items into lines of the given width. */
 export function placeLegend(items: readonly Item[], width: number): readonly PlacedItem[] {
   let [x, y] = [0, 0];
   return items.map((item) => {
-    const needed = SWATCH.width + 6 + widthOf(item.words, 'words') + 18;
+    const needed = SWATCH.width + 6 + textWidth(item.label, 'words') + 18;
     if (x > 0 && x + needed > width) [x, y] = [0, y + LINE];
     const placed = { ...item, x, y };
     x += needed;
@@ -33,35 +33,58 @@ export function legendHeight(placed: readonly PlacedItem[]): number {
   return last ? last.y + LINE : 0;
 }
 
-/** About the brush's origin. */
+/** Paints relative to the brush's origin. */
 export function paintLegend(brush: Brush, placed: readonly PlacedItem[], palette: Palette): void {
-  for (const { x, y, kind, words, tone } of placed) {
+  for (const { x, y, kind, label: words, tone } of placed) {
     brush.save();
     brush.translate(x, y);
     const color = tone ? toneColor(tone, palette) : palette[COLORS[kind] ?? 'ink'];
     (SWATCHES[kind] ?? dot)(brush, color, palette);
     const label = { x: SWATCH.width + 6, y: SWATCH.height / 2, align: 'left', turn: 0 } as const;
-    write(brush, { ...label, text: words }, { face: 'words', color: palette.soft });
+    drawLabel(brush, { ...label, text: words }, { face: 'words', color: palette.soft });
     brush.restore();
   }
 }
 
 const COLORS: Readonly<Partial<Record<string, keyof Palette>>> = {
-  ...{
-    request: 'message',
-    reply: 'reply',
-    lost: 'bad',
-    dropped: 'bad',
-    copy: 'message',
-    delayed: 'message',
-  },
-  ...{ wall: 'wall', fault: 'wall', crash: 'bad', reset: 'bad', change: 'wall' },
-  ...{ ok: 'ok', fail: 'fail', unknown: 'unknown', waiting: 'soft', profile: 'soft', idle: 'soft' },
-  ...{ past: 'past', future: 'future', order: 'accent', stuck: 'bad', witness: 'bad' },
-  ...{ violated: 'bad', undecided: 'unknown', noticed: 'unknown', refused: 'fail', holds: 'ok' },
+  request: 'message',
+  reply: 'reply',
+  lost: 'bad',
+  dropped: 'bad',
+  copy: 'message',
+  delayed: 'message',
+  wall: 'wall',
+  fault: 'wall',
+  crash: 'bad',
+  reset: 'bad',
+  change: 'wall',
+  ok: 'ok',
+  fail: 'fail',
+  unknown: 'unknown',
+  waiting: 'soft',
+  profile: 'soft',
+  idle: 'soft',
+  past: 'past',
+  future: 'future',
+  order: 'accent',
+  stuck: 'bad',
+  witness: 'bad',
+  violated: 'bad',
+  undecided: 'unknown',
+  noticed: 'unknown',
+  refused: 'fail',
+  holds: 'ok',
   observed: 'unknown',
-  ...{ paused: 'faint', blocked: 'soft', work: 'soft', inbox: 'soft', ghost: 'faint' },
-  ...{ requestPath: 'accent', again: 'bad', recalled: 'ok', causes: 'past', byViewer: 'accent' },
+  paused: 'faint',
+  blocked: 'soft',
+  work: 'soft',
+  inbox: 'soft',
+  previousRun: 'faint',
+  requestPath: 'accent',
+  again: 'bad',
+  recalled: 'ok',
+  causes: 'past',
+  byViewer: 'accent',
 };
 
 type Draw = (brush: Brush, color: string, palette: Palette) => void;
@@ -120,7 +143,7 @@ function filled(path: Polyline): Draw {
 
 const hatched: Draw = (brush, color) => hatch(brush, BOX, { color, width: 1.2 }, 6);
 
-/** A mark that is not here has a dot. */
+/** Marks that are not listed here are drawn as a dot. */
 const SWATCHES: Readonly<Partial<Record<string, Draw>>> = {
   request: arrow([]),
   reply: arrow([5, 3]),
@@ -159,7 +182,7 @@ const SWATCHES: Readonly<Partial<Record<string, Draw>>> = {
   again: bar(null),
   recalled: bar(null, [2, 2]),
   causes: lines([...line(2, 11, 10, 4), ...line(16, 9, 24, 3)]),
-  ghost: arrow([2, 2], 1),
+  previousRun: arrow([2, 2], 1),
   fault: lines(line(2, 2, 2, 12), line(2, 2, 25, 2)),
   ok: bar('okSoft'),
   fail: bar('failSoft', [4, 2]),

@@ -1,33 +1,33 @@
-/** The courses that there are: two that come with Lightcone, and those that were opened here. */
+/** Course list. Shows the two built-in courses and those opened on this device. */
 import { useStore } from 'zustand';
 import { COURSES } from '../../scenarios/courses/all.ts';
-import { count } from '../../sim-core/base/numbers-in-words.ts';
+import { count } from '../../sim-core/base/format.ts';
 import type { Pack } from '../../sim-core/teaching/pack.ts';
 import { course, leaveCourse } from '../session/course.ts';
 import { notebook } from '../session/notebook.ts';
-import { HandIn } from './HandIn.tsx';
+import { SubmitAnswers } from './SubmitAnswers.tsx';
 import { findPack, packs, removePack, undoRemoval } from './packs.ts';
 import { PacksNotice } from './PacksNotice.tsx';
-import { askingSteps, isAnswered } from './progress.ts';
-import { Trouble } from './Trouble.tsx';
+import { getAnswerableSteps, isAnswered } from './progress.ts';
+import { ErrorNotice } from './ErrorNotice.tsx';
 import controls from '../style/controls.module.css';
 import styles from './teach.module.css';
 
 export interface CoursesProps {
-  readonly trouble: string | null;
+  readonly error: string | null;
 }
 
-export function Courses({ trouble }: CoursesProps) {
+export function Courses({ error }: CoursesProps) {
   const { opened } = useStore(packs);
   return (
     <>
-      {trouble !== null && <Trouble sentence={trouble} />}
+      {error !== null && <ErrorNotice sentence={error} />}
       <PacksNotice />
       <MissingCourse />
       <h1>Courses</h1>
       <p className={styles['lead']}>
-        Lessons in an order that makes sense, with questions before the answers. Take one by
-        yourself, or teach with it.
+        A course is a sequence of lessons that ask you to predict before they explain. Take one on
+        your own, or teach with it.
       </p>
       <ul className={styles['courses']}>
         {[...opened, ...COURSES.filter(({ id }) => !opened.some((one) => one.id === id))].map(
@@ -36,17 +36,18 @@ export function Courses({ trouble }: CoursesProps) {
           ),
         )}
       </ul>
-      <Removed />
+      <RemovalNotice />
       <section aria-labelledby="for-teachers">
         <h2 id="for-teachers">For teachers</h2>
         <p>
-          Make a course of your own: pick lessons, put them in order, add your words and your
-          questions. Students open it as a file or a link, and hand in the same way.
+          To make your own course, pick lessons, put them in order, and add your notes and
+          questions. Students open the course from a file or a link, and submit their answers the
+          same way.
         </p>
         <p>
-          A student who reads the source of this page can find the answers to the lessons’
-          questions. Points cannot be handed in, though: <code>lightcone grade *.json</code> marks
-          each answer anew, by making the run that it is about.
+          A student who reads this page’s source can find the answers to the lessons’ questions.
+          Scores cannot be forged, though: <code>lightcone grade *.json</code> replays the run for
+          each answer.
         </p>
         <p>
           <a href="#/teach?make" className={controls['primary']}>
@@ -54,12 +55,15 @@ export function Courses({ trouble }: CoursesProps) {
           </a>
         </p>
       </section>
-      <HandIn pack={null} />
+      <SubmitAnswers pack={null} />
     </>
   );
 }
 
-/** An open course whose pack is missing has no page of its own, so it is left from here. */
+/**
+ * Notice that lets the user leave the open course if its pack is missing. Such a course has no page
+ * of its own.
+ */
 function MissingCourse() {
   const { open } = useStore(course);
   const { opened } = useStore(packs);
@@ -76,7 +80,7 @@ function MissingCourse() {
 
 function CourseCard({ pack }: { readonly pack: Pack }) {
   const { answers } = useStore(notebook);
-  const steps = askingSteps(pack);
+  const steps = getAnswerableSteps(pack);
   const done = steps.filter((step) => isAnswered(step, pack, answers)).length;
   const minutes = pack.steps.reduce((sum, step) => sum + (step.minutes ?? 0), 0);
   const isOpened = packs.getState().opened.includes(pack);
@@ -100,15 +104,15 @@ function CourseCard({ pack }: { readonly pack: Pack }) {
   );
 }
 
-function Removed() {
+function RemovalNotice() {
   const { removal } = useStore(packs);
   return (
     <p role="status" className={styles['undo']}>
       {removal && (
         <>
           {removal.hasSolvedCopy
-            ? 'The copy without solutions is removed. Your copy with solutions is still stored.'
-            : 'The course is removed. What was answered in it is kept.'}{' '}
+            ? 'The copy without solutions was removed. Your copy with solutions is still stored.'
+            : 'The course was removed. Your answers are still stored.'}{' '}
           <button type="button" className={controls['button']} onClick={undoRemoval}>
             Undo
           </button>

@@ -1,39 +1,42 @@
-/** The steps of a course in the making: moved by mouse, by buttons, and by Alt with an arrow. */
+/**
+ * Steps of a course draft. They can be reordered by dragging, with buttons, or with Alt and an
+ * arrow key.
+ */
 import { useLayoutEffect, useRef, useState, type DragEvent, type KeyboardEvent } from 'react';
-import { change, moved, removed, type Row } from './draft.ts';
-import { RowFields, titleOf } from './RowFields.tsx';
+import { updateDraft, moveRow, removeRow, type Row } from './draft.ts';
+import { RowFields, getStepTitle } from './RowFields.tsx';
 import controls from '../style/controls.module.css';
 import styles from './teach.module.css';
 
 export interface RowsProps {
   readonly rows: readonly Row[];
-  /** To a screen reader. */
-  say(sentence: string): void;
+  /** Announces a message to screen readers. */
+  announce(sentence: string): void;
 }
 
-type By = 'up' | 'down';
+type Direction = 'up' | 'down';
 
-/** What is being dragged, and the place that it is over. */
+/** The key of the dragged row and the index that it is over. */
 interface Drag {
   readonly key: number;
   readonly over: number;
 }
 
-export function Rows({ rows, say }: RowsProps) {
+export function Rows({ rows, announce }: RowsProps) {
   const list = useRef<HTMLOListElement>(null);
   const [drag, setDrag] = useState<Drag | null>(null);
-  const held = useRef<readonly [key: number, by: By] | null>(null);
-  // A button that moves with its row loses the focus.
+  const pendingFocus = useRef<readonly [key: number, by: Direction] | null>(null);
+  // Restores the focus, which a button loses when its row moves.
   useLayoutEffect(() => {
-    if (!held.current) return;
-    focusIn(list.current, ...held.current);
-    held.current = null;
+    if (!pendingFocus.current) return;
+    focusMoveButton(list.current, ...pendingFocus.current);
+    pendingFocus.current = null;
   }, [rows]);
-  const move = ({ key, step }: Row, to: number, by: By) => {
+  const move = ({ key, step }: Row, to: number, by: Direction) => {
     if (to < 0 || to >= rows.length) return;
-    held.current = [key, by];
-    change((draft) => moved(draft, key, to));
-    say(`${titleOf(step)} is now step ${to + 1} of ${rows.length}.`);
+    pendingFocus.current = [key, by];
+    updateDraft((draft) => moveRow(draft, key, to));
+    announce(`${getStepTitle(step)} is now step ${to + 1} of ${rows.length}.`);
   };
   const drop = () => {
     const row = rows.find(({ key }) => key === drag?.key);
@@ -43,9 +46,14 @@ export function Rows({ rows, say }: RowsProps) {
   return (
     <ol className={styles['rows']} ref={list}>
       {rows.map((row, place) => (
-        <OneRow
+        <StepRow
           key={row.key}
-          {...{ row, place, move, drag, setDrag, drop }}
+          row={row}
+          index={place}
+          move={move}
+          drag={drag}
+          setDrag={setDrag}
+          drop={drop}
           isLast={place === rows.length - 1}
         />
       ))}
@@ -53,44 +61,44 @@ export function Rows({ rows, say }: RowsProps) {
   );
 }
 
-function focusIn(list: HTMLElement | null, key: number, by: By): void {
+function focusMoveButton(list: HTMLElement | null, key: number, by: Direction): void {
   const buttons = list?.querySelectorAll<HTMLButtonElement>(`[data-row="${key}"] [data-by]`);
   const usable = [...(buttons ?? [])].filter(({ disabled }) => !disabled);
   (usable.find(({ dataset }) => dataset['by'] === by) ?? usable[0])?.focus();
 }
 
-interface OneRowProps {
+interface StepRowProps {
   readonly row: Row;
-  readonly place: number;
+  readonly index: number;
   readonly isLast: boolean;
   readonly drag: Drag | null;
   setDrag(drag: Drag | null): void;
   drop(): void;
-  move(row: Row, to: number, by: By): void;
+  move(row: Row, to: number, by: Direction): void;
 }
 
-function OneRow({ row, place, isLast, drag, setDrag, drop, move }: OneRowProps) {
-  const title = titleOf(row.step);
-  const take = ({ dataTransfer }: DragEvent) => {
+function StepRow({ row, index, isLast, drag, setDrag, drop, move }: StepRowProps) {
+  const title = getStepTitle(row.step);
+  const startDrag = ({ dataTransfer }: DragEvent) => {
     dataTransfer.setData('text/plain', title);
     dataTransfer.effectAllowed = 'move';
-    setDrag({ key: row.key, over: place });
+    setDrag({ key: row.key, over: index });
   };
   const dragOver = (event: DragEvent) => {
     if (!drag) return;
     event.preventDefault();
-    if (drag.over !== place) setDrag({ ...drag, over: place });
+    if (drag.over !== index) setDrag({ ...drag, over: index });
   };
   const moveByKey = (event: KeyboardEvent) => {
-    const by = event.altKey ? BY_KEY[event.key] : undefined;
+    const by = event.altKey ? DIRECTION_BY_KEY[event.key] : undefined;
     if (!by) return;
     event.preventDefault();
-    move(row, by === 'up' ? place - 1 : place + 1, by);
+    move(row, by === 'up' ? index - 1 : index + 1, by);
   };
   return (
     <li
       data-row={row.key}
-      data-over={drag?.over === place || undefined}
+      data-over={drag?.over === index || undefined}
       data-part={'heading' in row.step || undefined}
       onDragOver={dragOver}
       onDrop={drop}
@@ -100,25 +108,25 @@ function OneRow({ row, place, isLast, drag, setDrag, drop, move }: OneRowProps) 
         <span
           className={styles['grip']}
           draggable
-          title="Drag to another place"
+          title="Drag to reorder"
           aria-hidden="true"
-          onDragStart={take}
+          onDragStart={startDrag}
           onDragEnd={() => setDrag(null)}
         >
           ⠿
         </span>
         <strong>{title}</strong>
-        <RowButtons {...{ row, place, isLast, move }} />
+        <RowButtons row={row} index={index} isLast={isLast} move={move} />
       </div>
       <RowFields row={row} />
     </li>
   );
 }
 
-type RowButtonsProps = Pick<OneRowProps, 'row' | 'place' | 'isLast' | 'move'>;
+type RowButtonsProps = Pick<StepRowProps, 'row' | 'index' | 'isLast' | 'move'>;
 
-function RowButtons({ row, place, isLast, move }: RowButtonsProps) {
-  const title = titleOf(row.step);
+function RowButtons({ row, index, isLast, move }: RowButtonsProps) {
+  const title = getStepTitle(row.step);
   return (
     <>
       <button
@@ -126,8 +134,8 @@ function RowButtons({ row, place, isLast, move }: RowButtonsProps) {
         className={controls['icon']}
         data-by="up"
         aria-label={`Move ${title} up`}
-        disabled={place === 0}
-        onClick={() => move(row, place - 1, 'up')}
+        disabled={index === 0}
+        onClick={() => move(row, index - 1, 'up')}
       >
         ↑
       </button>
@@ -137,7 +145,7 @@ function RowButtons({ row, place, isLast, move }: RowButtonsProps) {
         data-by="down"
         aria-label={`Move ${title} down`}
         disabled={isLast}
-        onClick={() => move(row, place + 1, 'down')}
+        onClick={() => move(row, index + 1, 'down')}
       >
         ↓
       </button>
@@ -145,7 +153,7 @@ function RowButtons({ row, place, isLast, move }: RowButtonsProps) {
         type="button"
         className={controls['icon']}
         aria-label={`Remove ${title}`}
-        onClick={() => change((draft) => removed(draft, row.key))}
+        onClick={() => updateDraft((draft) => removeRow(draft, row.key))}
       >
         ✕
       </button>
@@ -153,4 +161,4 @@ function RowButtons({ row, place, isLast, move }: RowButtonsProps) {
   );
 }
 
-const BY_KEY: Readonly<Record<string, By>> = { ArrowUp: 'up', ArrowDown: 'down' };
+const DIRECTION_BY_KEY: Readonly<Record<string, Direction>> = { ArrowUp: 'up', ArrowDown: 'down' };

@@ -1,11 +1,11 @@
-/** Stored answers: which one counts, across tabs and when a saved file is restored. */
+/** Tests of which stored answer counts, across tabs and when a saved file is restored. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { LessonAnswer } from '../../sim-core/teaching/answer.ts';
 import {
   note,
   noteAttempt,
   notebook,
-  noteOften,
+  noteRateGuess,
   notePrediction,
   noteText,
   studentName,
@@ -47,11 +47,11 @@ function storedAnswers(): unknown[] {
   return (JSON.parse(storage.getItem('lightcone.answers')!) as { answers: unknown[] }).answers;
 }
 
-test('the first prediction and the first guess of how often count, also from another tab', () => {
+test('the first prediction and first rate guess count, even from another tab', () => {
   storeElsewhere(FIRST);
   expect(notePrediction(SECOND)).toEqual(FIRST);
-  noteOften(SECOND, 40);
-  noteOften(SECOND, 90);
+  noteRateGuess(SECOND, 40);
+  noteRateGuess(SECOND, 90);
   expect(notePrediction(OTHER_RUN)).toBeNull();
   expect(storedAnswers()).toEqual([{ ...FIRST, often: 40 }, OTHER_RUN]);
 });

@@ -1,4 +1,4 @@
-/** A course that is being made. Every change can be undone, and it waits for the next visit. */
+/** Course drafts. Every change can be undone, and the draft is stored for the next visit. */
 import { createStore } from 'zustand/vanilla';
 import type { Pack, Solution, Step } from '../../sim-core/teaching/pack.ts';
 import { isSameData } from '../page/merge.ts';
@@ -6,7 +6,7 @@ import { StoredValue } from '../page/storage.ts';
 import { hasSameContent, mergeDrafts, withDraft } from './merge-drafts.ts';
 
 export interface Row {
-  /** Its own as long as the draft lives, wherever it stands. */
+  /** Stable for the life of the draft, even if the row moves. */
   readonly key: number;
   readonly step: Step;
   readonly solution?: Solution;
@@ -24,7 +24,7 @@ export interface Draft {
 export interface Drafts {
   /** The draft that every tab edits. */
   readonly draft: Draft;
-  /** Drafts that another course replaced, the newest first. */
+  /** Drafts that were set aside when another course was opened for editing, newest first. */
   readonly earlier: readonly Draft[];
 }
 
@@ -35,7 +35,7 @@ interface Edit {
   readonly field: string;
 }
 
-const MOST_REMEMBERED = 100;
+const MAX_UNDO_STEPS = 100;
 
 export const drafts = new StoredValue<Drafts>({
   key: 'lightcone.draft',
@@ -47,13 +47,13 @@ export const drafts = new StoredValue<Drafts>({
   merge: mergeDrafts,
 });
 
-/** This tab's edits, the newest last. Undo never reverts another tab's edit. */
+/** This tab's edits, newest last. Undo never reverts another tab's edit. */
 export const draftEdits = createStore<readonly Edit[]>(() => []);
 
-/** @param field names a field that is typed into; left out, the change is one by itself */
-export function change(how: (draft: Draft) => Draft, field = ''): void {
+/** @param field the field being typed into. If omitted, the change is its own undo step. */
+export function updateDraft(update: (draft: Draft) => Draft, field = ''): void {
   const shown = drafts.getState();
-  const edited = { ...shown, draft: how(shown.draft) };
+  const edited = { ...shown, draft: update(shown.draft) };
   if (edited.draft !== shown.draft) edit((stored) => mergeDrafts(shown, edited, stored), field);
 }
 
@@ -62,7 +62,7 @@ export function switchDraft(next: Draft): void {
   edit((stored) => {
     const { draft, earlier } = stored;
     if (hasSameContent(draft, next)) return stored;
-    // New keys prevent a merge from pairing these rows with those of the course's other draft.
+    // Two drafts of one course may share row keys. New keys stop a merge from pairing their rows.
     const offset = next.id === draft.id ? draft.next : 0;
     const rows = next.rows.map((row) => ({ ...row, key: row.key + offset }));
     const others = earlier.filter((other) => !hasSameContent(other, next));
@@ -105,7 +105,10 @@ export function emptyDraft(): Draft {
   return { id: newId(), title: '', text: '', rows: [], next: 0 };
 }
 
-export function draftOf({ title, text = '', steps, solutions = {} }: Pack, id = newId()): Draft {
+export function packToDraft(
+  { title, text = '', steps, solutions = {} }: Pack,
+  id = newId(),
+): Draft {
   const rows = steps.map((step, key) => {
     const solution = 'question' in step ? solutions[step.question] : undefined;
     return { key, step, ...(solution ? { solution } : {}) };
@@ -113,48 +116,49 @@ export function draftOf({ title, text = '', steps, solutions = {} }: Pack, id = 
   return { id, title, text, rows, next: rows.length };
 }
 
-export function packOf({ id, title, text, rows }: Draft): Pack {
+export function draftToPack({ id, title, text, rows }: Draft): Pack {
   const solved = rows.flatMap(({ step, solution }) =>
     'question' in step && solution ? [[step.question, solution] as const] : [],
   );
   return {
-    ...{ id, title: title.trim() },
+    id,
+    title: title.trim(),
     ...(text.trim() === '' ? {} : { text }),
     steps: rows.map(({ step }) => step),
     ...(solved.length > 0 ? { solutions: Object.fromEntries(solved) } : {}),
   };
 }
 
-export function added(draft: Draft, step: Step): Draft {
+export function addRow(draft: Draft, step: Step): Draft {
   const { rows, next } = draft;
   return { ...draft, rows: [...rows, { key: next, step }], next: next + 1 };
 }
 
-export function removed(draft: Draft, key: number): Draft {
+export function removeRow(draft: Draft, key: number): Draft {
   return { ...draft, rows: draft.rows.filter((row) => row.key !== key) };
 }
 
-/** @param to its place then, from 0; beyond the ends it stays where it is */
-export function moved(draft: Draft, key: number, to: number): Draft {
+/** @param to the new index. The row does not move if the index is out of range. */
+export function moveRow(draft: Draft, key: number, to: number): Draft {
   const from = draft.rows.findIndex((row) => row.key === key);
   const row = draft.rows[from];
   if (!row || to === from || to < 0 || to >= draft.rows.length) return draft;
   return { ...draft, rows: draft.rows.toSpliced(from, 1).toSpliced(to, 0, row) };
 }
 
-export function rewritten(draft: Draft, next: Row): Draft {
+export function replaceRow(draft: Draft, next: Row): Draft {
   return { ...draft, rows: draft.rows.map((row) => (row.key === next.key ? next : row)) };
 }
 
-/** Of its own: answers name the course by it, whatever its title is by then. */
+/** Returns a random course id. Answers refer to the id, so the title can change. */
 function newId(): string {
   const letters = Array.from({ length: 8 }, () => Math.floor(Math.random() * 36).toString(36));
   return `course-${letters.join('')}`;
 }
 
-function edit(how: (stored: Drafts) => Drafts, field = ''): void {
+function edit(update: (stored: Drafts) => Drafts, field = ''): void {
   drafts.update((before) => {
-    const after = how(before);
+    const after = update(before);
     if (after === before) return before;
     const edits = draftEdits.getState();
     const last = edits.at(-1);
@@ -162,7 +166,7 @@ function edit(how: (stored: Drafts) => Drafts, field = ''): void {
     const next = isTyping
       ? edits.with(-1, { ...last, after })
       : [...edits, { before, after, field }];
-    draftEdits.setState(next.slice(-MOST_REMEMBERED), true);
+    draftEdits.setState(next.slice(-MAX_UNDO_STEPS), true);
     return after;
   });
 }
@@ -173,8 +177,8 @@ function parseDrafts(text: string): Drafts | undefined {
   return isReadable && isDraft(draft) ? { draft, earlier } : undefined;
 }
 
-function isDraft(found: unknown): found is Draft {
-  const { id, title, text, rows, next } = (found ?? {}) as Partial<Draft>;
+function isDraft(value: unknown): value is Draft {
+  const { id, title, text, rows, next } = (value ?? {}) as Partial<Draft>;
   const hasTexts = [id, title, text].every((one) => typeof one === 'string');
   return hasTexts && typeof next === 'number' && Array.isArray(rows) && rows.every(isRow);
 }

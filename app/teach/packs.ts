@@ -1,18 +1,18 @@
-/** The courses that were opened on this device: kept as files, and read like files. */
+/** Courses opened on this device. Each is stored as the text of its file and parsed like one. */
 import { createStore } from 'zustand/vanilla';
 import { COURSES } from '../../scenarios/courses/all.ts';
-import { encodingOf } from '../../sim-core/base/encoding.ts';
-import { wrong, type Result } from '../../sim-core/base/result.ts';
-import { unpackText } from '../../sim-core/teaching/in-link.ts';
-import { LARGEST_PACK, writePack, type Pack } from '../../sim-core/teaching/pack.ts';
-import { readPack, type ReadPack } from '../../sim-core/teaching/read-pack.ts';
+import { detectBomEncoding } from '../../sim-core/base/encoding.ts';
+import { err, type Result } from '../../sim-core/base/result.ts';
+import { unpackText } from '../../sim-core/teaching/packed-text.ts';
+import { MAX_PACK_SIZE, writePack, type Pack } from '../../sim-core/teaching/pack.ts';
+import { readPack, type ParsedPack } from '../../sim-core/teaching/read-pack.ts';
 import { mergeLists } from '../page/merge.ts';
 import { StoredValue } from '../page/storage.ts';
 import { leaveCourse } from '../session/course.ts';
-import { onOwnHost } from './own-host.ts';
+import { resolveSameOrigin } from './same-origin.ts';
 
 export interface Packs {
-  /** The newest first, and only the newest copy of each course. */
+  /** Newest first, with only the newest copy of each course. */
   readonly opened: readonly Pack[];
   /** The last removal, while it can be undone. */
   readonly removal: Removal | null;
@@ -23,7 +23,7 @@ export interface Packs {
 interface Removal {
   readonly before: Files;
   readonly after: Files;
-  /** A copy of the course with more solutions remains. */
+  /** True if a copy of the course with more solutions remains. */
   readonly hasSolvedCopy: boolean;
 }
 
@@ -41,7 +41,8 @@ export const packFiles = new StoredValue<Files>({
     return Array.isArray(files) ? files : undefined;
   },
   serialise: (files) => JSON.stringify(files),
-  merge: (base, mine, theirs) => mergeLists(base, mine, theirs, { keyOf, resolve: (_, my) => my }),
+  merge: (base, mine, theirs) =>
+    mergeLists(base, mine, theirs, { keyOf: getMergeKey, resolve: (_, my) => my }),
 });
 
 export const packs = createStore<Packs>(() => ({
@@ -61,8 +62,11 @@ export function findSolvedCopy(pack: Pack, files: Files): Pack | null {
   return parseFiles(files).find((one) => one.id === pack.id && hasMoreSolutions(one, pack)) ?? null;
 }
 
-/** Replaces older copies of the course, except those with more solutions. Answers stay. */
-export function keepPack(pack: Pack, notices: readonly string[] = []): void {
+/**
+ * Stores a pack. It replaces older copies of the course, except those with more solutions. Answers
+ * are not affected.
+ */
+export function storePack(pack: Pack, notices: readonly string[] = []): void {
   const file = writePack(pack, 'with solutions');
   // Indentation can push the text over the size limit for reading.
   const readable = parseFile(file) ? file : JSON.stringify(JSON.parse(file));
@@ -70,7 +74,7 @@ export function keepPack(pack: Pack, notices: readonly string[] = []): void {
   packs.setState({ removal: null, ignored: { id: pack.id, notices } });
 }
 
-/** Its visitor leaves it, too: else lessons would go on hiding what it hides. */
+/** Removes a pack and leaves its course, so that the lessons stop hiding text and verdicts. */
 export function removePack(pack: Pack): void {
   leaveCourse(pack.id);
   packFiles.update((before) => {
@@ -86,42 +90,42 @@ export function undoRemoval(): void {
   if (!removal) return;
   packFiles.update((files) => {
     return mergeLists(removal.after, removal.before, files, {
-      keyOf,
+      keyOf: getMergeKey,
       resolve: (_, __, its) => its,
     });
   });
   packs.setState({ removal: null });
 }
 
-/** The packs that exist only in this tab, because storage is full or blocked. */
+/** Returns the packs that exist only in this tab, because storage is full or blocked. */
 export function unsavedPacks(): readonly Pack[] {
   return parseFiles(packFiles.getState().filter((file) => !packFiles.getSaved().includes(file)));
 }
 
-export function packInLink(packed: string): Result<ReadPack> {
-  const text = unpackText(packed, LARGEST_PACK);
+export function parsePackedLink(packed: string): Result<ParsedPack> {
+  const text = unpackText(packed, MAX_PACK_SIZE);
   return text.ok ? readPack(text.value) : text;
 }
 
-/** @param path from the page on: `courses/databases.json` */
-export async function fetchPack(path: string): Promise<Result<ReadPack>> {
-  const url = onOwnHost(path, document.baseURI);
-  if (!url) return wrong(ELSEWHERE);
+/** @param path relative to the page: `courses/databases.json` */
+export async function fetchPack(path: string): Promise<Result<ParsedPack>> {
+  const url = resolveSameOrigin(path, document.baseURI);
+  if (!url) return err(OTHER_HOST_ERROR);
   try {
-    const answer = await fetch(url);
-    if (!answer.ok) return wrong(`There is no pack at ${url.pathname}.`);
-    const bytes = await answer.arrayBuffer();
+    const response = await fetch(url);
+    if (!response.ok) return err(`There is no pack at ${url.pathname}.`);
+    const bytes = await response.arrayBuffer();
     const text = new TextDecoder(
-      encodingOf(new Uint8Array(bytes, 0, Math.min(2, bytes.byteLength))),
+      detectBomEncoding(new Uint8Array(bytes, 0, Math.min(2, bytes.byteLength))),
     );
     return readPack(text.decode(bytes));
   } catch {
-    return wrong(`The pack at ${url.pathname} did not arrive: the connection may be lost.`);
+    return err(`The pack at ${url.pathname} could not be loaded. Check your connection.`);
   }
 }
 
-const ELSEWHERE =
-  'This page opens packs only from its own host. Download that one, and drop it onto the page.';
+const OTHER_HOST_ERROR =
+  'This page opens packs only from its own host. Download the pack and drop it onto the page.';
 
 /** Counts the stored entries that this version cannot read. */
 export function countUnreadable(files: Files): number {
@@ -129,11 +133,14 @@ export function countUnreadable(files: Files): number {
 }
 
 function newestCopies(files: Files): readonly Pack[] {
-  const all = parseFiles(files);
-  return all.filter((pack) => all.find(({ id }) => id === pack.id) === pack);
+  const parsedPacks = parseFiles(files);
+  return parsedPacks.filter((pack) => parsedPacks.find(({ id }) => id === pack.id) === pack);
 }
 
-/** A teacher's copy outlives the students' copy, which has the same id. */
+/**
+ * Removes the copies of a course, except those with more solutions. The teacher's copy has the same
+ * id as the students' copy and must survive.
+ */
 function withoutCopies(files: Files, pack: Pack): Files {
   return files.filter((file) => {
     const other = parseFile(file);
@@ -141,7 +148,10 @@ function withoutCopies(files: Files, pack: Pack): Files {
   });
 }
 
-/** A copy that has solutions may drop a question together with its solution. */
+/**
+ * True if `other` has solutions that the pack lacks. If the pack has any solutions, questions that
+ * it has dropped do not count.
+ */
 function hasMoreSolutions(other: Pack, { steps, solutions }: Pack): boolean {
   return Object.keys(other.solutions ?? {}).some((name) => {
     if (!solutions) return true;
@@ -163,8 +173,8 @@ function parseFile(file: unknown): Pack | null {
   return parsed.get(file) ?? null;
 }
 
-/** Stored copies of one course differ in the questions that they solve. */
-function keyOf(file: unknown): string {
+/** Identifies a stored copy by its course id and by the questions that it has solutions for. */
+function getMergeKey(file: unknown): string {
   const pack = parseFile(file);
   if (!pack) return `unreadable ${JSON.stringify(file)}`;
   return [pack.id, ...Object.keys(pack.solutions ?? {}).toSorted()].join('/');

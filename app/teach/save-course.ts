@@ -1,16 +1,16 @@
 /** Downloads of a course or a draft that browser storage cannot hold. */
 import { writePack, type Pack, type Step } from '../../sim-core/teaching/pack.ts';
 import { fileName, saveJson } from '../page/save.ts';
-import { packOf, type Draft } from './draft.ts';
+import { draftToPack, type Draft } from './draft.ts';
 
 export function savePack(pack: Pack): void {
   const words = [pack.title.toLowerCase(), ...(pack.solutions ? ['answers'] : [])];
   saveJson(fileName(words, 'json'), writePack(pack, 'with solutions'));
 }
 
-/** Fills required fields that are still blank, so that an unfinished draft's file opens again. */
+/** Fills in blank required fields, so that the file of an unfinished draft can be opened again. */
 export function completeDraft(draft: Draft): Pack {
-  const pack = packOf(draft);
+  const pack = draftToPack(draft);
   return { ...pack, title: pack.title || 'Untitled course', steps: pack.steps.map(completeStep) };
 }
 

@@ -1,22 +1,22 @@
 /**
- * What a link leads to begins at its top. Browsers do so for pages, and not within one; where a
- * visitor goes Back, they know where that was.
+ * Scroll reset. Following a link scrolls to the top, which browsers do not do for hash navigation.
+ * After Back, the browser restores the previous position.
  */
 import type { MouseEvent } from 'react';
 
-/** At first: the visitor comes from another place. */
-let isNew = true;
+/** True initially, because the user arrives from another route. */
+let shouldReset = true;
 
 export function goTo(hash: string): void {
-  isNew = true;
+  shouldReset = true;
   location.hash = hash;
 }
 
-export function hearLink({ target }: MouseEvent): void {
-  if (target instanceof Element && target.closest('a[href^="#/"]')) isNew = true;
+export function noteLinkClick({ target }: MouseEvent): void {
+  if (target instanceof Element && target.closest('a[href^="#/"]')) shouldReset = true;
 }
 
-export function beginAtTop(): void {
-  if (isNew) scrollTo(0, 0);
-  isNew = false;
+export function resetScroll(): void {
+  if (shouldReset) scrollTo(0, 0);
+  shouldReset = false;
 }

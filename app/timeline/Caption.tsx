@@ -1,26 +1,26 @@
 /**
- * What stands under the diagram. Its legend has more and fewer lines as one looks around, and the
- * picture must not jump at that: the caption keeps the most room that it needed for this run,
- * until the figure gets another size.
+ * Caption below the diagram. The legend gains and loses lines as the user pans, and the diagram
+ * must not jump. The caption therefore keeps its largest height for this run until the figure is
+ * resized.
  */
 import { useRef, type ReactNode } from 'react';
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import { useMostHeight } from '../page/use-size.ts';
+import { useMaxHeight } from '../page/use-size.ts';
 import styles from './timeline.module.css';
 
 export interface CaptionProps {
   readonly trace: Trace;
   /** The height of the whole figure, in CSS pixels. */
-  readonly room: number;
+  readonly figureHeight: number;
   readonly children: ReactNode;
 }
 
-export function Caption({ trace, room, children }: CaptionProps) {
-  const words = useRef<HTMLDivElement>(null);
-  const minHeight = useMostHeight(words, trace, room);
+export function Caption({ trace, figureHeight, children }: CaptionProps) {
+  const content = useRef<HTMLDivElement>(null);
+  const minHeight = useMaxHeight(content, trace, figureHeight);
   return (
     <figcaption style={{ minHeight }}>
-      <div ref={words} className={styles.caption}>
+      <div ref={content} className={styles.caption}>
         {children}
       </div>
     </figcaption>

@@ -1,4 +1,4 @@
-/** How to read the picture: a small run in its own marks, and what each of them is. */
+/** Guide to reading the diagram: a small example run with an explanation of each mark. */
 import { useCallback, useMemo, useRef, useSyncExternalStore } from 'react';
 import { lightCone } from '../../sim-core/trace/causality.ts';
 import type { Spans } from '../../sim-core/trace/spans.ts';
@@ -6,34 +6,34 @@ import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Brush } from '../canvas/brush.ts';
 import { Layer } from '../canvas/Layer.tsx';
 import { onPalette, palette } from '../canvas/palette.ts';
-import { paceOf } from '../axis/pace.ts';
-import { surveyOf } from '../survey/survey.ts';
+import { getTimeScale } from '../axis/time-scale.ts';
+import { getTraceIndex } from '../trace-index/trace-index.ts';
 import { fit } from '../axis/view.ts';
 import { useSize, type Size } from '../page/use-size.ts';
-import { layOut } from './layout.ts';
-import { legendOf } from './legend.ts';
+import { computeLayout } from './layout.ts';
+import { buildLegend } from './legend.ts';
 import { Entry } from './Legend.tsx';
 import { paint } from './paint.ts';
 import type { Scene } from './scene.ts';
-import { NOTHING_SHOWN } from './sheet/drawing.ts';
+import { DEFAULT_DISPLAY } from './plot/drawing.ts';
 import styles from './example.module.css';
 
-/** In the order in which they are read, by their kinds in the legend. */
+/** Explanations by legend kind, in reading order. */
 const MEANINGS: Readonly<Record<string, string>> = {
-  request: 'A message, from where it was sent to where it arrived. The flatter, the slower.',
-  reply: 'The answer to one.',
+  request: 'A message, from sender to receiver. A flatter arrow means a slower message.',
+  reply: 'The reply to a message.',
   lost: 'This message never arrived.',
-  ok: 'A call of a client, from its beginning to its answer.',
-  unknown: 'This call has no answer: it may have been carried out, or not.',
+  ok: 'A client’s call, from invocation to response.',
+  unknown: 'This call got no response. It may or may not have been executed.',
   selection: 'The event that you clicked.',
-  past: 'Its light cone: all that could have caused it …',
-  future: '… and all that it could affect. The rest has nothing to do with it.',
+  past: 'Its light cone: everything that could have caused it …',
+  future: '… and everything it could affect. All other events are concurrent with it.',
 };
 
 export interface ExampleProps {
   readonly trace: Trace;
   readonly spans: Spans;
-  /** An event, which is shown as selected. */
+  /** Index of the event to show as selected. */
   readonly selection: number;
 }
 
@@ -41,19 +41,24 @@ export function Example({ trace, spans, selection }: ExampleProps) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const scene = useMemo(() => {
-    const view = fit(paceOf(trace));
-    const sheet = { ...(size ?? FIRST), view, furniture: 'whole', gutter: GUTTER } as const;
-    const shown = { ...NOTHING_SHOWN, selection, cone: lightCone(trace, selection) };
-    return layOut(surveyOf(trace, spans), sheet, shown);
+    const view = fit(getTimeScale(trace));
+    const options = {
+      ...(size ?? INITIAL_SIZE),
+      view,
+      furniture: 'whole',
+      gutter: GUTTER,
+    } as const;
+    const display = { ...DEFAULT_DISPLAY, selection, cone: lightCone(trace, selection) };
+    return computeLayout(getTraceIndex(trace, spans), options, display);
   }, [trace, spans, selection, size]);
-  const legend = new Map(legendOf(scene).map((item) => [item.kind, item]));
+  const legend = new Map(buildLegend(scene).map((item) => [item.kind, item]));
   return (
     <>
       <p className={styles['words']}>
         Each lane is a process, and time runs from left to right. A dot is an event.
       </p>
       <div ref={box} className={styles['example']} style={{ height: HEIGHT }} aria-hidden>
-        {size && <Picture scene={scene} size={size} />}
+        {size && <ExampleCanvas scene={scene} size={size} />}
         {scene.lanes.map(({ name, y }) => (
           <span key={name} style={{ top: y }}>
             {name}
@@ -81,10 +86,10 @@ export function Example({ trace, spans, selection }: ExampleProps) {
 
 const HEIGHT = 210;
 const GUTTER = 62;
-/** Until it is measured. */
-const FIRST: Size = { width: 560, height: HEIGHT };
+/** Size to use until the element is measured. */
+const INITIAL_SIZE: Size = { width: 560, height: HEIGHT };
 
-function Picture({ scene, size }: { readonly scene: Scene; readonly size: Size }) {
+function ExampleCanvas({ scene, size }: { readonly scene: Scene; readonly size: Size }) {
   const colors = useSyncExternalStore(onPalette, palette);
   const draw = useCallback((brush: Brush) => paint(brush, scene, colors), [scene, colors]);
   return <Layer {...size} draw={draw} />;

@@ -1,17 +1,17 @@
 /**
- * The heads of the lanes, at the left of the diagram: a name, a menu of what can be done to its
- * lane, and a handle to move it up and down.
+ * Lane headers at the left of the diagram. Each shows the node's name, opens the lane menu and
+ * serves as a drag handle.
  */
 import { lazy, Suspense, useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { load } from '../page/loads.ts';
-import { Passing } from '../failures/Section.tsx';
+import { OverlayBoundary } from '../failures/Section.tsx';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Arrangement } from '../run/arrangement.ts';
-import { moved } from './arranging.ts';
+import { moveLane } from './arranging.ts';
 import type { Scene } from './scene.ts';
-import type { Row } from './sheet/sheet.ts';
-import { termsIn } from '../words/terms.ts';
-import { socketWords } from '../survey/socket-states.ts';
+import type { Row } from './plot/plot.ts';
+import { findTerms } from '../text/terms.ts';
+import { getSocketLabel } from '../trace-index/socket-states.ts';
 import { useLaneDrag, type LaneDrag } from './use-lane-drag.ts';
 import styles from './lane-heads.module.css';
 
@@ -20,27 +20,27 @@ export interface LaneHeadsProps {
   readonly trace: Trace;
   /** Microseconds. */
   readonly playhead: number;
-  /** The event that it was put to. */
+  /** The event that the playhead was stepped to. */
   readonly stepped?: number | null;
   readonly arrangement: Arrangement;
   readonly onArrange: (arrangement: Arrangement) => void;
 }
 
-/** What a name with its group takes. */
-const TWO_LINES = 34;
+/** Height of a name with its group below it. */
+const TWO_LINE_HEIGHT = 34;
 
 export function LaneHeads(props: LaneHeadsProps) {
   const { scene, trace, playhead, stepped, arrangement, onArrange } = props;
   const until = stepped ?? trace.lastBefore(playhead);
-  const { plot, half, rows } = scene.sheet;
-  const isTight = rows.some(({ y }, row) => y - (rows[row - 1]?.y ?? -Infinity) < TWO_LINES);
+  const { area, half, rows } = scene.plot;
+  const isTight = rows.some(({ y }, row) => y - (rows[row - 1]?.y ?? -Infinity) < TWO_LINE_HEIGHT);
   const drag = useLaneDrag(rows, arrangement, onArrange);
-  const list = useFocusKept();
+  const list = useRestoreFocus();
   return (
     <ol
       ref={list}
       className={styles['heads']}
-      style={{ width: plot.left - half }}
+      style={{ width: area.left - half }}
       aria-label="Nodes"
     >
       {rows.map((row) => (
@@ -52,7 +52,7 @@ export function LaneHeads(props: LaneHeadsProps) {
           style={{ top: row.y }}
         >
           {row.first && <Head {...props} row={row} drag={drag} />}
-          <Beneath row={row} isTight={isTight} socket={socketWords(trace, row.lane, until)} />
+          <Subtitle row={row} isTight={isTight} socket={getSocketLabel(trace, row.lane, until)} />
         </li>
       ))}
       {drag.line !== null && (
@@ -62,23 +62,26 @@ export function LaneHeads(props: LaneHeadsProps) {
   );
 }
 
-interface BeneathProps {
+interface SubtitleProps {
   readonly row: Row;
   readonly isTight: boolean;
-  /** What its socket is doing. */
+  /** State of the node's socket. */
   readonly socket: string;
 }
 
-/** A group has room under its name, or the state of a socket; a strand has no other name. */
-function Beneath({ row, isTight, socket }: BeneathProps) {
+/**
+ * Second line of a header: the name of the row's thread or part, or else the socket state or the
+ * group.
+ */
+function Subtitle({ row, isTight, socket }: SubtitleProps) {
   const { strand, group, folded } = row;
   if (strand !== null) {
     const name = strand === '' ? 'main' : strand;
     return <span className={styles['strand']}>{name}</span>;
   }
-  const said = socket || group;
-  if (said === '' || isTight || folded) return null;
-  return <span className={styles['group']}>{said}</span>;
+  const text = socket || group;
+  if (text === '' || isTight || folded) return null;
+  return <span className={styles['group']}>{text}</span>;
 }
 
 interface HeadProps extends LaneHeadsProps {
@@ -90,13 +93,13 @@ function Head({ row, drag, ...props }: HeadProps) {
   const { lane, name, pinned } = row;
   const { arrangement, onArrange } = props;
   const [open, setOpen] = useState(false);
-  const [[, about] = []] = termsIn(name, props.trace.data.guide?.terms);
-  const hear = (event: KeyboardEvent): void => {
-    const by = event.altKey ? BY_KEY[event.key] : undefined;
+  const [[, definition] = []] = findTerms(name, props.trace.data.guide?.terms);
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const by = event.altKey ? KEY_DIRECTIONS[event.key] : undefined;
     if (by === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    const next = moved(arrangement, lane, by);
+    const next = moveLane(arrangement, lane, by);
     if (next) onArrange(next);
   };
   return (
@@ -107,9 +110,9 @@ function Head({ row, drag, ...props }: HeadProps) {
         data-lane={lane}
         aria-haspopup="menu"
         aria-expanded={open}
-        aria-description={about}
-        title={about ? undefined : `${name}: ${LANE_KEYS}`}
-        onKeyDown={hear}
+        aria-description={definition}
+        title={definition ? undefined : `${name}: ${LANE_KEYS}`}
+        onKeyDown={onKeyDown}
         onPointerDown={(event) => drag.begin(event, row)}
         onClick={() => {
           if (!drag.wasMoved()) setOpen(!open);
@@ -118,30 +121,30 @@ function Head({ row, drag, ...props }: HeadProps) {
         <LaneName name={name} />
         {pinned && <span className={styles['pinned']} aria-label="pinned" role="img" />}
       </button>
-      {about && (
+      {definition && (
         <span className={styles['about']}>
-          {about} <small>{LANE_KEYS}</small>
+          {definition} <small>{LANE_KEYS}</small>
         </span>
       )}
       {open && (
-        <Passing>
+        <OverlayBoundary>
           <Suspense fallback={null}>
             <LaneMenu lane={lane} onClose={() => setOpen(false)} {...props} />
           </Suspense>
-        </Passing>
+        </OverlayBoundary>
       )}
     </>
   );
 }
 
-const LANE_KEYS = 'Press for what can be done to this lane, drag to move it (Alt ↑ ↓)';
+const LANE_KEYS = 'Click for lane options, drag to reorder (Alt ↑ ↓)';
 
 const LaneMenu = lazy(load(() => import('./LaneMenu.tsx')));
 
-const BY_KEY: Readonly<Record<string, -1 | 1>> = { ArrowUp: -1, ArrowDown: 1 };
+const KEY_DIRECTIONS: Readonly<Record<string, -1 | 1>> = { ArrowUp: -1, ArrowDown: 1 };
 
-/** A lane that is moved is moved in the document, which forgets that its head had the focus. */
-function useFocusKept() {
+/** Restores focus to a header. Reordering a lane moves its DOM element, which loses the focus. */
+function useRestoreFocus() {
   const list = useRef<HTMLOListElement>(null);
   const focused = useRef<string | null>(null);
   useEffect(() => {

@@ -1,9 +1,9 @@
-/** A menu of what can be done to one lane, at its head. Fetched when it is first wanted. */
+/** Lane menu, opened from the lane's header. Loaded on first use. */
 import { DropdownMenu } from 'radix-ui';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Arrangement } from '../run/arrangement.ts';
-import { termsIn } from '../words/terms.ts';
-import { laneEdits } from './arranging.ts';
+import { findTerms } from '../text/terms.ts';
+import { listLaneEdits } from './arranging.ts';
 import styles from './lane-heads.module.css';
 
 export interface LaneMenuProps {
@@ -16,7 +16,7 @@ export interface LaneMenuProps {
 
 export default function LaneMenu({ lane, trace, arrangement, onArrange, onClose }: LaneMenuProps) {
   const { name = '' } = trace.nodes[lane] ?? {};
-  const [[, about] = []] = termsIn(name, trace.data.guide?.terms);
+  const [[, definition] = []] = findTerms(name, trace.data.guide?.terms);
   return (
     <DropdownMenu.Root open modal={false} onOpenChange={(open) => !open && onClose()}>
       <DropdownMenu.Trigger asChild>
@@ -34,17 +34,17 @@ export default function LaneMenu({ lane, trace, arrangement, onArrange, onClose 
             document.querySelector<HTMLElement>(`button[data-lane="${lane}"]`)?.focus();
           }}
         >
-          {about && (
-            <DropdownMenu.Label className={styles['told'] ?? ''}>{about}</DropdownMenu.Label>
+          {definition && (
+            <DropdownMenu.Label className={styles['told'] ?? ''}>{definition}</DropdownMenu.Label>
           )}
-          {laneEdits(arrangement, lane, trace).map(({ id, words, next }) => (
+          {listLaneEdits(arrangement, lane, trace).map(({ id, label, next }) => (
             <DropdownMenu.Item
               key={id}
               className={styles['item'] ?? ''}
               disabled={next === null}
               onSelect={() => next && onArrange(next)}
             >
-              {words}
+              {label}
             </DropdownMenu.Item>
           ))}
         </DropdownMenu.Content>

@@ -1,27 +1,27 @@
-/** The marks on the screen, each with its word. */
+/** Legend: a swatch and a label for each kind of visible mark. */
 import type { LegendItem } from './legend.ts';
-import { propertyOf } from '../canvas/palette.ts';
-import type { SwatchPath } from './sheet/legend-entry.ts';
+import { toCssProperty } from '../canvas/palette.ts';
+import type { SwatchPath } from './plot/legend-entry.ts';
 import styles from './timeline.module.css';
 
 export interface LegendProps {
   readonly items: readonly LegendItem[];
-  /** Another mark of this kind is asked for. */
-  readonly onAnother: (item: LegendItem) => void;
+  /** Called to go to the next mark of this kind. */
+  readonly onNext: (item: LegendItem) => void;
 }
 
-export function Legend({ items, onAnother }: LegendProps) {
+export function Legend({ items, onNext }: LegendProps) {
   return (
     <ul className={styles.legend} aria-label="Legend">
       {items.map((item) => (
         <li key={item.kind}>
-          {item.eventsIn ? (
+          {item.findEvents ? (
             <button
               type="button"
               className={styles.another}
-              aria-label={`${item.words}: show me another`}
-              title="Show me another"
-              onClick={() => onAnother(item)}
+              aria-label={`${item.label}: go to next`}
+              title="Go to next"
+              onClick={() => onNext(item)}
             >
               <Entry {...item} />
             </button>
@@ -34,25 +34,25 @@ export function Legend({ items, onAnother }: LegendProps) {
   );
 }
 
-/** A mark in small, and its word. */
-export function Entry({ swatch, words, tone }: LegendItem) {
+/** A swatch and its label. */
+export function Entry({ swatch, label, tone }: LegendItem) {
   return (
     <>
       <svg className={styles.swatch} data-tone={tone} viewBox="0 0 26 14" aria-hidden>
         {swatch.map((one) => (
-          <path key={one.path} d={one.path} style={styleOf(one)} />
+          <path key={one.path} d={one.path} style={getSwatchStyle(one)} />
         ))}
       </svg>
-      {words}
+      {label}
     </>
   );
 }
 
-/** In the colours of the theme. */
-function styleOf({ color, fill, width, dash }: SwatchPath) {
+/** Returns a swatch path's style in the theme's colours. */
+function getSwatchStyle({ color, fill, width, dash }: SwatchPath) {
   return {
-    stroke: color && `var(${propertyOf(color)})`,
-    fill: fill && `var(${propertyOf(fill)})`,
+    stroke: color && `var(${toCssProperty(color)})`,
+    fill: fill && `var(${toCssProperty(fill)})`,
     strokeWidth: width,
     strokeDasharray: dash,
   };

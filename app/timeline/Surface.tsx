@@ -1,25 +1,26 @@
 /**
- * The drawn part of the diagram: two layers of canvas, their gestures, and a hint at the
- * pointer.
+ * The diagram's drawing surface: canvas layers, gestures and the tooltip. The playhead and the
+ * minimap's background have their own canvases. Playback then repaints only the playhead, and
+ * panning does not repaint the minimap's background.
  */
 import { useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import { useSyncExternalStore, type RefObject } from 'react';
-import { targetAt } from './aim.ts';
-import { AimMark } from './AimMark.tsx';
+import { findTarget } from './aim.ts';
+import { TargetHighlight } from './TargetHighlight.tsx';
 import type { Brush } from '../canvas/brush.ts';
 import type { Point } from '../canvas/geometry.ts';
 import type { Gestures } from './gestures.ts';
-import { hitAt } from './hit.ts';
+import { hitTest } from './hit.ts';
 import { Hint } from './Hint.tsx';
 import { Layer } from '../canvas/Layer.tsx';
-import { coverOn, paintCover } from './marks/cover.ts';
-import { paintGround } from './marks/paint-minimap.ts';
-import { useFailing } from '../failures/Section.tsx';
+import { layOutCover, paintCover } from './marks/cover.ts';
+import { paintMinimapBackground } from './marks/paint-minimap.ts';
+import { useReportError } from '../failures/Section.tsx';
 import { load } from '../page/loads.ts';
-import { paintMoving } from './paint.ts';
+import { paintForeground } from './paint.ts';
 import { onPalette, palette, type Palette } from '../canvas/palette.ts';
-import { paintPlayhead, playheadOn } from './marks/playhead.ts';
-import type { MinimapGround } from './sheet/foot.ts';
+import { paintPlayhead, layOutPlayhead } from './marks/playhead.ts';
+import type { MinimapBackground } from './plot/footer.ts';
 import type { Scene } from './scene.ts';
 import { ScrollHint } from './ScrollHint.tsx';
 import { isWhole, type TimeView } from '../axis/view.ts';
@@ -40,15 +41,15 @@ export interface SurfaceProps extends Pick<
   | 'onRace'
   | 'isInset'
   | 'onTools'
-  | 'foretell'
+  | 'describeEdit'
   | 'describe'
 > {
   readonly scene: Scene;
-  /** What it is, for those who cannot see it. */
+  /** Accessible name of the diagram. */
   readonly title: string;
 }
 
-/** What moves the window on a run comes after the first picture of it. */
+/** Gesture handling is loaded after the first paint. */
 export const fetchGestures = load(async () => (await import('./gestures.ts')).Gestures);
 
 export function Surface(props: SurfaceProps) {
@@ -57,25 +58,25 @@ export function Surface(props: SurfaceProps) {
   const [pointer, setPointer] = useState<Point | null>(null);
   const colors = useSyncExternalStore(onPalette, palette);
   const drawScene = useCallback(
-    (brush: Brush) => paintMoving(brush, scene, colors),
+    (brush: Brush) => paintForeground(brush, scene, colors),
     [scene, colors],
   );
   const drawPlayhead = useMemo(() => {
     if (covered) {
-      const cover = coverOn(scene, playhead, covered === 'asked');
+      const cover = layOutCover(scene, playhead, covered === 'asked');
       return (brush: Brush) => paintCover(brush, cover, colors);
     }
-    const mark = playheadOn(scene, playhead, stepped);
+    const mark = layOutPlayhead(scene, playhead, stepped);
     return (brush: Brush) => paintPlayhead(brush, mark, colors);
   }, [scene, playhead, stepped, covered, colors]);
-  const [passed, setPassed] = useState<'not yet' | 'now' | 'once'>('not yet');
-  const saySeen = useCallback(() => setPassed('once'), []);
+  const [scrollHint, setScrollHint] = useState<'not yet' | 'now' | 'once'>('not yet');
+  const markSeen = useCallback(() => setScrollHint('once'), []);
   useGestures(element, props, {
     hover: setPointer,
-    pass: () => setPassed((before) => (before === 'not yet' ? 'now' : before)),
+    wheelIgnored: () => setScrollHint((before) => (before === 'not yet' ? 'now' : before)),
   });
-  const { width, height } = scene.sheet;
-  const hit = pointer && hitAt(scene, pointer);
+  const { width, height } = scene.plot;
+  const hit = pointer && hitTest(scene, pointer);
   return (
     <div
       ref={element}
@@ -87,76 +88,92 @@ export function Surface(props: SurfaceProps) {
       aria-label={title}
       tabIndex={0}
     >
-      {scene.minimap && <Ground ground={scene.minimap.ground} colors={colors} />}
+      {scene.minimap && <MinimapLayer ground={scene.minimap.background} colors={colors} />}
       <Layer width={width} height={height} draw={drawScene} />
       {!props.isInset && <Layer width={width} height={height} draw={drawPlayhead} />}
-      {props.aim && <AimMark {...{ scene, pointer, playhead }} aim={props.aim} />}
+      {props.aim && (
+        <TargetHighlight scene={scene} pointer={pointer} playhead={playhead} aim={props.aim} />
+      )}
       <Hint {...props} pointer={pointer} />
-      {passed === 'now' && <ScrollHint onSeen={saySeen} />}
+      {scrollHint === 'now' && <ScrollHint onSeen={markSeen} />}
     </div>
   );
 }
 
-/** So much of it that its rim is on it, too. */
-const RIM = 2;
+/** Extra canvas size for the minimap's border. */
+const BORDER = 2;
 
-/** The one part that pan and zoom leave as it is, and thousands of strokes. */
-function Ground({ ground, colors }: { readonly ground: MinimapGround; readonly colors: Palette }) {
-  const draw = useCallback((brush: Brush) => paintGround(brush, ground, colors), [ground, colors]);
-  const [left, top] = [Math.floor(ground.left) - RIM, Math.floor(ground.top) - RIM];
-  const width = Math.ceil(ground.right) + RIM - left;
-  const height = Math.ceil(ground.bottom) + RIM - top;
-  return <Layer {...{ left, top, width, height, draw }} />;
+/** The minimap's background. It has thousands of strokes and does not change on pan or zoom. */
+function MinimapLayer({
+  ground,
+  colors,
+}: {
+  readonly ground: MinimapBackground;
+  readonly colors: Palette;
+}) {
+  const draw = useCallback(
+    (brush: Brush) => paintMinimapBackground(brush, ground, colors),
+    [ground, colors],
+  );
+  const [left, top] = [Math.floor(ground.left) - BORDER, Math.floor(ground.top) - BORDER];
+  const width = Math.ceil(ground.right) + BORDER - left;
+  const height = Math.ceil(ground.bottom) + BORDER - top;
+  return <Layer left={left} top={top} width={width} height={height} draw={draw} />;
 }
 
-interface Told {
+interface SurfaceCallbacks {
   hover(point: Point | null): void;
-  /** The wheel was left to the page around the frame. */
-  pass(): void;
+  /** Called when a wheel event is left to the host page. */
+  wheelIgnored(): void;
 }
 
-/** Binds the gestures to the surface once; what they do is decided by the newest props. */
+/** Binds the gestures to the surface once. The handlers always use the latest props. */
 function useGestures(
   element: RefObject<HTMLElement | null>,
   props: SurfaceProps,
-  told: Told,
+  callbacks: SurfaceCallbacks,
 ): void {
   const { scene } = props;
-  const { pace } = scene.sheet;
+  const { timeScale } = scene.plot;
   const gestures = useRef<Gestures | null>(null);
-  const look = useEffectEvent((view: TimeView) => {
-    props.onView(isWhole(view, pace) ? null : view);
+  const setView = useEffectEvent((view: TimeView) => {
+    props.onView(isWhole(view, timeScale) ? null : view);
   });
   const seek = useEffectEvent((at: number) => {
-    props.onSeek(Math.round(Math.max(0, Math.min(pace.ends, at))));
+    props.onSeek(Math.round(Math.max(0, Math.min(timeScale.ends, at))));
   });
-  const ask = useEffectEvent((point: Point) => {
-    const target = targetAt(props.scene, point, props.aim ?? 'any', props.playhead);
+  const openMenu = useEffectEvent((point: Point) => {
+    const target = findTarget(props.scene, point, props.aim ?? 'any', props.playhead);
     const { left = 0, top = 0 } = element.current?.getBoundingClientRect() ?? {};
     if (target) props.onTools(target, { x: left + point.x, y: top + point.y });
   });
   const tap = useEffectEvent((point: Point) => {
-    if (props.aim) return ask(point);
-    const hit = hitAt(props.scene, point, props.selection);
+    if (props.aim) return openMenu(point);
+    const hit = hitTest(props.scene, point, props.selection);
     if (hit.on === 'verdict') props.onVerdict(hit.claim);
     else if (hit.on === 'race') props.onRace?.(hit.race);
     else props.onSelect(hit.on === 'event' ? hit.event : null);
   });
-  const hover = useEffectEvent(told.hover);
-  const pass = useEffectEvent(told.pass);
-  const begin = useEffectEvent((on: HTMLElement, Fetched: typeof Gestures) => {
-    const hand = { look, seek, tap, hover, ask, pass };
-    gestures.current = new Fetched(on, scene, hand, parent !== window || props.isInset === true);
+  const hover = useEffectEvent(callbacks.hover);
+  const pass = useEffectEvent(callbacks.wheelIgnored);
+  const begin = useEffectEvent((on: HTMLElement, GesturesClass: typeof Gestures) => {
+    const handlers = { look: setView, seek, tap, hover, ask: openMenu, pass };
+    gestures.current = new GesturesClass(
+      on,
+      scene,
+      handlers,
+      parent !== window || props.isInset === true,
+    );
   });
-  const fail = useFailing();
+  const fail = useReportError();
   useEffect(() => {
     const on = element.current;
-    let isThere = true;
+    let isMounted = true;
     fetchGestures().then((fetched) => {
-      if (on && isThere) begin(on, fetched);
+      if (on && isMounted) begin(on, fetched);
     }, fail);
     return () => {
-      isThere = false;
+      isMounted = false;
       gestures.current?.end();
       gestures.current = null;
     };

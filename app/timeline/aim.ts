@@ -1,57 +1,62 @@
 /**
- * What a tool would be used on: the message, lane or gap at the pointer. A function of the scene,
- * so that it needs no canvas to be asked.
+ * Tool targeting: finds the message, lane or gap at the pointer. It uses only the scene, so it
+ * needs no canvas.
  */
 import { distance, distanceTo, type Point } from '../canvas/geometry.ts';
-import { hitAt } from './hit.ts';
+import { hitTest } from './hit.ts';
 import type { ArrowMark } from './marks/arrows.ts';
 import type { Scene } from './scene.ts';
 import type { ToolTarget } from './props.ts';
 
-/** What a click can be aimed at: anything, or only what the selected tool can be used on. */
-export type Aim = 'any' | 'message' | 'lane' | 'gap';
+/** Kind of target that a click can hit: anything, or only what the selected tool applies to. */
+export type TargetKind = 'any' | 'message' | 'lane' | 'gap';
 
-/** With a tool for messages selected, a click hits a message from some way off. */
-const MESSAGE_REACH = 24;
-/** Nearer than this to the middle of a lane it is the lane that is meant. */
-const LANE_REACH = 14;
-const DOT_REACH = 7;
+/** Hit radius for messages while a message tool is selected. */
+const MESSAGE_RADIUS = 24;
+/** Within this distance of a lane's centre, the target is the lane. */
+const LANE_RADIUS = 14;
+const DOT_RADIUS = 7;
 
-/** @param now the playhead: the time of what is pointed at beside the plot, by its name */
-export function targetAt(scene: Scene, point: Point, aim: Aim, now: number): ToolTarget | null {
+/** @param now playhead time, used when the pointer is over a lane's name */
+export function findTarget(
+  scene: Scene,
+  point: Point,
+  aim: TargetKind,
+  now: number,
+): ToolTarget | null {
   const at = timeAt(scene, point, now);
   switch (aim) {
     case 'message': {
-      const arrow = arrowNear(scene, point);
-      return arrow && { on: 'event', event: endOf(arrow) };
+      const arrow = findNearestArrow(scene, point);
+      return arrow && { on: 'event', event: getIdentifyingEvent(arrow) };
     }
     case 'lane': {
-      const lane = laneNear(scene, point);
+      const lane = findNearestLane(scene, point);
       return lane === null ? null : { on: 'lane', lane, at: dotTime(scene, point) ?? at };
     }
     case 'gap':
-      return gapAt(scene, point, at);
+      return findGap(scene, point, at);
     case 'any': {
-      const hit = hitAt(scene, point);
+      const hit = hitTest(scene, point);
       if (hit.on === 'event') return { on: 'event', event: hit.event };
-      if (hit.on !== 'sheet') return null;
-      const lane = laneNear(scene, point, LANE_REACH);
-      return lane === null ? gapAt(scene, point, at) : { on: 'lane', lane, at };
+      if (hit.on !== 'plot') return null;
+      const lane = findNearestLane(scene, point, LANE_RADIUS);
+      return lane === null ? findGap(scene, point, at) : { on: 'lane', lane, at };
     }
   }
 }
 
-export function arrowNear({ arrows }: Scene, point: Point): ArrowMark | null {
+export function findNearestArrow({ arrows }: Scene, point: Point): ArrowMark | null {
   let nearest: ArrowMark | null = null;
-  let least = MESSAGE_REACH;
+  let min = MESSAGE_RADIUS;
   for (const arrow of arrows) {
-    const far = distanceTo(arrow.points, point);
-    if (far < least) [nearest, least] = [arrow, far];
+    const dist = distanceTo(arrow.points, point);
+    if (dist < min) [nearest, min] = [arrow, dist];
   }
   return nearest;
 }
 
-/** The rows' middles, each lane once, from the top. */
+/** Returns each lane once with its centre y, from top to bottom. */
 export function lanesFromTop({ lanes }: Scene): readonly { lane: number; y: number }[] {
   const seen = new Set<number>();
   return [...lanes]
@@ -59,48 +64,48 @@ export function lanesFromTop({ lanes }: Scene): readonly { lane: number; y: numb
     .filter(({ lane }) => !seen.has(lane) && seen.add(lane));
 }
 
-function laneNear({ lanes }: Scene, { y }: Point, reach = Infinity): number | null {
+function findNearestLane({ lanes }: Scene, { y }: Point, radius = Infinity): number | null {
   let nearest: number | null = null;
-  let least = reach;
+  let min = radius;
   for (const mark of lanes) {
-    const far = Math.abs(mark.y - y);
-    if (far < least) [nearest, least] = [mark.lane, far];
+    const dist = Math.abs(mark.y - y);
+    if (dist < min) [nearest, min] = [mark.lane, dist];
   }
   return nearest;
 }
 
-function gapAt(scene: Scene, { y }: Point, at: number): ToolTarget | null {
+function findGap(scene: Scene, { y }: Point, at: number): ToolTarget | null {
   const rows = lanesFromTop(scene);
   if (rows.length < 2) return null;
   const below = rows.findIndex((row) => row.y > y);
-  // Above the first lane it is the first gap that is near, below the last one the last.
-  const place = below < 0 ? rows.length - 1 : Math.max(1, below);
-  const [upper, lower] = [rows[place - 1], rows[place]];
+  // Above the first lane, use the first gap. Below the last lane, use the last gap.
+  const index = below < 0 ? rows.length - 1 : Math.max(1, below);
+  const [upper, lower] = [rows[index - 1], rows[index]];
   return upper && lower ? { on: 'gap', lanes: [upper.lane, lower.lane], at } : null;
 }
 
-/** The end that tells which copy it was. */
-function endOf({ sent, until, copy }: ArrowMark): number {
+/** Returns the event that identifies this copy of the message. */
+function getIdentifyingEvent({ sent, until, copy }: ArrowMark): number {
   return copy && until >= 0 ? until : sent;
 }
 
-/** The exact time of an event, if the click is at its dot. */
-function dotTime({ dots, sheet }: Scene, point: Point): number | null {
-  const dot = dots.find((one) => distance(one, point) < DOT_REACH);
-  return dot ? Math.round(sheet.at(dot.x)) : null;
+/** Returns an event's exact time if the pointer is on its dot. */
+function dotTime({ dots, plot }: Scene, point: Point): number | null {
+  const dot = dots.find((one) => distance(one, point) < DOT_RADIUS);
+  return dot ? Math.round(plot.at(dot.x)) : null;
 }
 
-/** A pointer is no finer than a pixel: the roundest time there, as it will be listed. */
-function timeAt({ sheet, ends }: Scene, { x }: Point, now: number): number {
-  if (x < sheet.plot.left - 4) return Math.floor(now);
-  const step = roundStep(sheet.pixel);
-  return Math.max(0, Math.min(Math.round(sheet.at(x) / step) * step, ends));
+/** Returns the time at the pointer, rounded to pixel precision so that it reads well in lists. */
+function timeAt({ plot, ends }: Scene, { x }: Point, now: number): number {
+  if (x < plot.area.left - 4) return Math.floor(now);
+  const step = roundStep(plot.pixel);
+  return Math.max(0, Math.min(Math.round(plot.at(x) / step) * step, ends));
 }
 
-/** The least of 1, 2, 5, 10, 20 … that is no less. */
-function roundStep(least: number): number {
+/** Rounds up to 1, 2, 5, 10, 20 and so on. */
+function roundStep(min: number): number {
   for (let step = 1; ; step *= 10) {
-    const found = [step, 2 * step, 5 * step].find((one) => one >= least);
+    const found = [step, 2 * step, 5 * step].find((one) => one >= min);
     if (found !== undefined) return found;
   }
 }

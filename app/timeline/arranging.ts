@@ -1,84 +1,95 @@
-/** What a viewer does to the lanes of a picture: from one arrangement to the next. */
+/** Lane arrangement edits: fold, pin, move and hide. Each returns a new arrangement. */
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { ArrangedLane, Arrangement } from '../run/arrangement.ts';
-import { strandsOf } from '../survey/strands.ts';
+import { getStrands } from '../trace-index/strands.ts';
 
-/** Something that can be done to a lane. */
+/** An action in the lane menu. */
 export interface LaneEdit {
   readonly id: 'fold' | 'unfold' | 'pin' | 'up' | 'down' | 'hide';
-  readonly words: string;
-  /** Null: not now. */
+  readonly label: string;
+  /** The resulting arrangement, or null if the action is unavailable. */
   readonly next: Arrangement | null;
 }
 
-export function laneEdits(arrangement: Arrangement, lane: number, trace: Trace): LaneEdit[] {
-  const is = laneOf(arrangement, lane);
-  const strands = strandsOf(trace.nodes[lane] ?? { name: '', group: '', parts: [], threads: [] });
-  const flip = (flag: Flag): Arrangement => flipped(arrangement, lane, flag);
-  const shown = arrangement.lanes.filter(({ hidden }) => !hidden).length;
-  const apart = is.unfolded && !is.folded ? 'Show as one lane' : 'Show its parts apart';
+export function listLaneEdits(arrangement: Arrangement, lane: number, trace: Trace): LaneEdit[] {
+  const current = findLane(arrangement, lane);
+  const strands = getStrands(trace.nodes[lane] ?? { name: '', group: '', parts: [], threads: [] });
+  const flip = (flag: Flag): Arrangement => toggleFlag(arrangement, lane, flag);
+  const visibleCount = arrangement.lanes.filter(({ hidden }) => !hidden).length;
+  const splitLabel = current.unfolded && !current.folded ? 'Show as one lane' : 'Split into parts';
   return [
-    { id: 'fold', words: is.folded ? 'Unfold' : 'Fold to a line', next: flip('folded') },
+    { id: 'fold', label: current.folded ? 'Expand' : 'Collapse', next: flip('folded') },
     ...(strands.length > 0
-      ? [{ id: 'unfold', words: apart, next: is.folded ? null : flip('unfolded') } as const]
+      ? [
+          {
+            id: 'unfold',
+            label: splitLabel,
+            next: current.folded ? null : flip('unfolded'),
+          } as const,
+        ]
       : []),
-    { id: 'pin', words: is.pinned ? 'Unpin' : 'Pin to the top', next: flip('pinned') },
-    { id: 'up', words: 'Move up', next: moved(arrangement, lane, -1) },
-    { id: 'down', words: 'Move down', next: moved(arrangement, lane, 1) },
+    { id: 'pin', label: current.pinned ? 'Unpin' : 'Pin to the top', next: flip('pinned') },
+    { id: 'up', label: 'Move up', next: moveLane(arrangement, lane, -1) },
+    { id: 'down', label: 'Move down', next: moveLane(arrangement, lane, 1) },
     {
       id: 'hide',
-      words: is.hidden ? 'Show' : 'Hide',
-      next: hideable(is, shown) ? flip('hidden') : null,
+      label: current.hidden ? 'Show' : 'Hide',
+      next: canToggleHidden(current, visibleCount) ? flip('hidden') : null,
     },
   ];
 }
 
 type Flag = Exclude<keyof ArrangedLane, 'lane'>;
 
-function flipped({ lanes }: Arrangement, lane: number, flag: Flag): Arrangement {
+function toggleFlag({ lanes }: Arrangement, lane: number, flag: Flag): Arrangement {
   return { lanes: lanes.map((one) => (one.lane === lane ? { ...one, [flag]: !one[flag] } : one)) };
 }
 
-/** One place up or down among the lanes in sight; null at the end. Pinned ones stay above. */
-export function moved(arrangement: Arrangement, lane: number, by: -1 | 1): Arrangement | null {
-  const peers = peersOf(arrangement, lane);
-  const place = peers.indexOf(lane);
-  const other = peers[place + by];
+/**
+ * Moves a lane up or down among the visible lanes, or returns null at the end. Pinned lanes stay on
+ * top.
+ */
+export function moveLane(arrangement: Arrangement, lane: number, by: -1 | 1): Arrangement | null {
+  const peers = findPeers(arrangement, lane);
+  const index = peers.indexOf(lane);
+  const other = peers[index + by];
   if (other === undefined) return null;
-  return by === 1 ? movedBefore(arrangement, other, lane) : movedBefore(arrangement, lane, other);
+  return by === 1
+    ? moveLaneBefore(arrangement, other, lane)
+    : moveLaneBefore(arrangement, lane, other);
 }
 
-/** Before another lane, or after all of them. */
-export function movedBefore(
+/** Moves a lane before another one, or to the end if `before` is null. */
+export function moveLaneBefore(
   { lanes }: Arrangement,
   lane: number,
   before: number | null,
 ): Arrangement {
-  const taken = lanes.filter((one) => one.lane === lane);
+  const moved = lanes.filter((one) => one.lane === lane);
   const others = lanes.filter((one) => one.lane !== lane);
   const found = others.findIndex((one) => one.lane === before);
-  const place = found < 0 ? others.length : found;
-  return { lanes: [...others.slice(0, place), ...taken, ...others.slice(place)] };
+  const index = found < 0 ? others.length : found;
+  return { lanes: [...others.slice(0, index), ...moved, ...others.slice(index)] };
 }
 
-/** Every lane in sight again, the rest as it is. */
-export function allShown({ lanes }: Arrangement): Arrangement {
+/** Unhides all lanes. */
+export function showAllLanes({ lanes }: Arrangement): Arrangement {
   return { lanes: lanes.map((one) => ({ ...one, hidden: false })) };
 }
 
-/** The lanes among which this one can be moved, as they are in the picture. */
-function peersOf(arrangement: Arrangement, lane: number): readonly number[] {
-  const { pinned } = laneOf(arrangement, lane);
+/** Returns the lanes among which this lane can move, in display order. */
+function findPeers(arrangement: Arrangement, lane: number): readonly number[] {
+  const { pinned } = findLane(arrangement, lane);
   const peers = arrangement.lanes.filter((one) => !one.hidden && one.pinned === pinned);
   return peers.map((one) => one.lane);
 }
 
-/** A picture without a lane would be nothing. */
-function hideable({ hidden }: ArrangedLane, shown: number): boolean {
-  return hidden || shown > 1;
+/** The last visible lane cannot be hidden. */
+function canToggleHidden({ hidden }: ArrangedLane, visibleCount: number): boolean {
+  return hidden || visibleCount > 1;
 }
 
-function laneOf({ lanes }: Arrangement, lane: number): ArrangedLane {
+function findLane({ lanes }: Arrangement, lane: number): ArrangedLane {
   const none = { lane, hidden: false, pinned: false, folded: false, unfolded: false };
   return lanes.find((one) => one.lane === lane) ?? none;
 }

@@ -1,18 +1,18 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Gestures } from './gestures.ts';
 import type { Point } from '../canvas/geometry.ts';
-import { layOut } from './layout.ts';
-import { paceOf } from '../axis/pace.ts';
+import { computeLayout } from './layout.ts';
+import { getTimeScale } from '../axis/time-scale.ts';
 import { calls } from './testing/calls.ts';
-import { surveyed } from './testing/recorded.ts';
-import { Touched } from './testing/touched.ts';
+import { buildIndex } from './testing/build-trace.ts';
+import { FakeSurface } from './testing/fake-surface.ts';
 import { fit, type TimeView } from '../axis/view.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-it('takes a press and a release at one spot for a click', () => {
-  const { surface, hand } = hands({ from: 20_000, until: 70_000 });
+it('treats a press and release at one point as a click', () => {
+  const { surface, hand } = setUp({ from: 20_000, until: 70_000 });
   surface.mouse('down', { x: 219, y: 105 });
   surface.mouse('move', { x: 221, y: 105 });
   surface.mouse('up', { x: 221, y: 105 });
@@ -20,19 +20,19 @@ it('takes a press and a release at one spot for a click', () => {
   expect(hand.look).not.toHaveBeenCalled();
 });
 
-it('pans by what it is dragged, and takes no click for it', () => {
-  const { surface, hand } = hands({ from: 20_000, until: 70_000 });
+it('pans by the dragged distance and does not click', () => {
+  const { surface, hand } = setUp({ from: 20_000, until: 70_000 });
   surface.mouse('down', { x: 600, y: 220 });
   surface.mouse('move', { x: 500, y: 220 });
   surface.mouse('move', { x: 498, y: 220 });
   surface.mouse('up', { x: 498, y: 220 });
-  // 102 px of 1024 are what share of 50 ms.
+  // 102 of 1024 pixels, as a fraction of 50 ms.
   expect(hand.lastView().from).toBeCloseTo(20_000 + (102 / 1024) * 50_000);
   expect(hand.tap).not.toHaveBeenCalled();
 });
 
-it('goes on from where somebody else has moved the window', () => {
-  const { surface, hand, see } = hands({ from: 20_000, until: 70_000 });
+it('continues from a view that was changed elsewhere', () => {
+  const { surface, hand, see } = setUp({ from: 20_000, until: 70_000 });
   see({ from: 10_000, until: 30_000 });
   expect(hand.look).not.toHaveBeenCalled();
   surface.wheel({ x: 612, y: 200 }, { deltaX: 102.4 });
@@ -40,8 +40,8 @@ it('goes on from where somebody else has moved the window', () => {
   expect(hand.lastView().until).toBeCloseTo(32_000);
 });
 
-it('seeks where the axis is pressed, and along it', () => {
-  const { surface, hand } = hands();
+it('seeks when the axis is pressed or dragged', () => {
+  const { surface, hand } = setUp();
   surface.mouse('down', { x: 612, y: 355 });
   surface.mouse('move', { x: 710, y: 300 });
   surface.mouse('up', { x: 710, y: 300 });
@@ -50,18 +50,18 @@ it('seeks where the axis is pressed, and along it', () => {
   expect(hand.look).not.toHaveBeenCalled();
 });
 
-it('moves the window on the minimap, and leaves it alone where it is the whole run', () => {
-  const near = hands({ from: 20_000, until: 40_000 });
+it('moves the view from the minimap, unless it shows the whole run', () => {
+  const near = setUp({ from: 20_000, until: 40_000 });
   near.surface.mouse('down', { x: 612, y: 385 });
   const { from, until } = near.hand.lastView();
   expect((from + until) / 2).toBeCloseTo(50_000, -3);
-  const whole = hands();
+  const whole = setUp();
   whole.surface.mouse('down', { x: 612, y: 385 });
   expect(whole.hand.look).not.toHaveBeenCalled();
 });
 
-it('zooms by a pinch that Safari reckons from its start, about where it began', () => {
-  const { surface, hand } = hands({ from: 20_000, until: 70_000 });
+it('zooms about the start of a Safari pinch, whose scale is cumulative', () => {
+  const { surface, hand } = setUp({ from: 20_000, until: 70_000 });
   surface.safari('start', { x: 612, y: 200 }, 1);
   surface.safari('change', { x: 612, y: 200 }, 1.5);
   surface.safari('change', { x: 612, y: 200 }, 2);
@@ -70,8 +70,8 @@ it('zooms by a pinch that Safari reckons from its start, about where it began', 
   expect((from + until) / 2).toBeCloseTo(45_000, -3);
 });
 
-it('leaves a pinch to the fingers on the screen, which say the same', () => {
-  const { surface, hand } = hands();
+it('ignores Safari pinch events during a touch pinch', () => {
+  const { surface, hand } = setUp();
   surface.fingers('down', [{ x: 500, y: 200 }]);
   surface.fingers('down', [
     { x: 500, y: 200 },
@@ -82,9 +82,9 @@ it('leaves a pinch to the fingers on the screen, which say the same', () => {
   expect(hand.look).not.toHaveBeenCalled();
 });
 
-it('zooms by about as much for a notch of a wheel with Ctrl as for one without', () => {
+it('zooms about equally per wheel notch with and without Ctrl', () => {
   const spans = [false, true].map((ctrlKey) => {
-    const { surface, hand } = hands();
+    const { surface, hand } = setUp();
     surface.wheel({ x: 612, y: 200 }, { deltaY: -120, ctrlKey });
     const { from, until } = hand.lastView();
     return until - from;
@@ -92,14 +92,14 @@ it('zooms by about as much for a notch of a wheel with Ctrl as for one without',
   expect(spans[1]! / spans[0]!).toBeCloseTo(1, 1);
 });
 
-it('keeps every turn of a wheel from the page, at a limit too', () => {
-  const { surface, hand } = hands();
+it('keeps wheel events from scrolling the page, even at a zoom limit', () => {
+  const { surface, hand } = setUp();
   expect(surface.wheel({ x: 612, y: 200 }, { deltaY: 120 })).toBe('held');
   expect(hand.look).not.toHaveBeenCalled();
 });
 
-it('leaves a wheel in a frame to the page around it, but for one with Ctrl or sideways', () => {
-  const { surface, hand } = hands({ from: 20_000, until: 70_000 }, true);
+it('lets the wheel scroll the host page, except with Ctrl or horizontally', () => {
+  const { surface, hand } = setUp({ from: 20_000, until: 70_000 }, true);
   expect(surface.wheel({ x: 612, y: 200 }, { deltaY: -120 })).toBe('left to the page');
   expect(hand.pass).toHaveBeenCalledOnce();
   expect(hand.look).not.toHaveBeenCalled();
@@ -108,8 +108,8 @@ it('leaves a wheel in a frame to the page around it, but for one with Ctrl or si
   expect(hand.look).toHaveBeenCalledTimes(2);
 });
 
-it('zooms with two fingers: what was under them stays under them', () => {
-  const { surface, hand } = hands();
+it('zooms with two fingers and keeps the content under them', () => {
+  const { surface, hand } = setUp();
   surface.fingers('down', [{ x: 500, y: 200 }]);
   surface.fingers('down', [
     { x: 500, y: 200 },
@@ -121,7 +121,7 @@ it('zooms with two fingers: what was under them stays under them', () => {
   ]);
   const { from, until } = hand.lastView();
   expect(until - from).toBeCloseTo(52_000);
-  // The one that stays drags on.
+  // The remaining finger continues to drag.
   surface.fingers('up', [{ x: 450, y: 200 }]);
   surface.fingers('move', [{ x: 350, y: 200 }]);
   expect(hand.lastView().from).toBeCloseTo(from + (100 / 1024) * 52_000);
@@ -129,8 +129,8 @@ it('zooms with two fingers: what was under them stays under them', () => {
   expect(hand.tap).not.toHaveBeenCalled();
 });
 
-it('takes no click for two fingers that come and go', () => {
-  const { surface, hand } = hands();
+it('does not treat a two-finger tap as a click', () => {
+  const { surface, hand } = setUp();
   const [one, other] = [
     { x: 500, y: 200 },
     { x: 600, y: 200 },
@@ -142,8 +142,8 @@ it('takes no click for two fingers that come and go', () => {
   expect(hand.tap).not.toHaveBeenCalled();
 });
 
-it('leaves the page to a finger that goes up, and holds it for one that goes aside', () => {
-  const { surface, hand } = hands({ from: 20_000, until: 70_000 });
+it('scrolls the page on a vertical swipe and pans on a horizontal one', () => {
+  const { surface, hand } = setUp({ from: 20_000, until: 70_000 });
   surface.fingers('down', [{ x: 600, y: 220 }]);
   expect(surface.fingers('move', [{ x: 602, y: 190 }])).toBe('left to the page');
   expect(surface.fingers('move', [{ x: 570, y: 180 }])).toBe('left to the page');
@@ -154,8 +154,8 @@ it('leaves the page to a finger that goes up, and holds it for one that goes asi
   expect(hand.look).toHaveBeenCalledOnce();
 });
 
-it('moves nothing more by a finger that the browser took to scroll', () => {
-  const { surface, hand } = hands({ from: 20_000, until: 70_000 });
+it('ignores a finger after the browser takes it over for scrolling', () => {
+  const { surface, hand } = setUp({ from: 20_000, until: 70_000 });
   surface.fingers('down', [{ x: 600, y: 220 }]);
   surface.send('pointercancel', { x: 600, y: 220 });
   expect(surface.fingers('move', [{ x: 500, y: 220 }])).toBe('left to the page');
@@ -164,16 +164,16 @@ it('moves nothing more by a finger that the browser took to scroll', () => {
   expect(hand.hover).toHaveBeenLastCalledWith({ x: 100, y: 220 });
 });
 
-it('takes a press that an extension made up, which is in no window', () => {
-  const { surface, hand } = hands();
+it('accepts a synthetic press from an extension, which has no window', () => {
+  const { surface, hand } = setUp();
   surface.send('pointerdown', { x: 219, y: 105 });
   surface.send('mousedown', { x: 219, y: 105 }, { view: null });
   surface.send('pointerup', { x: 219, y: 105 });
   expect(hand.tap).toHaveBeenCalledWith({ x: 219, y: 105 });
 });
 
-it('asks what can be done where a finger rests, and takes no click or drag for it', () => {
-  const { surface, hand } = hands({ from: 20_000, until: 70_000 });
+it('opens the menu on a long press, without a click or drag', () => {
+  const { surface, hand } = setUp({ from: 20_000, until: 70_000 });
   const point = { x: 600, y: 220 };
   surface.fingers('down', [point]);
   vi.advanceTimersByTime(400);
@@ -186,8 +186,8 @@ it('asks what can be done where a finger rests, and takes no click or drag for i
   expect(hand.look).not.toHaveBeenCalled();
 });
 
-it('asks nothing where a finger moves, or is lifted, or is no finger', () => {
-  const { surface, hand } = hands();
+it('opens no menu for a moving finger, a short tap or a held mouse button', () => {
+  const { surface, hand } = setUp();
   surface.fingers('down', [{ x: 600, y: 220 }]);
   surface.fingers('move', [{ x: 620, y: 220 }]);
   vi.advanceTimersByTime(1000);
@@ -199,13 +199,13 @@ it('asks nothing where a finger moves, or is lifted, or is no finger', () => {
   expect(hand.ask).not.toHaveBeenCalled();
 });
 
-function hands(view?: TimeView, framed = false) {
-  const survey = surveyed(calls());
-  const pace = paceOf(survey.trace);
-  const sheet = { width: 1140, height: 416, furniture: 'whole', gutter: 100 } as const;
-  const sceneOf = (seen: TimeView) => layOut(survey, { ...sheet, view: seen });
+function setUp(view?: TimeView, framed = false) {
+  const traceIndex = buildIndex(calls());
+  const timeScale = getTimeScale(traceIndex.trace);
+  const options = { width: 1140, height: 416, furniture: 'whole', gutter: 100 } as const;
+  const sceneOf = (nextView: TimeView) => computeLayout(traceIndex, { ...options, view: nextView });
   const look = vi.fn<(view: TimeView) => void>();
-  const hand = {
+  const handlers = {
     look,
     lastView: (): TimeView => look.mock.lastCall?.[0] ?? { from: 0, until: 0 },
     seek: vi.fn<(at: number) => void>(),
@@ -214,7 +214,7 @@ function hands(view?: TimeView, framed = false) {
     ask: vi.fn<(point: Point) => void>(),
     pass: vi.fn<() => void>(),
   };
-  const surface = new Touched();
-  const gestures = new Gestures(surface.element, sceneOf(view ?? fit(pace)), hand, framed);
-  return { hand, surface, see: (seen: TimeView) => gestures.show(sceneOf(seen)) };
+  const surface = new FakeSurface();
+  const gestures = new Gestures(surface.element, sceneOf(view ?? fit(timeScale)), handlers, framed);
+  return { hand: handlers, surface, see: (nextView: TimeView) => gestures.show(sceneOf(nextView)) };
 }

@@ -1,72 +1,74 @@
 /**
- * The diagram's gestures. D3's zoom behaviour moves the window on the run, by drag, wheel,
- * pinch and double click, and keeps its limits. Ours is what D3 does not know: a click selects, the
- * axis seeks, the minimap moves the window; one finger rests to ask for a menu, or scrolls the
- * page; a wheel goes sideways, or belongs to the page around a frame; Safari has its own pinch.
+ * Diagram gestures. D3's zoom behaviour moves the view on drag, wheel, pinch and double click, and
+ * enforces the view's limits. This file adds the rest:
+ * - A click selects, a press on the axis seeks, and a press on the minimap moves the view.
+ * - One finger opens a menu with a long press, or scrolls the page.
+ * - A wheel pans horizontally, or scrolls the host page when the diagram is embedded.
+ * - Safari has its own pinch events.
  */
 import { pointer, select, type Selection } from 'd3-selection';
 import { zoom, zoomIdentity, type D3ZoomEvent, type ZoomTransform } from 'd3-zoom';
-import { wholeScale, type TimeView } from '../axis/view.ts';
+import { createFullScale, type TimeView } from '../axis/view.ts';
 import { distance, type Point } from '../canvas/geometry.ts';
-import { holdPointer } from '../page/hold-pointer.ts';
-import { hitAt, type Hit } from './hit.ts';
+import { capturePointer } from '../page/capture-pointer.ts';
+import { hitTest, type Hit } from './hit.ts';
 import type { Scene } from './scene.ts';
 
-/** What a gesture can bring about. */
-export interface Hand {
+/** Actions that gestures trigger. */
+export interface GestureHandlers {
   look(view: TimeView): void;
   seek(at: number): void;
   tap(point: Point): void;
   hover(point: Point | null): void;
-  /** What can be done there is asked for. */
+  /** Opens the context menu at the point. */
   ask(point: Point): void;
-  /** The wheel was left to the page around the frame. */
+  /** Called when a wheel event is left to the host page. */
   pass(): void;
 }
 
-/** Closer than this a press and its release are a click. */
-const STILL = 4;
+/** A press that moves no further than this, in pixels, is a click. */
+const CLICK_TOLERANCE = 4;
 
-/** A touch that does not move for so long, in milliseconds, asks for a menu. */
-const LONG_TOUCH = 450;
+/** Duration of a long press, which opens the menu, in milliseconds. */
+const LONG_PRESS_MS = 450;
 
-/** A line and a page, for wheels that count in them. */
+/** Pixels per wheel unit, by `deltaMode`: pixel, line and page. */
 const WHEEL_UNITS = [1, 16, 400] as const;
 
-/** A button or a finger that is down. */
+/** A mouse button or finger that is down. */
 interface Press {
   readonly on: Hit['on'];
   readonly start: Point;
-  /** What has come of it. */
-  way: 'click' | 'drag' | 'pinch' | 'scroll' | 'menu';
+  /** The gesture that the press has become. */
+  gesture: 'click' | 'drag' | 'pinch' | 'scroll' | 'menu';
 }
 
 export class Gestures {
   private readonly zoom = zoom<HTMLElement, unknown>();
   private readonly surface: Selection<HTMLElement, unknown, null, undefined>;
   private press: Press | null = null;
-  private resting: ReturnType<typeof setTimeout> | undefined;
-  /** The window, as D3 and the scene both know it. */
-  private known = zoomIdentity;
+  private longPressTimer: ReturnType<typeof setTimeout> | undefined;
+  /** The last transform on which D3 and the scene agreed. */
+  private lastTransform = zoomIdentity;
 
-  /** @param framed the page is in a frame: a wheel without Ctrl belongs to the one around it */
+  /** @param framed true if embedded, so that a wheel without Ctrl scrolls the host page */
   constructor(
     element: HTMLElement,
     private scene: Scene,
-    private readonly hand: Hand,
+    private readonly hand: GestureHandlers,
     private readonly framed: boolean,
   ) {
     this.surface = select(element);
-    // Before D3 does: it ends the events that it takes.
+    // Register before D3, which stops propagation of the events that it handles.
     this.listen();
     this.zoom
       .duration(0)
-      // A screen that can be touched may come later.
+      // A touch screen may be connected later.
       .touchable(true)
       .filter((event: MouseEvent | TouchEvent) => this.isForD3(event))
-      .wheelDelta(nearerBy)
-      .clickDistance(STILL)
-      .on('zoom', ({ transform }: D3ZoomEvent<HTMLElement, unknown>) => this.zoomed(transform));
+      .wheelDelta(wheelZoomDelta)
+      .clickDistance(CLICK_TOLERANCE)
+      .on('zoom', ({ transform }: D3ZoomEvent<HTMLElement, unknown>) => this.onZoom(transform));
     this.surface.call(this.zoom);
     this.show(scene);
   }
@@ -76,18 +78,18 @@ export class Gestures {
   }
 
   /**
-   * What is on the screen now: keys, buttons and the playhead move the window, too. D3's plane is
-   * the sheet with the whole run on it, which is also how the minimap has it.
+   * Syncs D3 with the scene, because keys, buttons and the playhead also move the view. D3's
+   * untransformed plane is the plot fitted to the whole run, which matches the minimap.
    */
   show(scene: Scene): void {
     this.scene = scene;
-    const { pace, plot, view } = scene.sheet;
-    const { left, right } = plot;
-    const whole = wholeScale(pace, left, right);
-    const [start, end] = [whole(pace.shown(view.from)), whole(pace.shown(view.until))];
+    const { timeScale, area, view } = scene.plot;
+    const { left, right } = area;
+    const whole = createFullScale(timeScale, left, right);
+    const [start, end] = [whole(timeScale.toAxis(view.from)), whole(timeScale.toAxis(view.until))];
     const length = whole.invert(right) - whole.invert(left);
     const scale = (right - left) / (end - start);
-    this.known = zoomIdentity.translate(left, 0).scale(scale).translate(-start, 0);
+    this.lastTransform = zoomIdentity.translate(left, 0).scale(scale).translate(-start, 0);
     const plane: [[number, number], [number, number]] = [
       [left, 0],
       [right, 0],
@@ -95,29 +97,30 @@ export class Gestures {
     this.zoom
       .extent(plane)
       .translateExtent(plane)
-      .scaleExtent([1, length / pace.shortest])
-      .transform(this.surface, this.known);
+      .scaleExtent([1, length / timeScale.minSpan])
+      .transform(this.surface, this.lastTransform);
   }
 
-  /** What came from the scene does not go back to it, and a click that trembles moves nothing. */
-  private zoomed(transform: ZoomTransform): void {
-    const { known } = this;
-    if (transform.k === known.k && transform.x === known.x) return;
-    if (this.press?.way === 'click') return this.zoom.transform(this.surface, known);
-    const { pace, plot } = this.scene.sheet;
-    const whole = wholeScale(pace, plot.left, plot.right);
+  /** Ignores transforms that came from the scene, and jitter during a click. */
+  private onZoom(transform: ZoomTransform): void {
+    const { lastTransform } = this;
+    if (transform.k === lastTransform.k && transform.x === lastTransform.x) return;
+    if (this.press?.gesture === 'click') return this.zoom.transform(this.surface, lastTransform);
+    const { timeScale, area } = this.scene.plot;
+    const whole = createFullScale(timeScale, area.left, area.right);
     const [from = 0, until = 0] = transform.rescaleX(whole).domain();
-    this.known = transform;
-    this.hand.look({ from: pace.at(from), until: pace.at(until) });
+    this.lastTransform = transform;
+    this.hand.look({ from: timeScale.at(from), until: timeScale.at(until) });
   }
 
   private isForD3(event: MouseEvent | WheelEvent | TouchEvent): boolean {
     if ('deltaY' in event) return !isSideways(event) && !this.isForPage(event);
-    const way = this.press?.way;
-    // Of two taps D3 makes a double click, and so does the browser.
-    if ('touches' in event) return event.type === 'touchstart' && way !== 'drag';
-    if (event.type === 'mousedown') return way === 'click' && event.view !== null;
-    return ['sheet', 'event'].includes(hitAt(this.scene, pointOf(event)).on);
+    const gesture = this.press?.gesture;
+    // Keep `touchend` from D3, which would turn two taps into a double click. The browser already
+    // does that.
+    if ('touches' in event) return event.type === 'touchstart' && gesture !== 'drag';
+    if (event.type === 'mousedown') return gesture === 'click' && event.view !== null;
+    return ['plot', 'event'].includes(hitTest(this.scene, pointerPosition(event)).on);
   }
 
   private listen(): void {
@@ -126,97 +129,98 @@ export class Gestures {
       .on('pointerdown.hand', (event) => this.down(event))
       .on('pointermove.hand', (event) => this.move(event))
       .on('pointerup.hand', (event) => this.up(event))
-      .on('pointercancel.hand', () => this.lose())
+      .on('pointercancel.hand', () => this.yieldToScroll())
       .on('pointerleave.hand', () => this.hand.hover(null))
       .on('touchmove.hand', (event) => {
-        // D3 would hold the page that a finger scrolls, and drag what a menu is open for.
-        const way = this.press?.way ?? 'drag';
-        if (way !== 'drag' && way !== 'pinch') event.stopImmediatePropagation();
+        // Otherwise D3 would block page scrolling, and would drag while a menu is open.
+        const gesture = this.press?.gesture ?? 'drag';
+        if (gesture !== 'drag' && gesture !== 'pinch') event.stopImmediatePropagation();
       })
       .on('touchend.hand', (event) => {
-        // A click would follow, and take the focus from the menu.
-        if (this.press?.way === 'menu') event.preventDefault();
-        this.forget();
+        // Prevent the click that would follow and take the focus from the menu.
+        if (this.press?.gesture === 'menu') event.preventDefault();
+        this.resetPress();
       })
       .on('contextmenu.hand', (event) => {
         event.preventDefault();
-        // A long touch is told by the fingers, the menu key by the keys.
+        // The touch handlers detect long presses, and the keyboard handlers detect the menu key.
         const isMouse = event.button === 2 || event.ctrlKey;
-        if (isMouse && event.pointerType !== 'touch') this.ask(pointOf(event));
+        if (isMouse && event.pointerType !== 'touch') this.ask(pointerPosition(event));
       })
       .on('wheel.hand', (event) => {
         if (this.isForPage(event)) return this.hand.pass();
-        // At a limit D3 leaves it to the page.
+        // At a zoom limit, D3 would let the page scroll.
         event.preventDefault();
-        const pixels = (event.deltaX || event.deltaY) * unitOf(event);
-        if (isSideways(event)) this.zoom.translateBy(surface, -pixels / this.known.k, 0);
+        const pixels = (event.deltaX || event.deltaY) * wheelUnit(event);
+        if (isSideways(event)) this.zoom.translateBy(surface, -pixels / this.lastTransform.k, 0);
       });
     let scale = 1;
     surface
       .on('gesturestart.hand', (event) => {
         event.preventDefault();
-        scale = this.known.k;
+        scale = this.lastTransform.k;
       })
       .on('gesturechange.hand', (event) => {
         event.preventDefault();
-        // Fingers on the screen are touches, too, and have said the same already.
+        // A touch-screen pinch also fires touch events, which D3 has already handled.
         if (!this.press) this.zoom.scaleTo(surface, scale * event.scale, pointer(event));
       });
   }
 
   private down(event: PointerEvent): void {
-    this.forget();
+    this.resetPress();
     if (event.button !== 0) return;
-    const start = pointOf(event);
-    const { on } = hitAt(this.scene, start);
+    const start = pointerPosition(event);
+    const { on } = hitTest(this.scene, start);
     const isTouch = event.pointerType === 'touch';
     const isPinch = isTouch && !event.isPrimary;
-    const isLed = on === 'axis' || on === 'minimap';
-    const way = isPinch ? 'pinch' : isLed ? 'drag' : 'click';
-    this.press = { on, start, way };
-    holdPointer(event.currentTarget as Element, event.pointerId);
+    const isScrub = on === 'axis' || on === 'minimap';
+    const gesture = isPinch ? 'pinch' : isScrub ? 'drag' : 'click';
+    this.press = { on, start, gesture };
+    capturePointer(event.currentTarget as Element, event.pointerId);
     this.hand.hover(null);
-    if (isTouch && way === 'click') this.resting = setTimeout(() => this.rest(start), LONG_TOUCH);
-    this.lead(this.press, start);
+    if (isTouch && gesture === 'click')
+      this.longPressTimer = setTimeout(() => this.onLongPress(start), LONG_PRESS_MS);
+    this.scrub(this.press, start);
   }
 
   private move(event: PointerEvent): void {
-    const point = pointOf(event);
+    const point = pointerPosition(event);
     const { press } = this;
     if (event.buttons === 0) return this.hand.hover(point);
-    if (press) this.lead(press, point);
-    if (press?.way !== 'click' || distance(press.start, point) <= STILL) return;
-    clearTimeout(this.resting);
-    const isUpright = Math.abs(point.y - press.start.y) > Math.abs(point.x - press.start.x);
-    press.way = event.pointerType === 'touch' && isUpright ? 'scroll' : 'drag';
+    if (press) this.scrub(press, point);
+    if (press?.gesture !== 'click' || distance(press.start, point) <= CLICK_TOLERANCE) return;
+    clearTimeout(this.longPressTimer);
+    const isVertical = Math.abs(point.y - press.start.y) > Math.abs(point.x - press.start.x);
+    press.gesture = event.pointerType === 'touch' && isVertical ? 'scroll' : 'drag';
   }
 
   private up(event: PointerEvent): void {
-    const way = this.press?.way;
-    if (way === 'menu') return;
-    this.forget();
-    if (way === 'click') this.hand.tap(pointOf(event));
+    const gesture = this.press?.gesture;
+    if (gesture === 'menu') return;
+    this.resetPress();
+    if (gesture === 'click') this.hand.tap(pointerPosition(event));
   }
 
-  private lead({ on, way }: Press, { x }: Point): void {
-    if (way !== 'drag') return;
-    if (on === 'axis') this.hand.seek(this.scene.sheet.at(x));
+  private scrub({ on, gesture }: Press, { x }: Point): void {
+    if (gesture !== 'drag') return;
+    if (on === 'axis') this.hand.seek(this.scene.plot.at(x));
     if (on === 'minimap') this.zoom.translateTo(this.surface, x, 0);
   }
 
-  /** The browser scrolls the page by this finger. */
-  private lose(): void {
-    clearTimeout(this.resting);
-    if (this.press && this.press.way !== 'menu') this.press.way = 'scroll';
+  /** Called when the browser takes over the finger to scroll the page. */
+  private yieldToScroll(): void {
+    clearTimeout(this.longPressTimer);
+    if (this.press && this.press.gesture !== 'menu') this.press.gesture = 'scroll';
   }
 
-  private forget(): void {
-    clearTimeout(this.resting);
+  private resetPress(): void {
+    clearTimeout(this.longPressTimer);
     this.press = null;
   }
 
-  private rest(point: Point): void {
-    if (this.press) this.press.way = 'menu';
+  private onLongPress(point: Point): void {
+    if (this.press) this.press.gesture = 'menu';
     this.ask(point);
   }
 
@@ -225,7 +229,10 @@ export class Gestures {
     this.hand.ask(point);
   }
 
-  /** What a browser cancels in a frame does not scroll the page around it either. */
+  /**
+   * True if the host page should get the wheel event. Cancelling the event in an iframe would block
+   * scrolling.
+   */
   private isForPage(event: WheelEvent): boolean {
     return this.framed && !isSideways(event) && !event.ctrlKey && !event.metaKey;
   }
@@ -235,19 +242,19 @@ function isSideways({ shiftKey, deltaX, deltaY }: WheelEvent): boolean {
   return shiftKey || Math.abs(deltaX) > Math.abs(deltaY);
 }
 
-function unitOf({ deltaMode }: WheelEvent): number {
+function wheelUnit({ deltaMode }: WheelEvent): number {
   return WHEEL_UNITS[deltaMode as 0 | 1 | 2] ?? 1;
 }
 
-/** How many times as near a turn of the wheel brings the run, as a power of two. */
-function nearerBy(event: WheelEvent): number {
-  // A pinch on a trackpad comes as a wheel with ctrl, in smaller steps; a wheel may, in its own.
-  const [strength, most] = event.ctrlKey ? [0.01, 24] : [0.0018, 240];
-  const turned = Math.max(-most, Math.min(most, event.deltaY * unitOf(event)));
-  return -turned * strength * Math.LOG2E;
+/** Returns the zoom factor for a wheel event, as a power of two. */
+function wheelZoomDelta(event: WheelEvent): number {
+  // A trackpad pinch arrives as Ctrl+wheel in small steps. A real Ctrl+wheel has larger steps.
+  const [strength, maxDelta] = event.ctrlKey ? [0.01, 24] : [0.0018, 240];
+  const delta = Math.max(-maxDelta, Math.min(maxDelta, event.deltaY * wheelUnit(event)));
+  return -delta * strength * Math.LOG2E;
 }
 
-function pointOf(event: MouseEvent): Point {
+function pointerPosition(event: MouseEvent): Point {
   const [x, y] = pointer(event);
   return { x, y };
 }
@@ -259,8 +266,8 @@ declare global {
   }
 }
 
-/** Safari's: a pinch on a trackpad, which other browsers send as a wheel with Ctrl. */
+/** Safari's trackpad pinch event. Other browsers send Ctrl+wheel. */
 interface GestureEvent extends MouseEvent {
-  /** 1 at its start, more as the fingers part. */
+  /** Starts at 1 and grows as the fingers spread. */
   readonly scale: number;
 }

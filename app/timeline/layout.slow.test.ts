@@ -1,79 +1,91 @@
 import { expect, it } from 'vitest';
-import type { ToldVerdict } from '../words/tone.ts';
+import type { DisplayVerdict } from '../text/tone.ts';
 import { lightCone } from '../../sim-core/trace/causality.ts';
-import { spansOf } from '../../sim-core/trace/spans.ts';
+import { computeSpans } from '../../sim-core/trace/spans.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
-import { hitAt } from './hit.ts';
-import { layOut } from './layout.ts';
-import { NOTHING_SHOWN } from './sheet/drawing.ts';
-import { legendOf } from './legend.ts';
-import { paceOf } from '../axis/pace.ts';
-import { levelBox } from '../canvas/room.ts';
-import { leastHeight } from './sheet/sheet.ts';
+import { hitTest } from './hit.ts';
+import { computeLayout } from './layout.ts';
+import { DEFAULT_DISPLAY } from './plot/drawing.ts';
+import { buildLegend } from './legend.ts';
+import { getTimeScale } from '../axis/time-scale.ts';
+import { labelBox } from '../canvas/label-placer.ts';
+import { computeMinHeight } from './plot/plot.ts';
 import { calls } from './testing/calls.ts';
-import { recorded, surveyed, type WrittenEvent } from './testing/recorded.ts';
-import { sketch } from './testing/sketch.ts';
-import { repeated, syntheticTrace } from './testing/synthetic.ts';
-import { troubles } from './testing/troubles.ts';
-import { surveyOf, type Survey } from '../survey/survey.ts';
+import { buildTrace, buildIndex, type EventSpec } from './testing/build-trace.ts';
+import { formatScene } from './testing/sketch.ts';
+import { repeatTrace, syntheticTrace } from './testing/synthetic.ts';
+import { allFaults } from './testing/all-faults.ts';
+import { getTraceIndex, type TraceIndex } from '../trace-index/trace-index.ts';
 import { fit, type TimeView } from '../axis/view.ts';
 
 const NO_BOX = { left: Infinity, right: -Infinity } as const;
 
-const SHEET = { width: 1140, height: 416, furniture: 'whole', gutter: 100 } as const;
+const PLOT = { width: 1140, height: 416, furniture: 'whole', gutter: 100 } as const;
 
-it('lays out calls, a reply, a copy, a loss at a wall and an unknown outcome', async () => {
-  await expect(sketch(scene())).toMatchFileSnapshot('testdata/calls.txt');
+it('lays out calls, a reply, a duplicate, a partition loss and an unknown outcome', async () => {
+  await expect(formatScene(scene())).toMatchFileSnapshot('testdata/calls.txt');
 });
 
-it('breaks off the lane of a process that is down, and tells what befell the network', async () => {
-  const drawn = scene(surveyed(troubles()));
-  await expect(sketch(drawn)).toMatchFileSnapshot('testdata/troubles.txt');
-  expect(legendOf(drawn).map(({ words }) => words)).toEqual([
-    ...['message', 'lost', 'partition', 'crash', 'restart', 'paused', 'connection broken'],
-    ...['connected again', 'clock or disk changed', 'the network changed', 'event', 'start'],
+it('leaves a gap in a crashed node’s lane and labels network faults', async () => {
+  const drawn = scene(buildIndex(allFaults()));
+  await expect(formatScene(drawn)).toMatchFileSnapshot('testdata/troubles.txt');
+  expect(buildLegend(drawn).map(({ label }) => label)).toEqual([
+    'message',
+    'lost',
+    'partition',
+    'crash',
+    'restart',
+    'paused',
+    'connection reset',
+    'reconnected',
+    'clock or disk changed',
+    'network change',
+    'event',
+    'start',
   ]);
 });
 
-it('lets what two futures share stand back, but not the past before they part', () => {
-  const survey = surveyed(calls());
-  const { trace } = survey;
-  const sends = scene(survey).arrows.map(({ sent }) => sent);
+it('dims what two runs share after they diverge, but not their common past', () => {
+  const traceIndex = buildIndex(calls());
+  const { trace } = traceIndex;
+  const sends = scene(traceIndex).arrows.map(({ sent }) => sent);
   const [first = 0, , third = 0] = sends;
   const differs = Uint8Array.from({ length: trace.length }, (_none, at) => Number(at === third));
-  const weights = (ghost: boolean) => {
-    const behind = ghost ? { trace, spans: spansOf(trace), differs } : null;
-    const { arrows } = layOut(survey, sheetFor(survey), {
-      ...NOTHING_SHOWN,
-      ...{ differs, ghost: behind },
+  const weights = (hasPrevious: boolean) => {
+    const previous = hasPrevious ? { trace, spans: computeSpans(trace), differs } : null;
+    const { arrows } = computeLayout(traceIndex, plotOptions(traceIndex), {
+      ...DEFAULT_DISPLAY,
+      differs,
+      previousRun: previous,
     });
     return [first, sends.at(-1)].map((one) => arrows.find(({ sent }) => sent === one)?.weight);
   };
   expect(weights(true)).toEqual(['plain', 'dim']);
-  // Of two runs beside each other the common past is beside the point.
+  // In a side-by-side comparison the common past is dimmed too.
   expect(weights(false)).toEqual(['dim', 'dim']);
 });
 
-it('lets messages stand back that the lesson does not name, unless a verdict rests on them', () => {
-  const survey = surveyed(calls());
-  const picture = { messages: ['put', 'get'] };
+it('dims messages that the lesson does not name, unless they are a witness', () => {
+  const traceIndex = buildIndex(calls());
+  const options = { messages: ['put', 'get'] };
   const replies = (witness: readonly number[]) => {
-    const { arrows } = layOut(survey, sheetFor(survey), { ...NOTHING_SHOWN, picture, witness });
-    const asides = arrows.filter(({ aside }) => aside);
-    return asides.map(({ sent, label }) => [survey.trace.type(sent), label]);
+    const { arrows } = computeLayout(traceIndex, plotOptions(traceIndex), {
+      ...DEFAULT_DISPLAY,
+      options,
+      witness,
+    });
+    const background = arrows.filter(({ isBackground }) => isBackground);
+    return background.map(({ sent, label }) => [traceIndex.trace.type(sent), label]);
   };
   expect(replies([])).toEqual([['reply', null]]);
   expect(replies([6])).toEqual([]);
 });
 
-it('makes less of what servers say to each other where there are clients', () => {
+it('de-emphasises messages between servers when there are clients', () => {
   const vote = { kind: 'send', node: 'S1', peer: 'S2', type: 'RequestVote' } as const;
   const ask = { kind: 'send', node: 'A', peer: 'S1', type: 'ClientRequest' } as const;
-  const quiet = (
-    nodes: readonly string[],
-    ...events: readonly WrittenEvent[]
-  ): readonly boolean[] =>
-    scene(surveyed(recorded(nodes, events))).arrows.map((arrow) => arrow.quiet);
+  const quiet = (nodes: readonly string[], ...events: readonly EventSpec[]): readonly boolean[] =>
+    scene(buildIndex(buildTrace(nodes, events))).arrows.map((arrow) => arrow.quiet);
   const end = { ms: 9, kind: 'note', node: 'S1', data: 'over' } as const;
   expect(quiet(['A', 'S1', 'S2'], { ms: 1, ...vote }, { ms: 2, ...ask }, end)).toEqual([
     true,
@@ -82,7 +94,7 @@ it('makes less of what servers say to each other where there are clients', () =>
   expect(quiet(['S1', 'S2'], { ms: 1, ...vote }, end)).toEqual([false]);
 });
 
-it('names a long stay over its lane where events leave no room in it', () => {
+it('labels a long state above its lane when events leave no space inside', () => {
   const beats = Array.from({ length: 60 }, (_, i) => {
     return {
       ms: 2 * i,
@@ -92,19 +104,19 @@ it('names a long stay over its lane where events leave no room in it', () => {
       state: 'leader',
     } as const;
   });
-  const { bands } = scene(surveyed(recorded(['S1', 'S2'], beats)));
+  const { bands } = scene(buildIndex(buildTrace(['S1', 'S2'], beats)));
   expect(bands.map(({ label, top }) => label && [label.text, label.y < top])).toEqual([
     ['leader', true],
   ]);
 });
 
-it('keeps the words beside one fault clear of the next fault in its row', () => {
+it('keeps a fault’s label clear of the next fault in its row', () => {
   const notes = Array.from({ length: 20 }, (_, i) => {
     return { ms: 20 + 10 * i, kind: 'note', node: 'S1', data: 'on' } as const;
   });
   const { faults } = scene(
-    surveyed(
-      recorded(
+    buildIndex(
+      buildTrace(
         ['S1', 'S2'],
         [
           ...notes.slice(0, 10),
@@ -121,30 +133,30 @@ it('keeps the words beside one fault clear of the next fault in its row', () => 
   expect(clog!.label).toMatchObject({ text: 'clogged → S2', align: 'right' });
 });
 
-it('lets a pointer find what befell the network, and who crashed', () => {
-  const survey = surveyed(troubles());
-  const drawn = scene(survey);
+it('hit-tests network faults and crashes', () => {
+  const traceIndex = buildIndex(allFaults());
+  const drawn = scene(traceIndex);
   for (const { event, left, right, top, bottom } of drawn.faults) {
     const middle = { x: (left + right) / 2, y: (top + bottom) / 2 };
-    expect(hitAt(drawn, middle)).toEqual({ on: 'event', event });
+    expect(hitTest(drawn, middle)).toEqual({ on: 'event', event });
   }
   const crash = drawn.dots.find(({ shape }) => shape === 'crash')!;
-  expect(hitAt(drawn, crash)).toEqual({ on: 'event', event: crash.events[0] });
-  expect(survey.trace.kind(crash.events[0]!)).toBe('crash');
+  expect(hitTest(drawn, crash)).toEqual({ on: 'event', event: crash.events[0] });
+  expect(traceIndex.trace.kind(crash.events[0]!)).toBe('crash');
 });
 
 it('tints the cone of an event, and dims what is concurrent with it', async () => {
-  const survey = surveyed(calls());
+  const traceIndex = buildIndex(calls());
   const event = 7;
-  const cone = lightCone(survey.trace, event);
-  const shown = { ...NOTHING_SHOWN, selection: event, cone };
-  const text = sketch(layOut(survey, sheetFor(survey), shown));
+  const cone = lightCone(traceIndex.trace, event);
+  const display = { ...DEFAULT_DISPLAY, selection: event, cone };
+  const text = formatScene(computeLayout(traceIndex, plotOptions(traceIndex), display));
   await expect(text).toMatchFileSnapshot('testdata/cone.txt');
   expect(text).toMatch(/^ring selection .* #7$/m);
 });
 
-it('rings a witness, and marks on the axis what broke and what held all the same', () => {
-  const survey = surveyed(calls());
+it('rings a witness, and marks violated and holding claims on the axis', () => {
+  const traceIndex = buildIndex(calls());
   const never = { kind: 'never', sentence: 'It was lost.', premises: 1 } as const;
   const holds = { ...never, outcome: 'holds', tone: 'holds', witness: [8] } as const;
   const verdicts = [
@@ -152,36 +164,44 @@ it('rings a witness, and marks on the axis what broke and what held all the same
     { ...holds, claim: 'store-is-right', kind: 'always' },
     { ...holds, claim: 'it-came-to-that', kind: 'eventually' },
   ] as const;
-  const shown = { ...NOTHING_SHOWN, verdicts, witness: [3, 13], tone: 'violated' } as const;
-  const { rings, verdicts: marks, arrows } = layOut(survey, sheetFor(survey), shown);
+  const display = { ...DEFAULT_DISPLAY, verdicts, witness: [3, 13], tone: 'violated' } as const;
+  const {
+    rings,
+    verdicts: marks,
+    arrows,
+  } = computeLayout(traceIndex, plotOptions(traceIndex), display);
   expect(rings.map(({ event }) => event)).toEqual([3, 13]);
   expect(rings.map(({ tone }) => tone)).toEqual(['violated', 'violated']);
   expect(marks.map(({ claim }) => claim)).toEqual(['store-is-right', 'nothing-lost']);
   expect(marks[1]?.x).toBeCloseTo(rings[1]?.x ?? 0);
-  // The ring of a loss is where the message was last seen, and not on the receiver's lane.
+  // A loss is ringed at the end of its arrow, not on the receiver's lane.
   expect(rings[1]).toMatchObject(arrows.find(({ end }) => end === 'lost')?.points.at(-1) ?? {});
 });
 
-it('keeps the marks of verdicts on the axis, one for each tone at one spot, all with names', () => {
-  const survey = surveyed(calls());
-  const at = { kind: 'always', sentence: '', premises: 1, witness: [survey.trace.length - 1] };
+it('draws one named verdict mark per tone and position, within the axis', () => {
+  const traceIndex = buildIndex(calls());
+  const at = { kind: 'always', sentence: '', premises: 1, witness: [traceIndex.trace.length - 1] };
   const bad = { ...at, outcome: 'violated', tone: 'violated' } as const;
   const verdicts = [
     { ...bad, claim: 'first-law' },
     { ...bad, claim: 'second-law' },
     { ...at, claim: 'third-law', outcome: 'holds', tone: 'holds' },
-  ] as ToldVerdict[];
-  const shown = { ...NOTHING_SHOWN, verdicts };
+  ] as DisplayVerdict[];
+  const display = { ...DEFAULT_DISPLAY, verdicts };
   for (const width of [1140, 390]) {
-    const { verdicts: marks, sheet } = layOut(survey, { ...sheetFor(survey), width }, shown);
+    const { verdicts: marks, plot } = computeLayout(
+      traceIndex,
+      { ...plotOptions(traceIndex), width },
+      display,
+    );
     const names = marks.map(({ label }) => label?.text);
     expect(names).toEqual(['third law', 'first law · second law']);
-    for (const { x } of marks) expect(x).toBeLessThanOrEqual(sheet.plot.right - 7);
+    for (const { x } of marks) expect(x).toBeLessThanOrEqual(plot.area.right - 7);
   }
 });
 
-it('puts no name of a verdict over the mark of another one', () => {
-  const survey = surveyed(calls());
+it('places no verdict label over another verdict’s mark', () => {
+  const traceIndex = buildIndex(calls());
   const at = {
     kind: 'always',
     sentence: '',
@@ -191,14 +211,18 @@ it('puts no name of a verdict over the mark of another one', () => {
   } as const;
   const claims = ['a-law-that-has-a-long-name', 'a-second-law-with-such-a-name', 'third-law'];
   for (const width of [1140, 700, 390]) {
-    for (let event = 3; event < survey.trace.length; event++) {
+    for (let event = 3; event < traceIndex.trace.length; event++) {
       const verdicts = claims.map((claim, i) => {
         return { ...at, claim, witness: [i === 2 ? 3 : event] };
       });
-      const shown = { ...NOTHING_SHOWN, verdicts };
-      const { verdicts: marks } = layOut(survey, { ...sheetFor(survey), width }, shown);
+      const display = { ...DEFAULT_DISPLAY, verdicts };
+      const { verdicts: marks } = computeLayout(
+        traceIndex,
+        { ...plotOptions(traceIndex), width },
+        display,
+      );
       for (const { x, label } of marks) {
-        const { left, right } = label ? levelBox(label.text, 'words', label) : NO_BOX;
+        const { left, right } = label ? labelBox(label.text, 'words', label) : NO_BOX;
         const under = marks.filter((other) => left <= other.x && other.x <= right);
         expect(under.filter((other) => other.x !== x)).toEqual([]);
       }
@@ -206,50 +230,53 @@ it('puts no name of a verdict over the mark of another one', () => {
   }
 });
 
-it('shows all lanes and the axis on a low sheet, and no minimap', () => {
-  const survey = surveyed(calls());
-  const height = leastHeight(survey);
-  const { sheet, minimap, ticks } = layOut(survey, { ...sheetFor(survey), height });
+it('shows all lanes and the axis, but no minimap, in a short plot', () => {
+  const traceIndex = buildIndex(calls());
+  const height = computeMinHeight(traceIndex);
+  const { plot, minimap, ticks } = computeLayout(traceIndex, {
+    ...plotOptions(traceIndex),
+    height,
+  });
   expect(minimap).toBeNull();
   expect(ticks.length).toBeGreaterThan(2);
-  expect((sheet.axis ?? 0) + 20).toBeLessThan(height);
-  const [first, second] = sheet.rows;
-  expect(second!.y - first!.y).toBeGreaterThan(2 * sheet.half);
+  expect((plot.axis ?? 0) + 20).toBeLessThan(height);
+  const [first, second] = plot.rows;
+  expect(second!.y - first!.y).toBeGreaterThan(2 * plot.half);
 });
 
-it('ends a message that a wall took at the wall, on the side it came from', () => {
-  const { arrows, walls } = scene();
+it('ends a message lost to a partition on the sender’s side of it', () => {
+  const { arrows, partitions } = scene();
   const lost = arrows.find(({ end }) => end === 'lost')?.points.at(-1);
-  expect(lost?.y).toBeLessThan(walls[0]?.top ?? 0);
-  expect(lost?.y).toBeGreaterThan((walls[0]?.top ?? 0) - 8);
+  expect(lost?.y).toBeLessThan(partitions[0]?.top ?? 0);
+  expect(lost?.y).toBeGreaterThan((partitions[0]?.top ?? 0) - 8);
 });
 
-it('ends it at the wall that stood then, of those between sender and receiver', () => {
-  const raise = (ms: number, node: string): WrittenEvent => {
+it('ends a lost message at the partition that was active at the time', () => {
+  const isolate = (ms: number, node: string): EventSpec => {
     return { ms, kind: 'partition', data: { type: 'isolate', node } };
   };
-  const trace = recorded(
+  const trace = buildTrace(
     ['S1', 'S2', 'S3', 'S4'],
     [
-      raise(0, 'S1'),
+      isolate(0, 'S1'),
       { ms: 10, kind: 'heal' },
-      raise(20, 'S4'),
+      isolate(20, 'S4'),
       { ms: 30, kind: 'send', node: 'S1', peer: 'S4', type: 'ask' },
       { ms: 40, kind: 'lose', node: 'S4', peer: 'S1', type: 'ask', cause: 3, why: 'partition' },
       { ms: 50, kind: 'note', data: 'the end' },
     ],
   );
-  const { arrows, sheet } = scene(surveyed(trace));
-  const [, , third, fourth] = sheet.rows;
+  const { arrows, plot } = scene(buildIndex(trace));
+  const [, , third, fourth] = plot.rows;
   const end = arrows[0]?.points.at(-1)?.y;
   expect(end).toBeGreaterThan(third!.y);
   expect(end).toBeLessThan(fourth!.y);
 });
 
-it('lets a message that was kept back wait just short of its receiver', () => {
+it('draws a delayed message waiting just short of its receiver', () => {
   const message = { type: 'ask', node: 'A', peer: 'server' };
   const back = { type: 'ask', node: 'server', peer: 'A', cause: 0 };
-  const trace = recorded(
+  const trace = buildTrace(
     ['A', 'server'],
     [
       { ms: 0, kind: 'send', ...message },
@@ -257,16 +284,16 @@ it('lets a message that was kept back wait just short of its receiver', () => {
       { ms: 60, kind: 'deliver', ...back },
     ],
   );
-  const [arrow] = scene(surveyed(trace)).arrows;
+  const [arrow] = scene(buildIndex(trace)).arrows;
   const [sent, held, delivered] = arrow?.points ?? [];
   expect(arrow?.delays).toEqual([held]);
-  expect(arrow?.reason?.text).toBe('sent again');
+  expect(arrow?.reason?.text).toBe('resent');
   expect(sent?.y).toBeLessThan(held?.y ?? 0);
   expect(held?.y).toBeLessThan(delivered?.y ?? 0);
 });
 
-it('never lets two words run into each other', () => {
-  const { arrows } = scene(surveyOf(...synthetic(120)));
+it('never overlaps two labels', () => {
+  const { arrows } = scene(getTraceIndex(...synthetic(120)));
   const labels = arrows.flatMap(({ label }) => label ?? []);
   const spots = labels.map(({ x, y }) => ({ x, y }));
   expect(labels.length).toBeGreaterThan(0);
@@ -276,89 +303,97 @@ it('never lets two words run into each other', () => {
 });
 
 it('turns no label upside down', () => {
-  const { arrows } = scene(surveyOf(...synthetic(120)));
+  const { arrows } = scene(getTraceIndex(...synthetic(120)));
   for (const { label } of arrows) {
     if (label) expect(Math.abs(label.turn)).toBeLessThanOrEqual(Math.PI / 2);
   }
 });
 
-it('draws a profile where there are too many events, and says what it left out', () => {
-  const survey = surveyOf(...synthetic(20_000));
-  const crowded = scene(survey);
+it('draws density profiles for too many events, and reports what it omitted', () => {
+  const traceIndex = getTraceIndex(...synthetic(20_000));
+  const crowded = scene(traceIndex);
   expect(crowded.dots).toEqual([]);
   expect(crowded.profiles).toHaveLength(7);
   expect(crowded.arrows.length).toBeLessThanOrEqual(120);
   expect(crowded.leftOut).toMatch(
-    /events are drawn as profiles; \d+\u202f\d{3} messages, .* and .* are not drawn: zoom in$/,
+    /events are drawn as density profiles; \d+,\d{3} messages, .* and .* are not drawn: zoom in$/,
   );
-  const near = scene(survey, { from: 100_000, until: 110_000 });
+  const near = scene(traceIndex, { from: 100_000, until: 110_000 });
   expect(near.profiles).toEqual([]);
   expect(near.leftOut).toBe('');
 });
 
-it('still draws the selected message and the witness where it draws few others', () => {
-  const survey = surveyOf(...synthetic(20_000));
-  const shortest = survey.spans.journeys.findIndex(({ sent, until }) => {
-    return until >= 0 && survey.trace.at(until) - survey.trace.at(sent) < 1100;
+it('still draws the selected message when most messages are omitted', () => {
+  const traceIndex = getTraceIndex(...synthetic(20_000));
+  const shortest = traceIndex.spans.messages.findIndex(({ sent, until }) => {
+    return until >= 0 && traceIndex.trace.at(until) - traceIndex.trace.at(sent) < 1100;
   });
-  const event = survey.spans.journeys[shortest]?.sent ?? -1;
-  const shown = { ...NOTHING_SHOWN, selection: event };
-  const { arrows, dots, rings } = layOut(survey, sheetFor(survey), shown);
-  expect(arrows.map(({ journey }) => journey)).toContain(shortest);
+  const event = traceIndex.spans.messages[shortest]?.sent ?? -1;
+  const display = { ...DEFAULT_DISPLAY, selection: event };
+  const { arrows, dots, rings } = computeLayout(traceIndex, plotOptions(traceIndex), display);
+  expect(arrows.map(({ message }) => message)).toContain(shortest);
   expect(dots.map(({ events }) => events)).toEqual([[event]]);
   expect(rings).toHaveLength(1);
 });
 
-it('keeps every stroke near the sheet, however far it is zoomed in', () => {
-  const survey = surveyed(calls());
-  const { arrows, bars, walls, bands } = scene(survey, { from: 52_000, until: 52_020 });
+it('keeps every stroke near the plot at any zoom', () => {
+  const traceIndex = buildIndex(calls());
+  const { arrows, bars, partitions, bands } = scene(traceIndex, { from: 52_000, until: 52_020 });
   const strokes = [...arrows.flatMap(({ points }) => points.map(({ x }) => x))];
-  for (const { left, right } of [...bars, ...walls, ...bands]) strokes.push(left, right);
+  for (const { left, right } of [...bars, ...partitions, ...bands]) strokes.push(left, right);
   expect(Math.min(...strokes)).toBeGreaterThan(0);
   expect(Math.max(...strokes)).toBeLessThan(1200);
 });
 
-it('explains the marks that are there, and no others', () => {
-  expect(legendOf(scene()).map(({ words }) => words)).toEqual([
-    ...['message', 'reply', 'lost', 'second copy', 'partition'],
-    ...['call answered ok', 'outcome unknown', 'waiting', 'event', 'start'],
+it('lists exactly the visible marks in the legend', () => {
+  expect(buildLegend(scene()).map(({ label }) => label)).toEqual([
+    'message',
+    'reply',
+    'lost',
+    'duplicate',
+    'partition',
+    'call succeeded',
+    'outcome unknown',
+    'waiting',
+    'event',
+    'start',
   ]);
-  const early = scene(surveyed(calls()), { from: 11_000, until: 19_000 });
-  expect(legendOf(early).map(({ kind }) => kind)).toEqual(['request', 'copy', 'ok', 'waiting']);
+  const early = scene(buildIndex(calls()), { from: 11_000, until: 19_000 });
+  expect(buildLegend(early).map(({ kind }) => kind)).toEqual(['request', 'copy', 'ok', 'waiting']);
 });
 
-it('pays for what is on the screen, and not for a hundred thousand events', () => {
+it('does work proportional to the visible events, not to the length of the run', () => {
   const countReads = (events: number): number => {
     let reads = 0;
     const counted = (target) => new Proxy(target, { get: (_, key) => (reads++, target[key]) });
     const [trace, spans] = synthetic(events);
-    const lists = { journeys: counted(spans.journeys), operations: counted(spans.operations) };
-    const survey = surveyOf(counted(trace), { ...spans, ...lists });
-    // The first layout fills the caches of the run.
-    scene(survey, { from: 200_000, until: 260_000 });
+    const lists = { messages: counted(spans.messages), operations: counted(spans.operations) };
+    const traceIndex = getTraceIndex(counted(trace), { ...spans, ...lists });
+    // The first layout fills the run's caches.
+    scene(traceIndex, { from: 200_000, until: 260_000 });
     reads = 0;
-    scene(survey, { from: 201_000, until: 261_000 });
+    scene(traceIndex, { from: 201_000, until: 261_000 });
     return reads;
   };
   expect(countReads(100_000)).toBeLessThan(1.5 * countReads(10_000));
 });
 
-it('says of a hundred thousand events what it left out', async () => {
-  const { leftOut, profiles, arrows, bars } = scene(surveyOf(...synthetic(100_000)));
+it('reports what it omitted from 100,000 events', async () => {
+  const { leftOut, profiles, arrows, bars } = scene(getTraceIndex(...synthetic(100_000)));
   const counts = `${profiles.length} profiles, ${arrows.length} arrows, ${bars.length} bars`;
   await expect(`${leftOut}\n${counts}\n`).toMatchFileSnapshot('testdata/dense.txt');
 });
 
-function scene(survey: Survey = surveyed(calls()), view?: TimeView) {
-  return layOut(survey, sheetFor(survey, view));
+function scene(traceIndex: TraceIndex = buildIndex(calls()), view?: TimeView) {
+  return computeLayout(traceIndex, plotOptions(traceIndex, view));
 }
 
-function sheetFor({ trace }: Survey, view: TimeView = fit(paceOf(trace))) {
-  return { ...SHEET, view };
+function plotOptions({ trace }: TraceIndex, view: TimeView = fit(getTimeScale(trace))) {
+  return { ...PLOT, view };
 }
 
-function synthetic(events: number): Parameters<typeof surveyOf> {
+function synthetic(events: number): Parameters<typeof getTraceIndex> {
   const once = syntheticTrace({ events: Math.min(events, 5000), nodes: 7 });
-  const trace = openTrace(events > 5000 ? repeated(once, events / 5000) : once);
-  return [trace, spansOf(trace)];
+  const trace = openTrace(events > 5000 ? repeatTrace(once, events / 5000) : once);
+  return [trace, computeSpans(trace)];
 }

@@ -1,15 +1,26 @@
-/** From what happened to what is drawn. Pure: no canvas, no React, no clock. */
-import { drawingOf, NOTHING_SHOWN, type Shown } from './sheet/drawing.ts';
-import { MARKS, type LaidOut, type Scene } from './scene.ts';
-import { sheetOf, type SheetOptions } from './sheet/sheet.ts';
-import type { Survey } from '../survey/survey.ts';
+/**
+ * Layout: computes the scene from a trace. It is pure, with no canvas, React or clock.
+ *
+ * The cost of a frame depends only on what is visible. The trace index sorts events and intervals
+ * once, and each mark queries the index for the visible range. If that range holds too much, the
+ * mark draws only the longest intervals or a density profile, and the diagram reports what was
+ * omitted.
+ */
+import { createDrawing, DEFAULT_DISPLAY, type DisplayState } from './plot/drawing.ts';
+import { MARKS, type MarkLayouts, type Scene } from './scene.ts';
+import { createPlot, type PlotOptions } from './plot/plot.ts';
+import type { TraceIndex } from '../trace-index/trace-index.ts';
 
-export function layOut(survey: Survey, options: SheetOptions, shown: Shown = NOTHING_SHOWN): Scene {
-  const sheet = sheetOf(survey, options);
-  const drawing = drawingOf(survey, sheet, options.furniture, shown);
+export function computeLayout(
+  traceIndex: TraceIndex,
+  options: PlotOptions,
+  display: DisplayState = DEFAULT_DISPLAY,
+): Scene {
+  const plot = createPlot(traceIndex, options);
+  const drawing = createDrawing(traceIndex, plot, options.furniture, display);
   const marks = Object.entries(MARKS).map(([name, mark]) => [name, mark.layOut(drawing)] as const);
-  // Each is under the name that its file has in the list.
-  const laidOut = Object.fromEntries(marks) as LaidOut;
-  const { ends } = survey.trace;
-  return { ...laidOut, sheet, ends, leftOut: drawing.leftOut.sentence() };
+  // The cast is safe because the keys come from MARKS.
+  const laidOut = Object.fromEntries(marks) as MarkLayouts;
+  const { ends } = traceIndex.trace;
+  return { ...laidOut, plot, ends, leftOut: drawing.omissions.sentence() };
 }

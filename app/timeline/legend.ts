@@ -1,88 +1,103 @@
-/**
- * The marks that are on the screen, in words, and from each the way to the next one of its kind.
- * What is not there is not explained.
- */
-import type { LegendEntry } from './sheet/legend-entry.ts';
-import type { Shown } from './sheet/drawing.ts';
+/** Legend model. It lists only the visible kinds of mark, and finds the next mark of each kind. */
+import type { LegendEntry } from './plot/legend-entry.ts';
+import type { DisplayState } from './plot/drawing.ts';
 import { MARKS, type Scene } from './scene.ts';
-import type { Survey } from '../survey/survey.ts';
-import type { Tone } from '../words/tone.ts';
+import type { TraceIndex } from '../trace-index/trace-index.ts';
+import type { Tone } from '../text/tone.ts';
 
 export interface LegendItem extends LegendEntry<Scene> {
   readonly tone: Tone | null;
 }
 
 /**
- * An argument comes first: where there is no room for all, the last are cut off. What is not here
- * comes after these, in the order of the marks.
+ * Legend order. Highlights come first, because the last entries are cut off when space is short.
+ * Kinds not listed here follow in the order of `MARKS`.
  */
-export const FIRST: readonly string[] = [
-  ...[
-    'races',
-    'selection',
-    'past',
-    'future',
-    'order',
-    'stuck',
-    'causes',
-    'differs',
-    'ghost',
-    'requestPath',
-    'batch',
-    'again',
-    'recalled',
-  ],
-  ...['held', 'byViewer', 'leads', 'stands', 'follows'],
-  ...['request', 'reply', 'lost', 'dropped', 'copy', 'idle', 'aside', 'delayed'],
-  ...['violated', 'undecided', 'noticed', 'refused', 'observed'],
-  ...['wall', 'crash', 'restart', 'paused', 'reset', 'reconnect', 'change', 'fault'],
-  ...[
-    'ok',
-    'fail',
-    'unknown',
-    'waiting',
-    'blocked',
-    'holds',
-    'shares',
-    'queue',
-    'lease',
-    'round',
-    'unanswered',
-    'work',
-    'inbox',
-    'timer',
-  ],
+export const LEGEND_ORDER: readonly string[] = [
+  'races',
+  'selection',
+  'past',
+  'future',
+  'order',
+  'stuck',
+  'causes',
+  'differs',
+  'previousRun',
+  'requestPath',
+  'batch',
+  'again',
+  'recalled',
+  'held',
+  'byViewer',
+  'leads',
+  'stands',
+  'follows',
+  'request',
+  'reply',
+  'lost',
+  'dropped',
+  'copy',
+  'idle',
+  'aside',
+  'delayed',
+  'violated',
+  'undecided',
+  'noticed',
+  'refused',
+  'observed',
+  'wall',
+  'crash',
+  'restart',
+  'paused',
+  'reset',
+  'reconnect',
+  'change',
+  'fault',
+  'ok',
+  'fail',
+  'unknown',
+  'waiting',
+  'blocked',
+  'holds',
+  'shares',
+  'queue',
+  'lease',
+  'round',
+  'unanswered',
+  'work',
+  'inbox',
+  'timer',
 ];
 
 export const ENTRIES: readonly LegendEntry<Scene>[] = Object.values(MARKS)
   .flatMap((mark): readonly LegendEntry<Scene>[] => ('legend' in mark ? mark.legend : []))
-  .sort((a, b) => placeOf(a) - placeOf(b));
+  .sort((a, b) => getRank(a) - getRank(b));
 
-function placeOf({ kind }: LegendEntry<Scene>): number {
-  const place = FIRST.indexOf(kind);
-  return place < 0 ? FIRST.length : place;
+function getRank({ kind }: LegendEntry<Scene>): number {
+  const index = LEGEND_ORDER.indexOf(kind);
+  return index < 0 ? LEGEND_ORDER.length : index;
 }
 
-export function legendOf(scene: Scene): readonly LegendItem[] {
-  return ENTRIES.filter(({ isIn }) => isIn(scene)).map((entry) => {
-    const words = entry.wordsIn?.(scene) ?? entry.words;
-    return { ...entry, words, tone: entry.toneIn?.(scene) ?? null };
+export function buildLegend(scene: Scene): readonly LegendItem[] {
+  return ENTRIES.filter(({ isPresent }) => isPresent(scene)).map((entry) => {
+    const label = entry.getLabel?.(scene) ?? entry.label;
+    return { ...entry, label, tone: entry.getTone?.(scene) ?? null };
   });
 }
 
 /**
- * "Show me another": the event at which the next mark of a kind is, on the screen or off it. After
- * the last one comes the first. Null if there is none to go to.
+ * Returns the event of the next mark of this kind after the selection, on or off screen. Wraps
+ * around at the end. Returns null if there is none.
  */
-export function anotherOf(
-  survey: Survey,
-  shown: Shown,
-  { eventsIn }: Pick<LegendItem, 'eventsIn'>,
+export function findNextMark(
+  traceIndex: TraceIndex,
+  display: DisplayState,
+  { findEvents }: Pick<LegendItem, 'findEvents'>,
 ): number | null {
-  const from = shown.selection ?? -1;
+  const from = display.selection ?? -1;
   let first: number | null = null;
   let next: number | null = null;
-  for (const event of eventsIn?.(survey, shown) ?? []) {
+  for (const event of findEvents?.(traceIndex, display) ?? []) {
     if (event < 0) continue;
     if (first === null || event < first) first = event;
     if (event > from && (next === null || event < next)) next = event;

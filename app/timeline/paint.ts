@@ -1,19 +1,17 @@
-/**
- * From scene to strokes. No decisions: what is not in the scene is not painted, what is there is.
- */
+/** Scene painter. It makes no decisions and paints exactly what the scene contains. */
 import type { Brush } from '../canvas/brush.ts';
 import { paintAxis } from './marks/paint-axis.ts';
-import { paintGround, paintOverGround } from './marks/paint-minimap.ts';
+import { paintMinimapBackground, paintMinimapOverlay } from './marks/paint-minimap.ts';
 import type { Palette } from '../canvas/palette.ts';
 import { MARKS, type Scene } from './scene.ts';
 
-/** From the ground up: what comes later lies over what came before. */
+/** Paint order, from bottom to top. */
 export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) => void)[] = [
   MARKS.cones.paint,
   MARKS.ticks.paint,
   MARKS.lanes.paint,
-  MARKS.ghost.paint,
-  // What lasts: on lanes, between them, and above them.
+  MARKS.previousRun.paint,
+  // Intervals: on the lanes, between them and above them.
   MARKS.held.paint,
   MARKS.bands.paint,
   MARKS.held.paintEdges,
@@ -22,7 +20,7 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
   MARKS.readRounds.paint,
   MARKS.works.paint,
   MARKS.outages.paint,
-  MARKS.walls.paint,
+  MARKS.partitions.paint,
   MARKS.faults.paint,
   MARKS.profiles.paint,
   MARKS.requestPath.paint,
@@ -43,7 +41,7 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
   MARKS.drops.paint,
   MARKS.divergence.paint,
   MARKS.order.paintTicks,
-  // Words come last: nothing may be drawn over them.
+  // Labels come last, so that nothing covers them.
   MARKS.held.paintWords,
   MARKS.bands.paintWords,
   MARKS.cones.paintWords,
@@ -54,7 +52,7 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
   MARKS.inbox.paintWords,
   MARKS.outages.paintWords,
   MARKS.faults.paintWords,
-  MARKS.walls.paintWords,
+  MARKS.partitions.paintWords,
   MARKS.arrows.paintWords,
   MARKS.bars.paintWords,
   MARKS.attempts.paintWords,
@@ -63,19 +61,19 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
 ];
 
 export function paint(brush: Brush, scene: Scene, palette: Palette): void {
-  if (scene.minimap) paintGround(brush, scene.minimap.ground, palette);
-  paintMoving(brush, scene, palette);
+  if (scene.minimap) paintMinimapBackground(brush, scene.minimap.background, palette);
+  paintForeground(brush, scene, palette);
 }
 
-/** All but the minimap's ground, for a canvas that lies over one with that. */
-export function paintMoving(brush: Brush, scene: Scene, palette: Palette): void {
-  const { plot, height } = scene.sheet;
+/** Paints everything except the minimap's background, which is on a canvas below. */
+export function paintForeground(brush: Brush, scene: Scene, palette: Palette): void {
+  const { area, height } = scene.plot;
   brush.save();
   brush.beginPath();
-  brush.rect(plot.left - 1, 0, plot.right - plot.left + 2, height);
+  brush.rect(area.left - 1, 0, area.right - area.left + 2, height);
   brush.clip();
   for (const paintLayer of LAYERS) paintLayer(brush, scene, palette);
   brush.restore();
   paintAxis(brush, scene, palette);
-  if (scene.minimap) paintOverGround(brush, scene.minimap, palette);
+  if (scene.minimap) paintMinimapOverlay(brush, scene.minimap, palette);
 }

@@ -1,7 +1,7 @@
 /**
- * What is on the sheet, once it is decided: the marks, a file each. Every `x` and `y` is in css
- * pixels from the canvas's upper left corner; `event` is an event's number. The painter strokes a
- * scene as it stands, the pointer asks it what is where, the legend lists what is in it.
+ * The scene: all marks after layout. Each kind of mark has its own file. Every `x` and `y` is in
+ * CSS pixels from the canvas's top left corner, and `event` is an event index. The painter, hit
+ * testing and the legend all read the scene.
  */
 import { arrows } from './marks/arrows.ts';
 import { attempts } from './marks/attempts.ts';
@@ -17,13 +17,13 @@ import { dots } from './marks/dots.ts';
 import { drops } from './marks/drops.ts';
 import { executions } from './marks/executions.ts';
 import { faults } from './marks/faults.ts';
-import { ghost } from './marks/ghost.ts';
-import { held } from './marks/held.ts';
-import { holdings } from './marks/holdings.ts';
+import { previousRun } from './marks/previous-run.ts';
+import { held } from './marks/stored-values.ts';
+import { holdings } from './marks/locks.ts';
 import { inbox } from './marks/inbox.ts';
 import { lanes } from './marks/lanes.ts';
 import { leases } from './marks/strips/leases.ts';
-import { minimapOf } from './marks/minimap.ts';
+import { layOutMinimap } from './marks/minimap.ts';
 import { order } from './marks/order.ts';
 import { outages } from './marks/outages.ts';
 import { profiles } from './marks/profiles.ts';
@@ -31,15 +31,15 @@ import { races } from './marks/races.ts';
 import { readRounds } from './marks/strips/read-rounds.ts';
 import { requestPath } from './marks/request-path.ts';
 import { rings } from './marks/rings.ts';
-import type { Sheet } from './sheet/sheet.ts';
+import type { Plot } from './plot/plot.ts';
 import { ticks } from './marks/ticks.ts';
 import { verdicts } from './marks/verdicts.ts';
-import { walls } from './marks/walls.ts';
-import { works } from './marks/works.ts';
+import { partitions } from './marks/partitions.ts';
+import { works } from './marks/busy.ts';
 
 /**
- * In the order in which they are laid out: what must not be covered comes before what can do
- * without a word.
+ * Marks in layout order. Marks that must not be covered come before those whose labels are
+ * optional.
  */
 export const MARKS = {
   breaks,
@@ -54,7 +54,7 @@ export const MARKS = {
   decided,
   faults,
   outages,
-  walls,
+  partitions,
   inbox,
   holdings,
   leases,
@@ -67,24 +67,24 @@ export const MARKS = {
   arrows,
   requestPath,
   batches,
-  ghost,
+  previousRun,
   causes,
   lanes,
   ticks,
   rings,
   verdicts,
-  minimap: { layOut: minimapOf },
+  minimap: { layOut: layOutMinimap },
 };
 
-export interface Scene extends LaidOut {
-  readonly sheet: Sheet;
-  /** When the run is over, in microseconds. */
+export interface Scene extends MarkLayouts {
+  readonly plot: Plot;
+  /** End time of the run, in microseconds. */
   readonly ends: number;
-  /** A sentence about what is there and not drawn; '' when all of it is. */
+  /** A note about marks in view that are not drawn, or '' if there are none. */
   readonly leftOut: string;
 }
 
-/** Each mark by its name, as its file lays it out. */
-export type LaidOut = {
+/** The layout result of each mark, by name. */
+export type MarkLayouts = {
   readonly [Name in keyof typeof MARKS]: ReturnType<(typeof MARKS)[Name]['layOut']>;
 };

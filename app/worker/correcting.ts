@@ -1,23 +1,26 @@
-/** The worker's answer about a link to a corrected run. Its seed search runs piece by piece. */
-import { explainInPieces } from '../../sim-core/run/explain-correction.ts';
+/**
+ * Correction requests. If a correction has changed the run that a link names, explains the change
+ * and searches, in chunks, for a seed that shows the bug.
+ */
+import { explainIncrementally } from '../../sim-core/run/explain-correction.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
-import type { Ask, Tell } from './messages.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import type { WorkerRequest, WorkerResponse } from './messages.ts';
 
 export function* explainLink(
   scenarios: readonly Scenario[],
-  { id, ask: _, ...link }: Extract<Ask, { ask: 'correction' }>,
-): Generator<Tell> {
+  { id, type: _, ...link }: Extract<WorkerRequest, { type: 'correction' }>,
+): Generator<WorkerResponse> {
   const prepared = prepareRun(scenarios, link.spec);
   if (!prepared.ok) {
-    yield { tell: 'wrong', id, error: prepared.error };
+    yield { type: 'inputError', id, error: prepared.error };
     return;
   }
-  const pieces = explainInPieces(link, prepared.value);
-  let piece = pieces.next();
-  for (let done = 1; !piece.done; done++) {
-    yield { tell: 'progress', id, done, of: done + 1 };
-    piece = pieces.next();
+  const chunks = explainIncrementally(link, prepared.value);
+  let chunk = chunks.next();
+  for (let done = 1; !chunk.done; done++) {
+    yield { type: 'progress', id, done, of: done + 1 };
+    chunk = chunks.next();
   }
-  yield { tell: 'correction', id, correction: piece.value };
+  yield { type: 'correction', id, correction: chunk.value };
 }

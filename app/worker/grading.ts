@@ -1,40 +1,41 @@
 /**
- * Grades attempts at challenges. What grades is fetched with the first; the run that shows what is
- * wrong with an attempt goes to the page as any other, though its scenario is no lesson.
+ * Challenge grading. The graders are loaded on first use. A grade may include a run that shows why
+ * the attempt is wrong. That run is sent to the page like any other, although its scenario may not
+ * be a lesson.
  */
-import { scenariosAround } from '../../scenarios/load.ts';
+import { loadScenariosFor } from '../../scenarios/load.ts';
 import { LOADERS } from '../../scenarios/loaders.ts';
 import { ok, type Result } from '../../sim-core/base/result.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
-import type { Graded, ShownBy } from '../../sim-core/teaching/challenge.ts';
-import type { Ask, ShownRun, Tell } from './messages.ts';
-import { showRun } from './shown-run.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import type { AttemptResult, FailingRun } from '../../sim-core/teaching/challenge.ts';
+import type { WorkerRequest, RunPayload, WorkerResponse } from './messages.ts';
+import { buildRunPayload } from './run-payload.ts';
 
-type GradeAsk = Extract<Ask, { ask: 'grade' }>;
+type GradeRequest = Extract<WorkerRequest, { type: 'grade' }>;
 
-/** Of the newest run that shows what is wrong; null where that is a lesson's. */
-let shown: Scenario | null = null;
+/** Scenario of the latest run that came with a grade, or null if that scenario is a lesson. */
+let gradedScenario: Scenario | null = null;
 
-export async function tellGrade({ id, attempt }: GradeAsk): Promise<Tell> {
-  const { gradeAnything } = await import('../../scenarios/challenges/load.ts');
-  return toldGrade(id, await gradeAnything(attempt));
+export async function gradeAttempt({ id, attempt }: GradeRequest): Promise<WorkerResponse> {
+  const { gradeSubmission } = await import('../../scenarios/challenges/load.ts');
+  return toGradeResponse(id, await gradeSubmission(attempt));
 }
 
-export function toldGrade(id: number, graded: Result<Graded>): Tell {
-  if (!graded.ok) return { tell: 'wrong', id, error: graded.error };
+export function toGradeResponse(id: number, graded: Result<AttemptResult>): WorkerResponse {
+  if (!graded.ok) return { type: 'inputError', id, error: graded.error };
   const { shownBy, ...grade } = graded.value;
-  const run = shownBy ? show(shownBy) : ok(null);
-  if (!run.ok) return { tell: 'wrong', id, error: run.error };
-  return { tell: 'grade', id, grade: { ...grade, shownBy: run.value } };
+  const run = shownBy ? showFailingRun(shownBy) : ok(null);
+  if (!run.ok) return { type: 'inputError', id, error: run.error };
+  return { type: 'grade', id, grade: { ...grade, shownBy: run.value } };
 }
 
-/** The scenarios among which this one is to be looked for: also that of a run that was shown. */
-export async function scenariosFor(id: string): Promise<readonly Scenario[]> {
-  return shown?.lesson.id === id ? [shown] : scenariosAround(id);
+/** Returns the scenarios to search for this id, including that of the latest graded run. */
+export async function loadScenarios(id: string): Promise<readonly Scenario[]> {
+  return gradedScenario?.lesson.id === id ? [gradedScenario] : loadScenariosFor(id);
 }
 
-function show({ scenario, spec }: ShownBy): Result<ShownRun> {
+function showFailingRun({ scenario, spec }: FailingRun): Result<RunPayload> {
   const [family = ''] = scenario.lesson.id.split('/');
-  shown = Object.hasOwn(LOADERS, family) ? null : scenario;
-  return showRun([scenario], spec);
+  gradedScenario = Object.hasOwn(LOADERS, family) ? null : scenario;
+  return buildRunPayload([scenario], spec);
 }

@@ -1,154 +1,159 @@
-/** What the page and the worker say to each other. Everything in it is plain data. */
+/** Messages between the page and the worker. All of them are plain data. */
 import type { Recording } from '../../sim-core/exchange/recording/recording.ts';
 import type { TraceData } from '../../sim-core/trace/columns.ts';
-import type { Measured } from '../../sim-core/checkers/measure.ts';
+import type { Measurement } from '../../sim-core/checkers/measure.ts';
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
-import type { NodeChart, StepTaken } from '../../sim-core/run/charts.ts';
+import type { NodeMachine, ExplainedStep } from '../../sim-core/run/inspect-machines.ts';
 import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
-import type { Footings } from '../../sim-core/run/footings.ts';
-import type { Lesson } from '../../sim-core/run/lesson.ts';
-import type { ParsedLink } from '../../sim-core/run/link.ts';
-import type { PosedQuestion } from '../../sim-core/run/question.ts';
-import type { SeedOutcome } from '../../sim-core/explore/often.ts';
-import type { Chances } from '../../sim-core/explore/chance.ts';
-import type { Races } from '../../sim-core/explore/races.ts';
-import type { Endings } from '../../sim-core/explore/seeds.ts';
+import type { CoverageByClaim } from '../../sim-core/run/claim-coverage.ts';
+import type { Lesson } from '../../sim-core/lesson/lesson.ts';
+import type { ParsedLink } from '../../sim-core/spec/link.ts';
+import type { PosedQuestion } from '../../sim-core/lesson/question.ts';
+import type { SeedOutcome } from '../../sim-core/explore/outcome-rates.ts';
+import type { ProbabilityCurve } from '../../sim-core/explore/probability.ts';
+import type { RaceReport } from '../../sim-core/explore/races.ts';
+import type { SeedSamples } from '../../sim-core/explore/seeds.ts';
 import type { SeedRange, Tally } from '../../sim-core/explore/tally.ts';
-import type { LinkKind, RunSpec } from '../../sim-core/run/spec.ts';
-import type { CheckRow } from '../../sim-core/run/check-row.ts';
+import type { LinkKind, RunSpec } from '../../sim-core/spec/spec.ts';
+import type { CheckRow } from '../../sim-core/lesson/check-row.ts';
 import type { ChallengeAnswer } from '../../sim-core/teaching/answer.ts';
-import type { Graded } from '../../sim-core/teaching/challenge.ts';
-import type { Found, SearchAsk } from './search-messages.ts';
+import type { AttemptResult } from '../../sim-core/teaching/challenge.ts';
+import type { SearchUpdate, SearchRequest } from './search-messages.ts';
 
-export type Ask =
+export type WorkerRequest =
   | {
-      readonly ask: 'run';
+      readonly type: 'run';
       readonly id: number;
       readonly spec: RunSpec;
-      /** The lesson's question, and its answer in this run, are wanted too. */
+      /** True to also return the lesson's question and its answer for this run. */
       readonly asks?: boolean;
     }
-  /** How the runs of these seeds end, in the words of the lesson's question. */
-  | SeedsAsk<'often'>
-  /** In how many of them each claim is violated. */
-  | SeedsAsk<'tally'>
-  /** How one claim ends in each of them. */
-  | (SeedsAsk<'endings'> & { readonly claim: string })
-  /** Which pairs of deliveries decide a verdict. Answered again and again, until it is over. */
-  | ExploreAsk<'races'>
-  /** The chance that a claim is violated, along the run. Likewise. */
-  | (ExploreAsk<'chances'> & { readonly claim: string })
+  /** The outcome of each seed's run, as an answer to the lesson's question. */
+  | SeedsRequest<'outcomes'>
+  /** The number of runs that violate each claim. */
+  | SeedsRequest<'tally'>
+  /** The outcome of one claim in each run. */
+  | (SeedsRequest<'samples'> & { readonly claim: string })
+  /**
+   * The pairs of deliveries that decide a verdict. The worker responds repeatedly until it is done.
+   */
+  | ExploreRequest<'races'>
+  /** The probability of a violation along the run. The worker also responds repeatedly. */
+  | (ExploreRequest<'probability'> & { readonly claim: string })
   | {
-      readonly ask: 'check';
+      readonly type: 'check';
       readonly id: number;
       readonly scenario: string;
-      /** Left out: every variant. */
+      /** Omit to check every variant. */
       readonly variant?: string;
-      /** Seeds 1 .. seeds. */
+      /** Checks seeds 1 to `seeds`. */
       readonly seeds: number;
     }
-  /** The charts of every node, as data. */
-  | { readonly ask: 'charts'; readonly id: number; readonly spec: RunSpec }
-  /** What the *nevers* of its variant stand on. */
-  | { readonly ask: 'footings'; readonly id: number; readonly spec: RunSpec }
-  /** Which transitions these steps of this run took. */
+  /** The state machines of every node, as data. */
+  | { readonly type: 'machines'; readonly id: number; readonly spec: RunSpec }
+  /** The coverage of the variant's safety claims. */
+  | { readonly type: 'coverage'; readonly id: number; readonly spec: RunSpec }
+  /** The transitions that these steps took. */
   | {
-      readonly ask: 'steps';
+      readonly type: 'steps';
       readonly id: number;
       readonly spec: RunSpec;
       readonly events: readonly number[];
     }
   /** The corrections that changed the run of this link, and a seed that shows the bug. */
-  | ({ readonly ask: 'correction'; readonly id: number } & ParsedLink)
-  /** The recording in a file. */
-  | { readonly ask: 'recording'; readonly id: number; readonly file: Blob }
-  /** Whether this solves its challenge. */
-  | { readonly ask: 'grade'; readonly id: number; readonly attempt: ChallengeAnswer }
-  /** A search, which is answered piece by piece. It is asked of a worker of its own. */
-  | { readonly ask: 'search'; readonly id: number; readonly search: SearchAsk }
-  /** No answer to this question is wanted any more. */
-  | { readonly ask: 'stop'; readonly id: number };
+  | ({ readonly type: 'correction'; readonly id: number } & ParsedLink)
+  /** Parses a recording file. */
+  | { readonly type: 'recording'; readonly id: number; readonly file: Blob }
+  /** Grades an attempt at a challenge. */
+  | { readonly type: 'grade'; readonly id: number; readonly attempt: ChallengeAnswer }
+  /** A search, which responds in chunks. It runs in a dedicated worker. */
+  | { readonly type: 'search'; readonly id: number; readonly search: SearchRequest }
+  /** Cancels the request with this id. */
+  | { readonly type: 'stop'; readonly id: number };
 
-interface SeedsAsk<Kind> {
-  readonly ask: Kind;
+interface SeedsRequest<Kind> {
+  readonly type: Kind;
   readonly id: number;
   readonly spec: RunSpec;
   readonly seeds: SeedRange;
 }
 
-interface ExploreAsk<Kind> {
-  readonly ask: Kind;
+interface ExploreRequest<Kind> {
+  readonly type: Kind;
   readonly id: number;
   readonly spec: RunSpec;
-  /** About how many events its runs may have in all. */
+  /** Approximate limit on the total number of events in all runs. */
   readonly most: number;
 }
 
-export type Tell =
-  | { readonly tell: 'run'; readonly id: number; readonly run: ShownRun }
-  | { readonly tell: 'progress'; readonly id: number; readonly done: number; readonly of: number }
-  | { readonly tell: 'check'; readonly id: number; readonly rows: readonly CheckRow[] }
-  | { readonly tell: 'often'; readonly id: number; readonly outcomes: readonly SeedOutcome[] }
-  | { readonly tell: 'tally'; readonly id: number; readonly tally: Tally }
-  | { readonly tell: 'endings'; readonly id: number; readonly endings: Endings }
-  | { readonly tell: 'races'; readonly id: number; readonly report: Races }
-  | { readonly tell: 'chances'; readonly id: number; readonly report: Chances }
-  | { readonly tell: 'recording'; readonly id: number; readonly recording: Recording }
-  | { readonly tell: 'charts'; readonly id: number; readonly charts: readonly NodeChart[] }
-  | { readonly tell: 'footings'; readonly id: number; readonly footings: Footings }
-  | { readonly tell: 'steps'; readonly id: number; readonly steps: readonly StepTaken[] }
+export type WorkerResponse =
+  | { readonly type: 'run'; readonly id: number; readonly run: RunPayload }
+  | { readonly type: 'progress'; readonly id: number; readonly done: number; readonly of: number }
+  | { readonly type: 'check'; readonly id: number; readonly rows: readonly CheckRow[] }
+  | { readonly type: 'outcomes'; readonly id: number; readonly outcomes: readonly SeedOutcome[] }
+  | { readonly type: 'tally'; readonly id: number; readonly tally: Tally }
+  | { readonly type: 'samples'; readonly id: number; readonly endings: SeedSamples }
+  | { readonly type: 'races'; readonly id: number; readonly report: RaceReport }
+  | { readonly type: 'probability'; readonly id: number; readonly report: ProbabilityCurve }
+  | { readonly type: 'recording'; readonly id: number; readonly recording: Recording }
+  | { readonly type: 'machines'; readonly id: number; readonly machines: readonly NodeMachine[] }
+  | { readonly type: 'coverage'; readonly id: number; readonly coverage: CoverageByClaim }
+  | { readonly type: 'steps'; readonly id: number; readonly steps: readonly ExplainedStep[] }
   | {
-      readonly tell: 'correction';
+      readonly type: 'correction';
       readonly id: number;
       readonly correction: CorrectionReport | null;
     }
-  | { readonly tell: 'grade'; readonly id: number; readonly grade: Grade }
+  | { readonly type: 'grade'; readonly id: number; readonly grade: Grade }
   | {
-      readonly tell: 'search';
+      readonly type: 'search';
       readonly id: number;
-      readonly found: Found;
+      readonly found: SearchUpdate;
       readonly isOver: boolean;
     }
-  /** A sentence for the visitor: what was asked for cannot be done. */
-  | { readonly tell: 'wrong'; readonly id: number; readonly error: string }
-  /** A broken invariant, which is a bug of ours; or charts that could not be fetched. */
-  | { readonly tell: 'broken'; readonly id: number; readonly error: string };
+  /** An error message for the user. The request is invalid or cannot be served. */
+  | { readonly type: 'inputError'; readonly id: number; readonly error: string }
+  /** An internal error: a broken invariant, or a protocol module that failed to load. */
+  | { readonly type: 'internalError'; readonly id: number; readonly error: string };
 
-/** A run as the page shows it. */
-export interface ShownRun {
-  /** Its texts come with its first run: the page has only a card of it. */
+/** A run with everything that the page needs to display it. */
+export interface RunPayload {
+  /** The full lesson. Before the first run, the page has only its card. */
   readonly lesson: Lesson;
   readonly spec: RunSpec;
   readonly fingerprint: string;
   readonly verdicts: readonly Verdict[];
-  readonly measured: readonly Measured[];
+  readonly measured: readonly Measurement[];
   readonly trace: TraceData;
-  /** Folders of protocols in which its rules are written. */
+  /** Protocol folders that contain the run's rules. */
   readonly protocols: readonly string[];
-  /** Datagrams, or connections: which edits a message can have depends on it. */
+  /** Datagrams or connections. Determines which edits a message allows. */
   readonly links: LinkKind;
-  /** The story: each beat's event in this run, or -1 where it did not come to that. */
-  readonly beats: readonly BeatFound[];
-  /** Whether it solves the lesson's challenge. */
+  /** Each story beat with its event in this run, or -1 if it did not occur. */
+  readonly beats: readonly LocatedBeat[];
+  /** True if the run solves the lesson's challenge. */
   readonly solved: boolean;
-  /** Sentences about interventions that found nothing. */
+  /** Messages about interventions that matched nothing. */
   readonly notApplied: readonly string[];
   /** Notices about edits of a released link that were skipped. Omitted if there are none. */
   readonly skipped?: readonly string[];
-  /** What to ask before the end is shown; null where it was not wanted, or there is no moment. */
+  /**
+   * The question to ask before the end is shown. Null if it was not requested, or if the run has no
+   * suitable point at which to ask.
+   */
   readonly question: PosedQuestion | null;
 }
 
-/** What came of an attempt at a challenge. */
-export interface Grade extends Omit<Graded, 'shownBy'> {
+/** Result of an attempt at a challenge. */
+export interface Grade extends Omit<AttemptResult, 'shownBy'> {
   /**
-   * The shortest run that is known to show what is wrong with it. The worker can tell more of it,
-   * as of the runs of lessons, until it has graded another attempt; no link leads to it.
+   * The shortest known run that shows why the attempt is wrong. No link can open this run. The
+   * worker serves requests about the run until another attempt is graded.
    */
-  readonly shownBy: ShownRun | null;
+  readonly shownBy: RunPayload | null;
 }
 
-export interface BeatFound {
+export interface LocatedBeat {
   readonly text: string;
   readonly event: number;
 }

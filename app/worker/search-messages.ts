@@ -1,93 +1,103 @@
 /**
- * What the page asks of a worker that searches, and what it is told. An answer comes in pieces:
- * each has the fields that have changed.
+ * Requests and responses of a search worker. Results arrive in chunks, each with only the changed
+ * fields.
  */
-import type { ClaimWords } from '../../sim-core/checkers/claim.ts';
-import type { Shortest } from '../../sim-core/explore/shortest.ts';
+import type { ClaimInfo } from '../../sim-core/checkers/claim.ts';
+import type { MinimizeReport } from '../../sim-core/explore/minimize.ts';
 import type {
   CoverageReport,
   SearchOptions,
   SearchReport,
 } from '../../sim-core/explore/states/report.ts';
-import type { Budgets } from '../../sim-core/run/budgets.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
-import type { ShownRun } from './messages.ts';
+import type { Budgets } from '../../sim-core/lesson/budgets.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
+import type { RunPayload } from './messages.ts';
 
-/** Each is asked about a run's spec. */
+/** Search kinds. Every request also has a run spec. */
 export interface Searches {
-  /** The fewest steps that violate this claim, as the run does. */
+  /** A minimal counterexample for a claim that the run violates. */
   readonly shortest: {
-    /** `isThorough`: the search for a shorter run ends only where memory does. */
-    readonly asked: { readonly claim: string; readonly isThorough: boolean };
-    /** `short` comes when shrinking is over, and again if the search finds a shorter one. */
-    readonly found: { readonly report: Shortest; readonly short: ShortRun };
+    /** With `isThorough`, only the memory limit ends the search for a shorter run. */
+    readonly request: { readonly claim: string; readonly isThorough: boolean };
+    /** `short` is sent when shrinking ends, and again if the search finds a shorter run. */
+    readonly found: { readonly report: MinimizeReport; readonly short: CounterexampleRun };
   };
-  /** The first seed up to this one that violates the claim. */
+  /** The first seed up to `seeds` that violates the claim. */
   readonly failure: {
-    readonly asked: { readonly claim: string; readonly seeds: number };
+    readonly request: { readonly claim: string; readonly seeds: number };
     readonly found: { readonly tried: number; readonly seed: number };
   };
-  /** What would be searched of each variant of its lesson. */
+  /** The model that would be checked for each variant of the lesson. */
   readonly configurations: {
-    readonly asked: object;
-    readonly found: { readonly configurations: readonly Configuration[] };
+    readonly request: object;
+    readonly found: { readonly configurations: readonly ModelSummary[] };
   };
-  /** The states of its variant. */
-  readonly states: { readonly asked: { readonly options: SearchOptions }; readonly found: States };
-  /** What the runs of its variant see, with the seeds from 1 to this one. */
+  /** Model checking of the variant. */
+  readonly states: {
+    readonly request: { readonly options: SearchOptions };
+    readonly found: ModelCheckProgress;
+  };
+  /** State coverage of the variant's runs with seeds 1 to `seeds`. */
   readonly coverage: {
-    readonly asked: { readonly seeds: number };
+    readonly request: { readonly seeds: number };
     readonly found: { readonly report: CoverageReport };
   };
 }
 
-export type SearchAsk<Kind extends keyof Searches = keyof Searches> = {
-  [One in Kind]: { readonly for: One; readonly spec: RunSpec } & Searches[One]['asked'];
+export type SearchRequest<Kind extends keyof Searches = keyof Searches> = {
+  [One in Kind]: { readonly for: One; readonly spec: RunSpec } & Searches[One]['request'];
 }[Kind];
 
-export type Found<Kind extends keyof Searches = keyof Searches> = Partial<Searches[Kind]['found']>;
+export type SearchUpdate<Kind extends keyof Searches = keyof Searches> = Partial<
+  Searches[Kind]['found']
+>;
 
 /**
- * Bytes for the states of one search, unless the visitor gives it more. A phone ends a tab of a few
- * hundred megabytes, and a table that grows is there twice for a moment.
+ * Default memory limit of one search, in bytes. Phones kill a tab at a few hundred megabytes, and a
+ * growing table briefly exists twice.
  */
-export const BYTES_IN_A_TAB = 128 * 1024 * 1024;
+export const DEFAULT_SEARCH_BYTES = 128 * 1024 * 1024;
 
-/** A run that goes by steps, and violates a claim. */
-export interface ShortRun {
+/** A counterexample: a run defined by steps that violates a claim. */
+export interface CounterexampleRun {
   readonly claim: string;
-  readonly run: ShownRun;
+  readonly run: RunPayload;
   readonly steps: readonly { readonly event: number; readonly sentence: string }[];
-  /** The event before which they end: some runs go on by themselves. */
+  /** The first event after the steps. Some runs continue by themselves. */
   readonly until: number;
-  /** The text of a test file that holds it. */
+  /** Source of a test file that reproduces the run. */
   readonly test: string;
 }
 
-export interface Configuration {
+export interface ModelSummary {
   readonly variant: string;
-  /** False: it has no smallest one, and this is what the lesson builds. */
-  readonly isSmallest: boolean;
+  /** False if the variant has no minimal model, so that the lesson's own cluster is used. */
+  readonly isMinimalModel: boolean;
   readonly nodes: readonly string[];
   readonly budgets: Budgets;
-  /** What never happens in it, whatever the budgets; and what only if nothing else can. */
-  readonly endless: readonly string[];
-  readonly patient: readonly string[];
-  /** Whether it has faults of its own. */
+  /**
+   * Inputs that are disabled, whatever the budgets. Inputs in `whenIdle` occur only when nothing
+   * else can happen.
+   */
+  readonly disabled: readonly string[];
+  readonly whenIdle: readonly string[];
+  /** True if the model has scripted faults. */
   readonly hasScript: boolean;
   /** The claims that are not safety properties of this variant. */
   readonly observations: readonly string[];
-  /** By claim, a sentence: why the lesson does not rest its *never* on these states. */
+  /**
+   * For each claim, the reason why the lesson does not trust this model's result for that claim.
+   */
   readonly doubts: { readonly [claim: string]: string };
-  /** By claim, a sentence: why no smallest configuration judges it. */
+  /** For each claim, the reason why no minimal model checks it. */
   readonly leftOut: { readonly [claim: string]: string };
-  readonly claims: readonly Pick<ClaimWords, 'name' | 'kind'>[];
+  readonly claims: readonly Pick<ClaimInfo, 'name' | 'kind'>[];
 }
 
-interface States {
+interface ModelCheckProgress {
   readonly report: SearchReport;
-  /** Since the search began, by the worker's clock. */
+  /** Time since the search started, by the worker's clock. */
   readonly milliseconds: number;
-  /** One for each claim that has been found violated. */
-  readonly violations: readonly ShortRun[];
+  /** One counterexample for each violated claim. */
+  readonly violations: readonly CounterexampleRun[];
 }

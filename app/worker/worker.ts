@@ -1,212 +1,225 @@
 /**
- * Where runs are made, beside the page and never on it. Questions wait in a queue; between two
- * pieces of work the worker hears what it was told meanwhile, so that a question can be taken back.
+ * Simulation worker. All runs are simulated here, off the main thread. Requests wait in a queue.
+ * The worker reads new messages between chunks of work, so a request can be cancelled.
  */
 import { unreachable } from '../../sim-core/base/assert.ts';
-import { outcomesOf } from '../../sim-core/explore/often.ts';
+import { sampleOutcomes } from '../../sim-core/explore/outcome-rates.ts';
 import { tallyRuns } from '../../sim-core/explore/tally.ts';
-import { footingsOf } from '../../sim-core/run/footings.ts';
+import { computeCoverage } from '../../sim-core/run/claim-coverage.ts';
 import { findScenario, prepareRun } from '../../sim-core/run/prepare.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
-import { buffersOf } from '../../sim-core/trace/columns.ts';
-import { checkInPieces } from './checking.ts';
-import type { Ask, Tell } from './messages.ts';
-import { tellCharts, tellSteps } from './charts.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import { getBuffers } from '../../sim-core/trace/columns.ts';
+import { checkInChunks } from './checking.ts';
+import type { WorkerRequest, WorkerResponse } from './messages.ts';
+import { describeMachines, describeSteps } from './machines.ts';
 import { explainLink } from './correcting.ts';
-import { exploreInPieces, tellEndings } from './exploring.ts';
-import { scenariosFor, tellGrade } from './grading.ts';
-import { prepare, takePrepared } from './prepared.ts';
-import { showRun } from './shown-run.ts';
+import { exploreInChunks, computeEndings } from './exploring.ts';
+import { loadScenarios, gradeAttempt } from './grading.ts';
+import { prefetchRun, takePrefetched } from './prefetch.ts';
+import { buildRunPayload } from './run-payload.ts';
 
-/** The global object of a worker; the page's types do not know it. */
+/** The worker's global scope, which the DOM types do not declare. */
 interface WorkerScope {
-  /** The link whose run will be asked for first, or ''. */
+  /** Link of the first run that the page will request, or ''. */
   readonly name: string;
-  postMessage(tell: Tell, transfer: readonly ArrayBufferLike[]): void;
-  addEventListener(type: 'message', listener: (event: { readonly data: Ask }) => void): void;
+  postMessage(respond: WorkerResponse, transfer: readonly ArrayBufferLike[]): void;
+  addEventListener(
+    type: 'message',
+    listener: (event: { readonly data: WorkerRequest }) => void,
+  ): void;
 }
 
-/** What was asked, done piece by piece; the last piece is the answer. */
-type Work = Iterator<Tell>;
+/** The work for one request, in chunks. The last chunk yields the final response. */
+type Work = Iterator<WorkerResponse>;
 
 const scope = globalThis as unknown as WorkerScope;
 const queue = new Map<number, Work>();
-/** Questions whose scenarios are still being loaded. */
+/** Requests whose scenarios are still loading. */
 const loading = new Set<number>();
-const turn = new MessageChannel();
+const scheduler = new MessageChannel();
 
-// What cannot be loaded is told when it is asked for.
-if (scope.name !== '') prepare(scope.name).catch(() => undefined);
+// A load failure is reported when the page requests the run.
+if (scope.name !== '') prefetchRun(scope.name).catch(() => undefined);
 
 scope.addEventListener('message', ({ data }) => {
-  if (data.ask === 'stop') {
+  if (data.type === 'stop') {
     loading.delete(data.id);
     queue.delete(data.id);
     return;
   }
   loading.add(data.id);
-  void begin(data);
+  void handleRequest(data);
 });
 
-/** What is asked about a scenario. */
-type Question = Exclude<Ask, { ask: 'stop' | 'recording' | 'grade' | 'search' }>;
+/** A request about a scenario. */
+type ScenarioRequest = Exclude<WorkerRequest, { type: 'stop' | 'recording' | 'grade' | 'search' }>;
 
-async function begin(asked: Exclude<Ask, { ask: 'stop' }>): Promise<void> {
-  const { id } = asked;
+async function handleRequest(request: Exclude<WorkerRequest, { type: 'stop' }>): Promise<void> {
+  const { id } = request;
   try {
-    if (asked.ask === 'recording') return await read(asked);
-    if (asked.ask === 'grade') {
-      const told = await tellGrade(asked);
-      if (loading.has(id)) tell(told);
+    if (request.type === 'recording') return await read(request);
+    if (request.type === 'grade') {
+      const response = await gradeAttempt(request);
+      if (loading.has(id)) respond(response);
       return;
     }
-    const work = await loaded(asked);
-    // Meanwhile it may have been taken back.
+    const work = await loadWork(request);
+    // The request may have been cancelled while loading.
     if (!loading.has(id)) return;
     queue.set(id, work);
-    if (queue.size === 1) nextTurn();
+    if (queue.size === 1) scheduleNext();
   } catch (error) {
-    tellBroken(id, error);
+    reportInternalError(id, error);
   } finally {
     loading.delete(id);
   }
 }
 
-/** With all that it needs. */
-async function loaded(asked: Question | Extract<Ask, { ask: 'search' }>): Promise<Work> {
-  if (asked.ask === 'search') {
-    const { searchInPieces } = await import('./searching.ts');
-    return searchInPieces(await scenariosFor(asked.search.spec.scenario), asked);
+/** Loads the modules that a request needs and returns its work. */
+async function loadWork(
+  request: ScenarioRequest | Extract<WorkerRequest, { type: 'search' }>,
+): Promise<Work> {
+  if (request.type === 'search') {
+    const { searchInChunks } = await import('./searching.ts');
+    return searchInChunks(await loadScenarios(request.search.spec.scenario), request);
   }
-  const wanted = asked.ask === 'check' ? asked.scenario : asked.spec.scenario;
-  // A script on the page may name anything.
-  return workOf(asked, await scenariosFor(String(wanted)));
+  const wanted = request.type === 'check' ? request.scenario : request.spec.scenario;
+  // A script on the page can send a value of any type.
+  return createWork(request, await loadScenarios(String(wanted)));
 }
 
-type RecordingAsk = Extract<Ask, { ask: 'recording' }>;
+type RecordingRequest = Extract<WorkerRequest, { type: 'recording' }>;
 
-/** What reads recordings is fetched with the first. */
-async function read({ id, file }: RecordingAsk): Promise<void> {
+/** The recording parser is loaded on first use. */
+async function read({ id, file }: RecordingRequest): Promise<void> {
   const { readRecording } = await import('../../sim-core/exchange/recording/read.ts');
   const recording = readRecording(await file.text());
   if (!loading.has(id)) return;
-  tell(
+  respond(
     recording.ok
-      ? { tell: 'recording', id, recording: recording.value }
-      : { tell: 'wrong', id, error: recording.error },
+      ? { type: 'recording', id, recording: recording.value }
+      : { type: 'inputError', id, error: recording.error },
   );
 }
 
-function workOf(asked: Question, scenarios: readonly Scenario[]): Work {
-  switch (asked.ask) {
+function createWork(request: ScenarioRequest, scenarios: readonly Scenario[]): Work {
+  switch (request.type) {
     case 'run':
-      return runWork(asked, scenarios);
+      return runWork(request, scenarios);
     case 'check':
-      return checkWork(asked, scenarios);
-    case 'often':
-      return oftenWork(asked, scenarios);
+      return checkWork(request, scenarios);
+    case 'outcomes':
+      return outcomesWork(request, scenarios);
     case 'tally':
-      return tallyWork(asked, scenarios);
-    case 'endings':
-      return inOnePiece(() => tellEndings(scenarios, asked));
+      return tallyWork(request, scenarios);
+    case 'samples':
+      return singleChunk(() => computeEndings(scenarios, request));
     case 'races':
-    case 'chances':
-      return exploreInPieces(scenarios, asked);
-    case 'charts':
-      return inOnePiece(() => tellCharts(scenarios, asked));
-    case 'footings':
-      return footingsWork(asked, scenarios);
+    case 'probability':
+      return exploreInChunks(scenarios, request);
+    case 'machines':
+      return singleChunk(() => describeMachines(scenarios, request));
+    case 'coverage':
+      return coverageWork(request, scenarios);
     case 'steps':
-      return inOnePiece(() => tellSteps(scenarios, asked));
+      return singleChunk(() => describeSteps(scenarios, request));
     case 'correction':
-      return explainLink(scenarios, asked);
+      return explainLink(scenarios, request);
     default:
-      return unreachable(asked);
+      return unreachable(request);
   }
 }
 
-turn.port1.onmessage = () => {
+scheduler.port1.onmessage = () => {
   const next = queue.entries().next().value;
   if (!next) return;
-  // A question that was served goes to the end of the queue: a long check lets short runs pass.
+  // Round-robin scheduling, so that a long check does not block short runs.
   const [id, work] = next;
   queue.delete(id);
-  if (servePiece(id, work)) queue.set(id, work);
-  if (queue.size > 0) nextTurn();
+  if (serveChunk(id, work)) queue.set(id, work);
+  if (queue.size > 0) scheduleNext();
 };
 
-function nextTurn(): void {
-  turn.port2.postMessage(null);
+function scheduleNext(): void {
+  scheduler.port2.postMessage(null);
 }
 
-/** Whether there is more to do. */
-function servePiece(id: number, work: Work): boolean {
+/** Runs one chunk. Returns true if there is more work. */
+function serveChunk(id: number, work: Work): boolean {
   try {
-    const piece = work.next();
-    if (piece.done) return false;
-    tell(piece.value);
+    const chunk = work.next();
+    if (chunk.done) return false;
+    respond(chunk.value);
     return true;
   } catch (error) {
-    tellBroken(id, error);
+    reportInternalError(id, error);
     return false;
   }
 }
 
-function tellBroken(id: number, error: unknown): void {
-  tell({ tell: 'broken', id, error: error instanceof Error ? error.message : String(error) });
+function reportInternalError(id: number, error: unknown): void {
+  respond({
+    type: 'internalError',
+    id,
+    error: error instanceof Error ? error.message : String(error),
+  });
 }
 
-function tell(said: Tell): void {
-  scope.postMessage(said, buffersIn(said));
+function respond(response: WorkerResponse): void {
+  scope.postMessage(response, getTransferables(response));
 }
 
-function buffersIn(said: Tell): readonly ArrayBufferLike[] {
-  if (said.tell === 'run') return buffersOf(said.run.trace);
-  if (said.tell === 'grade') return said.grade.shownBy ? buffersOf(said.grade.shownBy.trace) : [];
-  return said.tell === 'recording' ? buffersOf(said.recording.trace) : [];
+function getTransferables(response: WorkerResponse): readonly ArrayBufferLike[] {
+  if (response.type === 'run') return getBuffers(response.run.trace);
+  if (response.type === 'grade')
+    return response.grade.shownBy ? getBuffers(response.grade.shownBy.trace) : [];
+  return response.type === 'recording' ? getBuffers(response.recording.trace) : [];
 }
 
-type RunAsk = Extract<Ask, { ask: 'run' }>;
+type RunRequestMessage = Extract<WorkerRequest, { type: 'run' }>;
 
-function* runWork({ id, spec, asks = false }: RunAsk, scenarios: readonly Scenario[]): Work {
-  const run = takePrepared(spec, asks) ?? showRun(scenarios, spec, asks);
-  yield run.ok ? { tell: 'run', id, run: run.value } : { tell: 'wrong', id, error: run.error };
+function* runWork(
+  { id, spec, asks = false }: RunRequestMessage,
+  scenarios: readonly Scenario[],
+): Work {
+  const run = takePrefetched(spec, asks) ?? buildRunPayload(scenarios, spec, asks);
+  yield run.ok ? { type: 'run', id, run: run.value } : { type: 'inputError', id, error: run.error };
 }
 
-type OftenAsk = Extract<Ask, { ask: 'often' }>;
+type OutcomesRequest = Extract<WorkerRequest, { type: 'outcomes' }>;
 
-function* oftenWork({ id, spec, seeds }: OftenAsk, scenarios: readonly Scenario[]): Work {
+function* outcomesWork({ id, spec, seeds }: OutcomesRequest, scenarios: readonly Scenario[]): Work {
   const prepared = prepareRun(scenarios, spec);
   yield prepared.ok
-    ? { tell: 'often', id, outcomes: outcomesOf(prepared.value.scenario, spec, seeds) }
-    : { tell: 'wrong', id, error: prepared.error };
+    ? { type: 'outcomes', id, outcomes: sampleOutcomes(prepared.value.scenario, spec, seeds) }
+    : { type: 'inputError', id, error: prepared.error };
 }
 
-type TallyAsk = Extract<Ask, { ask: 'tally' }>;
+type TallyRequest = Extract<WorkerRequest, { type: 'tally' }>;
 
-function* tallyWork({ id, spec, seeds }: TallyAsk, scenarios: readonly Scenario[]): Work {
+function* tallyWork({ id, spec, seeds }: TallyRequest, scenarios: readonly Scenario[]): Work {
   const prepared = prepareRun(scenarios, spec);
   yield prepared.ok
-    ? { tell: 'tally', id, tally: tallyRuns(prepared.value.scenario, spec, seeds) }
-    : { tell: 'wrong', id, error: prepared.error };
+    ? { type: 'tally', id, tally: tallyRuns(prepared.value.scenario, spec, seeds) }
+    : { type: 'inputError', id, error: prepared.error };
 }
 
-type FootingsAsk = Extract<Ask, { ask: 'footings' }>;
+type CoverageRequest = Extract<WorkerRequest, { type: 'coverage' }>;
 
-function* footingsWork({ id, spec }: FootingsAsk, scenarios: readonly Scenario[]): Work {
+function* coverageWork({ id, spec }: CoverageRequest, scenarios: readonly Scenario[]): Work {
   const scenario = findScenario(spec.scenario, scenarios);
   yield scenario.ok
-    ? { tell: 'footings', id, footings: footingsOf(scenario.value, spec.variant) }
-    : { tell: 'wrong', id, error: scenario.error };
+    ? { type: 'coverage', id, coverage: computeCoverage(scenario.value, spec.variant) }
+    : { type: 'inputError', id, error: scenario.error };
 }
 
-function* inOnePiece(answer: () => Tell): Work {
-  yield answer();
+function* singleChunk(compute: () => WorkerResponse): Work {
+  yield compute();
 }
 
-type CheckAsk = Extract<Ask, { ask: 'check' }>;
+type CheckRequest = Extract<WorkerRequest, { type: 'check' }>;
 
-function* checkWork(asked: CheckAsk, scenarios: readonly Scenario[]): Work {
-  const { id } = asked;
-  for (const piece of checkInPieces(scenarios, asked)) yield { ...piece, id };
+function* checkWork(request: CheckRequest, scenarios: readonly Scenario[]): Work {
+  const { id } = request;
+  for (const chunk of checkInChunks(scenarios, request)) yield { ...chunk, id };
 }

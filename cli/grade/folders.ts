@@ -49,7 +49,7 @@ const PLATFORMS = [
 ];
 
 /** More copies of `answers.json` than this in one folder are probably from several students. */
-export const MOST_COPIES = 3;
+export const MAX_COPIES = 3;
 
 /**
  * Returns a function that finds the owner of any of these files.
@@ -73,7 +73,7 @@ export function indexPaths(
     if (named) return named;
     // The folders that all files share say nothing about any one student.
     const names = dirname(path).split(sep);
-    // Of the others, a student's folder is the one with the rarest name, or else the deepest.
+    // Among the remaining folders, the student's has the rarest name. The deepest wins a tie.
     const [depth] = [...names.keys()]
       .filter((index) => index >= shared && !isGenericLabel(names[index]!))
       .toSorted((a, b) => uses.get(names[a]!)! - uses.get(names[b]!)! || b - a);
@@ -84,11 +84,13 @@ export function indexPaths(
   };
 }
 
-/** The folder that all files share is usually the class's, but may be that of a single student. */
+/**
+ * Returns the student that the folder shared by all files belongs to, if any. Normally that folder
+ * belongs to the class.
+ */
 function findSoleOwner(files: readonly string[], folder: string, roots: readonly string[]): Owner {
   const alias = tidyName(basename(folder));
-  const isFew =
-    files.length <= MOST_COPIES && files.every((one) => isGenericLabel(parse(one).name));
+  const isFew = files.length <= MAX_COPIES && files.every((one) => isGenericLabel(parse(one).name));
   const isSubfolder = roots.some((root) => folder.startsWith(resolve(root) + sep));
   const isStudent = isSubfolder || isFullName(alias) || /^\d{5,}$/.test(alias);
   return isFew && isStudent && !isGenericLabel(alias) ? { alias } : {};

@@ -1,31 +1,34 @@
-/** Link search: finds the hand-in links in a text, and the links that are something else. */
+/** Link search: finds the submission links in a text, and reports other links. */
 import { printable } from '../../sim-core/base/quoted.ts';
-import { wrong, type Result } from '../../sim-core/base/result.ts';
-import { readAnswersInLink, type ReadAnswers } from '../../sim-core/teaching/read-answers.ts';
+import { err, type Result } from '../../sim-core/base/result.ts';
+import { readAnswersInLink, type ParsedSubmission } from '../../sim-core/teaching/read-answers.ts';
 import { unwrapLinks } from './unwrap-link.ts';
 
-export type HandIn = Result<ReadAnswers>;
+export type SubmissionResult = Result<ParsedSubmission>;
 
 export interface FoundLink {
-  /** The index of its first line, and of its last if it is wrapped. */
+  /** Indexes of the link's first and last line. They differ if the link is wrapped. */
   readonly first: number;
   readonly last: number;
-  /** False: an address of something else. `read` is then an error that quotes it. */
-  readonly isHandIn: boolean;
-  /** The packed answers of a hand-in, or else the address. */
+  /** False for any other URL. `read` is then an error that quotes it. */
+  readonly isSubmission: boolean;
+  /** The packed answers of a submission, or else the URL. */
   readonly text: string;
-  readonly read: HandIn;
+  readonly read: SubmissionResult;
 }
 
-/** Beside a hand-in, links to other sites are ignored: they are wrappers, profiles and such. */
+/**
+ * Finds the links in these lines. Links to other sites next to a submission are ignored, because
+ * they are wrappers or profiles.
+ */
 export function findLinks(lines: readonly string[]): readonly FoundLink[] {
   const text = lines.map(unwrapLinks).join('\n');
-  const spans = findHandIns(text);
+  const spans = findSubmissions(text);
   const lineAt = countLines(text);
-  const handIns = spans.map(({ start, end, packed, read }) => {
-    return { first: lineAt(start), last: lineAt(end), isHandIn: true, text: packed, read };
+  const submissions = spans.map(({ start, end, packed, read }) => {
+    return { first: lineAt(start), last: lineAt(end), isSubmission: true, text: packed, read };
   });
-  const taken = new Set(handIns.flatMap(({ first, last }) => [first, last]));
+  const taken = new Set(submissions.flatMap(({ first, last }) => [first, last]));
   const others = [...text.matchAll(ADDRESS)].flatMap(({ 0: address, index }) => {
     const line = lineAt(index);
     if (taken.has(line) && !isOtherPage(address) && !SHORTENED.test(address)) return [];
@@ -33,9 +36,9 @@ export function findLinks(lines: readonly string[]): readonly FoundLink[] {
     if (next && isWrappedAddress(address, text.slice(index + address.length, next.start)))
       return [];
     taken.add(line);
-    return [{ first: line, last: line, isHandIn: false, text: address, read: reject(address) }];
+    return [{ first: line, last: line, isSubmission: false, text: address, read: reject(address) }];
   });
-  const all = [...withoutRepeats(handIns), ...withoutRepeats(others)];
+  const all = [...withoutRepeats(submissions), ...withoutRepeats(others)];
   return all.toSorted((a, b) => a.first - b.first);
 }
 
@@ -43,20 +46,20 @@ export function findLinks(lines: readonly string[]): readonly FoundLink[] {
 export function findLinksInCell(text: string): readonly FoundLink[] {
   const links = findLinks(text.split('\n'));
   const relevant = links.filter(
-    (link) => link.isHandIn || isOtherPage(link.text) || isOpaque(link.text),
+    (link) => link.isSubmission || isOtherPage(link.text) || isOpaque(link.text),
   );
   if (relevant.length === 0) return links.slice(0, 1);
   return withoutRepeats(relevant.map((link) => ({ ...link, first: 0 })));
 }
 
-/** Whether an address leads to a page of Lightcone, and is not a shortened hand-in link. */
+/** True if a URL opens a Lightcone page and is not a truncated submission link. */
 function isOtherPage(address: string): boolean {
   const route = /#\/[\w/?=&-]*/.exec(address)?.[0];
   if (route === undefined || address.search(PACKED) >= 0) return false;
   return !'#/teach?answers='.startsWith(route);
 }
 
-/** Whether an address is from a shortener or a mail filter that may be hiding a hand-in. */
+/** True if a URL is from a shortener or a mail filter that may be hiding a submission. */
 export function isOpaque(address: string): boolean {
   return SHORTENED.test(address) || FILTERED.test(address);
 }
@@ -66,8 +69,8 @@ const SHORTENER = `(?:${SHORTENERS.replaceAll('.', '\\.').replaceAll(' ', '|')})
 const SHORTENED = new RegExp(String.raw`^(?:https?://)?(?:www\.)?${SHORTENER}`, 'i');
 const FILTERED = /^https?:\/\/[^/?]*(?:sophos|mimecast|secure-web\.cisco|trendmicro|linkprotect)/i;
 
-/** A quick test, which does not unpack the answers. */
-export function hasHandInLink(text: string): boolean {
+/** A quick check that does not unpack the answers. */
+export function hasSubmissionLink(text: string): boolean {
   return unwrapLinks(text).search(PACKED) >= 0;
 }
 
@@ -75,7 +78,9 @@ export function hasAddress(text: string): boolean {
   return unwrapLinks(text).search(ADDRESS) >= 0;
 }
 
-/** The second form finds the answers even if the address before them is damaged. */
+/**
+ * Matches packed answers. The second alternative finds them even if the URL before them is damaged.
+ */
 const PACKED = /answers=(\d*\.?[\w-]*?)(?=https?:|[^\w-]|$)|1\.[\w-]{40,}/g;
 const ADDRESS = new RegExp(
   String.raw`(?:\b(?:https?|file)://|\bwww\.|#/|\b${SHORTENER})[^\s<>"|,;\]]*`,
@@ -86,10 +91,10 @@ interface Span {
   readonly start: number;
   readonly end: number;
   readonly packed: string;
-  readonly read: HandIn;
+  readonly read: SubmissionResult;
 }
 
-function findHandIns(text: string): readonly Span[] {
+function findSubmissions(text: string): readonly Span[] {
   const spans: Span[] = [];
   for (const { 0: whole, 1: labelled, index: start } of text.matchAll(PACKED)) {
     if (start < (spans.at(-1)?.end ?? 0)) continue;
@@ -103,7 +108,7 @@ function findHandIns(text: string): readonly Span[] {
 }
 
 /** `_` and `-` are both base64url digits and punctuation, as in Markdown's `_link_`. */
-function readPacked(packed: string): HandIn {
+function readPacked(packed: string): SubmissionResult {
   const read = readAnswersInLink(packed);
   for (let cut = 1; !read.ok && cut <= 4 && /[_-]/.test(packed.at(-cut) ?? ''); cut++) {
     const shorter = readAnswersInLink(packed.slice(0, -cut));
@@ -113,14 +118,17 @@ function readPacked(packed: string): HandIn {
 }
 
 /** Enough for the longest link that the page offers, at 30 characters a line. */
-const MOST_PIECES = 200;
+const MAX_PIECES = 200;
 
-/** Appends the following words until the answers are complete. Null if they never are. */
+/**
+ * Rejoins a wrapped link by appending the following words until the answers can be read. Returns
+ * null if they never can.
+ */
 function rejoin(span: Span, text: string): Span | null {
   const piece = /=?\s[\s>]*(\d*\.?[\w-]*)/y;
   piece.lastIndex = span.end;
   let { packed } = span;
-  for (let pieces = 0; pieces < MOST_PIECES; pieces++) {
+  for (let pieces = 0; pieces < MAX_PIECES; pieces++) {
     const next = piece.exec(text)?.[1];
     if (!next) break;
     packed += next;
@@ -130,13 +138,16 @@ function rejoin(span: Span, text: string): Span | null {
   return null;
 }
 
-/** Whether an address is the beginning of a hand-in link that continues on the next lines. */
+/** True if a URL is the start of a submission link that continues on the next lines. */
 function isWrappedAddress(address: string, gap: string): boolean {
   const isAnother = gap.includes('://') || (address.includes('#') && gap.includes('#'));
   return !isAnother && gap.startsWith('\n') && !/\s/.test(gap.replaceAll(/\n[> ]*/g, ''));
 }
 
-/** A link often appears twice on a line, as target and as text, and the text may be shortened. */
+/**
+ * Removes repeated links. A link often appears twice on a line, as target and as text, and the text
+ * may be shortened.
+ */
 function withoutRepeats(links: readonly FoundLink[]): readonly FoundLink[] {
   return links.filter((link, index) => {
     return !links.some((other, otherIndex) => {
@@ -147,9 +158,9 @@ function withoutRepeats(links: readonly FoundLink[]): readonly FoundLink[] {
   });
 }
 
-function reject(address: string): HandIn {
+function reject(address: string): SubmissionResult {
   const shown = printable(address.length > 80 ? `${address.slice(0, 79)}…` : address);
-  return wrong(`The link ${shown} is not a hand-in: ask for the link under “Hand in”.`);
+  return err(`The link ${shown} is not a submission. Ask for the link under “Submit”.`);
 }
 
 /** Returns a function from an offset to the index of its line. */

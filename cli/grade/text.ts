@@ -1,15 +1,15 @@
 /** Plain-text input: chat logs, e-mails and lists of links. */
-import { wrong } from '../../sim-core/base/result.ts';
-import { ANSWERS_FORMAT } from '../../sim-core/teaching/handed-in.ts';
-import { detectFormat } from '../../sim-core/teaching/reading.ts';
+import { err } from '../../sim-core/base/result.ts';
+import { ANSWERS_FORMAT } from '../../sim-core/teaching/submission.ts';
+import { detectFormat } from '../../sim-core/teaching/parse-helpers.ts';
 import { classifyHeading } from './columns.ts';
 import { NO_LINK, type Entry } from './entry.ts';
-import { findLinks, hasAddress, hasHandInLink, type FoundLink } from './links.ts';
+import { findLinks, hasAddress, hasSubmissionLink, type FoundLink } from './links.ts';
 import { isGenericLabel, tidyName, type Owner } from './owner.ts';
 import { findSpeaker } from './speaker.ts';
 
 export interface Line {
-  /** From 1. */
+  /** Line number, starting at 1. */
   readonly number: number;
   readonly text: string;
 }
@@ -18,14 +18,21 @@ export function splitLines(text: string): readonly Line[] {
   return text.split('\n').map((line, index) => ({ number: index + 1, text: line }));
 }
 
-/** Every link is an entry. A line without a link is one only in a list of links. */
+/**
+ * Returns an entry for every link. If the text is a list of links, a line without a link is an
+ * entry too.
+ */
 export function readLines(lines: readonly Line[]): readonly Entry[] {
   const links = findLinks(lines.map(({ text }) => text));
   const owners = findOwners(lines);
-  const enter = (index: number, handIns: Entry['handIns']): Entry => {
-    // One message with several hand-ins passes on the work of others.
-    const own = links.filter(({ first, read }) => read.ok && owners[first] === owners[index]);
-    const owner = own.every(({ text }) => text === own[0]?.text) ? owners[index] : undefined;
+  const createEntry = (index: number, handIns: Entry['handIns']): Entry => {
+    // A message with several submissions is forwarding other students' work.
+    const ownerLinks = links.filter(
+      ({ first, read }) => read.ok && owners[first] === owners[index],
+    );
+    const owner = ownerLinks.every(({ text }) => text === ownerLinks[0]?.text)
+      ? owners[index]
+      : undefined;
     return { where: `line ${lines[index]?.number}`, owner: owner ?? {}, handIns };
   };
   const entries = [
@@ -37,19 +44,21 @@ export function readLines(lines: readonly Line[]): readonly Entry[] {
     }),
   ]
     .toSorted((a, b) => a.index - b.index)
-    .map(({ index, read }) => enter(index, [read]));
+    .map(({ index, read }) => createEntry(index, [read]));
   const posters = links.map(({ first }) => owners[first] ?? {});
   return entries.length === 0 ? [] : [...entries, ...noteSilentSpeakers(owners, posters)];
 }
 
 export function isChatLog(text: string): boolean {
   const messages = text.split('\n').filter((line) => findSpeaker(line) !== null);
-  return messages.length > 1 || messages.some(hasHandInLink);
+  return messages.length > 1 || messages.some(hasSubmissionLink);
 }
 
-const PASTED = wrong('A file of answers is pasted into this text. Save it as a file of its own.');
+const PASTED = err('An answers file is pasted into this text. Save it as a separate file.');
 const BASE64 = /^Content-Transfer-Encoding: *base64/i;
-const ENCODED = wrong('This part of the e-mail is encoded. Save it as text, or its attachment.');
+const ENCODED = err(
+  'This part of the e-mail is encoded. Save the e-mail as text, or save its attachment.',
+);
 
 /** The name in `Ada: link`, `1. Ada - link` or `Ada Lovelace link`. */
 function findLabel(line: string): string | null {
@@ -60,14 +69,20 @@ function findLabel(line: string): string | null {
   return label !== undefined && isName(label) ? label : null;
 }
 
-/** A sentence has lower-case words after its first. The particles of surnames are exempt. */
+/**
+ * True if a label may be a name. Lower-case words after the first indicate a sentence, except for
+ * the particles of surnames.
+ */
 export function isName(label: string): boolean {
   const isSentence = / (?!(?:van|von|der?|den|d[aiu]|l[ae]|bin|al) )\p{Ll}/u.test(label);
   const isMailHeader = /^(?:Subject|To|Cc|Date|Content-\S+)$/i.test(label);
   return !isSentence && !isMailHeader && !isGenericLabel(label);
 }
 
-/** A message may continue for several lines after the one that names its author. */
+/**
+ * Returns the author of each line. A message may continue for several lines after the line that
+ * names its author.
+ */
 function findOwners(lines: readonly Line[]): readonly Owner[] {
   let current: Owner = {};
   return lines.map(({ text }, index) => {
@@ -96,7 +111,10 @@ function findGaps(lines: readonly Line[], links: readonly FoundLink[]): readonly
   return gaps.filter(([, { text }]) => isMissing(findLabel(text))).map(([index]) => index);
 }
 
-/** A message without a link is no error, since teachers write too. Its author is still listed. */
+/**
+ * Returns a notice that lists the authors who posted no link. This is not an error, because
+ * teachers post too.
+ */
 export function noteSilentSpeakers(
   owners: readonly Owner[],
   posters: readonly Owner[],

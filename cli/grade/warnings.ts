@@ -1,10 +1,10 @@
-/** The messages of `grade` for standard error: unreadable entries, and results to be checked. */
+/** Warnings of `grade`: unreadable entries, and results that the teacher should check. */
 import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
 import type { GradedStudent } from '../class.ts';
-import type { Unreadable } from '../handed-in.ts';
+import type { UnreadableEntry } from '../submissions.ts';
 import { isSameName, nameKey } from './owner.ts';
 
-export function describeUnreadable({ from, name, error }: Unreadable): string {
+export function describeUnreadable({ from, name, error }: UnreadableEntry): string {
   if (error.includes(from)) return error;
   return `In ${from}${name === null ? '' : ` (${name})`}: ${error}`;
 }
@@ -19,7 +19,9 @@ export function listWarnings(students: readonly GradedStudent[]): readonly strin
   ];
 }
 
-/** Two hand-ins with one name may also come from two students. */
+/**
+ * Warns that several submissions count as one student, because they may come from two namesakes.
+ */
 function warnOfMerge({ called, typedName, files, submissions }: GradedStudent): readonly string[] {
   if (files.length === 1) return [];
   const sources = files.join(' and ');
@@ -27,11 +29,14 @@ function warnOfMerge({ called, typedName, files, submissions }: GradedStudent): 
     return [`The same answers are in ${sources}. They count once, for ${called}.`];
   }
   const isTyped = submissions.every((one) => isSameName(one.typedName, typedName ?? undefined));
-  const reason = isTyped ? `${typedName} is the name in` : `${called} handed in`;
-  return [`${reason} ${sources}. Taken as one student, whose newer answers count.`];
+  const reason = isTyped ? `${typedName} is the name in` : `${called} submitted`;
+  return [`${reason} ${sources}. They count as one student, and the newer answers are used.`];
 }
 
-/** Two rows with one name may also be one student's. Different listed names leave no doubt. */
+/**
+ * Warns that two rows with the same name may be one student. No warning is needed if the platform
+ * lists different names for them.
+ */
 function warnOfNamesakes(students: readonly GradedStudent[]): readonly string[] {
   const byName = new Map<string, readonly string[]>();
   for (const { called, name, submissions } of students) {
@@ -60,7 +65,10 @@ function warnOfOtherCourse({ called, answers, marks }: GradedStudent): readonly 
   return [`${called} answered only questions that are not in this course.`];
 }
 
-/** Honest students may agree on every answer, but not on the name or the second as well. */
+/**
+ * Warns of identical submissions. Honest students may agree on every answer, but not also on the
+ * name or the time of saving.
+ */
 function warnOfCopies(students: readonly GradedStudent[]): readonly string[] {
   const holders = new Map<string, Set<string>>();
   for (const { called, submissions } of students) {
@@ -71,5 +79,5 @@ function warnOfCopies(students: readonly GradedStudent[]): readonly string[] {
   }
   return [...holders.values()]
     .filter(({ size }) => size > 1)
-    .map((names) => `${[...names].join(' and ')} handed in identical answers. Each is graded.`);
+    .map((names) => `${[...names].join(' and ')} submitted identical answers. Each is graded.`);
 }

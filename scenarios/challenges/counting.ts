@@ -1,15 +1,18 @@
-/** A counter that holds 10, and two clients that add one each: what it must come to. */
-import { allOf } from '../../sim-core/base/numbers-in-words.ts';
+/**
+ * Shared counter setup. The counter starts at 10 and two clients each add one, so it must end at
+ * 12.
+ */
+import { formatList } from '../../sim-core/base/format.ts';
 import { holds, violated, type Claim } from '../../sim-core/checkers/claim.ts';
-import { stated } from '../../sim-core/checkers/stated.ts';
-import type { Beat, Source } from '../../sim-core/run/lesson.ts';
-import { ofEach } from '../store/two-clients.ts';
+import { readFact } from '../../sim-core/checkers/stated.ts';
+import type { Beat, Source } from '../../sim-core/lesson/lesson.ts';
+import { forEachClient } from '../store/two-clients.ts';
 
 export const COUNTER = 'counter';
 export const CLIENTS: readonly string[] = ['A', 'B'];
 
 export const CONTENTS = { [COUNTER]: '10' };
-const RIGHT = '12';
+const EXPECTED = '12';
 
 export const MANUAL: Source = {
   document: 'wrpme manual, “Concurrency” (2012)',
@@ -21,25 +24,26 @@ export function endsAtTwelve(): Claim {
     name: 'the-counter-ends-at-12',
     kind: 'eventually',
     sentence: 'The counter ends at 12: each client has added one.',
-    source: 'what the challenge asks for',
+    source: 'the goal of the challenge',
     monitor() {
       let content = CONTENTS[COUNTER];
       const written = new Map<string, number>();
       return {
         see(event) {
-          const committed = stated(event, 'committed');
+          const committed = readFact(event, 'committed');
           if (committed?.key !== COUNTER) return;
           content = String(committed.value);
-          // `A#3`: the third request of A.
+          // `A#3` is A's third request.
           written.set(event.request.split('#')[0] ?? '', event.index);
         },
         verdict({ events }) {
           const witness = written.size === 0 ? [Math.max(0, events - 1)] : [...written.values()];
-          if (content === RIGHT) return holds('The counter ends at 12.', 2, witness);
+          if (content === EXPECTED) return holds('The counter ends at 12.', 2, witness);
           const others = CLIENTS.filter((client) => !written.has(client));
-          const never = `${allOf(others)} never got to write, and the counter`;
-          const who = others.length === 0 ? 'Both clients have written, but the counter' : never;
-          return violated(`${who} ends at ${content}.`, witness);
+          const missingWriters = `${formatList(others)} never wrote, and the counter`;
+          const subject =
+            others.length === 0 ? 'Both clients wrote, but the counter' : missingWriters;
+          return violated(`${subject} ends at ${content}.`, witness);
         },
       };
     },
@@ -47,13 +51,13 @@ export function endsAtTwelve(): Claim {
 }
 
 export const countingStory: readonly Beat[] = [
-  ...ofEach((client) => ({
+  ...forEachClient((client) => ({
     when: { kind: 'fact', node: client, type: 'holds' },
-    text: `${client} has the lock.`,
+    text: `${client} holds the lock.`,
   })),
-  ...ofEach((client) => ({
+  ...forEachClient((client) => ({
     when: { kind: 'end', node: client, type: 'get', data: { value: '10' } },
-    text: `${client} reads 10, and works out 11.`,
+    text: `${client} reads 10 and computes 11.`,
   })),
   {
     when: { kind: 'fact', type: 'committed', data: { key: COUNTER, value: '11' }, nth: 2 },

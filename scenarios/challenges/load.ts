@@ -1,12 +1,20 @@
-/** Loads what grades a challenge when somebody has tried it: its family, and nothing else. */
+/** Lazy loading of challenge graders. Grading an attempt loads only that challenge's family. */
 import { assert } from '../../sim-core/base/assert.ts';
 import type { Result } from '../../sim-core/base/result.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
-import { byHand, startOf, type HandChallenge } from '../../sim-core/teaching/by-hand.ts';
-import type { Challenge, Graded } from '../../sim-core/teaching/challenge.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import {
+  createEditChallenge,
+  getScenarioId,
+  type EditChallenge,
+} from '../../sim-core/teaching/edit-challenge.ts';
+import type { Challenge, AttemptResult } from '../../sim-core/teaching/challenge.ts';
 import { checkAttempt, gradeAttempt } from '../../sim-core/teaching/grade.ts';
-import { predicted, scenariosFor, type Prediction } from '../../sim-core/teaching/prediction.ts';
-import { scenariosAround } from '../load.ts';
+import {
+  createPredictionChallenge,
+  listScenarios,
+  type Prediction,
+} from '../../sim-core/teaching/prediction.ts';
+import { loadScenariosFor } from '../load.ts';
 import { CHALLENGES } from './all.ts';
 import { aFriendFreesIt } from './make/a-friend-frees-it.ts';
 import { forgetfulMajority } from './make/forgetful-majority.ts';
@@ -23,8 +31,8 @@ import { onlyByWaiting } from './predict/only-by-waiting.ts';
 import { sixtyPerCent } from './predict/sixty-per-cent.ts';
 import { slowPeople } from './predict/slow-people.ts';
 
-/** @param attempt whatever was handed in */
-export async function gradeAnything(attempt: unknown): Promise<Result<Graded>> {
+/** @param attempt the submitted attempt, not yet validated */
+export async function gradeSubmission(attempt: unknown): Promise<Result<AttemptResult>> {
   const checked = checkAttempt(CHALLENGES, attempt);
   if (!checked.ok) return checked;
   const { challenge: id } = checked.value;
@@ -33,26 +41,37 @@ export async function gradeAnything(attempt: unknown): Promise<Result<Graded>> {
   return gradeAttempt([challenge], checked.value);
 }
 
-/** Those tried so far: a prediction remembers what its runs have shown. */
+/** Cache of loaded challenges. A prediction memoizes the results of its runs. */
 const loaded = new Map<string, Challenge>();
 
-/** In the order of the list. @internal */
-export async function everyChallenge(): Promise<readonly Challenge[]> {
+/** Loads all challenges, in list order. */
+export async function loadAllChallenges(): Promise<readonly Challenge[]> {
   return Promise.all(CHALLENGES.map(({ id }) => loadChallenge(id)));
 }
 
-/** Runs of lessons, changed by hand. */
-export const MAKE: readonly HandChallenge[] = [
-  ...[lostBooking, oldPriceWins, aFriendFreesIt, threeIsACrowd, okAndGone, killToSave],
-  ...[forgetfulMajority, sleeper, rightVictim],
+/** Challenges in which the player edits a lesson's run. */
+export const MAKE: readonly EditChallenge[] = [
+  lostBooking,
+  oldPriceWins,
+  aFriendFreesIt,
+  threeIsACrowd,
+  okAndGone,
+  killToSave,
+  forgetfulMajority,
+  sleeper,
+  rightVictim,
 ];
 
-/** Runs of lessons, guessed before they are made. */
+/** Challenges in which the player predicts the outcome of a lesson's runs. */
 export const PREDICT: readonly Prediction[] = [
-  ...[slowPeople, oneMoreServer, onlyByWaiting, oneMoreClient, sixtyPerCent],
+  slowPeople,
+  oneMoreServer,
+  onlyByWaiting,
+  oneMoreClient,
+  sixtyPerCent,
 ];
 
-/** Those that bring what they run. */
+/** Challenges that define their own scenarios. */
 const LOADERS: { readonly [id: string]: () => Promise<{ readonly challenge: Challenge }> } = {
   'order/where-the-lock-goes': () => import('./order/where-the-lock-goes.ts'),
   'order/tidy-up': () => import('./order/tidy-up.ts'),
@@ -67,17 +86,22 @@ const LOADERS: { readonly [id: string]: () => Promise<{ readonly challenge: Chal
 };
 
 async function loadChallenge(id: string): Promise<Challenge> {
-  const hand = MAKE.find(({ card }) => card.id === id);
-  if (hand) return byHand(hand, await scenarioOf(startOf(hand)));
-  const guess = PREDICT.find(({ card }) => card.id === id);
-  if (guess) return predicted(guess, await Promise.all(scenariosFor(guess).map(scenarioOf)));
+  const editChallenge = MAKE.find(({ card }) => card.id === id);
+  if (editChallenge)
+    return createEditChallenge(editChallenge, await loadScenario(getScenarioId(editChallenge)));
+  const prediction = PREDICT.find(({ card }) => card.id === id);
+  if (prediction)
+    return createPredictionChallenge(
+      prediction,
+      await Promise.all(listScenarios(prediction).map(loadScenario)),
+    );
   const load = LOADERS[id];
   assert(load !== undefined, `the challenge ${id} can be loaded`);
   return (await load()).challenge;
 }
 
-async function scenarioOf(id: string): Promise<Scenario> {
-  const scenario = (await scenariosAround(id)).find(({ lesson }) => lesson.id === id);
-  assert(scenario !== undefined, `there is a scenario ${id}`);
+async function loadScenario(id: string): Promise<Scenario> {
+  const scenario = (await loadScenariosFor(id)).find(({ lesson }) => lesson.id === id);
+  assert(scenario !== undefined, `the scenario ${id} exists`);
   return scenario;
 }

@@ -1,20 +1,20 @@
 /**
- * Steps in a row: what is right is right in every order of events, and what is wrong is found, by
- * seeds or by one order in many.
+ * Tests of the ordering challenges. A correct answer holds in every interleaving. A wrong answer is
+ * caught by a seed or by enumerating interleavings.
  */
 import { describe, expect, it } from 'vitest';
-import { tryEveryOrder } from '../../sim-core/explore/every-order.ts';
-import { runner } from '../../sim-core/run/run.ts';
-import { everyChallenge } from './load.ts';
+import { checkInterleavings } from '../../sim-core/explore/check-interleavings.ts';
+import { createSeedRunner } from '../../sim-core/run/run.ts';
+import { loadAllChallenges } from './load.ts';
 import * as keyAndEffect from './order/key-and-effect.ts';
 import * as readBackwards from './order/read-backwards.ts';
 import * as stateLast from './order/state-last.ts';
 import * as tidyUp from './order/tidy-up.ts';
 import * as whereTheLockGoes from './order/where-the-lock-goes.ts';
 
-const challenges = await everyChallenge();
+const challenges = await loadAllChallenges();
 
-function graded(id, tiles) {
+function gradeTiles(id, tiles) {
   const { grade } = challenges.find(({ card }) => card.id === id);
   return grade({ challenge: id, tiles: tiles.split(' ') }).value;
 }
@@ -28,26 +28,29 @@ const RIGHT = [
   ['state-last', 'queue execute state', '61'],
 ];
 
-it.each(RIGHT)('%s is solved by %s, in all %s orders', (name, tiles, orders) => {
-  const { solved, points, sentence, idea } = graded(`order/${name}`, tiles);
+it.each(RIGHT)('%s is solved by %s, in all %s interleavings', (name, tiles, orders) => {
+  const { solved, points, sentence, idea } = gradeTiles(`order/${name}`, tiles);
   expect({ solved, points }).toEqual({ solved: true, points: 5 });
-  expect(sentence).toBe(`200 runs were right, and so are all ${orders} orders of events.`);
+  expect(sentence).toBe(`200 runs passed, and so did all ${orders} interleavings.`);
   expect(idea).not.toBeNull();
 });
 
-it('gives fewer points for a step too many', () => {
+it('gives fewer points for an extra step', () => {
   const tiles = 'look lock get update unlock';
-  expect(graded('order/where-the-lock-goes', tiles)).toMatchObject({ solved: true, points: 3 });
+  expect(gradeTiles('order/where-the-lock-goes', tiles)).toMatchObject({ solved: true, points: 3 });
 });
 
-/** By challenge: what is laid, in how many of 200 runs it goes wrong, and a word of the hint. */
+/**
+ * Wrong answers by challenge: the tiles, the number of failing runs out of 200, and part of the
+ * hint.
+ */
 const WRONG = {
   'where-the-lock-goes': [
-    ['lock get unlock update', 10, 'new number'],
+    ['lock get unlock update', 10, 'new value'],
     ['get update', 90, 'Both may read'],
     ['look get update', 87, 'Both may read'],
     ['get lock update unlock', 165, 'How old'],
-    ['lock get update', 200, 'still waits'],
+    ['lock get update', 200, 'still waiting'],
     ['lock look get update unlock', 200, 'Who would remove'],
     ['unlock lock get update', 116, 'Whose lock'],
     ['update get', 200, 'not read'],
@@ -59,40 +62,38 @@ const WRONG = {
     ['car motorbike newest tidy', 8, 'old number'],
     ['car newest motorbike tidy', 1, 'Stop A'],
     ['car motorbike tidy newest', 65, 'old number'],
-    ['car motorbike', 200, 'know of it'],
+    ['car motorbike', 200, 'find out'],
     ['newest', 90, 'Which two'],
   ],
   'read-backwards': [
-    ['begun car motorbike done', 3, 'already old'],
+    ['begun car motorbike done', 3, 'already stale'],
     ['done motorbike begun car', 6, 'before the first number'],
   ],
   'key-and-effect': [
     ['look work key answer', 59, 'after the payment'],
-    ['look key work answer', 59, 'written the key'],
-    ['look answer both', 55, 'has its answer'],
+    ['look key work answer', 59, 'writes the key'],
+    ['look answer both', 55, 'gets its reply'],
     ['work answer', 69, 'a second time'],
     ['look both', 200, 'waiting for'],
-    ['look answer', 200, 'what for'],
+    ['look answer', 200, 'payment made'],
   ],
   'state-last': [
     ['state queue execute', 24, 'after one step'],
-    ['execute state queue', 3, 'just then'],
-    ['queue state execute', 10, 'its turn'],
+    ['execute state queue', 3, 'at that moment'],
+    ['queue state execute', 10, 'is due to run'],
     ['queue execute', 200, 'no state'],
-    ['state', 200, 'Which moves'],
+    ['state', 200, 'Which transitions'],
   ],
 };
 
 describe.each(Object.entries(WRONG))('%s', (name, rows) => {
-  it.each(rows)('finds what is wrong with %s, in %i of 200 runs', (tiles, runs, hint) => {
-    const found = graded(`order/${name}`, tiles);
-    expect(found).toMatchObject({ solved: false, points: 0, idea: null });
-    const [, wrong = ''] = /^(?:All )?(\d+) (?:of 200 )?runs go(?:es)? wrong\./.exec(
-      found.sentence,
-    );
+  it.each(rows)('rejects %s, which fails in %i of 200 runs', (tiles, runs, hint) => {
+    const result = gradeTiles(`order/${name}`, tiles);
+    expect(result).toMatchObject({ solved: false, points: 0, idea: null });
+    const [, wrong = ''] = /^(?:All )?(\d+) (?:of 200 )?runs failed\./.exec(result.sentence);
     expect(Number(wrong)).toBe(runs);
-    expect(found.hint).toContain(hint);
-    expect(found.shownBy.spec.scenario).toBe(`order/${name}`);
+    expect(result.hint).toContain(hint);
+    expect(result.shownBy.spec.scenario).toBe(`order/${name}`);
   });
 });
 
@@ -100,24 +101,27 @@ it.each([
   ['tidy-up', 'car newest motorbike', 30],
   ['read-backwards', 'done car begun motorbike', 48],
   ['read-backwards', 'car done motorbike begun', 59],
-])('%s: 200 runs of %s are right, and one order in %i is not', (name, tiles, each) => {
-  const { solved, sentence, shownBy } = graded(`order/${name}`, tiles);
+])('%s: %s passes 200 runs but fails one interleaving in %i', (name, tiles, oneIn) => {
+  const { solved, sentence, shownBy } = gradeTiles(`order/${name}`, tiles);
   expect(solved).toBe(false);
-  const beginning = `200 runs were right. One order of events in ${each} breaks it. B `;
+  const beginning = `200 runs passed. One interleaving in ${oneIn} fails. B `;
   expect(sentence.slice(0, beginning.length)).toBe(beginning);
   expect(shownBy.spec.variant).toBe('late');
 });
 
-it('says so where there is nothing to run', () => {
+it('reports an answer with too few steps to run', () => {
   const { grade } = challenges.find(({ card }) => card.id === 'order/tidy-up');
   const { value } = grade({ challenge: 'order/tidy-up', tiles: [] });
   expect(value).toMatchObject({ solved: false, shownBy: null });
-  expect(value.sentence).toBe('There is no step yet, so nothing happens.');
-  expect(graded('order/read-backwards', 'done car').sentence).toMatch(/^B cannot say/);
+  expect(value.sentence).toBe('There are no steps yet, so nothing happens.');
+  expect(gradeTiles('order/read-backwards', 'done car').sentence).toMatch(/^B cannot tell/);
 });
 
-/** In how many orders of events. A search that finds no mistake would prove nothing. */
-const IN_ORDERS = [
+/**
+ * Wrong answers with their failing and total interleavings. A search that never found a bug would
+ * prove nothing.
+ */
+const INTERLEAVING_COUNTS = [
   [keyAndEffect, 'look work key answer', 2, 23],
   [stateLast, 'execute state queue', 2, 59],
   [tidyUp, 'newest car motorbike', 56, 330],
@@ -132,24 +136,24 @@ const IN_ORDERS = [
   [readBackwards, 'car done motorbike begun', 34, 2002],
 ].map(([{ trial }, tiles, wrong, orders]) => ({ trial, tiles, wrong, orders }));
 
-it.each(IN_ORDERS)(
-  '$tiles goes wrong in $wrong of $orders orders of events',
+it.each(INTERLEAVING_COUNTS)(
+  '$tiles fails in $wrong of $orders interleavings',
   ({ trial, tiles, wrong, orders }) => {
     const { scenario, variant } = trial(tiles.split(' '));
-    const tried = tryEveryOrder(scenario, variant, 3000);
-    expect(tried).toMatchObject({ wrong, orders, complete: true });
+    const result = checkInterleavings(scenario, variant, 3000);
+    expect(result).toMatchObject({ wrong, orders, complete: true });
   },
 );
 
 const MODULES = [whereTheLockGoes, tidyUp, readBackwards, keyAndEffect, stateLast];
 
-it('tries every challenge of this kind below', () => {
-  const all = challenges.filter(({ card }) => card.kind === 'order');
-  expect(new Set(MODULES.map(({ challenge }) => challenge))).toEqual(new Set(all));
+it('lists every ordering challenge in MODULES', () => {
+  const orderChallenges = challenges.filter(({ card }) => card.kind === 'order');
+  expect(new Set(MODULES.map(({ challenge }) => challenge))).toEqual(new Set(orderChallenges));
 });
 
 it.each(MODULES.map(({ challenge, trial }) => [challenge.card, challenge.grade, trial]))(
-  'knows a run for all that is wrong with $title, and no shorter way to be right',
+  'has a failing run for each wrong answer to $title, and par is minimal',
   ({ id: challenge, play, par }, grade, trial) => {
     const answers = arrangements(play.tiles.map(({ id }) => id)).filter((tiles) => {
       return tiles.length === 0 || !failsOnSomeSeed(trial(tiles));
@@ -157,23 +161,23 @@ it.each(MODULES.map(({ challenge, trial }) => [challenge.card, challenge.grade, 
     const grades = answers.map((tiles) => grade({ challenge, tiles }).value);
     const wrong = grades.filter(({ solved, sentence }) => !solved && sentence.includes(' runs '));
     expect(wrong.filter(({ shownBy }) => shownBy === null)).toEqual([]);
-    const right = answers.filter((_, place) => grades[place].solved);
+    const right = answers.filter((_, index) => grades[index].solved);
     expect(Math.min(...right.map(({ length }) => length))).toBe(par);
   },
 );
 
 /**
- * The grader rejects such an answer and shows that seed's run. It goes on to count all 200 seeds,
- * which would take ten minutes for all arrangements; this stops at the first failure.
+ * True if any of seeds 1 to 200 fails. Stops at the first failure. The grader always runs all 200
+ * seeds, which would take ten minutes for all arrangements.
  */
 function failsOnSomeSeed({ scenario, variant }) {
   const spec = { scenario: scenario.lesson.id, variant, parameters: {}, interventions: [] };
-  const runSeed = runner(scenario, { ...spec, seed: 1 }, { isAnonymous: true });
+  const runSeed = createSeedRunner(scenario, { ...spec, seed: 1 }, { skipFingerprint: true });
   const seeds = Array.from({ length: 200 }, (_, index) => index + 1);
   return seeds.some((seed) => runSeed(seed).verdicts.some(({ outcome }) => outcome !== 'holds'));
 }
 
-/** Some of them or all, in every order. */
+/** Returns every permutation of every subset of the tiles. */
 function arrangements(tiles) {
   return [
     [],

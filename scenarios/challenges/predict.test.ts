@@ -1,8 +1,11 @@
-/** What is right is found by running, and each belief that people bring along has its hint. */
+/**
+ * Tests of the prediction challenges. The correct answer is computed from runs, and each common
+ * misconception has a hint.
+ */
 import { describe, expect, it } from 'vitest';
-import { everyChallenge, PREDICT } from './load.ts';
+import { loadAllChallenges, PREDICT } from './load.ts';
 
-const TRIED = {
+const ATTEMPTS = {
   'predict/slow-people': {
     right: { counter: 2, seat: 95 },
     known: [
@@ -43,37 +46,37 @@ const TRIED = {
   },
 };
 
-const challenges = await everyChallenge();
+const challenges = await loadAllChallenges();
 
 describe.each(PREDICT.map((one) => [one.card.id, one]))('%s', (id, prediction) => {
-  const { right, known, other } = TRIED[id];
-  const graded = (guesses) => {
+  const { right, known, other } = ATTEMPTS[id];
+  const gradeGuesses = (guesses) => {
     const { value } = challenges
       .find(({ card }) => card.id === id)
       .grade({ challenge: id, guesses });
     return value;
   };
 
-  it('is solved by what its runs say', () => {
-    expect(graded(right)).toMatchObject({ solved: true, points: 5, idea: prediction.idea });
+  it('is solved by the answer that its runs produce', () => {
+    expect(gradeGuesses(right)).toMatchObject({ solved: true, points: 5, idea: prediction.idea });
   });
 
-  it('has a hint of its own for each belief', () => {
-    const grades = [...known, other].map(graded);
+  it('has a distinct hint for each misconception', () => {
+    const grades = [...known, other].map(gradeGuesses);
     expect(grades.map(({ solved }) => solved)).toEqual(grades.map(() => false));
     const hints = [...prediction.known.map(({ hint }) => hint), prediction.hint];
     expect(grades.map(({ hint }) => hint)).toEqual(hints);
   });
 });
 
-it('takes a guess of a share that is near enough, with fewer points, and says how near', () => {
+it('accepts a close guess of a rate for fewer points, and reports the error', () => {
   const { grade } = challenges.find(({ card }) => card.id === 'predict/slow-people');
   const guess = (counter, seat) =>
     grade({ challenge: 'predict/slow-people', guesses: { counter, seat } }).value;
   expect(guess(12, 100)).toMatchObject({ solved: true, points: 3 });
   expect(guess(12, 100).sentence).toBe(
-    'The counter is wrong in *2* of 100 runs. Your guess was 10 off. ' +
-      'The seat is sold twice in *96* of 100 runs. Your guess was 4 off.',
+    'The counter is wrong in *2* of 100 runs. Your guess was off by 10. ' +
+      'The seat is sold twice in *96* of 100 runs. Your guess was off by 4.',
   );
   expect(guess(13, 50).sentence).toBe('The counter: too high. The seat: far too low.');
 });

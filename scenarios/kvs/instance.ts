@@ -1,17 +1,17 @@
-/** What the KVS lessons have in common: the network of an instance, and the contract. */
+/** Shared setup of the KVS lessons: the network of an instance and the KVS contract. */
 import { ms } from '../../sim-core/base/time.ts';
 import type { Range } from '../../sim-core/base/integers.ts';
 import { CONTRACT } from '../../sim-core/protocols/kvs/claim-words.ts';
 import type { Network, Rule } from '../../sim-core/network/rules.ts';
-import type { Expectation, HeldValue } from '../../sim-core/run/lesson.ts';
+import type { Expectation, HeldValue } from '../../sim-core/lesson/lesson.ts';
 import { holds } from '../vocabulary.ts';
 
-/** What the KVS promises, in every run. */
-export const kept: Readonly<Record<string, Expectation>> = Object.fromEntries(
+/** Expects every claim of the KVS contract to hold in every run. */
+export const contractHolds: Readonly<Record<string, Expectation>> = Object.fromEntries(
   CONTRACT.map(({ name }) => [name, holds]),
 );
 
-/** Along the lane of each rank: which version of the KVS it has. */
+/** Shows each rank's KVS version along its lane. */
 export const VERSION_HELD: HeldValue = {
   name: 'version',
   part: 'kvs',
@@ -19,24 +19,27 @@ export const VERSION_HELD: HeldValue = {
 };
 
 /**
- * Connections: between brokers a message takes 1 to 10 ms, from a client to the broker of its own
- * machine a fraction of one.
+ * Creates the network. A message takes 1 to 10 ms between brokers, and a fraction of a millisecond
+ * between a client and its local broker.
  */
-export function treeOf(clients: readonly string[], more: readonly Rule[] = []): Network {
+export function createTreeNetwork(clients: readonly string[], more: readonly Rule[] = []): Network {
   const local: Range = { low: 100, high: 300 };
   return {
     links: 'ordered',
     rules: [
       ...clients.flatMap((client) => [
-        takes(local, { from: client }),
-        takes(local, { to: client }),
+        latencyRule(local, { from: client }),
+        latencyRule(local, { to: client }),
       ]),
-      takes({ low: ms(1), high: ms(10) }),
+      latencyRule({ low: ms(1), high: ms(10) }),
       ...more,
     ],
   };
 }
 
-function takes(range: Range, between: { readonly from?: string; readonly to?: string } = {}): Rule {
+function latencyRule(
+  range: Range,
+  between: { readonly from?: string; readonly to?: string } = {},
+): Rule {
   return { type: 'latency', latency: { shape: 'uniform', ...range }, ...between };
 }

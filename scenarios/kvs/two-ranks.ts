@@ -1,6 +1,6 @@
 /**
- * A changes a configuration at rank 1 and says so, B loads it at rank 2: what the lessons of ranks
- * that are behind have in common.
+ * Shared setup of the replication lag lessons. A changes a configuration at rank 1 and notifies B,
+ * which loads it at rank 2.
  */
 import { ms } from '../../sim-core/base/time.ts';
 import type { Network, Rule } from '../../sim-core/network/rules.ts';
@@ -9,54 +9,54 @@ import { kvsModules } from '../../sim-core/protocols/kvs/index.ts';
 import type { PolledKey } from '../../sim-core/protocols/kvs/order-claims.ts';
 import {
   CONFIG,
-  CONFIG_AT_FIRST,
+  INITIAL_CONFIG,
   configReader,
   CONFIGS,
   configWriter,
-  type Saying,
+  type NotificationKind,
 } from '../../sim-core/protocols/kvs/programs/reload.ts';
-import { word } from '../../sim-core/protocols/program/index.ts';
-import type { Built } from '../../sim-core/run/scenario.ts';
-import { treeOf } from './instance.ts';
+import { notifier } from '../../sim-core/protocols/program/index.ts';
+import type { Cluster } from '../../sim-core/lesson/scenario.ts';
+import { createTreeNetwork } from './instance.ts';
 
-/** Times in ms. */
-export interface TwoRanks {
-  readonly says: Saying;
-  /** The most that all messages from rank 0 to rank 2 take longer: drawn once, and it stays so. */
-  readonly far: number;
-  /** The most that word from A to B takes, past Flux. */
+/** All times are in ms. */
+export interface TwoRanksOptions {
+  readonly says: NotificationKind;
+  /** Maximum extra latency from rank 0 to rank 2. It is drawn once and applies to every message. */
+  readonly maxLag: number;
+  /** Maximum latency of A's notification to B, which bypasses Flux. */
   readonly word: number;
-  /** Whether A looks up what it wrote, when it has said so. */
+  /** True if A reads its own write after notifying B. */
   readonly looks: boolean;
-  /** How long after the first time B looks once more; null: it does not. */
+  /** Delay before B's second read, or null if B reads only once. */
   readonly again: number | null;
   readonly threads: 'own' | 'one';
 }
 
-export const loading: PolledKey = { key: CONFIG, looker: 'B', values: CONFIGS };
+export const polledConfig: PolledKey = { key: CONFIG, looker: 'B', values: CONFIGS };
 
-export function twoRanks(setting: TwoRanks): Omit<Built, 'claims'> {
+export function twoRanks(setting: TwoRanksOptions): Omit<Cluster, 'claims'> {
   const { says, looks, again, threads } = setting;
   const writer = configWriter({ says, reader: 'B', looks, at: 2 });
   const reader = configReader(says, again === null ? null : ms(again));
   return {
     nodes: [
-      fluxClient('A', { rank: 1, program: writer, beside: [word()] }),
+      fluxClient('A', { rank: 1, program: writer, beside: [notifier()] }),
       ...fluxInstance({
         size: 3,
         threads,
-        modules: (rank) => kvsModules(rank, { contents: CONFIG_AT_FIRST }),
+        modules: (rank) => kvsModules(rank, { contents: INITIAL_CONFIG }),
       }),
       fluxClient('B', { rank: 2, program: reader }),
     ],
-    network: farTree(setting),
+    network: createLaggingNetwork(setting),
     script: [],
   };
 }
 
-function farTree({ far, word }: TwoRanks): Network {
-  const { links, rules } = treeOf(['A', 'B']);
-  const told: Rule = {
+function createLaggingNetwork({ maxLag, word }: TwoRanksOptions): Network {
+  const { links, rules } = createTreeNetwork(['A', 'B']);
+  const notification: Rule = {
     type: 'latency',
     latency: { shape: 'uniform', low: ms(1), high: ms(word) },
     from: 'A',
@@ -64,10 +64,11 @@ function farTree({ far, word }: TwoRanks): Network {
   };
   const offset: Rule = {
     type: 'offset',
-    range: { low: 0, high: ms(far) },
+    range: { low: 0, high: ms(maxLag) },
     from: 'rank0',
     to: 'rank2',
   };
-  // The first rule decides: B is not on A's machine, as A's broker is.
-  return { links, rules: [told, ...rules, offset] };
+  // The first matching rule wins. `notification` comes first, because the other rules assume that A
+  // sends only to its own machine.
+  return { links, rules: [notification, ...rules, offset] };
 }

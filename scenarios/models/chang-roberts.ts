@@ -1,77 +1,79 @@
 /**
- * ChangRoberts: an election on a ring. Each initiator sends its id round; a candidate swallows
- * greater ids, so only the least comes home.
+ * ChangRoberts: leader election on a ring. Each initiator sends its id around the ring. A candidate
+ * discards greater ids, so only the smallest id returns to its sender.
  *
- *     n1 --> n2 --> n3        A message that has been taken is gone,
- *      ^             |        and any that waits may be taken next.
+ *     n1 --> n2 --> n3        A received message is consumed, and any
+ *      ^             |        pending message may be received next.
  *      +-------------+
  *
- * Two things differ from the specification, and neither adds a state or takes one away. It has an
- * initial state for each set of initiators, and a search has one: here none is an initiator at
- * first, and a node may become one until it takes its first step, unseen by the others. And a
- * message cannot be left waiting: one that comes before that step brings the step about.
+ * The port differs from the specification in two ways, and neither changes the number of states.
+ * First, the specification has one initial state per set of initiators, while a search has only
+ * one. So no node starts as an initiator, and a node may silently become one until it takes its
+ * first step. Second, a message cannot be left pending, so a message that arrives before the first
+ * step triggers that step.
  */
-import { chartOf, fact, send, update } from '../../sim-core/kernel/chart.ts';
+import { defineMachine, fact, send, update } from '../../sim-core/kernel/machine.ts';
 import { defineNode, definePart, type NodeSpec } from '../../sim-core/kernel/part.ts';
 import { becomes, invariant } from './invariant.ts';
-import { EXAMPLES, named, PLAIN, spontaneous, type Model } from './model.ts';
+import { EXAMPLES, numberedNames, MODEL_DEFAULTS, spontaneous, type Model } from './model.ts';
 
 type Process = { readonly initiator: boolean; readonly state: 'cand' | 'lost' | 'won' };
 type Token = { readonly type: 'id'; readonly id: number };
 
 export const changRoberts: Model = {
   id: 'models/chang-roberts',
-  about: 'ChangRoberts: the initiator with the least id is elected on a ring.',
+  about: 'ChangRoberts: the initiator with the smallest id is elected on a ring.',
   source: `Chang and Roberts, CACM 22(5), 1979; Stephan Merz's ChangRoberts.tla in ${EXAMPLES}`,
   variants: [
-    { id: 'as-published', about: 'A candidate swallows ids that are greater than its own.' },
-    { id: 'forwards-all', about: 'A candidate passes them on.', violates: 'correctness' },
+    { id: 'as-published', about: 'A candidate discards ids that are greater than its own.' },
+    { id: 'forwards-all', about: 'A candidate forwards greater ids too.', violates: 'correctness' },
   ],
   size: { of: 'nodes', usual: 3 },
   published: { states: 137, by: `TLC, MCChangRoberts.cfg in ${EXAMPLES}` },
   build(variant, size = 3) {
-    const nodes = named('n', size).map((name, n) =>
+    const nodes = numberedNames('n', size).map((name, n) =>
       node(name, n + 1, `n${((n + 1) % size) + 1}`, variant === 'forwards-all'),
     );
-    return { ...PLAIN, nodes, claims: [correctness] };
+    return { ...MODEL_DEFAULTS, nodes, claims: [correctness] };
   },
 };
 
-/** Only initiators state anything: the others have lost from the start. */
+/** Only initiators emit facts. The other nodes have lost from the start. */
 const correctness = invariant<{ readonly id: number; readonly state: Process['state'] }>(
   {
     name: 'correctness',
-    sentence: 'A node that has won is the initiator with the least id, and all others have lost.',
+    sentence: 'The winner is the initiator with the smallest id, and all other nodes have lost.',
     source: 'Correctness in ChangRoberts.tla',
   },
   (initiators) => {
-    const all = Object.entries(initiators);
-    const [winner, won] = all.find(([, { state }]) => state === 'won') ?? [];
+    const entries = Object.entries(initiators);
+    const [winner, won] = entries.find(([, { state }]) => state === 'won') ?? [];
     if (won === undefined) return null;
     const [rival] =
-      all.find(([name, { id, state }]) => name !== winner && (state !== 'lost' || id < won.id)) ??
-      [];
-    return rival ? `${winner} has won, though ${rival} has not lost or has a lesser id.` : null;
+      entries.find(
+        ([name, { id, state }]) => name !== winner && (state !== 'lost' || id < won.id),
+      ) ?? [];
+    return rival ? `${winner} has won, although ${rival} has not lost or has a smaller id.` : null;
   },
 );
 
-function node(name: string, own: number, succ: string, forwardsAll: boolean): NodeSpec {
+function node(name: string, ownId: number, succ: string, forwardsAll: boolean): NodeSpec {
   const pass = (id: number) => ({ to: `${succ}/node`, type: 'id', payload: { id } });
-  const announce = ({ initiator }: Process) => (initiator ? [pass(own)] : []);
+  const announce = ({ initiator }: Process) => (initiator ? [pass(ownId)] : []);
   const forward = ({ state }: Process, { id }: Token) =>
-    state === 'lost' || id < own || (forwardsAll && own < id) ? [pass(id)] : [];
+    state === 'lost' || id < ownId || (forwardsAll && ownId < id) ? [pass(id)] : [];
   const compare = ({ state }: Process, { id }: Token): Partial<Process> =>
-    state === 'lost' || own < id ? {} : { state: id < own ? 'lost' : 'won' };
-  const tell = ({ initiator, state }: Process) =>
-    initiator ? [becomes(name, { id: own, state })] : [];
-  const n1 = [send(forward), update(compare), fact(tell)];
-  const machine = chartOf<Process, Token>()('initiate', 'n0').createMachine({
+    state === 'lost' || ownId < id ? {} : { state: id < ownId ? 'lost' : 'won' };
+  const reportState = ({ initiator, state }: Process) =>
+    initiator ? [becomes(name, { id: ownId, state })] : [];
+  const n1 = [send(forward), update(compare), fact(reportState)];
+  const machine = defineMachine<Process, Token>()('initiate', 'n0').createMachine({
     context: { initiator: false, state: 'lost' },
     initial: 'n0',
     states: {
       n0: {
         after: {
-          initiate: { actions: [update(initiate), fact(tell)] },
+          initiate: { actions: [update(initiate), fact(reportState)] },
           n0: { target: 'n1', actions: send(announce) },
         },
         on: { id: { target: 'n1', actions: [send(announce), ...n1] } },

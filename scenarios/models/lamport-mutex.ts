@@ -1,21 +1,35 @@
 /**
- * LamportMutex: a process asks all others, and enters once all have answered and no request that it
- * knows of is older than its own. It rests on links that keep their order.
+ * LamportMutex. A process sends a request to all others. It enters the critical section once all
+ * have replied and it knows of no older request. The algorithm requires FIFO links.
  *
- *            Request             all have answered,           Enter
+ *            Request             all have replied,           Enter
  *     idle ----------> waiting ---------------------> ready --------> crit
  *      ^                          and it beats all                     |
  *      +---------------------------- Exit -----------------------------+
  */
-import { broadcast, chartOf, fact, reply, update, when } from '../../sim-core/kernel/chart.ts';
+import {
+  broadcast,
+  defineMachine,
+  fact,
+  reply,
+  update,
+  when,
+} from '../../sim-core/kernel/machine.ts';
 import { defineNode, definePart, type NodeSpec } from '../../sim-core/kernel/part.ts';
 import { becomes, invariant } from './invariant.ts';
-import { EXAMPLES, named, PLAIN, spontaneous, type Model, type NodeSet } from './model.ts';
+import {
+  EXAMPLES,
+  numberedNames,
+  MODEL_DEFAULTS,
+  spontaneous,
+  type Model,
+  type NodeSet,
+} from './model.ts';
 import { isNotEnabled, NOT_ENABLED } from './not-enabled.ts';
 
 type Process = {
   readonly clock: number;
-  /** The clock of each process's request, its own too; 0: none. */
+  /** The clock of each process's request, including this process's. 0 means no request. */
   readonly req: { readonly [process: string]: number };
   readonly ack: NodeSet;
 };
@@ -24,28 +38,31 @@ type Req = { readonly type: 'req'; readonly from: string; readonly clock: number
 type Ack = { readonly type: 'ack'; readonly from: string };
 type Rel = { readonly type: 'rel'; readonly from: string };
 
-/** Of MCLamportMutex.cfg: a state in which a clock is beyond it is not counted. */
+/** State constraint from MCLamportMutex.cfg. States with a larger clock are not counted. */
 const MAX_CLOCK = 6;
 
 export const lamportMutex: Model = {
   id: 'models/lamport-mutex',
-  about: `LamportMutex: mutual exclusion by logical clocks, which go up to ${MAX_CLOCK}.`,
+  about: `LamportMutex: mutual exclusion with logical clocks, bounded at ${MAX_CLOCK}.`,
   source: `Lamport, CACM 21(7), 1978; LamportMutex.tla in ${EXAMPLES}`,
   variants: [
-    { id: 'as-published', about: 'Messages of a link arrive in their order.' },
-    { id: 'overtaking', about: 'They may overtake each other.', violates: 'mutex' },
+    { id: 'as-published', about: 'Each link delivers messages in order.' },
+    { id: 'overtaking', about: 'Messages may be reordered.', violates: 'mutex' },
   ],
   size: { of: 'processes', usual: 3 },
   published: { states: 724_274, depth: 60, by: `TLC, MCLamportMutex.cfg in ${EXAMPLES}` },
   build(variant, size = 3) {
-    const all = named('p', size);
+    const processes = numberedNames('p', size);
     return {
-      ...PLAIN,
-      network: { ...PLAIN.network, links: variant === 'overtaking' ? 'unordered' : 'ordered' },
-      nodes: all.map((name) => node(name, all)),
+      ...MODEL_DEFAULTS,
+      network: {
+        ...MODEL_DEFAULTS.network,
+        links: variant === 'overtaking' ? 'unordered' : 'ordered',
+      },
+      nodes: processes.map((name) => node(name, processes)),
       claims: [mutex],
       messages: 'queued',
-      takesBack: isNotEnabled,
+      stateConstraint: isNotEnabled,
     };
   },
 };
@@ -62,12 +79,16 @@ const mutex = invariant<true>(
   },
 );
 
-function node(p: string, all: readonly string[]): NodeSpec {
-  const others = all.filter((q) => q !== p);
+function node(p: string, processes: readonly string[]): NodeSpec {
+  const others = processes.filter((q) => q !== p);
   const to = others.map((q) => `${q}/process`);
   const beats = ({ req }: Process, q: string) => {
-    const [own = 0, theirs = 0] = [req[p], req[q]];
-    return theirs === 0 || own < theirs || (own === theirs && all.indexOf(p) < all.indexOf(q));
+    const [ownClock = 0, otherClock = 0] = [req[p], req[q]];
+    return (
+      otherClock === 0 ||
+      ownClock < otherClock ||
+      (ownClock === otherClock && processes.indexOf(p) < processes.indexOf(q))
+    );
   };
   const mayEnter = (me: Process) => others.every((q) => q in me.ack && beats(me, q));
   const mustWait = (me: Process) => !mayEnter(me);
@@ -76,8 +97,12 @@ function node(p: string, all: readonly string[]): NodeSpec {
   };
   const askAll = ({ clock }: Process) => ({ to, type: 'req', payload: { clock } });
   const leave = ({ req }: Process): Partial<Process> => ({ req: { ...req, [p]: 0 }, ack: {} });
-  const machine = chartOf<Process, Req | Ack | Rel>()('Request', 'Enter', 'Exit').createMachine({
-    context: { clock: 1, req: Object.fromEntries(all.map((q) => [q, 0])), ack: {} },
+  const machine = defineMachine<Process, Req | Ack | Rel>()(
+    'Request',
+    'Enter',
+    'Exit',
+  ).createMachine({
+    context: { clock: 1, req: Object.fromEntries(processes.map((q) => [q, 0])), ack: {} },
     on: {
       req: [
         { guard: when(keepsConstraint), actions: [update(receiveRequest), reply(acknowledge)] },

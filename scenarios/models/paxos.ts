@@ -1,21 +1,36 @@
 /**
- * Paxos for one value, in the words of Paxos.tla. Each ballot has a leader of its own.
+ * Single-decree Paxos, with the names of Paxos.tla. Each ballot has its own leader.
  *
  *     leader    -- Phase1a --+---------+-- Phase2a --+---------+--
  *                          1a \       / 1b         2a \       / 2b
  *     acceptor  ---------------+-----+-----------------+-----+----
  *                              Phase1b                 Phase2b
  *
- * The specification has no leaders: its Phase2a reads a quorum's 1b messages from the set of all
- * messages, at once. Ours take them one by one. Where one acceptor is a quorum, as in MCPaxos, that
- * is the same, state for state; with more, what a leader has heard so far tells states apart.
+ * The specification has no leaders. Its Phase2a reads a quorum's 1b messages atomically from the
+ * set of all messages, while our leaders receive them one at a time. If one acceptor is a quorum,
+ * as in MCPaxos, the two have the same states. With more acceptors, the messages that a leader has
+ * received so far distinguish additional states.
  */
-import { broadcast, chartOf, fact, reply, update, when } from '../../sim-core/kernel/chart.ts';
+import {
+  broadcast,
+  defineMachine,
+  fact,
+  reply,
+  update,
+  when,
+} from '../../sim-core/kernel/machine.ts';
 import { defineNode, definePart, type NodeSpec } from '../../sim-core/kernel/part.ts';
 import { becomes, invariant } from './invariant.ts';
-import { EXAMPLES, named, PLAIN, spontaneous, type Model, type NodeSet } from './model.ts';
+import {
+  EXAMPLES,
+  numberedNames,
+  MODEL_DEFAULTS,
+  spontaneous,
+  type Model,
+  type NodeSet,
+} from './model.ts';
 
-/** Ballots count from 0; -1 is none. */
+/** Ballots are numbered from 0, and -1 means none. */
 type Vote = { readonly bal: number; readonly val: string };
 type Phase1a = { readonly type: '1a'; readonly bal: number };
 type Phase1b = {
@@ -26,7 +41,7 @@ type Phase1b = {
 };
 type Phase2a = { readonly type: '2a' } & Vote;
 
-/** `mbal` and `mval`: the vote with the highest ballot that it has heard of. */
+/** `mbal` and `mval` are the highest-ballot vote that the leader has seen. */
 type Leader = { readonly heard: NodeSet; readonly mbal: number; readonly mval: string | null };
 
 type Acceptor = {
@@ -34,7 +49,7 @@ type Acceptor = {
   readonly maxBal: number;
   readonly maxVBal: number;
   readonly maxVal: string | null;
-  /** Its 2b messages. It never reads them: they are here to be stated. */
+  /** The acceptor's 2b messages. They are stored only to be reported in facts. */
   readonly votes: { readonly [ballot: string]: string };
 };
 
@@ -42,7 +57,7 @@ const SOURCE = `Lamport, The Part-Time Parliament (1998); Paxos.tla in ${EXAMPLE
 
 const FORGETS = {
   id: 'forgets-promises',
-  about: 'An acceptor votes in any ballot, whatever it has promised.',
+  about: 'An acceptor votes in any ballot, regardless of its promises.',
   violates: 'one-value-chosen',
 };
 
@@ -52,14 +67,14 @@ export const mcPaxos: Model = {
   source: SOURCE,
   variants: [
     { id: 'as-published', about: 'An acceptor keeps its promises.' },
-    { ...FORGETS, about: `${FORGETS.about} The second ballot has a value of its own.` },
+    { ...FORGETS, about: `${FORGETS.about} The second ballot proposes a different value.` },
   ],
   size: null,
   published: { states: 25, depth: 8, by: `TLC, MCPaxos.cfg in ${EXAMPLES}` },
   build: (variant) => ({
-    ...PLAIN,
-    // With one value, nothing that an acceptor does could have two chosen.
-    nodes: nodesOf(['v1', variant === FORGETS.id ? 'v2' : 'v1'], ['a1'], variant),
+    ...MODEL_DEFAULTS,
+    // With only one value, no acceptor bug could cause two values to be chosen.
+    nodes: createNodes(['v1', variant === FORGETS.id ? 'v2' : 'v1'], ['a1'], variant),
     claims: [oneValueChosen(1)],
     messages: 'kept',
   }),
@@ -67,27 +82,32 @@ export const mcPaxos: Model = {
 
 export const paxos: Model = {
   id: 'models/paxos',
-  about: 'Paxos with two proposers, each with a value of its own. A message arrives once.',
+  about: 'Paxos with two proposers that propose different values. Each message arrives once.',
   source: SOURCE,
   variants: [{ id: 'keeps-promises', about: 'An acceptor keeps its promises.' }, FORGETS],
   size: { of: 'acceptors', usual: 3 },
   published: null,
   build(variant, size = 3) {
-    const acceptors = named('a', size);
-    const nodes = nodesOf(['v1', 'v2'], acceptors, variant);
-    return { ...PLAIN, nodes, claims: [oneValueChosen(majorityOf(acceptors))], alike: [acceptors] };
+    const acceptors = numberedNames('a', size);
+    const nodes = createNodes(['v1', 'v2'], acceptors, variant);
+    return {
+      ...MODEL_DEFAULTS,
+      nodes,
+      claims: [oneValueChosen(majoritySize(acceptors))],
+      symmetric: [acceptors],
+    };
   },
 };
 
 type Votes = Acceptor['votes'];
 
 function oneValueChosen(quorum: number) {
-  const words = {
+  const claimInfo = {
     name: 'one-value-chosen',
-    sentence: 'At most one value is chosen: voted for, in one ballot, by a quorum.',
+    sentence: 'At most one value is chosen, that is, voted for by a quorum in one ballot.',
     source: 'Consensus.tla',
   };
-  return invariant<Votes>(words, (acceptors) => {
+  return invariant<Votes>(claimInfo, (acceptors) => {
     const votes = Object.values(acceptors).flatMap((one) => Object.entries(one));
     const isChosen = ([ballot]: readonly string[]) =>
       votes.filter(([other]) => other === ballot).length >= quorum;
@@ -96,9 +116,9 @@ function oneValueChosen(quorum: number) {
   });
 }
 
-/** @param values by ballot: what its leader proposes if it is free to */
-function nodesOf(values: readonly string[], acceptors: readonly string[], variant: string) {
-  const machine = acceptorChart(variant === FORGETS.id ? () => true : hasNotPromisedMore);
+/** @param values the value that each ballot's leader proposes if it is free to choose */
+function createNodes(values: readonly string[], acceptors: readonly string[], variant: string) {
+  const machine = acceptorMachine(variant === FORGETS.id ? () => true : hasNotPromisedMore);
   const acceptor = definePart({ name: 'acceptor', machine, timers: {}, durable: [] });
   return [
     ...values.map((val, bal) => leader({ bal, val }, acceptors)),
@@ -106,41 +126,41 @@ function nodesOf(values: readonly string[], acceptors: readonly string[], varian
   ];
 }
 
-function majorityOf(acceptors: readonly string[]): number {
+function majoritySize(acceptors: readonly string[]): number {
   return Math.floor(acceptors.length / 2) + 1;
 }
 
-const NOTHING_HEARD: Leader = { heard: {}, mbal: -1, mval: null };
+const INITIAL_LEADER: Leader = { heard: {}, mbal: -1, mval: null };
 
 function leader({ bal, val }: Vote, acceptors: readonly string[]): NodeSpec {
   const to = acceptors.map((name) => `${name}/acceptor`);
-  const hasQuorum = ({ heard }: Leader) => Object.keys(heard).length >= majorityOf(acceptors);
+  const hasQuorum = ({ heard }: Leader) => Object.keys(heard).length >= majoritySize(acceptors);
   const phase1a = () => ({ to, type: '1a', payload: { bal } });
   const phase2a = ({ mval }: Leader) => ({ to, type: '2a', payload: { bal, val: mval ?? val } });
-  const machine = chartOf<Leader, Phase1b>()('Phase1a').createMachine({
-    context: NOTHING_HEARD,
+  const machine = defineMachine<Leader, Phase1b>()('Phase1a').createMachine({
+    context: INITIAL_LEADER,
     initial: 'idle',
     states: {
       idle: { after: { Phase1a: 'asking' } },
       asking: {
         entry: broadcast(phase1a),
-        on: { '1b': { actions: update(hear) } },
+        on: { '1b': { actions: update(recordPhase1b) } },
         always: { guard: when(hasQuorum), target: 'proposed' },
       },
-      proposed: { entry: [broadcast(phase2a), update((): Leader => NOTHING_HEARD)] },
+      proposed: { entry: [broadcast(phase2a), update((): Leader => INITIAL_LEADER)] },
     },
   });
   const part = definePart({ name: 'leader', machine, timers: spontaneous('Phase1a'), durable: [] });
   return defineNode(`b${bal}`, 'leaders', [part]);
 }
 
-function hear(known: Leader, message: Phase1b): Leader {
-  const { mbal, mval } = known.mbal < message.mbal ? message : known;
-  return { heard: { ...known.heard, [message.from]: true }, mbal, mval };
+function recordPhase1b(current: Leader, message: Phase1b): Leader {
+  const { mbal, mval } = current.mbal < message.mbal ? message : current;
+  return { heard: { ...current.heard, [message.from]: true }, mbal, mval };
 }
 
-function acceptorChart(mayVote: typeof hasNotPromisedMore) {
-  return chartOf<Acceptor, Phase1a | Phase2a>()().createMachine({
+function acceptorMachine(mayVote: typeof hasNotPromisedMore) {
+  return defineMachine<Acceptor, Phase1a | Phase2a>()().createMachine({
     context: ({ input }) => ({
       acc: input.self.node,
       maxBal: -1,

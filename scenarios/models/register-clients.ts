@@ -1,65 +1,68 @@
 /**
- * How Stateright tries a register (its `actor/register.rs`): two clients put a value each at one
- * server, and then get from the next. A message arrives at most once, in any order, and only when
- * its receiver does something with it. The history of the calls is part of a state.
+ * Register test harness, after Stateright's `actor/register.rs`. Two clients each put a value at
+ * one server and then get from the next server. A message arrives at most once, in any order, and
+ * only if its receiver acts on it. The history of calls is part of the state.
  */
 import type { Json } from '../../sim-core/base/json.ts';
 import type { Claim } from '../../sim-core/checkers/claim.ts';
 import { linearizable } from '../../sim-core/checkers/linearizable.ts';
-import { anyModel } from '../../sim-core/checkers/models/all.ts';
+import { toAnyModel } from '../../sim-core/checkers/models/all.ts';
 import { register } from '../../sim-core/checkers/models/register.ts';
-import { begin, chartOf, end, send } from '../../sim-core/kernel/chart.ts';
+import { begin, defineMachine, end, send } from '../../sim-core/kernel/machine.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from '../../sim-core/kernel/part.ts';
-import type { Smallest } from '../../sim-core/run/scenario.ts';
-import { named, PLAIN } from './model.ts';
+import type { MinimalModel } from '../../sim-core/lesson/scenario.ts';
+import { numberedNames, MODEL_DEFAULTS } from './model.ts';
 import { isNotEnabled, NOT_ENABLED } from './not-enabled.ts';
 
 export const STATERIGHT = 'github.com/stateright/stateright';
 
-/** Null: nothing has been put. */
+/** Null if nothing has been put. */
 export type Value = string | null;
 
-/** `id` names the request. */
+/** `id` identifies the request. */
 export type Put = { type: 'Put'; from: string; id: string; value: string };
 export type Get = { type: 'Get'; from: string; id: string };
 type GetOk = { readonly type: 'GetOk'; readonly value: Value };
 
-/** A number, and the server that chose it: so no two are equal. */
+/** A number and the server that chose it, which makes every stamp unique. */
 export type Stamp = readonly [number, string];
 
 export function isBefore([a, one]: Stamp, [b, other]: Stamp): boolean {
   return a < b || (a === b && one < other);
 }
 
-/** What a server knows from the start. */
-export interface Cluster {
+/** A server's static configuration. */
+export interface ServerConfig {
   readonly self: string;
   /** The addresses of the other servers. */
   readonly peers: readonly string[];
   readonly majority: number;
 }
 
-export function registerOf(size: number, chart: (cluster: Cluster) => Part['machine']): Smallest {
-  const names = named('s', size);
+export function createRegisterModel(
+  size: number,
+  createMachine: (cluster: ServerConfig) => Part['machine'],
+): MinimalModel {
+  const names = numberedNames('s', size);
   const addresses = names.map((name) => `${name}/server`);
-  const servers = names.map((self, place) => {
-    const peers = addresses.filter((_, other) => other !== place);
-    const machine = chart({ self, peers, majority: Math.floor(size / 2) + 1 });
+  const servers = names.map((self, index) => {
+    const peers = addresses.filter((_, other) => other !== index);
+    const machine = createMachine({ self, peers, majority: Math.floor(size / 2) + 1 });
     const part = definePart({ name: 'server', machine, timers: {}, durable: [] });
     return defineNode(self, 'servers', [part]);
   });
-  const at = (place: number) => addresses[place % size] ?? '';
-  const clients = ['A', 'B'].map((name, place) => client(name, at(place), at(place + 1)));
+  const at = (index: number) => addresses[index % size] ?? '';
+  const clients = ['A', 'B'].map((name, index) => client(name, at(index), at(index + 1)));
   const nodes = [...clients, ...servers];
-  return { ...PLAIN, nodes, claims: [isLinearizable()], takesBack: isNotEnabled };
+  return { ...MODEL_DEFAULTS, nodes, claims: [isLinearizable()], stateConstraint: isNotEnabled };
 }
 
-/** It puts its own name. */
+/** Creates a client that puts its own name as the value. */
 function client(name: string, putsAt: string, getsAt: string): NodeSpec {
   const [key, args] = ['register', { value: name }];
-  const machine = chartOf<object, { type: 'PutOk' } | GetOk>()().createMachine({
+  const machine = defineMachine<object, { type: 'PutOk' } | GetOk>()().createMachine({
     context: {},
-    // Two leaders may both decide its value, and both tell it.
+    // Two leaders may both decide this client's value, and both reply.
     on: { PutOk: NOT_ENABLED },
     initial: 'putting',
     states: {
@@ -75,7 +78,7 @@ function client(name: string, putsAt: string, getsAt: string): NodeSpec {
           begin(() => ({ operation: 'read', key, args: {} })),
           send(() => ({ to: getsAt, type: 'Get', payload: { id: `${name} gets` } })),
         ],
-        on: { GetOk: { target: 'done', actions: end(got) } },
+        on: { GetOk: { target: 'done', actions: end(readResult) } },
       },
       done: {},
     },
@@ -84,36 +87,38 @@ function client(name: string, putsAt: string, getsAt: string): NodeSpec {
   return defineNode(name, 'clients', [part]);
 }
 
-function got(_: object, { value }: GetOk) {
+function readResult(_: object, { value }: GetOk) {
   return { outcome: 'ok', value } as const;
 }
 
 /**
- * Our checker judges, but it keeps what Stateright's `LinearizabilityTester` does: each client's
- * calls, each with how many calls of every client had returned when it began.
+ * Violated if the calls are not linearizable. Uses our checker, but stores the same state as
+ * Stateright's `LinearizabilityTester`, so that the state counts match. That state lists each
+ * client's calls. For each call, it records how many calls of each client had returned when the
+ * call began.
  */
 function isLinearizable(): Claim {
-  const words = {
+  const claimInfo = {
     name: 'linearizable',
     kind: 'always',
-    sentence: 'One order of the calls explains every answer.',
+    sentence: 'One sequential order of the calls explains every response.',
     source: 'Herlihy and Wing, Linearizability (1990)',
   } as const;
-  const claim = linearizable(words, anyModel(register));
+  const claim = linearizable(claimInfo, toAnyModel(register));
   const monitor = (): ReturnType<Claim['monitor']> => {
-    const judge = claim.monitor();
+    const checker = claim.monitor();
     const calls: Record<string, readonly Json[]> = {};
     const returned: Record<string, number> = {};
     return {
       see(event) {
         const { kind, node, data } = event;
-        judge.see(event);
+        checker.see(event);
         calls[node] = [...(calls[node] ?? []), kind === 'begin' ? { ...returned } : data];
         if (kind === 'end') returned[node] = (returned[node] ?? 0) + 1;
       },
-      kept: () => calls,
-      verdict: (run) => judge.verdict(run),
+      state: () => calls,
+      verdict: (run) => checker.verdict(run),
     };
   };
-  return { ...claim, memory: { looksAt: ['begin', 'end'], monitor } };
+  return { ...claim, memory: { eventKinds: ['begin', 'end'], monitor } };
 }

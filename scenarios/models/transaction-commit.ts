@@ -1,21 +1,21 @@
 /**
- * TCommit: what any commit protocol has to do, without saying how. Its actions read the states of
- * all resource managers at once, so it is one node, and there are no messages.
+ * TCommit: the abstract specification that every commit protocol implements. Its actions read the
+ * states of all resource managers atomically, so the model is a single node without messages.
  *
  *                Prepare               Decide, if canCommit
  *     working ------------> prepared ------------------------> committed
  *        |                     |
  *        +---------------------+--> aborted      Decide, if notCommitted
  */
-import { chartOf, fact, setTimer, update, when } from '../../sim-core/kernel/chart.ts';
+import { defineMachine, fact, setTimer, update, when } from '../../sim-core/kernel/machine.ts';
 import { defineNode, definePart } from '../../sim-core/kernel/part.ts';
 import { becomes, invariant } from './invariant.ts';
-import { EXAMPLES, named, PLAIN, spontaneous, type Model } from './model.ts';
+import { EXAMPLES, numberedNames, MODEL_DEFAULTS, spontaneous, type Model } from './model.ts';
 
 type RmState = 'working' | 'prepared' | 'committed' | 'aborted';
 type Managers = { readonly rmState: { readonly [rm: string]: RmState } };
 
-/** The two halves of Decide have a timer each. `key` is the resource manager. */
+/** Each of the two branches of Decide has its own timer. `key` is the resource manager. */
 type Action = { readonly type: (typeof ACTIONS)[number]; readonly key: string };
 const ACTIONS = ['Prepare', 'DecideCommit', 'DecideAbort'] as const;
 
@@ -26,15 +26,26 @@ export const transactionCommit: Model = {
   about: 'TCommit: resource managers prepare, and all commit or all abort.',
   source: `${GRAY_AND_LAMPORT}; TCommit.tla in ${EXAMPLES}`,
   variants: [
-    { id: 'as-published', about: 'A resource manager aborts only while none has committed.' },
-    { id: 'aborts-late', about: 'One that is prepared may abort.', violates: 'consistent' },
+    { id: 'as-published', about: 'A resource manager aborts only if none has committed.' },
+    {
+      id: 'aborts-late',
+      about: 'A prepared resource manager may always abort.',
+      violates: 'consistent',
+    },
   ],
   size: { of: 'resource managers', usual: 3 },
   published: { states: 34, depth: 6, by: `TLC, TCommit.cfg in ${EXAMPLES}` },
   build(variant, size = 3) {
-    const machine = chart(named('r', size), variant === 'aborts-late' ? isUndecided : mayAbort);
+    const machine = managersMachine(
+      numberedNames('r', size),
+      variant === 'aborts-late' ? isUndecided : mayAbort,
+    );
     const part = definePart({ name: 'rms', machine, timers: spontaneous(...ACTIONS), durable: [] });
-    return { ...PLAIN, nodes: [defineNode('RM', 'managers', [part])], claims: [consistent] };
+    return {
+      ...MODEL_DEFAULTS,
+      nodes: [defineNode('RM', 'managers', [part])],
+      claims: [consistent],
+    };
   },
 };
 
@@ -45,15 +56,16 @@ export const consistent = invariant<RmState>(
     source: 'TCConsistent in TCommit.tla',
   },
   (rmState) => {
-    const oneThatHas = (state: RmState) => Object.keys(rmState).find((rm) => rmState[rm] === state);
-    const [committed, aborted] = [oneThatHas('committed'), oneThatHas('aborted')];
+    const findInState = (state: RmState) =>
+      Object.keys(rmState).find((rm) => rmState[rm] === state);
+    const [committed, aborted] = [findInState('committed'), findInState('aborted')];
     return committed && aborted ? `${committed} has committed, and ${aborted} has aborted.` : null;
   },
 );
 
-/** Every timer is always set. One whose action is not enabled changes nothing: it stutters. */
-function chart(rms: readonly string[], isAbortEnabled: typeof mayAbort) {
-  const again = setTimer((_: Managers, { type, key }: Action) => ({ name: type, key }));
+/** Every timer is always set. A timer whose action is not enabled causes a stuttering step. */
+function managersMachine(rms: readonly string[], isAbortEnabled: typeof mayAbort) {
+  const resetTimer = setTimer((_: Managers, { type, key }: Action) => ({ name: type, key }));
   const action = (isEnabled: typeof mayAbort, next: RmState) => [
     {
       guard: when(isEnabled),
@@ -62,12 +74,12 @@ function chart(rms: readonly string[], isAbortEnabled: typeof mayAbort) {
           rmState: { ...rmState, [key]: next },
         })),
         fact((_: Managers, { key }: Action) => becomes(key, next)),
-        again,
+        resetTimer,
       ],
     },
-    { actions: again },
+    { actions: resetTimer },
   ];
-  return chartOf<Managers, Action>()().createMachine({
+  return defineMachine<Managers, Action>()().createMachine({
     context: { rmState: Object.fromEntries(rms.map((rm) => [rm, 'working'] as const)) },
     entry: rms.flatMap((key) => ACTIONS.map((name) => setTimer(() => ({ name, key })))),
     on: {

@@ -1,13 +1,14 @@
-/** What this family is, what it teaches, and how its runs are to be read. */
-import type { Family } from '../../sim-core/run/family.ts';
+/** Manifest and trace guide of the FlowKit family. */
+import type { Family } from '../../sim-core/lesson/family.ts';
+import { COMPUTED } from '../../sim-core/protocols/flowkit/claim-words.ts';
 import type { Names } from '../../sim-core/trace/guide.ts';
 import { SOCKETS, ZEROMQ_WORDS } from '../zeromq-words.ts';
 import { DECISION, FLOWKIT } from './documents.ts';
 import { LESSONS } from './lessons.ts';
 
-const ENDS = ['completed', 'errored', 'cancelled'];
+const FINAL_STATES = ['completed', 'errored', 'cancelled'];
 
-function named(name: string, states: string): Names {
+function labelStates(name: string, states: string): Names {
   return Object.fromEntries(states.split(' ').map((state) => [state, name]));
 }
 
@@ -18,7 +19,7 @@ function move(from: string, to: string): readonly [string, string] {
 export const FAMILY: Family = {
   id: 'queries',
   title: 'FlowKit’s queries',
-  about: 'Long queries, several processes, and a cache that they share.',
+  about: 'Long-running queries, several processes and a shared cache.',
   place: 8,
   documents: [DECISION, FLOWKIT],
   lessons: LESSONS,
@@ -26,28 +27,41 @@ export const FAMILY: Family = {
   guide: {
     keeps: [
       {
-        ...{ shape: 'states', title: 'Queries', things: ['query', 'queries'], key: '-state' },
+        shape: 'states',
+        title: 'Queries',
+        things: ['query', 'queries'],
+        key: '-state',
         rows: [
           ['known', 'queued', 'executing'],
           ['resetting', 'cancelled', 'errored', 'completed'],
         ],
         moves: [
-          ...[move('known', 'queued'), move('queued', 'executing'), move('queued', 'cancelled')],
-          ...ENDS.map((state) => move('executing', state)),
-          ...ENDS.map((state) => move(state, 'resetting')),
+          move('known', 'queued'),
+          move('queued', 'executing'),
+          move('queued', 'cancelled'),
+          ...FINAL_STATES.map((state) => move('executing', state)),
+          ...FINAL_STATES.map((state) => move(state, 'resetting')),
           move('resetting', 'known'),
         ],
         slots: [
           {
-            ...{ part: 'pool', title: 'Threads', size: 'threads' },
-            ...{ taken: 'running', waiting: 'waiting', name: 'query' },
+            part: 'pool',
+            title: 'Threads',
+            size: 'threads',
+            taken: 'running',
+            waiting: 'waiting',
+            name: 'query',
           },
           {
-            ...{ part: 'database', title: 'Database connections', size: 'size' },
-            ...{ taken: 'taken', waiting: 'waiting', name: 'by' },
+            part: 'database',
+            title: 'Database connections',
+            size: 'size',
+            taken: 'taken',
+            waiting: 'waiting',
+            name: 'by',
           },
         ],
-        works: { part: 'postgres', title: 'The database has worked for' },
+        works: { part: 'postgres', title: 'Database time used' },
       },
     ],
     polls: ['poll', 'poll2'],
@@ -55,63 +69,115 @@ export const FAMILY: Family = {
     words: {
       nothing: 'nil',
       says: { propagate: 'propagate {command.script} {command.keys}' },
-      // A script is called by its name: `queue Q1`.
+      // A script call is displayed under the script's name: `queue Q1`.
       phase: 'script',
       messages: {
         ...ZEROMQ_WORDS.messages,
-        ...{ 'EVAL queue': 'queue', 'EVAL execute': 'execute', 'EVAL finish': 'finish' },
-        ...{ 'EVAL error': 'error', 'EVAL cancel': 'cancel', 'EVAL reset': 'reset' },
-        ...{ 'EVAL finish_resetting': 'finish_resetting', 'EVAL look': 'look' },
+        'EVAL queue': 'queue',
+        'EVAL execute': 'execute',
+        'EVAL finish': 'finish',
+        'EVAL error': 'error',
+        'EVAL cancel': 'cancel',
+        'EVAL reset': 'reset',
+        'EVAL finish_resetting': 'finish_resetting',
+        'EVAL look': 'look',
       },
-      // On a lane it is worth a word what takes long; each command to Redis is over at once.
+      // Lanes label only long-lasting states. Redis commands finish at once, so their states are
+      // hidden.
       states: {
-        ...named(
+        ...labelStates(
           '',
           'resting resting2 handingIn polling open reading acting quiet waking deserted keeping',
         ),
-        ...named('', 'looking lookingAgain lookingForTable lookingForOwner lookingOnceMore'),
-        ...named('', 'isItThere isItQueued isItResetting isItCompleted isItCancelled'),
-        ...named('', 'queueing claiming getting storing recording committing finishing givingBack'),
-        ...named('', 'cancelling resetting claimingReset finishingReset removingKey letting'),
-        ...named('', 'failing rollingBack tidying emptying'),
-        ...named('', 'enteringQueue enteringExecute enteringFinish'),
-        ...named('waiting', 'awaiting waitingAgain'),
-        ...named('waiting for a connection', 'connecting connectingAgain'),
-        ...named('running its SQL', 'running working'),
-        ...named('building its SQL', 'building buildingAgain'),
-        ...{ making: 'entering it in the list', dropping: 'dropping a table' },
+        ...labelStates('', 'looking lookingAgain lookingForTable lookingForOwner lookingOnceMore'),
+        ...labelStates('', 'isItThere isItQueued isItResetting isItCompleted isItCancelled'),
+        ...labelStates(
+          '',
+          'queueing claiming getting storing recording committing finishing givingBack',
+        ),
+        ...labelStates('', 'cancelling resetting claimingReset finishingReset removingKey letting'),
+        ...labelStates('', 'failing rollingBack tidying emptying'),
+        ...labelStates('', 'enteringQueue enteringExecute enteringFinish'),
+        ...labelStates('waiting', 'awaiting waitingAgain'),
+        ...labelStates('waiting for a connection', 'connecting connectingAgain'),
+        ...labelStates('running its SQL', 'running working'),
+        ...labelStates('building its SQL', 'building buildingAgain'),
+        making: 'registering the query',
+        dropping: 'dropping a table',
+        handingOut: 'delivering',
+        asking: 'sending',
+        answered: 'replied',
+        renewing: 'retrying',
+        forgetting: 'deleting the record',
+        givingSecondBack: 'committing the record',
+        entering: 'writing the lookup entry',
+        over: 'done',
       },
+      timers: {
+        patience: 'timeout',
+        rest: 'start delay',
+        after: 'next step',
+        again: 'retry',
+        poll2: 'poll',
+        builds: 'SQL built',
+        renews: 'lease renewal',
+        runs: 'query done',
+      },
+      values: { [COMPUTED]: 'computed', refused: 'rejected' },
       reads: { key: 'keys[]' },
       fields: {
         ...ZEROMQ_WORDS.fields,
-        ...{ keys: '', query: 'key', table: 'key', row: 'key', args: '' },
-        ...{ takes: '', reads: '', includes: '', by: '', session: '' },
+        keys: '',
+        query: 'key',
+        table: 'key',
+        row: 'key',
+        args: '',
+        takes: '',
+        reads: '',
+        includes: '',
+        by: '',
+        session: '',
       },
     },
     claims: {
+      'a-result-is-there': 'a query is computed',
       'another-asks': 'a second user asks',
       'client-has-the-result': 'a client gets the result',
       'is-accepted': 'a query is accepted',
     },
     happened: {
       'unknown-to-the-other-backend': 'The other backend did not know the query',
-      'paid-twice': 'The same query was worked out twice',
-      'two-jobs': 'One query took two threads',
-      'waits-for-ever': 'A user was never answered',
-      'returned-without-result': 'The wait was over, and the result was not there',
-      'accepted-and-never-run': 'A query was accepted and never run',
-      'two-owners': 'Two processes made the same table at once',
-      'old-owner-ends-the-new-run': 'A cancelled run said how the new one ended',
-      'failed-though-there': 'A query was said to have failed, and its result was there',
+      'paid-twice': 'The same query was computed twice',
+      'two-jobs': 'One query occupied two threads',
+      'waits-for-ever': 'A user waited forever',
+      'returned-without-result': 'A wait ended before the result existed',
+      'accepted-and-never-run': 'A query was accepted but never run',
+      'two-owners': 'Two processes created the same table at once',
+      'old-owner-ends-the-new-run': 'A cancelled run reported the outcome of the new run',
+      'failed-though-there': 'A query was marked as failed although its result existed',
       'error-for-a-result': 'A user got an error instead of a result',
-      'never-run-again': 'A query that had failed was never run again',
-      deadlock: 'a deadlock',
+      'never-run-again': 'A failed query was never run again',
+      deadlock: 'A deadlock occurred',
+    },
+    didNotHappen: {
+      'unknown-to-the-other-backend': 'No accepted query was reported as unknown',
+      'paid-twice': 'No query was computed twice',
+      'two-jobs': 'No query occupied two threads',
+      'waits-for-ever': 'No user waited forever',
+      'returned-without-result': 'No wait ended before the result existed',
+      'accepted-and-never-run': 'Every accepted query was run',
+      'two-owners': 'No two processes created the same table at once',
+      'old-owner-ends-the-new-run': 'No cancelled run reported the outcome of a newer run',
+      'failed-though-there': 'No query with a result was marked as failed',
+      'error-for-a-result': 'No user got an error instead of a result',
+      'never-run-again': 'Every failed query that was resubmitted ran again',
+      deadlock: 'No deadlock occurred',
     },
     terms: {
-      FlowAPI: 'The part of FlowKit that takes requests over HTTP.',
-      FlowMachine: 'The part of FlowKit that works queries out.',
+      FlowAPI: 'The FlowKit component that accepts HTTP requests.',
+      FlowMachine: 'The FlowKit component that runs queries.',
       FlowDB: 'FlowKit’s database: PostgreSQL.',
-      RLock: 'A lock that its owner may take again without waiting for itself.',
+      RLock: 'A reentrant lock: its owner can acquire it again without blocking.',
     },
   },
 };

@@ -1,5 +1,5 @@
-/** What the ring lessons are drawn from. */
-import type { Source } from '../../sim-core/run/lesson.ts';
+/** Source document of the ring lessons. */
+import type { Source } from '../../sim-core/lesson/lesson.ts';
 
 export const DOCUMENT = 'Summary of My Explorative Work on the RPC Library';
 

@@ -1,6 +1,6 @@
 /**
- * Connections that break under a message. TCP loses nothing and doubles nothing, as long as a
- * connection lasts. What was on its way when it breaks is gone, and no side learns how far it got.
+ * Connection resets while a message is in flight. TCP neither loses nor duplicates messages while a
+ * connection lasts. A reset loses everything in flight, and neither side learns what was delivered.
  */
 import type { Ratio } from '../../sim-core/base/integers.ts';
 import type { Micros } from '../../sim-core/base/time.ts';
@@ -8,24 +8,27 @@ import type { Pattern } from '../../sim-core/kernel/pattern.ts';
 import { when, type TriggeredFault } from '../../sim-core/kernel/script.ts';
 import type { Fault } from '../../sim-core/network/faults.ts';
 
-/** More messages than any of these runs has. */
+/** Larger than the message count of any of these runs. */
 const ALL = 1000;
 
-/** No message is there as soon. */
-const HALF_WAY: Micros = 500;
+/** Shorter than any message's latency. */
+const RESET_DELAY: Micros = 500;
 
-/** The chance that a connection breaks under a message of the client, and under an answer to it. */
-export interface Breaks {
+/** Probability of a reset during each request from the client, and during each reply to it. */
+export interface ResetRates {
   readonly requests?: Ratio;
   readonly answers?: Ratio;
 }
 
-export function connectionBreaks(client: string, { requests, answers }: Breaks): TriggeredFault[] {
+export function connectionBreaks(
+  client: string,
+  { requests, answers }: ResetRates,
+): TriggeredFault[] {
   const reset: Fault = { type: 'reset', between: [client, 'server'] };
-  const under = (pattern: Pattern, chance: Ratio | undefined): TriggeredFault[] =>
-    chance ? [when(pattern, reset, { chance, times: ALL, after: HALF_WAY })] : [];
+  const resetDuring = (pattern: Pattern, chance: Ratio | undefined): TriggeredFault[] =>
+    chance ? [when(pattern, reset, { chance, times: ALL, after: RESET_DELAY })] : [];
   return [
-    ...under({ kind: 'send', node: client }, requests),
-    ...under({ kind: 'send', node: 'server', peer: client }, answers),
+    ...resetDuring({ kind: 'send', node: client }, requests),
+    ...resetDuring({ kind: 'send', node: 'server', peer: client }, answers),
   ];
 }

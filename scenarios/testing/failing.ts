@@ -1,19 +1,19 @@
-/** A run of a lesson in which something goes wrong. */
-import { runner } from '../../sim-core/run/run.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+/** Search for a lesson's failing run. */
+import { createSeedRunner } from '../../sim-core/run/run.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 
-const SEEDS = Array.from({ length: 60 }, (_, place) => place + 1);
+const SEEDS = Array.from({ length: 60 }, (_, index) => index + 1);
 
-/** Of the first variant that has one: with the lesson's seed, or the first that does. */
-export function firstFailing(scenario: Scenario): RunSpec | null {
-  const { id, seed: own, variants } = scenario.lesson;
+/** Returns a failing run of the first variant that has one. Tries the lesson's seed first. */
+export function findFailingRun(scenario: Scenario): RunSpec | null {
+  const { id, seed: lessonSeed, variants } = scenario.lesson;
   for (const { id: variant, expect } of variants) {
     if (Object.values(expect).every(({ is }) => is === 'holds')) continue;
-    const spec = { scenario: id, variant, parameters: {}, seed: own, interventions: [] };
-    const runOf = runner(scenario, spec, { isAnonymous: true });
-    const seed = [own, ...SEEDS].find((one) => {
-      return runOf(one).verdicts.some(({ outcome }) => outcome === 'violated');
+    const spec = { scenario: id, variant, parameters: {}, seed: lessonSeed, interventions: [] };
+    const runSeed = createSeedRunner(scenario, spec, { skipFingerprint: true });
+    const seed = [lessonSeed, ...SEEDS].find((one) => {
+      return runSeed(one).verdicts.some(({ outcome }) => outcome === 'violated');
     });
     if (seed !== undefined) return { ...spec, seed };
   }

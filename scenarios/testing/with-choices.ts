@@ -1,5 +1,5 @@
-/** For tests: the counter with a choice among its parameters, and a table of what comes of it. */
-import type { Scenario } from '../../sim-core/run/scenario.ts';
+/** Test fixture: the counter lesson with a choice parameter and an outcome table. */
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { scenario as counter } from '../store/counter/scenario.ts';
 
 const { lesson } = counter;
@@ -11,8 +11,12 @@ export const withChoices: Scenario = {
     parameters: [
       ...lesson.parameters,
       {
-        ...{ name: 'start', title: 'The clients start', unit: 'choice' },
-        ...{ least: 0, most: 2, usual: 1 },
+        name: 'start',
+        title: 'The clients start',
+        unit: 'choice',
+        least: 0,
+        most: 2,
+        usual: 1,
         choices: ['together', 'as usual', 'far apart'],
       },
     ],

@@ -1,6 +1,6 @@
 /**
- * The page as it will be with many more lessons: the sources beside a family of generated copies.
- * What a visit costs must not grow with them.
+ * A copy of the sources with an extra family of generated lessons. The cost of loading the page
+ * must not grow with the number of lessons.
  */
 import { cpSync, mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -20,8 +20,8 @@ const NEEDED = [
 ];
 const SETTINGS = ['package.json', 'tsconfig.json', 'tsconfig.base.json', '.oxfmtrc.json'];
 
-/** @returns a folder that `vite build` builds; it is the caller's to remove */
-export async function withCopies(): Promise<string> {
+/** @returns a folder that `vite build` can build. The caller must remove it. */
+export async function createCopies(): Promise<string> {
   const root = mkdtempSync(join(tmpdir(), 'lightcone-copies-'));
   for (const name of [...NEEDED, ...SETTINGS]) {
     cpSync(join(ROOT, name), join(root, name), { recursive: true, force: true });
@@ -38,8 +38,8 @@ export async function withCopies(): Promise<string> {
   return root;
 }
 
-const FAMILY = `/** Lessons again, under other names: to see what many of them cost. */
-import type { Family } from '../../sim-core/run/family.ts';
+const FAMILY = `/** Copies of lessons under other names, to measure the cost of many lessons. */
+import type { Family } from '../../sim-core/lesson/family.ts';
 import { FAMILY as kvs } from '../kvs/family.ts';
 import { FAMILY as raft } from '../raft/family.ts';
 import { FAMILY as store } from '../store/family.ts';
@@ -57,8 +57,8 @@ export const FAMILY: Family = {
 };
 `;
 
-const SCENARIOS = `/** Nobody runs them here. */
-import type { Scenario } from '../../sim-core/run/scenario.ts';
+const SCENARIOS = `/** The copies are never run. */
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 
 export const SCENARIOS: readonly Scenario[] = [];
 `;

@@ -1,112 +1,111 @@
 /**
- * Runs in the browser: the diagram as the page has it, over a made-up run of any size, turned and
- * dragged like a visitor's wheel would, and beside it a bare canvas. They take turns on one page,
- * so that whatever else the machine does affects them alike.
+ * Browser side of the diagram benchmark. It pans and zooms the real diagram over a synthetic run of
+ * any size, and draws a bare canvas as a baseline. The two alternate on one page, so that
+ * background load affects them equally.
  */
-import { putOff } from './put-off.ts';
+import { takeDeferredTime } from './deferred-work.ts';
 import { onEveryFrame } from '../../app/page/frames.ts';
 import { fetchGestures } from '../../app/timeline/Surface.tsx';
-import { Mounted, type MountedRun } from '../../app/timeline/testing/mounted.tsx';
-import { repeated, syntheticTrace } from '../../app/timeline/testing/synthetic.ts';
+import { MountedDiagram, type MountedRun } from '../../app/timeline/testing/mounted.tsx';
+import { repeatTrace, syntheticTrace } from '../../app/timeline/testing/synthetic.ts';
 import type { TraceData } from '../../sim-core/trace/columns.ts';
 import { openMoments } from '../../sim-core/trace/moment.ts';
-import { spansOf } from '../../sim-core/trace/spans.ts';
+import { computeSpans } from '../../sim-core/trace/spans.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
 
 export interface FrameTimes {
-  /** Milliseconds of our work, frame by frame: input, layout, paint, and what was put off. */
+  /** Milliseconds of work per frame: input, layout, paint and deferred tasks. */
   readonly work: readonly number[];
   /** Milliseconds from one frame to the next. */
   readonly intervals: readonly number[];
 }
 
-export interface Turns {
+export interface FrameResults {
   readonly timelines: readonly FrameTimes[];
   readonly bare: FrameTimes;
 }
 
 declare global {
   var bench: {
-    /** Milliseconds from a trace that has arrived to its picture, several times. */
+    /** Samples the milliseconds from receiving a trace to drawing its diagram. */
     onScreen(events: number): Promise<readonly number[]>;
-    /** Pans and zooms over runs of these sizes, and between them a bare canvas. */
-    turns(sizes: readonly number[]): Promise<Turns>;
+    /** Pans and zooms over runs of these sizes, alternating with a bare canvas. */
+    turns(sizes: readonly number[]): Promise<FrameResults>;
   };
 }
 
-/** Each takes so many frames before it is the next one's turn. */
+/** Frames per turn. A turn measures one diagram or the bare canvas. */
 const FRAMES = 70;
 const ROUNDS = 3;
-/** Of each turn these are not counted: another picture has just come. */
-const SETTLING = 8;
-const ARRIVALS = 3;
+/** Frames to ignore at the start of each turn, while the new diagram settles. */
+const SETTLING_FRAMES = 8;
+const SAMPLES = 3;
 
 globalThis.bench = { onScreen, turns };
 
-const MADE_AT_ONCE = 100_000;
+const MAX_GENERATED_EVENTS = 100_000;
 
-function dataOf(events: number): TraceData {
-  const once = syntheticTrace({ events: Math.min(events, MADE_AT_ONCE), nodes: 8 });
-  return events > MADE_AT_ONCE ? repeated(once, Math.round(events / MADE_AT_ONCE)) : once;
+function generateTrace(events: number): TraceData {
+  const once = syntheticTrace({ events: Math.min(events, MAX_GENERATED_EVENTS), nodes: 8 });
+  return events > MAX_GENERATED_EVENTS
+    ? repeatTrace(once, Math.round(events / MAX_GENERATED_EVENTS))
+    : once;
 }
 
-function opened(data: TraceData): MountedRun {
+function openRun(data: TraceData): MountedRun {
   const trace = openTrace(data);
-  return { trace, spans: spansOf(trace) };
+  return { trace, spans: computeSpans(trace) };
 }
 
-function box(): Element {
+function getContainer(): Element {
   const found = document.querySelector('#timeline');
-  if (!found) throw new Error('The bench page has a box for the diagram.');
+  if (!found) throw new Error('The benchmark page has no container for the diagram.');
   return found;
 }
 
 async function onScreen(events: number): Promise<readonly number[]> {
   const times: number[] = [];
-  for (let arrival = 0; arrival < ARRIVALS; arrival++) {
-    const data = dataOf(events);
-    const picture = new Mounted(box());
-    await twoFrames();
+  for (let arrival = 0; arrival < SAMPLES; arrival++) {
+    const data = generateTrace(events);
+    const diagram = new MountedDiagram(getContainer());
+    await waitTwoFrames();
     const started = performance.now();
-    const run = opened(data);
+    const run = openRun(data);
     openMoments(run.trace, run.spans);
-    picture.show(run);
-    await painted();
+    diagram.show(run);
+    await waitForPaint();
     times.push(performance.now() - started);
-    picture.close();
+    diagram.close();
   }
   return times;
 }
 
-async function turns(sizes: readonly number[]): Promise<Turns> {
-  const runs = sizes.map((events) => opened(dataOf(events)));
-  const timelines = runs.map(() => new Times());
-  const bare = new Times();
-  const picture = new Mounted(box());
+async function turns(sizes: readonly number[]): Promise<FrameResults> {
+  const runs = sizes.map((events) => openRun(generateTrace(events)));
+  const timelines = runs.map(() => new FrameTimer());
+  const bare = new FrameTimer();
+  const diagram = new MountedDiagram(getContainer());
   await fetchGestures();
   for (let round = 0; round < ROUNDS; round++) {
     for (const [number, run] of runs.entries()) {
-      picture.show(run);
-      await twoFrames();
-      await timelines[number]?.take((frame) => picture.turn(round * FRAMES + frame));
+      diagram.show(run);
+      await waitTwoFrames();
+      await timelines[number]?.take((frame) => diagram.turn(round * FRAMES + frame));
       await bare.take(drawLines());
     }
   }
-  picture.close();
+  diagram.close();
   return { timelines, bare };
 }
 
-/** Lanes that the bare canvas has, as our runs have. */
+/** Lanes on the bare canvas, as many as in the synthetic runs. */
 const LANES = 8;
 
-/**
- * What any canvas costs on this machine: five thousand lines from lane to lane, worked out
- * beforehand.
- */
+/** Baseline cost of a canvas on this machine: 5,000 precomputed lines between lanes. */
 function drawLines(): (frame: number) => void {
   const canvas = document.querySelector<HTMLCanvasElement>('body > canvas');
   const brush = canvas?.getContext('2d');
-  if (!canvas || !brush) throw new Error('The bench page has a canvas.');
+  if (!canvas || !brush) throw new Error('The benchmark page has no canvas.');
   const [width, height] = [1000, 600];
   if (canvas.width !== width) [canvas.width, canvas.height] = [width, height];
   const gap = height / LANES;
@@ -124,13 +123,13 @@ function drawLines(): (frame: number) => void {
   };
 }
 
-class Times implements FrameTimes {
+class FrameTimer implements FrameTimes {
   readonly work: number[] = [];
   readonly intervals: number[] = [];
 
   /**
-   * One turn. Work is what the one frame loop of the page does in a frame, from end to end, and
-   * what is made up for before the next one.
+   * Measures one turn. A frame's work is the time in the page's frame loop, plus the deferred tasks
+   * that run before the next frame.
    */
   take(edit: (frame: number) => void): Promise<void> {
     return new Promise((resolve) => {
@@ -138,11 +137,11 @@ class Times implements FrameTimes {
       let last = 0;
       let work = 0;
       onEveryFrame((now) => {
-        const late = putOff();
+        const deferred = takeDeferredTime();
         const started = performance.now();
-        if (frame > SETTLING) {
+        if (frame > SETTLING_FRAMES) {
           this.intervals.push(now - last);
-          this.work.push(work + late);
+          this.work.push(work + deferred);
         }
         last = now;
         edit(frame);
@@ -155,16 +154,16 @@ class Times implements FrameTimes {
   }
 }
 
-/** A task of its own: the drawings of the frame come before it, and so does its layout. */
+/** Runs `act` after the current frame's layout and drawing. */
 function afterThisFrame(act: () => void): void {
   void Promise.resolve().then(act);
 }
 
-function painted(): Promise<void> {
+function waitForPaint(): Promise<void> {
   return new Promise((resolve) => requestAnimationFrame(() => afterThisFrame(resolve)));
 }
 
-async function twoFrames(): Promise<void> {
-  await painted();
-  await painted();
+async function waitTwoFrames(): Promise<void> {
+  await waitForPaint();
+  await waitForPaint();
 }

@@ -1,9 +1,9 @@
 /**
- * How much the heap grows while five Raft servers take ten commands and reads a second, with
- * snapshots and without. Nothing is recorded or judged: a trace and a claim remember the run.
+ * Heap growth of five Raft servers under ten commands and reads per second, with and without
+ * snapshots. Traces and claims are off, because they would retain the run.
  */
 import { getHeapSpaceStatistics } from 'node:v8';
-import { keyedLuck } from '../../sim-core/base/luck.ts';
+import { keyedRng } from '../../sim-core/base/rng.ts';
 import { ms, seconds } from '../../sim-core/base/time.ts';
 import type { Recorder } from '../../sim-core/kernel/recorder.ts';
 import { runWorld } from '../../sim-core/kernel/run-world.ts';
@@ -17,56 +17,69 @@ import {
 } from '../../sim-core/protocols/raft/index.ts';
 import type { Figures } from './figure.ts';
 
-/** In simulated seconds: the heap is weighed at both. */
+/** The simulated seconds at which the heap is measured. */
 const [FROM, UNTIL] = [1200, 3000];
 
 /** Needs `--expose-gc`. */
-export function raftMemoryFigures(): Figures {
+export function benchRaftMemory(): Figures {
   return {
-    'kernel.raft.snapshots.bytesPerSimulatedSecond': growthWith({ snapshotAfter: 10 }),
-    'kernel.raft.noSnapshots.bytesPerSimulatedSecond': growthWith({}),
+    'kernel.raft.snapshots.bytesPerSimulatedSecond': measureGrowth({ snapshotAfter: 10 }),
+    'kernel.raft.noSnapshots.bytesPerSimulatedSecond': measureGrowth({}),
   };
 }
 
-function growthWith(compaction: Pick<RaftOptions, 'snapshotAfter'>): number {
-  const weights: number[] = [];
+function measureGrowth(compaction: Pick<RaftOptions, 'snapshotAfter'>): number {
+  const heapSizes: number[] = [];
   const moments = [seconds(FROM), seconds(UNTIL)];
   const recorder: Recorder = {
     event({ at }) {
-      if (at < (moments[weights.length] ?? Infinity)) return;
+      if (at < (moments[heapSizes.length] ?? Infinity)) return;
       globalThis.gc?.();
-      weights.push(dataOnHeap());
+      heapSizes.push(getHeapBytes());
     },
   };
   const latency = { shape: 'uniform', low: ms(1), high: ms(10) } as const;
   runWorld({
-    nodes: nodesWith(compaction),
+    nodes: createNodes(compaction),
     network: { links: 'unordered', rules: [{ type: 'latency', latency }] },
-    ...{ script: [], interventions: [], choices: keyedLuck(1), stepper: standardStepper() },
+    script: [],
+    interventions: [],
+    choices: keyedRng(1),
+    stepper: standardStepper(),
     bounds: { ...BOUNDS, events: Number.MAX_SAFE_INTEGER, bytes: Number.MAX_SAFE_INTEGER },
     ends: seconds(UNTIL + 1),
     recorder,
   });
-  const [before = NaN, after = NaN] = weights;
+  const [before = NaN, after = NaN] = heapSizes;
   return (after - before) / (UNTIL - FROM);
 }
 
-/** In bytes, without compiled code: that goes on growing for a while, whatever runs. */
-function dataOnHeap(): number {
+/** Returns the heap size in bytes without compiled code, which grows for a while in any program. */
+function getHeapBytes(): number {
   const spaces = getHeapSpaceStatistics().filter(({ space_name }) => !space_name.includes('code'));
   return spaces.reduce((sum, { space_used_size }) => sum + space_used_size, 0);
 }
 
-/** With the parts that keep something for each round and each client: leases, and sessions. */
-function nodesWith(compaction: Pick<RaftOptions, 'snapshotAfter'>) {
+/** Enables leases and sessions, which keep state per round and per client. */
+function createNodes(compaction: Pick<RaftOptions, 'snapshotAfter'>) {
   const servers = ['S1', 'S2', 'S3', 'S4', 'S5'];
   const options: RaftOptions = {
-    ...{ servers, electionTimeout: { low: ms(150), high: ms(300) }, heartbeat: ms(50) },
-    ...{ machine: register(), reads: 'lease', sessionTimeout: seconds(5), ...compaction },
+    servers,
+    electionTimeout: { low: ms(150), high: ms(300) },
+    heartbeat: ms(50),
+    machine: register(),
+    reads: 'lease',
+    sessionTimeout: seconds(5),
+    ...compaction,
   };
   const client = raftClient('C', {
-    ...{ servers, commands: [{ op: 'write', value: 1 }, { op: 'read' }], repeat: true },
-    ...{ think: { low: ms(90), high: ms(90) }, patience: ms(500), queries: true, registers: true },
+    servers,
+    commands: [{ op: 'write', value: 1 }, { op: 'read' }],
+    repeat: true,
+    think: { low: ms(90), high: ms(90) },
+    patience: ms(500),
+    queries: true,
+    registers: true,
   });
   return [...servers.map((name) => raftServer(name, options)), client];
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ratio } from '../../sim-core/base/integers.ts';
-import { canonical, type Loose } from '../../sim-core/base/json.ts';
+import { canonical, type LooseJson } from '../../sim-core/base/json.ts';
 import { ms } from '../../sim-core/base/time.ts';
 import { readState, standardStepper, type Stepper } from '../../sim-core/kernel/stepper.ts';
 import { at } from '../../sim-core/kernel/script.ts';
@@ -15,47 +15,47 @@ import { runUntimed, untimedOptions } from '../../sim-core/protocols/raft/testin
 import { runWorld } from '../../sim-core/kernel/run-world.ts';
 import { BOUNDS, type WorldSpec } from '../../sim-core/kernel/world.ts';
 import { recordFingerprint } from '../../sim-core/trace/fingerprint.ts';
-import { keyedLuck } from '../../sim-core/base/luck.ts';
+import { keyedRng } from '../../sim-core/base/rng.ts';
 import { reducerStepper } from './raft-reducer.ts';
 
 const bare = { appendsNoOp: false, sessions: false, persistsVotes: false };
 
-describe('the reducer does what the chart does, step by step,', () => {
+describe('the reducer matches the state machine at every step', () => {
   it.each<[string, Partial<RaftOptions>]>([
-    ['after Figure 2', {}],
-    ['with a leader that listens for its quorum', { stepsDownWithoutQuorum: true }],
+    ['as in Figure 2', {}],
+    ['with CheckQuorum', { stepsDownWithoutQuorum: true }],
     ['without no-op, sessions or saved votes', bare],
   ])('%s', (_, options) => {
     const servers = ['S1', 'S2', 'S3'];
-    const all = untimedOptions(servers, options);
+    const serverOptions = untimedOptions(servers, options);
     let steps = 0;
     for (let seed = 1; seed <= 20; seed++) {
-      const told = [standardStepper(), reducerStepper(all)].map((stepper) => {
+      const logs = [standardStepper(), reducerStepper(serverOptions)].map((stepper) => {
         const lines: string[] = [];
-        runUntimed({ seed, steps: 500, servers: 3, options, stepper: noting(stepper, lines) });
+        runUntimed({ seed, steps: 500, servers: 3, options, stepper: withLogging(stepper, lines) });
         return lines;
       });
-      expect(told[1]).toEqual(told[0]);
-      steps += told[0]?.length ?? 0;
+      expect(logs[1]).toEqual(logs[0]);
+      steps += logs[0]?.length ?? 0;
     }
     expect(steps).toBeGreaterThan(2000);
   });
 });
 
-it('a run with the reducer has the fingerprint of the run with the chart', () => {
+it('the reducer and the state machine give the same fingerprint', () => {
   for (let seed = 1; seed <= 20; seed++) {
-    const [charts, reduced] = [standardStepper(), reducerStepper(options)].map((stepper) => {
+    const [standard, fromReducer] = [standardStepper(), reducerStepper(options)].map((stepper) => {
       const fingerprint = recordFingerprint();
       const { events } = runWorld({
-        ...stormy,
-        choices: keyedLuck(seed),
+        ...faultyWorld,
+        choices: keyedRng(seed),
         stepper,
         recorder: fingerprint,
       });
       return { digest: fingerprint.digest(), events };
     });
-    expect(reduced).toEqual(charts);
-    expect(charts?.events).toBeGreaterThan(1000);
+    expect(fromReducer).toEqual(standard);
+    expect(standard?.events).toBeGreaterThan(1000);
   }
 });
 
@@ -68,8 +68,8 @@ const options: RaftOptions = {
   machine: counter(),
 };
 
-/** Losses, doubles, a crash, a wall: whatever makes a server do something else. */
-const stormy: Omit<WorldSpec, 'choices' | 'stepper' | 'recorder'> = {
+/** Loss, duplication, a crash and a partition, to exercise the servers' other paths. */
+const faultyWorld: Omit<WorldSpec, 'choices' | 'stepper' | 'recorder'> = {
   nodes: [
     ...servers.map((name) => raftServer(name, options)),
     raftClient('C', {
@@ -99,14 +99,14 @@ const stormy: Omit<WorldSpec, 'choices' | 'stepper' | 'recorder'> = {
   ends: ms(4000),
 };
 
-/** The same stepper; what each step leaves and asks is written down. */
-function noting(stepper: Stepper, lines: string[]): Stepper {
+/** Wraps a stepper and logs the state and effects of each step. */
+function withLogging(stepper: Stepper, lines: string[]): Stepper {
   const note = (stepped: ReturnType<Stepper['step']>) => {
     const effects = stepped.effects.map(({ type, ...rest }) => [
       type,
       'params' in rest ? rest.params : null,
     ]);
-    lines.push(canonical([readState(stepped.state), effects] as unknown as Loose));
+    lines.push(canonical([readState(stepped.state), effects] as unknown as LooseJson));
     return stepped;
   };
   return {

@@ -1,6 +1,6 @@
 /**
- * How long a frame of the timeline takes, and how soon a trace is a picture, in a headless browser
- * on a page of our own, built as the page is that we publish.
+ * Diagram benchmark: frame times, and the time from a trace to its diagram. It runs in a headless
+ * browser, on a test page that is built like the production page.
  */
 import type { Browser, Page } from '@playwright/test';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -25,14 +25,16 @@ export async function* benchTimeline(browser: Browser): AsyncIterable<Figures> {
 async function buildInto(outDir: string): Promise<void> {
   const input = join(ROOT, 'scripts/bench/page.html');
   await build({
-    ...{ root: ROOT, logLevel: 'error' },
+    root: ROOT,
+    logLevel: 'error',
     build: { outDir, emptyOutDir: true, rolldownOptions: { input } },
   });
 }
 
 async function* measureBuild(browser: Browser, outDir: string): AsyncIterable<Figures> {
   const server = await preview({
-    ...{ root: ROOT, logLevel: 'error' },
+    root: ROOT,
+    logLevel: 'error',
     build: { outDir },
     preview: { host: '127.0.0.1', port: 0 },
   });

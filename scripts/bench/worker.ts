@@ -1,6 +1,6 @@
 /**
- * How fast a search is in a browser's worker, beside Node. Both run the same script and take turns,
- * so that whatever else the machine does affects them alike.
+ * Model checking speed in a browser worker, compared with Node. Both run the same script and
+ * alternate, so that background load affects them equally.
  */
 import type { Browser } from '@playwright/test';
 import { Worker as Thread } from 'node:worker_threads';
@@ -9,14 +9,17 @@ import { median, type Figures } from './figure.ts';
 
 const ROUNDS = 5;
 
-/** `first`: in a worker that has just begun, as every search of the page is. */
+/**
+ * The figures named `first` are for the first search in a new worker. The page runs every search in
+ * a new worker.
+ */
 export async function benchWorker(browser: Browser): Promise<Figures> {
-  const script = await bundle('scripts/bench/worker-programme.ts', 'iife');
+  const script = await bundle('scripts/bench/worker-program.ts', 'iife');
   const page = await browser.newPage();
   const rounds: { readonly node: Speeds; readonly page: Speeds }[] = [];
   try {
     for (let round = 0; round < ROUNDS; round++) {
-      rounds.push({ node: await inNode(script), page: await page.evaluate(inPage, script) });
+      rounds.push({ node: await runInNode(script), page: await page.evaluate(runInPage, script) });
     }
   } finally {
     await page.close();
@@ -26,31 +29,34 @@ export async function benchWorker(browser: Browser): Promise<Figures> {
     const prefix = `states.election.${name}InAWorker`;
     return [
       [`${prefix}.node.statesPerSecond`, median(speeds.map(([node]) => node))],
-      [`${prefix}.page.statesPerSecond`, median(speeds.map(([, there]) => there))],
-      [`${prefix}.pageByNode`, median(speeds.map(([node, there]) => there / node))],
+      [`${prefix}.page.statesPerSecond`, median(speeds.map(([, inBrowser]) => inBrowser))],
+      [`${prefix}.pageByNode`, median(speeds.map(([node, inBrowser]) => inBrowser / node))],
     ] as const;
   });
   return Object.fromEntries(figures);
 }
 
-/** Distinct states a second, of two searches in one worker. */
+/** Distinct states per second of two consecutive searches in one worker. */
 type Speeds = readonly number[];
 
-async function inNode(script: string): Promise<Speeds> {
+async function runInNode(script: string): Promise<Speeds> {
   const serving = `${script}\nbundle.serve(require('node:worker_threads').parentPort);`;
   const thread = new Thread(serving, { eval: true, execArgv: [] });
   const speeds: number[] = [];
   await new Promise((done, fail) => {
-    thread.on('error', fail).on('message', (told: unknown) => {
-      if (typeof told === 'number' && speeds.push(told) === 2) done(null);
+    thread.on('error', fail).on('message', (message: unknown) => {
+      if (typeof message === 'number' && speeds.push(message) === 2) done(null);
     });
     for (const search of [1, 2]) thread.postMessage(search);
   }).finally(() => thread.terminate());
   return speeds;
 }
 
-/** In the page. No function in it has a name: tsx would keep it with a helper that is not there. */
-async function inPage(script: string): Promise<Speeds> {
+/**
+ * Runs in the page. This function must contain no named functions, because tsx would wrap them in a
+ * helper that the page lacks.
+ */
+async function runInPage(script: string): Promise<Speeds> {
   const worker = new Worker(URL.createObjectURL(new Blob([script, '\nbundle.serve(self);'])));
   const speeds: number[] = [];
   await new Promise((done, fail) => {

@@ -1,29 +1,29 @@
 /**
- * Firefox: Playwright's own build, else the system's. Playwright cannot drive a Firefox that it has
- * not patched; WebDriver BiDi, which Firefox speaks of itself, can.
+ * Firefox launcher. Uses Playwright's build, or else the system's. Playwright can drive only its
+ * own patched build, so the system's is driven through Firefox's native WebDriver BiDi.
  */
 import { join } from 'node:path';
 import puppeteer from 'puppeteer-core';
 import type { EngineLauncher, OpenedEngine } from './engine.ts';
-import { firstThere, onPath } from './places.ts';
-import { ownFirefox } from './playwright.ts';
+import { findExisting, findOnPath } from './executables.ts';
+import { openBundledFirefox } from './playwright.ts';
 
-/** One answer may take so long: a variant's runs with everything recorded. */
-const PATIENCE_MILLISECONDS = 600_000;
+/** Timeout for one call, which may record all runs of a variant. */
+const TIMEOUT_MILLISECONDS = 600_000;
 
 export const firefox: EngineLauncher = {
   name: 'Firefox',
-  open: async () => (await ownFirefox()) ?? (await systemFirefox()),
+  open: async () => (await openBundledFirefox()) ?? (await openSystemFirefox()),
 };
 
-async function systemFirefox(): Promise<OpenedEngine | null> {
-  const executablePath = systemPlace();
+async function openSystemFirefox(): Promise<OpenedEngine | null> {
+  const executablePath = findSystemPath();
   if (executablePath === null) return null;
   const browser = await puppeteer.launch({
     browser: 'firefox',
     executablePath,
     headless: true,
-    protocolTimeout: PATIENCE_MILLISECONDS,
+    protocolTimeout: TIMEOUT_MILLISECONDS,
   });
   const page = await browser.newPage();
   const evaluator = {
@@ -34,14 +34,14 @@ async function systemFirefox(): Promise<OpenedEngine | null> {
   return { evaluator, where: executablePath };
 }
 
-function systemPlace(): string | null {
+function findSystemPath(): string | null {
   const { env, platform } = process;
   switch (platform) {
     case 'darwin':
-      return firstThere(['/Applications/Firefox.app/Contents/MacOS/firefox']);
+      return findExisting(['/Applications/Firefox.app/Contents/MacOS/firefox']);
     case 'win32':
-      return firstThere([join(env['PROGRAMFILES'] ?? '', 'Mozilla Firefox', 'firefox.exe')]);
+      return findExisting([join(env['PROGRAMFILES'] ?? '', 'Mozilla Firefox', 'firefox.exe')]);
     default:
-      return onPath('firefox-esr', 'firefox');
+      return findOnPath('firefox-esr', 'firefox');
   }
 }

@@ -1,4 +1,4 @@
-/** Engines that Playwright drives: Chromium, and its own builds of the other two. */
+/** Engines that Playwright drives: Chromium, and its own builds of Firefox and WebKit. */
 import { chromium, firefox, webkit, type BrowserType } from '@playwright/test';
 import { existsSync } from 'node:fs';
 import { BROWSER_ARGS, findBrowser } from '../browser.ts';
@@ -12,17 +12,17 @@ export const systemChromium: EngineLauncher = {
   },
 };
 
-/** Playwright's own Firefox; null if it was never installed. */
-export function ownFirefox(): Promise<OpenedEngine | null> {
-  return own(firefox);
+/** Opens Playwright's Firefox. Returns null if it is not installed. */
+export function openBundledFirefox(): Promise<OpenedEngine | null> {
+  return openBundled(firefox);
 }
 
-/** Playwright's own WebKit; null if it was never installed. */
-export function ownWebKit(): Promise<OpenedEngine | null> {
-  return own(webkit);
+/** Opens Playwright's WebKit. Returns null if it is not installed. */
+export function openBundledWebKit(): Promise<OpenedEngine | null> {
+  return openBundled(webkit);
 }
 
-async function own(type: BrowserType): Promise<OpenedEngine | null> {
+async function openBundled(type: BrowserType): Promise<OpenedEngine | null> {
   const path = type.executablePath();
   return existsSync(path) ? launch(type, path) : null;
 }

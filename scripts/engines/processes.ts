@@ -1,4 +1,4 @@
-/** Programs that run beside us while an engine is asked, and end with it. */
+/** Helper processes that run while an engine is open. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
@@ -6,25 +6,25 @@ import type { Readable } from 'node:stream';
 
 export interface Screen {
   readonly process: ChildProcess;
-  /** ":3" */
+  /** The value for `DISPLAY`, such as ":3". */
   readonly display: string;
 }
 
-/** A screen in memory, with a number that no other has: the server chooses and tells it. */
+/** Starts a virtual X display. The server picks an unused display number and reports it. */
 export async function openScreen(xvfb: string): Promise<Screen> {
   const args = ['-displayfd', '3', '-screen', '0', '800x600x24', '-nolisten', 'tcp'];
   const child = spawn(xvfb, args, { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] });
-  const number = await firstLine(child, child.stdio[3] as Readable);
+  const number = await readFirstLine(child, child.stdio[3] as Readable);
   return { process: child, display: `:${number}` };
 }
 
-/** A server that takes its port as an argument, on a port that was free a moment ago. */
+/** Starts a server that takes its port as an argument, on a port that was just free. */
 export async function startOnPort(
   program: string,
   args: (port: string) => readonly string[],
   env: Readonly<Record<string, string>>,
 ): Promise<{ readonly process: ChildProcess; readonly address: string }> {
-  const port = await freePort();
+  const port = await findFreePort();
   const child = spawn(program, args(String(port)), {
     stdio: 'ignore',
     env: { ...process.env, ...env },
@@ -33,22 +33,22 @@ export async function startOnPort(
   return { process: child, address: `http://127.0.0.1:${port}` };
 }
 
-export async function end(child: ChildProcess): Promise<void> {
+export async function stopProcess(child: ChildProcess): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) return;
-  const over = once(child, 'exit');
+  const exited = once(child, 'exit');
   child.kill();
-  await over;
+  await exited;
 }
 
-async function firstLine(child: ChildProcess, pipe: Readable): Promise<string> {
+async function readFirstLine(child: ChildProcess, pipe: Readable): Promise<string> {
   const ended = once(child, 'exit').then(() => null);
-  const said = once(pipe.setEncoding('utf8'), 'data').then(([text]) => String(text).trim());
-  const line = await Promise.race([said, ended]);
-  if (line === null || line === '') throw new Error(`${child.spawnfile} ended at once.`);
+  const output = once(pipe.setEncoding('utf8'), 'data').then(([text]) => String(text).trim());
+  const line = await Promise.race([output, ended]);
+  if (line === null || line === '') throw new Error(`${child.spawnfile} exited immediately.`);
   return line;
 }
 
-async function freePort(): Promise<number> {
+async function findFreePort(): Promise<number> {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;

@@ -1,26 +1,26 @@
 /**
- * WebKit: Playwright's own build, else WebKitGTK's small browser, driven by its own driver. That
- * one has no headless mode, so it is given a virtual screen.
+ * WebKit launcher. Uses Playwright's build, or else WebKitGTK's MiniBrowser through its WebDriver.
+ * MiniBrowser has no headless mode, so it gets a virtual display.
  */
 import type { ChildProcess } from 'node:child_process';
 import type { EngineLauncher, OpenedEngine } from './engine.ts';
-import { onPath } from './places.ts';
-import { ownWebKit } from './playwright.ts';
-import { end, openScreen, startOnPort } from './processes.ts';
+import { findOnPath } from './executables.ts';
+import { openBundledWebKit } from './playwright.ts';
+import { stopProcess, openScreen, startOnPort } from './processes.ts';
 import { openSession } from './webdriver.ts';
 
 export const webkit: EngineLauncher = {
   name: 'WebKit',
-  open: async () => (await ownWebKit()) ?? (await systemWebKit()),
+  open: async () => (await openBundledWebKit()) ?? (await openSystemWebKit()),
 };
 
-async function systemWebKit(): Promise<OpenedEngine | null> {
-  const driver = onPath('WebKitWebDriver');
-  const xvfb = onPath('Xvfb');
+async function openSystemWebKit(): Promise<OpenedEngine | null> {
+  const driver = findOnPath('WebKitWebDriver');
+  const xvfb = findOnPath('Xvfb');
   if (driver === null || xvfb === null) return null;
   const started: ChildProcess[] = [];
-  const endAll = async () => {
-    for (const child of started.toReversed()) await end(child);
+  const stopAll = async () => {
+    for (const child of started.toReversed()) await stopProcess(child);
   };
   try {
     const screen = await openScreen(xvfb);
@@ -31,16 +31,16 @@ async function systemWebKit(): Promise<OpenedEngine | null> {
     const session = await openSession(address);
     const close = async () => {
       await session.close();
-      await endAll();
+      await stopAll();
     };
     return { evaluator: { ...session, close }, where: `driven by ${driver}` };
   } catch (error) {
-    await endAll();
+    await stopAll();
     throw error;
   }
 }
 
-/** WebKit cannot sandbox the superuser's processes, and does not start instead. */
+/** Disables the sandbox for root, because WebKit cannot sandbox root and would not start. */
 function withoutSandbox(): Readonly<Record<string, string>> {
   const isRoot = process.getuid?.() === 0;
   return isRoot ? { WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS: '1' } : {};

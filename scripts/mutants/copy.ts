@@ -1,42 +1,48 @@
-/** A copy of the engine in which mistakes can be made, one at a time, and undone. */
+/** A temporary copy of the sources, in which mutants are applied and undone one at a time. */
 import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { runCommand, tool } from '../command.ts';
 import type { Edit, Mutant } from './list.ts';
 
-/** What the tests need of the repository. */
+/** The files that the tests need. */
 const COPIED = [
-  ...['sim-core', 'scenarios', 'app', 'cli', 'scripts'],
-  ...['package.json', 'tsconfig.base.json', 'vitest.config.ts'],
+  'sim-core',
+  'scenarios',
+  'app',
+  'cli',
+  'scripts',
+  'package.json',
+  'tsconfig.base.json',
+  'vitest.config.ts',
 ];
 
 export interface MutantCopy {
   /**
-   * The first test that notices, or null. Throws if the mistake cannot be made any more, or if the
-   * tests fail without it.
+   * Returns the first test that catches the mutant, or null. Throws if the mutant no longer
+   * applies, or if the tests already fail on the unchanged sources.
    */
   caught(mutant: Mutant): Promise<string | null>;
   remove(): void;
 }
 
-export function copyForMutants(): MutantCopy {
+export function createMutantCopy(): MutantCopy {
   const folder = mkdtempSync(join(tmpdir(), 'lightcone-mutants-'));
   for (const path of COPIED) cpSync(path, join(folder, path), { recursive: true });
   symlinkSync(resolve('node_modules'), join(folder, 'node_modules'));
-  /** Test files that were seen to pass as they are. */
+  /** Test files that are known to pass without a mutant. */
   const passing = new Set<string>();
   return {
     async caught(mutant) {
       const untried = mutant.tests.filter((test) => !passing.has(test));
       if (untried.length > 0) {
-        const failed = await firstToFail(folder, untried);
-        if (failed !== null) throw new Error(`fails without any mistake: ${failed}`);
+        const failed = await findFailingTest(folder, untried);
+        if (failed !== null) throw new Error(`fails without a mutant: ${failed}`);
         for (const test of untried) passing.add(test);
       }
       const undo = applyEdits(folder, mutant.edits);
       try {
-        return await firstToFail(folder, mutant.tests);
+        return await findFailingTest(folder, mutant.tests);
       } finally {
         undo();
       }
@@ -66,14 +72,15 @@ interface Report {
   }[];
 }
 
-async function firstToFail(folder: string, tests: readonly string[]): Promise<string | null> {
+async function findFailingTest(folder: string, tests: readonly string[]): Promise<string | null> {
   const file = join(folder, 'report.json');
   rmSync(file, { force: true });
   const reports = ['--reporter=json', `--outputFile.json=${file}`];
   const vitest = tool('vitest', 'run', '--root', folder, ...reports, ...tests);
   await runCommand({ ...vitest, env: { CI: 'true' } });
   const { testResults } = JSON.parse(readFileSync(file, 'utf8')) as Report;
-  const all = testResults.flatMap((result) => result.assertionResults);
-  if (all.length === 0) throw new Error(`no test ran: ${testResults[0]?.message ?? tests.join()}`);
-  return all.find(({ status }) => status === 'failed')?.fullName ?? null;
+  const testCases = testResults.flatMap((result) => result.assertionResults);
+  if (testCases.length === 0)
+    throw new Error(`no test ran: ${testResults[0]?.message ?? tests.join()}`);
+  return testCases.find(({ status }) => status === 'failed')?.fullName ?? null;
 }

@@ -1,25 +1,25 @@
 /**
- * Raft with all that can be switched on in it, in any combination: a scenario that only the soak
- * has. Its parameters are the switches, so luck draws a combination as it draws any parameter.
+ * Raft with any combination of its optional features, a scenario for the soak only. Each feature is
+ * a parameter, so a random spec picks a random combination.
  */
 import { ms } from '../../sim-core/base/time.ts';
-import { aboutHistory } from '../../sim-core/checkers/about-history.ts';
-import type { ClaimWords } from '../../sim-core/checkers/claim.ts';
+import { historyClaim } from '../../sim-core/checkers/history-claim.ts';
+import type { ClaimInfo } from '../../sim-core/checkers/claim.ts';
 import { judgeHistory } from '../../sim-core/checkers/linearizable.ts';
-import { anyModel } from '../../sim-core/checkers/models/all.ts';
+import { toAnyModel } from '../../sim-core/checkers/models/all.ts';
 import { register as registerModel } from '../../sim-core/checkers/models/register.ts';
 import { SAFETY } from '../../sim-core/protocols/raft/claims/claim-words.ts';
 import { safety } from '../../sim-core/protocols/raft/claims/claims.ts';
 import { raftClient, raftServer, register } from '../../sim-core/protocols/raft/index.ts';
-import { optionsOf, SWITCHES } from '../../sim-core/protocols/raft/testing/switches.ts';
-import type { Lesson, Variant } from '../../sim-core/run/lesson.ts';
-import type { Built, Parameters, Scenario } from '../../sim-core/run/scenario.ts';
+import { getSettingOptions, SWITCHES } from '../../sim-core/protocols/raft/testing/switches.ts';
+import type { Lesson, Variant } from '../../sim-core/lesson/lesson.ts';
+import type { Cluster, Parameters, Scenario } from '../../sim-core/lesson/scenario.ts';
 
-/** Of reads that ask a majority: no clock is wrong enough to break it. */
-const READS_ARE_CURRENT: ClaimWords = {
+/** Linearizability of quorum reads, which holds under any clock error. */
+const READS_ARE_CURRENT: ClaimInfo = {
   name: 'raft-is-linearizable',
   kind: 'always',
-  sentence: 'Reads and writes fit one order, in which each is between its call and its answer.',
+  sentence: 'Reads and writes fit one order, in which each is between its call and its response.',
   source: 'Ongaro, Consensus: Bridging Theory and Practice, section 6.4',
 };
 
@@ -31,17 +31,17 @@ const expect: Variant['expect'] = Object.fromEntries(
 
 const lesson: Lesson = {
   id: 'raft/parts',
-  title: 'Raft with any of its parts',
+  title: 'Raft with any combination of features',
   theme: 'consensus',
-  question: 'Do its parts get on with each other?',
+  question: 'Do the features work together?',
   source: { document: 'Ongaro, Consensus: Bridging Theory and Practice (2014)', where: '' },
   text: [],
   advice: '',
   challenge: '',
   goal: null,
   seed: 1,
-  parameters: SWITCHES.map(({ name, ways }) => {
-    return { name, title: name, unit: 'times', least: 0, most: ways.length - 1, usual: 0 };
+  parameters: SWITCHES.map(({ name, values }) => {
+    return { name, title: name, unit: 'times', least: 0, most: values.length - 1, usual: 0 };
   }),
   claims: [READS_ARE_CURRENT, ...SAFETY],
   variants: [{ id: 'any', title: 'any', ends: '', expect, story: [] }],
@@ -51,45 +51,54 @@ const MEMBERS = 'members';
 
 const SERVERS = ['S1', 'S2', 'S3', 'S4'];
 
-function build(_variant: string, parameters: Parameters): Built {
-  const switched = optionsOf(SWITCHES.map(({ name }) => parameters[name] ?? 0));
+function build(_variant: string, parameters: Parameters): Cluster {
+  const switched = getSettingOptions(SWITCHES.map(({ name }) => parameters[name] ?? 0));
   const options = {
-    ...{ servers: SERVERS, electionTimeout: { low: ms(50), high: ms(100) }, heartbeat: ms(15) },
-    ...{ machine: register(), ...switched },
+    servers: SERVERS,
+    electionTimeout: { low: ms(50), high: ms(100) },
+    heartbeat: ms(15),
+    machine: register(),
+    ...switched,
   };
   const client = (name: string, values: readonly number[]) =>
     raftClient(name, {
       servers: SERVERS,
       commands: values.flatMap((value) => [{ op: 'write', value }, { op: 'read' }]),
-      ...{ think: { low: 0, high: ms(60) }, patience: ms(80), attempts: 12 },
+      think: { low: 0, high: ms(60) },
+      patience: ms(80),
+      attempts: 12,
       queries: switched.reads !== undefined,
       registers: switched.sessionTimeout !== undefined,
     });
   const operator = raftClient('O', {
     servers: SERVERS,
     commands: [...(switched.changes ? CHANGES : []), ...(switched.transfers ? TRANSFERS : [])],
-    ...{ think: { low: ms(20), high: ms(200) }, patience: ms(100), attempts: 12 },
+    think: { low: ms(20), high: ms(200) },
+    patience: ms(100),
+    attempts: 12,
     key: MEMBERS,
   });
   return {
     nodes: [
       ...SERVERS.map((name) => raftServer(name, options)),
-      ...[client('A', [1, 2, 3, 4, 5, 6]), client('B', [11, 12, 13, 14, 15, 16]), operator],
+      client('A', [1, 2, 3, 4, 5, 6]),
+      client('B', [11, 12, 13, 14, 15, 16]),
+      operator,
     ],
     network: {
       links: 'unordered',
       rules: [{ type: 'latency', latency: { shape: 'uniform', low: ms(1), high: ms(8) } }],
     },
     script: [],
-    claims: [...(isExact(switched) ? [IS_CURRENT] : []), ...safety()],
+    claims: [...(isLinearizable(switched) ? [IS_CURRENT] : []), ...safety()],
     ends: ms(2500),
   };
 }
 
-const MODEL = anyModel(registerModel);
+const MODEL = toAnyModel(registerModel);
 
-/** What operators ask for is no part of the register's history. */
-const IS_CURRENT = aboutHistory(READS_ARE_CURRENT, (operations) =>
+/** Operator commands are not part of the register's history. */
+const IS_CURRENT = historyClaim(READS_ARE_CURRENT, (operations) =>
   judgeHistory(
     MODEL,
     operations.filter(({ key }) => key !== MEMBERS),
@@ -110,8 +119,11 @@ const TRANSFERS = [
   { op: 'TransferLeadership', target: 'S4' },
 ];
 
-/** A lease rests on clocks, and without sessions a command may be carried out twice. */
-function isExact({ reads, sessions = true }: ReturnType<typeof optionsOf>): boolean {
+/**
+ * True if these options guarantee linearizability. Leases depend on clocks, and without sessions a
+ * command may be executed twice.
+ */
+function isLinearizable({ reads, sessions = true }: ReturnType<typeof getSettingOptions>): boolean {
   return reads !== 'lease' && sessions;
 }
 

@@ -1,71 +1,74 @@
-/** One random run, held to all that a run is held to. */
-import { canonical, type Loose } from '../../sim-core/base/json.ts';
-import { LONGEST_LINK, parseLink, writeLink } from '../../sim-core/run/link.ts';
+/** Checks of one random run: its guarantees, and its replay from a link. */
+import { canonical, type LooseJson } from '../../sim-core/base/json.ts';
+import { MAX_LINK_LENGTH, parseLink, writeLink } from '../../sim-core/spec/link.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
-import { builtOf, runBuilt, type RunResult } from '../../sim-core/run/run.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
+import { buildCluster, runCluster, type RunResult } from '../../sim-core/run/run.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
-import { brokenPromises } from './promises.ts';
+import { findBrokenGuarantees } from './guarantees.ts';
 
 export interface RandomRun {
-  /** That makes it again. */
+  /** The link that reproduces the run. */
   readonly link: string;
   readonly events: number;
-  /** What is wrong, as sentences; none is well. */
+  /** Failure messages. Empty if the run passed. */
   readonly wrong: readonly string[];
 }
 
-/** Makes the run, reads its link back, makes it again from there, and asks what was promised. */
-export function trySpec(
+/** Runs a spec, replays it from its link, and checks its guarantees. */
+export function checkSpec(
   scenarios: readonly Scenario[],
   scenario: Scenario,
   spec: RunSpec,
 ): RandomRun {
   const bare = writeLink({ spec, view: {} });
   try {
-    const built = builtOf(scenario, spec);
-    const first = runBuilt(built, spec);
-    const link = linkOf(first);
-    const promises = brokenPromises(scenario.lesson, spec, built.script, first.verdicts);
-    const broken = promises.map(({ claim, sentence }) => `It promised ${claim}: ${sentence}`);
+    const cluster = buildCluster(scenario, spec);
+    const first = runCluster(cluster, spec);
+    const link = createLink(first);
+    const violations = findBrokenGuarantees(scenario.lesson, spec, cluster.script, first.verdicts);
+    const broken = violations.map(
+      ({ claim, sentence }) => `Guarantee ${claim} was violated: ${sentence}`,
+    );
     return {
       link,
       events: first.events,
-      wrong: [...differencesOf(first, link, scenarios), ...broken],
+      wrong: [...checkReplay(first, link, scenarios), ...broken],
     };
   } catch (error) {
-    return { link: bare, events: 0, wrong: [`It threw: ${String(error)}`] };
+    return { link: bare, events: 0, wrong: [`Uncaught error: ${String(error)}`] };
   }
 }
 
-/** Recorded the second time: that makes no difference either. */
-function differencesOf(
+/** Replays the run from its link with recording on, which must not change the result. */
+function checkReplay(
   first: RunResult,
   link: string,
   scenarios: readonly Scenario[],
 ): readonly string[] {
-  if (link.length > LONGEST_LINK) return []; // Its page says that it cannot be shared.
+  // Skip a link that is too long. The page tells the user that such a run cannot be shared.
+  if (link.length > MAX_LINK_LENGTH) return [];
   const parsed = parseLink(link);
-  if (!parsed.ok) return [`Its link is refused: ${parsed.error}`];
+  if (!parsed.ok) return [`The link was rejected: ${parsed.error}`];
   const prepared = prepareRun(scenarios, parsed.value.spec);
-  if (!prepared.ok) return [`Its link is refused: ${prepared.error}`];
-  const { built, spec } = prepared.value;
-  if (textOf(spec) !== textOf(first.spec)) return ['Its link gives another spec.'];
-  const second = runBuilt(built, spec, { record: true });
+  if (!prepared.ok) return [`The link was rejected: ${prepared.error}`];
+  const { cluster, spec } = prepared.value;
+  if (serialize(spec) !== serialize(first.spec)) return ['The link parses to a different spec.'];
+  const second = runCluster(cluster, spec, { record: true });
   const wrong: string[] = [];
   if (second.fingerprint !== first.fingerprint) {
-    wrong.push(`Replayed, it is another run: ${second.fingerprint} for ${first.fingerprint}.`);
+    wrong.push(`The replay has fingerprint ${second.fingerprint} instead of ${first.fingerprint}.`);
   }
-  if (textOf(second.verdicts) !== textOf(first.verdicts))
-    wrong.push('Replayed, it is judged otherwise.');
+  if (serialize(second.verdicts) !== serialize(first.verdicts))
+    wrong.push('The replay has different verdicts.');
   return wrong;
 }
 
-function linkOf({ spec, fingerprint }: RunResult): string {
+function createLink({ spec, fingerprint }: RunResult): string {
   return writeLink({ spec, view: {}, fingerprint, format: ENGINE_FORMAT });
 }
 
-function textOf(value: object): string {
-  return canonical(value as Loose);
+function serialize(value: object): string {
+  return canonical(value as LooseJson);
 }

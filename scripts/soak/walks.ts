@@ -1,58 +1,64 @@
-/** Random walks of every chart of every scenario, a stretch at a time. */
+/** Random walks of every state machine of every scenario, in batches of steps. */
 import { assert } from '../../sim-core/base/assert.ts';
-import type { Scenario } from '../../sim-core/run/scenario.ts';
-import type { RunSpec } from '../../sim-core/run/spec.ts';
-import { learnedCharts } from '../../sim-core/testing/learned.ts';
-import { walk, type Parting } from '../../sim-core/testing/walk.ts';
-import { pickWith } from './pick.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
+import { learnMachines } from '../../sim-core/testing/learned.ts';
+import { walk, type Divergence } from '../../sim-core/testing/walk.ts';
+import { createPicker } from './pick.ts';
 import { randomSpec } from './random-spec.ts';
 
 export interface Walks {
-  /** How many charts there are. */
-  readonly charts: number;
-  /** Steps so far of the chart that has gone the least. */
-  least(): number;
-  /** All steps so far. */
+  /** Number of state machines. */
+  readonly machines: number;
+  /** Returns the lowest step count of any state machine. */
+  minSteps(): number;
+  /** Returns the total step count. */
   steps(): number;
-  /** The next stretch, of the chart that has gone the least. Null is well. */
-  next(): { readonly chart: string; readonly parting: Parting } | null;
+  /**
+   * Advances the state machine with the fewest steps by one batch. Returns a divergence, or null.
+   */
+  next(): { readonly machine: string; readonly parting: Divergence } | null;
 }
 
-/** At once: the slow stepper's answers are remembered within a stretch. */
-const STRETCH = 10_000;
+/** Steps per batch. The reference stepper's results are memoized within a batch. */
+const BATCH_STEPS = 10_000;
 
-/** From how many random runs of each scenario its charts' inputs are learned. */
-const RUNS_HEARD = 60;
+/** Number of random runs per scenario from which the state machines' inputs are learned. */
+const TRAINING_RUNS = 60;
 
-/** Each variant as it is, and then at random. */
-export function specsToHear(scenario: Scenario, seed: number): RunSpec[] {
+/** Returns each variant's default spec, followed by random specs. */
+export function listTrainingSpecs(scenario: Scenario, seed: number): RunSpec[] {
   const { id, variants } = scenario.lesson;
-  const plain = variants.map(({ id: variant }) => {
+  const defaultSpecs = variants.map(({ id: variant }) => {
     return { scenario: id, variant, parameters: {}, seed, interventions: [] };
   });
-  const odd = Array.from({ length: RUNS_HEARD }, (_, n) =>
-    randomSpec(scenario, pickWith(seed, `heard ${n}`)),
+  const random = Array.from({ length: TRAINING_RUNS }, (_, n) =>
+    randomSpec(scenario, createPicker(seed, `heard ${n}`)),
   );
-  return [...plain, ...odd];
+  return [...defaultSpecs, ...random];
 }
 
-/** @param heard the runs of each scenario from which its charts' inputs are learned */
-export function startWalks(heard: ReadonlyMap<Scenario, readonly RunSpec[]>, seed: number): Walks {
-  const charts = [...heard]
-    .flatMap(([scenario, specs]) => learnedCharts(scenario, specs))
-    .map((chart) => ({ ...chart, steps: 0, turn: 0 }));
-  const behind = () => charts.reduce((least, one) => (one.steps < least.steps ? one : least));
+/** @param training the runs of each scenario from which its machines' inputs are learned */
+export function startWalks(
+  training: ReadonlyMap<Scenario, readonly RunSpec[]>,
+  seed: number,
+): Walks {
+  const machines = [...training]
+    .flatMap(([scenario, specs]) => learnMachines(scenario, specs))
+    .map((machine) => ({ ...machine, steps: 0, turn: 0 }));
+  const findLagging = () =>
+    machines.reduce((least, one) => (one.steps < least.steps ? one : least));
   return {
-    charts: charts.length,
-    least: () => behind().steps,
-    steps: () => charts.reduce((sum, { steps }) => sum + steps, 0),
+    machines: machines.length,
+    minSteps: () => findLagging().steps,
+    steps: () => machines.reduce((sum, { steps }) => sum + steps, 0),
     next() {
-      const chart = behind();
-      const walker = chart.walkers[chart.turn++ % chart.walkers.length];
-      assert(walker !== undefined, 'a chart is in a variant');
-      const { parting } = walk(walker, STRETCH, seed + chart.steps);
-      chart.steps += STRETCH;
-      return parting && { chart: walker.name, parting };
+      const machine = findLagging();
+      const walker = machine.walkers[machine.turn++ % machine.walkers.length];
+      assert(walker !== undefined, 'a state machine belongs to a variant');
+      const { divergence } = walk(walker, BATCH_STEPS, seed + machine.steps);
+      machine.steps += BATCH_STEPS;
+      return divergence && { machine: walker.name, parting: divergence };
     },
   };
 }

@@ -1,4 +1,4 @@
-/** What a test runner reported, as three numbers. */
+/** Counts of passed, failed and skipped tests, parsed from test runner reports. */
 import type { CommandResult } from '../command.ts';
 
 export interface TestCounts {
@@ -19,41 +19,41 @@ export function add(a: TestCounts, b: TestCounts): TestCounts {
   };
 }
 
-/** `12 passed, 1 failed`, and what was skipped only if something was. */
-export function inWords({ passed, failed, skipped }: TestCounts): string {
-  const words = `${passed} passed, ${failed} failed`;
-  return skipped === 0 ? words : `${words}, ${skipped} skipped`;
+/** Formats counts as `12 passed, 1 failed`. Skipped tests are mentioned only if there are any. */
+export function formatCounts({ passed, failed, skipped }: TestCounts): string {
+  const text = `${passed} passed, ${failed} failed`;
+  return skipped === 0 ? text : `${text}, ${skipped} skipped`;
 }
 
-/** A command that is one check by itself. */
-export function tallyOfCheck({ code }: Pick<CommandResult, 'code'>): TestCounts {
+/** Counts a command as a single check. */
+export function countCheck({ code }: Pick<CommandResult, 'code'>): TestCounts {
   return code === 0 ? ONE_PASSED : ONE_FAILED;
 }
 
-/** Vitest's report: one entry per file, and in it one per test. */
-export function tallyOfVitest(
-  ended: Pick<CommandResult, 'code'>,
+/** Parses Vitest's report, which has one entry per file, each with one entry per test. */
+export function countVitest(
+  result: Pick<CommandResult, 'code'>,
   report: string | null,
 ): TestCounts {
   const parsed = parse<VitestReport>(report);
   if (!parsed) return ONE_FAILED;
-  return honest(ended, {
+  return withExitCode(result, {
     passed: parsed.numPassedTests,
-    // A file that does not even load has no tests in it, and has failed all the same.
-    failed: parsed.numFailedTests + parsed.testResults.filter(brokeBeforeItsTests).length,
+    // A file that fails to load has no tests, but counts as a failure.
+    failed: parsed.numFailedTests + parsed.testResults.filter(hasFailedToLoad).length,
     skipped: parsed.numPendingTests + parsed.numTodoTests,
   });
 }
 
-/** Playwright's report. No test is tried twice, so a flaky one cannot hide. */
-export function tallyOfPlaywright(
-  ended: Pick<CommandResult, 'code'>,
+/** Parses Playwright's report. Retries are off, so a flaky test cannot hide. */
+export function countPlaywright(
+  result: Pick<CommandResult, 'code'>,
   report: string | null,
 ): TestCounts {
   const parsed = parse<PlaywrightReport>(report);
   if (!parsed) return ONE_FAILED;
   const { expected, unexpected, flaky, skipped } = parsed.stats;
-  return honest(ended, { passed: expected, failed: unexpected + flaky, skipped });
+  return withExitCode(result, { passed: expected, failed: unexpected + flaky, skipped });
 }
 
 interface VitestReport {
@@ -78,12 +78,14 @@ interface PlaywrightReport {
   };
 }
 
-function brokeBeforeItsTests({ status, assertionResults }: VitestFile): boolean {
+function hasFailedToLoad({ status, assertionResults }: VitestFile): boolean {
   return status === 'failed' && assertionResults.every((test) => test.status !== 'failed');
 }
 
-/** A runner that says no and names no failed test (it was ended, it ran nothing) has failed. */
-function honest({ code }: Pick<CommandResult, 'code'>, tally: TestCounts): TestCounts {
+/**
+ * Counts one failure if the runner failed without naming a test (it was killed, or ran nothing).
+ */
+function withExitCode({ code }: Pick<CommandResult, 'code'>, tally: TestCounts): TestCounts {
   return code !== 0 && tally.failed === 0 ? { ...tally, failed: 1 } : tally;
 }
 
@@ -92,6 +94,6 @@ function parse<Report>(report: string | null): Report | null {
   try {
     return JSON.parse(report) as Report;
   } catch {
-    return null; // It was ended while it wrote.
+    return null; // The runner was killed while writing its report.
   }
 }

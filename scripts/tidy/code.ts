@@ -1,6 +1,6 @@
 /**
- * Source analysis with Oxc, the parser that Vite exports. It tells code from comments and strings,
- * so that a rule which looks for `async` in code ignores a comment that mentions it.
+ * Source analysis with Oxc, the parser that Vite exports. It separates code from comments and
+ * strings, so that a rule which looks for `async` in code ignores a comment that mentions it.
  *
  * Loading a syntax tree costs more than parsing does, so most rules use only the comments and the
  * module record, which the parser reports separately.
@@ -38,19 +38,19 @@ export function isInComment(path: string, source: string, index: number): boolea
   return parseFile(path, source).comments.some(({ start, end }) => start <= index && index < end);
 }
 
-/** The source with spaces in place of its comments, strings and patterns. Offsets do not move. */
+/** Replaces comments, strings and regular expressions with spaces. Offsets are preserved. */
 export function extractCode(path: string, source: string): string {
   const parsed = parseFile(path, source);
   if (parsed.code !== undefined) return parsed.code;
   const characters = source.split('');
-  const blank = ({ start, end }: Span): void => {
+  const erase = ({ start, end }: Span): void => {
     for (let i = start; i < end; i++) if (characters[i] !== '\n') characters[i] = ' ';
   };
-  parsed.comments.forEach(blank);
+  parsed.comments.forEach(erase);
   visit(path, source, {
-    Literal: (node) => (typeof node.value === 'string' || 'regex' in node) && blank(node),
-    TemplateElement: blank,
-    JSXText: blank,
+    Literal: (node) => (typeof node.value === 'string' || 'regex' in node) && erase(node),
+    TemplateElement: erase,
+    JSXText: erase,
   });
   return (parsed.code = characters.join(''));
 }

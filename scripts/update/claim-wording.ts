@@ -1,9 +1,9 @@
 /**
- * A family's `claims.txt`: how the page words each claim when it holds and when it is violated. An
- * author reads here whether a new claim comes out as English.
+ * A family's `claims.txt`: the page's wording of each claim when it holds and when it is violated.
+ * Authors use it to check that a new claim reads well.
  */
-import { verdictWords } from '../../app/words/claim-words.ts';
-import type { Family } from '../../sim-core/run/family.ts';
+import { describeVerdict } from '../../app/text/claim-text.ts';
+import type { Family } from '../../sim-core/lesson/family.ts';
 
 export function claimWordingPath({ id }: Family): string {
   return `scenarios/${id}/claims.txt`;
@@ -13,13 +13,14 @@ export function printClaimWording({ lessons, guide }: Family): string {
   const kinds = new Map(lessons.flatMap(({ claims }) => claims.map((one) => [one.name, one.kind])));
   const entries = [...kinds].map(([claim, kind]) => {
     const [holds, violated] = (['holds', 'violated'] as const).map((outcome) =>
-      verdictWords({
+      describeVerdict({
         claim,
         kind,
         outcome,
-        sentence: '(its own sentence)',
+        sentence: '(the verdict’s sentence)',
         premises: 1,
         happened: guide.happened?.[claim],
+        didNotHappen: guide.didNotHappen?.[claim],
         words: guide.claims?.[claim],
       }),
     );

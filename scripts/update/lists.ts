@@ -1,12 +1,12 @@
 /**
- * The generated lists of lessons and families, which bundlers and the CLI import instead of reading
- * folders. A folder of `scenarios` with a `family.ts` is a family, and a folder of a family with a
- * `lesson.ts` is a lesson.
+ * The generated lists of lessons and families. Bundlers and the CLI import these lists instead of
+ * reading folders. A folder in `scenarios` is a family if it has a `family.ts`. A folder in a
+ * family is a lesson if it has a `lesson.ts`.
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Family } from '../../sim-core/run/family.ts';
+import type { Family } from '../../sim-core/lesson/family.ts';
 import { ROOT } from '../command.ts';
 import { formatSource, readText, type GeneratedFiles } from './files.ts';
 
@@ -29,7 +29,10 @@ export function findLessons(family: string): string[] {
     .map((name) => `${family}/${name}`);
 }
 
-/** Each family's `lessons.ts` and `scenarios.ts`. A family that wrote its own list keeps it. */
+/**
+ * Generates each family's `lessons.ts` and `scenarios.ts`. Skips a family whose `scenarios.ts` is
+ * hand-written.
+ */
 export async function generateLessonLists(): Promise<GeneratedFiles> {
   return formatAll(
     findFamilies()
@@ -92,13 +95,13 @@ function printScenarios(family: string, unsorted: readonly string[]): string {
   });
   const rows = searched.map((name) => `'${family}/${name}': ${toIdentifier(name, 'Search')}`);
   return `/** The family's scenarios with their stored search results. ${GENERATED}. */
-import { scenariosOf } from '../../sim-core/run/scenario.ts';
-import type { SearchedLessons } from '../../sim-core/run/searched.ts';
+import { scenariosOf } from '../../sim-core/lesson/scenario.ts';
+import type { SearchesByLesson } from '../../sim-core/lesson/stored-search.ts';
 import { FAMILY } from './family.ts';
 ${printImports(names, 'scenario', 'Scenario')}
 ${imports.join('')}
 // A JSON import widens literal types. The files are written from values of this type.
-const SEARCHED = {${rows.join()}} as SearchedLessons;
+const SEARCHED = {${rows.join()}} as SearchesByLesson;
 
 const ALL = [${names.map((name) => toIdentifier(name, 'Scenario')).join()}];
 
@@ -108,7 +111,7 @@ export const SCENARIOS = scenariosOf(FAMILY, ALL, SEARCHED);`;
 function printFamilies(ids: readonly string[]): string {
   const identifiers = ids.map((id) => toIdentifier(id, 'Family'));
   return `/** Every family, in course order. ${GENERATED}. */
-import type { Family } from '../sim-core/run/family.ts';
+import type { Family } from '../sim-core/lesson/family.ts';
 ${printImports(ids, 'FAMILY', 'Family')}
 
 export const FAMILIES: readonly Family[] = [${identifiers.join()}];`;
@@ -117,21 +120,24 @@ export const FAMILIES: readonly Family[] = [${identifiers.join()}];`;
 function printAllScenarios(ids: readonly string[]): string {
   const spreads = ids.map((id) => `...${toIdentifier(id, 'Scenarios')}`);
   return `/** Every scenario, loaded at once, for tests and scripts. ${GENERATED}. */
-import type { Scenario } from '../sim-core/run/scenario.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
 ${printImports(ids, 'SCENARIOS', 'Scenarios')}
 
 export const SCENARIOS: readonly Scenario[] = [${spreads.join()}];`;
 }
 
 function printLoaders(ids: readonly string[]): string {
-  return `/** One loader per family, so that a run loads no other family. ${GENERATED}. */
+  return `/** Family loaders, so that a run loads only its own family. ${GENERATED}. */
 
 export const LOADERS = {
 ${ids.map((id) => `'${id}': () => import('./${id}/scenarios.ts'),`).join('\n')}
 };`;
 }
 
-/** Imports one name from each folder, from the file of that name: `FAMILY` is in `family.ts`. */
+/**
+ * Prints one import per folder. The file is named after the export: `FAMILY` comes from
+ * `family.ts`.
+ */
 function printImports(folders: readonly string[], name: string, suffix: string): string {
   const lines = folders.toSorted().map((folder) => {
     const path = `./${folder}/${name.toLowerCase()}.ts`;

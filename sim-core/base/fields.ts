@@ -1,6 +1,6 @@
-/** Objects from elsewhere: which fields they have, and which they should not have. */
+/** Field validation for JSON objects from external input. */
 import type { Json } from './json.ts';
-import { nearest } from './nearest.ts';
+import { nearest, suggest } from './nearest.ts';
 import { quoted } from './quoted.ts';
 
 export type Fields = { readonly [field: string]: Json };
@@ -10,50 +10,61 @@ export function isObject(value: Json | undefined): value is Fields {
 }
 
 /** Returns the fields of an object. Any other value has none. */
-export function fieldsOf(value: Json): Fields {
+export function getFields(value: Json): Fields {
   return isObject(value) ? value : {};
 }
 
-/** "1" is 1 where only a whole number can be meant; anything else stays as it is. */
-export function asWhole<Value>(value: Value): Value | number {
-  const isWritten = typeof value === 'string' && /^\s*-?\d+\s*$/.test(value);
-  return isWritten && Number.isSafeInteger(Number(value)) ? Number(value) : value;
-}
-
-/** The word of ours that was meant: `OK` and ` ok ` are `ok`. Anything else stays as it is. */
-export function asWord<Value>(value: Value, words: readonly string[]): Value | string {
-  if (typeof value !== 'string' || words.includes(value)) return value;
-  const plain = value.trim().toLowerCase();
-  return words.find((word) => word.toLowerCase() === plain) ?? value;
+/** Parses an integer string such as "1". Returns any other value unchanged. */
+export function coerceInteger<Value>(value: Value): Value | number {
+  const isIntegerText = typeof value === 'string' && /^\s*-?\d+\s*$/.test(value);
+  return isIntegerText && Number.isSafeInteger(Number(value)) ? Number(value) : value;
 }
 
 /**
- * Fields that only their author knows, as a note: they are ignored. One that is spelled almost like
- * one of ours is a mistake, and one of ours that does not belong here is as well: the first such.
- * @param ours all that have a meaning somewhere in the file
+ * Matches a keyword regardless of case and spaces, so `OK` and ` ok ` become `ok`. Returns any
+ * other value unchanged.
  */
-export function wrongField(
+export function coerceKeyword<Value>(value: Value, words: readonly string[]): Value | string {
+  if (typeof value !== 'string' || words.includes(value)) return value;
+  const normalized = value.trim().toLowerCase();
+  return words.find((word) => word.toLowerCase() === normalized) ?? value;
+}
+
+/**
+ * Returns the first field that is a misspelt or misplaced field of the format, or null. Other
+ * unknown fields are treated as the author's notes and passed to `ignore`.
+ * @param formatFields all field names that the format uses anywhere in the file
+ */
+export function findMisspeltField(
   fields: Fields,
   known: readonly string[],
-  ours: readonly string[],
+  formatFields: readonly string[],
   ignore: (field: string) => void,
 ): string | null {
   for (const field of Object.keys(fields)) {
     if (known.includes(field)) continue;
-    const near = nearest(field, ours);
+    const near = nearest(field, formatFields);
     if (near !== null && near[0] === field[0]?.toLowerCase()) return field;
     ignore(field);
   }
   return null;
 }
 
-/** A field that is not among these: the sentence that refuses it. */
-export function strangeField(has: string, fields: Fields, known: readonly string[]): string | null {
-  const strange = Object.keys(fields).find((field) => !known.includes(field));
-  return strange === undefined ? null : strangeWords(has, strange, known);
+/** Returns an error message for the first field not in `known`, or null. */
+export function checkUnknownFields(
+  prefix: string,
+  fields: Fields,
+  known: readonly string[],
+): string | null {
+  const unknownField = Object.keys(fields).find((field) => !known.includes(field));
+  return unknownField === undefined ? null : describeUnknownField(prefix, unknownField, known);
 }
 
-export function strangeWords(has: string, strange: string, known: readonly string[]): string {
-  const near = nearest(strange, known);
-  return `${has} ${quoted(strange)}${near === null ? '.' : `; did you mean “${near}”?`}`;
+/** Returns an error message for an unknown field, with the three nearest known names. */
+export function describeUnknownField(
+  prefix: string,
+  unknownField: string,
+  known: readonly string[],
+): string {
+  return `${prefix} ${quoted(unknownField)}. ${suggest(unknownField, known)}`.trimEnd();
 }

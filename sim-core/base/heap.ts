@@ -1,34 +1,34 @@
-/** A binary heap: whatever is first in a total order comes out first. */
+/** A binary min-heap over a total order. */
 export class Heap<T> {
   private readonly items: T[] = [];
 
-  /** @param compare never 0 for two that are both in it: their order would be undefined */
+  /** @param compare must not return 0 for two items in the heap, or their order is undefined */
   constructor(private readonly compare: (a: T, b: T) => number) {}
 
-  /** The first; undefined when it is empty. */
+  /** The smallest item, or undefined if the heap is empty. */
   get first(): T | undefined {
     return this.items[0];
   }
 
-  /** All that are in it, in no order. */
+  /** All items, unordered. */
   get all(): readonly T[] {
     return this.items;
   }
 
   add(item: T): void {
     const { items, compare } = this;
-    let place = items.length;
+    let index = items.length;
     items.push(item);
-    while (place > 0) {
-      const parent = (place - 1) >> 1;
+    while (index > 0) {
+      const parent = (index - 1) >> 1;
       if (compare(items[parent]!, item) <= 0) break;
-      items[place] = items[parent]!;
-      place = parent;
+      items[index] = items[parent]!;
+      index = parent;
     }
-    items[place] = item;
+    items[index] = item;
   }
 
-  /** Takes the first one out. */
+  /** Removes and returns the smallest item. */
   take(): T | undefined {
     const first = this.items[0];
     const last = this.items.pop();
@@ -40,18 +40,18 @@ export class Heap<T> {
     this.items.length = 0;
   }
 
-  /** From the top to its place. */
+  /** Sifts an item down from the root. */
   private sink(item: T): void {
     const { items, compare } = this;
-    let place = 0;
+    let index = 0;
     for (;;) {
-      let child = 2 * place + 1;
+      let child = 2 * index + 1;
       if (child >= items.length) break;
       if (child + 1 < items.length && compare(items[child + 1]!, items[child]!) < 0) child++;
       if (compare(item, items[child]!) <= 0) break;
-      items[place] = items[child]!;
-      place = child;
+      items[index] = items[child]!;
+      index = child;
     }
-    items[place] = item;
+    items[index] = item;
   }
 }

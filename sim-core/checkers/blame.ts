@@ -1,71 +1,77 @@
 /**
- * Which operation should be named beside the one that cannot be explained? The last one before it
- * without which it could be explained: found by running the checker again without some of them.
+ * Blame assignment. The culprit is the operation that cannot be linearized. This module finds the
+ * latest earlier operation that conflicts with it, by running the checker again with some
+ * operations removed.
  *
- *     A  |- enqueue 1 -||- enqueue 2 -|                Without A's enqueue of 1, B's answer would
- *     B                                 |- dequeue 2 -|    be right: it is that one.
+ *     A  |- enqueue 1 -||- enqueue 2 -|                Without A's enqueue of 1, B's result would
+ *     B                                 |- dequeue 2 -|    be valid, so that enqueue is blamed.
  */
 import type { Json } from '../base/json.ts';
 import type { HistoryOperation } from './history.ts';
 import type { AnyModel } from './models/all.ts';
-import { lookingAhead } from './search/ahead.ts';
-import { chainsInTime } from './search/chains.ts';
-import { problemOf, tellingOperations } from './search/problem.ts';
+import { createLookaheadProblem } from './search/lookahead.ts';
+import { buildRealTimeChains } from './search/chains.ts';
+import { createProblem, filterInformative } from './search/problem.ts';
 import { search } from './search/search.ts';
 
-/** So many operations before the culprit are tried. */
-const MOST_TRIED = 24;
+/** Number of operations before the culprit that are candidates. */
+const MAX_CANDIDATES = 24;
 
-/** Of these, so many at once. */
-const SOME = [2, 4, 8, 16, MOST_TRIED];
+/** Numbers of candidates to remove together. */
+const BATCH_SIZES = [2, 4, 8, 16, MAX_CANDIDATES];
 
-/** Histories longer than this are not searched again and again. */
-const MOST_SEARCHED = 3000;
+/** Maximum history length for blame assignment, which searches the history repeatedly. */
+const MAX_OPERATIONS = 3000;
 
-/** Steps of each search: a few without looking ahead, which takes longer to begin with. */
-const FEW = 10_000;
+/** Step budgets per search. A short plain search goes first, because lookahead has a setup cost. */
+const QUICK_BUDGET = 10_000;
 const BUDGET = 100_000;
 
-export interface BlameQuestion {
+export interface BlameInput {
   readonly model: AnyModel;
   readonly culprit: HistoryOperation;
   readonly history: readonly HistoryOperation[];
-  /** What the culprit's object held first. */
+  /** Initial state of the culprit's object. */
   readonly initial: Json;
 }
 
 /**
- * The last operation that was over when the culprit began and without which it could be explained.
- * Where no single one is enough, the last change of those that it would take. Null if none helps.
+ * Returns the latest operation that ended before the culprit began and whose removal makes the
+ * history linearizable. If several must be removed, returns the latest mutation among the
+ * candidates. Returns null if no removal helps.
  */
-export function blamedFor(blaming: BlameQuestion): HistoryOperation | null {
-  const { model, culprit } = blaming;
-  const known = untilReturn(blaming);
-  if (known.length > MOST_SEARCHED) return null;
-  const before = known.filter(({ ended }) => ended < culprit.begun);
-  const tried = before.toSorted((a, b) => b.ended - a.ended).slice(0, MOST_TRIED);
-  const isExplainedWithout = (gone: readonly HistoryOperation[]): boolean => {
-    const left = known.filter((one) => !gone.includes(one));
-    const searched = { model, operations: left, initial: blaming.initial };
-    const chains = chainsInTime(left);
-    const { answer } = search(problemOf(searched, chains), FEW);
+export function findBlamed(input: BlameInput): HistoryOperation | null {
+  const { model, culprit } = input;
+  const prefix = truncateAtReturn(input);
+  if (prefix.length > MAX_OPERATIONS) return null;
+  const before = prefix.filter(({ ended }) => ended < culprit.begun);
+  const candidates = before.toSorted((a, b) => b.ended - a.ended).slice(0, MAX_CANDIDATES);
+  const isLinearizableWithout = (removed: readonly HistoryOperation[]): boolean => {
+    const remaining = prefix.filter((one) => !removed.includes(one));
+    const searchInput = { model, operations: remaining, initial: input.initial };
+    const chains = buildRealTimeChains(remaining);
+    const { answer } = search(createProblem(searchInput, chains), QUICK_BUDGET);
     if (answer !== 'gave up') return answer === 'yes';
-    return search(lookingAhead(searched, chains), BUDGET).answer === 'yes';
+    return search(createLookaheadProblem(searchInput, chains), BUDGET).answer === 'yes';
   };
-  const alone = tried.find((one) => isExplainedWithout([one]));
-  if (alone) return alone;
-  const isEnough = SOME.some((count) => isExplainedWithout(tried.slice(0, count)));
-  return isEnough ? (tried.find((one) => isChange(model, one)) ?? null) : null;
+  const single = candidates.find((one) => isLinearizableWithout([one]));
+  if (single) return single;
+  const isEnough = BATCH_SIZES.some((count) => isLinearizableWithout(candidates.slice(0, count)));
+  return isEnough ? (candidates.find((one) => isMutation(model, one)) ?? null) : null;
 }
 
-function isChange(model: AnyModel, { name, outcome }: HistoryOperation): boolean {
+function isMutation(model: AnyModel, { name, outcome }: HistoryOperation): boolean {
   return outcome !== 'fail' && !model.operations[name]?.reads;
 }
 
-/** What is known of the object when the culprit returns: what is open then may or may not be. */
-function untilReturn({ model, culprit, history }: BlameQuestion): HistoryOperation[] {
-  const own = tellingOperations(model, history).filter(({ key, begun }) => {
+/**
+ * Returns the object's history up to the culprit's return. Operations still open become pending.
+ */
+function truncateAtReturn({ model, culprit, history }: BlameInput): HistoryOperation[] {
+  const objectHistory = filterInformative(model, history).filter(({ key, begun }) => {
     return key === culprit.key && begun < culprit.ended;
   });
-  return own.map((one) => (one.ended > culprit.ended ? { ...one, ended: Infinity } : one));
+  return objectHistory.map((one) =>
+    one.ended > culprit.ended ? { ...one, ended: Infinity } : one,
+  );
 }

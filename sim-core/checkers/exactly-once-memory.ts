@@ -1,57 +1,60 @@
 /**
- * Exactly once, with a memory. The ledger of `requests.ts` follows every message by its causes, to
- * say why; a search through states has no causes, and asks only whether. So this goes by the ids of
- * requests, and forgets what became of the messages of one that has been carried out.
+ * Exactly-once monitor for model checking. The ledger in `requests.ts` follows every message by its
+ * causes in order to explain a violation. The model checker has no causes and needs only the
+ * outcome. This monitor therefore tracks request ids, and forgets a request's messages once the
+ * request has been executed.
  */
 import type { Json } from '../base/json.ts';
 import type { NodeId } from '../base/names.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { holds, unknown, violated, type Judgement, type Monitor, type RunEnd } from './claim.ts';
-import { asData } from './kept.ts';
-import type { Memory } from './memory.ts';
-import { stated } from './stated.ts';
+import { serializeState } from './monitor-state.ts';
+import type { ClaimMemory } from './memory.ts';
+import { readFact } from './stated.ts';
 
-/** What is not to become of a request. */
-export interface Forbidden {
+/** Outcomes of a request that violate the claim. */
+export interface ForbiddenOutcomes {
   readonly twice?: 'in one server’s life' | 'anywhere';
   readonly lost?: true;
-  readonly answeredUnexecuted?: true;
+  readonly earlyReply?: true;
 }
 
-export function requestsMemory(forbidden: Forbidden): Memory {
-  const { lost, answeredUnexecuted } = forbidden;
+export function createRequestMemory(forbidden: ForbiddenOutcomes): ClaimMemory {
+  const { lost, earlyReply } = forbidden;
   const messages = ['begin', 'end', 'send', 'duplicate', 'deliver', 'lose', 'recalled'] as const;
   return {
-    looksAt: ['executed', 'crash', ...(lost || answeredUnexecuted ? messages : [])],
-    monitor: () => new RequestsById(forbidden),
+    eventKinds: ['executed', 'crash', ...(lost || earlyReply ? messages : [])],
+    monitor: () => new RequestMonitor(forbidden),
   };
 }
 
-/** A request that has been asked, and not carried out. */
-type Asked = {
+/** A request that has been issued but not executed. */
+type PendingRequest = {
   readonly client: NodeId;
-  /** Its client's last call: the node and number of one that is open, else how it ended. */
+  /**
+   * The client's last call: node and number while the call is open, otherwise how the call ended.
+   */
   call: readonly [NodeId, number] | 'unknown' | 'answered' | null;
-  /** Whether a message about it has come back to its client, and how many are on their way out. */
-  isAnswered: boolean;
-  underway: number;
+  /** True once a reply has reached the client. The next field counts request messages in flight. */
+  hasReply: boolean;
+  inFlight: number;
 };
 
-class RequestsById implements Monitor {
-  private readonly asked = new Map<string, Asked>();
-  /** Those that were carried out, or answered from memory. */
+class RequestMonitor implements Monitor {
+  private readonly asked = new Map<string, PendingRequest>();
+  /** Requests that were executed or got a cached reply. */
   private readonly done = new Set<string>();
-  /** By server, since its last crash; under '' where it is all one which server. */
+  /** Requests executed by each server since its last crash. The key '' stands for any server. */
   private readonly executed = new Map<NodeId, Set<string>>();
   private isBroken = false;
   private executions = 0;
 
-  constructor(private readonly forbidden: Forbidden) {}
+  constructor(private readonly forbidden: ForbiddenOutcomes) {}
 
   see(event: TraceEvent): void {
     const { kind, node, request } = event;
-    const executed = stated(event, 'executed');
-    const done = executed ?? stated(event, 'recalled');
+    const executed = readFact(event, 'executed');
+    const done = executed ?? readFact(event, 'recalled');
     if (executed) this.execute(node, executed.request);
     if (done) this.finish(done.request);
     else if (kind === 'crash') this.executed.delete(node);
@@ -59,62 +62,64 @@ class RequestsById implements Monitor {
     else if (request !== '' && !this.done.has(request)) this.follow(event);
   }
 
-  kept(): Json {
+  state(): Json {
     if (this.isBroken) return 'violated';
-    const { asked, done, executed } = this;
-    return asData({ asked, done, executed });
+    const { asked: pending, done, executed } = this;
+    return serializeState({ asked: pending, done, executed });
   }
 
   verdict({ cut }: RunEnd): Judgement {
-    if (this.isBroken) return violated('A request was not carried out exactly once.', []);
+    if (this.isBroken) return violated('A request was not executed exactly once.', []);
     const missing = this.forbidden.lost ? [...this.asked.values()].filter(isMissing) : [];
     const premises = Math.max(this.done.size, this.executions);
-    if (missing.length === 0) return holds('No request has come to harm.', premises);
-    const sentence = 'A request was never carried out.';
-    const mayCome = cut || missing.every(({ underway }) => underway > 0);
-    return mayCome ? unknown(sentence) : violated(sentence, []);
+    if (missing.length === 0) return holds('No request was mishandled.', premises);
+    const sentence = 'A request was never executed.';
+    const mayArrive = cut || missing.every(({ inFlight }) => inFlight > 0);
+    return mayArrive ? unknown(sentence) : violated(sentence, []);
   }
 
   private execute(node: NodeId, request: string): void {
     const { twice } = this.forbidden;
     if (!twice) return;
     this.executions++;
-    const where = twice === 'anywhere' ? '' : node;
-    const before = this.executed.get(where) ?? new Set();
+    const scope = twice === 'anywhere' ? '' : node;
+    const before = this.executed.get(scope) ?? new Set();
     if (before.has(request)) this.isBroken = true;
-    this.executed.set(where, before.add(request));
+    this.executed.set(scope, before.add(request));
   }
 
   private finish(request: string): void {
     this.asked.delete(request);
-    if (this.forbidden.lost || this.forbidden.answeredUnexecuted) this.done.add(request);
+    if (this.forbidden.lost || this.forbidden.earlyReply) this.done.add(request);
   }
 
-  /** All but a sending are told on the receiver's line. */
+  /** Message events other than `send` are recorded on the receiver's lane. */
   private follow({ kind, node, peer, request, n }: TraceEvent): void {
     const [from, to] = kind === 'send' || kind === 'begin' ? [node, peer] : [peer, node];
-    const setsOut = kind === 'send' || kind === 'duplicate';
-    if (!this.asked.has(request) && (setsOut || kind === 'begin')) {
-      this.asked.set(request, { client: from, call: null, isAnswered: false, underway: 0 });
+    const isDeparture = kind === 'send' || kind === 'duplicate';
+    if (!this.asked.has(request) && (isDeparture || kind === 'begin')) {
+      this.asked.set(request, { client: from, call: null, hasReply: false, inFlight: 0 });
     }
-    const asked = this.asked.get(request);
-    if (!asked) return;
-    if (kind === 'begin') asked.call = [node, n];
-    else if (from !== asked.client && to === asked.client) asked.isAnswered ||= kind === 'deliver';
-    else asked.underway = Math.max(0, asked.underway + (setsOut ? 1 : -1));
+    const pending = this.asked.get(request);
+    if (!pending) return;
+    if (kind === 'begin') pending.call = [node, n];
+    else if (from !== pending.client && to === pending.client)
+      pending.hasReply ||= kind === 'deliver';
+    else pending.inFlight = Math.max(0, pending.inFlight + (isDeparture ? 1 : -1));
   }
 
-  /** A client that says by itself that it failed was not answered. */
+  /** A failure that the client reports on its own does not count as a reply. */
   private end({ node, n, why }: TraceEvent): void {
-    for (const asked of this.asked.values()) {
-      if (!Array.isArray(asked.call) || asked.call[0] !== node || asked.call[1] !== n) continue;
-      asked.call = why === 'info' ? 'unknown' : 'answered';
-      const isTold = why === 'ok' || (why === 'fail' && asked.isAnswered);
-      if (isTold && this.forbidden.answeredUnexecuted) this.isBroken = true;
+    for (const pending of this.asked.values()) {
+      if (!Array.isArray(pending.call) || pending.call[0] !== node || pending.call[1] !== n)
+        continue;
+      pending.call = why === 'info' ? 'unknown' : 'answered';
+      const hasReply = why === 'ok' || (why === 'fail' && pending.hasReply);
+      if (hasReply && this.forbidden.earlyReply) this.isBroken = true;
     }
   }
 }
 
-function isMissing({ call, isAnswered }: Asked): boolean {
-  return call === null ? !isAnswered : call !== 'answered';
+function isMissing({ call, hasReply }: PendingRequest): boolean {
+  return call === null ? !hasReply : call !== 'answered';
 }

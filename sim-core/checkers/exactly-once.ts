@@ -1,79 +1,93 @@
 /**
- * Exactly once: a request is carried out at most once, is not lost, and is not answered before it
- * was carried out. `exactlyOnce` claims all three; the first and the last also stand alone.
+ * Exactly-once execution: a request is executed at most once, is not lost, and gets no reply before
+ * it is executed. `exactlyOnce` claims all three. The first and the last are also separate claims.
  */
-import { timeWords } from '../base/time.ts';
+import { formatTime } from '../base/time.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import {
   holds,
   unknown,
   violated,
   type Claim,
-  type ClaimWords,
+  type ClaimInfo,
   type Judgement,
   type RunEnd,
 } from './claim.ts';
-import { requestsMemory, type Forbidden } from './exactly-once-memory.ts';
-import { Requests, type Execution, type RequestCopy, type RequestRecord } from './requests.ts';
-import { inOrder } from './stated.ts';
+import { createRequestMemory, type ForbiddenOutcomes } from './exactly-once-memory.ts';
+import { RequestLedger, type Execution, type RequestCopy, type RequestRecord } from './requests.ts';
+import { toWitness } from './stated.ts';
 
 /**
- * Where twice is too often. The servers of a replicated state machine all carry a request out, and
- * one that restarts carries out its whole log: once *in one server’s life* is asked of them. Of
- * servers that share no state one should have done it, once: *anywhere*.
+ * The scope in which a second execution is a violation. Use *in one server’s life* for a replicated
+ * state machine, where every server executes each request and a restarted server replays its whole
+ * log. Use *anywhere* for servers that share no state, where only one may execute a request.
  */
-export type Where = 'in one server’s life' | 'anywhere';
+export type ExecutionScope = 'in one server’s life' | 'anywhere';
 
-export function executedAtMostOnce(words: ClaimWords, where: Where): Claim {
-  return claimOn(words, { twice: where }, { seen: twice(where), fine: eachOnce(where) });
-}
-
-/** A refusal is an answer as well: a server must have tried. */
-export function noneAnsweredUnexecuted(words: ClaimWords): Claim {
-  const fine = 'answered before it was carried out';
-  return claimOn(
+export function executedAtMostOnce(words: ClaimInfo, where: ExecutionScope): Claim {
+  return requestClaim(
     words,
-    { answeredUnexecuted: true },
-    { seen: unexecuted, fine: (requests) => askedWords(requests, fine) },
+    { twice: where },
+    { onEvent: checkAtMostOnce(where), onSuccess: summarizeExecutions(where) },
   );
 }
 
-export function exactlyOnce(words: ClaimWords, where: Where): Claim {
-  const isTwice = twice(where);
-  return claimOn(
+/**
+ * Violated if a client gets a reply before any server has attempted its request. A rejection also
+ * counts as a reply.
+ */
+export function noReplyBeforeExecution(words: ClaimInfo): Claim {
+  const onSuccess = 'replied to before it was executed';
+  return requestClaim(
     words,
-    { twice: where, lost: true, answeredUnexecuted: true },
+    { earlyReply: true },
+    { onEvent: checkEarlyReply, onSuccess: (requests) => summarizeRequests(requests, onSuccess) },
+  );
+}
+
+export function exactlyOnce(words: ClaimInfo, where: ExecutionScope): Claim {
+  const checkTwice = checkAtMostOnce(where);
+  return requestClaim(
+    words,
+    { twice: where, lost: true, earlyReply: true },
     {
-      seen: (record, event) => isTwice(record, event) ?? unexecuted(record, event),
-      over: lost,
-      fine: (requests) => askedWords(requests, 'carried out twice, lost, or invented'),
+      onEvent: (record, event) => checkTwice(record, event) ?? checkEarlyReply(record, event),
+      atEnd: checkLost,
+      onSuccess: (requests) =>
+        summarizeRequests(requests, 'executed twice, lost, or replied to before it was executed'),
     },
   );
 }
 
-/** What a claim looks at: requests as they are dealt with, and all of them when the run is over. */
-interface Rules {
-  readonly seen?: (record: RequestRecord, event: TraceEvent) => Judgement | null;
-  readonly over?: (requests: Requests, run: RunEnd) => Judgement | null;
-  /** What it says if nothing is wrong; its premises count in any case. */
-  readonly fine: (requests: Requests) => Judgement;
+/**
+ * A claim's checks: `onEvent` runs as requests are handled, and `atEnd` runs when the run is over.
+ */
+interface RequestChecks {
+  readonly onEvent?: (record: RequestRecord, event: TraceEvent) => Judgement | null;
+  readonly atEnd?: (requests: RequestLedger, run: RunEnd) => Judgement | null;
+  /** The verdict if nothing is wrong. Its premise count is also used for a violation. */
+  readonly onSuccess: (requests: RequestLedger) => Judgement;
 }
 
-function claimOn(words: ClaimWords, forbidden: Forbidden, { seen, over, fine }: Rules): Claim {
+function requestClaim(
+  words: ClaimInfo,
+  forbidden: ForbiddenOutcomes,
+  { onEvent, atEnd, onSuccess }: RequestChecks,
+): Claim {
   return {
     ...words,
-    memory: requestsMemory(forbidden),
+    memory: createRequestMemory(forbidden),
     monitor() {
-      const requests = new Requests();
-      let broken: Judgement | null = null;
+      const requests = new RequestLedger();
+      let violation: Judgement | null = null;
       return {
         see(event) {
           const record = requests.see(event);
-          if (record && seen) broken ??= seen(record, event);
+          if (record && onEvent) violation ??= onEvent(record, event);
         },
         verdict(run) {
-          const otherwise = fine(requests);
-          const found = broken ?? over?.(requests, run) ?? null;
+          const otherwise = onSuccess(requests);
+          const found = violation ?? atEnd?.(requests, run) ?? null;
           return found ? { ...found, premises: otherwise.premises } : otherwise;
         },
       };
@@ -81,130 +95,138 @@ function claimOn(words: ClaimWords, forbidden: Forbidden, { seen, over, fine }: 
   };
 }
 
-/** @param what none of the requests was: "lost" */
-function askedWords(requests: Requests, what: string): Judgement {
+/** @param failure the thing that happened to none of the requests, such as "lost" */
+function summarizeRequests(requests: RequestLedger, failure: string): Judgement {
   const asked = requests.all.filter((record) => record.asked >= 0).length;
-  const none = asked === 1 ? 'The request was not' : `None of ${asked} requests was`;
-  return holds(asked === 0 ? 'There was no request.' : `${none} ${what}.`, asked);
+  const none = asked === 1 ? 'The request was not' : `None of the ${asked} requests was`;
+  return holds(asked === 0 ? 'There were no requests.' : `${none} ${failure}.`, asked);
 }
 
 // At most once.
 
-function twice(where: Where) {
+function checkAtMostOnce(where: ExecutionScope) {
   return ({ request, executed }: RequestRecord, { index }: TraceEvent): Judgement | null => {
     const last = executed.at(-1);
     if (last?.event !== index) return null;
     const first = executed.find(
-      (one) => one !== last && (where === 'anywhere' || isSame(one, last)),
+      (one) => one !== last && (where === 'anywhere' || isSameLife(one, last)),
     );
     if (!first) return null;
-    const sent = last.because && last.because.event > first.event ? [last.because.event] : [];
-    const sentence = `${twiceWords(first, last, request)}${retryWords(first, last)}.`;
+    const sent = last.trigger && last.trigger.event > first.event ? [last.trigger.event] : [];
+    const sentence = `${describeRepeat(first, last, request)}${describeRetry(first, last)}.`;
     return violated(sentence, [first.event, ...sent, index]);
   };
 }
 
-function isSame(one: Execution, other: Execution): boolean {
+function isSameLife(one: Execution, other: Execution): boolean {
   return one.node === other.node && one.life === other.life;
 }
 
-function twiceWords(first: Execution, last: Execution, request: string): string {
-  if (first.node === last.node) return `${last.node} carried out ${request} twice`;
-  return `${first.node} carried out ${request}, and then ${last.node} did, too`;
+function describeRepeat(first: Execution, last: Execution, request: string): string {
+  if (first.node === last.node) return `${last.node} executed ${request} twice`;
+  return `${first.node} executed ${request}, and then ${last.node} executed it again`;
 }
 
-/** A retry is a message that was sent again; a copy was made by the network. */
-function retryWords({ because: first }: Execution, { because: last }: Execution): string {
+/** Says whether the second execution came from the sender's retry or from a network duplicate. */
+function describeRetry({ trigger: first }: Execution, { trigger: last }: Execution): string {
   if (last === null || last === first) return '';
   const isCopy = last.event !== last.sent || first?.sent === last.sent;
   return isCopy
-    ? ': the second time for a further copy of the same message'
+    ? ': the second time for a duplicate of the same message'
     : ': the second time for a retry';
 }
 
-function eachOnce(where: Where) {
-  return (requests: Requests): Judgement => {
+function summarizeExecutions(where: ExecutionScope) {
+  return (requests: RequestLedger): Judgement => {
     const times = requests.all.reduce((sum, { executed }) => sum + executed.length, 0);
-    if (times === 0) return holds('No request was carried out.', 0);
-    if (where !== 'anywhere') return holds('No server carried out a request twice.', times);
-    const many = `${times} requests were carried out, each once.`;
-    return holds(times === 1 ? 'The request was carried out once.' : many, times);
+    if (times === 0) return holds('No request was executed.', 0);
+    if (where !== 'anywhere') return holds('No server executed a request twice.', times);
+    const many = `${times} requests were executed, each once.`;
+    return holds(times === 1 ? 'The request was executed once.' : many, times);
   };
 }
 
-// Answered.
+// No reply before execution.
 
-/** A client that says by itself that it failed was not answered. */
-function unexecuted(record: RequestRecord, { kind, index }: TraceEvent): Judgement | null {
+/** A failure that the client reports on its own does not count as a reply. */
+function checkEarlyReply(record: RequestRecord, { kind, index }: TraceEvent): Judgement | null {
   const { operation, executed, recalled, copies, request } = record;
   if (kind !== 'end' || operation?.ended !== index) return null;
   if (executed.length + recalled.length > 0) return null;
-  const answers = copies.filter(({ way, fate }) => way === 'back' && fate === 'delivered');
-  if (operation.outcome === 'fail' && answers.length === 0) return null;
-  const told = `${record.client} was told ${operation.outcome === 'ok' ? 'ok' : 'no'}`;
-  const sentence = `${told} of ${request}, which had not been carried out.`;
-  const heard = answers.map(({ decided }) => decided).slice(-1);
-  return violated(sentence, [operation.begun, ...heard, index]);
+  const replies = copies.filter(
+    ({ direction, fate }) => direction === 'back' && fate === 'delivered',
+  );
+  if (operation.outcome === 'fail' && replies.length === 0) return null;
+  const reply = `${record.client} got ${operation.outcome === 'ok' ? 'an ack' : 'a rejection'}`;
+  const sentence = `${reply} for ${request}, which had not been executed.`;
+  const lastReply = replies.map(({ decided }) => decided).slice(-1);
+  return violated(sentence, [operation.begun, ...lastReply, index]);
 }
 
-// Lost.
+// No lost requests.
 
-/** Whether a message that is still underway at the end of the run is lost is unknown. */
-function lost(requests: Requests, { cut }: RunEnd): Judgement | null {
+/** Reports a request that was never executed. The outcome is unknown if it is still in flight. */
+function checkLost(requests: RequestLedger, { cut }: RunEnd): Judgement | null {
   const missing = requests.all.filter(isMissing);
-  const found = missing.find((record) => !onItsWay(record)) ?? missing[0];
+  const found = missing.find((record) => !isInFlight(record)) ?? missing[0];
   if (!found) return null;
   const { client, request, asked } = found;
-  const why = whyLost(found, (node) => requests.lastCrash(node));
-  const sentence = `${client}'s request ${request} was never carried out: ${why.words}.`;
-  const witness = inOrder([asked, ...why.witness]);
-  return cut || onItsWay(found) ? unknown(sentence, witness) : violated(sentence, witness);
+  const why = explainLoss(found, (node) => requests.lastCrash(node));
+  const sentence = `${client}'s request ${request} was never executed: ${why.words}.`;
+  const witness = toWitness([asked, ...why.witness]);
+  return cut || isInFlight(found) ? unknown(sentence, witness) : violated(sentence, witness);
 }
 
 function isMissing({ asked, operation, executed, recalled, copies }: RequestRecord): boolean {
   if (asked < 0 || executed.length + recalled.length > 0) return false;
   if (operation) return operation.outcome === 'info';
-  return !copies.some(({ way, fate }) => way === 'back' && fate === 'delivered');
+  return !copies.some(({ direction, fate }) => direction === 'back' && fate === 'delivered');
 }
 
-function onItsWay({ copies }: RequestRecord): boolean {
-  return copies.some(({ way, fate }) => way !== 'back' && fate === 'underway');
+function isInFlight({ copies }: RequestRecord): boolean {
+  return copies.some(({ direction, fate }) => direction !== 'back' && fate === 'underway');
 }
 
-interface Why {
+interface LossReason {
   readonly words: string;
   readonly witness: readonly number[];
 }
 
-function whyLost({ copies }: RequestRecord, lastCrash: Requests['lastCrash']): Why {
-  const asking = copies.filter(({ way }) => way !== 'back');
-  const last = asking.toSorted((a, b) => a.decided - b.decided).at(-1);
+function explainLoss({ copies }: RequestRecord, lastCrash: RequestLedger['lastCrash']): LossReason {
+  const outbound = copies.filter(({ direction }) => direction !== 'back');
+  const last = outbound.toSorted((a, b) => a.decided - b.decided).at(-1);
   if (!last) return { words: 'it was never sent', witness: [] };
-  const underway = asking.find(({ fate }) => fate === 'underway');
-  if (underway) {
-    const words = `its message to ${underway.to} was still underway when the run ended`;
-    return { words, witness: [underway.event] };
+  const inFlight = outbound.find(({ fate }) => fate === 'underway');
+  if (inFlight) {
+    const words = `its message to ${inFlight.to} was still in flight when the run ended`;
+    return { words, witness: [inFlight.event] };
   }
-  const came = asking.findLast(({ fate }) => fate === 'delivered');
-  if (came) return whyIdle(came, lastCrash(came.to));
+  const delivered = outbound.findLast(({ fate }) => fate === 'delivered');
+  if (delivered) return explainIgnored(delivered, lastCrash(delivered.to));
   const where = `to ${last.to}`;
-  const when = `${last.why === 'loss' ? '' : ` (${last.why})`} at ${timeWords(last.at)}`;
+  const when = `${last.why === 'loss' ? '' : ` (${last.why})`} at ${formatTime(last.at)}`;
   const words =
-    asking.length === 1
-      ? `its message ${where} was lost${when}, and it was not sent again`
-      : `${allOf(asking.length)} messages were lost, the last one ${where}${when}`;
+    outbound.length === 1
+      ? `its message ${where} was lost${when}, and it was not resent`
+      : `${formatAll(outbound.length)} messages were lost, the last one ${where}${when}`;
   return { words, witness: [last.event, last.decided] };
 }
 
-function allOf(number: number): string {
-  return number === 2 ? 'both its' : `all its ${number}`;
+function formatAll(number: number): string {
+  return number === 2 ? 'both of its' : `all ${number} of its`;
 }
 
-function whyIdle({ to, at, decided }: RequestCopy, crash: ReturnType<Requests['lastCrash']>): Why {
-  const received = `${to} received it at ${timeWords(at)}`;
+function explainIgnored(
+  { to, at, decided }: RequestCopy,
+  crash: ReturnType<RequestLedger['lastCrash']>,
+): LossReason {
+  const received = `${to} received it at ${formatTime(at)}`;
   if (!crash || crash.event < decided) {
-    return { words: `${received} and did nothing about it`, witness: [decided] };
+    return { words: `${received} and did not act on it`, witness: [decided] };
   }
-  const words = `${received} and crashed at ${timeWords(crash.at)}`;
+  const words = `${received} and crashed at ${formatTime(crash.at)}`;
   return { words, witness: [decided, crash.event] };
 }
+
+/** @deprecated Former names, kept for third-party code. @public */
+export { type ExecutionScope as Where, noReplyBeforeExecution as noneAnsweredUnexecuted };

@@ -1,118 +1,130 @@
-/** Operations and orders of them in words and as pictures, for verdicts about histories. */
+/**
+ * Descriptions of operations, and evidence for orders of them, used in verdicts about histories.
+ */
 import type { Json } from '../base/json.ts';
 import type { Judgement } from './claim.ts';
-import type { OrderShown, PlacedOperation } from './evidence.ts';
+import type { EvidenceOrder, PlacedOperation } from './evidence.ts';
 import type { HistoryOperation } from './history.ts';
 import type { AnyModel } from './models/all.ts';
 import type { OperationModel } from './models/model.ts';
-import { inOrder } from './stated.ts';
+import { toWitness } from './stated.ts';
 
 /**
- * "B read 1", "B was refused a put of sedan (alias_already_exists)", "A's get found nothing
- * (alias_not_found)".
+ * Describes an operation in the past tense: "B read 1", "B's put of sedan failed
+ * (alias_already_exists)", "A's get found nothing (alias_not_found)".
  */
-export function pastWords(model: AnyModel, operation: HistoryOperation): string {
-  const { node, name, outcome, error } = operation;
-  const { past, object, refusals = [] } = wordsOf(model, name);
-  const isSilent = saysNothing(model, operation);
-  const noun = nounOf(model, operation);
+export function describePast(model: AnyModel, operation: HistoryOperation): string {
+  const { name, outcome, error } = operation;
+  const node = formatClient(operation.node);
+  const { past, object, refusals = [] } = getOperationModel(model, name);
+  const hasNoResult = lacksResult(model, operation);
+  const noun = formatNoun(model, operation);
   if (outcome === 'fail') {
-    if (isSilent && refusals.includes(error)) return `${node}'s ${noun} found nothing (${error})`;
-    return `${node} was refused ${withArticle(noun)} (${error})`;
+    if (hasNoResult && refusals.includes(error))
+      return `${node}'s ${noun} found nothing (${error})`;
+    return `${node}'s ${noun} failed (${error})`;
   }
-  const what = isSilent ? `${node} called ${name}` : `${node} ${past} ${object(operation)}`;
-  return outcome === 'info' ? `${what} (outcome unknown)` : what;
+  const description = hasNoResult
+    ? `${node} called ${name}`
+    : `${node} ${past} ${object(operation)}`;
+  return outcome === 'info' ? `${description} (outcome unknown)` : description;
 }
 
-/** "A's write of 2". */
-export function ownerWords(model: AnyModel, operation: HistoryOperation): string {
-  return `${operation.node}'s ${nounWords(model, operation)}`;
+/** Describes the operation: "A's write of 2". */
+export function describeWithClient(model: AnyModel, operation: HistoryOperation): string {
+  return `${formatClient(operation.node)}'s ${describeOperation(model, operation)}`;
 }
 
-/** "write of 2", "put of sedan (alias_already_exists)". */
-export function nounWords(model: AnyModel, operation: HistoryOperation): string {
+/** Describes an operation as a noun: "write of 2", "put of sedan (alias_already_exists)". */
+export function describeOperation(model: AnyModel, operation: HistoryOperation): string {
   const { outcome, error } = operation;
   const ending = outcome === 'info' ? ' (outcome unknown)' : error === '' ? '' : ` (${error})`;
-  return `${nounOf(model, operation)}${ending}`;
+  return `${formatNoun(model, operation)}${ending}`;
 }
 
-function withArticle(noun: string): string {
-  return `${/^[aeiou]/.test(noun) ? 'an' : 'a'} ${noun}`;
+/** Prefixes a numeric client name with "process", because a bare number would read like a value. */
+function formatClient(node: string): string {
+  return /^\d+$/.test(node) ? `process ${node}` : node;
 }
 
-function nounOf(model: AnyModel, operation: HistoryOperation): string {
-  const { noun = operation.name, object } = wordsOf(model, operation.name);
-  return saysNothing(model, operation) ? noun : `${noun} of ${object(operation)}`;
+function formatNoun(model: AnyModel, operation: HistoryOperation): string {
+  const {
+    noun = operation.name,
+    object,
+    hasParentheses,
+  } = getOperationModel(model, operation.name);
+  if (lacksResult(model, operation)) return noun;
+  return hasParentheses ? `${noun}(${object(operation)})` : `${noun} of ${object(operation)}`;
 }
 
-/** It is named by what it returned, and that was refused or is unknown. */
-function saysNothing(model: AnyModel, { name, outcome }: HistoryOperation): boolean {
-  const { takes, isNamedByAnswer } = wordsOf(model, name);
+/** True if the operation is described by its result, but failed or has an unknown outcome. */
+function lacksResult(model: AnyModel, { name, outcome }: HistoryOperation): boolean {
+  const { takes, isNamedByAnswer } = getOperationModel(model, name);
   return outcome !== 'ok' && (isNamedByAnswer ?? Object.keys(takes).length === 0);
 }
 
-function wordsOf({ operations }: AnyModel, name: string): OperationModel {
+function getOperationModel({ operations }: AnyModel, name: string): OperationModel {
   return operations[name] ?? { takes: {}, past: `did ${name} with`, object: () => 'it' };
 }
 
-/** "car holds sedan": an object and what can be said of it; "it" where a history has only one. */
-export function stateWords(key: string, words: string): string {
-  return `${key === '' ? 'it' : key} ${words}`;
+/** Describes an object's state: "car holds sedan", or "the register holds 1" if it has no key. */
+export function describeState({ name, noun = name }: AnyModel, key: string, text: string): string {
+  return `${key === '' ? `the ${noun}` : key} ${text}`;
 }
 
-/** Orders up to this length are drawn: longer ones cannot be read. */
-const MOST_DRAWN = 5000;
+/** Maximum length of a drawn order. Longer orders are unreadable. */
+const MAX_DRAWN = 5000;
 
-/** Operations of an argument that are lit on the picture. */
-export const MOST_LIT = 12;
+/** Maximum number of operations that a witness highlights in the diagram. */
+export const MAX_HIGHLIGHTED = 12;
 
-/** What objects hold first, by key. */
-export type InitialOf = (key: string) => Json;
+/** Returns the initial state of the object with this key. */
+export type InitialStateLookup = (key: string) => Json;
 
-export interface ShownOrder {
+export interface CandidateOrder {
   readonly order: readonly HistoryOperation[];
-  /** What cannot come next, and what can be said of its object then. */
+  /** The operation that cannot come next, and a description of its object's state. */
   readonly stuck: { readonly operation: HistoryOperation; readonly because: string } | null;
-  /** Whether the store carried them out in this very order. */
-  readonly isOwn?: boolean;
+  /** True if the store executed the operations in exactly this order. */
+  readonly isActual?: boolean;
 }
 
-/** Orders as they are drawn: those that are not too long, carried out once more. */
-export function evidenceOf(
+/** Builds evidence by replaying each order that is short enough to draw. */
+export function buildEvidence(
   model: AnyModel,
   key: string,
-  orders: readonly ShownOrder[],
-  initialOf: InitialOf,
+  orders: readonly CandidateOrder[],
+  getInitial: InitialStateLookup,
 ): Pick<Judgement, 'evidence'> {
-  const short = orders.filter(({ order }) => order.length <= MOST_DRAWN);
+  const short = orders.filter(({ order }) => order.length <= MAX_DRAWN);
   if (short.length === 0) return {};
-  const shown = short.map((each) => pathOf(model, each, initialOf));
-  return { evidence: { kind: 'orders', key, orders: shown } };
+  const replayed = short.map((each) => replayOrder(model, each, getInitial));
+  return { evidence: { kind: 'orders', key, orders: replayed } };
 }
 
-function pathOf(
+function replayOrder(
   model: AnyModel,
-  { order, stuck, isOwn }: ShownOrder,
-  initialOf: InitialOf,
-): OrderShown {
+  { order, stuck, isActual }: CandidateOrder,
+  getInitial: InitialStateLookup,
+): EvidenceOrder {
   const states = new Map<string, Json>();
   const steps = order.map((operation): PlacedOperation => {
     const { key, begun, point } = operation;
-    const before = states.has(key) ? (states.get(key) ?? null) : initialOf(key);
+    const before = states.has(key) ? (states.get(key) ?? null) : getInitial(key);
     const after = model.apply(before, operation)?.state ?? before;
     states.set(key, after);
-    const leaves = stateWords(key, model.words(after));
-    const placed = { begun, words: ownerWords(model, operation), leaves };
-    return isOwn ? { ...placed, point } : placed;
+    const leaves = describeState(model, key, model.words(after));
+    const placed = { begun, words: describeWithClient(model, operation), leaves };
+    return isActual ? { ...placed, point } : placed;
   });
   if (stuck === null) return { steps, stuck };
   const { operation, because } = stuck;
-  const words = ownerWords(model, operation);
-  return { steps, stuck: { begun: operation.begun, words, because } };
+  const text = describeWithClient(model, operation);
+  return { steps, stuck: { begun: operation.begun, words: text, because } };
 }
 
-/** Where operations ended, or began if they did not: events, in order. */
-export function witnessOf(operations: readonly HistoryOperation[]): number[] {
+/** Returns the index of each operation's end, or of its start if it never ended, in order. */
+export function buildWitness(operations: readonly HistoryOperation[]): number[] {
   const events = operations.map(({ begun, ended }) => (Number.isFinite(ended) ? ended : begun));
-  return inOrder(events);
+  return toWitness(events);
 }

@@ -1,8 +1,8 @@
-/** A history: the operations of a run, gathered while it goes on. Checkers judge histories. */
+/** Histories. A history is the list of a run's operations, recorded while the run executes. */
 import type { Json } from '../base/json.ts';
 import type { NodeId } from '../base/names.ts';
 import type { OperationOutcome, TraceEvent } from '../trace/event.ts';
-import { asData, byKey, type Keepable } from './kept.ts';
+import { serializeState, projectMap, type MonitorState } from './monitor-state.ts';
 
 export interface HistoryOperation {
   readonly node: NodeId;
@@ -11,51 +11,59 @@ export interface HistoryOperation {
   readonly key: string;
   readonly args: { readonly [field: string]: Json };
   readonly request: string;
-  /** Event numbers: the time of a history is the order of its events, so there are no ties. */
+  /** Event index. Time in a history is the order of its events, so there are no ties. */
   readonly begun: number;
-  /** `Infinity` while it is open, and for good if its outcome is unknown. */
+  /** `Infinity` while the operation is open, and forever if its outcome is unknown. */
   ended: number;
   outcome: OperationOutcome;
   value: Json;
   error: string;
   /**
-   * The event at which a store says that it carried the operation out, or -1: a hint, from a
-   * simulator that sees everything. No history from elsewhere has it.
+   * Index of the event at which a store reported executing the operation, or -1. This hint at the
+   * linearization point comes from the simulator, so imported histories lack it.
    */
   point: number;
 }
 
-export interface History {
+export interface HistoryRecorder {
   readonly operations: readonly HistoryOperation[];
-  /** Takes the event in. Returns the operation that it ended, if it ended one. */
+  /** Records the event. Returns the operation that the event ends, if any. */
   see(event: TraceEvent): HistoryOperation | null;
-  /** The operations that are open: all that a monitor needs who looks at each when it ends. */
-  kept(): Json;
   /**
-   * All operations by node, each with those that had ended before it began, and its place among
-   * those of its node that were carried out. Of other nodes it tells no more of their order.
+   * Returns the open operations. That is enough state for a monitor that checks each as it ends.
    */
-  keptWhole(among?: Compared): Json;
+  state(): Json;
+  /**
+   * Returns all operations, grouped by node. Each entry lists the operations that ended before it
+   * began, and its position in its node's execution order. Execution order across nodes is omitted.
+   */
+  fullState(scope?: ComparisonScope): Json;
 }
 
-/** With which others an operation is compared. */
-export type Compared = 'all' | 'those of its node';
+/** The operations that each operation is compared with. */
+export type ComparisonScope = 'all' | 'those of its node';
 
-export function gatherHistory(): History {
+export function createHistoryRecorder(): HistoryRecorder {
   const operations: HistoryOperation[] = [];
   const open = new Map<string, HistoryOperation>();
   const byRequest = new Map<string, HistoryOperation>();
   return {
     operations,
-    kept: () =>
-      asData(byKey(open, ({ name, key, args, request }) => ({ name, key, args, request }))),
-    keptWhole: (among = 'all') =>
-      asData([byKey(open, (one) => placeOf(one, operations)), byNode(operations, among)]),
+    state: () =>
+      serializeState(
+        projectMap(open, ({ name, key, args, request }) => ({ name, key, args, request })),
+      ),
+    fullState: (scope = 'all') =>
+      serializeState([
+        projectMap(open, (one) => findIndexInNode(one, operations)),
+        groupByNode(operations, scope),
+      ]),
     see(event) {
       if (event.kind === 'fact') {
-        const asked = POINTS.has(event.type) ? byRequest.get(event.request) : undefined;
-        // Carried out more than once, it counts the first time: later ones are to be found wrong.
-        if (asked && asked.point < 0) asked.point = event.index;
+        const requested = POINTS.has(event.type) ? byRequest.get(event.request) : undefined;
+        // Only the first execution counts, so that the checker can detect the effects of later
+        // ones.
+        if (requested && requested.point < 0) requested.point = event.index;
         return null;
       }
       const id = `${event.node} ${event.n}`;
@@ -78,26 +86,34 @@ export function hasReply({ outcome }: HistoryOperation): boolean {
   return outcome === 'ok' || outcome === 'fail';
 }
 
-function byNode(operations: readonly HistoryOperation[], among: Compared): Keepable {
-  const nodes = new Map<NodeId, Keepable[]>();
+function groupByNode(
+  operations: readonly HistoryOperation[],
+  scope: ComparisonScope,
+): MonitorState {
+  const nodes = new Map<NodeId, MonitorState[]>();
   for (const operation of operations) {
     const { node, name, key, args, request, outcome, value, error, begun, point } = operation;
-    const own = operations.filter((one) => one.node === node);
-    const before = (among === 'all' ? operations : own).filter(({ ended }) => ended < begun);
-    const after = new Set(before.map((one) => `${one.node} ${placeOf(one, operations)}`));
-    const done = own.filter((one) => 0 <= one.point && one.point <= point).length;
-    const kept = { name, key, args, request, outcome, value, error, after, done };
-    nodes.set(node, [...(nodes.get(node) ?? []), kept]);
+    const nodeOperations = operations.filter((one) => one.node === node);
+    const before = (scope === 'all' ? operations : nodeOperations).filter(
+      ({ ended }) => ended < begun,
+    );
+    const after = new Set(before.map((one) => `${one.node} ${findIndexInNode(one, operations)}`));
+    const done = nodeOperations.filter((one) => 0 <= one.point && one.point <= point).length;
+    const entry = { name, key, args, request, outcome, value, error, after, done };
+    nodes.set(node, [...(nodes.get(node) ?? []), entry]);
   }
   return nodes;
 }
 
-/** Among those of its node. */
-function placeOf(operation: HistoryOperation, operations: readonly HistoryOperation[]): number {
+/** Returns the operation's index among the operations of its node. */
+function findIndexInNode(
+  operation: HistoryOperation,
+  operations: readonly HistoryOperation[],
+): number {
   return operations.filter(({ node }) => node === operation.node).indexOf(operation);
 }
 
-/** Facts of a store that carries out a request. */
+/** Facts with which a store reports that it executed a request. */
 export const POINT_FACTS = ['executed', 'committed', 'read'] as const;
 
 const POINTS: ReadonlySet<string> = new Set(POINT_FACTS);
@@ -130,3 +146,6 @@ function finish(operation: HistoryOperation, { why, data, index }: TraceEvent): 
   operation.error = error ?? '';
   if (why !== 'info') operation.ended = index;
 }
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { createHistoryRecorder as gatherHistory };

@@ -1,61 +1,63 @@
 import { describe, expect, it } from 'vitest';
-import { drawn } from '../testing/drawing.ts';
+import { parseDrawing } from '../testing/drawing.ts';
 import { checkLinearizability } from './linearizability.ts';
-import { anyModel } from './models/all.ts';
+import { toAnyModel } from './models/all.ts';
 import { register } from './models/register.ts';
 
 const NO = 'not linearizable';
-const model = anyModel(register);
+const model = toAnyModel(register);
 
-describe('a budget', () => {
-  // Twelve writes that overlap, and a reader who saw them take more turns than there are writes.
+describe('the step budget', () => {
+  // Twelve concurrent writes, and a reader that sees the value change more than twelve times.
   const writes = Array.from({ length: 12 }, (_, i) => `${'ABCDEFGHIJKL'.charAt(i)}  |- w${i % 3}`);
   const turns = Array.from({ length: 15 }, (_, i) => `|- r${i % 3} -|`).join(' ');
   const hard = [...writes.map((line) => `${line} ${'-'.repeat(150)}|`), `M      ${turns}`];
   const drawing = hard.join('\n');
-  const LITTLE = { budget: 500, initial: { x: '0' } };
+  const SMALL_BUDGET = { budget: 500, initial: { x: '0' } };
 
-  it('that does not suffice gives a third answer, with what was tried', () => {
-    const history = drawn(drawing);
-    const gaveUp = checkLinearizability(model, history, LITTLE);
+  it('gives "unknown" with search statistics when it is too small', () => {
+    const history = parseDrawing(drawing);
+    const gaveUp = checkLinearizability(model, history, SMALL_BUDGET);
     expect(gaveUp).toMatchObject({ answer: 'unknown', key: 'x' });
     if (gaveUp.answer !== 'unknown') return;
     const [longest] = gaveUp.longest;
     const placed = longest?.order.length;
-    expect(gaveUp.tried).toMatchObject({ operations: 27, placed, open: 13 });
-    // It ends between two looks at the budget.
-    expect(gaveUp.tried.steps).toBeGreaterThanOrEqual(500);
-    expect(gaveUp.tried.steps).toBeLessThan(1000);
+    expect(gaveUp.stats).toMatchObject({ operations: 27, placed, open: 13 });
+    // The search checks the budget only between steps, so it can overshoot.
+    expect(gaveUp.stats.steps).toBeGreaterThanOrEqual(500);
+    expect(gaveUp.stats.steps).toBeLessThan(1000);
     expect(longest?.order.length).toBeGreaterThan(0);
   });
 
-  it('gives the same answer again', () => {
-    const ask = () => checkLinearizability(model, drawn(drawing), LITTLE);
-    expect(ask()).toEqual(ask());
+  it('gives the same result every time', () => {
+    const check = () => checkLinearizability(model, parseDrawing(drawing), SMALL_BUDGET);
+    expect(check()).toEqual(check());
   });
 
-  it('that suffices gives a real one', () => {
-    const { initial } = LITTLE;
+  it('gives a definite result when it is large enough', () => {
+    const { initial } = SMALL_BUDGET;
     const fewer = drawing.slice(0, drawing.indexOf('|- r2')).trimEnd();
-    expect(checkLinearizability(model, drawn(drawing), { initial }).answer).toBe(NO);
-    expect(checkLinearizability(model, drawn(fewer), { initial }).answer).toBe('linearizable');
+    expect(checkLinearizability(model, parseDrawing(drawing), { initial }).answer).toBe(NO);
+    expect(checkLinearizability(model, parseDrawing(fewer), { initial }).answer).toBe(
+      'linearizable',
+    );
   });
 
-  it('does not hide what is known to be bad about another key', () => {
-    const beside = `${drawing}\nN  |- y:w1 -|  |- y:r2 -|`;
-    expect(checkLinearizability(model, drawn(beside), LITTLE)).toMatchObject({
+  it('does not hide a violation on another key', () => {
+    const withOtherKey = `${drawing}\nN  |- y:w1 -|  |- y:r2 -|`;
+    expect(checkLinearizability(model, parseDrawing(withOtherKey), SMALL_BUDGET)).toMatchObject({
       answer: NO,
       key: 'y',
     });
     const fine = `${drawing}\nN  |- y:w1 -|  |- y:r1 -|`;
-    expect(checkLinearizability(model, drawn(fine), LITTLE)).toMatchObject({
+    expect(checkLinearizability(model, parseDrawing(fine), SMALL_BUDGET)).toMatchObject({
       answer: 'unknown',
       key: 'x',
     });
   });
 
-  it('is for all keys together: of two that are hard each has half', () => {
-    const history = drawn(drawing).flatMap((one) => {
+  it('covers all keys, so two hard keys get half each', () => {
+    const history = parseDrawing(drawing).flatMap((one) => {
       const [begun, ended] = [2 * one.begun, 2 * one.ended];
       return [
         { ...one, begun, ended },
@@ -65,12 +67,12 @@ describe('a budget', () => {
     const initial = { x: '0', y: '0' };
     const found = checkLinearizability(model, history, { budget: 2000, initial });
     expect(found).toMatchObject({ answer: 'unknown', key: 'x' });
-    if (found.answer === 'unknown') expect(found.tried.steps).toBeLessThan(1500);
+    if (found.answer === 'unknown') expect(found.stats.steps).toBeLessThan(1500);
   });
 
-  it('is shared: a hard key leaves the others what they need', () => {
-    const beside = `${drawing}\nN  |- y:w1 -|  |- y:w1 -|  |- y:w2 -|  |- y:r1 -|`;
-    expect(checkLinearizability(model, drawn(beside), LITTLE)).toMatchObject({
+  it('leaves enough for the other keys when one key is hard', () => {
+    const withOtherKey = `${drawing}\nN  |- y:w1 -|  |- y:w1 -|  |- y:w2 -|  |- y:r1 -|`;
+    expect(checkLinearizability(model, parseDrawing(withOtherKey), SMALL_BUDGET)).toMatchObject({
       answer: NO,
       key: 'y',
     });

@@ -1,56 +1,61 @@
-/** One object where its search has no steps at first: then the other ways have to answer. */
+/** Checks one object with no budget for the first search, so the other methods must decide. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { anyHistory, SMALL, type HistoryStyle } from '../testing/any-history.ts';
-import { culpritOf, explains, isLinearizable, keepsRealTime } from '../testing/brute-force.ts';
-import { initialOf } from './linearizability.ts';
-import { ObjectJudge } from './linearizability-object.ts';
+import {
+  findCulprit,
+  isLinearization,
+  isLinearizable,
+  respectsRealTime,
+} from '../testing/brute-force.ts';
+import { getInitialState } from './linearizability.ts';
+import { ObjectChecker } from './linearizability-object.ts';
 import { MODELS } from './models/all.ts';
-import { tellingOperations } from './search/problem.ts';
+import { filterInformative } from './search/problem.ts';
 
 const models = MODELS.map((model) => [model.name, model] as const);
 
-const CROWDED: HistoryStyle = { ...SMALL, clients: 5, losses: 15, lies: 25 };
+const CROWDED: HistoryStyle = { ...SMALL, clients: 5, losses: 15, wrongResults: 25 };
 
-/** How many of the histories of each kind are tried. */
+/** Number of histories per style. */
 const RUNS = Number(process.env['LIGHTCONE_OBJECTS'] ?? 120);
 
-describe.each(models)('without a first search, of a %s', (_, model) => {
+describe.each(models)('a %s checked without the first search', (_, model) => {
   it.each([
     ['few values', CROWDED],
-    ['few values, and no losses', { ...CROWDED, losses: 0 }],
+    ['few values and no losses', { ...CROWDED, losses: 0 }],
     ['unique values', { ...CROWDED, values: 'unique' }],
-  ] as const)('the answer is brute force’s, with %s', (_name, style) => {
+  ] as const)('agrees with brute force, with %s', (_name, style) => {
     const answers = new Set<string>();
     const property = fc.property(anyHistory(model, style), ({ history, initial }) => {
       const objects = { model, initial };
-      const operations = tellingOperations(model, history);
-      const begins = initialOf(model, 'x', { initial });
-      const judge = new ObjectJudge({
+      const operations = filterInformative(model, history);
+      const initialState = getInitialState(model, 'x', { initial });
+      const checker = new ObjectChecker({
         ...objects,
         key: 'x',
         operations,
         isPart: false,
-        initial: begins,
+        initial: initialState,
       });
-      const first = judge.atFirst(0, 0);
-      const judged = first.answer === 'unknown' ? judge.again(Infinity) : first;
-      expect(judged.answer).toBe(
+      const first = checker.firstPass(0, 0);
+      const result = first.answer === 'unknown' ? checker.retry(Infinity) : first;
+      expect(result.answer).toBe(
         isLinearizable(objects, history) ? 'linearizable' : 'not linearizable',
       );
-      answers.add(judged.answer);
-      if (judged.answer === 'linearizable') {
-        expect(explains(objects, judged.order, operations)).toBe(true);
+      answers.add(result.answer);
+      if (result.answer === 'linearizable') {
+        expect(isLinearization(objects, result.order, operations)).toBe(true);
       }
-      if (judged.answer !== 'not linearizable') return;
-      const { culprit, longest } = judged;
-      // A part of a set may be clear only later than the whole.
-      const ended = culpritOf(objects, operations)?.ended ?? Infinity;
+      if (result.answer !== 'not linearizable') return;
+      const { culprit, longest } = result;
+      // A partition of a set may fail later than the whole set does.
+      const ended = findCulprit(objects, operations)?.ended ?? Infinity;
       if (model.name === 'set') expect(ended).toBeLessThanOrEqual(culprit.ended);
       else expect(ended).toBe(culprit.ended);
       expect(operations).toContain(culprit);
       for (const { order } of longest) {
-        expect(keepsRealTime([...order, culprit])).toBe(true);
+        expect(respectsRealTime([...order, culprit])).toBe(true);
         for (const one of order) expect(operations).toContain(one);
       }
     });

@@ -1,128 +1,146 @@
 /**
- * One object of a history, judged by itself, the cheap ways first:
- *
- *   1. the order in which the store says it carried the operations out, where a run tells: a proof
- *      if it explains everything, at the cost of carrying it out again;
- *   2. where values tell whose they are, what is known of registers and queues: O(n log n)
- *      (`unique/`); and of any object whether an answer is one that no call can have brought about;
- *   3. a few steps of search for an order; where there is none, it finds all that the object could
- *      be when the history got stuck;
- *   4. a search that looks ahead (`search/ahead.ts`), which can be asked again with more steps.
+ * Linearizability of a single object. The methods are tried from the cheapest to the most
+ * expensive:
+ * 1. Replay the execution order that the store reported, if the run has one. A valid order proves
+ *    linearizability. An invalid one proves nothing, because another order may exist.
+ * 2. If values are unique, use the O(n log n) algorithms for registers and queues (`unique/`). For
+ *    any object, look for a result that no call could have produced.
+ * 3. Run a short search. If no order exists, the search finds every state that the object could be
+ *    in when the history gets stuck.
+ * 4. Run a search with lookahead (`search/lookahead.ts`), which can be repeated with a larger
+ *    budget.
  */
 import { assert } from '../base/assert.ts';
 import type { Json } from '../base/json.ts';
 import type { HistoryOperation } from './history.ts';
-import type { GivenUp, KeyOrder, Linearizability, PartialOrder } from './linearizability.ts';
-import { glimpsesOf } from './linearizability-parts.ts';
+import type {
+  UndecidedSearch,
+  KeyOrder,
+  LinearizabilityResult,
+  PartialOrder,
+} from './linearizability.ts';
+import { projectPartitions } from './linearizability-parts.ts';
 import type { AnyModel } from './models/all.ts';
 import { isList } from './models/model.ts';
-import { lookingAhead } from './search/ahead.ts';
-import { chainsInTime } from './search/chains.ts';
-import { problemOf } from './search/problem.ts';
+import { createLookaheadProblem } from './search/lookahead.ts';
+import { buildRealTimeChains } from './search/chains.ts';
+import { createProblem } from './search/problem.ts';
 import { search, type Problem, type SearchResult } from './search/search.ts';
-import { plainCalls, type Clash, type PlainCalls, type QuickAnswer } from './unique/calls.ts';
-import { answerOfNothing } from './unique/nothing.ts';
-import { explainQueue } from './unique/queues.ts';
-import { explainRegister } from './unique/registers.ts';
+import { toPlainCalls, type Conflict, type PlainCalls, type QuickResult } from './unique/calls.ts';
+import { findImpossibleResult } from './unique/impossible-result.ts';
+import { checkQueue } from './unique/queues.ts';
+import { checkRegister } from './unique/registers.ts';
 
-/** An object, or a part of one. */
+/** The history of an object, or of one partition of it. */
 export interface ObjectHistory {
   readonly model: AnyModel;
   readonly key: string;
-  /** Telling ones, in the order in which they began. */
+  /** The informative operations, in order of invocation. */
   readonly operations: readonly HistoryOperation[];
   readonly isPart: boolean;
   readonly initial: Json;
 }
 
-export type Judged =
+export type ObjectResult =
   | ({ readonly answer: 'linearizable' } & KeyOrder)
-  | Exclude<Linearizability, { answer: 'linearizable' }>;
+  | Exclude<LinearizabilityResult, { answer: 'linearizable' }>;
 
-export const OWN = 'the store’s own order';
+export const STORE_ORDER = 'the store’s own order';
 
-/** Steps that show how a history gets stuck, once it is known that it does. */
-const TO_SHOW = 200_000;
+/** Step budget for explaining a history that is already known not to be linearizable. */
+const EXPLANATION_BUDGET = 200_000;
 
-/** Longer histories are not searched again and again. */
-const MOST_HALVED = 3000;
+/** Maximum history length for bisection, which searches the history repeatedly. */
+const MAX_BISECTED = 3000;
 
-export class ObjectJudge {
-  /** Steps of search so far. */
+export class ObjectChecker {
+  /** Search steps used so far. */
   steps = 0;
-  private readonly own: HistoryOperation[] | null;
+  private readonly storeOrder: HistoryOperation[] | null;
 
   constructor(private readonly object: ObjectHistory) {
-    this.own = storesOrder(object.operations);
+    this.storeOrder = getStoreOrder(object.operations);
   }
 
   /**
-   * @param share what carrying out the store's own order may cost
-   * @param budget steps of search
+   * @param replayBudget the budget for replaying the store's execution order
+   * @param budget the budget for the search, in steps
    */
-  atFirst(share: number, budget: number): Judged {
+  firstPass(replayBudget: number, budget: number): ObjectResult {
     const { model, key, operations, initial } = this.object;
-    if (this.own && explains(model, { initial, budget: share }, this.own)) {
-      return { answer: 'linearizable', key, order: this.own, way: OWN };
+    if (
+      this.storeOrder &&
+      isValidOrder(model, { initial, budget: replayBudget }, this.storeOrder)
+    ) {
+      return { answer: 'linearizable', key, order: this.storeOrder, method: STORE_ORDER };
     }
-    const register = plainCalls(model, operations, ['write', 'read']);
-    const quick = quickly(this.object, register);
+    const register = toPlainCalls(model, operations, ['write', 'read']);
+    const quick = checkWithoutSearch(this.object, register);
     if (quick?.order) {
-      return { answer: 'linearizable', key, order: quick.order, way: 'unique values' };
+      return { answer: 'linearizable', key, order: quick.order, method: 'unique values' };
     }
-    const searched = { model, operations, initial, ...(register ? { kinds: register.kinds } : {}) };
-    const problem = problemOf(searched, chainsInTime(operations));
-    const found = this.search(problem, quick ? Math.min(budget, TO_SHOW) : budget);
-    if (found.answer === 'yes') return this.explained(found);
+    const input = { model, operations, initial, ...(register ? { kinds: register.kinds } : {}) };
+    const problem = createProblem(input, buildRealTimeChains(operations));
+    const found = this.search(problem, quick ? Math.min(budget, EXPLANATION_BUDGET) : budget);
+    if (found.answer === 'yes') return this.accept(found);
     if (found.answer === 'gave up') {
-      // More steps would help, even if this way had no memory left: the other needs less.
-      return quick ? this.clashed(quick.clash) : this.givenUp({ ...found, isFull: false });
+      // More steps can help even if this search ran out of memory, because lookahead needs less.
+      return quick ? this.refute(quick.clash) : this.giveUp({ ...found, isFull: false });
     }
     const { due, longest } = this.stuck(found);
-    // Of a part, only what concerns the operation that is due.
+    // For a partition, describe only the part of the state that concerns the due operation.
     const about = this.object.isPart ? due : null;
-    const states = found.states.map((state) => model.words(problem.states.of(state), about));
-    const all = [...new Set(states)];
-    return { answer: 'not linearizable', key, culprit: due, longest, states: all, against: null };
+    const states = found.states.map((state) => model.words(problem.states.get(state), about));
+    const distinctStates = [...new Set(states)];
+    return {
+      answer: 'not linearizable',
+      key,
+      culprit: due,
+      longest,
+      states: distinctStates,
+      conflictsWith: null,
+    };
   }
 
-  /** Once more, from the beginning, looking ahead. */
-  again(budget: number): Judged {
+  /** Searches again from the start, with lookahead. */
+  retry(budget: number): ObjectResult {
     const { operations } = this.object;
-    const bad = this.badPart(budget);
+    const bad = this.findBadPartition(budget);
     if (bad) return bad;
     const found = this.search(this.ahead(operations), budget);
-    if (found.answer === 'yes') return this.explained(found);
-    if (found.answer === 'gave up') return this.givenUp(found);
-    return this.clashed({ culprit: this.stuck(found).due, against: null });
+    if (found.answer === 'yes') return this.accept(found);
+    if (found.answer === 'gave up') return this.giveUp(found);
+    return this.refute({ culprit: this.stuck(found).due, against: null });
   }
 
-  /** Of an object that is read as a whole: a part that cannot be explained by itself. */
-  private badPart(budget: number): Judged | null {
+  /**
+   * For an object with whole-object reads, finds a partition that is not linearizable by itself.
+   */
+  private findBadPartition(budget: number): ObjectResult | null {
     const { model, operations } = this.object;
-    for (const part of glimpsesOf(model, operations)) {
-      const judge = new ObjectJudge({ ...this.object, operations: part, isPart: true });
-      const judged = judge.atFirst(budget, Math.min(budget, TO_SHOW));
-      this.steps += judge.steps;
-      if (judged.answer !== 'not linearizable') continue;
-      const [culprit = judged.culprit] = this.asTheyWere([judged.culprit]);
-      const longest = judged.longest.map(({ order, state }) => {
-        return { order: this.asTheyWere(order), state };
+    for (const part of projectPartitions(model, operations)) {
+      const checker = new ObjectChecker({ ...this.object, operations: part, isPart: true });
+      const result = checker.firstPass(budget, Math.min(budget, EXPLANATION_BUDGET));
+      this.steps += checker.steps;
+      if (result.answer !== 'not linearizable') continue;
+      const [culprit = result.culprit] = this.restoreOriginals([result.culprit]);
+      const longest = result.longest.map(({ order, state }) => {
+        return { order: this.restoreOriginals(order), state };
       });
-      return { ...judged, culprit, longest };
+      return { ...result, culprit, longest };
     }
     return null;
   }
 
-  /** Operations that were changed for a question, as they are in the history. */
-  private asTheyWere(changed: readonly HistoryOperation[]): HistoryOperation[] {
+  /** Maps modified copies of operations back to the originals in the history. */
+  private restoreOriginals(changed: readonly HistoryOperation[]): HistoryOperation[] {
     const byBeginning = new Map(this.object.operations.map((one) => [one.begun, one]));
     return changed.map((one) => byBeginning.get(one.begun) ?? one);
   }
 
   private ahead(operations: readonly HistoryOperation[]) {
     const { model, initial } = this.object;
-    return lookingAhead({ model, operations, initial }, chainsInTime(operations));
+    return createLookaheadProblem({ model, operations, initial }, buildRealTimeChains(operations));
   }
 
   private search(problem: Problem, budget: number): SearchResult {
@@ -131,38 +149,52 @@ export class ObjectJudge {
     return found;
   }
 
-  private explained({ order }: SearchResult): Judged {
+  private accept({ order }: SearchResult): ObjectResult {
     const { key, operations } = this.object;
-    return { answer: 'linearizable', key, order: placed(operations, order), way: 'search' };
+    return {
+      answer: 'linearizable',
+      key,
+      order: selectOperations(operations, order),
+      method: 'search',
+    };
   }
 
-  /** Of what is known to clash: when that is clear, and an order until then, if soon found. */
-  private clashed(clash: Clash): Judged {
+  /** Builds the refutation for a known conflict, with a partial order if one is found quickly. */
+  private refute(clash: Conflict): ObjectResult {
     const { key, operations } = this.object;
-    const culprit = this.firstBad() ?? clash.culprit;
+    const culprit = this.findCulprit() ?? clash.culprit;
     const against = culprit === clash.culprit ? clash.against : null;
-    const before = untilEndOf(culprit, operations).filter((one) => one.begun !== culprit.begun);
-    const found = search(this.ahead(before), TO_SHOW);
-    const order = this.asTheyWere(placed(before, found.order));
+    const before = truncateAtReturn(culprit, operations).filter(
+      (one) => one.begun !== culprit.begun,
+    );
+    const found = search(this.ahead(before), EXPLANATION_BUDGET);
+    const order = this.restoreOriginals(selectOperations(before, found.order));
     const longest = found.answer === 'yes' ? [this.partial(order, culprit)] : [];
-    return { answer: 'not linearizable', key, culprit, against, longest, states: [] };
+    return {
+      answer: 'not linearizable',
+      key,
+      culprit,
+      conflictsWith: against,
+      longest,
+      states: [],
+    };
   }
 
   /**
-   * Of a history that cannot be explained: the operation at whose return that is clear, by halving.
-   * Null if it takes too long.
+   * Bisects the history to find the first operation whose return makes it non-linearizable. Returns
+   * null if that takes too long.
    */
-  private firstBad(): HistoryOperation | null {
+  private findCulprit(): HistoryOperation | null {
     const { operations } = this.object;
-    if (operations.length > MOST_HALVED) return null;
+    if (operations.length > MAX_BISECTED) return null;
     const ended = operations.filter((one) => one.ended !== Infinity);
     ended.sort((a, b) => a.ended - b.ended);
     let [low, high] = [0, ended.length - 1];
     while (low < high) {
       const middle = (low + high) >>> 1;
       const last = ended[middle];
-      const known = last ? untilEndOf(last, operations) : [];
-      const { answer } = search(this.ahead(known), TO_SHOW);
+      const known = last ? truncateAtReturn(last, operations) : [];
+      const { answer } = search(this.ahead(known), EXPLANATION_BUDGET);
       if (answer === 'gave up') return null;
       if (answer === 'yes') low = middle + 1;
       else high = middle;
@@ -170,11 +202,13 @@ export class ObjectJudge {
     return ended[high] ?? null;
   }
 
-  private stuck({ due: number, longest }: SearchResult): Pick<GivenUp, 'due' | 'longest'> {
+  private stuck({ due: number, longest }: SearchResult): Pick<UndecidedSearch, 'due' | 'longest'> {
     const { operations } = this.object;
     const due = operations[number];
-    assert(due !== undefined, 'what is not explained has an operation that is due');
-    const orders = longest.map(({ order }) => this.partial(placed(operations, order), due));
+    assert(due !== undefined, 'an incomplete order must have a due operation');
+    const orders = longest.map(({ order }) =>
+      this.partial(selectOperations(operations, order), due),
+    );
     return { due, longest: orders };
   }
 
@@ -188,23 +222,23 @@ export class ObjectJudge {
     return { order, state: model.words(state, isPart ? due : null) };
   }
 
-  private givenUp(found: SearchResult): Judged {
+  private giveUp(found: SearchResult): ObjectResult {
     const { key, operations } = this.object;
     const { due, longest } = this.stuck(found);
-    const tried: GivenUp['tried'] = {
+    const tried: UndecidedSearch['stats'] = {
       steps: this.steps,
       operations: operations.length,
       placed: longest[0]?.order.length ?? 0,
-      open: chainsInTime(operations).first.length,
-      own: this.own !== null,
+      open: buildRealTimeChains(operations).first.length,
+      triedStoreOrder: this.storeOrder !== null,
       isFull: found.isFull,
     };
-    return { answer: 'unknown', key, due, longest, tried };
+    return { answer: 'unknown', key, due, longest, stats: tried };
   }
 }
 
-/** What is known when this one returns: what is open then may or may not be. */
-function untilEndOf(
+/** Returns the history up to the return of `last`. Operations still open become pending. */
+function truncateAtReturn(
   last: HistoryOperation,
   operations: readonly HistoryOperation[],
 ): HistoryOperation[] {
@@ -212,8 +246,8 @@ function untilEndOf(
   return begun.map((one) => (one.ended > last.ended ? { ...one, ended: Infinity } : one));
 }
 
-/** Operations by their numbers. */
-export function placed(
+/** Looks up operations by index. */
+export function selectOperations(
   operations: readonly HistoryOperation[],
   numbers: Iterable<number>,
 ): HistoryOperation[] {
@@ -225,18 +259,18 @@ export function placed(
   return order;
 }
 
-/** As the store says it carried them out; null if it does not say it of all that must have been. */
-function storesOrder(operations: readonly HistoryOperation[]): HistoryOperation[] | null {
+/** Returns the store's execution order, or null if a completed operation has no execution point. */
+function getStoreOrder(operations: readonly HistoryOperation[]): HistoryOperation[] | null {
   if (operations.some(({ point, ended }) => point < 0 && ended !== Infinity)) return null;
-  const told = operations.filter(({ point }) => point >= 0);
-  return told.sort((a, b) => a.point - b.point);
+  const executed = operations.filter(({ point }) => point >= 0);
+  return executed.sort((a, b) => a.point - b.point);
 }
 
 /**
- * Whether an order keeps real time, and the object can answer so, one after the other. It gives up
- * where the object's states become so long that carrying it out would cost more than a search.
+ * True if the order respects real time and is legal for the model. Also returns false if the states
+ * grow so large that the replay would cost more than a search.
  */
-function explains(
+function isValidOrder(
   model: AnyModel,
   { initial, budget }: { readonly initial: Json; readonly budget: number },
   order: readonly HistoryOperation[],
@@ -255,10 +289,13 @@ function explains(
   return true;
 }
 
-function quickly(object: ObjectHistory, register: PlainCalls | null): QuickAnswer | null {
+function checkWithoutSearch(
+  object: ObjectHistory,
+  register: PlainCalls | null,
+): QuickResult | null {
   const { model, operations, initial } = object;
-  if (register?.isUnique) return explainRegister(register.calls, initial);
-  const queue = register ? null : plainCalls(model, operations, ['enqueue', 'dequeue', 'empty']);
-  const known = queue && isList(initial) ? explainQueue(queue.calls, initial) : null;
-  return known ?? answerOfNothing(object);
+  if (register?.isUnique) return checkRegister(register.calls, initial);
+  const queue = register ? null : toPlainCalls(model, operations, ['enqueue', 'dequeue', 'empty']);
+  const known = queue && isList(initial) ? checkQueue(queue.calls, initial) : null;
+  return known ?? findImpossibleResult(object);
 }

@@ -1,48 +1,49 @@
 /**
- * Objects whose parts are objects of their own: the elements of a set. Where no operation reads the
- * whole, parts are judged one by one. Where one does, what it says of each part has to fit as well:
- * a part that cannot be explained is enough for a *no*, and far fewer operations are about it.
+ * Partitioning of an object into independent parts, such as the elements of a set. If no operation
+ * reads the whole object, each partition is checked separately. Otherwise, whole-object reads are
+ * projected onto each partition. One non-linearizable partition then refutes the history, and has
+ * far fewer operations to search.
  */
 import type { HistoryOperation } from './history.ts';
 import type { AnyModel } from './models/all.ts';
 
-/** Operations on one part, and what others say of it: beyond so many, in all, it is not tried. */
-const MOST_GLIMPSES = 2_000_000;
+/** Limit on the number of partitions times operations. Larger histories are not projected. */
+const MAX_PROJECTIONS = 2_000_000;
 
-/** The history of each part alone, if operations read the whole; else none. */
-export function* glimpsesOf(
+/** Yields the projected history of each partition. Yields nothing without whole-object reads. */
+export function* projectPartitions(
   model: AnyModel,
   operations: readonly HistoryOperation[],
 ): Generator<readonly HistoryOperation[]> {
-  if (!model.glimpse) return;
-  const parts = groupsBy(operations, (operation) => model.part?.(operation) ?? null);
-  if (!parts.has(null) || parts.size * operations.length > MOST_GLIMPSES) return;
+  if (!model.project) return;
+  const parts = groupBy(operations, (operation) => model.part?.(operation) ?? null);
+  if (!parts.has(null) || parts.size * operations.length > MAX_PROJECTIONS) return;
   for (const [part, [about]] of parts) {
     if (part === null || !about) continue;
     yield operations.flatMap((one) => {
-      const own = model.part?.(one) ?? null;
-      if (own === null) return [{ ...one, ...model.glimpse?.(one, about) }];
-      return own === part ? [one] : [];
+      const callPart = model.part?.(one) ?? null;
+      if (callPart === null) return [{ ...one, ...model.project?.(one, about) }];
+      return callPart === part ? [one] : [];
     });
   }
 }
 
-/** Parts of an object by themselves, if no operation reads the whole. */
-export function partsOf(
+/** Splits the operations by partition, unless one of them reads the whole object. */
+export function splitPartitions(
   model: AnyModel,
   operations: readonly HistoryOperation[],
 ): (readonly HistoryOperation[])[] {
-  const parts = groupsBy(operations, (operation) => model.part?.(operation) ?? null);
+  const parts = groupBy(operations, (operation) => model.part?.(operation) ?? null);
   return parts.has(null) ? [operations] : [...parts.values()];
 }
 
-export function groupsBy<Key, Operation>(
+export function groupBy<Key, Operation>(
   operations: readonly Operation[],
-  keyOf: (operation: Operation) => Key,
+  getKey: (operation: Operation) => Key,
 ): Map<Key, Operation[]> {
   const groups = new Map<Key, Operation[]>();
   for (const operation of operations) {
-    const key = keyOf(operation);
+    const key = getKey(operation);
     const group = groups.get(key);
     if (group) group.push(operation);
     else groups.set(key, [operation]);

@@ -1,183 +1,192 @@
 /**
- * Is a concurrent history equivalent to some sequential one that respects real time? (Herlihy and
- * Wing, "Linearizability: A Correctness Condition for Concurrent Objects", 1990.)
+ * Linearizability checker. A concurrent history is linearizable if it is equivalent to a sequential
+ * one that respects real time (Herlihy and Wing, "Linearizability: A Correctness Condition for
+ * Concurrent Objects", 1990).
  *
- *     A  |--- write 1 ---|                       One order that explains this history:
+ *     A  |--- write 1 ---|                       A linearization of this history:
  *     B        |-- read 1 --|                    write 1, read 1, write 2.
  *     C                |------ write 2 ------|
  *
- * Objects are independent (their Theorem 1), so each key is judged by itself, and the first bad one
- * ends it. `linearizability-object.ts` has the ways to judge one. The last of them is a search that
- * is exponential at worst, and so on a budget, in rounds: a little for each key, then what is left
- * is shared among those that are not decided.
+ * Linearizability is local (their Theorem 1), so each key is checked separately, and the first
+ * violation ends the check. `linearizability-object.ts` has the methods for one key. The last
+ * method is a search that is exponential in the worst case, so it has a budget. Every key first
+ * gets a small part of the budget, and later rounds divide the rest among the undecided keys. The
+ * budget counts steps and the memory limit counts words, so *unknown* is the same on every machine.
  *
- * An operation of unknown outcome (`info`) stays open for ever: it may take effect at any time
- * after it began, or never. One that failed did not happen, unless its error is one of the model's
- * refusals, which say what the object was.
+ * An operation with an unknown outcome (`info`) stays open forever. It may take effect at any time
+ * after it began, or never. A failed operation had no effect and is ignored, unless its error is
+ * one of the model's rejections, which reveal the object's state.
  */
 import type { Json } from '../base/json.ts';
 import type { HistoryOperation } from './history.ts';
-import { ObjectJudge, OWN, type Judged } from './linearizability-object.ts';
-import { groupsBy, partsOf } from './linearizability-parts.ts';
-import { merged } from './merged.ts';
+import { ObjectChecker, STORE_ORDER, type ObjectResult } from './linearizability-object.ts';
+import { groupBy, splitPartitions } from './linearizability-parts.ts';
+import { mergeOrders } from './merge-orders.ts';
 import type { AnyModel } from './models/all.ts';
-import { tellingOperations, USUAL_BUDGET } from './search/problem.ts';
+import { filterInformative, DEFAULT_BUDGET } from './search/problem.ts';
 
-export type Linearizability =
+export type LinearizabilityResult =
   | { readonly answer: 'linearizable'; readonly keys: readonly KeyOrder[] }
   | ({ readonly answer: 'not linearizable' } & Refutation)
-  | ({ readonly answer: 'unknown' } & GivenUp);
+  | ({ readonly answer: 'unknown' } & UndecidedSearch);
 
-/** An order that explains all operations of a key. */
+/** A linearization of all operations on one key. */
 export interface KeyOrder {
   readonly key: string;
   readonly order: readonly HistoryOperation[];
-  readonly way: Method;
+  readonly method: Method;
 }
 
-/** How an answer was found. */
+/** The method that found the order. */
 type Method = 'the store’s own order' | 'unique values' | 'search';
 
 export interface Refutation {
   readonly key: string;
-  /** The operation at whose return the history up to there can no longer be explained. */
+  /** The first operation whose return makes the history non-linearizable. */
   readonly culprit: HistoryOperation;
-  /** Orders that get as far as that, the longest first; a handful of those that there are. */
+  /** A few of the partial orders that reach the culprit, longest first. */
   readonly longest: readonly PartialOrder[];
-  /** What the object can be, in words, when the culprit would have to come: all that there is. */
+  /** Descriptions of every state that the object can be in when the culprit is due. */
   readonly states: readonly string[];
   /**
-   * With which operation alone the culprit clashes, where only a quick way could tell. Where that
-   * or the search ahead told, there is one order at most, and no states.
+   * The operation that conflicts with the culprit. Set only if the result came from a search-free
+   * method. Those methods and the lookahead search give at most one partial order and no states.
    */
-  readonly against: HistoryOperation | null;
+  readonly conflictsWith: HistoryOperation | null;
 }
 
 export interface PartialOrder {
   readonly order: readonly HistoryOperation[];
-  /** The state it leads to, in the model's words. */
+  /** Description of the state after the order. */
   readonly state: string;
 }
 
-export interface GivenUp {
+export interface UndecidedSearch {
   readonly key: string;
-  /** The operation that would have to come next in the orders that got furthest. */
+  /** The operation that must come next in the orders that got furthest. */
   readonly due: HistoryOperation;
-  readonly tried: {
-    /** May be more than there were to spend, by what one place costs. */
+  readonly stats: {
+    /** May exceed the budget by the cost of one search node. */
     readonly steps: number;
-    /** Operations of the key, how many of them the longest order has, and how many overlap. */
+    /** Three counts of operations: on the key, in the longest order, and open at once. */
     readonly operations: number;
     readonly placed: number;
     readonly open: number;
-    /** Whether the store's own order was tried first. */
-    readonly own: boolean;
-    /** Whether it ended because it had no memory left: then more steps would not help. */
+    /** True if the store's execution order was tried first. */
+    readonly triedStoreOrder: boolean;
+    /** True if the search ran out of memory, in which case more steps would not help. */
     readonly isFull: boolean;
   };
   readonly longest: readonly PartialOrder[];
 }
 
 export interface LinearizabilityOptions {
-  /** What objects hold before the first operation, by key; the model's own beginning for others. */
+  /** Initial state of each object, by key. Other keys start in the model's initial state. */
   readonly initial?: { readonly [key: string]: Json };
   /**
-   * Steps of search for the whole history, after which the answer is *unknown*; usually
-   * `USUAL_BUDGET`. It may end before, when it has filled the memory that it may use.
+   * Search steps for the whole history, after which the result is *unknown*. The default is
+   * `DEFAULT_BUDGET`. The search ends earlier if it reaches its memory limit.
    */
   readonly budget?: number;
 }
 
-/** An object, in its parts if no operation reads the whole. */
-interface KeyJudge {
+/** The checkers for one key: one per partition if no operation reads the whole object. */
+interface KeyChecker {
   readonly key: string;
-  readonly parts: readonly ObjectJudge[];
-  readonly judged: Judged[];
+  readonly parts: readonly ObjectChecker[];
+  readonly results: ObjectResult[];
 }
 
-/** Of the steps for an object, so small a share is for a first look at it, and at most so many. */
-const FIRST_LOOK = 20;
-const LONGEST_LOOK = 1_000_000;
+/** The first pass gets 1/20 of an object's budget, up to a fixed maximum. */
+const FIRST_PASS_DIVISOR = 20;
+const MAX_FIRST_PASS = 1_000_000;
 
-/** @param history operations in the order in which they began */
+/** @param history operations in order of invocation */
 export function checkLinearizability(
   model: AnyModel,
   history: readonly HistoryOperation[],
   options: LinearizabilityOptions = {},
-): Linearizability {
-  const keys = [...groupsBy(tellingOperations(model, history), ({ key }) => key)].map(
-    ([key, operations]): KeyJudge => {
-      const initial = initialOf(model, key, options);
-      const parts = partsOf(model, operations);
+): LinearizabilityResult {
+  const keys = [...groupBy(filterInformative(model, history), ({ key }) => key)].map(
+    ([key, operations]): KeyChecker => {
+      const initial = getInitialState(model, key, options);
+      const parts = splitPartitions(model, operations);
       const isPart = parts.length > 1;
-      const judges = parts.map((part) => {
-        return new ObjectJudge({ model, key, operations: part, isPart, initial });
+      const checkers = parts.map((part) => {
+        return new ObjectChecker({ model, key, operations: part, isPart, initial });
       });
-      return { key, parts: judges, judged: [] };
+      return { key, parts: checkers, results: [] };
     },
   );
-  const budget = options.budget ?? USUAL_BUDGET;
-  const share = Math.floor(budget / Math.max(1, partsIn(keys)));
-  const look = Math.min(LONGEST_LOOK, Math.floor(share / FIRST_LOOK));
-  for (const { key, parts, judged } of keys) {
-    for (const part of parts) judged.push(part.atFirst(share, look));
-    const whole = judgementOfParts(key, judged);
+  const budget = options.budget ?? DEFAULT_BUDGET;
+  const perPart = Math.floor(budget / Math.max(1, countParts(keys)));
+  const firstPassBudget = Math.min(MAX_FIRST_PASS, Math.floor(perPart / FIRST_PASS_DIVISOR));
+  for (const { key, parts, results } of keys) {
+    for (const part of parts) results.push(part.firstPass(perPart, firstPassBudget));
+    const whole = combineResults(key, results);
     if (whole.answer === 'not linearizable') return whole;
   }
-  const refuted = inRounds(keys, budget);
+  const refuted = searchInRounds(keys, budget);
   if (refuted) return refuted;
-  const wholes = keys.map(({ key, judged }) => judgementOfParts(key, judged));
-  const unknown = wholes.find(({ answer }) => answer === 'unknown');
+  const keyResults = keys.map(({ key, results }) => combineResults(key, results));
+  const unknown = keyResults.find(({ answer }) => answer === 'unknown');
   if (unknown?.answer === 'unknown') return unknown;
-  const orders = wholes.flatMap((whole) => (whole.answer === 'linearizable' ? [whole] : []));
+  const orders = keyResults.flatMap((whole) => (whole.answer === 'linearizable' ? [whole] : []));
   return { answer: 'linearizable', keys: orders };
 }
 
-/** Each round is a search from the beginning, and so worth it only with far more steps. */
-function inRounds(keys: readonly KeyJudge[], budget: number): Linearizability | null {
+/**
+ * Retries the undecided partitions. Each round searches from the start, so it is only worthwhile
+ * with a much larger budget than the previous round.
+ */
+function searchInRounds(keys: readonly KeyChecker[], budget: number): LinearizabilityResult | null {
   const spent = (): number => {
     return keys.reduce((sum, { parts }) => parts.reduce((all, { steps }) => all + steps, sum), 0);
   };
   for (let last = 0; ;) {
-    const count = keys.reduce((sum, { judged }) => sum + judged.filter(isOpen).length, 0);
-    const share = Math.floor((budget - spent()) / Math.max(1, count));
-    if (count === 0 || share < 1 || share < 2 * last) return null;
-    last = share;
-    for (const { key, parts, judged } of keys) {
-      parts.forEach((part, place) => {
-        if (judged[place] && isOpen(judged[place])) judged[place] = part.again(share);
+    const count = keys.reduce((sum, { results }) => sum + results.filter(canRetry).length, 0);
+    const perPart = Math.floor((budget - spent()) / Math.max(1, count));
+    if (count === 0 || perPart < 1 || perPart < 2 * last) return null;
+    last = perPart;
+    for (const { key, parts, results } of keys) {
+      parts.forEach((part, index) => {
+        if (results[index] && canRetry(results[index])) results[index] = part.retry(perPart);
       });
-      const whole = judgementOfParts(key, judged);
+      const whole = combineResults(key, results);
       if (whole.answer === 'not linearizable') return whole;
     }
   }
 }
 
-/** Whether more steps may decide it. */
-function isOpen(judged: Judged): boolean {
-  return judged.answer === 'unknown' && !judged.tried.isFull;
+/** True if more steps may decide the result. */
+function canRetry(results: ObjectResult): boolean {
+  return results.answer === 'unknown' && !results.stats.isFull;
 }
 
-function partsIn(keys: readonly KeyJudge[]): number {
+function countParts(keys: readonly KeyChecker[]): number {
   return keys.reduce((sum, { parts }) => sum + parts.length, 0);
 }
 
-/** Of parts that cannot be explained, the one of which that is clear first. */
-function judgementOfParts(key: string, parts: readonly Judged[]): Judged {
+/** Combines the partitions' results. Of several violations, the earliest is reported. */
+function combineResults(key: string, parts: readonly ObjectResult[]): ObjectResult {
   const [only] = parts;
   if (only && parts.length === 1) return only;
   const bad = parts.filter((one) => one.answer === 'not linearizable');
   const [first] = bad.sort((a, b) => a.culprit.ended - b.culprit.ended);
   const unknown = parts.find(({ answer }) => answer === 'unknown');
   const orders = parts.flatMap((one) => (one.answer === 'linearizable' ? [one.order] : []));
-  const way = parts.every((one) => one.answer === 'linearizable' && one.way === OWN)
-    ? OWN
+  const method = parts.every((one) => one.answer === 'linearizable' && one.method === STORE_ORDER)
+    ? STORE_ORDER
     : 'search';
-  return first ?? unknown ?? { answer: 'linearizable', key, order: merged(orders), way };
+  return first ?? unknown ?? { answer: 'linearizable', key, order: mergeOrders(orders), method };
 }
 
-/** What an object holds before the first operation. */
-export function initialOf(model: AnyModel, key: string, { initial }: LinearizabilityOptions): Json {
+/** Returns the state of an object before its first operation. */
+export function getInitialState(
+  model: AnyModel,
+  key: string,
+  { initial }: LinearizabilityOptions,
+): Json {
   const first = initial && Object.hasOwn(initial, key) ? (initial[key] ?? null) : model.initial;
   return model.normal?.(first) ?? first;
 }

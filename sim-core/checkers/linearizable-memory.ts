@@ -1,37 +1,42 @@
 /**
- * Linearizability with a memory: all places at which a search for an order could stand, carried
- * along with the history. (Lowe, "Testing for Linearizability", 2017, section 4: just in time.)
+ * Online linearizability monitor for model checking. It tracks every configuration that a search
+ * could be in, and updates them as the history grows (Lowe, "Testing for Linearizability", 2017,
+ * section 4: just-in-time linearization).
  *
- *     A  |--- write 1 ---------|       a place: what the object holds, and for each open call
- *     B        |--- read 1 --|         that has taken effect, the state that it met
+ *     A  |--- write 1 ---------|       a configuration: the object's state and, for each open call
+ *     B        |--- read 1 --|         that has taken effect, the state that it was applied to
  *
- * Once a call has begun it may take effect, in any place. One that ends removes the places in which
- * it has not, or could not have answered so. None left: violated. One whose end is unknown may take
- * effect for ever. Places grow exponentially with the calls that are open together, so this is for
- * small configurations; `linearizability.ts` judges long histories, and says why.
+ * A call that has begun may take effect in any configuration. When the call ends, the monitor drops
+ * the configurations in which it has not taken effect or could not have returned that result. The
+ * claim is violated if none remain. A call with an unknown outcome may take effect at any later
+ * time.
+ *
+ * The number of configurations is exponential in the number of concurrent calls, so this suits only
+ * small models. `linearizability.ts` checks long histories and explains violations.
  */
 import { canonical, type Json } from '../base/json.ts';
 import { holds, violated, type Monitor } from './claim.ts';
-import { gatherHistory, hasReply, type HistoryOperation } from './history.ts';
-import { asData, byKey, inAnyOrder } from './kept.ts';
-import { initialOf, type LinearizabilityOptions } from './linearizability.ts';
-import type { Memory } from './memory.ts';
+import { createHistoryRecorder, hasReply, type HistoryOperation } from './history.ts';
+import { serializeState, projectMap, countValues } from './monitor-state.ts';
+import { getInitialState, type LinearizabilityOptions } from './linearizability.ts';
+import type { ClaimMemory } from './memory.ts';
 import type { AnyModel } from './models/all.ts';
-import { same, type ModelCall } from './models/model.ts';
-import { tellingOperations } from './search/problem.ts';
+import { isEqualJson, type ModelCall } from './models/model.ts';
+import { filterInformative } from './search/problem.ts';
 
 export function linearizableMemory(
   model: AnyModel,
   options: LinearizabilityOptions,
-): Required<Omit<Memory, 'isAboutTheEnd'>> {
-  return { looksAt: ['begin', 'end'], monitor: () => monitorOf(model, options) };
+): Required<Omit<ClaimMemory, 'isAboutTheEnd'>> {
+  return { eventKinds: ['begin', 'end'], monitor: () => createMonitor(model, options) };
 }
 
-function monitorOf(model: AnyModel, options: LinearizabilityOptions): Monitor {
-  const history = gatherHistory();
-  const objects = new Map<string, Places>();
-  const objectOf = (key: string): Places => {
-    const object = objects.get(key) ?? new Places(model, initialOf(model, key, options));
+function createMonitor(model: AnyModel, options: LinearizabilityOptions): Monitor {
+  const history = createHistoryRecorder();
+  const objects = new Map<string, Configurations>();
+  const getObject = (key: string): Configurations => {
+    const object =
+      objects.get(key) ?? new Configurations(model, getInitialState(model, key, options));
     objects.set(key, object);
     return object;
   };
@@ -42,32 +47,32 @@ function monitorOf(model: AnyModel, options: LinearizabilityOptions): Monitor {
       const call = event.kind === 'begin' ? history.operations.at(-1) : ended;
       if (!call) return;
       const id = `${event.node} ${event.n}`;
-      if (ended) objectOf(call.key).end(id, call);
-      else objectOf(call.key).begin(id, call);
+      if (ended) getObject(call.key).end(id, call);
+      else getObject(call.key).begin(id, call);
     },
-    kept: () => (isStuck() ? 'violated' : asData(objects)),
+    state: () => (isStuck() ? 'violated' : serializeState(objects)),
     verdict: () =>
       isStuck()
-        ? violated('No order of the calls explains every answer.', [])
+        ? violated('No order of the calls explains every response.', [])
         : holds(
-            'One order of the calls explains every answer.',
+            'One order of the calls explains every response.',
             history.operations.filter(hasReply).length,
           ),
   };
 }
 
-interface Place {
+interface Configuration {
   readonly state: Json;
-  /** By open call that has taken effect: the state that it met. */
+  /** For each open call that has taken effect, the state that it was applied to. */
   readonly met: ReadonlyMap<string, Json>;
-  /** The calls of unknown outcome that have taken effect. */
+  /** Calls with an unknown outcome that have taken effect. */
   readonly spent: readonly string[];
 }
 
-/** Of one object. */
-class Places {
-  private places: readonly Place[];
-  /** Calls as they began: with no outcome yet, and with none ever. */
+/** All possible configurations of one object. */
+class Configurations {
+  private places: readonly Configuration[];
+  /** Calls that are still open, and calls that ended with an unknown outcome. */
   private readonly open = new Map<string, ModelCall>();
   private readonly unanswered = new Map<string, ModelCall>();
 
@@ -84,61 +89,67 @@ class Places {
 
   begin(id: string, { name, args }: HistoryOperation): void {
     this.open.set(id, { name, args, outcome: 'info', value: null, error: '' });
-    this.goOnFrom(this.places);
+    this.expand(this.places);
   }
 
   end(id: string, call: HistoryOperation): void {
-    const isTelling = tellingOperations(this.model, [call]).length > 0;
-    const isUnknown = isTelling && call.outcome === 'info';
+    const isInformative = filterInformative(this.model, [call]).length > 0;
+    const isUnknown = isInformative && call.outcome === 'info';
     this.open.delete(id);
     if (isUnknown) this.unanswered.set(id, call);
-    const left = this.places.flatMap((place) => {
-      const met = place.met.get(id);
-      if (met === undefined) return isUnknown || !isTelling ? [place] : [];
-      const others = new Map([...place.met].filter(([other]) => other !== id));
-      if (isUnknown) return [{ ...place, met: others, spent: [...place.spent, id] }];
-      return isTelling && this.model.apply(met, call) ? [{ ...place, met: others }] : [];
+    const remaining = this.places.flatMap((config) => {
+      const met = config.met.get(id);
+      if (met === undefined) return isUnknown || !isInformative ? [config] : [];
+      const others = new Map([...config.met].filter(([other]) => other !== id));
+      if (isUnknown) return [{ ...config, met: others, spent: [...config.spent, id] }];
+      return isInformative && this.model.apply(met, call) ? [{ ...config, met: others }] : [];
     });
-    this.goOnFrom(left);
+    this.expand(remaining);
   }
 
-  kept(): Json {
-    const asked = ({ name, args }: ModelCall) => ({ name, args });
-    return asData({
-      open: byKey(this.open, asked),
-      unanswered: byKey(this.unanswered, asked),
-      places: inAnyOrder(this.places.map((place) => ({ ...place, spent: new Set(place.spent) }))),
+  state(): Json {
+    const invocation = ({ name, args }: ModelCall) => ({ name, args });
+    return serializeState({
+      open: projectMap(this.open, invocation),
+      unanswered: projectMap(this.unanswered, invocation),
+      places: countValues(
+        this.places.map((config) => ({ ...config, spent: new Set(config.spent) })),
+      ),
     });
   }
 
-  /** Of places that differ only in what is spent, one that has spent more can do nothing more. */
-  private goOnFrom(first: readonly Place[]): void {
-    const found = new Map<string, readonly Place[]>();
+  /**
+   * Adds every reachable configuration. A configuration is dropped if another differs from it only
+   * by having fewer `spent` calls.
+   */
+  private expand(first: readonly Configuration[]): void {
+    const found = new Map<string, readonly Configuration[]>();
     const queue = [...first];
-    for (const place of queue) {
-      const text = canonical([place.state, asData(place.met)]);
-      const alike = found.get(text) ?? [];
-      if (alike.some((other) => spendsNoMore(other, place))) continue;
-      found.set(text, [...alike.filter((other) => !spendsNoMore(place, other)), place]);
-      queue.push(...this.after(place));
+    for (const config of queue) {
+      const text = canonical([config.state, serializeState(config.met)]);
+      const similar = found.get(text) ?? [];
+      if (similar.some((other) => spendsNoMore(other, config))) continue;
+      found.set(text, [...similar.filter((other) => !spendsNoMore(config, other)), config]);
+      queue.push(...this.successors(config));
     }
     this.places = [...found.values()].flat();
   }
 
-  /** One more call takes effect. */
-  private *after(place: Place): Generator<Place> {
-    const { state, met, spent } = place;
+  /** Yields the configurations in which one more call has taken effect. */
+  private *successors(config: Configuration): Generator<Configuration> {
+    const { state, met, spent } = config;
     for (const [id, call] of this.open) {
       const next = met.has(id) ? null : this.model.apply(state, call);
       if (next) yield { state: next.state, met: new Map(met).set(id, state), spent };
     }
     for (const [id, call] of this.unanswered) {
       const next = spent.includes(id) ? null : this.model.apply(state, call);
-      if (next && !same(next.state, state)) yield { state: next.state, met, spent: [...spent, id] };
+      if (next && !isEqualJson(next.state, state))
+        yield { state: next.state, met, spent: [...spent, id] };
     }
   }
 }
 
-function spendsNoMore(one: Place, other: Place): boolean {
+function spendsNoMore(one: Configuration, other: Configuration): boolean {
   return one.spent.every((id) => other.spent.includes(id));
 }

@@ -1,192 +1,220 @@
-/** Linearizability as a claim: the history of a run, judged, with words and a picture. */
+/** Linearizability as a claim. Checks a run's history and produces a sentence and evidence. */
 import { unreachable } from '../base/assert.ts';
-import { aboutHistory } from './about-history.ts';
-import { blamedFor } from './blame.ts';
-import { holds, unknown, violated, type Claim, type ClaimWords, type Judgement } from './claim.ts';
+import { historyClaim } from './history-claim.ts';
+import { findBlamed } from './blame.ts';
+import { holds, unknown, violated, type Claim, type ClaimInfo, type Judgement } from './claim.ts';
 import {
-  evidenceOf,
-  MOST_LIT,
-  nounWords,
-  ownerWords,
-  pastWords,
-  stateWords,
-  witnessOf,
+  buildEvidence,
+  MAX_HIGHLIGHTED,
+  describeOperation,
+  describeWithClient,
+  describePast,
+  describeState,
+  buildWitness,
 } from './explain.ts';
-import type { InitialOf, ShownOrder } from './explain.ts';
+import type { InitialStateLookup, CandidateOrder } from './explain.ts';
 import { hasReply, type HistoryOperation } from './history.ts';
 import {
   checkLinearizability,
-  initialOf,
-  type GivenUp,
+  getInitialState,
+  type UndecidedSearch,
   type KeyOrder,
   type PartialOrder,
-  type Linearizability,
+  type LinearizabilityResult,
   type LinearizabilityOptions,
   type Refutation,
 } from './linearizability.ts';
-import { OWN } from './linearizability-object.ts';
+import { STORE_ORDER } from './linearizability-object.ts';
 import { linearizableMemory } from './linearizable-memory.ts';
 import type { AnyModel } from './models/all.ts';
-import { tellingApart } from './models/shown.ts';
-import { count, grouped } from '../base/numbers-in-words.ts';
+import { withQuotedStrings } from './models/format-value.ts';
+import { count, formatNumber } from '../base/format.ts';
 
-/** Orders up to this length are told in one sentence. */
-const MOST_TOLD = 8;
+/** Maximum length of an order that the verdict lists in full. */
+const MAX_LISTED = 8;
 
-/** States up to this number are told. */
-const MOST_STATES = 3;
+/** Maximum number of states that the verdict lists. */
+const MAX_STATES = 3;
 
-/** @param model what the operations are judged by, with what objects hold at first */
+/** @param model the sequential model that the operations are checked against */
 export function linearizable(
-  words: ClaimWords,
+  info: ClaimInfo,
   model: AnyModel,
   options: LinearizabilityOptions = {},
 ): Claim {
   const historyModel = { model: model.name, initial: options.initial ?? {} };
-  return aboutHistory(
-    { ...words, historyModel },
+  return historyClaim(
+    { ...info, historyModel },
     (operations) => judgeHistory(model, operations, options),
     linearizableMemory(model, options),
   );
 }
 
 export interface HistoryJudgement extends Judgement {
-  /** Of an *unknown* that more steps may decide: how many are worth a try. */
+  /** For an *unknown* outcome that more steps may decide: a budget that is worth trying. */
   readonly mayNeed?: number;
 }
 
-/** What the checker finds, as a sentence, its witness and its picture. */
+/** Checks a history and returns the verdict's sentence, witness and evidence. */
 export function judgeHistory(
   model: AnyModel,
   operations: readonly HistoryOperation[],
   options: LinearizabilityOptions = {},
 ): HistoryJudgement {
-  const spoken = tellingApart(model, operations, options.initial);
-  const found = checkLinearizability(spoken, operations, options);
-  const initial: InitialOf = (key) => initialOf(model, key, options);
-  const judgement = judgementOf({ model: spoken, found, initial, operations });
+  const quotingModel = withQuotedStrings(model, operations, options.initial);
+  const result = checkLinearizability(quotingModel, operations, options);
+  const initial: InitialStateLookup = (key) => getInitialState(model, key, options);
+  const judgement = toJudgement({ model: quotingModel, result, initial, operations });
   // Without a reply that constrains the order, every history is linearizable.
   const isVacuous =
     judgement.outcome === 'holds' && (judgement.premises === 0 || !operations.some(hasReply));
   return { ...judgement, premises: isVacuous ? 0 : operations.length };
 }
 
-interface Judged {
+interface CheckedHistory {
   readonly model: AnyModel;
-  readonly found: Linearizability;
-  readonly initial: InitialOf;
+  readonly result: LinearizabilityResult;
+  readonly initial: InitialStateLookup;
   readonly operations: readonly HistoryOperation[];
 }
 
-function judgementOf({ model, found, initial, operations }: Judged): HistoryJudgement {
-  switch (found.answer) {
+function toJudgement({ model, result, initial, operations }: CheckedHistory): HistoryJudgement {
+  switch (result.answer) {
     case 'linearizable':
-      return explained(model, found.keys, initial);
+      return reportValid(model, result.keys, initial);
     case 'not linearizable':
-      return refuted(model, found, initial, operations);
+      return reportViolation(model, result, initial, operations);
     case 'unknown':
-      return undecided(model, found, initial);
+      return reportUnknown(model, result, initial);
     default:
-      return unreachable(found);
+      return unreachable(result);
   }
 }
 
-function explained(model: AnyModel, keys: readonly KeyOrder[], initial: InitialOf): Judgement {
-  const all = keys.flatMap(({ order }) => order);
-  const witness = witnessOf(all.length <= MOST_LIT ? all : all.slice(-1));
-  const orders = keys.map(({ order, way }) => ({ order, stuck: null, isOwn: way === OWN }));
-  const key = keys.length === 1 ? (keys[0]?.key ?? '') : '';
-  const drawn = all.length === 0 ? [] : orders;
-  return {
-    ...holds(explainedWords(model, keys, all), all.length, witness),
-    ...evidenceOf(model, key, drawn, initial),
-  };
-}
-
-function explainedWords(
+function reportValid(
   model: AnyModel,
   keys: readonly KeyOrder[],
-  all: readonly HistoryOperation[],
-): string {
-  if (all.length === 0) return 'No call was answered: there is nothing to explain.';
-  if (keys.length > 1) {
-    const calls = `the ${grouped(all.length)} calls of ${count(keys.length, 'object')}`;
-    return `For each object one order explains every answer: ${calls}.`;
-  }
-  if (all.length > MOST_TOLD)
-    return `One order of the ${grouped(all.length)} calls explains every answer.`;
-  const told = all.map((operation) => ownerWords(model, operation)).join(', ');
-  return `One order of the calls explains every answer: ${told}.`;
-}
-
-function refuted(
-  model: AnyModel,
-  refutation: Refutation,
-  initial: InitialOf,
-  history: readonly HistoryOperation[],
+  initial: InitialStateLookup,
 ): Judgement {
-  const { culprit, key, longest, against } = refutation;
-  const blamed = against ?? blamedFor({ model, culprit, history, initial: initial(key) });
-  const around = (longest[0]?.order ?? []).filter(({ ended }) => ended > culprit.begun);
-  const witness = witnessOf([...(blamed ? [blamed] : []), ...around.slice(-MOST_LIT), culprit]);
+  const allOperations = keys.flatMap(({ order }) => order);
+  const witness = buildWitness(
+    allOperations.length <= MAX_HIGHLIGHTED ? allOperations : allOperations.slice(-1),
+  );
+  const orders = keys.map(({ order, method }) => ({
+    order,
+    stuck: null,
+    isActual: method === STORE_ORDER,
+  }));
+  const key = keys.length === 1 ? (keys[0]?.key ?? '') : '';
+  const drawn = allOperations.length === 0 ? [] : orders;
   return {
-    ...violated(refutedWords(model, refutation, blamed), witness),
-    ...evidenceOf(model, key, stuckAt(culprit, longest), initial),
+    ...holds(describeValid(model, keys, allOperations), allOperations.length, witness),
+    ...buildEvidence(model, key, drawn, initial),
   };
 }
 
-/** Orders that get so far, and cannot go on with this one. */
-function stuckAt(operation: HistoryOperation, orders: readonly PartialOrder[]): ShownOrder[] {
+function describeValid(
+  model: AnyModel,
+  keys: readonly KeyOrder[],
+  allOperations: readonly HistoryOperation[],
+): string {
+  if (allOperations.length === 0) return 'No call got a response, so there is nothing to check.';
+  if (keys.length > 1) {
+    const calls = `${formatNumber(allOperations.length)} calls on ${count(keys.length, 'object')}`;
+    return `For each object, one order explains every response (${calls}).`;
+  }
+  if (allOperations.length > MAX_LISTED)
+    return `One order of the ${formatNumber(allOperations.length)} calls explains every response.`;
+  const list = allOperations.map((operation) => describeWithClient(model, operation)).join(', ');
+  return `One order of the calls explains every response: ${list}.`;
+}
+
+function reportViolation(
+  model: AnyModel,
+  refutation: Refutation,
+  initial: InitialStateLookup,
+  history: readonly HistoryOperation[],
+): Judgement {
+  const { culprit, key, longest, conflictsWith } = refutation;
+  const blamed = conflictsWith ?? findBlamed({ model, culprit, history, initial: initial(key) });
+  const around = (longest[0]?.order ?? []).filter(({ ended }) => ended > culprit.begun);
+  const witness = buildWitness([
+    ...(blamed ? [blamed] : []),
+    ...around.slice(-MAX_HIGHLIGHTED),
+    culprit,
+  ]);
+  return {
+    ...violated(describeViolation(model, refutation, blamed), witness),
+    ...buildEvidence(model, key, toStuckOrders(model, culprit, longest), initial),
+  };
+}
+
+/** Pairs each partial order with the operation that cannot come next. */
+function toStuckOrders(
+  model: AnyModel,
+  operation: HistoryOperation,
+  orders: readonly PartialOrder[],
+): CandidateOrder[] {
   return orders.map(({ order, state }) => {
-    return { order, stuck: { operation, because: stateWords(operation.key, state) } };
+    return { order, stuck: { operation, because: describeState(model, operation.key, state) } };
   });
 }
 
-/** "B read 1 after A's write of 2 had returned; no order of these operations allows it." */
-function refutedWords(
+/**
+ * Describes a violation: "B read 1 after A's write of 2 had returned, but x holds 2 in every valid
+ * order up to that point."
+ */
+function describeViolation(
   model: AnyModel,
   { culprit, key, states }: Refutation,
   blamed: HistoryOperation | null,
 ): string {
-  const isPast = blamed !== null && blamed.ended < culprit.begun;
-  const whose = isPast && blamed.node === culprit.node ? 'its own' : `${blamed?.node}'s`;
-  const after = isPast ? ` after ${whose} ${nounWords(model, blamed)} had returned` : '';
-  const sentence = `${pastWords(model, culprit)}${after}; no order of these operations allows it.`;
-  if (states.length === 0 || states.length > MOST_STATES) return sentence;
-  return `${sentence} In every order that gets so far, ${stateWords(key, states.join(' or '))}.`;
+  let description = describePast(model, culprit);
+  if (blamed !== null && blamed.ended < culprit.begun) {
+    const isOwn = blamed.node === culprit.node;
+    const earlier = isOwn
+      ? `its own ${describeOperation(model, blamed)}`
+      : describeWithClient(model, blamed);
+    description += ` after ${earlier} had returned`;
+  }
+  if (states.length === 0 || states.length > MAX_STATES) {
+    return `${description}; no order of these operations allows it.`;
+  }
+  const state = describeState(model, key, states.join(' or '));
+  return `${description}, but ${state} in every valid order up to that point.`;
 }
 
-/** So many times the steps are worth a second try. */
-const MORE = 10;
+/** Factor by which a second attempt should increase the budget. */
+const RETRY_FACTOR = 10;
 
-/** What could decide it: values tell whose they are where each is written once. */
-function helpWords(model: AnyModel, key: string, isFull: boolean): string {
-  const ways = [
+/** Suggests ways to get a result. Unique values help because each identifies its write. */
+function suggestRemedies(model: AnyModel, key: string, isFull: boolean): string {
+  const remedies = [
     ...(isFull ? [] : ['more steps']),
-    ...(model.plain ? ['a value of its own for each write'] : []),
+    ...(model.plain ? ['a unique value for each write'] : []),
     `a shorter history${key === '' ? '' : ` of ${key}`}`,
   ];
-  const full = isFull ? 'There was no memory left for more. ' : '';
-  return `${full}What could help: ${ways.join(', or ')}.`;
+  const full = isFull ? 'The search ran out of memory. ' : '';
+  return `${full}What could help: ${remedies.join(', or ')}.`;
 }
 
-function undecided(
+function reportUnknown(
   model: AnyModel,
-  { key, due, longest, tried }: GivenUp,
-  initial: InitialOf,
+  { key, due, longest, stats }: UndecidedSearch,
+  initial: InitialStateLookup,
 ): HistoryJudgement {
-  const { steps, operations, placed, open, own, isFull } = tried;
-  const calls = `the ${grouped(operations)} calls${key === '' ? '' : ` of ${key}`}`;
-  const far = `placed ${grouped(placed)} of them, with up to ${open} open at once`;
+  const { steps, operations, placed, open, triedStoreOrder, isFull } = stats;
+  const calls = `the ${formatNumber(operations)} calls${key === '' ? '' : ` on ${key}`}`;
+  const progress = `ordered ${formatNumber(placed)} of them, with up to ${open} open at once`;
   const sentence = [
-    `Whether some order explains ${calls} is not known.`,
-    ...(own ? ['The store’s own order does not.'] : []),
-    `${grouped(steps)} steps of search ${far}.`,
-    helpWords(model, key, isFull),
+    `The checker could not decide whether ${calls} are linearizable.`,
+    ...(triedStoreOrder ? ['The store’s own execution order is not valid.'] : []),
+    `${formatNumber(steps)} search steps ${progress}.`,
+    suggestRemedies(model, key, isFull),
   ].join(' ');
   return {
     ...unknown(sentence, [due.begun]),
-    ...(isFull ? {} : { mayNeed: MORE * steps }),
-    ...evidenceOf(model, key, stuckAt(due, longest), initial),
+    ...(isFull ? {} : { mayNeed: RETRY_FACTOR * steps }),
+    ...buildEvidence(model, key, toStuckOrders(model, due, longest), initial),
   };
 }

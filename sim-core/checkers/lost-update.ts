@@ -1,64 +1,68 @@
 /**
- * Lost updates: a party reads, works something out, and writes over what another one has written
- * meanwhile. (Gray and Reuter, "Transaction Processing", 1993, 7.6: the first of the anomalies.)
+ * Lost updates. A client reads a value, computes a new one, and overwrites another client's write
+ * that happened in between (Gray and Reuter, "Transaction Processing", 1993, section 7.6, the first
+ * anomaly).
  *
  *     A  read 10 ──────────── write 11
- *     B        read 10 ── write 11       two updates, and one is left
+ *     B        read 10 ── write 11       two updates, of which only one survives
  */
-import { count } from '../base/numbers-in-words.ts';
+import { count } from '../base/format.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { holds, violated, type Claim, type ClaimWords, type Judgement } from './claim.ts';
-import { byKey, keptUntil } from './kept.ts';
-import { stated } from './stated.ts';
+import { holds, violated, type Claim, type ClaimInfo, type Judgement } from './claim.ts';
+import { projectMap, stateUntilDecided } from './monitor-state.ts';
+import { readFact } from './stated.ts';
 
-interface Seen {
+interface VersionSighting {
   readonly version: number;
   readonly event: number;
 }
 
-/** Parties are told apart by their requests: that of `A#1` is A. */
-export function lostUpdate(words: ClaimWords): Claim {
+/**
+ * Violated if a client overwrites an update that it has not read. Clients are identified by their
+ * request ids: `A#1` belongs to A.
+ */
+export function lostUpdate(info: ClaimInfo): Claim {
   return {
-    ...words,
-    memory: { looksAt: ['read', 'committed'] },
+    ...info,
+    memory: { eventKinds: ['read', 'committed'] },
     monitor() {
-      /** By party and key: what it read last. By key: what was written last. */
-      const reads = new Map<string, Seen>();
-      const writes = new Map<string, Seen>();
+      /** The last read by client and key, and the last write by key. */
+      const reads = new Map<string, VersionSighting>();
+      const writes = new Map<string, VersionSighting>();
       let updates = 0;
-      let broken: Judgement | null = null;
+      let violation: Judgement | null = null;
       return {
         see(event) {
-          const party = partyOf(event);
-          const read = stated(event, 'read');
+          const client = getClient(event);
+          const read = readFact(event, 'read');
           if (read) {
-            reads.set(`${party} ${read.key}`, { version: read.version, event: event.index });
+            reads.set(`${client} ${read.key}`, { version: read.version, event: event.index });
           }
-          const commit = stated(event, 'committed');
+          const commit = readFact(event, 'committed');
           if (!commit) return;
           const { key, version } = commit;
-          const [basis, before] = [reads.get(`${party} ${key}`), writes.get(key)];
+          const [basis, before] = [reads.get(`${client} ${key}`), writes.get(key)];
           writes.set(key, { version, event: event.index });
-          if (party === '') return;
-          // What it has written itself it knows.
-          reads.set(`${party} ${key}`, { version, event: event.index });
+          if (client === '') return;
+          // A client knows the version that it wrote itself.
+          reads.set(`${client} ${key}`, { version, event: event.index });
           if (!basis) return;
           updates++;
-          if (basis.version === version - 1 || broken) return;
-          const sentence = `${party} wrote ${key} over an update that it had not read.`;
-          broken = violated(sentence, [
+          if (basis.version === version - 1 || violation) return;
+          const sentence = `${client} overwrote an update to ${key} without reading it.`;
+          violation = violated(sentence, [
             basis.event,
             ...(before ? [before.event] : []),
             event.index,
           ]);
         },
-        kept: () =>
-          keptUntil(
-            broken,
-            byKey(reads, ({ version }) => version),
+        state: () =>
+          stateUntilDecided(
+            violation,
+            projectMap(reads, ({ version }) => version),
           ),
         verdict() {
-          if (broken) return { ...broken, premises: updates };
+          if (violation) return { ...violation, premises: updates };
           return holds(`${count(updates, 'update')}, none lost.`, updates);
         },
       };
@@ -66,7 +70,7 @@ export function lostUpdate(words: ClaimWords): Claim {
   };
 }
 
-/** None, where no party’s request is numbered so. */
-function partyOf({ request }: TraceEvent): string {
+/** Returns the client's name, or '' if the request id does not have the form `A#1`. */
+function getClient({ request }: TraceEvent): string {
   return request.slice(0, Math.max(0, request.lastIndexOf('#')));
 }

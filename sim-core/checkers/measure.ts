@@ -1,75 +1,74 @@
 /**
- * A measure: a number of one run, for lessons about what something costs. Where a claim says
- * whether a run was right, a measure says what it cost: messages sent, time until the last one
- * knew, work done twice.
+ * Measures, for lessons about cost. A claim says whether a run was correct, and a measure gives a
+ * number for it: messages sent, time until the last node was notified, or duplicated work.
  */
-import { count } from '../base/numbers-in-words.ts';
-import { timeWords } from '../base/time.ts';
+import { count } from '../base/format.ts';
+import { formatTime } from '../base/time.ts';
 import type { TraceEvent } from '../trace/event.ts';
 
-export interface MeasureWords {
-  /** Short, with hyphens: `messages-sent`. */
+export interface MeasureInfo {
+  /** A short hyphenated id, such as `messages-sent`. */
   readonly name: string;
-  /** What is measured, as it would head a column: "Until the last one knew". */
+  /** A column heading, such as "Time until the last node knew". */
   readonly title: string;
-  /** `µs` for a length of time; else what is counted, in the singular: `message`. */
+  /** `µs` for a duration. Otherwise the counted noun in the singular, such as `message`. */
   readonly unit: string;
-  /** What null means: "for ever". Left out: there was nothing to measure. */
+  /** Text for a null value, such as "forever". The default is "nothing to measure". */
   readonly otherwise?: string;
 }
 
-export interface Measure extends MeasureWords {
-  /** A fresh gauge, for one run. */
+export interface Measure extends MeasureInfo {
+  /** Creates a gauge for one run. */
   gauge(): Gauge;
 }
 
 interface Gauge {
   see(event: TraceEvent): void;
-  /** Asked once, when the run is over. Null where there was nothing to measure. */
+  /** Called once, at the end of the run. Returns null if there was nothing to measure. */
   value(): number | null;
 }
 
-/** What a measure came to in one run. */
-export interface Measured extends MeasureWords {
+/** The value of a measure in one run. */
+export interface Measurement extends MeasureInfo {
   readonly value: number | null;
 }
 
-/** Measures a run by several measures at once: show it every event, then ask. */
-export function gaugeAll(measures: readonly Measure[]) {
-  const gauges = measures.map(({ gauge, ...words }) => ({ words, gauge: gauge() }));
+/** Creates gauges for several measures. Pass every event to `see`, then call `measured`. */
+export function createGauges(measures: readonly Measure[]) {
+  const gauges = measures.map(({ gauge, ...info }) => ({ words: info, gauge: gauge() }));
   return {
     see(event: TraceEvent): void {
       for (const { gauge } of gauges) gauge.see(event);
     },
-    measured: (): readonly Measured[] =>
+    measured: (): readonly Measurement[] =>
       gauges.map(({ words, gauge }) => ({ ...words, value: gauge.value() })),
   };
 }
 
-/** "12.4 ms", "45 messages", "nothing to measure". */
-export function measuredWords({
+/** Formats a measurement: "12.4 ms", "45 messages", "nothing to measure". */
+export function formatMeasurement({
   value,
   unit,
   otherwise = 'nothing to measure',
-}: Pick<Measured, 'value' | 'unit' | 'otherwise'>): string {
+}: Pick<Measurement, 'value' | 'unit' | 'otherwise'>): string {
   if (value === null) return otherwise;
-  return unit === 'µs' ? timeWords(value) : count(value, unit);
+  return unit === 'µs' ? formatTime(value) : count(value, unit);
 }
 
-/** For a variant in which it would compare what cannot be compared. @param why in two words */
-export function leftOut(measure: Measure, why: string): Measure {
+/** Disables a measure for a variant that is not comparable. @param why a two-word reason */
+export function notApplicable(measure: Measure, why: string): Measure {
   return { ...measure, otherwise: why, gauge: () => ({ see: () => undefined, value: () => null }) };
 }
 
-/** How many events there were of those that are meant. */
-export function howMany(words: MeasureWords, isMeant: (event: TraceEvent) => boolean): Measure {
+/** Counts the matching events. */
+export function eventCount(info: MeasureInfo, matches: (event: TraceEvent) => boolean): Measure {
   return {
-    ...words,
+    ...info,
     gauge() {
       let times = 0;
       return {
         see(event) {
-          if (isMeant(event)) times++;
+          if (matches(event)) times++;
         },
         value: () => times,
       };
@@ -77,14 +76,14 @@ export function howMany(words: MeasureWords, isMeant: (event: TraceEvent) => boo
   };
 }
 
-/** From the first event that begins it to the last one that ends it, in microseconds. */
-export function howLong(
-  words: Omit<MeasureWords, 'unit'>,
+/** Measures from the first `begins` event to the last `ends` event, in microseconds. */
+export function timeBetween(
+  info: Omit<MeasureInfo, 'unit'>,
   begins: (event: TraceEvent) => boolean,
   ends: (event: TraceEvent) => boolean,
 ): Measure {
   return {
-    ...words,
+    ...info,
     unit: 'µs',
     gauge() {
       let [first, last] = [-1, -1];
@@ -99,20 +98,20 @@ export function howLong(
   };
 }
 
-/** The longest that a client waited for one of the operations that are meant, in microseconds. */
+/** Measures the longest latency of the matching operations, in microseconds. */
 export function longestWait(
-  words: Omit<MeasureWords, 'unit'>,
-  isMeant: (event: TraceEvent) => boolean,
+  info: Omit<MeasureInfo, 'unit'>,
+  matches: (event: TraceEvent) => boolean,
 ): Measure {
   return {
-    ...words,
+    ...info,
     unit: 'µs',
     gauge() {
       const begun = new Map<string, number>();
       let longest: number | null = null;
       return {
         see(event) {
-          if (!isMeant(event)) return;
+          if (!matches(event)) return;
           const operation = `${event.node}#${event.n}`;
           if (event.kind === 'begin') begun.set(operation, event.at);
           const since = event.kind === 'end' ? begun.get(operation) : undefined;
@@ -123,3 +122,14 @@ export function longestWait(
     },
   };
 }
+
+/** @deprecated Former names, kept for third-party code. @public */
+export {
+  type MeasureInfo as MeasureWords,
+  type Measurement as Measured,
+  createGauges as gaugeAll,
+  timeBetween as howLong,
+  eventCount as howMany,
+  notApplicable as leftOut,
+  formatMeasurement as measuredWords,
+};

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { anyGossip } from '../testing/gossip.ts';
-import { watch } from '../testing/tiny.ts';
-import { begins, delivers, doubles, executes, loses, sends } from '../testing/posted.ts';
-import type { Said } from '../testing/told.ts';
-import { Requests } from './requests.ts';
+import { runTiny } from '../testing/tiny.ts';
+import { begins, delivers, duplicates, executes, loses, sends } from '../testing/request-events.ts';
+import type { EventBuilder } from '../testing/event-builder.ts';
+import { RequestLedger } from './requests.ts';
 
-describe('the ledger of requests', () => {
-  it('tells requests from answers by the client that asked', () => {
+describe('the request ledger', () => {
+  it('distinguishes requests from replies by their direction', () => {
     const [record] = ledger([
       begins('A', 'A#1'),
       sends('A', 'S1', 'A#1'),
@@ -16,20 +16,20 @@ describe('the ledger of requests', () => {
       sends('S1', 'A', 'A#1'),
     ]);
     expect(record?.client).toBe('A');
-    expect(record?.copies.map(({ way }) => way)).toEqual(['out', 'on', 'back']);
+    expect(record?.copies.map(({ direction }) => direction)).toEqual(['out', 'on', 'back']);
     expect(record?.copies.map(({ fate }) => fate)).toEqual(['delivered', 'underway', 'underway']);
   });
 
-  it('takes the first sender for the client, where no operation was begun', () => {
+  it('treats the first sender as the client if no operation began', () => {
     const [record] = ledger([sends('S1', 'S2', 'r'), delivers(0, 'S2'), sends('S2', 'S1', 'r')]);
     expect(record).toMatchObject({ client: 'S1', asked: 0, operation: null });
   });
 
-  it('tells the copies of one message apart', () => {
+  it('tracks each copy of a message separately', () => {
     const [record] = ledger([
       sends('A', 'S', 'A#1'),
       delivers(0, 'S'),
-      doubles(0, 'A', 'S', 'A#1'),
+      duplicates(0, 'A', 'S', 'A#1'),
       loses(0, 'partition', 1),
     ]);
     expect(record?.copies.map(({ sent, fate, why }) => [sent, fate, why])).toEqual([
@@ -38,16 +38,16 @@ describe('the ledger of requests', () => {
     ]);
   });
 
-  it('does not take a fact stated for one request to be done for another', () => {
+  it('does not attribute an execution to a message for another request', () => {
     const [, other] = ledger([sends('A', 'S', 'A#1'), delivers(0, 'S'), executes('S', 'B#1', 1)]);
-    expect(other?.executed).toMatchObject([{ node: 'S', because: null }]);
+    expect(other?.executed).toMatchObject([{ node: 'S', trigger: null }]);
   });
 
-  it('agrees with a count of the events, whatever happens to gossip', () => {
+  it('agrees with the event counts of random gossip runs', () => {
     fc.assert(
       fc.property(anyGossip(3), (tiny) => {
-        const { events } = watch(tiny);
-        const requests = new Requests();
+        const { events } = runTiny(tiny);
+        const requests = new RequestLedger();
         for (const event of events) requests.see(event);
         for (const { request, copies, executed, client, operation } of requests.all) {
           const about = events.filter((event) => event.request === request);
@@ -55,10 +55,12 @@ describe('the ledger of requests', () => {
           expect(copies.length).toBe(of('send') + of('duplicate'));
           expect(copies.filter(({ fate }) => fate === 'delivered').length).toBe(of('deliver'));
           expect(copies.filter(({ fate }) => fate === 'lost').length).toBe(of('lose'));
-          // A talker carries out every request that reaches it, each time.
-          const came = copies.filter(({ way, fate }) => way === 'out' && fate === 'delivered');
-          expect(executed.map(({ because }) => because)).toEqual(
-            came.toSorted((a, b) => a.decided - b.decided),
+          // A talker executes a request every time that it is delivered.
+          const delivered = copies.filter(
+            ({ direction, fate }) => direction === 'out' && fate === 'delivered',
+          );
+          expect(executed.map(({ trigger }) => trigger)).toEqual(
+            delivered.toSorted((a, b) => a.decided - b.decided),
           );
           expect(operation?.node).toBe(client);
         }
@@ -68,8 +70,8 @@ describe('the ledger of requests', () => {
   });
 });
 
-function ledger(told: readonly Said[]) {
-  const requests = new Requests();
-  told.forEach((said, index) => void requests.see(said(index)));
+function ledger(builders: readonly EventBuilder[]) {
+  const requests = new RequestLedger();
+  builders.forEach((build, index) => void requests.see(build(index)));
   return requests.all;
 }

@@ -1,45 +1,49 @@
 /**
- * A ledger of requests: which client asked, what happened to every message about it, which node
- * carried it out or answered from memory. Requests and their answers have one id; the client tells
- * which is which:
+ * Request ledger. For each request it records the client, the outcome of every message, and the
+ * nodes that executed it or sent a cached reply. A request and its replies share one id, and are
+ * distinguished by their direction relative to the client:
  *
- *     A (asks) ──out──> S1 ──on──> S2 (carries it out)
+ *     client A ──out──> S1 ──on──> S2 (executes it)
  *        ^               |
  *        +─────back──────+
  *
- * Every event is looked at once, and no message's type ever.
+ * The ledger processes each event once. It follows causes and never looks at message types, so it
+ * works with any protocol.
  */
 import type { NodeId } from '../base/names.ts';
 import type { Instant } from '../base/time.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { gatherHistory, type HistoryOperation } from './history.ts';
-import { stated } from './stated.ts';
+import { createHistoryRecorder, type HistoryOperation } from './history.ts';
+import { readFact } from './stated.ts';
 
 export interface RequestRecord {
   readonly request: string;
-  /** The node that began its operation, or else sent it first. '' and -1 while there is none. */
+  /**
+   * The node that began the operation or first sent the request, or ''. `asked` is the index of
+   * that event, or -1.
+   */
   client: NodeId;
   asked: number;
-  /** The client's; the last one, if it called several times. */
+  /** The client's operation, or the last one if the client called several times. */
   operation: HistoryOperation | null;
-  /** All messages about it, in the order of their sending. */
+  /** All messages for the request, in send order. */
   readonly copies: RequestCopy[];
   readonly executed: Execution[];
-  /** Answers from memory. */
+  /** Cached replies. */
   readonly recalled: Execution[];
 }
 
-/** A message about a request: one that was sent, or a further copy that the network made. */
+/** A message for a request: either the original or a network duplicate. */
 export interface RequestCopy {
-  /** The event with which it set out, and the sending of which it is a copy. */
+  /** Index of the event that created this copy. `sent` is the index of the original send. */
   readonly event: number;
   readonly sent: number;
   readonly from: NodeId;
   readonly to: NodeId;
-  /** From the client, to the client, or between others. */
-  readonly way: 'out' | 'back' | 'on';
+  /** From the client (`out`), to the client (`back`), or between other nodes (`on`). */
+  readonly direction: 'out' | 'back' | 'on';
   fate: 'underway' | 'delivered' | 'lost';
-  /** Where and when that was decided, and why it was lost. */
+  /** The event and time of the delivery or loss, and the reason for a loss. */
   decided: number;
   at: Instant;
   why: string;
@@ -47,30 +51,30 @@ export interface RequestCopy {
 
 export interface Execution {
   readonly node: NodeId;
-  /** How often the node had crashed before. */
+  /** Number of earlier crashes of the node. */
   readonly life: number;
   readonly event: number;
-  /** The message for which it was done, where that is told by the causes of its event. */
-  readonly because: RequestCopy | null;
+  /** The message that triggered the execution, if the chain of causes leads to one. */
+  readonly trigger: RequestCopy | null;
 }
 
 interface Crash {
   readonly event: number;
   readonly at: Instant;
-  /** How many there were, with this one. */
+  /** Number of crashes, including this one. */
   readonly lives: number;
 }
 
-export class Requests {
+export class RequestLedger {
   private readonly records = new Map<string, RequestRecord>();
   private readonly crashes = new Map<NodeId, Crash>();
-  private readonly history = gatherHistory();
-  /** By sending: the message and what the network made of it, by the numbers of the copies. */
+  private readonly history = createHistoryRecorder();
+  /** The copies of each message, by send event and copy number. */
   private readonly copies = new Map<number, Map<number, RequestCopy>>();
-  /** By event: the message whose arrival led to it, within one node. */
-  private readonly because = new Map<number, RequestCopy>();
+  /** For each event, the message whose delivery led to it within the node. */
+  private readonly trigger = new Map<number, RequestCopy>();
 
-  /** Takes the event in. Returns the request that it carried out, recalled or answered, if any. */
+  /** Records the event. Returns the request that it executes, recalls or completes, if any. */
   see(event: TraceEvent): RequestRecord | null {
     const ended = this.history.see(event);
     switch (event.kind) {
@@ -81,7 +85,7 @@ export class Requests {
         return ended === null ? null : (this.records.get(ended.request) ?? null);
       case 'send':
       case 'duplicate':
-        this.setOut(event);
+        this.addCopy(event);
         return null;
       case 'deliver':
       case 'lose':
@@ -91,18 +95,18 @@ export class Requests {
         this.crash(event);
         return null;
       case 'fact':
-        return this.carryOut(event);
+        return this.addExecution(event);
     }
     this.follow(event);
     return null;
   }
 
-  /** In the order in which they were first heard of. */
+  /** All requests, in order of first appearance. */
   get all(): RequestRecord[] {
     return [...this.records.values()];
   }
 
-  /** The last crash of a node, if it ever crashed. */
+  /** Returns the last crash of a node, if any. */
   lastCrash(node: NodeId): Crash | undefined {
     return this.crashes.get(node);
   }
@@ -120,24 +124,24 @@ export class Requests {
     if (request === '') return;
     const record = this.record(request);
     record.operation = this.history.operations.at(-1) ?? null;
-    ask(record, node, index);
+    setClient(record, node, index);
   }
 
-  /** A copy is told on the receiver's line, with the message's sending as its cause. */
-  private setOut(event: TraceEvent): void {
+  /** A duplicate is recorded on the receiver's lane, with the original send as its cause. */
+  private addCopy(event: TraceEvent): void {
     const { kind, request, index, cause, copy, at } = event;
     if (request === '') return;
     const isSent = kind === 'send';
     const [from, to] = isSent ? [event.node, event.peer] : [event.peer, event.node];
     const record = this.record(request);
-    ask(record, from, index);
-    const way = from === record.client ? 'out' : to === record.client ? 'back' : 'on';
+    setClient(record, from, index);
+    const direction = from === record.client ? 'out' : to === record.client ? 'back' : 'on';
     const sent = isSent ? index : cause;
     const undecided = { fate: 'underway', decided: index, at, why: '' } as const;
-    const made: RequestCopy = { event: index, sent, from, to, way, ...undecided };
-    record.copies.push(made);
+    const created: RequestCopy = { event: index, sent, from, to, direction, ...undecided };
+    record.copies.push(created);
     const copies = this.copies.get(sent) ?? new Map<number, RequestCopy>();
-    this.copies.set(sent, copies.set(copy, made));
+    this.copies.set(sent, copies.set(copy, created));
   }
 
   private decide({ kind, cause, copy, index, at, why }: TraceEvent): void {
@@ -145,37 +149,40 @@ export class Requests {
     if (!decided) return;
     Object.assign(decided, { decided: index, at, why });
     decided.fate = kind === 'deliver' ? 'delivered' : 'lost';
-    if (kind === 'deliver') this.because.set(index, decided);
+    if (kind === 'deliver') this.trigger.set(index, decided);
   }
 
-  /** What a node does with a message: it takes it, steps, passes it on to another of its parts. */
+  /** Follows a message within a node, as it is taken, processed and passed to another part. */
   private follow({ kind, cause, index }: TraceEvent): void {
-    const because = FOLLOWS.has(kind) ? this.because.get(cause) : undefined;
-    if (because) this.because.set(index, because);
+    const trigger = FOLLOWS.has(kind) ? this.trigger.get(cause) : undefined;
+    if (trigger) this.trigger.set(index, trigger);
   }
 
   private crash({ node, index, at }: TraceEvent): void {
-    this.crashes.set(node, { event: index, at, lives: this.livesOf(node) + 1 });
+    this.crashes.set(node, { event: index, at, lives: this.countCrashes(node) + 1 });
   }
 
-  private livesOf(node: NodeId): number {
+  private countCrashes(node: NodeId): number {
     return this.crashes.get(node)?.lives ?? 0;
   }
 
-  /** A fact is stated in a step for one request, and may well be about another one. */
-  private carryOut(event: TraceEvent): RequestRecord | null {
-    const executed = stated(event, 'executed');
-    const done = executed ?? stated(event, 'recalled');
+  /**
+   * Records an execution or a cached reply. The trigger is dropped if it belongs to another
+   * request, because a step that handles one request may report a fact about another.
+   */
+  private addExecution(event: TraceEvent): RequestRecord | null {
+    const executed = readFact(event, 'executed');
+    const done = executed ?? readFact(event, 'recalled');
     if (done === null) return null;
     const record = this.record(done.request);
     const { node, index, cause } = event;
-    const because = this.because.get(cause) ?? null;
-    const isAboutIt = because !== null && record.copies.includes(because);
+    const trigger = this.trigger.get(cause) ?? null;
+    const isSameRequest = trigger !== null && record.copies.includes(trigger);
     (executed ? record.executed : record.recalled).push({
       node,
-      life: this.livesOf(node),
+      life: this.countCrashes(node),
       event: index,
-      because: isAboutIt ? because : null,
+      trigger: isSameRequest ? trigger : null,
     });
     return record;
   }
@@ -183,8 +190,11 @@ export class Requests {
 
 const FOLLOWS: ReadonlySet<string> = new Set(['take', 'step', 'call', 'open', 'deliver']);
 
-function ask(record: RequestRecord, client: NodeId, event: number): void {
+function setClient(record: RequestRecord, client: NodeId, event: number): void {
   if (record.asked >= 0) return;
   record.client = client;
   record.asked = event;
 }
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { RequestLedger as Requests };

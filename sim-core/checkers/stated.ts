@@ -1,19 +1,25 @@
-/** What facts say, with their types: checkers read facts only through this. */
+/** Typed access to facts. Checkers read facts only through this module. */
 import type { Fact, FactName, TraceEvent } from '../trace/event.ts';
 
-/** What a fact of this name says. */
-export type Stated<Name extends FactName> = Omit<Extract<Fact, { readonly fact: Name }>, 'fact'>;
+/** The fields of the fact with this name. */
+export type FactFields<Name extends FactName> = Omit<
+  Extract<Fact, { readonly fact: Name }>,
+  'fact'
+>;
 
-/** What this event states, if it is a fact of this name; else null. @public */
-export function stated<Name extends FactName>(
+/** Returns the event's fields if it is a fact with this name, or else null. @public */
+export function readFact<Name extends FactName>(
   { kind, type, data }: TraceEvent,
   name: Name,
-): Stated<Name> | null {
-  // A fact is recorded as its fields, under its name: the recorder took them from this very union.
-  return kind === 'fact' && type === name ? (data as unknown as Stated<Name>) : null;
+): FactFields<Name> | null {
+  // The cast is safe because the recorder took the name and the fields from the same union.
+  return kind === 'fact' && type === name ? (data as unknown as FactFields<Name>) : null;
 }
 
-/** Event numbers as a witness has them: from the first to the last, each once. */
-export function inOrder(events: Iterable<number>): number[] {
+/** Sorts and deduplicates event indexes, as a witness requires. */
+export function toWitness(events: Iterable<number>): number[] {
   return [...new Set(events)].sort((a, b) => a - b);
 }
+
+/** @deprecated Former names, kept for third-party code. @public */
+export { type FactFields as Stated, toWitness as inOrder, readFact as stated };

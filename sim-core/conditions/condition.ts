@@ -1,28 +1,29 @@
 /**
- * Conditional events, as MARO's register table has them: which messages a handler waits for.
+ * Conditional events of MARO's register table. A condition specifies the messages that a handler
+ * waits for.
  *
  *     worker:update:60%                                      a unit: source, tag, amount
  *     ("worker:update:2", "master:stop:1", "AND")            all of these
  *     (("a:x:2", "b:x:1", "AND"), "c:x:1", "OR")             the first that is ready
  *
- * An event is refused when it is registered, or accepted: then it may still fail at each message
- * (`register-table.ts`). What is refused, and by which error, is as in the original
+ * The table checks an event when it is registered, but an accepted event may still fail on every
+ * message (`register-table.ts`). Rejections and their errors match the original
  * (`maro/communication/registry_table.py`, v0.3).
  */
 import type { Json } from '../base/json.ts';
 import { ok, type Result } from '../base/result.ts';
-import { amountIn, type Amount } from './amount.ts';
+import { parseAmount, type Amount } from './amount.ts';
 
 /**
- * A list of JSON is a tuple here; a list of Python is `{ list: [...] }`. What a person typed and
- * Python could not read is `{ unreadable: '(a:x:1' }`.
+ * An event as written in Python. A JSON array stands for a tuple, and `{ list: [...] }` for a list.
+ * Typed text that Python could not parse is `{ unreadable: '(a:x:1' }`.
  */
-export type EventWritten = Json;
+export type EventExpression = Json;
 
 export type Condition = Unit | Group;
 
 export type Unit = Amount & {
-  /** As it is written. Messages wait under this text. */
+  /** The unit's source text, which is also the key of its message queue. */
   readonly unit: string;
   readonly source: string;
   readonly tag: string;
@@ -33,11 +34,11 @@ type Group = {
   readonly parts: readonly Condition[];
 };
 
-/** By its name in Python; one without a code is an accident and no refusal. */
+/** A Python exception, by name. An error without a code is a crash, not a deliberate rejection. */
 export type TableError = {
   readonly error: string;
   readonly code?: number;
-  /** What is wrong: a part of what was written. */
+  /** The offending part of the event. */
   readonly about: string;
   readonly why: string;
 };
@@ -49,76 +50,80 @@ const OPERATIONS: Readonly<Record<string, Group['operation']>> = {
   '||': 'OR',
 };
 
-/** Reads an event as the original does when it is registered, and fails as it does. */
-export function conditionOf(event: EventWritten): Result<Condition, TableError> {
-  if (typeof event === 'string') return unitOf(event);
+/** Parses an event as the original does at registration, with the same errors. */
+export function parseCondition(event: EventExpression): Result<Condition, TableError> {
+  if (typeof event === 'string') return parseUnit(event);
   const { unreadable } = (event ?? {}) as { readonly unreadable?: string };
-  if (unreadable !== undefined) return crashed('SyntaxError', unreadable, 'cannot be read');
-  return Array.isArray(event) ? groupOf(event as readonly Json[]) : refused(event, NO_EVENT);
+  if (unreadable !== undefined) return crash('SyntaxError', unreadable, 'cannot be parsed');
+  return Array.isArray(event) ? parseGroup(event as readonly Json[]) : reject(event, NOT_AN_EVENT);
 }
 
-export function unitsOf(condition: Condition): readonly Unit[] {
-  return 'unit' in condition ? [condition] : condition.parts.flatMap(unitsOf);
+export function listUnits(condition: Condition): readonly Unit[] {
+  return 'unit' in condition ? [condition] : condition.parts.flatMap(listUnits);
 }
 
-const NO_EVENT = 'is neither a text nor a tuple';
+const NOT_AN_EVENT = 'is neither a string nor a tuple';
 
-function groupOf(tuple: readonly Json[]): Result<Condition, TableError> {
+function parseGroup(tuple: readonly Json[]): Result<Condition, TableError> {
   const last = tuple.at(-1);
   if (last === undefined) {
-    return crashed('IndexError', tuple, 'is empty: it has no operation at its end');
+    return crash('IndexError', tuple, 'is empty: it must end with an operator');
   }
   const name = typeof last === 'string' && Object.hasOwn(OPERATIONS, last) ? last : '';
   const operation = OPERATIONS[name];
-  if (!operation) return refused(last, 'is no operation: AND, &&, OR or || ends a tuple');
+  if (!operation)
+    return reject(last, 'is not an operator: a tuple must end with AND, &&, OR or ||');
   const parts: Condition[] = [];
   for (const part of tuple.slice(0, -1)) {
-    const made = partOf(part);
-    if (!made.ok) return made;
-    parts.push(made.value);
+    const parsed = parsePart(part);
+    if (!parsed.ok) return parsed;
+    parts.push(parsed.value);
   }
   return ok({ operation, parts });
 }
 
-/** Within a tuple the original takes all that is no tuple for a text, and cuts it at its colons. */
-function partOf(part: Json): Result<Condition, TableError> {
-  if (typeof part === 'string' || Array.isArray(part)) return conditionOf(part);
-  return crashed('AttributeError', part, 'is no text');
+/** The original treats every non-tuple element of a tuple as a string and splits it at colons. */
+function parsePart(part: Json): Result<Condition, TableError> {
+  if (typeof part === 'string' || Array.isArray(part)) return parseCondition(part);
+  return crash('AttributeError', part, 'is not a string');
 }
 
-function unitOf(unit: string): Result<Unit, TableError> {
+function parseUnit(unit: string): Result<Unit, TableError> {
   const [source = '', tag = '', amount = '', ...more] = unit.split(':');
   if (unit.split(':').length < 3 || more.length > 0) {
-    return refused(unit, 'does not have three parts, as in source:tag:amount');
+    return reject(unit, 'does not have three parts, as in source:tag:amount');
   }
-  if (amount === '') return crashed('IndexError', unit, 'has no amount');
-  const read = amountIn(amount);
-  if (!read) return refused(amount, 'is neither a whole number nor a percentage');
-  return ok({ unit, source, tag, ...read });
+  if (amount === '') return crash('IndexError', unit, 'has no amount');
+  const parsed = parseAmount(amount);
+  if (!parsed) return reject(amount, 'is neither a whole number nor a percentage');
+  return ok({ unit, source, tag, ...parsed });
 }
 
-function refused(about: Json, why: string): Result<never, TableError> {
+function reject(about: Json, why: string): Result<never, TableError> {
   const error = 'ConditionalEventSyntaxError';
-  return { ok: false, error: { error, code: 1008, about: said(about), why } };
+  return { ok: false, error: { error, code: 1008, about: formatPython(about), why } };
 }
 
-function crashed(error: string, about: Json, why: string): Result<never, TableError> {
-  return { ok: false, error: { error, about: said(about), why } };
+function crash(error: string, about: Json, why: string): Result<never, TableError> {
+  return { ok: false, error: { error, about: formatPython(about), why } };
 }
 
-/** As Python would print it. */
-function said(value: Json): string {
+/** Formats a value as Python would print it. */
+function formatPython(value: Json): string {
   if (typeof value === 'string') return value;
   if (value === null) return 'None';
   if (Array.isArray(value)) {
-    return `(${value.map((one: Json) => quoted(one)).join(', ')}${value.length === 1 ? ',' : ''})`;
+    return `(${value.map((one: Json) => quote(one)).join(', ')}${value.length === 1 ? ',' : ''})`;
   }
   if (typeof value === 'boolean') return value ? 'True' : 'False';
   if (typeof value !== 'object') return String(value);
   const { list } = value as { readonly list?: readonly Json[] };
-  return list ? `[${list.map(quoted).join(', ')}]` : JSON.stringify(value);
+  return list ? `[${list.map(quote).join(', ')}]` : JSON.stringify(value);
 }
 
-function quoted(value: Json): string {
-  return typeof value === 'string' ? `"${value}"` : said(value);
+function quote(value: Json): string {
+  return typeof value === 'string' ? `"${value}"` : formatPython(value);
 }
+
+/** @deprecated Former names, kept for third-party code. @public */
+export { type EventExpression as EventWritten, parseCondition as conditionOf };

@@ -1,54 +1,56 @@
 /**
- * MARO's register table: messages wait in it until an event's condition is met, and then its
- * handler gets them. A pure function of what was pushed, in which order.
+ * MARO's register table. It queues messages until an event's condition is met, and then passes them
+ * to the event's handler. The result is a pure function of the sequence of pushed messages.
  *
- *     push(worker_2, update)            ask
+ *     push(worker_2, update)            poll
  *        |                               |
  *        v                               v
  *     worker:update:60%  [w_1] [w_1] [w_2]     3 of 3: these three, oldest first
  *     master:stop:1      [ ]                   0 of 1
  *
- * Each event keeps its own messages, in one queue per text of a unit. `USUAL_RULES` are those of
- * the original; the others are what its document promises, and ways to mend it.
+ * Each event has its own queues, one per distinct unit text. `DEFAULT_RULES` match the original.
+ * Other rules implement what its documentation promises, or our fixes.
  */
 import type { Json } from '../base/json.ts';
 import { compareNames } from '../base/names.ts';
 import { ok, type Result } from '../base/result.ts';
 import {
-  conditionOf,
-  unitsOf,
+  parseCondition,
+  listUnits,
   type Condition,
-  type EventWritten,
+  type EventExpression,
   type TableError,
   type Unit,
 } from './condition.ts';
 
-/** Names of the peers that the proxy lists, by their type. */
+/** Names of the proxy's peers, by type. */
 export type Peers = { readonly [type: string]: readonly string[] };
 
-export interface Sent {
+export interface TableMessage {
   readonly source: string;
   readonly tag: Json;
 }
 
 export type Rules = {
   /**
-   * Whose messages a source stands for. *in the name*: of all that have it anywhere in their name.
-   * *longest prefix*: of those whose name begins with it, and with no longer source of the table.
-   * *type*: of the peers of this type.
+   * Selects the senders that a unit's source matches:
+   * - *in the name*: senders whose name contains the source.
+   * - *longest prefix*: senders whose name starts with the source, unless a longer source in the
+   *   table also matches.
+   * - *type*: the peers of that type.
    */
   readonly sources: 'in the name' | 'longest prefix' | 'type';
-  /** Of a percentage that is no whole number of peers. */
+  /** Rounding of a percentage that is not a whole number of peers. */
   readonly rounds: 'down' | 'up';
-  /** A number above that of the peers is cut to it. */
+  /** True if an amount is capped at the number of peers. */
   readonly cuts: boolean;
-  /** What is counted: messages, or those who sent them. */
+  /** Counts either messages or distinct senders. */
   readonly counts: 'messages' | 'senders';
-  /** How it fails where a source is no type: KeyError, or PeersMissError as in v0.1. */
+  /** The error if a source is not a type: KeyError, or PeersMissError as in v0.1. */
   readonly unknown: 'KeyError' | 'PeersMissError';
 };
 
-export const USUAL_RULES: Rules = {
+export const DEFAULT_RULES: Rules = {
   sources: 'in the name',
   rounds: 'down',
   cuts: true,
@@ -56,24 +58,26 @@ export const USUAL_RULES: Rules = {
   unknown: 'KeyError',
 };
 
-/** What the document promises: single peers can be named, and a number is what it says. */
+/** The documented behaviour: a source can name a single peer, and amounts are not capped. */
 export const DOCUMENTED: Rules = {
-  ...USUAL_RULES,
-  ...{ sources: 'longest prefix', rounds: 'up', cuts: false },
+  ...DEFAULT_RULES,
+  sources: 'longest prefix',
+  rounds: 'up',
+  cuts: false,
 };
 
-export type Table<Message extends Sent> = {
+export type Table<Message extends TableMessage> = {
   readonly peers: Peers;
   readonly rules: Rules;
-  /** In the order in which they were registered. */
-  readonly events: readonly Registered<Message>[];
+  /** Events in registration order. */
+  readonly events: readonly RegisteredEvent<Message>[];
 };
 
-export type Registered<Message extends Sent> = {
-  /** Of its handler. */
+export type RegisteredEvent<Message extends TableMessage> = {
+  /** Name of the event's handler. */
   readonly name: string;
   readonly condition: Condition;
-  /** By the text of a unit. */
+  /** Message queues, by unit text. */
   readonly queues: { readonly [unit: string]: readonly Message[] };
 };
 
@@ -83,34 +87,34 @@ export interface Batch<Message> {
   readonly messages: readonly Message[];
 }
 
-export function emptyTable<Message extends Sent>(
+export function emptyTable<Message extends TableMessage>(
   peers: Peers,
-  rules: Rules = USUAL_RULES,
+  rules: Rules = DEFAULT_RULES,
 ): Table<Message> {
   return { peers, rules, events: [] };
 }
 
-/** `register_event_handler`. Fails as the original does, and then nothing is registered. */
-export function register<Message extends Sent>(
+/** `register_event_handler`. Fails as the original does, in which case nothing is registered. */
+export function register<Message extends TableMessage>(
   table: Table<Message>,
   name: string,
-  event: EventWritten,
+  event: EventExpression,
 ): Result<Table<Message>, TableError> {
-  const read = conditionOf(event);
-  if (!read.ok) return read;
-  const condition = read.value;
-  const queues = Object.fromEntries(unitsOf(condition).map(({ unit }) => [unit, []]));
+  const parsed = parseCondition(event);
+  if (!parsed.ok) return parsed;
+  const condition = parsed.value;
+  const queues = Object.fromEntries(listUnits(condition).map(({ unit }) => [unit, []]));
   return ok({ ...table, events: [...table.events, { name, condition, queues }] });
 }
 
-/** `push`: a message waits under each unit that it fits, in each event. */
-export function push<Message extends Sent>(
+/** `push`. Queues the message under every matching unit of every event. */
+export function push<Message extends TableMessage>(
   table: Table<Message>,
   message: Message,
 ): Table<Message> {
-  const fits = fitting(table, message);
+  const matches = createMatcher(table, message);
   const events = table.events.map((event) => {
-    const units = unitsOf(event.condition).filter(fits);
+    const units = listUnits(event.condition).filter(matches);
     if (units.length === 0) return event;
     const queues: Record<string, readonly Message[]> = { ...event.queues };
     for (const unit of new Set(units.map(({ unit }) => unit))) {
@@ -121,35 +125,40 @@ export function push<Message extends Sent>(
   return { ...table, events };
 }
 
-/** Whether some condition will ever take it. */
-export function isWanted<Message extends Sent>(table: Table<Message>, message: Message): boolean {
-  return table.events.some(({ condition }) => unitsOf(condition).some(fitting(table, message)));
+/** True if some condition matches the message. */
+export function isWanted<Message extends TableMessage>(
+  table: Table<Message>,
+  message: Message,
+): boolean {
+  return table.events.some(({ condition }) =>
+    listUnits(condition).some(createMatcher(table, message)),
+  );
 }
 
-export interface Asked<Message extends Sent> {
+export interface PollResult<Message extends TableMessage> {
   readonly table: Table<Message>;
   readonly batches: readonly Batch<Message>[];
-  /** What ended the call. Batches that were taken before it are lost. */
+  /** The error that aborted the call. Batches that were taken before it are lost. */
   readonly error: TableError | null;
 }
 
-/** `get`: asks each event once, and takes at most one batch from each. */
-export function ask<Message extends Sent>(table: Table<Message>): Asked<Message> {
+/** `get`. Checks each event once and takes at most one batch from each. */
+export function poll<Message extends TableMessage>(table: Table<Message>): PollResult<Message> {
   const events = [...table.events];
   const batches: Batch<Message>[] = [];
-  for (const [place, event] of table.events.entries()) {
-    const needs = needsOf(table, event.condition);
+  for (const [index, event] of table.events.entries()) {
+    const needs = computeNeeds(table, event.condition);
     if (!needs.ok) return { table: { ...table, events }, batches: [], error: needs.error };
-    const { messages, queues } = taken(event, needs.value, table.rules);
+    const { messages, queues } = takeBatch(event, needs.value, table.rules);
     if (messages.length === 0) continue;
-    events[place] = { ...event, queues };
+    events[index] = { ...event, queues };
     batches.push({ name: event.name, messages });
   }
   return { table: { ...table, events }, batches, error: null };
 }
 
-/** `clear`: nothing waits any more. What comes afterwards counts, however late it is. */
-export function clear<Message extends Sent>(table: Table<Message>): Table<Message> {
+/** `clear`. Empties all queues. Messages that arrive afterwards count, however late they are. */
+export function clear<Message extends TableMessage>(table: Table<Message>): Table<Message> {
   const events = table.events.map((event) => {
     const units = Object.keys(event.queues);
     return { ...event, queues: Object.fromEntries(units.map((unit) => [unit, []])) };
@@ -157,26 +166,29 @@ export function clear<Message extends Sent>(table: Table<Message>): Table<Messag
   return { ...table, events };
 }
 
-/** How many messages a unit needs, or how asking for it fails. */
-export function needOf(
-  { peers, rules }: Pick<Table<Sent>, 'peers' | 'rules'>,
+/** Returns the number of messages that a unit needs, or the error that computing it raises. */
+export function computeNeed(
+  { peers, rules }: Pick<Table<TableMessage>, 'peers' | 'rules'>,
   { source, amount, percent }: Unit,
 ): Result<number, TableError> {
-  const behind = peersBehind(peers, source, rules);
-  if (behind === null) return noType(source, peers, rules);
-  // An amount that is what it says asks for no peer.
-  if (behind === 0 && (rules.cuts || percent)) {
-    const why = 'has no peer';
+  const peerCount = countPeers(peers, source, rules);
+  if (peerCount === null) return unknownTypeError(source, peers, rules);
+  // An uncapped absolute amount does not depend on the number of peers.
+  if (peerCount === 0 && (rules.cuts || percent)) {
+    const why = 'has no peers';
     return { ok: false, error: { error: 'PeersMissError', code: 1002, about: source, why } };
   }
-  const whole = amount * behind;
-  const share = rules.rounds === 'up' ? Math.ceil(whole / 100) : Math.floor(whole / 100);
-  const need = percent ? share + 0 : amount;
-  return ok(rules.cuts || percent ? Math.min(need, behind) : need);
+  const whole = amount * peerCount;
+  const rounded = rules.rounds === 'up' ? Math.ceil(whole / 100) : Math.floor(whole / 100);
+  const need = percent ? rounded + 0 : amount;
+  return ok(rules.cuts || percent ? Math.min(need, peerCount) : need);
 }
 
-/** How many peers a share is taken of; null where the source is no type and has to be one. */
-function peersBehind(peers: Peers, source: string, { sources }: Rules): number | null {
+/**
+ * Counts the peers that a percentage refers to. Returns null if the source must be a type and is
+ * not.
+ */
+function countPeers(peers: Peers, source: string, { sources }: Rules): number | null {
   if (source === '*') return Object.values(peers).flat().length;
   if (sources === 'longest prefix') {
     return Object.values(peers)
@@ -186,7 +198,11 @@ function peersBehind(peers: Peers, source: string, { sources }: Rules): number |
   return Object.hasOwn(peers, source) ? (peers[source]?.length ?? 0) : null;
 }
 
-function noType(source: string, peers: Peers, { unknown }: Rules): Result<never, TableError> {
+function unknownTypeError(
+  source: string,
+  peers: Peers,
+  { unknown }: Rules,
+): Result<never, TableError> {
   const types = Object.keys(peers).sort(compareNames);
   const last = types.pop() ?? 'none';
   const are = types.length === 0 ? 'the only type is' : `the types are ${types.join(', ')} and`;
@@ -195,11 +211,13 @@ function noType(source: string, peers: Peers, { unknown }: Rules): Result<never,
   return { ok: false, error: { error: unknown, ...coded, about: source, why } };
 }
 
-/** By the text of a unit. All are asked for before anything is decided, so one fails them all. */
-function needsOf(table: Table<Sent>, condition: Condition): Result<Needs, TableError> {
+/**
+ * Returns the number of messages that each unit needs, by unit text. Fails if any one unit fails.
+ */
+function computeNeeds(table: Table<TableMessage>, condition: Condition): Result<Needs, TableError> {
   const needs = new Map<string, number>();
-  for (const unit of unitsOf(condition)) {
-    const need = needOf(table, unit);
+  for (const unit of listUnits(condition)) {
+    const need = computeNeed(table, unit);
     if (!need.ok) return need;
     needs.set(unit.unit, need.value);
   }
@@ -208,42 +226,50 @@ function needsOf(table: Table<Sent>, condition: Condition): Result<Needs, TableE
 
 type Needs = ReadonlyMap<string, number>;
 
-/** The units that make the condition true, in the order of writing; none if it is not. */
-function ready(condition: Condition, isReady: (unit: string) => boolean): readonly string[] {
+/** Returns the units that satisfy the condition, in written order, or none if it is not met. */
+function findReadyUnits(
+  condition: Condition,
+  isReady: (unit: string) => boolean,
+): readonly string[] {
   if ('unit' in condition) return isReady(condition.unit) ? [condition.unit] : [];
-  const parts = condition.parts.map((part) => ready(part, isReady));
+  const parts = condition.parts.map((part) => findReadyUnits(part, isReady));
   if (condition.operation === 'OR') return parts.find(({ length }) => length > 0) ?? [];
   return parts.every(({ length }) => length > 0) ? parts.flat() : [];
 }
 
-/** A unit that is named twice is taken from twice. */
-function taken<Message extends Sent>(
-  { condition, queues: before }: Registered<Message>,
+/**
+ * Takes the event's next batch. If a unit appears twice in the condition, messages are taken from
+ * its queue twice.
+ */
+function takeBatch<Message extends TableMessage>(
+  { condition, queues: before }: RegisteredEvent<Message>,
   needs: Needs,
   { counts }: Rules,
 ) {
   const queues: Record<string, readonly Message[]> = { ...before };
   const isReady = (unit: string) => {
-    return (needs.get(unit) ?? 0) <= countedIn(queues[unit] ?? [], counts);
+    return (needs.get(unit) ?? 0) <= countQueued(queues[unit] ?? [], counts);
   };
   const messages: Message[] = [];
-  for (const unit of ready(condition, isReady)) {
+  for (const unit of findReadyUnits(condition, isReady)) {
     const waiting = queues[unit] ?? [];
     const need = needs.get(unit) ?? 0;
-    // A need below 0 takes all but the last few, in Python as here.
-    const batch = (counts === 'senders' ? firstOfEach(waiting) : waiting).slice(0, need);
+    // A negative need of -n takes all but the last n messages, as a Python slice does.
+    const batch = (counts === 'senders' ? firstPerSender(waiting) : waiting).slice(0, need);
     messages.push(...batch);
     queues[unit] = counts === 'senders' ? without(waiting, batch) : waiting.slice(need);
   }
   return { messages, queues };
 }
 
-/** How much of what a unit needs is there. */
-export function countedIn(waiting: readonly Sent[], counts: Rules['counts']): number {
-  return counts === 'senders' ? firstOfEach(waiting).length : waiting.length;
+/** Counts the queued messages, or their senders, towards a unit's need. */
+export function countQueued(waiting: readonly TableMessage[], counts: Rules['counts']): number {
+  return counts === 'senders' ? firstPerSender(waiting).length : waiting.length;
 }
 
-function firstOfEach<Message extends Sent>(waiting: readonly Message[]): readonly Message[] {
+function firstPerSender<Message extends TableMessage>(
+  waiting: readonly Message[],
+): readonly Message[] {
   const seen = new Set<string>();
   return waiting.filter(({ source }) => !seen.has(source) && seen.add(source));
 }
@@ -253,17 +279,20 @@ function without<Message>(waiting: readonly Message[], batch: readonly Message[]
   return waiting.filter((message) => !gone.has(message));
 }
 
-/** Whether a unit takes this message. */
-function fitting(table: Table<Sent>, { source, tag }: Sent): (unit: Unit) => boolean {
-  const fits = (unit: Unit) =>
+/** Returns a predicate that is true for the units that match the message. */
+function createMatcher(
+  table: Table<TableMessage>,
+  { source, tag }: TableMessage,
+): (unit: Unit) => boolean {
+  const matches = (unit: Unit) =>
     (unit.tag === '*' || unit.tag === tag) && isFrom(table, source, unit.source);
-  if (table.rules.sources !== 'longest prefix') return fits;
-  const units = table.events.flatMap(({ condition }) => unitsOf(condition));
-  const longest = Math.max(-1, ...units.filter(fits).map((unit) => weight(unit.source)));
-  return (unit) => fits(unit) && weight(unit.source) === longest;
+  if (table.rules.sources !== 'longest prefix') return matches;
+  const units = table.events.flatMap(({ condition }) => listUnits(condition));
+  const longest = Math.max(-1, ...units.filter(matches).map((unit) => prefixLength(unit.source)));
+  return (unit) => matches(unit) && prefixLength(unit.source) === longest;
 }
 
-function isFrom({ peers, rules }: Table<Sent>, sender: string, source: string): boolean {
+function isFrom({ peers, rules }: Table<TableMessage>, sender: string, source: string): boolean {
   if (source === '*') return true;
   switch (rules.sources) {
     case 'in the name':
@@ -275,7 +304,10 @@ function isFrom({ peers, rules }: Table<Sent>, sender: string, source: string): 
   }
 }
 
-/** `*` is the shortest of all. */
-function weight(source: string): number {
+/** Prefix length of a source. `*` is the shortest. */
+function prefixLength(source: string): number {
   return source === '*' ? 0 : source.length;
 }
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { DEFAULT_RULES as USUAL_RULES };

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../base/json.ts';
 import { MODELS } from '../checkers/models/all.ts';
-import { findModel, LONGEST_HISTORY, MOST_EVENTS, parseHistory } from './history-file.ts';
+import { findModel, MAX_HISTORY_BYTES, MAX_EVENTS, parseHistory } from './history-file.ts';
 
 type Event = { readonly [field: string]: Json };
 
@@ -15,20 +15,20 @@ const returned = (value: Json) => ({ type: 'ok', value });
 const lost = { type: 'info' };
 
 describe('a history', () => {
-  it('is its operations, from event to event', () => {
+  it('pairs invocations and completions into operations', () => {
     const events = [
       { ...A, ...write(1), time: 10 },
       { process: 7, ...read, key: '', time: 10 },
       { ...A, ...done, operation: 'write', time: 12 },
       { process: '7', ...returned(1), key: '' },
     ];
-    const found = parseHistory(file(events));
+    const result = parseHistory(file(events));
     const common = { process: 0, key: '', request: '', point: -1, error: '' };
     const [first, second] = [
       { ...common, node: 'A', name: 'write', args: { value: 1 }, value: null },
       { ...common, node: '7', name: 'read', args: {}, value: 1 },
     ];
-    expect(found).toMatchObject({
+    expect(result).toMatchObject({
       ok: true,
       value: {
         operations: [
@@ -39,7 +39,7 @@ describe('a history', () => {
     });
   });
 
-  it('leaves operations of unknown outcome open, and the process goes on as another', () => {
+  it('leaves an `info` operation open and continues as a new process', () => {
     const events = [
       { ...A, ...write(1) },
       { ...A, ...lost, error: 'timeout' },
@@ -48,139 +48,161 @@ describe('a history', () => {
       { ...A, ...done },
     ];
     const open = { ended: Infinity, outcome: 'info' };
-    expect(operationsOf(events)).toMatchObject([
+    expect(parseOperations(events)).toMatchObject([
       { process: 0, ...open, error: 'timeout' },
       { process: 1, ended: 4, outcome: 'ok' },
       { node: 'B', process: 0, ...open, error: '' },
     ]);
   });
 
-  it('keeps what a failure says', () => {
+  it('keeps the error of a failure', () => {
     const cas = { type: 'invoke', operation: 'cas', args: { from: 1, to: 2 } };
     const events = [
       { ...A, ...cas },
       { ...A, type: 'fail', error: 'mismatch' },
     ];
-    const found = parseHistory(file(events, { model: 'cas-register' }));
+    const result = parseHistory(file(events, { model: 'cas-register' }));
     const operation = { ended: 1, outcome: 'fail', error: 'mismatch' };
-    expect(found).toMatchObject({ ok: true, value: { operations: [operation] } });
+    expect(result).toMatchObject({ ok: true, value: { operations: [operation] } });
   });
 
   it('may have no events', () => {
-    expect(operationsOf([])).toEqual([]);
+    expect(parseOperations([])).toEqual([]);
   });
 
-  it('is of the model that was asked for, before its own', () => {
+  it("prefers the caller's model to its own", () => {
     const queue = findModel('queue');
-    const found = parseHistory(file([]), queue.ok ? { model: queue.value } : {});
-    expect(found.ok && found.value.model.name).toBe('queue');
+    const result = parseHistory(file([]), queue.ok ? { model: queue.value } : {});
+    expect(result.ok && result.value.model.name).toBe('queue');
   });
 
-  it('begins with what was asked for, before its own', () => {
+  it("prefers the caller's initial values to its own", () => {
     const text = file([], { initial: { x: 1, y: 2 } });
     const [own, other] = [parseHistory(text), parseHistory(text, { initial: { x: 3 } })];
     expect(own.ok && { ...own.value.initial }).toEqual({ x: 1, y: 2 });
     expect(other.ok && { ...other.value.initial }).toEqual({ x: 3, y: 2 });
   });
 
-  it('may call its keys like anything that an object has', () => {
+  it('may use the names of Object.prototype as keys', () => {
     const events = ['__proto__', 'constructor', 'toString'].flatMap((key) => [
       { ...A, ...read, key },
       { ...A, ...returned(null) },
     ]);
     const initial = '"initial": {"__proto__": 5}';
-    const found = parseHistory(file(events).replace('"model"', `${initial}, "model"`));
-    expect(found.ok && found.value.operations.map(({ key }) => key)).toEqual([
-      ...['__proto__', 'constructor', 'toString'],
+    const result = parseHistory(file(events).replace('"model"', `${initial}, "model"`));
+    expect(result.ok && result.value.operations.map(({ key }) => key)).toEqual([
+      '__proto__',
+      'constructor',
+      'toString',
     ]);
-    expect(found.ok && found.value.initial['toString']).toBe(undefined);
-    expect(found.ok && Object.entries(found.value.initial)).toEqual([['__proto__', 5]]);
+    expect(result.ok && result.value.initial['toString']).toBe(undefined);
+    expect(result.ok && Object.entries(result.value.initial)).toEqual([['__proto__', 5]]);
   });
 
-  it('may hold half a surrogate pair', () => {
+  it('may contain a lone surrogate', () => {
     const events = [
       { ...A, ...write('\ud800') },
       { ...A, ...done },
     ];
-    expect(operationsOf(events)).toMatchObject([{ args: { value: '\ud800' } }]);
+    expect(parseOperations(events)).toMatchObject([{ args: { value: '\ud800' } }]);
   });
 });
 
-describe('what is wrong with a history is said, with its place:', () => {
+describe('an invalid history is rejected:', () => {
   it.each<readonly [string, RegExp | string]>([
-    ['nothing', /^Line 1, column 1: a value was expected, and here the text ends\.$/],
-    ['[]', 'A history is an object, not this list.'],
-    ['{}', 'The “format” of a history should be “lightcone-history”, not nothing.'],
-    ['{"format": "jepsen"}', /should be “lightcone-history”, not “jepsen”\.$/],
-    [head({ version: 2 }), 'Histories of version 1 can be read, and not 2.'],
-    [head({ modle: 'set' }), 'A history has no field “modle”; did you mean “model”?'],
-    [head({ model: 'regster' }), 'There is no model “regster”. Did you mean register?'],
-    [head({ model: 'bank' }), /^There is no model “bank”\. There are register, cas-register, /],
-    [head({ model: 3 }), 'The “model” of a history should be a name, not 3.'],
-    [head({ model: undefined }), /^The history names no model, and none was given: register/],
-    [head({ events: {} }), 'The “events” of a history should be a list, not this object.'],
-    [head({ events: undefined }), 'A history has a list of “events”, and this one has none.'],
+    ['nothing', /^Line 1, column 1: a value was expected, but the input ends here\.$/],
+    ['[]', 'A history must be an object, not this list.'],
+    ['{}', '“format” is missing. It must be “lightcone-history”.'],
+    ['{"format": "jepsen"}', /must be “lightcone-history”, not “jepsen”\.$/],
+    [historyText({ version: undefined }), '“version” is missing. It must be 1.'],
+    [historyText({ version: 2 }), 'The “version” of a history must be 1, not 2.'],
     [
-      head({ initial: [1] }),
-      'The “initial” should be an object of what each key holds at first, not this list.',
+      historyText({ modle: 'set' }),
+      'A history has no field “modle”. Did you mean model, format or events?',
     ],
     [
-      head({ model: 'counter', initial: { hits: 'none' } }),
-      'In the “initial” of “hits”: no object of counter holds “none”.',
+      historyText({ model: 'regster' }),
+      'Unknown model “regster”. Did you mean register, counter or cas-register?',
+    ],
+    [historyText({ model: 'bank' }), /^Unknown model “bank”\. Did you mean \S+, \S+ or \S+\?$/],
+    [historyText({ model: 3 }), 'The “model” of a history must be a name, not 3.'],
+    [historyText({ model: undefined }), /^The history names no model\. The models are register/],
+    [historyText({ events: {} }), 'The “events” of a history must be a list, not this object.'],
+    [historyText({ events: undefined }), 'The history has no “events”.'],
+    [
+      historyText({ initial: [1] }),
+      '“initial” must be an object that maps keys to initial values, not this list.',
     ],
     [
-      head({ events: Array.from({ length: MOST_EVENTS + 1 }, () => 0) }),
-      'There are 200001 events; a history has at most 200000.',
+      historyText({ model: 'counter', initial: { hits: 'none' } }),
+      'The “initial” value of “hits” is invalid: the model counter cannot hold “none”.',
     ],
     [
-      head({}).padEnd(LONGEST_HISTORY + 1),
-      'A history has at most 16777216 bytes, and this has more.',
+      historyText({ events: Array.from({ length: MAX_EVENTS + 1 }, () => 0) }),
+      'This history has 200001 events. The limit is 200000.',
     ],
-    [file([{ ...A, ...write(1) }]).replace('1}', '1e999}'), /^Line 3, column .*“1e999” is more/],
-    [head({ events: nested(100_000) }), /lists and objects should be within at most 64 others\.$/],
-  ])('%.60s', (text, sentence) => {
+    [
+      historyText({}).padEnd(MAX_HISTORY_BYTES + 1),
+      'This history is larger than the limit of 16777216 bytes.',
+    ],
+    [
+      file([{ ...A, ...write(1) }]).replace('1}', '1e999}'),
+      /^Line 3, column .*“1e999” is too large/,
+    ],
+    [
+      historyText({ events: nested(100_000) }),
+      /lists and objects can be nested at most 64 deep\.$/,
+    ],
+  ])('%.60s', (text, message) => {
     expect(parseHistory(text === 'nothing' ? '' : text)).toEqual({
       ok: false,
-      error: typeof sentence === 'string' ? sentence : expect.stringMatching(sentence),
+      error: typeof message === 'string' ? message : expect.stringMatching(message),
     });
   });
 });
 
-/** The last of the events is the one that is wrong. */
-describe('what is wrong with an event is said, with its place:', () => {
+/** In each case, the last event is the invalid one. */
+describe('an invalid event is rejected with its position:', () => {
   it.each<readonly [readonly Json[], string]>([
-    [[3], 'an event is an object, not 3.'],
-    [
-      [{ ...A, type: 'start' }],
-      'the “type” of an event should be invoke, ok, fail or info, not “start”.',
-    ],
-    [[{ ...read }], 'a “process” should be a name or a whole number, not nothing.'],
-    [[{ ...read, process: '' }], 'a “process” should be a name or a whole number, not “”.'],
-    [[{ ...read, process: 1.5 }], 'a “process” should be a name or a whole number, not 1.5.'],
-    [[{ ...A, type: 'invoke' }], 'an “operation” should be a name, not nothing.'],
+    [[3], 'an event must be an object, not 3.'],
+    [[{ ...A, type: 'start' }], '“type” must be invoke, ok, fail or info, not “start”.'],
+    [[A], '“type” is missing.'],
+    [[{ ...read }], '“process” is missing.'],
+    [[{ ...read, process: '' }], '“process” must be a name or an integer, not “”.'],
+    [[{ ...read, process: 1.5 }], '“process” must be a name or an integer, not 1.5.'],
+    [[{ ...A, type: 'invoke' }], '“operation” is missing.'],
     [
       [{ ...A, ...read, operation: 'raed' }],
-      'the model register has no operation “raed”. Did you mean read?',
+      'the model register has no operation “raed”. Did you mean read or write?',
     ],
     [
       [{ ...A, ...read, operation: 'toString' }],
-      'the model register has no operation “toString”. It has write, read.',
+      'the model register has no operation “toString”. Did you mean write or read?',
     ],
-    [[{ ...A, ...read, key: 1.5 }], 'a “key” should be a text or a whole number, not 1.5.'],
-    [[{ ...A, ...read, args: [] }], '“args” should be an object, not this list.'],
-    [[{ ...A, ...read, valeu: 1 }], 'an invocation has no field “valeu”.'],
-    [[{ ...read, proces: 'A' }], 'an invocation has no field “proces”; did you mean “process”?'],
-    [[{ ...A, ...read, args: { value: 1 } }], 'read takes no “value”.'],
-    [[{ ...A, ...write(1), args: {} }], 'write should have a “value” in “args”.'],
-    [[{ ...A, ...write(1), args: { val: 1 } }], 'write should have a “value” in “args”.'],
-    [[{ ...A, ...write(1), args: { value: 1, by: 2 } }], 'write takes no “by”.'],
-    [[{ ...A, ...done }], '“A” has no operation in flight that could be ok.'],
+    [[{ ...A, ...read, key: 1.5 }], '“key” must be a string or an integer, not 1.5.'],
+    [[{ ...A, ...read, args: [] }], '“args” must be an object, not this list.'],
+    [
+      [{ ...A, ...read, valeu: 1 }],
+      'an invocation has no field “valeu”. Did you mean args, key or time?',
+    ],
+    [
+      [{ ...read, proces: 'A' }],
+      'an invocation has no field “proces”. Did you mean process, args or key?',
+    ],
+    [[{ ...A, ...read, args: { value: 1 } }], 'read has no argument “value”.'],
+    [[{ ...A, ...write(1), args: {} }], 'write needs “value” in “args”.'],
+    [[{ ...A, ...write(1), args: { val: 1 } }], 'write needs “value” in “args”.'],
+    [
+      [{ ...A, ...write(1), args: { value: 1, by: 2 } }],
+      'write has no argument “by”. Did you mean value?',
+    ],
+    [[{ ...A, ...done }], '“A” has no operation in flight for this “ok” to complete.'],
     [
       [
         { ...A, ...read },
         { ...B, ...done },
       ],
-      '“B” has no operation in flight that could be ok.',
+      '“B” has no operation in flight for this “ok” to complete.',
     ],
     [
       [
@@ -188,7 +210,7 @@ describe('what is wrong with an event is said, with its place:', () => {
         { ...A, ...lost },
         { ...A, ...returned(1) },
       ],
-      '“A” has no operation in flight that could be ok.',
+      '“A” has no operation in flight for this “ok” to complete.',
     ],
     [
       [
@@ -216,14 +238,14 @@ describe('what is wrong with an event is said, with its place:', () => {
         { ...A, ...read },
         { ...A, ...returned(1), args: { value: 2 } },
       ],
-      'it completes event 0, which has other “args”.',
+      'it completes event 0, which has different “args”.',
     ],
     [
       [
         { ...A, ...read },
         { ...A, ...done },
       ],
-      'read should have a “value”: what it returned.',
+      'read must have a “value” with its result.',
     ],
     [
       [
@@ -237,21 +259,21 @@ describe('what is wrong with an event is said, with its place:', () => {
         { ...A, ...read },
         { ...A, ...lost, value: 1 },
       ],
-      'what is info has no “value”.',
+      'an “info” event must not have a “value”.',
     ],
     [
       [
         { ...A, ...read },
         { ...A, ...returned(1), error: 'late' },
       ],
-      'what is ok has no “error”.',
+      'an “ok” event must not have an “error”.',
     ],
     [
       [
         { ...A, ...read },
         { ...A, type: 'fail', error: true },
       ],
-      'an “error” should be a text, not this boolean.',
+      '“error” must be a string, not this boolean.',
     ],
     [
       [
@@ -263,7 +285,7 @@ describe('what is wrong with an event is said, with its place:', () => {
     ],
     [
       [{ ...A, ...read, time: 'noon' }],
-      'a “time” should be a number or an ISO 8601 date and time, not “noon”.',
+      '“time” must be a number or an ISO 8601 date and time, not “noon”.',
     ],
   ])('%j', (events, problem) => {
     const last = events.length - 1;
@@ -276,50 +298,50 @@ describe('what is wrong with an event is said, with its place:', () => {
       'counter',
       { operation: 'add', args: { by: 1.5 } },
       {},
-      'the “by” of add should be a whole number below 2⁵³, not 1.5.',
+      'the “by” of add must be an integer below 2⁵³, not 1.5.',
     ],
     [
       'counter',
       { operation: 'add', args: { by: 1 } },
       { value: 'x' },
-      'add should return a whole number or null, not “x”.',
+      'add must return an integer or null, not “x”.',
     ],
     [
       'entry-store',
       { operation: 'put', args: { content: 1 } },
       {},
-      'the “content” of put should be a text, not 1.',
+      'the “content” of put must be a string, not 1.',
     ],
     [
       'entry-store',
       { operation: 'get' },
       { value: null },
-      'get should return a text, not nothing.',
+      'get must return a string, not nothing.',
     ],
     [
       'set',
       { operation: 'contains', args: { element: 1 } },
       { value: 1 },
-      'contains should return true or false, not 1.',
+      'contains must return true or false, not 1.',
     ],
-    ['set', { operation: 'read' }, { value: 1 }, 'read should return a list, not 1.'],
+    ['set', { operation: 'read' }, { value: 1 }, 'read must return a list, not 1.'],
     [
       'mutex',
       { operation: 'acquire', args: { owner: 'A', lock: 1 } },
       {},
-      'acquire takes no “lock”.',
+      'acquire has no argument “lock”. Did you mean owner?',
     ],
   ])('%s: %j, %j', (model, invocation, completion, problem) => {
     const events = [
       { ...A, type: 'invoke', ...invocation },
       { ...A, type: 'ok', ...completion },
     ];
-    const found = parseHistory(file(events, { model }));
-    expect(found.ok ? '' : found.error.replace(/^Event [01], on line [34]: /, '')).toBe(problem);
+    const result = parseHistory(file(events, { model }));
+    expect(result.ok ? '' : result.error.replace(/^Event [01], on line [34]: /, '')).toBe(problem);
   });
 });
 
-describe('what a model allows to be left out, or said twice', () => {
+describe('optional and repeated fields are accepted', () => {
   it.each<readonly [string, Event, Event]>([
     ['counter', { operation: 'add', args: { by: 1 } }, {}],
     ['register', { operation: 'write', args: { value: [1] } }, { value: [1] }],
@@ -336,44 +358,44 @@ describe('what a model allows to be left out, or said twice', () => {
   });
 });
 
-it('never throws, and never takes what is no history', () => {
+it('never throws, and rejects invalid events with a message', () => {
   const junk = fc.jsonValue({ maxDepth: 3 }) as fc.Arbitrary<Json>;
-  const field = fc.constantFrom(...['process', 'type', 'operation', 'key', 'args', 'value'], 'x');
+  const field = fc.constantFrom('process', 'type', 'operation', 'key', 'args', 'value', 'x');
   const some = fc.oneof(fc.constantFrom<Json>('A', 'invoke', 'ok', 'read', 'write', 0, {}), junk);
   const event = fc.dictionary(field, some) as fc.Arbitrary<Event>;
   const model = fc.constantFrom(...MODELS.map(({ name }) => name));
   fc.assert(
     fc.property(fc.array(event, { maxLength: 4 }), model, (events, name) => {
-      const found = parseHistory(file(events, { model: name }));
-      if (found.ok) expect(found.value.operations.length).toBeLessThanOrEqual(events.length);
-      else expect(found.error).toMatch(/^Event \d, on line \d+: .*[.?]$/);
+      const result = parseHistory(file(events, { model: name }));
+      if (result.ok) expect(result.value.operations.length).toBeLessThanOrEqual(events.length);
+      else expect(result.error).toMatch(/^Event \d, on line \d+: .*[.?]$/);
     }),
     { numRuns: 300 },
   );
 });
 
-/** An event a line, the first of them on line 3. */
+/** Returns a history with one event per line, starting on line 3. */
 function file(events: readonly Json[], more: Event = {}): string {
-  const { events: _none, ...others } = JSON.parse(head(more));
+  const { events: _none, ...others } = JSON.parse(historyText(more));
   const lines = events.map((event) => JSON.stringify(event));
   return `${JSON.stringify(others).slice(0, -1)},\n"events": [\n${lines.join(',\n')}\n]}`;
 }
 
-function head(more: { readonly [field: string]: unknown }): string {
-  const usual = { format: 'lightcone-history', version: 1, model: 'register', events: [] };
+function historyText(more: { readonly [field: string]: unknown }): string {
+  const defaults = { format: 'lightcone-history', version: 1, model: 'register', events: [] };
   const deep = more['events'];
   const text = JSON.stringify({
-    ...usual,
+    ...defaults,
     ...more,
     ...(typeof deep === 'string' ? { events: 0 } : {}),
   });
   return typeof deep === 'string' ? text.replace('"events":0', `"events":${deep}`) : text;
 }
 
-function operationsOf(events: readonly Json[]) {
-  const found = parseHistory(file(events));
-  expect(found).toMatchObject({ ok: true });
-  return found.ok ? found.value.operations : [];
+function parseOperations(events: readonly Json[]) {
+  const result = parseHistory(file(events));
+  expect(result).toMatchObject({ ok: true });
+  return result.ok ? result.value.operations : [];
 }
 
 function nested(depth: number): string {

@@ -21,12 +21,12 @@ describe('an error name', () => {
     ['mutex', { operation: 'release' }, 'NotHeld', 'not_held'],
     ['mutex', { operation: 'acquire' }, 'hold', 'held'],
     ['entry-store', { operation: 'get' }, 'not-found', 'alias_not_found'],
-  ])('is corrected in %s: %j, %s', (model, invocation, error, meant) => {
+  ])('is corrected in %s: %j, %s', (model, invocation, error, intended) => {
     const [warning] = review(model, [[invocation, fail(error)]]).warnings;
-    expect(warning).toMatch(new RegExp(`^Event 1: .*“${error}”.* Did you mean “${meant}”\\?$`));
+    expect(warning).toMatch(new RegExp(`^Event 1: .*“${error}”.* Did you mean “${intended}”\\?$`));
   });
 
-  it('that the modelled system has for a call without effect needs no warning', () => {
+  it('that the model lists as a failure without effect needs no warning', () => {
     const get = { operation: 'get' };
     const calls: Call[] = [
       [get, fail('wrong_peer')],
@@ -35,7 +35,7 @@ describe('an error name', () => {
     expect(review('entry-store', calls).warnings).toEqual([]);
   });
 
-  it('that is unknown is reported once, with the names of the model', () => {
+  it("that is unknown is reported once, with the model's error names", () => {
     const call: Call = [CAS, fail('precondition-failed')];
     expect(review('cas-register', [call, call, [READ, returns(null)]]).warnings).toEqual([
       expect.stringMatching(/^Event 1 \(and 1 similar event\): .* write “mismatch”; otherwise/),
@@ -68,19 +68,19 @@ describe('an error name', () => {
     [CAS, { type: 'info', error: 'missmatch' }],
     [WRITE, fail('anything')],
   ])('needs no warning: %j, %j', (...call) => {
-    const found = review('cas-register', [call, [READ, returns(null)]]);
-    expect(found).toEqual({ exercised: true, warnings: [] });
+    const result = review('cas-register', [call, [READ, returns(null)]]);
+    expect(result).toEqual({ exercised: true, warnings: [] });
   });
 });
 
-describe('a history is exercised', () => {
+describe('a history', () => {
   it.each<readonly [string, string, readonly Call[]]>([
     ['no operations', 'register', []],
     ['only invocations', 'register', [[WRITE], [READ]]],
     ['unknown outcomes', 'register', [[WRITE, { type: 'info' }]]],
     ['failures without effect', 'register', [[READ, fail('unavailable')]]],
     [
-      'writes that nobody read',
+      'writes that are never read',
       'register',
       [
         [WRITE, OK],
@@ -88,7 +88,7 @@ describe('a history is exercised', () => {
       ],
     ],
     ['additions without a sum', 'counter', [[{ operation: 'add', args: { by: 1 } }, OK]]],
-  ])('not by %s', (_, model, calls) => {
+  ])('is not exercised by %s', (_, model, calls) => {
     expect(review(model, calls)).toEqual({
       exercised: false,
       warnings: [expect.stringMatching(/^Nothing was checked: /)],
@@ -100,7 +100,7 @@ describe('a history is exercised', () => {
     ['cas-register', [CAS, fail('mismatch')]],
     ['mutex', [{ operation: 'acquire' }, OK]],
     ['counter', [{ operation: 'add', args: { by: 1 } }, returns(1)]],
-  ])('by a result in %s: %j', (model, call) => {
+  ])('is exercised by a result in %s: %j', (model, call) => {
     expect(review(model, [call])).toEqual({ exercised: true, warnings: [] });
   });
 });
@@ -126,7 +126,7 @@ describe('a violation', () => {
   });
 });
 
-/** The calls follow each other, each by its own process. */
+/** Reviews sequential calls, each from its own process. */
 function review(model: string, calls: readonly Call[]): HistoryReview {
   const events = calls.flatMap(([invocation, completion], process) => [
     { process, type: 'invoke', ...invocation },

@@ -4,7 +4,7 @@
  * logged as `fail` can invent one. A history without results is linearizable but proves nothing.
  */
 import { nearest } from '../base/nearest.ts';
-import { count } from '../base/numbers-in-words.ts';
+import { count } from '../base/format.ts';
 import { quoted } from '../base/quoted.ts';
 import type { Judgement } from '../checkers/claim.ts';
 import type { HistoryOperation } from '../checkers/history.ts';
@@ -39,7 +39,10 @@ function isRefusal(model: AnyModel, operation: HistoryOperation): boolean {
   return listRefusals(model, operation).includes(operation.error);
 }
 
-/** A plain write succeeds in every state. A successful `cas` or `acquire` does not. */
+/**
+ * True if the model could reject this result. A plain write succeeds in every state, so its success
+ * cannot be rejected. The success of a `cas` or an `acquire` can.
+ */
 function hasCheckedResult(model: AnyModel, operation: HistoryOperation): boolean {
   const { name, outcome, value } = operation;
   if (outcome !== 'ok') return outcome === 'fail' && isRefusal(model, operation);
@@ -55,9 +58,9 @@ function explainUnexercised(operations: readonly HistoryOperation[]): string {
     : 'every operation is unfinished, has an unknown outcome, or failed without effect';
 }
 
-const MOST_ERROR_WARNINGS = 8;
+const MAX_ERROR_WARNINGS = 8;
 
-/** One warning for each pair of operation name and error, at its first occurrence. */
+/** Returns one warning for each pair of operation name and error, at its first occurrence. */
 function warnOfUnknownErrors(model: AnyModel, dropped: readonly HistoryOperation[]): string[] {
   const groups = new Map<string, { readonly first: HistoryOperation; times: number }>();
   for (const operation of dropped) {
@@ -70,12 +73,12 @@ function warnOfUnknownErrors(model: AnyModel, dropped: readonly HistoryOperation
   }
   const suspects = [...groups.values()].flatMap((group) => {
     const { error } = group.first;
-    const meant = findIntendedError(error, listRefusals(model, group.first));
-    return meant === null && isInfrastructureError(error) ? [] : [{ ...group, meant }];
+    const intended = findIntendedError(error, listRefusals(model, group.first));
+    return intended === null && isInfrastructureError(error) ? [] : [{ ...group, meant: intended }];
   });
   // Likely misspellings come first, so that the limit does not hide them.
   suspects.sort((a, b) => Number(a.meant === null) - Number(b.meant === null));
-  const warnings = suspects.slice(0, MOST_ERROR_WARNINGS).map(({ first, times, meant }) => {
+  const warnings = suspects.slice(0, MAX_ERROR_WARNINGS).map(({ first, times, meant }) => {
     const known = listRefusals(model, first).map(quoted).join(' or ');
     const advice =
       meant === null
@@ -132,7 +135,10 @@ function isInfrastructureError(error: string): boolean {
   return !CONFLICT.test(name) && (TIMEOUT.test(name) || UNAVAILABLE.test(name));
 }
 
-/** A read that timed out changes nothing, so it cannot be the cause of a violation. */
+/**
+ * Warns of mutations that timed out but are logged as `fail`. Reads are skipped, because they
+ * change nothing and so cannot cause a violation.
+ */
 function warnOfTimeouts(model: AnyModel, dropped: readonly HistoryOperation[]): string[] {
   const timeouts = dropped.filter(
     ({ name, error }) => !model.operations[name]?.reads && TIMEOUT.test(simplify(error)),

@@ -1,4 +1,4 @@
-/** The operations of a run, as a file that can be judged or read elsewhere. */
+/** History writer. Exports the operations of a run for `judge` or for other tools. */
 import type { Json } from '../base/json.ts';
 import { address } from '../base/names.ts';
 import type { HistoryModel } from '../checkers/claim.ts';
@@ -7,37 +7,41 @@ import type { Fields } from '../base/fields.ts';
 import { FORMAT, VERSION } from './history-file.ts';
 
 /**
- * An event a line.
+ * Returns the history with one event per line.
  *
  * @param run all events of a run, or those that begin and end operations
- * @param historyModel what its objects are, where a claim of the run says so
+ * @param historyModel the model of its objects, if a claim of the run declares one
  */
 export function writeHistory(
   run: readonly TraceEvent[],
   historyModel: HistoryModel | null,
 ): string {
   const events = run.filter(({ kind }) => kind === 'begin' || kind === 'end');
-  const nameOf = processNames(events);
-  const lines = events.map((event) => `    ${JSON.stringify(written(event, nameOf(event)))}`);
+  const getProcess = processNames(events);
+  const lines = events.map(
+    (event) => `    ${JSON.stringify(toHistoryEvent(event, getProcess(event)))}`,
+  );
   return [
     '{',
     `  "format": "${FORMAT}",`,
     `  "version": ${VERSION},`,
-    ...headOf(historyModel),
+    ...formatHeader(historyModel),
     lines.length === 0 ? '  "events": []' : `  "events": [\n${lines.join(',\n')}\n  ]`,
     '}',
   ].join('\n');
 }
 
-function headOf(historyModel: HistoryModel | null): string[] {
+function formatHeader(historyModel: HistoryModel | null): string[] {
   if (historyModel === null) return [];
   const { model, initial } = historyModel;
-  const begins = Object.keys(initial).length > 0;
-  const first = begins ? [`  "initial": ${JSON.stringify(initial)},`] : [];
+  const hasInitial = Object.keys(initial).length > 0;
+  const first = hasInitial ? [`  "initial": ${JSON.stringify(initial)},`] : [];
   return [`  "model": ${JSON.stringify(model)},`, ...first];
 }
 
-/** A node is a process; where several of its parts are clients, each of them is one. */
+/**
+ * Names processes. A node is one process. If several of its parts are clients, each is a process.
+ */
 function processNames(events: readonly TraceEvent[]): (event: TraceEvent) => string {
   const parts = new Map<string, Set<string>>();
   for (const { node, part } of events) {
@@ -46,26 +50,27 @@ function processNames(events: readonly TraceEvent[]): (event: TraceEvent) => str
   return ({ node, part }) => ((parts.get(node)?.size ?? 0) > 1 ? address(node, part) : node);
 }
 
-/** What an event of the trace says of an operation: at its begin, or at its end. */
-interface Said {
+/** The data of a `begin` or `end` event. */
+interface OperationData {
   readonly key?: string;
   readonly args?: Fields;
   readonly value?: Json;
   readonly error?: string;
 }
 
-function written({ kind, type, why, data, at }: TraceEvent, process: string): Fields {
-  const said = data as Said; // The kernel's own, as `history.ts` reads it.
+function toHistoryEvent({ kind, type, why, data, at }: TraceEvent, process: string): Fields {
+  // The kernel writes this shape, and `history.ts` reads it.
+  const operation = data as OperationData;
   if (kind === 'begin') {
-    const { key = '', args = {} } = said;
-    return { process, type: 'invoke', operation: type, key, args: besidesKey(args, key), time: at };
+    const { key = '', args = {} } = operation;
+    return { process, type: 'invoke', operation: type, key, args: omitAlias(args, key), time: at };
   }
-  const value = said.value === undefined ? {} : { value: said.value };
-  const error = said.error ? { error: said.error } : {};
+  const value = operation.value === undefined ? {} : { value: operation.value };
+  const error = operation.error ? { error: operation.error } : {};
   return { process, type: why, operation: type, ...value, ...error, time: at };
 }
 
-/** A store's requests name their entry themselves, as `alias`: here that is the key. */
-function besidesKey({ alias, ...args }: Fields, key: string): Fields {
+/** Omits `alias` if it equals the key. A store's requests name their entry as `alias`. */
+function omitAlias({ alias, ...args }: Fields, key: string): Fields {
   return alias === undefined || alias === key ? args : { alias, ...args };
 }

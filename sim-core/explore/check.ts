@@ -1,43 +1,43 @@
 /**
- * Expectations over seeds: what a scenario says of its claims, compared with the tally of many
- * runs. `tallyRuns` over ranges of seeds, in pieces or on many cores, `addTallies`, and then
- * `checkRows`.
+ * Checks a scenario's expectations against the tally of many seeds. Call `tallyRuns` on ranges of
+ * seeds (in batches or on several cores), then `addTallies`, then `checkRows`.
  */
 import { unreachable } from '../base/assert.ts';
-import type { Expectation, Lesson } from '../run/lesson.ts';
-import type { CheckRow } from '../run/check-row.ts';
+import type { Expectation, Lesson } from '../lesson/lesson.ts';
+import type { CheckRow } from '../lesson/check-row.ts';
 import { judgeRow } from './expectations.ts';
-import { NEVER, type Outcomes, type Tally } from './tally.ts';
+import { NO_OUTCOMES, type Outcomes, type Tally } from './tally.ts';
 
 /**
- * What the tally of a variant says of its expectations, in the lesson's order. A variant of which
- * not one claim was tested fails: what it should show did not happen.
+ * Compares a variant's tally with its expectations, in the lesson's order. The variant fails if
+ * none of its claims was exercised, because it did not show what it is meant to show.
  */
 export function checkRows(lesson: Lesson, variant: string, tally: Tally): CheckRow[] {
   const expect = lesson.variants.find(({ id }) => id === variant)?.expect ?? {};
-  const asked = lesson.claims.map(({ name }) => name).filter((name) => expect[name]);
-  // A run that is cut off is judged by a claim that no lesson lists, and that always should hold.
-  const unlisted = Object.keys(tally.claims).filter((name) => !asked.includes(name));
-  const rows = [...asked, ...unlisted].map((claim) => {
+  const listed = lesson.claims.map(({ name }) => name).filter((name) => expect[name]);
+  // A run that hits its bound violates a built-in claim. No lesson lists that claim, but it must
+  // always hold.
+  const unlisted = Object.keys(tally.claims).filter((name) => !listed.includes(name));
+  const rows = [...listed, ...unlisted].map((claim) => {
     const expectation = expect[claim] ?? { is: 'holds' };
-    const outcomes = tally.claims[claim] ?? NEVER;
-    return rowOf({ scenario: lesson.id, variant, claim }, expectation, outcomes, tally.runs);
+    const outcomes = tally.claims[claim] ?? NO_OUTCOMES;
+    return createRow({ scenario: lesson.id, variant, claim }, expectation, outcomes, tally.runs);
   });
   const isTested = rows.some(({ tested }) => tested > 0);
   return isTested ? rows : rows.map((row) => ({ ...row, ok: false }));
 }
 
-/** An expectation compared with the outcomes of so many runs. */
-export function rowOf(
-  whose: Pick<CheckRow, 'scenario' | 'variant' | 'claim'>,
+/** Compares one expectation with the outcomes of `runs` runs. */
+export function createRow(
+  subject: Pick<CheckRow, 'scenario' | 'variant' | 'claim'>,
   expectation: Expectation,
   outcomes: Outcomes,
   runs: number,
 ): CheckRow {
   return {
-    ...whose,
+    ...subject,
     expect: expectation.is,
-    stated: statedShare(expectation),
+    stated: getExpectedRate(expectation),
     runs,
     violated: outcomes.violated.times,
     unknown: outcomes.unknown.times,
@@ -48,7 +48,7 @@ export function rowOf(
   };
 }
 
-function statedShare(expectation: Expectation): number {
+function getExpectedRate(expectation: Expectation): number {
   switch (expectation.is) {
     case 'holds':
       return 0;

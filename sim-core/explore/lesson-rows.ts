@@ -1,39 +1,43 @@
-/** A check of a whole lesson: which runs it needs, and the rows that their tallies give. */
-import type { CheckRow } from '../run/check-row.ts';
-import type { Lesson } from '../run/lesson.ts';
-import type { Settings } from '../run/spec.ts';
+/**
+ * Check of a whole lesson: the runs that it needs, and the result rows computed from their tallies.
+ */
+import type { CheckRow } from '../lesson/check-row.ts';
+import type { Lesson } from '../lesson/lesson.ts';
+import type { Settings } from '../spec/spec.ts';
 import { choiceRows, settingsToCheck } from './by-choice.ts';
 import { checkRows } from './check.ts';
 import { pairRows } from './pairs.ts';
 import { NO_RUNS, type Tally } from './tally.ts';
 
-/** Runs that differ in nothing but their seeds. */
-export interface Lot {
+/** A batch of runs that differ only in their seeds. */
+export interface RunBatch {
   readonly variant: string;
   readonly parameters: Settings;
 }
 
-export interface TalliedLot extends Lot {
+export interface TalliedBatch extends RunBatch {
   readonly tally: Tally;
 }
 
-/** Each variant as usual, and after it with each other choice of the lesson's table. */
-export function lotsOf(lesson: Lesson, variants: readonly string[]): readonly Lot[] {
+/**
+ * Lists each variant with default parameters, then with each other choice of the lesson's table.
+ */
+export function listBatches(lesson: Lesson, variants: readonly string[]): readonly RunBatch[] {
   const settings = settingsToCheck(lesson);
   return variants.flatMap((variant) => settings.map((parameters) => ({ variant, parameters })));
 }
 
-/** Each variant's claims, and after the last those about two of them. */
-export function lessonRows(lesson: Lesson, lots: readonly TalliedLot[]): readonly CheckRow[] {
-  const variants = [...new Set(lots.map(({ variant }) => variant))];
-  const talliesOf = (variant: string): readonly Tally[] =>
-    lots.filter((lot) => lot.variant === variant).map(({ tally }) => tally);
+/** Returns the rows for each variant's claims, followed by the rows for paired claims. */
+export function lessonRows(lesson: Lesson, batches: readonly TalliedBatch[]): readonly CheckRow[] {
+  const variants = [...new Set(batches.map(({ variant }) => variant))];
+  const getTallies = (variant: string): readonly Tally[] =>
+    batches.filter((batch) => batch.variant === variant).map(({ tally }) => tally);
   const rows = variants.flatMap((variant) => {
-    const tallies = talliesOf(variant);
+    const tallies = getTallies(variant);
     return checkRows(lesson, variant, tallies[0] ?? NO_RUNS).map((row) => {
       const isInTable = row.claim === lesson.outcomes?.claim;
       return isInTable ? { ...row, choices: choiceRows(lesson, tallies) } : row;
     });
   });
-  return [...rows, ...pairRows(lesson, (variant) => talliesOf(variant)[0] ?? null)];
+  return [...rows, ...pairRows(lesson, (variant) => getTallies(variant)[0] ?? null)];
 }

@@ -1,13 +1,19 @@
-/** What a smallest configuration says of turns: what never happens, at once, or last. */
-import { isNamedIn, type NameTest } from '../kernel/orders.ts';
-import type { Smallest } from '../run/scenario.ts';
+/**
+ * Scheduling limits of a minimal model: which steps are disabled, eager, or taken only when idle.
+ */
+import { matchNames, type NameTest } from '../kernel/enumerate-interleavings.ts';
+import type { MinimalModel } from '../lesson/scenario.ts';
 
 export interface Limits {
-  readonly never: NameTest;
-  readonly prompt: NameTest;
-  readonly patient: NameTest;
+  readonly disabled: NameTest;
+  readonly eager: NameTest;
+  readonly whenIdle: NameTest;
 }
 
-export function limitsOf({ endless, prompt = [], patient = [] }: Smallest): Limits {
-  return { never: isNamedIn(endless), prompt: isNamedIn(prompt), patient: isNamedIn(patient) };
+export function getLimits({ disabled, eager = [], whenIdle = [] }: MinimalModel): Limits {
+  return {
+    disabled: matchNames(disabled),
+    eager: matchNames(eager),
+    whenIdle: matchNames(whenIdle),
+  };
 }

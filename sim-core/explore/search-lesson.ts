@@ -1,65 +1,76 @@
 /**
- * Searches the smallest configurations of a lesson, for what its *nevers* stand on. That a claim is
- * violated in no state says something only if it could have been: its premise has to occur, and if
- * another variant is meant to violate it, the search of that variant has to find the violation.
+ * Model checking of a lesson's minimal models, which gives the coverage of its safety claims. A
+ * claim that holds in every state is meaningful only if it could have been violated. Its premise
+ * must occur. If another variant is meant to violate the claim, the search of that variant must
+ * find the violation.
  */
-import { neversHeld } from '../run/footings.ts';
-import type { Lesson } from '../run/lesson.ts';
-import type { Scenario } from '../run/scenario.ts';
-import type { Doubt, Searched, SearchedVariants } from '../run/searched.ts';
-import { isJudged } from './states/findings.ts';
+import { expectedSafetyClaims } from '../run/claim-coverage.ts';
+import type { Lesson } from '../lesson/lesson.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import type { Doubt, StoredSearch, SearchesByVariant } from '../lesson/stored-search.ts';
+import { isModelCheckable } from './states/findings.ts';
 import type { SearchReport } from './states/report.ts';
 import { searchAll } from './states/search.ts';
 import { tallyRuns } from './tally.ts';
 
 export interface SearchedLesson {
-  readonly searched: SearchedVariants;
-  /** Where a search and the lesson disagree about a *never* or about symmetry, as sentences. */
+  readonly searched: SearchesByVariant;
+  /** Messages for each disagreement between a search and the lesson, on safety or on symmetry. */
   readonly differences: readonly string[];
 }
 
-/** The runs of the lesson itself in which a premise is looked for, if no state has it. */
+/** Seeds of the lesson's own runs, which are tried if no state meets a premise. */
 const SEEDS = { first: 1, last: 20 };
 
-/** The search of one variant. */
-interface Found {
+/** The search result of one variant. */
+interface VariantSearch {
   readonly variant: string;
   readonly report: SearchReport;
-  /** The claims that it can judge. */
+  /** Claims that the search can check. */
   readonly judged: readonly string[];
-  /** The claims that should hold, and that no state exercised. */
+  /** Claims that should hold, but that no state exercised. */
   readonly vacuous: readonly string[];
-  /** Those whose premise was not met with seeds either. */
+  /** Vacuous claims that the sampled runs did not exercise either. */
   readonly idle: readonly string[];
 }
 
-/** Takes as long as the searches do: seconds. */
+/** Searches every variant that has a minimal model. This takes seconds. */
 export function searchLesson(scenario: Scenario): SearchedLesson {
   const { lesson } = scenario;
-  const all = lesson.variants.flatMap(({ id: variant }): Found[] => {
+  const searches = lesson.variants.flatMap(({ id: variant }): VariantSearch[] => {
     const config = scenario.smallest?.(variant);
     if (!config) return [];
     const report = searchAll(config, { symmetry: true });
-    const judged = config.claims.filter(isJudged).map(({ name }) => name);
-    const vacuous = neversHeld(lesson, variant).filter((claim) =>
+    const judged = config.claims.filter(isModelCheckable).map(({ name }) => name);
+    const vacuous = expectedSafetyClaims(lesson, variant).filter((claim) =>
       report.findings.some((one) => one.claim === claim && one.outcome === 'holds' && one.vacuity),
     );
-    return [{ variant, report, judged, vacuous, idle: idleOf(scenario, variant, vacuous) }];
+    return [
+      { variant, report, judged, vacuous, idle: findUnexercised(scenario, variant, vacuous) },
+    ];
   });
   return {
-    searched: Object.fromEntries(all.map((one) => [one.variant, recordOf(lesson, one, all)])),
-    differences: all.flatMap((one) => [
+    searched: Object.fromEntries(
+      searches.map((one) => [one.variant, summarizeSearch(lesson, one, searches)]),
+    ),
+    differences: searches.flatMap((one) => [
       ...(one.report.asymmetry ? [`${one.variant}: ${one.report.asymmetry}`] : []),
-      ...differencesOf(lesson, one),
+      ...findDifferences(lesson, one),
     ]),
   };
 }
 
-function recordOf(lesson: Lesson, found: Found, all: readonly Found[]): Searched {
-  const { states, reach, depth, isSymmetric, hasReadings } = found.report;
-  const asked = neversHeld(lesson, found.variant).filter((claim) => found.judged.includes(claim));
-  const doubts = asked.flatMap((claim) => {
-    const doubt = doubtOf(lesson, claim, found, all);
+function summarizeSearch(
+  lesson: Lesson,
+  search: VariantSearch,
+  searches: readonly VariantSearch[],
+): StoredSearch {
+  const { states, reach, depth, isSymmetric, hasReadings } = search.report;
+  const checked = expectedSafetyClaims(lesson, search.variant).filter((claim) =>
+    search.judged.includes(claim),
+  );
+  const doubts = checked.flatMap((claim) => {
+    const doubt = findDoubt(lesson, claim, search, searches);
     return doubt ? [[claim, doubt] as const] : [];
   });
   return {
@@ -68,41 +79,52 @@ function recordOf(lesson: Lesson, found: Found, all: readonly Found[]): Searched
     ...(isSymmetric ? { isSymmetric } : {}),
     ...(hasReadings ? { hasReadings } : {}),
     ...(doubts.length > 0 ? { doubts: Object.fromEntries(doubts) } : {}),
-    ...(found.idle.length > 0 ? { idle: found.idle } : {}),
+    ...(search.idle.length > 0 ? { idle: search.idle } : {}),
   };
 }
 
-function doubtOf(lesson: Lesson, claim: string, own: Found, all: readonly Found[]): Doubt | null {
-  const outcome = outcomeOf(own, claim);
+function findDoubt(
+  lesson: Lesson,
+  claim: string,
+  search: VariantSearch,
+  searches: readonly VariantSearch[],
+): Doubt | null {
+  const outcome = getOutcome(search, claim);
   if (outcome !== 'holds') return outcome;
-  if (own.idle.includes(claim)) return null;
-  if (own.vacuous.includes(claim)) return 'never tested';
-  if (!isToFail(lesson, claim)) return null;
-  return all.some((other) => outcomeOf(other, claim) === 'violated') ? null : 'never fails';
+  if (search.idle.includes(claim)) return null;
+  if (search.vacuous.includes(claim)) return 'never tested';
+  if (!isExpectedToFail(lesson, claim)) return null;
+  return searches.some((other) => getOutcome(other, claim) === 'violated') ? null : 'never fails';
 }
 
-function differencesOf(lesson: Lesson, found: Found): string[] {
+function findDifferences(lesson: Lesson, search: VariantSearch): string[] {
   const { claims, variants } = lesson;
-  const nevers = variants.flatMap(({ id }) => neversHeld(lesson, id));
-  const expect = variants.find(({ id }) => id === found.variant)?.expect ?? {};
+  const safetyClaims = variants.flatMap(({ id }) => expectedSafetyClaims(lesson, id));
+  const expect = variants.find(({ id }) => id === search.variant)?.expect ?? {};
   return claims.flatMap(({ name }) => {
-    if (!nevers.includes(name) || !found.judged.includes(name)) return [];
-    const [is, outcome] = [expect[name]?.is ?? 'holds', outcomeOf(found, name)];
+    if (!safetyClaims.includes(name) || !search.judged.includes(name)) return [];
+    const [is, outcome] = [expect[name]?.is ?? 'holds', getOutcome(search, name)];
     if (outcome === (is === 'holds' ? 'holds' : 'violated')) return [];
-    return [`${found.variant}: ${name} is expected as “${is}”, and its search says “${outcome}”.`];
+    return [
+      `${search.variant}: ${name} is expected as “${is}”, but model checking reports “${outcome}”.`,
+    ];
   });
 }
 
-function outcomeOf({ report }: Found, claim: string) {
+function getOutcome({ report }: VariantSearch, claim: string) {
   return report.findings.find((one) => one.claim === claim)?.outcome ?? 'not judged';
 }
 
-/** Whether some variant is expected to violate it. */
-export function isToFail({ variants }: Lesson, claim: string): boolean {
+/** True if some variant is expected to violate the claim. */
+export function isExpectedToFail({ variants }: Lesson, claim: string): boolean {
   return variants.some(({ expect }) => (expect[claim]?.is ?? 'holds') !== 'holds');
 }
 
-function idleOf(scenario: Scenario, variant: string, untested: readonly string[]): string[] {
+function findUnexercised(
+  scenario: Scenario,
+  variant: string,
+  untested: readonly string[],
+): string[] {
   if (untested.length === 0) return [];
   const { claims } = tallyRuns(scenario, { variant, parameters: {} }, SEEDS);
   return untested.filter((claim) => claims[claim]?.tested === 0);

@@ -1,13 +1,13 @@
 /**
- * Outcomes of many runs, counted. The work can be cut into ranges of seeds and done anywhere in any
- * order: a range gives a tally and tallies add up, so the sum does not know how it was divided.
+ * Tallies of the outcomes of many runs. Seeds can be split into ranges and run anywhere, in any
+ * order. Each range gives a tally, and the sum of the tallies does not depend on the split.
  */
 import { isExercised, type Verdict } from '../checkers/claim.ts';
-import { runner } from '../run/run.ts';
-import type { Scenario } from '../run/scenario.ts';
-import type { RunSpec } from '../run/spec.ts';
+import { createSeedRunner } from '../run/run.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import type { RunSpec } from '../spec/spec.ts';
 
-/** Both seeds belong to it. */
+/** An inclusive range of seeds. */
 export interface SeedRange {
   readonly first: number;
   readonly last: number;
@@ -17,28 +17,33 @@ export interface SeedRange {
 export interface Tally {
   readonly runs: number;
   readonly claims: { readonly [claim: string]: Outcomes };
-  /** By measure: what it came to, by seed. Runs with nothing to measure are left out. */
+  /** Measured values by measure and seed. Runs with nothing to measure are omitted. */
   readonly measured: { readonly [measure: string]: ReadonlyMap<number, number> };
 }
 
-/** How often each outcome was met, and with which seed first. */
+/** The count and the first seed of each outcome. */
 export type Outcomes = { readonly [outcome in Verdict['outcome']]: OutcomeCount } & {
-  /** Runs in which the claim's premise was met. The others say nothing about it. */
+  /** Number of runs that met the claim's premise. The other runs say nothing about the claim. */
   readonly tested: number;
 };
 
 export interface OutcomeCount {
   readonly times: number;
-  /** `null` if it never was. */
+  /** The first seed with this outcome, or `null`. */
   readonly first: number | null;
 }
 
-const NOT_MET: OutcomeCount = { times: 0, first: null };
+const ZERO_COUNT: OutcomeCount = { times: 0, first: null };
 
-export const NEVER: Outcomes = { holds: NOT_MET, violated: NOT_MET, unknown: NOT_MET, tested: 0 };
+export const NO_OUTCOMES: Outcomes = {
+  holds: ZERO_COUNT,
+  violated: ZERO_COUNT,
+  unknown: ZERO_COUNT,
+  tested: 0,
+};
 export const NO_RUNS: Tally = { runs: 0, claims: {}, measured: {} };
 
-/** Runs a variant with every seed of a range. What is not set is as usual. */
+/** Runs a variant with every seed in a range. Omitted parameters take their defaults. */
 export function tallyRuns(
   scenario: Scenario,
   { variant, parameters }: Pick<RunSpec, 'variant' | 'parameters'>,
@@ -46,13 +51,13 @@ export function tallyRuns(
 ): Tally {
   const { id } = scenario.lesson;
   const spec = { scenario: id, variant, parameters, seed: first, interventions: [] };
-  const runSeed = runner(scenario, spec, { isAnonymous: true });
+  const runSeed = createSeedRunner(scenario, spec, { skipFingerprint: true });
   const measures = scenario.lesson.measures ?? [];
   const measured = Object.fromEntries(measures.map(({ name }) => [name, new Map()]));
   let tally = NO_RUNS;
   for (let seed = first; seed <= last; seed++) {
     const result = runSeed(seed);
-    tally = addTallies(tally, tallyOf(seed, result.verdicts));
+    tally = addTallies(tally, tallyVerdicts(seed, result.verdicts));
     for (const { name, value } of result.measured) {
       if (value !== null) measured[name]?.set(seed, value);
     }
@@ -60,12 +65,12 @@ export function tallyRuns(
   return { ...tally, measured };
 }
 
-/** The tally of one run. */
-export function tallyOf(seed: number, verdicts: readonly Verdict[]): Tally {
+/** Returns the tally of one run. */
+export function tallyVerdicts(seed: number, verdicts: readonly Verdict[]): Tally {
   const claims = verdicts.map((verdict) => {
     const { claim, outcome } = verdict;
     const tested = isExercised(verdict) ? 1 : 0;
-    return [claim, { ...NEVER, [outcome]: { times: 1, first: seed }, tested }] as const;
+    return [claim, { ...NO_OUTCOMES, [outcome]: { times: 1, first: seed }, tested }] as const;
   });
   return { runs: 1, claims: Object.fromEntries(claims), measured: {} };
 }
@@ -73,11 +78,11 @@ export function tallyOf(seed: number, verdicts: readonly Verdict[]): Tally {
 export function addTallies(a: Tally, b: Tally): Tally {
   const claims: Record<string, Outcomes> = { ...a.claims };
   for (const [claim, outcomes] of Object.entries(b.claims)) {
-    const before = claims[claim] ?? NEVER;
+    const before = claims[claim] ?? NO_OUTCOMES;
     claims[claim] = {
-      holds: addMet(before.holds, outcomes.holds),
-      violated: addMet(before.violated, outcomes.violated),
-      unknown: addMet(before.unknown, outcomes.unknown),
+      holds: addCounts(before.holds, outcomes.holds),
+      violated: addCounts(before.violated, outcomes.violated),
+      unknown: addCounts(before.unknown, outcomes.unknown),
       tested: before.tested + outcomes.tested,
     };
   }
@@ -88,7 +93,7 @@ export function addTallies(a: Tally, b: Tally): Tally {
   return { runs: a.runs + b.runs, claims, measured };
 }
 
-function addMet(a: OutcomeCount, b: OutcomeCount): OutcomeCount {
+function addCounts(a: OutcomeCount, b: OutcomeCount): OutcomeCount {
   if (a.first === null) return b;
   if (b.first === null) return a;
   return { times: a.times + b.times, first: Math.min(a.first, b.first) };

@@ -1,34 +1,34 @@
 /**
- * What happens to a message underway, done and recorded: it is planned, delayed, lost. On an
- * ordered link only the first is on the agenda; the others wait behind it.
+ * In-flight messages: scheduling, delaying and dropping them, and recording those events. On an
+ * ordered link only the first message is in the event queue, and the others wait behind it.
  */
 import type { Instant } from '../base/time.ts';
-import type { AgendaEntry } from './agenda.ts';
-import { draft, draftForPart, record, setData, tally, type Draft } from './emit.ts';
+import type { QueueEntry } from './event-queue.ts';
+import { draft, draftForPart, record, setData, countEvent, type DraftEvent } from './emit.ts';
 import type { EventKind, Reason } from './event.ts';
 import type { PendingAction } from './perform.ts';
 import { resumeStep } from './inbox.ts';
-import { takeOff, type BlockedSender, type Flight, type LinkState } from './links.ts';
-import { CLASS } from './order.ts';
+import { unlinkFlight, type BlockedSender, type Flight, type LinkState } from './links.ts';
+import { ACTION_CLASS } from './scheduler.ts';
 import type { NodeState, PartState, World } from './world.ts';
 
-/** Puts a message's arrival on the agenda. */
-export function planArrival(world: World, flight: Flight, at: Instant): void {
+/** Schedules a message's arrival. */
+export function scheduleArrival(world: World, flight: Flight, at: Instant): void {
   const { link } = flight;
-  const entry: AgendaEntry<PendingAction> = {
+  const entry: QueueEntry<PendingAction> = {
     at,
-    class: CLASS.delivery,
-    target: link.to.place,
-    source: link.from.place,
+    class: ACTION_CLASS.delivery,
+    target: link.to.index,
+    source: link.from.index,
     seq: flight.seq,
     copy: flight.copy,
     name: flight.type,
-    what: flight,
+    action: flight,
     cancelled: false,
   };
   flight.entry = entry;
   flight.held = false;
-  world.agenda.add(entry);
+  world.queue.add(entry);
 }
 
 export function cancelArrival(flight: Flight): void {
@@ -36,48 +36,51 @@ export function cancelArrival(flight: Flight): void {
   flight.entry = null;
 }
 
-/** A message leaves its link: the next one may arrive now, and a blocked sender has room. */
-export function leave(world: World, flight: Flight): void {
+/** Removes a message from its link, schedules the next one and unblocks waiting senders. */
+export function leaveLink(world: World, flight: Flight): void {
   const { link } = flight;
   const wasFirst = link.first === flight;
-  remove(world, flight);
+  removeFlight(world, flight);
   if (link.behaviour.ordered && wasFirst && link.first !== null) {
     const { due } = link.first;
-    planArrival(world, link.first, due > world.now ? due : world.now);
+    scheduleArrival(world, link.first, due > world.now ? due : world.now);
   }
   if (link.waiting.length > 0) makeRoom(world, link);
 }
 
-/** The same, where the whole link is emptied. */
-export function remove(world: World, flight: Flight): void {
+/** Removes a message without scheduling the next one, for when the whole link is emptied. */
+export function removeFlight(world: World, flight: Flight): void {
   cancelArrival(flight);
-  takeOff(flight);
-  if (world.transport.heldToLast.length > 0) forget(world, flight);
+  unlinkFlight(flight);
+  if (world.transport.heldToLast.length > 0) releaseWaiters(world, flight);
 }
 
-/** No message waits for this one any more; those that waited for it alone arrive now. */
-export function forget(world: World, flight: Flight): void {
+/**
+ * Releases the held messages that wait for this flight. Those that waited for no other flight
+ * arrive now.
+ */
+export function releaseWaiters(world: World, flight: Flight): void {
   const { heldToLast } = world.transport;
   for (const last of [...heldToLast]) {
     last.awaits.delete(flight);
     if (last.flight !== flight && last.awaits.size > 0) continue;
     heldToLast.splice(heldToLast.indexOf(last), 1);
-    if (!last.flight.gone && last.flight !== flight) planArrival(world, last.flight, world.now);
+    if (!last.flight.gone && last.flight !== flight) scheduleArrival(world, last.flight, world.now);
   }
 }
 
-/** Records that a message is lost, and returns the event's number. It is off its link already. */
-export function lose(world: World, flight: Flight, why: Reason): number {
-  return world.recorder ? recordTransit(world, flight, 'lose', why) : tally(world);
+/** Records the loss of a message that is already off its link, and returns the event index. */
+export function recordLoss(world: World, flight: Flight, why: Reason): number {
+  return world.recorder ? recordTransit(world, flight, 'lose', why) : countEvent(world);
 }
 
-/** Records that a message is delayed, for this long or until what stops it is gone. */
+/** Records a delay of `by` microseconds, or an indefinite one if `by` is null. */
 export function recordDelay(world: World, flight: Flight, why: Reason, by: number | null): number {
-  if (!world.recorder) return tally(world);
+  if (!world.recorder) return countEvent(world);
   return record(world, setData(draftForTransit(world, flight, 'delay', why), { by }));
 }
 
-/** What happens to a message is recorded on the receiver's line, with its sending as the cause. */
+/** Records a message event on the receiver's lane, with the send as its cause. */
 export function recordTransit(world: World, flight: Flight, kind: EventKind, why: string): number {
   const event = draftForTransit(world, flight, kind, why);
   event.data = flight.payload;
@@ -85,7 +88,7 @@ export function recordTransit(world: World, flight: Flight, kind: EventKind, why
   return record(world, event);
 }
 
-/** An event of a node about its connection to another one. */
+/** Records a node's event about its connection to a peer. */
 export function recordLink(
   world: World,
   kind: 'linkDown' | 'linkUp',
@@ -98,7 +101,7 @@ export function recordLink(
   return record(world, event);
 }
 
-/** A thread stops in the middle of a step, because the link is full. */
+/** Blocks a thread mid-step because the link is full. */
 export function blockSender(world: World, link: LinkState, part: PartState, cause: number): void {
   const event = draftForPart(part, world, 'blocked', '');
   event.cause = cause;
@@ -110,12 +113,12 @@ export function blockSender(world: World, link: LinkState, part: PartState, caus
 /** Unblocks as many senders as there is room for. */
 export function makeRoom(world: World, link: LinkState): void {
   const { capacity } = link.behaviour;
-  let room = capacity === null ? link.waiting.length : capacity.messages - link.underway;
+  let room = capacity === null ? link.waiting.length : capacity.messages - link.inFlight;
   for (; room > 0 && link.waiting.length > 0; room--)
     unblockSender(world, link, link.waiting.shift());
 }
 
-/** Unblocks all senders, whatever happens to their messages. */
+/** Unblocks all senders, even if the link has no room. */
 export function unblockAll(world: World, link: LinkState): void {
   for (const waiter of link.waiting.splice(0)) unblockSender(world, link, waiter);
 }
@@ -131,7 +134,7 @@ function unblockSender(world: World, link: LinkState, waiter: BlockedSender | un
   resumeStep(world, thread);
 }
 
-function draftForTransit(world: World, flight: Flight, kind: EventKind, why: string): Draft {
+function draftForTransit(world: World, flight: Flight, kind: EventKind, why: string): DraftEvent {
   const { link } = flight;
   const event = draft(world, kind, flight.type, flight.sent);
   event.node = link.to.name;

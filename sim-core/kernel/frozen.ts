@@ -1,44 +1,47 @@
 /**
- * In tests and in development, what is not to be changed cannot be: charts are pure and events are
- * the past. A rule that writes into its context or spawns an actor, or a recorder that writes into
- * an event, throws at once.
+ * Deep freezing for tests and development, which enforces that state machines are pure and events
+ * are immutable. A rule that mutates its context or spawns an actor throws immediately, as does a
+ * recorder that mutates an event.
  */
 import { assert } from '../base/assert.ts';
 import type { Recorder } from './recorder.ts';
-import type { Stepped, Stepper } from './stepper.ts';
+import type { StepResult, Stepper } from './stepper.ts';
 
-/** A stepper that freezes, to the bottom, all that charts are given and all that they give back. */
-export function frozen(stepper: Stepper): Stepper {
+/** Wraps a stepper to deep-freeze all inputs, states and effects. */
+export function freezeStepper(stepper: Stepper): Stepper {
   return {
     ...stepper,
-    start: (machine, input) => freezeStepped(stepper.start(machine, deepFreeze(input))),
-    step: (machine, state, input) => freezeStepped(stepper.step(machine, state, deepFreeze(input))),
+    start: (machine, input) => freezeResult(stepper.start(machine, deepFreeze(input))),
+    step: (machine, state, input) => freezeResult(stepper.step(machine, state, deepFreeze(input))),
   };
 }
 
-/** A recorder whose events cannot be changed: neither by it, nor by the kernel later. */
-export function frozenEvents(recorder: Recorder): Recorder {
+/** Wraps a recorder to freeze its events, so that neither it nor the kernel can mutate them. */
+export function freezeRecorder(recorder: Recorder): Recorder {
   return {
     ...recorder,
     event: (event, entered) => recorder.event(deepFreeze(event), entered),
   };
 }
 
-function freezeStepped(stepped: Stepped): Stepped {
-  // What an `assign` spawns is seen only when it runs; `refuse.ts` catches the others.
-  const actors = Object.keys(stepped.state.children);
-  assert(actors.length === 0, `chart "${stepped.state.machine.id}" spawned an actor: ${actors[0]}`);
-  deepFreeze(stepped.state.value);
-  deepFreeze(stepped.state.context);
-  for (const effect of stepped.effects) {
+function freezeResult(result: StepResult): StepResult {
+  // Actors spawned in an `assign` appear only at run time. `validate-machine.ts` catches the rest.
+  const actors = Object.keys(result.state.children);
+  assert(
+    actors.length === 0,
+    `state machine "${result.state.machine.id}" spawned an actor: ${actors[0]}`,
+  );
+  deepFreeze(result.state.value);
+  deepFreeze(result.state.context);
+  for (const effect of result.effects) {
     if ('params' in effect) deepFreeze(effect.params);
   }
-  return stepped;
+  return result;
 }
 
 /**
- * What is frozen is not walked again: data is frozen from its leaves up, and nowhere else. A step
- * costs what it made anew, not what it kept.
+ * Skips frozen objects, which is safe because only this function freezes data, leaves first. The
+ * cost of a step is proportional to its new data.
  */
 function deepFreeze<T>(value: T): T {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value;

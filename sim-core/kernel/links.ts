@@ -1,34 +1,34 @@
 /**
- * Links as the kernel keeps them: one for each direction between two nodes, with what is underway
- * on it and what its rules, walls and clogs mean at this moment.
+ * Link state. There is one link per direction between two nodes. It holds the in-flight messages
+ * and caches the effect of the current rules, partitions and clogs.
  */
 import { assert } from '../base/assert.ts';
 import type { Instant, Micros } from '../base/time.ts';
-import type { LinkConditions } from '../network/fate.ts';
-import { withoutFaults, behaviourOf, type LinkBehaviour } from '../network/link-behaviour.ts';
+import type { LinkConditions } from '../network/delivery-outcome.ts';
+import { withoutFaults, resolveBehaviour, type LinkBehaviour } from '../network/link-behaviour.ts';
 import {
   indexInterventions,
-  interventionOn,
+  findIntervention,
   mayIntervene,
   type InterventionIndex,
 } from '../network/intervention-index.ts';
 import type { MessageName, NetworkIntervention } from '../network/interventions.ts';
-import { concerns } from '../network/rules.ts';
-import { separates } from '../network/walls.ts';
-import type { AgendaEntry } from './agenda.ts';
+import { matchesLink } from '../network/rules.ts';
+import { separates } from '../network/partitions.ts';
+import type { QueueEntry } from './event-queue.ts';
 import type { Payload } from './effects.ts';
 import type { PendingAction } from './perform.ts';
 import { isInputType } from './stepper.ts';
 import type { Mailbox, NodeState, PartState, ThreadState, World } from './world.ts';
 
-/** One copy of a message on its way. */
+/** One copy of an in-flight message. */
 export interface Flight {
   readonly happens: 'deliver';
   readonly link: LinkState;
   readonly kind: TypeCounter;
   readonly fromPart: PartState;
   readonly toPart: string;
-  /** Where its answer goes. */
+  /** Destination of the reply. */
   readonly replyTo: Mailbox;
   readonly reply: boolean;
   readonly type: string;
@@ -36,36 +36,40 @@ export interface Flight {
   readonly copy: number;
   readonly request: string;
   readonly payload: Payload;
-  /** The payload's canonical text, where it is needed. */
+  /** The payload's canonical text, computed only if needed. */
   readonly text: string;
-  /** The event of its sending. */
+  /** Index of the send event. */
   sent: number;
-  /** Number among everything that was ever sent on the link. */
+  /** Sequence number among all messages sent on the link. */
   readonly seq: number;
-  /** Luck's key. */
-  luck: string;
+  /** The RNG key for this copy. */
+  rngKey: string;
   due: Instant;
   attempts: number;
-  /** Interventions that have acted on it. */
+  /** Number of interventions applied so far. */
   applied: number;
-  /** Kept back until what stops it is gone. */
+  /** True while the message is delayed indefinitely. */
   held: boolean;
-  /** It has arrived, or was lost. */
+  /** True once the message has been delivered or lost. */
   gone: boolean;
-  /** Its arrival on the agenda; null while it is held, or behind another one. */
-  entry: AgendaEntry<PendingAction> | null;
-  /** Its neighbours on the link, in the order of sending. */
+  /** The scheduled arrival. Null while the message is held or queued behind another. */
+  entry: QueueEntry<PendingAction> | null;
+  /** Neighbours in the link's list, in send order. */
   before: Flight | null;
   after: Flight | null;
 }
 
-/** Messages of one type on one link. */
+/**
+ * Counter for messages of one type on one link. Because messages are counted per link and type,
+ * dropping one changes nothing outside its future light cone, not even a timestamp
+ * (`scenarios/properties.slow.test.ts`).
+ */
 export interface TypeCounter {
-  /** Luck's key: `A>B:ping`. */
+  /** The RNG key, such as `A>B:ping`. */
   readonly key: string;
-  /** How many were sent. */
+  /** Number of messages sent. */
   count: number;
-  /** Copies made of each, by number; null: of none. */
+  /** Number of duplicates by message number, or null if there are none. */
   copies: Map<number, number> | null;
 }
 
@@ -74,58 +78,58 @@ export interface LinkState extends LinkConditions {
   readonly from: NodeState;
   readonly to: NodeState;
   readonly kinds: Map<string, TypeCounter>;
-  /** Everything that was ever sent. */
+  /** Total number of messages sent. */
   sent: number;
   first: Flight | null;
   last: Flight | null;
-  underway: number;
-  /** Some intervention may concern a message of this link. */
+  inFlight: number;
+  /** True if an intervention may apply to a message on this link. */
   readonly mayIntervene: boolean;
   behaviour: LinkBehaviour;
-  walled: boolean;
+  partitioned: boolean;
   clogged: boolean;
-  /** What its messages take longer, for good; null: not drawn yet. */
+  /** Permanent extra latency of this link, or null if not drawn yet. */
   offset: Micros | null;
-  /** When the last message has been put on the wire. */
-  free: Instant;
-  /** Ordered links: since when, and by which event, the first message is held by a wall or clog. */
+  /** Time at which the last message finishes transmitting. */
+  freeAt: Instant;
+  /** On an ordered link, the time and event at which a partition or clog held the first message. */
   stalled: { readonly since: Instant; readonly event: number } | null;
-  /** Threads that wait for room, in order of arrival. */
+  /** Threads waiting for room, in arrival order. */
   readonly waiting: BlockedSender[];
-  /** What the above was worked out from. */
-  seen: Pick<World, 'rules' | 'walls' | 'clogs' | 'core'> | null;
+  /** The inputs from which the cached fields above were computed. */
+  cachedFor: Pick<World, 'rules' | 'partitions' | 'clogs' | 'core'> | null;
 }
 
-/** A thread in the middle of a step, before a full link. */
+/** A thread that is blocked mid-step on a full link. */
 export interface BlockedSender {
   readonly thread: ThreadState;
   readonly part: PartState;
-  /** The event that says so. */
+  /** The `blocked` event. */
   readonly event: number;
 }
 
-/** The connection of two nodes, on which both their ordered links run. */
+/** The connection between two nodes. It carries both of their ordered links. */
 export interface ConnectionState {
   readonly name: string;
-  /** In order of name. */
+  /** Sorted by name. */
   readonly ends: readonly [NodeState, NodeState];
   up: boolean;
-  /** How often it was set up again. */
+  /** Number of reconnect attempts. */
   tries: number;
-  /** How many stall timers were armed. */
+  /** Number of stall timers armed so far. */
   stallTimers: number;
-  connecting: AgendaEntry<PendingAction> | null;
-  stallTimer: AgendaEntry<PendingAction> | null;
+  connecting: QueueEntry<PendingAction> | null;
+  stallTimer: QueueEntry<PendingAction> | null;
 }
 
-/** A message that is to arrive last, and what it waits for. */
+/** A message that must arrive last, and the messages that it waits for. */
 interface HeldToLast {
   readonly flight: Flight;
   readonly awaits: Set<Flight>;
 }
 
 export interface Transport {
-  /** By the places of both ends. */
+  /** Indexed by the node indexes of both ends. */
   readonly links: (LinkState | undefined)[];
   readonly connections: (ConnectionState | undefined)[];
   readonly heldToLast: HeldToLast[];
@@ -136,65 +140,70 @@ export function newTransport(): Transport {
   return { links: [], connections: [], heldToLast: [], interventions: null };
 }
 
-/** The link from one node to another, with its rules as they are now. */
-export function linkBetween(world: World, from: NodeState, to: NodeState): LinkState {
-  const place = from.place * world.nodes.length + to.place;
-  const link = (world.transport.links[place] ??= newLink(world, from, to));
-  refresh(world, link);
+/** Returns the link from one node to another, creating or refreshing it as needed. */
+export function getLink(world: World, from: NodeState, to: NodeState): LinkState {
+  const index = from.index * world.nodes.length + to.index;
+  const link = (world.transport.links[index] ??= newLink(world, from, to));
+  refreshLink(world, link);
   return link;
 }
 
-/** The same if anything was ever sent on it. */
-export function knownLink(world: World, from: NodeState, to: NodeState): LinkState | undefined {
-  return world.transport.links[from.place * world.nodes.length + to.place];
+/** Returns the link if it has ever been used. */
+export function findLink(world: World, from: NodeState, to: NodeState): LinkState | undefined {
+  return world.transport.links[from.index * world.nodes.length + to.index];
 }
 
-/** Every link that was used, in the order of the names of its ends. */
-export function everyLink({ transport }: World): LinkState[] {
+/** Returns all used links, sorted by the names of their ends. */
+export function listLinks({ transport }: World): LinkState[] {
   return transport.links.filter((link) => link !== undefined);
 }
 
-export function counterFor(link: LinkState, type: string): TypeCounter {
-  const known = link.kinds.get(type);
-  if (known !== undefined) return known;
-  assert(isInputType(type), `a message has a type that charts can take: "${type}"`);
+export function getTypeCounter(link: LinkState, type: string): TypeCounter {
+  const existing = link.kinds.get(type);
+  if (existing !== undefined) return existing;
+  assert(isInputType(type), `a message must have a valid input type: "${type}"`);
   const kind: TypeCounter = { key: `${link.name}:${type}`, count: 0, copies: null };
   link.kinds.set(type, kind);
   return kind;
 }
 
-/** Works out anew what a message meets on a link, if anything about that has changed. */
-export function refresh(world: World, link: LinkState): void {
-  const { rules, walls, clogs, core } = world;
-  const { seen } = link;
+/** Recomputes a link's cached conditions if the rules, partitions, clogs or core have changed. */
+export function refreshLink(world: World, link: LinkState): void {
+  const { rules, partitions, clogs, core } = world;
+  const { cachedFor } = link;
   if (
-    seen !== null &&
-    seen.rules === rules &&
-    seen.walls === walls &&
-    seen.clogs === clogs &&
-    seen.core === core
+    cachedFor !== null &&
+    cachedFor.rules === rules &&
+    cachedFor.partitions === partitions &&
+    cachedFor.clogs === clogs &&
+    cachedFor.core === core
   ) {
     return;
   }
-  const ends = endsOf(link);
-  const calm = isInHealedCore(world, link.from, link.to);
-  if (seen === null || seen.rules !== rules || seen.core !== core) {
+  const ends = getEndpoints(link);
+  const isHealed = isInHealedCore(world, link.from, link.to);
+  if (cachedFor === null || cachedFor.rules !== rules || cachedFor.core !== core) {
     const { network } = world.spec;
-    link.behaviour = behaviourOf(network.links, calm ? withoutFaults(network.rules) : rules, ends);
+    link.behaviour = resolveBehaviour(
+      network.links,
+      isHealed ? withoutFaults(network.rules) : rules,
+      ends,
+    );
     link.offset = null;
   }
-  link.walled = !calm && walls.some((wall) => separates(wall, ends.from, ends.to));
-  link.clogged = !calm && clogs.some((clog) => concerns(clog, ends));
-  link.seen = { rules, walls, clogs, core };
+  link.partitioned =
+    !isHealed && partitions.some((partition) => separates(partition, ends.from, ends.to));
+  link.clogged = !isHealed && clogs.some((clog) => matchesLink(clog, ends));
+  link.cachedFor = { rules, partitions, clogs, core };
 }
 
-/** Whether both ends are in the core that liveness mode has healed. */
+/** True if both ends are in the core that liveness mode has healed. */
 export function isInHealedCore({ core }: World, a: NodeState, b: NodeState): boolean {
   return core !== null && core.includes(a.name) && core.includes(b.name);
 }
 
-/** The interventions on messages, indexed once. */
-function interventionsIn({ spec, transport }: World): InterventionIndex {
+/** Returns the index of message interventions, building it on first use. */
+function getInterventionIndex({ spec, transport }: World): InterventionIndex {
   return (transport.interventions ??= indexInterventions(
     spec.interventions.filter(
       (one) =>
@@ -207,28 +216,28 @@ function interventionsIn({ spec, transport }: World): InterventionIndex {
   ));
 }
 
-/** The next intervention on a message that would arrive now. */
-export function interventionOnFlight(world: World, flight: Flight): NetworkIntervention | null {
+/** Returns the next intervention for a message that would arrive now, or null. */
+export function nextFlightIntervention(world: World, flight: Flight): NetworkIntervention | null {
   const { reply, applied } = flight;
-  return interventionOn(
-    interventionsIn(world),
+  return findIntervention(
+    getInterventionIndex(world),
     { ...messageName(flight), reply, applied },
     world.now,
   );
 }
 
-/** Puts a message behind all that is underway on its link. */
-export function append(flight: Flight): void {
+/** Appends a message to its link's in-flight list. */
+export function appendFlight(flight: Flight): void {
   const { link } = flight;
   flight.before = link.last;
   if (link.last === null) link.first = flight;
   else link.last.after = flight;
   link.last = flight;
-  link.underway++;
+  link.inFlight++;
 }
 
-/** Takes a message off its link. */
-export function takeOff(flight: Flight): void {
+/** Removes a message from its link's in-flight list. */
+export function unlinkFlight(flight: Flight): void {
   const { link, before, after } = flight;
   if (before === null) link.first = after;
   else before.after = after;
@@ -237,11 +246,11 @@ export function takeOff(flight: Flight): void {
   flight.before = null;
   flight.after = null;
   flight.gone = true;
-  link.underway--;
+  link.inFlight--;
 }
 
-/** What is underway on a link, in the order of sending. */
-export function underwayOn(link: LinkState): Flight[] {
+/** Returns a link's in-flight messages in send order. */
+export function listInFlight(link: LinkState): Flight[] {
   const flights: Flight[] = [];
   for (let flight = link.first; flight !== null; flight = flight.after) flights.push(flight);
   return flights;
@@ -251,7 +260,7 @@ export function messageName({ link, type, n, copy }: Flight): MessageName {
   return { from: link.from.name, to: link.to.name, type, n, copy };
 }
 
-function endsOf({ from, to }: LinkState): { readonly from: string; readonly to: string } {
+function getEndpoints({ from, to }: LinkState): { readonly from: string; readonly to: string } {
   return { from: from.name, to: to.name };
 }
 
@@ -265,15 +274,15 @@ function newLink(world: World, from: NodeState, to: NodeState): LinkState {
     sent: 0,
     first: null,
     last: null,
-    underway: 0,
-    mayIntervene: mayIntervene(interventionsIn(world), from.name, to.name),
-    behaviour: behaviourOf(world.spec.network.links, [], ends),
-    walled: false,
+    inFlight: 0,
+    mayIntervene: mayIntervene(getInterventionIndex(world), from.name, to.name),
+    behaviour: resolveBehaviour(world.spec.network.links, [], ends),
+    partitioned: false,
     clogged: false,
     offset: null,
-    free: world.now,
+    freeAt: world.now,
     stalled: null,
     waiting: [],
-    seen: null,
+    cachedFor: null,
   };
 }

@@ -1,28 +1,28 @@
-/** Names that a message, a part or a field may have, however odd, and those that it may not. */
+/** Tests of valid and invalid names for messages, nodes, parts, timers and fields. */
 import { describe, expect, it } from 'vitest';
-import { watch } from '../testing/tiny.ts';
-import { call, chartOf, send, update } from './chart.ts';
+import { runTiny } from '../testing/tiny.ts';
+import { call, defineMachine, send, update } from './machine.ts';
 import type { Payload } from './effects.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from './part.ts';
 import { referenceStepper } from './stepper.ts';
 
 const SOON = { low: 1, high: 1 };
 
-interface Heard {
+interface ReceivedInput {
   readonly type: string;
   readonly from: string;
 }
 
-const listening = chartOf<{ readonly got: string }, Heard>()().createMachine({
+const listening = defineMachine<{ readonly got: string }, ReceivedInput>()().createMachine({
   context: { got: '' },
   on: {
     '*': { actions: update(({ got }, { type, from }) => ({ got: `${got} ${from}:${type}` })) },
   },
 });
 
-/** A writes one message to B. */
-function writing(type: string, payload: Payload = {}): NodeSpec[] {
-  const machine = chartOf<Record<never, never>, Heard>()('soon').createMachine({
+/** Creates two nodes, where A sends one message to B. */
+function createSender(type: string, payload: Payload = {}): NodeSpec[] {
+  const machine = defineMachine<Record<never, never>, ReceivedInput>()('soon').createMachine({
     context: {},
     initial: 'waiting',
     states: {
@@ -45,63 +45,65 @@ function part(name: string): Part {
 
 describe('a message', () => {
   it.each(['constructor', '__proto__', 'toString', 'hasOwnProperty', 'ключ 😀', '12', 'a>b:c'])(
-    'called %s is one like others',
+    'named %s works like any other',
     (type) => {
-      const run = watch({ nodes: writing(type) });
+      const run = runTiny({ nodes: createSender(type) });
       expect(run.states.at(-1)?.text).toContain(JSON.stringify(` A:${type}`));
-      const reference = watch({ nodes: writing(type), stepper: referenceStepper() });
+      const reference = runTiny({ nodes: createSender(type), stepper: referenceStepper() });
       expect(reference.fingerprint).toBe(run.fingerprint);
     },
   );
 
   it.each(['', '*', 'xstate.stop', 'xstate.init', 'xstate.after.soon.pen.waiting'])(
-    'cannot be called “%s”, which is XState’s',
+    'cannot be named “%s”, which XState reserves',
     (type) => {
-      expect(() => watch({ nodes: writing(type) })).toThrow('a type that charts can take');
+      expect(() => runTiny({ nodes: createSender(type) })).toThrow('must have a valid input type');
     },
   );
 
-  it.each(['type', 'from', 'request', 'replyTo'])('has no field called %s', (field) => {
-    const nodes = writing('hello', { [field]: 'x' });
-    expect(() => watch({ nodes })).toThrow('no payload has a field called type, from');
+  it.each(['type', 'from', 'request', 'replyTo'])('cannot have a field named %s', (field) => {
+    const nodes = createSender('hello', { [field]: 'x' });
+    expect(() => runTiny({ nodes })).toThrow('a payload must not have a field called type, from');
   });
 
-  it('with fields called like those that every object has keeps them', () => {
+  it('keeps fields named after Object.prototype properties', () => {
     const payload = JSON.parse('{"__proto__": 1, "constructor": 2}') as Payload;
-    const { events } = watch({ nodes: writing('hello', payload) });
-    const told = events.find(({ kind }) => kind === 'deliver');
-    expect(told?.text).toBe('{"__proto__":1,"constructor":2}');
+    const { events } = runTiny({ nodes: createSender('hello', payload) });
+    const delivery = events.find(({ kind }) => kind === 'deliver');
+    expect(delivery?.text).toBe('{"__proto__":1,"constructor":2}');
   });
 });
 
-it('a call has a type that charts can take, and no field of an input', () => {
-  const calling = (type: string, payload: Payload): NodeSpec[] => {
-    const machine = chartOf<Record<never, never>, Heard>()().createMachine({
+it('a call cannot use a reserved type or field name', () => {
+  const createCaller = (type: string, payload: Payload): NodeSpec[] => {
+    const machine = defineMachine<Record<never, never>, ReceivedInput>()().createMachine({
       context: {},
       entry: call(() => ({ part: 'ear', type, payload })),
     });
     return [defineNode('A', 'all', [definePart({ ...part('mouth'), machine }), part('ear')])];
   };
-  expect(() => watch({ nodes: calling('xstate.stop', {}) })).toThrow('charts can take');
-  expect(() => watch({ nodes: calling('hello', { from: 'C' }) })).toThrow('no payload of a call');
+  expect(() => runTiny({ nodes: createCaller('xstate.stop', {}) })).toThrow('valid input type');
+  expect(() => runTiny({ nodes: createCaller('hello', { from: 'C' }) })).toThrow(
+    'the payload of a call must not',
+  );
 });
 
-describe('no two things have one name:', () => {
-  it.each(['', 'A/B', 'A>B', '<A', 'A:b', '$node'])('a node is not called “%s”', (name) => {
-    expect(() => defineNode(name, 'all', [])).toThrow('a node has a name');
+describe('names must be unambiguous:', () => {
+  it.each(['', 'A/B', 'A>B', '<A', 'A:b', '$node'])('a node cannot be named “%s”', (name) => {
+    expect(() => defineNode(name, 'all', [])).toThrow('a node name must');
   });
 
-  it.each(['', 'a/b', 'a#1'])('a part is not called “%s”', (name) => {
-    expect(() => definePart(part(name))).toThrow('a part has a name');
+  it.each(['', 'a/b', 'a#1'])('a part cannot be named “%s”', (name) => {
+    expect(() => definePart(part(name))).toThrow('a part name must');
   });
 
-  it.each(['', '*', 'xstate.stop', 'too.soon'])('a timer is not called “%s”', (timer) => {
+  it.each(['', '*', 'xstate.stop', 'too.soon'])('a timer cannot be named “%s”', (timer) => {
     expect(() => definePart({ ...part('ear'), timers: { [timer]: SOON } })).toThrow('ear: ');
   });
 });
 
-it('a world without nodes is over at once', () => {
-  const { outcome, events } = watch({ nodes: [] });
+it('a world without nodes ends immediately', () => {
+  const { outcome, events } = runTiny({ nodes: [] });
   expect(outcome.ended).toBe('quiet');
   expect(events).toEqual([]);
 });

@@ -1,16 +1,16 @@
-/** Nodes, threads and parts as they are before anything has happened. */
+/** Initial state of nodes, threads and parts. */
 import { assert } from '../base/assert.ts';
 import { newClock } from './clock.ts';
 import type { NodeSpec, Part } from './part.ts';
 import { mayBlock } from './stepper.ts';
 import type { NodeState, PartState, ThreadState, WorldSpec } from './world.ts';
 
-export function newNode(spec: NodeSpec, place: number, { disks }: WorldSpec): NodeState {
+export function newNode(spec: NodeSpec, index: number, { disks }: WorldSpec): NodeState {
   const threads: ThreadState[] = [];
   const node: NodeState = {
     name: spec.name,
     spec,
-    place,
+    index,
     parts: [],
     threads,
     running: false,
@@ -47,7 +47,7 @@ function newThread(node: NodeState, name: string): ThreadState {
   };
 }
 
-/** A part of a node, or an instance of one under its key. */
+/** Creates the state of a part, or of an instance if `key` is not empty. */
 export function newPart(node: NodeState, spec: Part, key: string): PartState {
   const thread = node.threads.find(({ name }) => name === (spec.thread ?? ''));
   assert(thread !== undefined, 'a part runs on a thread of its node');
@@ -58,9 +58,9 @@ export function newPart(node: NodeState, spec: Part, key: string): PartState {
     node,
     thread,
     address: `${node.name}/${name}`,
-    place: node.spec.parts.indexOf(spec),
+    index: node.spec.parts.indexOf(spec),
     mayBlock: mayBlock(spec.machine),
-    chart: null,
+    snapshot: null,
     durable: null,
     blank: null,
     unsynced: [],

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { gossips } from '../testing/gossip.ts';
-import { watch } from '../testing/tiny.ts';
-import { chartOf } from './chart.ts';
+import { runTiny } from '../testing/tiny.ts';
+import { defineMachine } from './machine.ts';
 import { defineNode, definePart } from './part.ts';
-import { watcherFor, type Pattern } from './pattern.ts';
+import { createMatcher, type Pattern } from './pattern.ts';
 import { when } from './script.ts';
 
-const { events } = watch({
+const { events } = runTiny({
   nodes: gossips(['A', 'B'], 3),
   network: {
     links: 'unordered',
@@ -17,10 +17,10 @@ const { events } = watch({
 describe('a pattern finds', () => {
   it.each<[string, Pattern]>([
     ['the first event of a kind', { kind: 'send' }],
-    ['with a node, a peer and a type', { kind: 'deliver', node: 'A', peer: 'B', type: 'echo' }],
-    ['with a reason', { kind: 'end', why: 'ok' }],
-    ['with what was said', { kind: 'end', data: { value: 'A' } }],
-    ['with what an operation was called with', { kind: 'begin', node: 'A', data: { number: 2 } }],
+    ['an event by node, peer and type', { kind: 'deliver', node: 'A', peer: 'B', type: 'echo' }],
+    ['an event by reason', { kind: 'end', why: 'ok' }],
+    ['an event by its data', { kind: 'end', data: { value: 'A' } }],
+    ['an operation by its arguments', { kind: 'begin', node: 'A', data: { number: 2 } }],
   ])('%s', (_, pattern) => {
     const { kind, node, peer, type, why, data } = pattern;
     const first = events.find(
@@ -38,13 +38,13 @@ describe('a pattern finds', () => {
     expect(find(pattern)).toBe(first?.index);
   });
 
-  it('the n-th, counted from 1', () => {
+  it('the n-th match, counted from 1', () => {
     const sent = events.filter(({ kind }) => kind === 'send').map(({ index }) => index);
     expect(find({ kind: 'send', nth: 3 })).toBe(sent[2]);
     expect(find({ kind: 'send', nth: sent.length + 1 })).toBe(-1);
   });
 
-  it('the first after what another one finds, never that event itself', () => {
+  it('the first match strictly after another pattern’s event', () => {
     const sent = events.filter(({ kind }) => kind === 'send').map(({ index }) => index);
     const second: Pattern = { kind: 'send', after: { kind: 'send' } };
     expect(find(second)).toBe(sent[1]);
@@ -52,17 +52,17 @@ describe('a pattern finds', () => {
     expect(find({ kind: 'send', after: { kind: 'heal' } })).toBe(-1);
   });
 
-  it('its event once, however long it is shown events', () => {
-    const watcher = watcherFor({ kind: 'deliver', nth: 2 });
-    expect(events.filter((event) => watcher(event)).length).toBe(1);
+  it('its event only once', () => {
+    const matcher = createMatcher({ kind: 'deliver', nth: 2 });
+    expect(events.filter((event) => matcher(event)).length).toBe(1);
   });
 });
 
-describe('a pattern of a state', () => {
+describe('a state pattern', () => {
   const jump = { type: 'clockStep', node: 'A', by: 1 } as const;
-  /** The steps whose part is in this state from then on, by the trace's own account. */
+  /** Returns the steps that enter this state, according to the trace. */
   function entries(state: string): number[] {
-    const { trace } = watch({ nodes: gossips(['A', 'B'], 3) });
+    const { trace } = runTiny({ nodes: gossips(['A', 'B'], 3) });
     const valueAt = (event: number) =>
       trace.stateAt(0, event)?.parts.find(({ name }) => name === 'mouth')?.value;
     return Array.from({ length: trace.length }, (_, event) => event).filter(
@@ -74,18 +74,18 @@ describe('a pattern of a state', () => {
     );
   }
 
-  it.each(['talking', 'asking'])('is the step that enters it: %s', (state) => {
+  it.each(['talking', 'asking'])('matches the step that enters %s', (state) => {
     const moments = entries(state);
     expect(moments.length).toBeGreaterThan(1);
     moments.forEach((moment, n) => {
       const script = [when({ kind: 'step', node: 'A', enters: state, nth: n + 1 }, jump)];
-      const { events: all } = watch({ nodes: gossips(['A', 'B'], 3), script });
+      const { events: all } = runTiny({ nodes: gossips(['A', 'B'], 3), script });
       expect(all.find(({ kind }) => kind === 'clock')?.cause).toBe(moment);
     });
   });
 
-  it('is a path where states are in states', () => {
-    const nested = chartOf<Record<never, never>, { type: 'go' }>()('nap').createMachine({
+  it('matches nested states by path', () => {
+    const nested = defineMachine<Record<never, never>, { type: 'go' }>()('nap').createMachine({
       context: {},
       initial: 'out',
       states: {
@@ -97,7 +97,7 @@ describe('a pattern of a state', () => {
     const part = definePart({ name: 'a', machine: nested, timers, durable: [] });
     const waits = ['out', 'in', 'in.first', 'in.second', 'second'];
     const script = waits.map((enters) => when({ kind: 'step', enters }, jump));
-    const { events: all } = watch({ nodes: [defineNode('A', 'all', [part])], script });
+    const { events: all } = runTiny({ nodes: [defineNode('A', 'all', [part])], script });
     const times = all.filter(({ kind }) => kind === 'clock').map(({ at }) => Number(at));
     expect(times).toEqual([0, 1000, 1000, 2000]);
   });
@@ -105,6 +105,6 @@ describe('a pattern of a state', () => {
 
 /** The index of the event that the pattern matches, or -1. */
 function find(pattern: Pattern): number {
-  const matches = watcherFor(pattern);
+  const matches = createMatcher(pattern);
   return events.find((event) => matches(event))?.index ?? -1;
 }

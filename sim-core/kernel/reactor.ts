@@ -1,26 +1,25 @@
 /**
- * A thread takes one input at a time. What arrives goes into its inbox:
+ * The thread reactor. A thread handles one input at a time, and other inputs wait in its inbox:
  *
- *     arrives --> inbox --> taken --> (works on it) --> steps --> carries out its effects
+ *     arrives --> inbox --> taken --> (being served) -> steps --> runs its effects
  *                  ^                  service time                 waits for disk or link
  *                  held while the node is paused, the thread is busy or waits,
  *                  or a part is in a state that awaits something else
  *
- * Inputs that its parts give each other overtake the inbox: they are dealt with before the thread
- * takes another one.
+ * Calls between the thread's own parts bypass the inbox and are handled before the next input.
  */
-import { between } from '../base/integers.ts';
+import { uniformBetween } from '../base/integers.ts';
 import { later } from '../base/time.ts';
-import { carryOut, carryOn } from './carry-out.ts';
+import { runEffects, resumeEffects } from './run-effects.ts';
 import { monotonic, wallClock } from './clock.ts';
-import { imageOf } from './disk.ts';
+import { getDurableImage } from './disk.ts';
 import type { Effect, Payload } from './effects.ts';
-import { draftForPart, exceededBound, record, setData, tally } from './emit.ts';
-import { count, wake } from './inbox.ts';
-import { CLASS } from './order.ts';
-import type { Locks, Readings } from './part.ts';
-import { recordBlocking, recordNodeState } from './reading.ts';
-import { awaits, statesEntered, type ChartState, type Input } from './stepper.ts';
+import { draftForPart, exceededBound, record, setData, countEvent } from './emit.ts';
+import { nextCount, wake } from './inbox.ts';
+import { ACTION_CLASS } from './scheduler.ts';
+import { RANDOM, type Locks, type Readings } from './part.ts';
+import { recordBlocking, recordNodeState } from './record-state.ts';
+import { isAwaitedInput, statesEntered, type MachineState, type Input } from './stepper.ts';
 import type {
   Mail,
   PartState,
@@ -31,7 +30,7 @@ import type {
   World,
 } from './world.ts';
 
-/** After an event, all threads that were woken take what they can. */
+/** Runs all woken threads after an event. */
 export function runWokenThreads(world: World): void {
   for (;;) {
     const thread = world.awake.shift();
@@ -41,15 +40,15 @@ export function runWokenThreads(world: World): void {
   }
 }
 
-/** A thread takes inputs until there are none or it has to wait. */
+/** Handles inputs until none remain or the thread blocks. */
 function takeInputs(world: World, thread: ThreadState): void {
-  if (thread.waiting?.freed && !thread.node.paused) goOn(world, thread, thread.waiting);
-  // Parts that call each other in a circle never come to an end; the run's bounds do.
+  if (thread.waiting?.freed && !thread.node.paused) continueStep(world, thread, thread.waiting);
+  // Parts can call each other in a cycle forever, so the loop also checks the run's bounds.
   while (isFree(thread) && exceededBound(world) === null) {
     const synced = thread.syncing.length > 0 && thread.syncing.find(({ freed }) => freed);
     if (synced) {
       thread.syncing = thread.syncing.filter((rest) => rest !== synced);
-      goOn(world, thread, synced);
+      continueStep(world, thread, synced);
       continue;
     }
     const starting = thread.starts.shift();
@@ -59,52 +58,56 @@ function takeInputs(world: World, thread: ThreadState): void {
     }
     const call = thread.calls.shift();
     if (call) {
-      take(world, call, call.cause);
+      handleInput(world, call, call.cause);
       continue;
     }
-    const mail = nextIn(thread);
+    const mail = takeNextMail(thread);
     if (!mail) break;
-    begin(world, thread, mail);
+    serveInput(world, thread, mail);
   }
 }
 
 /**
- * The disk has synced, or a link has room: the step goes on where it stopped. What it leaves is the
- * node's state from the latest event on.
+ * Resumes a suspended step after a disk sync or when a link has room. The resulting node state is
+ * attributed to the latest event.
  */
-function goOn(world: World, thread: ThreadState, rest: RestOfStep): void {
+function continueStep(world: World, thread: ThreadState, rest: RestOfStep): void {
   const { node } = thread;
   const { lives } = node;
   const last = world.events - 1;
   thread.waiting = null;
-  carryOn(world, rest);
+  resumeEffects(world, rest);
   if (node.lives === lives) recordNodeState(world, last, node);
 }
 
-/** The time that an input takes is over: now the thread steps. */
-export function serviceDone(world: World, thread: ThreadState, taken: number): void {
+/** Takes the step after an input's service time has elapsed. */
+export function completeService(world: World, thread: ThreadState, taken: number): void {
   const mail = thread.busy;
   if (!mail) return;
   thread.busy = null;
-  take(world, mail, taken);
+  handleInput(world, mail, taken);
   wake(world, thread);
 }
 
-/** What a chart reads of clocks and luck with this input, if its part declares it. */
-function readings(world: World, { spec, node, address }: PartState, type: string): Readings | null {
-  const reads = ofType(spec.reads, type);
+/** Returns the clock readings and random number that the part declares for this input type. */
+function takeReadings(
+  world: World,
+  { spec, node, address }: PartState,
+  type: string,
+): Readings | null {
+  const reads = getOwn(spec.reads, type);
   if (!reads) return null;
-  const n = count(node, `reads ${address} ${type}`);
+  const n = nextCount(node, `reads ${address} ${type}`);
   const { now, choices } = world;
   return {
     ...(reads.includes('clock') ? { clock: wallClock(node.clock, now) } : {}),
     ...(reads.includes('steady') ? { steady: monotonic(node.clock, now) } : {}),
-    ...(reads.includes('luck') ? { luck: choices.u32('luck', `${address}:${type}`, n) } : {}),
+    ...(reads.includes(RANDOM) ? { [RANDOM]: choices.u32(RANDOM, `${address}:${type}`, n) } : {}),
   };
 }
 
-/** What a part says of inputs of a type. A message may well be called `constructor`. */
-function ofType<T>(byType: Readonly<Record<string, T>> | undefined, type: string): T | undefined {
+/** Looks up an own property, because a message type may be `constructor`. */
+function getOwn<T>(byType: Readonly<Record<string, T>> | undefined, type: string): T | undefined {
   return byType && Object.hasOwn(byType, type) ? byType[type] : undefined;
 }
 
@@ -112,129 +115,139 @@ function isFree({ node, busy, waiting }: ThreadState): boolean {
   return node.running && !node.paused && busy === null && waiting === null;
 }
 
-/** The first input that the thread may take now. */
-function nextIn({ inbox, blocking, syncing }: ThreadState): Mail | undefined {
+/** Removes and returns the first input that the thread can handle now. */
+function takeNextMail({ inbox, blocking, syncing }: ThreadState): Mail | undefined {
   if (blocking.length + syncing.length === 0) return inbox.shift();
-  const place = inbox.findIndex((mail) => isLetIn(blocking, mail) && !isLocked(syncing, mail));
-  return place < 0 ? undefined : inbox.splice(place, 1)[0];
+  const index = inbox.findIndex((mail) => isAwaited(blocking, mail) && !isLocked(syncing, mail));
+  return index < 0 ? undefined : inbox.splice(index, 1)[0];
 }
 
-/** Where parts block their thread, it takes only what they await. */
-function isLetIn(blocking: ThreadState['blocking'], mail: Mail): boolean {
+/** True if the thread is not blocked, or if a blocking part awaits this input. */
+function isAwaited(blocking: ThreadState['blocking'], mail: Mail): boolean {
   if (blocking.length === 0) return true;
   const { part } = mail;
-  const isAsked = blocking.some((one) => one.part === part);
-  return isAsked && part.chart !== null && awaits(part.chart, inputOf(mail));
+  const isBlockingPart = blocking.some((one) => one.part === part);
+  return (
+    isBlockingPart && part.snapshot !== null && isAwaitedInput(part.snapshot, getAwaitedInput(mail))
+  );
 }
 
-/** Whether a step that waits for the disk has locked what this input needs. */
+/** True if a step that waits for the disk holds a lock that this input needs. */
 function isLocked(syncing: ThreadState['syncing'], { part, input }: Mail): boolean {
   const { locks } = part.spec;
   if (!locks || syncing.length === 0) return false;
-  const held = syncing.filter(({ asking }) => asking.part === part);
-  const asked = locks(input);
-  return held.some(({ asking }) => asking.locks !== null && overlap(asking.locks, asked));
+  const held = syncing.filter(({ stepContext }) => stepContext.part === part);
+  const requested = locks(input);
+  return held.some(
+    ({ stepContext }) => stepContext.locks !== null && locksOverlap(stepContext.locks, requested),
+  );
 }
 
-function overlap(held: Locks, asked: Locks): boolean {
-  if (held === 'all') return asked.length > 0;
-  return asked === 'all' ? held.length > 0 : asked.some((name) => held.includes(name));
+function locksOverlap(held: Locks, requested: Locks): boolean {
+  if (held === 'all') return requested.length > 0;
+  return requested === 'all' ? held.length > 0 : requested.some((name) => held.includes(name));
 }
 
-/** As the rule of a state sees it: a timer by its name. */
-function inputOf({ input, type, timer }: Mail): Input {
+/**
+ * Returns the input as an `isAwaitedInput` rule sees it, where a timer appears under its own name.
+ */
+function getAwaitedInput({ input, type, timer }: Mail): Input {
   return timer ? { type, key: timer.key } : input;
 }
 
-/** Takes an input at once, or begins to work on it. */
-function begin(world: World, thread: ThreadState, mail: Mail): void {
-  const range = ofType(mail.part.spec.service, mail.type);
-  if (!range) return take(world, mail, mail.cause);
+/** Handles an input immediately, or starts its service time. */
+function serveInput(world: World, thread: ThreadState, mail: Mail): void {
+  const range = getOwn(mail.part.spec.service, mail.type);
+  if (!range) return handleInput(world, mail, mail.cause);
   const { node } = thread;
   const { address } = mail.part;
   const key = `${address}:${mail.type}`;
-  const n = count(node, `service ${key}`);
+  const n = nextCount(node, `service ${key}`);
   const { low, high } = range;
-  const micros = low === high ? low : between(range, world.choices.u32('service', key, n));
+  const micros = low === high ? low : uniformBetween(range, world.choices.u32('service', key, n));
   const event = draftForPart(mail.part, world, 'take', mail.type);
   event.cause = mail.cause;
   event.n = n;
   const taken = record(world, setData(event, { micros }));
   if (mail.timer) mail.timer.fired = null;
   thread.busy = mail;
-  world.agenda.add({
+  world.queue.add({
     at: later(world.now, micros),
-    class: CLASS.timer,
-    target: node.place,
-    source: mail.part.place,
+    class: ACTION_CLASS.timer,
+    target: node.index,
+    source: mail.part.index,
     seq: n,
     copy: 1,
     name: `served ${key}`,
-    what: { happens: 'served', thread, taken, life: node.lives, name: `served ${key} ${n}` },
+    action: { happens: 'served', thread, taken, life: node.lives, name: `served ${key} ${n}` },
     cancelled: false,
   });
 }
 
-/** The part's chart takes an input: the local transition. */
-function take(world: World, mail: Mail, cause: number): void {
+/** Steps the part's state machine with an input. */
+function handleInput(world: World, mail: Mail, cause: number): void {
   const { part, replyTo, request, timer } = mail;
   if (timer) timer.fired = null;
-  if (part.chart === null) return; // An instance that has been closed meanwhile.
-  const told = part.spec.reads ? readings(world, part, mail.type) : null;
-  const input = told ? { ...mail.input, ...told } : mail.input;
-  const { state, effects } = world.spec.stepper.step(part.spec.machine, part.chart, input);
-  const step = tellStep(world, part, { type: mail.type, cause, told, state });
-  part.chart = state;
+  if (part.snapshot === null) return; // The instance has been closed.
+  const readValues = part.spec.reads ? takeReadings(world, part, mail.type) : null;
+  const input = readValues ? { ...mail.input, ...readValues } : mail.input;
+  const { state, effects } = world.spec.stepper.step(part.spec.machine, part.snapshot, input);
+  const step = recordStep(world, part, { type: mail.type, cause, readValues, state });
+  part.snapshot = state;
   const locks = part.spec.locks?.(input) ?? null;
   afterStep(world, { node: part.node, part, step, replyTo, request, locks }, effects);
 }
 
-/** A chart begins. */
+/** Starts a part's state machine. */
 function startPart(world: World, { part, cause, key, opened }: PendingStart): void {
   const { node, spec } = part;
-  const told = spec.reads ? readings(world, part, 'start') : null;
+  const readValues = spec.reads ? takeReadings(world, part, 'start') : null;
   const { state, effects } = world.spec.stepper.start(spec.machine, {
     self: { node: node.name, part: part.name },
     peers: world.peers,
-    restored: restoredTo(part, key),
+    restored: getRestoredFields(part, key),
     ...(node.lives > 0 ? { lives: node.lives } : {}),
     key,
     opened,
-    ...told,
+    ...readValues,
   });
-  const step = tellStep(world, part, { type: 'start', cause, told, state });
-  part.chart = state;
-  if (part.durable === null && spec.durable.length > 0) part.blank = imageOf(part);
+  const step = recordStep(world, part, { type: 'start', cause, readValues, state });
+  part.snapshot = state;
+  if (part.durable === null && spec.durable.length > 0) part.blank = getDurableImage(part);
   afterStep(world, { node, part, step, replyTo: null, request: '', locks: null }, effects);
 }
 
-/** After a crash what the disk has, if only nothing; for one that never ran before, null. */
-function restoredTo({ node, durable }: PartState, key: string): Payload | null {
+/** Returns the disk image after a crash, which may be empty, or null at the first start. */
+function getRestoredFields({ node, durable }: PartState, key: string): Payload | null {
   return durable ?? (node.lives > 0 && key === '' ? {} : null);
 }
 
-/** What follows every step of a chart. */
-function afterStep(world: World, asking: StepContext, effects: readonly Effect[]): void {
-  const { node, part, step } = asking;
+/** Runs a step's effects and records the resulting state. */
+function afterStep(world: World, stepContext: StepContext, effects: readonly Effect[]): void {
+  const { node, part, step } = stepContext;
   const { lives } = node;
-  if (effects.length > 0) carryOut(world, asking, effects);
-  if (node.lives !== lives) return; // What a crash leaves behind is settled at the crash.
+  if (effects.length > 0) runEffects(world, stepContext, effects);
+  if (node.lives !== lives) return; // The crash has already recorded the node's state.
   if (part.mayBlock) recordBlocking(world, part, step);
   if (world.recorder?.settled) recordNodeState(world, step, node);
 }
 
-interface Step {
+interface StepRecord {
   readonly type: string;
   readonly cause: number;
-  readonly told: Readings | null;
-  /** The chart's next state. */
-  readonly state: ChartState;
+  readonly readValues: Readings | null;
+  /** The state machine's next state. */
+  readonly state: MachineState;
 }
 
-function tellStep(world: World, part: PartState, { type, cause, told, state }: Step): number {
-  if (!world.recorder) return tally(world);
+function recordStep(
+  world: World,
+  part: PartState,
+  { type, cause, readValues, state }: StepRecord,
+): number {
+  if (!world.recorder) return countEvent(world);
   const event = draftForPart(part, world, 'step', type);
   event.cause = cause;
-  if (told) setData(event, told);
-  return record(world, event, statesEntered(part.chart, state));
+  if (readValues) setData(event, readValues);
+  return record(world, event, statesEntered(part.snapshot, state));
 }

@@ -1,11 +1,12 @@
 /**
- * Whether a run only repeats itself. A client that asks until it gets another answer asks for ever
- * where the node that would change the answer is dead. Such a run is known by its answers: for a
- * long time none says anything new, all that was to come when that began has happened, and no other
- * node is at work, as its timers would show.
+ * Detection of runs that only repeat themselves. For example, a client polls for a value to change,
+ * but the node that would change it has crashed. Such a run is cut off when three conditions hold:
+ * - no operation has returned a new result for a long time;
+ * - everything that was scheduled when the repetition began has happened;
+ * - no other node is active, judging by its timers.
  *
  *     get 10   get 10   get 10 ... the last timer and fault of that moment ... get 10   cut off
- *              ^ nothing new                         from here on answers count: 300
+ *              ^ first repeat                        repeats count from here: 300
  */
 import { START, type Instant } from '../base/time.ts';
 import type { Json } from '../base/json.ts';
@@ -13,78 +14,85 @@ import type { NodeId } from '../base/names.ts';
 import type { TraceEvent } from './event.ts';
 import type { World } from './world.ts';
 
-export interface Repeats {
-  /** What operations have ended with, each with its node. */
-  readonly known: Set<string>;
-  /** Whether the last answer said nothing new. */
-  isOld: boolean;
-  /** Such answers in a row, after the last of what was to come when the first one was given. */
+export interface RepeatDetector {
+  /** All operation results so far, each with its node. */
+  readonly results: Set<string>;
+  /** True if the last result was a repeat. */
+  isRepeating: boolean;
+  /**
+   * Consecutive repeats, counted once everything that was scheduled at the first repeat has
+   * happened.
+   */
   count: number;
   from: Instant;
-  /** Nodes whose last answer said nothing new. */
-  readonly asking: Map<NodeId, Asker>;
+  /** Nodes whose last result was a repeat. */
+  readonly pollers: Map<NodeId, Poller>;
 }
 
-interface Asker {
-  /** Answers in a row that said nothing new. */
+interface Poller {
+  /** Number of consecutive repeated results. */
   readonly old: number;
-  /** Timers that have fired since the last of them. */
+  /** Number of timers fired since the last result. */
   readonly fired: number;
 }
 
-/** Timers between two answers: one to ask again, one for the answer, and some to find a server. */
-const TO_ASK = 5;
+/**
+ * Timers allowed between two results: one to retry, one for the reply, and some to find a server.
+ */
+const MAX_TIMERS_PER_POLL = 5;
 
-/** Old answers after which a node's next timer is taken for one that only asks again. */
-const MANY = 20;
+/** Number of repeats after which a node's next timer is assumed to be just another poll. */
+const MIN_POLLS = 20;
 
-export function newRepeats(): Repeats {
-  return { known: new Set(), isOld: false, count: 0, from: START, asking: new Map() };
+export function newRepeatDetector(): RepeatDetector {
+  return { results: new Set(), isRepeating: false, count: 0, from: START, pollers: new Map() };
 }
 
 /**
- * An operation has ended. What was done, and returned nothing, is always new.
- * @param key of the object that it was about
+ * Notes the result of an operation. A success without a return value always counts as new.
+ * @param key the key that the operation accessed
  */
-export function noteAnswer(world: World, event: TraceEvent, key: string, value?: Json): void {
+export function noteResult(world: World, event: TraceEvent, key: string, value?: Json): void {
   const { spec, repeats, now } = world;
-  // Such a run has an end of its own.
+  // These runs end by other means.
   if (spec.ends !== undefined || spec.order) return;
   const { node, type, why, text } = event;
-  const said = `${node} ${type} ${key} ${why} ${text}`;
+  const result = `${node} ${type} ${key} ${why} ${text}`;
   const isDone = why === 'ok' && (value ?? null) === null;
-  if (isDone || !repeats.known.has(said)) {
-    repeats.known.add(said);
-    repeats.asking.delete(node);
-    beginAnew(repeats);
+  if (isDone || !repeats.results.has(result)) {
+    repeats.results.add(result);
+    repeats.pollers.delete(node);
+    resetRepeats(repeats);
     return;
   }
-  repeats.asking.set(node, { old: (repeats.asking.get(node)?.old ?? 0) + 1, fired: 0 });
-  if (!repeats.isOld) {
-    repeats.isOld = true;
-    repeats.from = world.agenda.latest() ?? now;
+  repeats.pollers.set(node, { old: (repeats.pollers.get(node)?.old ?? 0) + 1, fired: 0 });
+  if (!repeats.isRepeating) {
+    repeats.isRepeating = true;
+    repeats.from = world.queue.latest() ?? now;
   } else if (repeats.from < now && ++repeats.count >= spec.bounds.repeats) {
-    if (!onlyAsks(world)) beginAnew(repeats);
+    if (!isOnlyPolling(world)) resetRepeats(repeats);
   }
 }
 
-/** Whether all timers that are set belong to nodes that have asked in vain for long. */
-function onlyAsks({ agenda, repeats }: World): boolean {
-  return agenda.pending().every(({ what }) => {
-    if (what.happens !== 'timer') return true;
-    return (repeats.asking.get(what.part.node.name)?.old ?? 0) >= MANY;
+/** True if all armed timers belong to nodes that have long been polling without a new result. */
+function isOnlyPolling({ queue, repeats }: World): boolean {
+  return queue.pending().every(({ action }) => {
+    if (action.happens !== 'timer') return true;
+    return (repeats.pollers.get(action.part.node.name)?.old ?? 0) >= MIN_POLLS;
   });
 }
 
-/** A timer has fired. A node that does more than ask may yet change what others are told. */
+/**
+ * Notes that a timer fired. A node that does more than poll may still change other nodes' results.
+ */
 export function noteTimer({ repeats }: World, node: NodeId): void {
-  if (!repeats.isOld) return;
-  const { old, fired } = repeats.asking.get(node) ?? { old: 0, fired: TO_ASK };
-  if (fired >= TO_ASK) beginAnew(repeats);
-  else repeats.asking.set(node, { old, fired: fired + 1 });
+  if (!repeats.isRepeating) return;
+  const { old, fired } = repeats.pollers.get(node) ?? { old: 0, fired: MAX_TIMERS_PER_POLL };
+  if (fired >= MAX_TIMERS_PER_POLL) resetRepeats(repeats);
+  else repeats.pollers.set(node, { old, fired: fired + 1 });
 }
 
-function beginAnew(repeats: Repeats): void {
-  repeats.isOld = false;
+function resetRepeats(repeats: RepeatDetector): void {
+  repeats.isRepeating = false;
   repeats.count = 0;
 }

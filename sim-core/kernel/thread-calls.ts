@@ -1,17 +1,17 @@
 /**
- * Calls between threads of one node go over the agenda: they take no time, none is lost and they
- * keep their order, but other things can happen in between.
+ * Calls between the threads of a node. They go through the event queue, so other actions can happen
+ * in between. They take no time, are never lost and keep their order.
  */
 import { draftForPart, record } from './emit.ts';
-import { CLASS } from './order.ts';
-import { count, receive } from './inbox.ts';
+import { ACTION_CLASS } from './scheduler.ts';
+import { nextCount, receive } from './inbox.ts';
 import type { Mail, World } from './world.ts';
 
-/** A call on its way from one thread to another. */
+/** An in-flight call from one thread to another. */
 export interface ThreadCall {
   readonly happens: 'threadCall';
   readonly mail: Mail;
-  /** Its number on this node. */
+  /** Sequence number on this node. */
   readonly n: number;
   readonly life: number;
   readonly name: string;
@@ -19,17 +19,17 @@ export interface ThreadCall {
 
 export function callThread(world: World, mail: Mail): void {
   const { node } = mail.part;
-  const n = count(node, 'thread call');
+  const n = nextCount(node, 'thread call');
   const name = `call ${node.name} ${n}`;
-  world.agenda.add({
+  world.queue.add({
     at: world.now,
-    class: CLASS.delivery,
-    target: node.place,
-    source: node.place,
+    class: ACTION_CLASS.delivery,
+    target: node.index,
+    source: node.index,
     seq: n,
     copy: 0,
     name,
-    what: { happens: 'threadCall', mail, n, life: node.lives, name },
+    action: { happens: 'threadCall', mail, n, life: node.lives, name },
     cancelled: false,
   });
 }

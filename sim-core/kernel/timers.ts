@@ -1,19 +1,19 @@
 /**
- * Timers. A chart names one, the kernel draws its length and keeps it on the agenda. They run on
- * the node's monotonic clock: drift stretches them, jumps of the wall clock do not, and a pause
- * makes them late.
+ * Timers. A state machine names a timer, and the kernel draws its duration and schedules it. Timers
+ * run on the node's monotonic clock. Drift stretches them, wall clock jumps do not affect them, and
+ * a pause makes them late.
  */
 import { assert } from '../base/assert.ts';
-import { between } from '../base/integers.ts';
+import { uniformBetween } from '../base/integers.ts';
 import type { Instant, Micros } from '../base/time.ts';
 import { later } from '../base/time.ts';
-import type { AgendaEntry } from './agenda.ts';
+import type { QueueEntry } from './event-queue.ts';
 import { monotonic, timeWhenClockReads } from './clock.ts';
-import type { ChartTimer } from './effects.ts';
-import { draftForPart, record, setData, tally } from './emit.ts';
+import type { MachineTimer } from './effects.ts';
+import { draftForPart, record, setData, countEvent } from './emit.ts';
 import type { PendingAction } from './perform.ts';
 import type { TimerName } from './interventions.ts';
-import { CLASS } from './order.ts';
+import { ACTION_CLASS } from './scheduler.ts';
 import { receive } from './inbox.ts';
 import { noteTimer } from './repeats.ts';
 import { readState } from './stepper.ts';
@@ -25,56 +25,56 @@ export interface TimerSlot {
   readonly part: PartState;
   readonly name: string;
   readonly key: string;
-  /** The input that the chart waits for. */
+  /** The input type that the timer fires. */
   fires: string;
-  /** Without a time and a number in it: `S1/raft/electionTimeout@follower`. */
+  /** A name without times or numbers, such as `S1/raft/electionTimeout@follower`. */
   readonly label: string;
-  /** Luck's key. */
-  readonly luck: string;
-  /** How often it was set. */
+  /** The RNG key. */
+  readonly rngKey: string;
+  /** Number of times that the timer has been set. */
   times: number;
-  /** Its place on the agenda while it runs. */
-  entry: AgendaEntry<PendingAction> | null;
-  /** Its firing, while it waits in the inbox. */
+  /** The timer's entry in the event queue, while the timer is running. */
+  entry: QueueEntry<PendingAction> | null;
+  /** The timer's input, from when the timer fires until the input is handled. */
   fired: Mail | null;
-  /** The event that set it last. */
+  /** The latest `timerSet` event. */
   set: number;
-  /** When it is due, by the node's monotonic clock. */
+  /** The deadline on the node's monotonic clock. */
   due: Micros;
 }
 
-export function setTimer(world: World, asking: StepContext, timer: ChartTimer): void {
-  const { part } = asking;
-  const slot = slotOf(part, timer);
+export function setTimer(world: World, stepContext: StepContext, timer: MachineTimer): void {
+  const { part } = stepContext;
+  const slot = getSlot(part, timer);
   if (isArmed(slot)) clearSlot(world, slot);
-  const length = drawLength(world, slot);
+  const length = drawDuration(world, slot);
   const n = slot.times++;
   slot.fires = timer.fires;
-  slot.set = tellSet(world, asking.step, slot, { n, length });
+  slot.set = recordSet(world, stepContext.step, slot, { n, length });
   slot.due = monotonic(part.node.clock, world.now) + length;
   armWhenDue(world, slot);
-  if (world.steering.collisions.length > 0) collide(world, slot);
+  if (world.faultSchedule.collisions.length > 0) applyCollisions(world, slot);
 }
 
 /** Clearing a timer that has fired or was never set does nothing. */
-export function clearTimer(world: World, { part }: StepContext, timer: ChartTimer): void {
+export function clearTimer(world: World, { part }: StepContext, timer: MachineTimer): void {
   const slot = part.timers.get(timer.name)?.get(timer.key);
   if (slot && isArmed(slot)) clearSlot(world, slot);
 }
 
-/** Its time has come: the firing goes through the inbox like a message. */
-export function fire(world: World, slot: TimerSlot): void {
+/** Fires a timer. Its input goes through the inbox like a message. */
+export function fireTimer(world: World, slot: TimerSlot): void {
   const { part, name, fires, key } = slot;
   slot.entry = null;
   noteTimer(world, part.node.name);
-  const cause = tellFired(world, slot);
+  const cause = recordFired(world, slot);
   const input = fires === name ? { type: name, key } : { type: fires };
   const mail: Mail = { part, input, type: name, cause, replyTo: null, request: '', timer: slot };
   slot.fired = mail;
   receive(world, part.thread, mail);
 }
 
-/** Nothing of a part's timers is left: it crashed, or was closed. */
+/** Discards all timers of a part that crashed or was closed. */
 export function dropTimers(part: PartState): void {
   for (const slot of armedTimers(part)) {
     if (slot.entry) slot.entry.cancelled = true;
@@ -83,20 +83,20 @@ export function dropTimers(part: PartState): void {
   }
 }
 
-/** The clock runs at another rate from now on: when timers are due is worked out anew. */
-export function replan(world: World, node: NodeState): void {
+/** Reschedules a node's timers after its clock drift has changed. */
+export function rescheduleTimers(world: World, node: NodeState): void {
   for (const part of node.parts) {
     for (const slot of armedTimers(part)) {
       if (slot.entry === null) continue;
       slot.entry.cancelled = true;
       armWhenDue(world, slot);
-      if (world.steering.collisions.length > 0) collide(world, slot);
+      if (world.faultSchedule.collisions.length > 0) applyCollisions(world, slot);
     }
   }
 }
 
-/** Fires an armed timer now. False if it is not armed, or has been set another time. */
-export function hurry(world: World, name: TimerName): boolean {
+/** Fires an armed timer now. Returns false if that setting of the timer is not armed. */
+export function fireEarly(world: World, name: TimerName): boolean {
   const slot = findArmed(world, name);
   if (!slot?.entry) return false;
   slot.entry.cancelled = true;
@@ -105,13 +105,13 @@ export function hurry(world: World, name: TimerName): boolean {
   return true;
 }
 
-/** Armed timers, their firings that wait in the inbox included. */
+/** Returns the armed timers, including those that have fired and still wait in the inbox. */
 export function armedTimers(part: PartState): TimerSlot[] {
   return [...part.timers.values()].flatMap((keys) => [...keys.values()].filter(isArmed));
 }
 
-/** `part/timer`, and the key of one that was set under a key. */
-export function labelOf({ part, name, key, fires }: TimerSlot): string {
+/** Returns `part/timer`, or `part/timer#key` for a keyed timer. */
+export function timerLabel({ part, name, key, fires }: TimerSlot): string {
   return fires === name && key !== '' ? `${part.name}/${name}#${key}` : `${part.name}/${name}`;
 }
 
@@ -119,11 +119,11 @@ function isArmed({ entry, fired }: TimerSlot): boolean {
   return entry !== null || fired !== null;
 }
 
-function slotOf(part: PartState, { name, key, fires }: ChartTimer): TimerSlot {
+function getSlot(part: PartState, { name, key, fires }: MachineTimer): TimerSlot {
   let keys = part.timers.get(name);
   if (!keys) part.timers.set(name, (keys = new Map()));
-  const known = keys.get(key);
-  if (known) return known;
+  const existing = keys.get(key);
+  if (existing) return existing;
   const slot: TimerSlot = {
     happens: 'timer',
     part,
@@ -131,7 +131,7 @@ function slotOf(part: PartState, { name, key, fires }: ChartTimer): TimerSlot {
     key,
     fires,
     label: `${part.address}/${name}@${key}`,
-    luck: `${part.address}:${name}@${key}`,
+    rngKey: `${part.address}:${name}@${key}`,
     times: 0,
     entry: null,
     fired: null,
@@ -142,17 +142,20 @@ function slotOf(part: PartState, { name, key, fires }: ChartTimer): TimerSlot {
   return slot;
 }
 
-function drawLength(world: World, slot: TimerSlot): Micros {
-  const { part, name, luck, times } = slot;
+function drawDuration(world: World, slot: TimerSlot): Micros {
+  const { part, name, rngKey, times } = slot;
   const range = part.spec.timers[name];
-  assert(range !== undefined && part.chart !== null, `a timer has a range: ${name}`);
-  const { low, high } = typeof range === 'function' ? range(readState(part.chart).context) : range;
-  return low === high ? low : between({ low, high }, world.choices.u32('timer', luck, times));
+  assert(range !== undefined && part.snapshot !== null, `a timer must have a range: ${name}`);
+  const { low, high } =
+    typeof range === 'function' ? range(readState(part.snapshot).context) : range;
+  return low === high
+    ? low
+    : uniformBetween({ low, high }, world.choices.u32('timer', rngKey, times));
 }
 
 /**
- * A slow clock says the same for several moments of true time, and a timer that takes none was due
- * at the first of them.
+ * A slow clock shows the same reading for several true instants, so the deadline of a zero-length
+ * timer can be in the past. It is clamped to now.
  */
 function armWhenDue(world: World, slot: TimerSlot): void {
   const moment = timeWhenClockReads(slot.part.node.clock, slot.due);
@@ -161,46 +164,46 @@ function armWhenDue(world: World, slot: TimerSlot): void {
 
 function arm(world: World, slot: TimerSlot, moment: Instant): void {
   const { part } = slot;
-  const entry: AgendaEntry<PendingAction> = {
+  const entry: QueueEntry<PendingAction> = {
     at: moment,
-    class: CLASS.timer,
-    target: part.node.place,
-    source: part.place,
+    class: ACTION_CLASS.timer,
+    target: part.node.index,
+    source: part.index,
     seq: slot.times - 1,
     copy: 0,
     name: slot.label,
-    what: slot,
+    action: slot,
     cancelled: false,
   };
   slot.entry = entry;
-  world.agenda.add(entry);
+  world.queue.add(entry);
 }
 
 function clearSlot(world: World, slot: TimerSlot): void {
   if (slot.entry) slot.entry.cancelled = true;
-  if (slot.fired) takeBack(slot.part, slot.fired);
+  if (slot.fired) removeFromInbox(slot.part, slot.fired);
   slot.entry = null;
   slot.fired = null;
-  if (!world.recorder) return void tally(world);
+  if (!world.recorder) return void countEvent(world);
   const event = draftForPart(slot.part, world, 'timerCancelled', slot.name);
   event.peerPart = slot.key;
   event.cause = slot.set;
   record(world, event);
 }
 
-/** It has fired and its part has not taken it yet: it never will. */
-function takeBack({ thread }: PartState, fired: Mail): void {
-  const place = thread.inbox.indexOf(fired);
-  if (place >= 0) thread.inbox.splice(place, 1);
+/** Removes a fired timer's input from the inbox before it is handled. */
+function removeFromInbox({ thread }: PartState, fired: Mail): void {
+  const index = thread.inbox.indexOf(fired);
+  if (index >= 0) thread.inbox.splice(index, 1);
 }
 
-function tellSet(
+function recordSet(
   world: World,
   cause: number,
   slot: TimerSlot,
   { n, length }: { readonly n: number; readonly length: Micros },
 ): number {
-  if (!world.recorder) return tally(world);
+  if (!world.recorder) return countEvent(world);
   const event = draftForPart(slot.part, world, 'timerSet', slot.name);
   event.peerPart = slot.key;
   event.cause = cause;
@@ -208,25 +211,25 @@ function tellSet(
   return record(world, setData(event, { length }));
 }
 
-function tellFired(world: World, slot: TimerSlot): number {
-  if (!world.recorder) return tally(world);
+function recordFired(world: World, slot: TimerSlot): number {
+  if (!world.recorder) return countEvent(world);
   const event = draftForPart(slot.part, world, 'timerFired', slot.name);
   event.peerPart = slot.key;
   event.cause = slot.set;
   return record(world, event);
 }
 
-/** Two timers fire at one instant, the later one with the earlier. */
-function collide(world: World, slot: TimerSlot): void {
+/** Applies `collide` interventions by moving the later timer to the earlier one's instant. */
+function applyCollisions(world: World, slot: TimerSlot): void {
   if (world.core !== null) return;
-  for (const intent of world.steering.collisions) {
-    const [one, other] = intent.timers.map((name) => findArmed(world, name));
+  for (const collision of world.faultSchedule.collisions) {
+    const [one, other] = collision.timers.map((name) => findArmed(world, name));
     if (!one?.entry || !other?.entry || (slot !== one && slot !== other)) continue;
     const late = one.entry.at < other.entry.at ? other : one;
     const moment = late === one ? other.entry.at : one.entry.at;
     if (late.entry) late.entry.cancelled = true;
     arm(world, late, later(moment, 0));
-    world.steering.acted.add(intent);
+    world.faultSchedule.acted.add(collision);
   }
 }
 

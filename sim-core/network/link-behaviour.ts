@@ -1,56 +1,58 @@
-/**
- * What a link does to its messages: the rules that concern it, sorted out once and not for every
- * message.
- */
+/** Link behaviour: the rules that apply to a link, resolved once instead of per message. */
 import type { Range } from '../base/integers.ts';
 import type { Micros } from '../base/time.ts';
-import { concerns, type Between, type Latency, type LinkKind, type Rule } from './rules.ts';
+import { matchesLink, type LinkFilter, type Latency, type LinkKind, type Rule } from './rules.ts';
 
 type RuleOf<Type extends Rule['type']> = Extract<Rule, { readonly type: Type }>;
 
-type Odds = RuleOf<'loss' | 'duplication'>;
+type ArrivalRule = RuleOf<'loss' | 'duplication'>;
 
 export interface LinkBehaviour {
   readonly ordered: boolean;
   readonly latency: Latency | null;
   readonly offset: Range | null;
   readonly reordering: readonly RuleOf<'reordering'>[];
-  /** What may happen to a message when it arrives, in the order of the rules. */
-  readonly odds: readonly Odds[];
+  /** Loss and duplication rules, evaluated in order on arrival. */
+  readonly arrivalRules: readonly ArrivalRule[];
   readonly bytesPerSecond: number | null;
   readonly capacity: RuleOf<'capacity'> | null;
 }
 
-/** How long a connection takes to be set up, and how long a stall it bears. */
+/** A connection's setup time and stall timeout. */
 export interface ConnectionSettings {
   readonly connect: Range;
-  /** Endless, if null. */
+  /** The stall timeout, or null for none. */
   readonly patience: Micros | null;
 }
 
-type Ends = Required<Between>;
+type LinkEnds = Required<LinkFilter>;
 
-/** Of each kind of rule, the first that concerns the link applies. */
-export function behaviourOf(links: LinkKind, rules: readonly Rule[], link: Ends): LinkBehaviour {
-  const concerning = rules.filter((rule) => concerns(rule, link));
-  const all = <Type extends Rule['type']>(type: Type) =>
-    concerning.filter((rule): rule is RuleOf<Type> => rule.type === type);
+/** Resolves a link's behaviour. For each kind of rule, the first match applies. */
+export function resolveBehaviour(
+  links: LinkKind,
+  rules: readonly Rule[],
+  link: LinkEnds,
+): LinkBehaviour {
+  const matching = rules.filter((rule) => matchesLink(rule, link));
+  const rulesOfType = <Type extends Rule['type']>(type: Type) =>
+    matching.filter((rule): rule is RuleOf<Type> => rule.type === type);
   const ordered = links === 'ordered';
   return {
     ordered,
-    latency: all('latency')[0]?.latency ?? null,
-    offset: all('offset')[0]?.range ?? null,
-    reordering: ordered ? [] : all('reordering').filter(isOn),
-    odds: concerning.filter((rule) => isOdds(rule, ordered)),
-    bytesPerSecond: all('bandwidth')[0]?.bytesPerSecond ?? null,
-    capacity: all('capacity')[0] ?? null,
+    latency: rulesOfType('latency')[0]?.latency ?? null,
+    offset: rulesOfType('offset')[0]?.range ?? null,
+    reordering: ordered ? [] : rulesOfType('reordering').filter(isEnabled),
+    arrivalRules: matching.filter((rule) => isArrivalRule(rule, ordered)),
+    bytesPerSecond: rulesOfType('bandwidth')[0]?.bytesPerSecond ?? null,
+    capacity: rulesOfType('capacity')[0] ?? null,
   };
 }
 
 /**
- * The rule may name either direction. Without one a connection takes no time and never times out.
+ * Finds the connection rule for either direction. If no rule matches, connecting takes no time and
+ * the connection never times out.
  */
-export function connectionSettingsOf(
+export function findConnectionSettings(
   rules: readonly Rule[],
   a: string,
   b: string,
@@ -58,24 +60,24 @@ export function connectionSettingsOf(
   const rule = rules.find(
     (one): one is RuleOf<'connection'> =>
       one.type === 'connection' &&
-      (concerns(one, { from: a, to: b }) || concerns(one, { from: b, to: a })),
+      (matchesLink(one, { from: a, to: b }) || matchesLink(one, { from: b, to: a })),
   );
   return rule ?? { connect: { low: 0, high: 0 }, patience: null };
 }
 
-/** In liveness mode a link of the core keeps only the rules that make it slow. */
+/** Keeps only the rules that slow a link down. Used for the core in liveness mode. */
 export function withoutFaults(rules: readonly Rule[]): Rule[] {
   return rules.filter(
     ({ type }) => type === 'latency' || type === 'offset' || type === 'bandwidth',
   );
 }
 
-/** A connection doubles nothing. */
-function isOdds(rule: Rule, ordered: boolean): rule is Odds {
-  return (rule.type === 'loss' || (rule.type === 'duplication' && !ordered)) && isOn(rule);
+/** An ordered link never duplicates messages. */
+function isArrivalRule(rule: Rule, ordered: boolean): rule is ArrivalRule {
+  return (rule.type === 'loss' || (rule.type === 'duplication' && !ordered)) && isEnabled(rule);
 }
 
-/** A fault that is off draws nothing. */
-function isOn({ chance }: RuleOf<'reordering' | 'loss' | 'duplication'>): boolean {
+/** A rule with probability zero is skipped, so that it makes no random draw. */
+function isEnabled({ chance }: RuleOf<'reordering' | 'loss' | 'duplication'>): boolean {
   return chance.num > 0;
 }

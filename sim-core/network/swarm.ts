@@ -1,20 +1,20 @@
 /**
- * Random fault profiles, after the swarm testing of TigerBeetle's VOPR: for each kind of fault it
- * is drawn first whether it happens in this run at all, then how badly. What a profile draws is a
- * list of rules and of faults by the clock: data, like those of a script.
+ * Swarm testing with random fault profiles, after TigerBeetle's simulator, the VOPR. For each kind
+ * of fault, one draw decides whether it is enabled in this run and further draws decide its
+ * intensity. The result is plain data, like a script: a list of rules and timed faults.
  *
- * VOPR's rates are per tick of an endless run; a run of ours is short, so that ours are per run: a
- * kind that is on strikes a node (or the network) up to `MOST` times before `until`.
+ * The VOPR's rates are per tick of an endless run. Our runs are short, so our rates are per run. An
+ * enabled kind hits a node (or the network) up to about `MAX_FREQUENCY` times before `until`.
  */
 import type { Choices } from '../base/choices.ts';
 import { exponential } from '../base/exponential.ts';
-import { below, between, happens, ratio, type Ratio } from '../base/integers.ts';
+import { uniformBelow, uniformBetween, isDrawHit, ratio, type Ratio } from '../base/integers.ts';
 import { compareNames, type NodeId } from '../base/names.ts';
 import { ms, type Micros } from '../base/time.ts';
-import { drawnWall } from './drawn-wall.ts';
+import { drawPartition } from './random-partition.ts';
 import type { Fault } from './faults.ts';
 import type { Rule } from './rules.ts';
-import type { DrawnWall } from './walls.ts';
+import type { RandomPartition } from './partitions.ts';
 
 export const SWARM_KINDS = [
   'loss',
@@ -32,19 +32,19 @@ export const SWARM_KINDS = [
 export type SwarmKind = (typeof SWARM_KINDS)[number];
 
 export interface Swarm {
-  /** Which kinds may be on. */
+  /** The kinds that may be enabled. */
   readonly kinds: readonly SwarmKind[];
-  /** How likely each is on. */
+  /** Probability that each kind is enabled. */
   readonly on: Ratio;
-  /** Which nodes may crash, pause, be walled off; left out: all. */
+  /** Nodes that may be crashed, paused or partitioned. Defaults to all. */
   readonly nodes?: readonly NodeId[];
-  /** Faults happen up to this time; then all is healed, restarted and resumed. */
+  /** Faults end at this time, when everything is healed, restarted and resumed. */
   readonly until: Micros;
 }
 
 export interface SwarmPlan {
   readonly rules: readonly Rule[];
-  /** In order of time. */
+  /** Sorted by time. */
   readonly faults: readonly TimedFault[];
 }
 
@@ -53,21 +53,24 @@ interface TimedFault {
   readonly fault: Fault;
 }
 
-/** How often a kind that is on strikes at most. */
-const MOST = 6;
+/**
+ * Maximum target number of fault episodes per enabled kind. The target is drawn from 1 to this
+ * value.
+ */
+const MAX_FREQUENCY = 6;
 
-/** What a swarm does to a run of these nodes. */
-export function swarmOf(swarm: Swarm, choices: Choices, nodes: readonly NodeId[]): SwarmPlan {
+/** Draws a swarm's rules and faults for these nodes. */
+export function drawSwarm(swarm: Swarm, choices: Choices, nodes: readonly NodeId[]): SwarmPlan {
   const draw: Draw = (key, n) => choices.u32('swarm', key, n);
   const on = new Set(
-    SWARM_KINDS.filter((kind) => swarm.kinds.includes(kind) && happens(swarm.on, draw(kind, 0))),
+    SWARM_KINDS.filter((kind) => swarm.kinds.includes(kind) && isDrawHit(swarm.on, draw(kind, 0))),
   );
   const names = [...(swarm.nodes ?? nodes)].sort(compareNames);
-  const plan: Plan = { swarm, draw, on, names };
+  const plan: SwarmContext = { swarm, draw, on, names };
   const faults = [
     ...(on.has('partition') ? partitions(plan, choices) : []),
     ...(on.has('clog') ? names.flatMap((node) => clogs(plan, node)) : []),
-    ...names.flatMap((node) => deathsAndSleep(plan, node)),
+    ...names.flatMap((node) => crashesAndPauses(plan, node)),
     ...(on.has('clock') ? names.flatMap((node) => clocks(plan, node)) : []),
     ...(on.has('slowSync') ? names.flatMap((node) => slowDisk(plan, node)) : []),
   ];
@@ -76,28 +79,32 @@ export function swarmOf(swarm: Swarm, choices: Choices, nodes: readonly NodeId[]
 
 type Draw = (key: string, n: number) => number;
 
-interface Plan {
+interface SwarmContext {
   readonly swarm: Swarm;
   readonly draw: Draw;
   readonly on: ReadonlySet<SwarmKind>;
   readonly names: readonly NodeId[];
 }
 
-/** Intensities as VOPR's network has them: a third lost at worst, half doubled, 30 to 100 ms. */
-function networkRules({ on, draw }: Plan): Rule[] {
-  const percent = (kind: SwarmKind, most: number) => ratio(1 + below(most, draw(kind, 1)), 100);
+/**
+ * Intensities follow the VOPR's network: up to a third lost, up to half duplicated, and a mean
+ * latency of 30 to 100 ms.
+ */
+function networkRules({ on, draw }: SwarmContext): Rule[] {
+  const percent = (kind: SwarmKind, max: number) =>
+    ratio(1 + uniformBelow(max, draw(kind, 1)), 100);
   const rules: Rule[] = [];
   if (on.has('loss')) rules.push({ type: 'loss', chance: percent('loss', 30) });
   if (on.has('duplication')) {
     rules.push({ type: 'duplication', chance: percent('duplication', 50) });
   }
   if (on.has('reordering')) {
-    const by = { low: 0, high: ms(1 + below(100, draw('reordering', 2))) };
+    const by = { low: 0, high: ms(1 + uniformBelow(100, draw('reordering', 2))) };
     rules.push({ type: 'reordering', chance: percent('reordering', 30), by });
   }
   if (on.has('slowness')) {
-    const least = between({ low: 0, high: ms(30) }, draw('slowness', 1));
-    const mean = between({ low: ms(30), high: ms(100) }, draw('slowness', 2));
+    const least = uniformBetween({ low: 0, high: ms(30) }, draw('slowness', 1));
+    const mean = uniformBetween({ low: ms(30), high: ms(100) }, draw('slowness', 2));
     rules.push({ type: 'latency', latency: { shape: 'exponential', least, mean } });
   }
   return rules;
@@ -110,31 +117,31 @@ interface Episode {
 }
 
 /**
- * Trouble that comes and goes, one after the other. How often and for how long on average is drawn
- * first; the last one ends with the swarm.
+ * Draws consecutive fault episodes. Their mean frequency and duration are drawn first. The last
+ * episode ends no later than the swarm.
  */
-function episodes({ draw, swarm: { until } }: Plan, key: string): Episode[] {
-  const often = 1 + below(MOST, draw(`${key} often`, 0));
-  const gap = Math.floor(until / (often + 1));
-  const lasts = Math.floor((gap * (1 + below(4, draw(`${key} lasts`, 0)))) / 4);
-  const found: Episode[] = [];
+function drawEpisodes({ draw, swarm: { until } }: SwarmContext, key: string): Episode[] {
+  const frequency = 1 + uniformBelow(MAX_FREQUENCY, draw(`${key} often`, 0));
+  const gap = Math.floor(until / (frequency + 1));
+  const meanDuration = Math.floor((gap * (1 + uniformBelow(4, draw(`${key} lasts`, 0)))) / 4);
+  const episodes: Episode[] = [];
   let now = 0;
-  for (let n = 0; n < 2 * MOST; n++) {
+  for (let n = 0; n < 2 * MAX_FREQUENCY; n++) {
     const from = now + 1 + exponential(gap, draw(`${key} begins`, n));
     if (from >= until) break;
-    now = Math.min(until, from + 1 + exponential(lasts, draw(`${key} ends`, n)));
-    found.push({ n, from, until: now });
+    now = Math.min(until, from + 1 + exponential(meanDuration, draw(`${key} ends`, n)));
+    episodes.push({ n, from, until: now });
   }
-  return found;
+  return episodes;
 }
 
-/** What happens at the beginning and at the end of each episode. */
-function strikes(
-  found: readonly Episode[],
-  both: (episode: Episode) => [Fault, Fault],
+/** Converts each episode into a fault at its start and a fault at its end. */
+function toTimedFaults(
+  episodes: readonly Episode[],
+  createFaults: (episode: Episode) => [Fault, Fault],
 ): TimedFault[] {
-  return found.flatMap((episode) => {
-    const [begins, ends] = both(episode);
+  return episodes.flatMap((episode) => {
+    const [begins, ends] = createFaults(episode);
     return [
       { at: episode.from, fault: begins },
       { at: episode.until, fault: ends },
@@ -142,30 +149,33 @@ function strikes(
   });
 }
 
-function partitions(plan: Plan, choices: Choices): TimedFault[] {
+function partitions(plan: SwarmContext, choices: Choices): TimedFault[] {
   const { names, draw } = plan;
   const shapes = shapesFor(names.length);
   if (shapes.length === 0) return [];
-  return strikes(episodes(plan, 'partition'), ({ n }) => {
-    const shape = shapes[below(shapes.length, draw('partition shape', n))] ?? 'isolate';
-    const drawn: DrawnWall = { type: 'drawn', shape, of: names };
-    const from = names[below(names.length, draw('partition from', n))] ?? '';
-    const wall = shape === 'reaches' ? { ...drawn, node: from } : drawn;
-    return [{ type: 'partition', wall: drawnWall(wall, choices, 'swarm', n) }, { type: 'heal' }];
+  return toTimedFaults(drawEpisodes(plan, 'partition'), ({ n }) => {
+    const shape = shapes[uniformBelow(shapes.length, draw('partition shape', n))] ?? 'isolate';
+    const drawn: RandomPartition = { type: 'drawn', shape, of: names };
+    const from = names[uniformBelow(names.length, draw('partition from', n))] ?? '';
+    const partition = shape === 'reaches' ? { ...drawn, node: from } : drawn;
+    return [
+      { type: 'partition', wall: drawPartition(partition, choices, 'swarm', n) },
+      { type: 'heal' },
+    ];
   });
 }
 
-/** A ring needs four: among three each reaches a majority only if it reaches all. */
-function shapesFor(nodes: number): DrawnWall['shape'][] {
+/** A majority ring needs four nodes. With three, every node would still reach all the others. */
+function shapesFor(nodes: number): RandomPartition['shape'][] {
   if (nodes < 2) return [];
   if (nodes === 2) return ['isolate', 'reaches'];
-  const small: DrawnWall['shape'][] = ['isolate', 'reaches', 'halves', 'bridge'];
+  const small: RandomPartition['shape'][] = ['isolate', 'reaches', 'halves', 'bridge'];
   return nodes === 3 ? small : [...small, 'majorityRing'];
 }
 
-function clogs(plan: Plan, node: NodeId): TimedFault[] {
-  return strikes(episodes(plan, `clog ${node}`), ({ n }) => {
-    const out = below(2, plan.draw(`clog ${node} way`, n)) === 0;
+function clogs(plan: SwarmContext, node: NodeId): TimedFault[] {
+  return toTimedFaults(drawEpisodes(plan, `clog ${node}`), ({ n }) => {
+    const out = uniformBelow(2, plan.draw(`clog ${node} way`, n)) === 0;
     const link = out ? { from: node } : { to: node };
     return [
       { type: 'clog', ...link },
@@ -174,19 +184,20 @@ function clogs(plan: Plan, node: NodeId): TimedFault[] {
   });
 }
 
-/** A process that is dead cannot stand still: crashes and pauses of a node take turns. */
-function deathsAndSleep(plan: Plan, node: NodeId): TimedFault[] {
+/** Crashes and pauses share a node's episodes, because a crashed process cannot be paused. */
+function crashesAndPauses(plan: SwarmContext, node: NodeId): TimedFault[] {
   const { on, draw } = plan;
-  const [dies, sleeps] = [on.has('crash'), on.has('pause')];
-  if (!dies && !sleeps) return [];
-  return strikes(episodes(plan, `process ${node}`), ({ n }) => {
-    const crashes = dies && (!sleeps || below(2, draw(`process ${node} which`, n)) === 0);
+  const [canCrash, canPause] = [on.has('crash'), on.has('pause')];
+  if (!canCrash && !canPause) return [];
+  return toTimedFaults(drawEpisodes(plan, `process ${node}`), ({ n }) => {
+    const crashes =
+      canCrash && (!canPause || uniformBelow(2, draw(`process ${node} which`, n)) === 0);
     if (!crashes)
       return [
         { type: 'pause', node },
         { type: 'resume', node },
       ];
-    const unsynced = below(2, draw(`crash ${node} torn`, n)) === 0 ? 'torn' : 'lost';
+    const unsynced = uniformBelow(2, draw(`crash ${node} torn`, n)) === 0 ? 'torn' : 'lost';
     return [
       { type: 'crash', node, unsynced },
       { type: 'restart', node },
@@ -194,10 +205,10 @@ function deathsAndSleep(plan: Plan, node: NodeId): TimedFault[] {
   });
 }
 
-/** Up to half a second off from the beginning, and up to 500 ppm fast or slow until the end. */
-function clocks({ draw, swarm: { until } }: Plan, node: NodeId): TimedFault[] {
-  const by = below(ms(1000) + 1, draw(`clock ${node}`, 0)) - ms(500);
-  const ppm = below(1001, draw(`clock ${node}`, 1)) - 500;
+/** Draws an initial offset of up to 0.5 s, and a drift of up to 500 ppm until the swarm ends. */
+function clocks({ draw, swarm: { until } }: SwarmContext, node: NodeId): TimedFault[] {
+  const by = uniformBelow(ms(1000) + 1, draw(`clock ${node}`, 0)) - ms(500);
+  const ppm = uniformBelow(1001, draw(`clock ${node}`, 1)) - 500;
   return [
     { at: 0, fault: { type: 'clockStep', node, by } },
     { at: 0, fault: { type: 'clockDrift', node, ppm } },
@@ -205,9 +216,9 @@ function clocks({ draw, swarm: { until } }: Plan, node: NodeId): TimedFault[] {
   ];
 }
 
-function slowDisk({ draw, swarm: { until } }: Plan, node: NodeId): TimedFault[] {
-  const low = between({ low: 0, high: ms(5) }, draw(`slowSync ${node}`, 0));
-  const more = between({ low: 0, high: ms(45) }, draw(`slowSync ${node}`, 1));
+function slowDisk({ draw, swarm: { until } }: SwarmContext, node: NodeId): TimedFault[] {
+  const low = uniformBetween({ low: 0, high: ms(5) }, draw(`slowSync ${node}`, 0));
+  const more = uniformBetween({ low: 0, high: ms(45) }, draw(`slowSync ${node}`, 1));
   return [
     { at: 0, fault: { type: 'slowSync', node, range: { low, high: low + more } } },
     { at: until, fault: { type: 'slowSync', node, range: { low: 0, high: 0 } } },

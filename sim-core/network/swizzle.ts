@@ -1,6 +1,6 @@
 /**
- * Swizzle-clogging, after FoundationDB's workload of that name: nodes are cut off one by one and
- * come back one by one in another order, so that every partial view of the others occurs.
+ * Swizzle-clogging, after FoundationDB's workload of that name. Nodes are cut off one by one and
+ * restored one by one in a different order, so that they get many partial views of each other.
  *
  *     A  ──┤                 ├──────      clogged in the order A, C, B,
  *     B  ────────┤     ├────────────      unclogged in the order B, C, A
@@ -8,28 +8,28 @@
  */
 import type { Choices } from '../base/choices.ts';
 import type { Micros } from '../base/time.ts';
-import { drawnOrder } from './drawn-order.ts';
+import { shuffleNodes } from './random-order.ts';
 import type { Fault } from './faults.ts';
 
 export interface SwizzleStep {
-  /** So long after the beginning. */
+  /** Time since the swizzle began. */
   readonly at: Micros;
   readonly fault: Fault;
 }
 
-/** What the n-th swizzle of a run does, step by step. The last step is at its end. */
-export function swizzleOf(
+/** Draws the steps of a run's n-th swizzle. The last step is at the end of its duration. */
+export function drawSwizzle(
   { nodes, over }: Extract<Fault, { readonly type: 'swizzle' }>,
   choices: Choices,
   n: number,
 ): SwizzleStep[] {
-  const order = (key: string) => drawnOrder(nodes, choices, { domain: 'swizzle', key, n });
-  const [shut, opened] = [order('clog'), order('unclog')];
-  const steps = 2 * shut.length;
+  const order = (key: string) => shuffleNodes(nodes, choices, { domain: 'swizzle', key, n });
+  const [clogged, unclogged] = [order('clog'), order('unclog')];
+  const steps = 2 * clogged.length;
   return [
-    ...shut.flatMap((node, i) => bothWays('clog', node, Math.floor((over * i) / steps))),
-    ...opened.flatMap((node, i) =>
-      bothWays('unclog', node, Math.floor((over * (shut.length + i + 1)) / steps)),
+    ...clogged.flatMap((node, i) => bothWays('clog', node, Math.floor((over * i) / steps))),
+    ...unclogged.flatMap((node, i) =>
+      bothWays('unclog', node, Math.floor((over * (clogged.length + i + 1)) / steps)),
     ),
   ];
 }

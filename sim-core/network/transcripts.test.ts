@@ -1,10 +1,10 @@
-/** Every rule, fault and intervention of the network, seen at work: a golden transcript each. */
+/** Golden transcripts, one for each network rule, fault and intervention. */
 import { expect, it } from 'vitest';
 import { ratio } from '../base/integers.ts';
 import { ms } from '../base/time.ts';
 import type { Intervention } from '../kernel/interventions.ts';
 import { at } from '../kernel/script.ts';
-import { watch, type Tiny } from '../testing/tiny.ts';
+import { runTiny, type TinyWorld } from '../testing/tiny.ts';
 import { transcript } from '../trace/transcript.ts';
 import { crash, heal, isolate, oneWay, partition, pause, restart, resume } from './faults.ts';
 import type { Fault } from './faults.ts';
@@ -19,7 +19,7 @@ const range = (low: number, high: number) => ({ low: ms(low), high: ms(high) });
 const datagrams = on('unordered');
 const connected = on('ordered');
 
-/** Three pairs that write to each other all the time. */
+/** Three nodes that keep sending to each other. */
 const busy = ['A', 'B', 'C'].map((name, i) => {
   const others = ['A', 'B', 'C'].filter((other) => other !== name).join(',');
   return pal(
@@ -30,7 +30,7 @@ const busy = ['A', 'B', 'C'].map((name, i) => {
 
 const ping = { from: 'A', to: 'B', type: 'ping', n: 0, copy: 0 };
 
-const STORIES: Readonly<Record<string, Tiny>> = {
+const STORIES: Readonly<Record<string, TinyWorld>> = {
   // Rules.
   'latency-bimodal': datagrams([pal('A', ['0 B ping*6']), pal('B')], {
     rules: [
@@ -63,7 +63,7 @@ const STORIES: Readonly<Record<string, Tiny>> = {
     seed: 3,
   }),
   bandwidth: datagrams([pal('A', ['0 B ping*4', '30 B ping']), pal('B')], {
-    // "{}" and "ping" are six bytes: six milliseconds each.
+    // "{}" plus "ping" is six bytes, so each message takes 6 ms.
     rules: [slow, { type: 'bandwidth', bytesPerSecond: 1000 }],
   }),
   'capacity-drop-newest': datagrams([pal('A', ['0 B a', '1 B b', '2 B c', '9 B d']), pal('B')], {
@@ -75,7 +75,7 @@ const STORIES: Readonly<Record<string, Tiny>> = {
   'capacity-block-sender': datagrams([pal('A', ['0 B a*3', '1 B b', '2 B c']), pal('B')], {
     rules: [slow, { type: 'capacity', messages: 2, whenFull: 'block sender' }],
   }),
-  weather: datagrams([pal('A', ['0 B ping', '10 B ping', '20 B ping']), pal('B')], {
+  conditions: datagrams([pal('A', ['0 B ping', '10 B ping', '20 B ping']), pal('B')], {
     rules: [slow],
     faults: [
       [8, { type: 'weather', rules: [{ type: 'loss', chance: ratio(1, 1) }] }],
@@ -83,7 +83,7 @@ const STORIES: Readonly<Record<string, Tiny>> = {
     ],
   }),
 
-  // Walls and clogs.
+  // Partitions and clogs.
   partition: datagrams(busy, {
     rules: [slow],
     faults: [
@@ -92,7 +92,7 @@ const STORIES: Readonly<Record<string, Tiny>> = {
       [26, oneWay(['A'], ['B'])],
     ],
   }),
-  'partition-drawn': datagrams(busy, {
+  'partition-random': datagrams(busy, {
     rules: [slow],
     faults: [
       [8, { type: 'partition', wall: { type: 'drawn', shape: 'isolate', of: ['A', 'B', 'C'] } }],
@@ -140,7 +140,7 @@ const STORIES: Readonly<Record<string, Tiny>> = {
     rules: [slow],
     faults: [[5, { type: 'reset', between: ['A', 'B'] }]],
   }),
-  'reset-behind-a-wall': connected([pal('A', ['0 B a', '6 B b', '40 B c']), pal('B')], {
+  'reset-in-partition': connected([pal('A', ['0 B a', '6 B b', '40 B c']), pal('B')], {
     rules: [slow, { type: 'connection', connect: range(3, 9), patience: ms(100) }],
     faults: [
       [5, isolate('B')],
@@ -148,7 +148,7 @@ const STORIES: Readonly<Record<string, Tiny>> = {
       [25, heal()],
     ],
   }),
-  patience: connected([pal('A', ['0 B a', '1 B b', '60 B c']), pal('B', ['2 A d'])], {
+  'connection-timeout': connected([pal('A', ['0 B a', '1 B b', '60 B c']), pal('B', ['2 A d'])], {
     rules: [slow, { type: 'connection', connect: range(3, 9), patience: ms(20) }],
     faults: [
       [3, oneWay(['A'], ['B'])],
@@ -197,47 +197,60 @@ const STORIES: Readonly<Record<string, Tiny>> = {
   },
 
   // Interventions.
-  'hand-drop': intervened('unordered', { do: 'drop', ...ping }),
-  'hand-drop-connected': intervened('ordered', { do: 'drop', ...ping }),
-  'hand-delay': intervened('ordered', { do: 'delay', by: ms(7), ...ping }),
-  'hand-duplicate': intervened('ordered', { do: 'duplicate', ...ping }),
-  'hand-deliver': intervened('unordered', { do: 'deliver', at: ms(2), ...ping, n: 1 }),
-  'hand-deliver-connected': intervened('ordered', { do: 'deliver', at: ms(2), ...ping, n: 1 }),
-  'hand-last': intervened('unordered', { do: 'last', ...ping }),
-  'hand-lose-replies': intervened('unordered', { do: 'loseReplies', from: ms(13), until: ms(16) }),
+  'edit-drop': withIntervention('unordered', { do: 'drop', ...ping }),
+  'edit-drop-connected': withIntervention('ordered', { do: 'drop', ...ping }),
+  'edit-delay': withIntervention('ordered', { do: 'delay', by: ms(7), ...ping }),
+  'edit-duplicate': withIntervention('ordered', { do: 'duplicate', ...ping }),
+  'edit-deliver': withIntervention('unordered', { do: 'deliver', at: ms(2), ...ping, n: 1 }),
+  'edit-deliver-connected': withIntervention('ordered', {
+    do: 'deliver',
+    at: ms(2),
+    ...ping,
+    n: 1,
+  }),
+  'edit-last': withIntervention('unordered', { do: 'last', ...ping }),
+  'edit-lose-replies': withIntervention('unordered', {
+    do: 'loseReplies',
+    from: ms(13),
+    until: ms(16),
+  }),
 };
 
-// A file is its own expectation. `vitest -u` rewrites it; the diff is the change in behaviour.
-it.each(Object.entries(STORIES))('%s goes on as written', async (name, story) => {
-  const { trace, outcome } = watch(story);
-  const idle = (story.interventions ?? []).filter((one) => !outcome.acted.has(one));
-  const told = [
+// The golden file is the expectation. `vitest -u` rewrites it, and the diff shows the change in
+// behaviour.
+it.each(Object.entries(STORIES))('%s matches its transcript', async (name, story) => {
+  const { trace, outcome } = runTiny(story);
+  const unapplied = (story.interventions ?? []).filter((one) => !outcome.acted.has(one));
+  const lines = [
     ...transcript(trace, { all: true })
       .split('\n')
       .filter((line) => !NOISE.test(line)),
-    ...idle.map(({ do: intervention }) => `no longer applies: ${intervention}`),
+    ...unapplied.map(({ do: intervention }) => `no longer applies: ${intervention}`),
   ];
-  await expect(`${told.join('\n')}\n`).toMatchFileSnapshot(`testdata/${name}.txt`);
+  await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(`testdata/${name}.txt`);
 });
 
-/** How the nodes start, when pens move, and that what was delivered is taken. */
+/** Filters out node starts, the senders' internal events and the steps that follow deliveries. */
 const NOISE = /^ +0\.000  \w +(?:\w+: )?start\b|  \w +pen: |  \w +album: (?!link)/;
 
-/** A writes twice, C once a little later, and A asks. */
-function intervened(links: LinkKind, intervention: Intervention): Tiny {
+/** A sends two pings, C sends one slightly later, and then A sends a request. */
+function withIntervention(links: LinkKind, intervention: Intervention): TinyWorld {
   const nodes = [pal('A', ['0 B ping', '1 B ping', '5 B ask']), pal('B'), pal('C', ['4 B ping'])];
   return { ...on(links)(nodes, { rules: [slow] }), interventions: [intervention] };
 }
 
-interface Trouble {
+interface NetworkSetup {
   readonly rules: readonly Rule[];
-  /** By milliseconds. */
+  /** Times are in milliseconds. */
   readonly faults?: readonly (readonly [number, Fault])[];
   readonly seed?: number;
 }
 
 function on(links: LinkKind) {
-  return (nodes: Tiny['nodes'], { rules, faults = [], seed = 1 }: Trouble): Tiny => ({
+  return (
+    nodes: TinyWorld['nodes'],
+    { rules, faults = [], seed = 1 }: NetworkSetup,
+  ): TinyWorld => ({
     seed,
     nodes,
     network: { links, rules },

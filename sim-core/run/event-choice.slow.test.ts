@@ -1,28 +1,28 @@
-/** The choices that a trace shows are enough to repeat its run. */
+/** Property test: the choices extracted from a trace are enough to replay its run. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { standardStepper, type Stepper } from '../kernel/stepper.ts';
-import { handled } from '../kernel/testing/trouble.ts';
+import { anyEditedWorld } from '../kernel/testing/random-worlds.ts';
 import { replayOrder } from '../testing/replay-order.ts';
-import { watch, type Watched } from '../testing/tiny.ts';
-import { choiceOf } from './event-choice.ts';
+import { runTiny, type ObservedRun } from '../testing/tiny.ts';
+import { findChoice } from './event-choice.ts';
 
-it('the choices of a recorded run lead every node through the same states', () => {
+it('replaying a run’s choices takes every node through the same states', () => {
   fc.assert(
-    fc.property(handled(), (world) => {
+    fc.property(anyEditedWorld(), (world) => {
       const tiny = { ...world, stepper: withoutClocks(standardStepper()) };
-      const recorded = watch(tiny);
-      const choices = recorded.events.flatMap((event) => choiceOf(recorded.trace, event) ?? []);
-      // No choice stands for a crash in the middle of a step.
+      const recorded = runTiny(tiny);
+      const choices = recorded.events.flatMap((event) => findChoice(recorded.trace, event) ?? []);
+      // A crash in the middle of a step cannot be expressed as a choice.
       const script = tiny.script.filter((fault) => 'crashAfter' in fault);
-      const replayed = watch({ ...tiny, script, interventions: [], order: replayOrder(choices) });
-      expect(statesOf(replayed)).toEqual(statesOf(recorded));
+      const replayed = runTiny({ ...tiny, script, interventions: [], order: replayOrder(choices) });
+      expect(getStatesByNode(replayed)).toEqual(getStatesByNode(recorded));
     }),
     { numRuns: 100 },
   );
 });
 
-/** A run by an order makes up its times, so the state machines must not read them. */
+/** A replayed order has artificial times, so the state machines must not read the clock. */
 function withoutClocks(stepper: Stepper): Stepper {
   const stopped = { clock: 0, steady: 0 };
   return {
@@ -32,8 +32,8 @@ function withoutClocks(stepper: Stepper): Stepper {
   };
 }
 
-/** Node by node, the states that it went through; one that a step left as it was, once. */
-function statesOf({ states }: Watched): Record<string, string[]> {
+/** Lists each node's states in order, without consecutive duplicates. */
+function getStatesByNode({ states }: ObservedRun): Record<string, string[]> {
   const byNode: Record<string, string[]> = {};
   for (const { node, text } of states) {
     const line = (byNode[node] ??= []);

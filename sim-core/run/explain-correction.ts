@@ -1,24 +1,26 @@
 /**
- * Explains why a released link now gives another run, and offers a run that shows the lesson's bug.
- * All releases so far write `v=2`, so a link does not say which one made it. A correction is named
- * only if it can have changed this very run.
+ * Correction notices. They explain why a released link now produces a different run, and offer a
+ * run that shows the lesson's bug.
+ *
+ * All releases so far write `v=2`, so a link does not identify its release. A correction is
+ * reported only if it can have changed this particular run.
  */
-import { watcherFor } from '../kernel/pattern.ts';
+import { createMatcher } from '../kernel/pattern.ts';
 import { ENGINE_FORMAT } from '../trace/fingerprint.ts';
-import { findCorrections, RELEASES, type Correction } from './corrections.ts';
-import { writeLink, type LinkView, type ParsedLink } from './link.ts';
+import { findCorrections, RELEASES, type Correction } from '../lesson/corrections.ts';
+import { writeLink, type LinkView, type ParsedLink } from '../spec/link.ts';
 import { findBug, findNearestSeed, seedsAround, violates, type Bug } from './nearest-seed.ts';
-import { prepareRun, type Prepared } from './prepare.ts';
-import { run, runBuilt, type RunResult } from './run.ts';
-import type { Scenario } from './scenario.ts';
-import type { RunSpec } from './spec.ts';
-import { stepsOf } from './steps.ts';
+import { prepareRun, type PreparedRun } from './prepare.ts';
+import { run, runCluster, type RunResult } from './run.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import type { RunSpec } from '../spec/spec.ts';
+import { findSteps } from './steps.ts';
 
 export interface CorrectionReport {
   /** Says that the lesson was corrected, then lists the causes. */
   readonly sentence: string;
   readonly causes: readonly string[];
-  /** Whether the link's run shows the lesson's bug today. */
+  /** True if the link's run shows the lesson's bug in the current version. */
   readonly showsBug: boolean;
   /** Says whether the run shows the bug, and which run does. */
   readonly advice: string;
@@ -34,18 +36,21 @@ interface SeedOffer {
 }
 
 /** Returns null if no correction explains anything about the link. */
-export function explainCorrection(link: ParsedLink, prepared: Prepared): CorrectionReport | null {
-  const pieces = explainInPieces(link, prepared);
+export function explainCorrection(
+  link: ParsedLink,
+  prepared: PreparedRun,
+): CorrectionReport | null {
+  const pieces = explainIncrementally(link, prepared);
   for (;;) {
     const piece = pieces.next();
     if (piece.done) return piece.value;
   }
 }
 
-/** As `explainCorrection`, but yields between runs, so that a worker can do other work. */
-export function* explainInPieces(
+/** Like `explainCorrection`, but yields between runs so that a worker can do other work. */
+export function* explainIncrementally(
   link: ParsedLink,
-  prepared: Prepared,
+  prepared: PreparedRun,
 ): Generator<void, CorrectionReport | null> {
   const found = findCauses(link, prepared);
   if (found === null) return null;
@@ -67,7 +72,7 @@ interface Causes {
 }
 
 /** Finds the corrections that explain a link's run, without the search for a seed. */
-export function findCauses(link: ParsedLink, prepared: Prepared): Causes | null {
+export function findCauses(link: ParsedLink, prepared: PreparedRun): Causes | null {
   const { scenario, spec, skipped } = prepared;
   const candidates = findCorrections(spec).filter((one) => mayPredate(link, prepared, one));
   if (candidates.length === 0) return null;
@@ -80,29 +85,40 @@ export function findCauses(link: ParsedLink, prepared: Prepared): Causes | null 
   // A skipped edit proves that the link is old.
   if (skipped.length > 0) return causes;
   if (link.fingerprint !== undefined) return isEdited(link, prepared) ? null : causes;
-  // A former default seed may be a coincidence. It matters only if it has lost its bug.
+  // The link may use a former default seed by coincidence, so report the correction only if that
+  // seed no longer shows the bug.
   return isBuggy && !showsBug ? causes : null;
 }
 
-/** Without a fingerprint, only a skipped edit or the release's default seed dates a link. */
-function mayPredate(link: ParsedLink, { spec, skipped }: Prepared, { after }: Correction): boolean {
+/**
+ * True if the link may be older than the correction. Without a fingerprint, only a skipped edit or
+ * a former default seed suggests that.
+ */
+function mayPredate(
+  link: ParsedLink,
+  { spec, skipped }: PreparedRun,
+  { after }: Correction,
+): boolean {
   if ((link.format ?? ENGINE_FORMAT) !== ENGINE_FORMAT) return false;
   const release = RELEASES[after];
-  if (release?.lacksSteps && stepsOf(spec)) return false;
+  if (release?.lacksSteps && findSteps(spec)) return false;
   if (link.fingerprint !== undefined || skipped.length > 0) return true;
   return release?.seeds[spec.scenario] === spec.seed && link.view.ask !== true;
 }
 
-/** Makes the run, and keeps the corrections whose events occur in it. */
+/** Executes the run and keeps the corrections whose events occur in it. */
 function runWatching(
-  { built, spec }: Prepared,
+  { cluster, spec }: PreparedRun,
   candidates: readonly Correction[],
 ): { readonly result: RunResult; readonly corrections: readonly Correction[] } {
   const seen = new Set(candidates.filter(({ events }) => events === undefined));
   const watchers = candidates.flatMap((correction) => {
-    return (correction.events ?? []).map((pattern) => ({ correction, sees: watcherFor(pattern) }));
+    return (correction.events ?? []).map((pattern) => ({
+      correction,
+      sees: createMatcher(pattern),
+    }));
   });
-  const result = runBuilt(built, spec, {
+  const result = runCluster(cluster, spec, {
     recorder: {
       event(event, entered) {
         for (const { correction, sees } of watchers) if (sees(event, entered)) seen.add(correction);
@@ -112,14 +128,14 @@ function runWatching(
   return { result, corrections: candidates.filter((one) => seen.has(one)) };
 }
 
-/** How far a seed is assumed to be changed by hand. */
+/** Maximum distance by which a user is assumed to edit a seed. */
 const EDITED_SEEDS = 2;
 
 /**
- * Detects a current link whose seed, variant or parameter was changed by hand: its fingerprint is
- * that of a current run nearby.
+ * Detects a current link whose seed, variant or parameter was edited by hand. Its fingerprint then
+ * matches a nearby current run.
  */
-function isEdited({ fingerprint }: ParsedLink, { scenario, spec }: Prepared): boolean {
+function isEdited({ fingerprint }: ParsedLink, { scenario, spec }: PreparedRun): boolean {
   const { lesson } = scenario;
   const without = (name: string) => Object.entries(spec.parameters).filter(([key]) => key !== name);
   const changes: readonly Partial<RunSpec>[] = [
@@ -129,25 +145,31 @@ function isEdited({ fingerprint }: ParsedLink, { scenario, spec }: Prepared): bo
       return { parameters: Object.fromEntries(without(name)) };
     }),
   ];
-  const own = findCorrections(spec);
+  const corrections = findCorrections(spec);
   return changes.some((change) => {
-    // A run that one of these corrections did not touch may still equal the old run.
+    // Skip a nearby spec unless all of these corrections apply to it too. Otherwise its run may
+    // still equal the link's old run.
     const others = findCorrections({ ...spec, ...change });
-    if (!own.every((one) => others.includes(one))) return false;
+    if (!corrections.every((one) => others.includes(one))) return false;
     const other = prepareRun([scenario], { ...spec, ...change });
-    return other.ok && runBuilt(other.value.built, other.value.spec).fingerprint === fingerprint;
+    return (
+      other.ok && runCluster(other.value.cluster, other.value.spec).fingerprint === fingerprint
+    );
   });
 }
 
-/** Edits name messages and moments of one seed, so the search runs without them. */
+/**
+ * Searches for a seed that shows the bug. The link's edits are dropped, because they refer to the
+ * messages and times of its own seed.
+ */
 function* findOffer(
   scenario: Scenario,
   spec: RunSpec,
   { variant, claim }: Bug,
   view: LinkView,
 ): Generator<void, Pick<CorrectionReport, 'advice' | 'offer'>> {
-  const isOwn = variant.id === spec.variant;
-  const verdict = isOwn
+  const isSameVariant = variant.id === spec.variant;
+  const verdict = isSameVariant
     ? 'This run does not show the lesson’s bug.'
     : `This variant avoids the lesson’s bug, which is in “${variant.title}”.`;
   const wanted = { ...spec, variant: variant.id, interventions: [] };
@@ -166,7 +188,7 @@ function* findOffer(
         variant: variant.id,
         seed,
         claim,
-        link: linkTo(scenario, { ...attempt, seed }, claim, view),
+        link: writeOfferLink(scenario, { ...attempt, seed }, claim, view),
       },
     };
   }
@@ -174,10 +196,11 @@ function* findOffer(
 }
 
 /**
- * An embedded or projected run stays so. The question is not asked again: the offer has revealed
- * the answer, and an answer for this seed would not count for a course's step.
+ * Writes the link to the offered run, keeping embed and presentation mode. The question is not
+ * asked again, because the offer has revealed the answer and an answer for this seed would not
+ * count for a course step.
  */
-function linkTo(scenario: Scenario, spec: RunSpec, claim: string, old: LinkView): string {
+function writeOfferLink(scenario: Scenario, spec: RunSpec, claim: string, old: LinkView): string {
   const frame = Object.entries(old).filter(([name]) => /^(?:embed|theme|present)$/.test(name));
   const view = { claim, ...Object.fromEntries(frame) };
   const { fingerprint } = run(scenario, spec);

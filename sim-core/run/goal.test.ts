@@ -1,9 +1,9 @@
-/** A challenge is watched for once it is tried in the way that it asks for. */
+/** A goal is watched only after the user attempts it with the required method. */
 import { expect, it } from 'vitest';
 import { scenario as counter } from '../../scenarios/store/counter/scenario.ts';
 import { watchGoal } from './goal.ts';
-import type { Goal } from './lesson.ts';
-import type { Settings } from './spec.ts';
+import type { Goal } from '../lesson/lesson.ts';
+import type { Settings } from '../spec/spec.ts';
 
 it.each<readonly [Goal['by'], Settings, boolean]>([
   ['text', {}, false],

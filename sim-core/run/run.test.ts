@@ -1,7 +1,7 @@
-/** A spec in, a run out: everything that hangs together in one result. */
+/** End-to-end tests of running a spec. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { HIGHEST_SEED } from '../base/luck.ts';
+import { MAX_SEED } from '../base/rng.ts';
 import { ms } from '../base/time.ts';
 import { holds, violated, type Claim } from '../checkers/claim.ts';
 import { referenceStepper } from '../kernel/stepper.ts';
@@ -9,17 +9,17 @@ import type { Intervention } from '../kernel/interventions.ts';
 import { anyNetwork, gossips } from '../testing/gossip.ts';
 import { openTrace } from '../trace/trace.ts';
 import { prepareRun } from './prepare.ts';
-import { parametersOf, run, runBuilt, runner } from './run.ts';
-import type { Built, Scenario } from './scenario.ts';
-import type { RunSpec } from './spec.ts';
+import { getParameters, run, runCluster, createSeedRunner } from './run.ts';
+import type { Cluster, Scenario } from '../lesson/scenario.ts';
+import type { RunSpec } from '../spec/spec.ts';
 
 describe('a run', () => {
   it('is the same with or without a trace and a recorder', () => {
     fc.assert(
       fc.property(seeds, anyNetwork, (seed, network) => {
-        const there = { ...built, network };
-        const { trace, ...recorded } = runBuilt(there, { ...spec, seed }, { record: true });
-        const { trace: none, ...plain } = runBuilt(there, { ...spec, seed });
+        const withNetwork = { ...cluster, network };
+        const { trace, ...recorded } = runCluster(withNetwork, { ...spec, seed }, { record: true });
+        const { trace: none, ...plain } = runCluster(withNetwork, { ...spec, seed });
         expect(recorded).toEqual(plain);
         expect(none).toBeNull();
         expect(trace?.length).toBe(plain.events);
@@ -28,7 +28,7 @@ describe('a run', () => {
     );
   });
 
-  it('is the same by either stepper, to the last draw', () => {
+  it('is identical with the standard and the reference stepper', () => {
     fc.assert(
       fc.property(seeds, (seed) => {
         const standard = run(scenario, { ...spec, seed });
@@ -39,14 +39,14 @@ describe('a run', () => {
     );
   });
 
-  it('among many seeds is the one that it is alone', () => {
-    const sweep = runner(scenario, spec);
+  it('is the same in a seed sweep as on its own', () => {
+    const sweep = createSeedRunner(scenario, spec);
     for (const seed of [1, 2, 3, 2]) {
       expect(sweep(seed)).toEqual(run(scenario, { ...spec, seed }));
     }
   });
 
-  it('is judged live as it would be from its trace', () => {
+  it('has the same verdicts live as from its trace', () => {
     const { trace, verdicts } = run(scenario, spec, { record: true });
     const monitor = FIRST_ECHO.monitor();
     const read = openTrace(trace!);
@@ -55,7 +55,7 @@ describe('a run', () => {
     expect(verdicts[0]?.outcome).toBe('violated');
   });
 
-  it('tells which interventions found nothing', () => {
+  it('reports the interventions that matched nothing', () => {
     const drop = (n: number): Intervention => ({
       do: 'drop',
       from: 'A',
@@ -69,13 +69,13 @@ describe('a run', () => {
   });
 });
 
-describe('past a bound', () => {
+describe('run bounds', () => {
   it.each([
     [{ time: ms(12) }, 'time', /12 ms of simulated time/],
     [{ events: 40 }, 'events', /40 events/],
     [{ bytes: 100 }, 'bytes', /100 bytes/],
-  ] as const)('%j it ends with a verdict that says so', (bounds, ended, sentence) => {
-    const result = runBuilt({ ...built, bounds }, spec, { record: true });
+  ] as const)('exceeding %j ends the run with a violation', (bounds, ended, sentence) => {
+    const result = runCluster({ ...cluster, bounds }, spec, { record: true });
     expect(result.ended).toBe(ended);
     const verdict = result.verdicts.at(-1);
     expect(verdict).toMatchObject({ claim: 'run-is-bounded', outcome: 'violated' });
@@ -84,32 +84,32 @@ describe('past a bound', () => {
     expect(verdict?.witness.map((event) => trace.kind(event))).toEqual(['bound']);
   });
 
-  it('no such verdict is given to a run that ended by itself', () => {
+  it('a run that finishes normally has no bounds verdict', () => {
     expect(run(scenario, spec).verdicts.map(({ claim }) => claim)).toEqual(['first-echo']);
   });
 });
 
 describe('parameters', () => {
-  it('are the spec’s, and the usual ones where it says nothing', () => {
-    expect(parametersOf(scenario, { ...spec, parameters: { questions: 3 } })).toEqual({
+  it('come from the spec, with defaults for the omitted ones', () => {
+    expect(getParameters(scenario, { ...spec, parameters: { questions: 3 } })).toEqual({
       questions: 3,
       other: 7,
     });
     expect(run(scenario, { ...spec, parameters: { questions: 0 } }).events).toBeLessThan(20);
   });
 
-  it('are built from with the numbers apart from the texts, and all of both', () => {
+  it('are all passed to build, with numbers separate from texts', () => {
     const given: unknown[] = [];
-    const noted: Scenario = {
+    const spying: Scenario = {
       ...scenario,
-      build: (...asked) => {
-        given.push(asked);
-        return built;
+      build: (...args) => {
+        given.push(args);
+        return cluster;
       },
     };
-    run(noted, spec);
-    runner(noted, { ...spec, parameters: { other: 1, who: '7' } });
-    prepareRun([noted], { ...spec, variant: 'any', parameters: { who: '' } });
+    run(spying, spec);
+    createSeedRunner(spying, { ...spec, parameters: { other: 1, who: '7' } });
+    prepareRun([spying], { ...spec, variant: 'any', parameters: { who: '' } });
     expect(given).toEqual([
       ['', { questions: 2, other: 7 }, { who: 'A or B' }],
       ['', { questions: 2, other: 1 }, { who: '7' }],
@@ -118,13 +118,13 @@ describe('parameters', () => {
   });
 });
 
-const seeds = fc.integer({ min: 0, max: HIGHEST_SEED });
+const seeds = fc.integer({ min: 0, max: MAX_SEED });
 
-/** Violated by the first answer, which is its witness. */
+/** Violated by the first reply, which is its witness. */
 const FIRST_ECHO: Claim = {
   name: 'first-echo',
   kind: 'never',
-  sentence: 'No request is answered.',
+  sentence: 'No request gets a reply.',
   source: 'this test',
   monitor() {
     let first = -1;
@@ -132,12 +132,15 @@ const FIRST_ECHO: Claim = {
       see({ kind, type, index }) {
         if (first < 0 && kind === 'deliver' && type === 'echo') first = index;
       },
-      verdict: () => (first < 0 ? holds('None was.', 0) : violated('One was.', [first])),
+      verdict: () =>
+        first < 0
+          ? holds('No request got a reply.', 0)
+          : violated('A request got a reply.', [first]),
     };
   },
 };
 
-const built: Built = {
+const cluster: Cluster = {
   nodes: gossips(['A', 'B', 'C'], 2),
   network: {
     links: 'unordered',
@@ -169,8 +172,8 @@ const scenario: Scenario = {
     claims: [],
     variants: [{ id: 'any', title: '', ends: '', expect: {}, story: [] }],
   },
-  build: (_, { questions = 0 }) => ({ ...built, nodes: gossips(['A', 'B', 'C'], questions) }),
-  smallest: () => ({ ...built, endless: [] }),
+  build: (_, { questions = 0 }) => ({ ...cluster, nodes: gossips(['A', 'B', 'C'], questions) }),
+  smallest: () => ({ ...cluster, disabled: [] }),
 };
 
 const spec: RunSpec = {

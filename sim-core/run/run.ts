@@ -1,111 +1,126 @@
-/** A run spec in, a run out: built, run, fingerprinted, judged and, if asked, recorded. */
+/**
+ * Run execution. Builds the cluster for a spec, simulates it, computes the fingerprint, evaluates
+ * the claims and optionally records a trace.
+ */
 import { assert } from '../base/assert.ts';
 import type { Choices } from '../base/choices.ts';
-import { keyedLuck } from '../base/luck.ts';
-import { timeWords, type Instant } from '../base/time.ts';
-import { gaugeAll, type Measured } from '../checkers/measure.ts';
-import { judge, unknown, violated, type HistoryModel, type Verdict } from '../checkers/claim.ts';
-import { isSettledOnTheWay } from '../checkers/memory.ts';
+import { keyedRng } from '../base/rng.ts';
+import { formatTime, type Instant } from '../base/time.ts';
+import { createGauges, type Measurement } from '../checkers/measure.ts';
+import {
+  createMonitors,
+  unknown,
+  violated,
+  type HistoryModel,
+  type Verdict,
+} from '../checkers/claim.ts';
+import { isViolationFinal } from '../checkers/memory.ts';
 import type { Intervention } from '../kernel/interventions.ts';
-import type { Order } from '../kernel/order.ts';
-import { isNamedIn } from '../kernel/orders.ts';
-import { combined, type Recorder } from '../kernel/recorder.ts';
+import type { Scheduler } from '../kernel/scheduler.ts';
+import { matchNames } from '../kernel/enumerate-interleavings.ts';
+import { combineRecorders, type Recorder } from '../kernel/recorder.ts';
 import { standardStepper, type Stepper } from '../kernel/stepper.ts';
 import { isBound, runWorld } from '../kernel/run-world.ts';
 import { BOUNDS } from '../kernel/world.ts';
-import type { Bounds, EndReason, Followed, RunOutcome, World } from '../kernel/world.ts';
+import type { Bounds, EndReason, FollowedSteps, RunOutcome, World } from '../kernel/world.ts';
 import type { NodeInfo, TraceData } from '../trace/columns.ts';
 import { recordFingerprint } from '../trace/fingerprint.ts';
 import { nodeInfo, recordTrace } from '../trace/record.ts';
-import type { Built, Parameters, Scenario, Smallest, Texts } from './scenario.ts';
-import type { RunSpec } from './spec.ts';
-import { stepsOf, stepsRun } from './steps.ts';
+import type { Cluster, Parameters, Scenario, MinimalModel, Texts } from '../lesson/scenario.ts';
+import type { RunSpec } from '../spec/spec.ts';
+import { findSteps, withSteps } from './steps.ts';
 
 export interface RunOptions {
   /** Keep a trace. */
   readonly record?: boolean;
   readonly stepper?: Stepper;
-  /** Left out: the soonest next. */
-  readonly order?: Order;
-  /** Of a run that goes by steps: one that finds nothing takes the soonest of its kind. */
-  readonly isLoose?: boolean;
-  /** A further recorder. */
+  /** Scheduling order. By default, the earliest event runs next. */
+  readonly order?: Scheduler;
+  /**
+   * In a step-by-step run, a step that matches nothing exactly is matched to the earliest pending
+   * message or timer of its kind.
+   */
+  readonly fuzzySteps?: boolean;
+  /** An additional recorder. */
   readonly recorder?: Recorder;
-  /** One of thousands, run only to be judged: it has no fingerprint. */
-  readonly isAnonymous?: boolean;
-  /** Of an anonymous run that is not recorded: its messages have their data, and no `text`. */
-  readonly isTerse?: boolean;
-  /** Shown the world after each step of a run by the clock; false ends the run. */
+  /** Skips the fingerprint, for bulk runs that need only verdicts. */
+  readonly skipFingerprint?: boolean;
+  /** Omits the `text` of messages but keeps their data. Requires `skipFingerprint` and no trace. */
+  readonly skipPayloadText?: boolean;
+  /** Called after each step of a timed run. Returning false ends the run. */
   readonly afterStep?: (world: World) => boolean;
-  /** In the place of the seed's. */
-  readonly luck?: Choices;
+  /** Replaces the RNG derived from the seed. */
+  readonly rng?: Choices;
 }
 
 export interface RunResult {
   readonly spec: RunSpec;
   readonly fingerprint: string;
   readonly events: number;
-  /** Agenda entries that happened. */
+  /** Number of event queue entries that were executed. */
   readonly happened: number;
   readonly ends: Instant;
   readonly ended: EndReason;
   readonly verdicts: readonly Verdict[];
-  readonly measured: readonly Measured[];
-  /** Interventions that found no message to act on; of steps, those that found nothing. */
+  readonly measured: readonly Measurement[];
+  /** Interventions that matched nothing. For a step list, only the unmatched steps are included. */
   readonly notApplied: readonly Intervention[];
-  /** Of a run that goes by steps. */
-  readonly followed?: Followed;
-  /** The model that the run's operations are judged by, if a claim names one. */
+  /** Present only for a step-by-step run. */
+  readonly followed?: FollowedSteps;
+  /** The model that the run's history is checked against, if a claim names one. */
   readonly historyModel: HistoryModel | null;
-  /** With `record` only. */
+  /** Null unless `record` is set. */
   readonly trace: TraceData | null;
 }
 
-/** Runs a spec that has been checked against its scenario. Same spec, same run, on every engine. */
+/** Runs a validated spec. The same spec gives the same run on every JavaScript engine. */
 export function run(scenario: Scenario, spec: RunSpec, options: RunOptions = {}): RunResult {
-  return runBuilt(builtOf(scenario, spec), spec, options);
+  return runCluster(buildCluster(scenario, spec), spec, options);
 }
 
 /**
- * The same variant under many seeds: its charts are built once. Gives what `run` would give, seed
- * by seed.
+ * Returns a function that runs the spec with any seed. The results equal those of `run`, but the
+ * state machines are built only once.
  */
-export function runner(
+export function createSeedRunner(
   scenario: Scenario,
   spec: RunSpec,
   options: RunOptions = {},
 ): (seed: number) => RunResult {
-  const built = builtOf(scenario, spec);
+  const cluster = buildCluster(scenario, spec);
   const stepper = standardStepper();
-  return (seed) => runBuilt(built, { ...spec, seed }, { stepper, ...options });
+  return (seed) => runCluster(cluster, { ...spec, seed }, { stepper, ...options });
 }
 
-/** What a spec needs to say for its nodes to be built. */
-type Building = Pick<RunSpec, 'variant' | 'parameters'> & Partial<Pick<RunSpec, 'interventions'>>;
+/** The fields of a spec that determine its cluster. */
+type ClusterSpec = Pick<RunSpec, 'variant' | 'parameters'> &
+  Partial<Pick<RunSpec, 'interventions'>>;
 
-/** The spec's variant, given every parameter of the lesson; its smallest, if the steps say so. */
-export function builtOf(scenario: Scenario, spec: Building): Built {
-  if (stepsOf(spec)?.smallest) {
-    const smallest = scenario.smallest?.(spec.variant) ?? null;
-    assert(smallest !== null, 'the steps are of a configuration that there is');
-    return smallest;
+/**
+ * Builds the cluster for the spec's variant, or the minimal model if the spec's steps require it.
+ */
+export function buildCluster(scenario: Scenario, spec: ClusterSpec): Cluster {
+  if (findSteps(spec)?.smallest) {
+    const minimalModel = scenario.smallest?.(spec.variant) ?? null;
+    assert(minimalModel !== null, 'the variant has the minimal model that the steps require');
+    return minimalModel;
   }
-  return scenario.build(spec.variant, parametersOf(scenario, spec), textsOf(scenario, spec));
+  return scenario.build(spec.variant, getParameters(scenario, spec), getTexts(scenario, spec));
 }
 
-/** Every number of the lesson, with the spec's value or the usual one. */
-export function parametersOf(scenario: Scenario, spec: Building): Parameters {
-  return Object.fromEntries(settingsOf(scenario, spec).filter(isNumber));
+/** Returns all numeric parameters, with defaults filled in. */
+export function getParameters(scenario: Scenario, spec: ClusterSpec): Parameters {
+  return Object.fromEntries(getSettings(scenario, spec).filter(isNumber));
 }
 
-/** Every text of it, likewise. */
-function textsOf(scenario: Scenario, spec: Building): Texts {
-  return Object.fromEntries(settingsOf(scenario, spec).filter(isText));
+/** Returns all text parameters, with defaults filled in. */
+function getTexts(scenario: Scenario, spec: ClusterSpec): Texts {
+  return Object.fromEntries(getSettings(scenario, spec).filter(isText));
 }
 
 type Setting<Value = number | string> = readonly [name: string, value: Value];
 
-function settingsOf({ lesson }: Scenario, { parameters }: Building): Setting[] {
+function getSettings({ lesson }: Scenario, { parameters }: ClusterSpec): Setting[] {
   return lesson.parameters.map(({ name, usual }) => [name, parameters[name] ?? usual]);
 }
 
@@ -117,117 +132,133 @@ function isText(setting: Setting): setting is Setting<string> {
   return typeof setting[1] === 'string';
 }
 
-export function runBuilt(built: Built, spec: RunSpec, options: RunOptions = {}): RunResult {
+export function runCluster(cluster: Cluster, spec: RunSpec, options: RunOptions = {}): RunResult {
   const fingerprint = recordFingerprint();
-  const court = judge(built.claims);
-  const tracer = options.record ? recordTrace(lanesOf(built)) : null;
-  const gauges = gaugeAll(built.measures ?? []);
-  const watchers: Recorder[] = [{ event: court.see }];
-  if (!options.isAnonymous) watchers.unshift(fingerprint);
-  if (built.measures) watchers.push({ event: gauges.see });
+  const monitors = createMonitors(cluster.claims);
+  const tracer = options.record ? recordTrace(getLanes(cluster)) : null;
+  const gauges = createGauges(cluster.measures ?? []);
+  const watchers: Recorder[] = [{ event: monitors.see }];
+  if (!options.skipFingerprint) watchers.unshift(fingerprint);
+  if (cluster.measures) watchers.push({ event: gauges.see });
   if (tracer) watchers.push(tracer);
   if (options.recorder) watchers.push(options.recorder);
-  const bounds = { ...BOUNDS, ...built.bounds };
+  const bounds = { ...BOUNDS, ...cluster.bounds };
   const outcome = runWorld({
-    nodes: built.nodes,
-    network: built.network,
-    script: built.script,
+    nodes: cluster.nodes,
+    network: cluster.network,
+    script: cluster.script,
     interventions: spec.interventions,
     ...(options.order ? { order: options.order } : {}),
     bounds,
-    ...(built.ends === undefined ? {} : { ends: built.ends }),
-    ...(built.lasts === undefined ? {} : { lasts: built.lasts }),
-    ...(built.disks ? { disks: built.disks } : {}),
-    ...(built.ties ? { ties: true } : {}),
-    ...(options.isLoose ? { isLoose: true } : {}),
-    choices: options.luck ?? keyedLuck(spec.seed),
+    ...(cluster.ends === undefined ? {} : { ends: cluster.ends }),
+    ...(cluster.lasts === undefined ? {} : { lasts: cluster.lasts }),
+    ...(cluster.disks ? { disks: cluster.disks } : {}),
+    ...(cluster.ties ? { ties: true } : {}),
+    ...(options.fuzzySteps ? { fuzzySteps: true } : {}),
+    choices: options.rng ?? keyedRng(spec.seed),
     stepper: options.stepper ?? standardStepper(),
-    recorder: combined(watchers),
-    ...(options.isTerse ? { isTerse: true } : {}),
+    recorder: combineRecorders(watchers),
+    ...(options.skipPayloadText ? { skipPayloadText: true } : {}),
     ...(options.afterStep ? { afterStep: options.afterStep } : {}),
   });
-  const met = boundOf(outcome);
-  const ended = endOf(outcome, built);
-  const cut = met !== null || ended === 'steps';
-  const given = court.verdicts({ events: outcome.events, cut });
+  const exceeded = getExceededBound(outcome);
+  const ended = getEndReason(outcome, cluster);
+  const cut = exceeded !== null || ended === 'steps';
+  const initial = monitors.verdicts({ events: outcome.events, cut });
   const verdicts =
-    ended === 'steps' && !options.isAnonymous ? upheld(given, built, spec, outcome) : given;
+    ended === 'steps' && !options.skipFingerprint
+      ? confirmViolations(initial, cluster, spec, outcome)
+      : initial;
   return {
     spec,
-    fingerprint: options.isAnonymous ? '' : fingerprint.digest(),
+    fingerprint: options.skipFingerprint ? '' : fingerprint.digest(),
     events: outcome.events,
     happened: outcome.happened,
     ends: outcome.at,
     ended,
-    verdicts: met ? [...verdicts, cutOff(met, outcome, bounds)] : verdicts,
+    verdicts: exceeded ? [...verdicts, createCutOffVerdict(exceeded, outcome, bounds)] : verdicts,
     measured: gauges.measured(),
-    notApplied: notAppliedIn(spec, outcome),
+    notApplied: findNotApplied(spec, outcome),
     ...(outcome.followed && { followed: outcome.followed }),
-    historyModel: built.claims.find((claim) => claim.historyModel)?.historyModel ?? null,
+    historyModel: cluster.claims.find((claim) => claim.historyModel)?.historyModel ?? null,
     trace: tracer?.finish(outcome.at, fingerprint.marks) ?? null,
   };
 }
 
-/** Steps have come to a quiet end where nothing is left but timers that never run out. */
-function endOf({ ended, followed }: RunOutcome, built: Built | Smallest): EndReason {
-  if (ended !== 'steps' || !followed || !('endless' in built)) return ended;
-  const isEndless = isNamedIn(built.endless);
-  return followed.pending.every((name) => isEndless({ name })) ? 'quiet' : ended;
+/** A step-by-step run counts as quiescent if only disabled timers and messages are pending. */
+function getEndReason({ ended, followed }: RunOutcome, cluster: Cluster | MinimalModel): EndReason {
+  if (ended !== 'steps' || !followed || !('disabled' in cluster)) return ended;
+  const isDisabled = matchNames(cluster.disabled);
+  return followed.pending.every((name) => isDisabled({ name })) ? 'quiet' : ended;
 }
 
-/** So many events a stopped run is let go on, to see what becomes of its verdicts. */
-const EVENTS_AHEAD = 5000;
+/** Number of events by which a stopped run is continued to confirm its violations. */
+const LOOKAHEAD_EVENTS = 5000;
 
 /**
- * Some monitors take the last event for the end: to them a call that is still open waits for ever.
- * What a stopped run violates, and no longer does where it goes on, is not known yet.
+ * Downgrades a stopped run's violation to unknown if it disappears when the run continues. Some
+ * monitors treat the last event as the end of the run, so an open call seems to wait forever.
  */
-function upheld(verdicts: Verdict[], built: Built, spec: RunSpec, stopped: RunOutcome): Verdict[] {
-  const claims = built.claims.filter((claim, place) => {
-    return verdicts[place]?.outcome === 'violated' && !isSettledOnTheWay(claim);
+function confirmViolations(
+  verdicts: Verdict[],
+  cluster: Cluster,
+  spec: RunSpec,
+  stopped: RunOutcome,
+): Verdict[] {
+  const claims = cluster.claims.filter((claim, index) => {
+    return verdicts[index]?.outcome === 'violated' && !isViolationFinal(claim);
   });
   if (claims.length === 0) return verdicts;
   const steps = stopped.followed?.taken.flatMap((one) => one?.step ?? []) ?? [];
-  const bounds = { ...built.bounds, events: stopped.events + EVENTS_AHEAD };
-  const ahead = stepsRun(spec, steps, { goesOn: true });
-  const later = runBuilt({ ...built, claims, bounds }, ahead, { isAnonymous: true }).verdicts;
+  const bounds = { ...cluster.bounds, events: stopped.events + LOOKAHEAD_EVENTS };
+  const ahead = withSteps(spec, steps, { goesOn: true });
+  const later = runCluster({ ...cluster, claims, bounds }, ahead, {
+    skipFingerprint: true,
+  }).verdicts;
   return verdicts.map((verdict) => {
-    const isMended = later.some(
+    const holdsLater = later.some(
       ({ claim, outcome }) => claim === verdict.claim && outcome === 'holds',
     );
-    return isMended ? { ...verdict, ...unknown(TOO_EARLY) } : verdict;
+    return holdsLater ? { ...verdict, ...unknown(TOO_EARLY) } : verdict;
   });
 }
 
-const TOO_EARLY = 'The run is stopped too early to tell.';
+const TOO_EARLY = 'The run stopped too early to decide.';
 
-function notAppliedIn({ interventions }: RunSpec, { acted, followed }: RunOutcome): Intervention[] {
+function findNotApplied(
+  { interventions }: RunSpec,
+  { acted, followed }: RunOutcome,
+): Intervention[] {
   return interventions
     .filter((one) => !acted.has(one))
     .map((one) => {
       if (one.do !== 'steps') return one;
-      return { ...one, steps: one.steps.filter((_, place) => followed?.taken[place] === null) };
+      return { ...one, steps: one.steps.filter((_, index) => followed?.taken[index] === null) };
     });
 }
 
-function lanesOf({ nodes }: Built): NodeInfo[] {
+function getLanes({ nodes }: Cluster): NodeInfo[] {
   return nodes.map(nodeInfo);
 }
 
-/** The bound that cut a run off; null for one that came to its end. */
-export function boundOf({ ended }: Pick<RunOutcome, 'ended'>): keyof Bounds | null {
+/** Returns the bound that cut a run off, or null if the run finished. */
+export function getExceededBound({ ended }: Pick<RunOutcome, 'ended'>): keyof Bounds | null {
   return isBound(ended) ? ended : null;
 }
 
-/** Every scenario's claim, and so in no scenario's list: a run stays within its bounds. */
-function cutOff(met: keyof Bounds, { bound, at }: RunOutcome, bounds: Bounds): Verdict {
+/** Returns the violation of the implicit claim that every run stays within its bounds. */
+function createCutOffVerdict(
+  exceeded: keyof Bounds,
+  { bound, at }: RunOutcome,
+  bounds: Bounds,
+): Verdict {
   const limits = {
-    time: `nothing may happen after ${timeWords(bounds.time)} of simulated time`,
-    events: `it may not have more than ${bounds.events} events`,
-    bytes: `what is said in it may not take more than ${bounds.bytes} bytes`,
-    instances: `no more than ${bounds.instances} instances may be open at once`,
-    repeats: `its last ${bounds.repeats} answers said nothing new, and nothing else was at work`,
+    time: `it reached the limit of ${formatTime(bounds.time)} of simulated time`,
+    events: `it reached the limit of ${bounds.events} events`,
+    bytes: `its event data reached the limit of ${bounds.bytes} bytes`,
+    instances: `it reached the limit of ${bounds.instances} open instances`,
+    repeats: `its last ${bounds.repeats} replies were repeats, and nothing else was in progress`,
   };
-  const sentence = `The run was cut off after ${timeWords(at)}: ${limits[met]}.`;
+  const sentence = `The run was cut off after ${formatTime(at)}: ${limits[exceeded]}.`;
   return { claim: 'run-is-bounded', kind: 'always', ...violated(sentence, [bound]) };
 }

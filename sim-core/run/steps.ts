@@ -1,29 +1,33 @@
-/** Specs of runs that go by steps (`kernel/by-steps.ts`). */
+/** Specs for step-by-step runs, which follow a list of steps instead of the clock. */
 import type { Intervention, Step, Steps } from '../kernel/interventions.ts';
-import type { RunSpec } from './spec.ts';
+import type { RunSpec } from '../spec/spec.ts';
 
 /**
- * The spec's variant and seed, going by these steps in the place of its interventions. Its crashes
- * in the middle of a step stay: no step stands for them. The starts of nodes are no steps, and are
- * left out; a smallest configuration has no parameters.
+ * Returns the spec with these steps in place of its interventions. Crashes in the middle of a step
+ * are kept, because no step can express them. Node starts are dropped. A minimal model has no
+ * parameters, so they are cleared for it.
  */
-export function stepsRun(
+export function withSteps(
   spec: RunSpec,
   steps: readonly Step[],
-  how: Pick<Steps, 'smallest' | 'goesOn'> = {},
+  options: Pick<Steps, 'smallest' | 'goesOn'> = {},
 ): RunSpec {
-  const own = steps.filter((step) => !('take' in step && step.take.startsWith('start ')));
+  const stepsWithoutStarts = steps.filter(
+    (step) => !('take' in step && step.take.startsWith('start ')),
+  );
   return {
     ...spec,
-    parameters: how.smallest ? {} : spec.parameters,
+    parameters: options.smallest ? {} : spec.parameters,
     interventions: [
-      { ...how, do: 'steps', steps: own },
+      { ...options, do: 'steps', steps: stepsWithoutStarts },
       ...spec.interventions.filter((one) => one.do === 'crashAfter'),
     ],
   };
 }
 
-/** Null for a run that goes by the clock. */
-export function stepsOf(spec: { readonly interventions?: readonly Intervention[] }): Steps | null {
+/** Returns null for a timed run. */
+export function findSteps(spec: {
+  readonly interventions?: readonly Intervention[];
+}): Steps | null {
   return spec.interventions?.find((one) => one.do === 'steps') ?? null;
 }

@@ -1,50 +1,50 @@
 /**
- * A challenge: something to bring about in a run, to mend, to put in order or to predict. What a
- * page shows of it is plain data; whether an attempt solves it is found by running it.
+ * Challenges. The player has to cause something in a run, fix a rule, order steps or predict an
+ * outcome. The card shown on the page is plain data. An attempt is graded by running it.
  */
 import type { Result } from '../base/result.ts';
-import type { Scenario } from '../run/scenario.ts';
-import type { RunSpec } from '../run/spec.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import type { RunSpec } from '../spec/spec.ts';
 
 export interface Challenge {
   readonly card: ChallengeCard;
   /**
-   * Any attempt that does what was asked is right. Takes two seconds at most, and always says the
-   * same. An attempt that does not fit the challenge is refused with a sentence.
+   * Accepts any attempt that reaches the goal. Grading is deterministic and takes at most two
+   * seconds. Returns an error for an attempt that does not fit the challenge.
    */
-  grade(attempt: Attempt): Result<Graded>;
+  grade(attempt: Attempt): Result<AttemptResult>;
 }
 
 const KINDS = ['make', 'repair', 'order', 'predict'] as const;
 export type ChallengeKind = (typeof KINDS)[number];
 
-/** What is known of it before anybody has tried: no answer is in it. */
+/** The public description of a challenge. It does not contain the solution. */
 export interface ChallengeCard {
-  /** `make/lost-booking`: its kind, and a name of its own. */
+  /** The kind and a unique name: `make/lost-booking`. */
   readonly id: string;
   readonly kind: ChallengeKind;
   readonly level: 1 | 2 | 3 | 4;
-  /** How long it takes, about. */
+  /** Estimated duration. */
   readonly minutes: number;
   readonly title: string;
-  /** Words in `backquotes` are identifiers, those in *stars* are values. */
+  /** Words in `backquotes` are identifiers, and words in *stars* are values. */
   readonly ask: string;
-  /** The fewest steps that solve it. */
+  /** The minimum number of steps that solve the challenge. */
   readonly par: number;
-  readonly play: Play;
+  readonly play: PlayMode;
 }
 
-/** What there is to do. */
-export type Play =
-  /** Change a run by hand, with some of the tools. */
+/** The way in which a challenge is played. */
+export type PlayMode =
+  /** Edit a run with the given tools. */
   | { readonly by: 'hand'; readonly start: string; readonly tools: readonly ToolId[] }
-  /** Turn each switch to one of its options. */
+  /** Set each switch to one of its options. */
   | { readonly by: 'switches'; readonly switches: readonly Switch[] }
-  /** Lay some of the tiles, or all, one after the other. */
+  /** Arrange some or all of the tiles in order. */
   | { readonly by: 'tiles'; readonly tiles: readonly Option[] }
   | { readonly by: 'guess'; readonly guesses: readonly Guess[] };
 
-/** What is done to a run by hand: each is one step, however many interventions it takes. */
+/** An editing tool. Each use counts as one step, even if it takes several interventions. */
 export type ToolId =
   | 'drop'
   | 'delay'
@@ -72,16 +72,16 @@ export type Guess = { readonly id: string; readonly ask: string } & (
       readonly least: number;
       readonly most: number;
       readonly unit: string;
-      /** So far from the truth is still near enough; left out: only the number itself is. */
+      /** Tolerance. If omitted, only the exact number is correct. */
       readonly near?: number;
     }
-  /** One of them is right. */
+  /** Exactly one option is correct. */
   | { readonly of: 'one'; readonly options: readonly Option[] }
-  /** Any number of them may be. */
+  /** Any number of options may be correct. */
   | { readonly of: 'some'; readonly options: readonly Option[] }
 );
 
-/** What a player hands in. Plain data, and as untrusted as a link. */
+/** A player's submission. It is plain data and untrusted. */
 export type Attempt = { readonly challenge: string } & (
   | { readonly link: string }
   | { readonly switches: { readonly [id: string]: string } }
@@ -89,25 +89,25 @@ export type Attempt = { readonly challenge: string } & (
   | { readonly guesses: { readonly [id: string]: number | string | readonly string[] } }
 );
 
-export interface Graded {
+export interface AttemptResult {
   readonly solved: boolean;
   /**
-   * 3 where it is solved, and 2 more with no more steps than par. `gradeAttempt` adds 1 where no
-   * hint was asked for.
+   * 3 points for solving, plus 2 for using no more steps than par. `gradeAttempt` adds 1 if no hint
+   * was used.
    */
   readonly points: number;
-  /** What came of the attempt. */
+  /** The outcome of the attempt. */
   readonly sentence: string;
-  /** Where it is not solved: the next step to think about, as a question. */
+  /** If unsolved: a question that points to the next step. */
   readonly hint: string | null;
-  /** Where it is solved: what it has shown. */
+  /** If solved: the idea that the challenge demonstrates. */
   readonly idea: string | null;
-  /** A run that shows what is wrong with the attempt, the shortest that is known. */
-  readonly shownBy: ShownBy | null;
+  /** The shortest known run in which the attempt fails. */
+  readonly shownBy: FailingRun | null;
 }
 
-/** A run that no link leads to: its scenario is the attempt. */
-export interface ShownBy {
+/** A failing run. It has no link, because its scenario is built from the attempt. */
+export interface FailingRun {
   readonly scenario: Scenario;
   readonly spec: RunSpec;
 }

@@ -1,24 +1,24 @@
-/** Packs and answers as files: what is written is read again, and what is wrong gets a sentence. */
+/** Pack and answer files round-trip, and invalid ones are rejected with an error message. */
 import { describe, expect, it } from 'vitest';
-import type { GivenAnswer } from './answer.ts';
-import { linkOfAnswers, writeAnswers } from './handed-in.ts';
-import { LONGEST_PACKED, packText, unpackText } from './in-link.ts';
-import { linkOfFile } from './link-of-file.ts';
+import type { StudentAnswer } from './answer.ts';
+import { writeAnswersLink, writeAnswers } from './submission.ts';
+import { MAX_PACKED_LENGTH, packText, unpackText } from './packed-text.ts';
+import { fileToLink } from './file-to-link.ts';
 import {
-  LARGEST_PACK,
-  linkOfStep,
+  MAX_PACK_SIZE,
+  writeStepLink,
   writePack,
   writePackForLink,
   type LessonStep,
   type Pack,
 } from './pack.ts';
-import { packedAnswersIn, readAnswers, readAnswersInLink } from './read-answers.ts';
+import { findPackedAnswers, readAnswers, readAnswersInLink } from './read-answers.ts';
 import { readPack } from './read-pack.ts';
 
 const PACK: Pack = {
   id: 'databases',
   title: 'Databases & <b>more</b>',
-  text: 'Two lines,\nand a sign: é 🚗',
+  text: 'Two lines,\nand non-ASCII: é 🚗',
   steps: [
     { heading: 'First week', minutes: 10 },
     {
@@ -35,105 +35,112 @@ const PACK: Pack = {
     { question: 'own-words', ask: 'And in your own words?' },
   ],
   solutions: {
-    'why-silent': { choice: 1, text: 'The answer was lost.' },
-    'own-words': { text: 'That no answer is not a no.' },
+    'why-silent': { choice: 1, text: 'The reply was lost.' },
+    'own-words': { text: 'A missing reply does not mean failure.' },
   },
 };
 
-const ANSWERS: readonly GivenAnswer[] = [
+const ANSWERS: readonly StudentAnswer[] = [
   {
-    ...{ lesson: 'store/counter', variant: 'get-update', seed: 7, parameters: { think: 80 } },
-    ...{ choice: 2, sure: 'think so', often: 40 },
+    lesson: 'store/counter',
+    variant: 'get-update',
+    seed: 7,
+    parameters: { think: 80 },
+    choice: 2,
+    sure: 'think so',
+    often: 40,
   },
   { challenge: 'make/lost-booking', link: '#/store/counter?seed=7', hints: 1 },
   { question: 'databases/why-silent', choice: 1, text: 'Lost.' },
 ];
 
 describe('a pack', () => {
-  it('is read as it was written, also as other programs save it', () => {
+  it('round-trips, also with a comment, quoted numbers and a byte order mark', () => {
     const whole = { ok: true, value: { pack: PACK, notices: [] } };
     expect(readPack(writePack(PACK, 'with solutions'))).toEqual(whole);
-    const byHand = writePack(PACK, 'with solutions')
+    const edited = writePack(PACK, 'with solutions')
       .replace('"version": 1', '// mine\n"version": "1"')
       .replace('"seed": 7', '"seed": "7"');
-    expect(readPack(`\ufeff${byHand}`)).toEqual(whole);
+    expect(readPack(`\ufeff${edited}`)).toEqual(whole);
   });
 
-  it('has no solutions in what students get, nor in a link', () => {
-    const { solutions: _, ...apart } = PACK;
-    expect(readPack(writePack(PACK, 'without'))).toMatchObject({ value: { pack: apart } });
+  it('omits the solutions from the student file and from links', () => {
+    const { solutions: _, ...withoutSolutions } = PACK;
+    expect(readPack(writePack(PACK, 'without'))).toMatchObject({
+      value: { pack: withoutSolutions },
+    });
     const packed = packText(writePackForLink(PACK));
-    expect(packed.length).toBeLessThan(LONGEST_PACKED);
-    const unpacked = unpackText(packed, LARGEST_PACK);
-    // As it comes where the link ends a sentence.
-    expect(unpackText(`${packed}.)`, LARGEST_PACK)).toEqual(unpacked);
+    expect(packed.length).toBeLessThan(MAX_PACKED_LENGTH);
+    const unpacked = unpackText(packed, MAX_PACK_SIZE);
+    // A link at the end of a sentence picks up punctuation.
+    expect(unpackText(`${packed}.)`, MAX_PACK_SIZE)).toEqual(unpacked);
     expect(unpacked.ok && readPack(unpacked.value)).toEqual({
       ok: true,
-      value: { pack: apart, notices: [] },
+      value: { pack: withoutSolutions, notices: [] },
     });
   });
 
-  it('keeps what it can of a later version’s, and says what it left out', () => {
+  it('from a later version is read as far as possible, with notices', () => {
     const later = JSON.parse(writePack(PACK, 'without'));
     later.steps.push({ video: 'film' }, { lesson: 'store/aba', hide: ['legend'], colour: 'red' });
     const read = readPack(JSON.stringify(later));
     expect(read.ok && read.value.pack.steps).toHaveLength(PACK.steps.length + 1);
     expect(read.ok && read.value.notices).toEqual([
-      'Step 6: this Lightcone does not know its kind: it is left out.',
-      'This Lightcone cannot hide “legend”: there are text and verdicts.',
-      'This Lightcone does not know the field “colour”: it is ignored.',
+      'Step 6: this version of Lightcone does not support its kind, so it is skipped.',
+      'This version of Lightcone cannot hide “legend”, only text and verdicts.',
+      'Unknown field “colour” is ignored.',
     ]);
   });
 
   it.each([
-    ['{"format":"lightcone-pack","version":2}', /made by a newer Lightcone: its version is 2/],
-    ['{"format":"lightcone-answers","version":1}', /holds what a student has answered/],
-    ['[]', /no JSON object in it/],
+    ['{"format":"lightcone-pack","version":2}', /newer version of Lightcone \(file version 2\)/],
+    ['{"format":"lightcone-answers","version":1}', /contains a student’s answers/],
+    ['[]', /does not contain a JSON object/],
     ['{"format":', /Line 1, column 11/],
-    [' '.repeat(LARGEST_PACK + 1), /at most 200000/],
-    [withStep({ lesson: 'counter' }), /^Step 1: A lesson should be named like store\/counter/],
-    [withStep({ lesson: 'store/aba', seed: -1 }), /^Step 1: The seed should be a whole number/],
-    [withStep({ lesson: 'store/aba', variants: 'a' }), /did you mean “variant”/],
-    [withStep({ question: 'a', ask: '?', choices: ['one'] }), /two choices at least/],
+    [' '.repeat(MAX_PACK_SIZE + 1), /maximum for a pack is 200000/],
+    [withStep({ lesson: 'counter' }), /^Step 1: A lesson should be an id like store\/counter/],
+    [withStep({ lesson: 'store/aba', seed: -1 }), /^Step 1: The seed must not be negative/],
+    [withStep({ lesson: 'store/aba', variants: 'a' }), /[Dd]id you mean “?variant/],
+    [withStep({ question: 'a', ask: '?', choices: ['one'] }), /at least two choices/],
     [withStep({ question: 'A b', ask: '?' }), /lower-case words with hyphens/],
     [withStep({ question: 'a', ask: '?', choices: ['one', 'one'] }), /two of the choices are/],
     [withStep('store/aba'), /^Step 1: it should be an object/],
-  ])('that is wrong gets a sentence: %.60s', (text, sentence) => {
+  ])('that is invalid is rejected: %.60s', (text, sentence) => {
     const read = readPack(text);
     expect(read.ok).toBe(false);
     expect(read.ok ? '' : read.error).toMatch(sentence);
   });
 
-  it('leads to the run that its teacher saw', () => {
+  it('links to the run that the teacher saw', () => {
     const step = { lesson: 'store/counter', seed: 7, parameters: { think: 80 } };
-    expect(linkOfStep(step)).toBe('#/store/counter?seed=7&think=80&ask');
-    expect(linkOfStep({ lesson: 'store/counter' })).toBe('#/store/counter');
-    expect(linkOfStep(PACK.steps[1] as LessonStep)).not.toContain('ask');
+    expect(writeStepLink(step)).toBe('#/store/counter?seed=7&think=80&ask');
+    expect(writeStepLink({ lesson: 'store/counter' })).toBe('#/store/counter');
+    expect(writeStepLink(PACK.steps[1] as LessonStep)).not.toContain('ask');
   });
 });
 
-it('is opened by the page from the address, with all that is in the file', () => {
+it('a file converts to a link with its whole content', () => {
   const whole = writePack(PACK, 'with solutions');
-  const link = linkOfFile(whole);
+  const link = fileToLink(whole);
   const packed = link.ok ? link.value.replace('#/teach?packed=', '') : '';
-  expect(unpackText(packed, LARGEST_PACK)).toEqual({ ok: true, value: whole });
-  const answers = linkOfFile(writeAnswers({ answers: ANSWERS }));
-  expect(answers.ok && packedAnswersIn(answers.value)).toMatch(/^1\./);
-  expect(linkOfFile(writeAnswers({ name: 'lightcone-pack', answers: ANSWERS })).ok).toBe(true);
-  expect(linkOfFile('{"format":"lightcone-pack"}').ok).toBe(false);
+  expect(unpackText(packed, MAX_PACK_SIZE)).toEqual({ ok: true, value: whole });
+  const answers = fileToLink(writeAnswers({ answers: ANSWERS }));
+  expect(answers.ok && findPackedAnswers(answers.value)).toMatch(/^1\./);
+  expect(fileToLink(writeAnswers({ name: 'lightcone-pack', answers: ANSWERS })).ok).toBe(true);
+  expect(fileToLink('{"format":"lightcone-pack"}').ok).toBe(false);
 });
 
-describe('what a student hands in', () => {
-  const handed = { name: 'Ada', saved: '2027-03-01T10:15:00Z', answers: ANSWERS };
+describe('a submission', () => {
+  const submission = { name: 'Ada', saved: '2027-03-01T10:15:00Z', answers: ANSWERS };
 
-  it('is read as it was written, from a file and from a link', () => {
-    const found = readAnswers(writeAnswers(handed));
-    expect(found).toMatchObject({ ok: true, value: { handed, notices: [] } });
-    const link = `See https://example.org/lightcone/${linkOfAnswers(handed)}.`;
-    expect(readAnswersInLink(packedAnswersIn(link) ?? '')).toEqual(found);
+  it('round-trips through a file and through a link', () => {
+    const found = readAnswers(writeAnswers(submission));
+    expect(found).toMatchObject({ ok: true, value: { handed: submission, notices: [] } });
+    const link = `See https://example.org/lightcone/${writeAnswersLink(submission)}.`;
+    expect(readAnswersInLink(findPackedAnswers(link) ?? '')).toEqual(found);
   });
 
-  it('has no points, and is read without them where a file has some', () => {
+  it('is written without points, and points in a file are ignored', () => {
     const attempt = { challenge: 'predict/one-more-server', guesses: { four: 'no', six: 'no' } };
     const solved = { answers: [{ ...attempt, points: 6 }] };
     const text = writeAnswers(solved);
@@ -146,25 +153,25 @@ describe('what a student hands in', () => {
     }
   });
 
-  it('is refused with a sentence where it was changed by hand, or cut off', () => {
-    const wrong = writeAnswers(handed).replace('"choice": 2', '"choice": -2');
+  it('is rejected if it has an invalid value or is truncated', () => {
+    const wrong = writeAnswers(submission).replace('"choice": 2', '"choice": -2');
     expect(readAnswers(wrong)).toMatchObject({
-      error: 'Answer 1: The choice should be a whole number from 0 to 11, not -2.',
+      error: 'Answer 1: The choice must not be negative, but is -2.',
     });
-    const link = linkOfAnswers(handed);
-    const cut = packedAnswersIn(link.slice(0, -20)) ?? '';
+    const link = writeAnswersLink(submission);
+    const cut = findPackedAnswers(link.slice(0, -20)) ?? '';
     expect(readAnswersInLink(cut)).toMatchObject({ error: expect.stringMatching(/cut off/) });
   });
 
-  it('may hold answers that only a later version knows', () => {
-    const later = JSON.parse(writeAnswers(handed));
+  it('may contain answers from a later version', () => {
+    const later = JSON.parse(writeAnswers(submission));
     later.answers[1].mood = 'good';
     later.answers.push({ drawing: 'a cone' });
     const read = readAnswers(JSON.stringify(later));
     expect(read.ok && read.value.handed.answers).toHaveLength(3);
     expect(read.ok && read.value.notices).toEqual([
-      'Answer 4: this Lightcone does not know its kind: it is left out.',
-      'This Lightcone does not know the field “mood”: it is ignored.',
+      'Answer 4: this version of Lightcone does not support its kind, so it is skipped.',
+      'Unknown field “mood” is ignored.',
     ]);
   });
 });

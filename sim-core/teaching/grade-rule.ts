@@ -1,24 +1,23 @@
 /**
- * Grades a rule that a player has made: tries it with many seeds first, and if none of them finds
- * anything wrong, in every order of events. Seeds are what a test would run; some rules pass them
- * all, and are wrong.
+ * Grading of a rule that a player has built. The rule is first tested with many seeds. If they all
+ * pass, its interleavings are enumerated, because some incorrect rules pass every seed.
  */
-import { count } from '../base/numbers-in-words.ts';
+import { count } from '../base/format.ts';
 import type { Verdict } from '../checkers/claim.ts';
-import { tryEveryOrder } from '../explore/every-order.ts';
-import { remembered } from '../kernel/remembered.ts';
+import { checkInterleavings } from '../explore/check-interleavings.ts';
+import { memoizeStepper } from '../kernel/memoized-stepper.ts';
 import { standardStepper } from '../kernel/stepper.ts';
-import { builtOf, runBuilt } from '../run/run.ts';
-import type { Scenario } from '../run/scenario.ts';
-import type { Settings } from '../run/spec.ts';
-import type { ChallengeCard, Graded, ShownBy } from './challenge.ts';
-import { notYet, solved } from './grade.ts';
+import { buildCluster, runCluster } from '../run/run.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import type { Settings } from '../spec/spec.ts';
+import type { ChallengeCard, AttemptResult, FailingRun } from './challenge.ts';
+import { gradeUnsolved, gradeSolved } from './grade.ts';
 
-/** What a challenge says of an attempt, whatever came of it. */
-export interface Words<Answer> {
-  /** Wrong attempts that people make: the first of these that it is like. */
+/** Feedback texts of a challenge. */
+export interface Feedback<Answer> {
+  /** Hints for common wrong answers. The first match is used. */
   readonly known: readonly KnownAnswer<Answer>[];
-  /** For all others. */
+  /** Fallback hint. */
   readonly hint: string;
   readonly idea: string;
 }
@@ -28,114 +27,115 @@ interface KnownAnswer<Answer> {
   readonly hint: string;
 }
 
-/** What is tried. It is counted and never timed, so that every computer says the same. */
+/** The runs to try. Limits are counts and never times, so every machine gives the same grade. */
 export interface Trial {
   readonly scenario: Scenario;
   readonly variant: string;
   readonly parameters?: Settings;
-  /** Where messages may be so late that a rare order is not rare; left out: the same. */
+  /**
+   * A variant with long message delays, in which rare interleavings are common. Defaults to
+   * `variant`.
+   */
   readonly late?: string;
-  /** Whether every order of its smallest configuration is tried. */
+  /** True if the interleavings of the minimal model are enumerated. */
   readonly hasOrders: boolean;
 }
 
-interface Tried {
-  readonly seeds: Share;
-  /** Null: none was tried. */
-  readonly orders: (Share & { readonly complete: boolean }) | null;
-  /** Null: nothing is wrong, or no run is known that shows it. */
-  readonly worst: Worst | null;
+interface TrialResult {
+  readonly seeds: FailureCount;
+  /** Null if no interleavings were tried. */
+  readonly orders: (FailureCount & { readonly complete: boolean }) | null;
+  /** Null if the rule is correct or no failing run is known. */
+  readonly worst: Failure | null;
 }
 
-interface Share {
+interface FailureCount {
   readonly wrong: number;
   readonly of: number;
 }
 
 /**
- * The shortest run that is known to go wrong, and what is wrong with it. Where several claims are
- * broken in some runs, the scenario names first what its reader should see first.
+ * The shortest known failing run and its verdict. If several claims are violated, the one that the
+ * scenario lists first takes priority.
  */
-interface Worst {
-  readonly shownBy: ShownBy;
+interface Failure {
+  readonly shownBy: FailingRun;
   readonly verdict: Verdict;
 }
 
-/** @param steps what the answer took, to be compared with par */
+/** @param steps the number of steps in the answer, to compare with par */
 export function gradeRule<Answer>(
   card: ChallengeCard,
   { answer, steps }: { readonly answer: Answer; readonly steps: number },
   trial: Trial,
-  { known, hint, idea }: Words<Answer>,
-): Graded {
-  const tried = tryRule(trial);
-  const sentence = sentenceOf(tried);
-  const isRight = tried.seeds.wrong === 0 && (tried.orders?.wrong ?? 0) === 0;
-  if (isRight) return solved(card, steps, { sentence, idea });
-  const like = known.find((one) => one.like(answer));
-  return notYet(sentence, like?.hint ?? hint, tried.worst?.shownBy);
+  { known, hint, idea }: Feedback<Answer>,
+): AttemptResult {
+  const result = tryRule(trial);
+  const sentence = describeResult(result);
+  const isRight = result.seeds.wrong === 0 && (result.orders?.wrong ?? 0) === 0;
+  if (isRight) return gradeSolved(card, steps, { sentence, idea });
+  const knownAnswer = known.find((one) => one.like(answer));
+  return gradeUnsolved(sentence, knownAnswer?.hint ?? hint, result.worst?.shownBy);
 }
 
-/** As many as a careful test has time for. */
+/** About as many seeds as a thorough test suite would run. */
 const SEEDS = 200;
-/** To find a run for an order that is known to go wrong. */
+/** Number of seeds to try for an example run, once enumeration has found a failing interleaving. */
 const LATE_SEEDS = 400;
-/** A smallest configuration has fewer orders. */
-const MOST_ORDERS = 3000;
+/** More than the number of interleavings of any challenge's minimal model. */
+const MAX_INTERLEAVINGS = 3000;
 
-function tryRule(trial: Trial): Tried {
+function tryRule(trial: Trial): TrialResult {
   const { scenario, variant, late = variant, hasOrders } = trial;
-  const usual = trySeeds(trial, variant, SEEDS);
-  if (usual.worst || !hasOrders) return { ...usual, orders: null };
-  const { orders: of, wrong, complete } = tryEveryOrder(scenario, variant, MOST_ORDERS);
+  const sampled = trySeeds(trial, variant, SEEDS);
+  if (sampled.worst || !hasOrders) return { ...sampled, orders: null };
+  const { orders: of, wrong, complete } = checkInterleavings(scenario, variant, MAX_INTERLEAVINGS);
   const worst = wrong > 0 ? trySeeds(trial, late, LATE_SEEDS).worst : null;
-  return { seeds: usual.seeds, orders: { wrong, of, complete }, worst };
+  return { seeds: sampled.seeds, orders: { wrong, of, complete }, worst };
 }
 
 function trySeeds(
   { scenario, parameters = {} }: Trial,
   variant: string,
   of: number,
-): Omit<Tried, 'orders'> {
-  const about = { scenario: scenario.lesson.id, variant, parameters, interventions: [] };
-  const built = builtOf(scenario, about);
-  const stepper = remembered(standardStepper());
+): Omit<TrialResult, 'orders'> {
+  const baseSpec = { scenario: scenario.lesson.id, variant, parameters, interventions: [] };
+  const cluster = buildCluster(scenario, baseSpec);
+  const stepper = memoizeStepper(standardStepper());
   let wrong = 0;
   let least = [Infinity, Infinity] as const;
-  let worst: Worst | null = null;
+  let worst: Failure | null = null;
   for (let seed = 1; seed <= of; seed++) {
-    const spec = { ...about, seed };
-    const { verdicts, events } = runBuilt(built, spec, { stepper, isAnonymous: true });
-    const place = verdicts.findIndex(({ outcome }) => outcome !== 'holds');
-    const verdict = verdicts[place];
+    const spec = { ...baseSpec, seed };
+    const { verdicts, events } = runCluster(cluster, spec, { stepper, skipFingerprint: true });
+    const index = verdicts.findIndex(({ outcome }) => outcome !== 'holds');
+    const verdict = verdicts[index];
     if (!verdict) continue;
     wrong++;
     const [first, fewest] = least;
-    if (place > first || (place === first && events >= fewest)) continue;
-    least = [place, events];
+    if (index > first || (index === first && events >= fewest)) continue;
+    least = [index, events];
     worst = { shownBy: { scenario, spec }, verdict };
   }
   return { seeds: { wrong, of }, worst };
 }
 
-function sentenceOf({ seeds, orders, worst }: Tried): string {
-  if (seeds.wrong > 0) return `${goWrong(seeds)} ${worst?.verdict.sentence}`;
-  const runs = `${count(seeds.of, 'run')} were right`;
+function describeResult({ seeds, orders, worst }: TrialResult): string {
+  if (seeds.wrong > 0) return `${describeFailedRuns(seeds)} ${worst?.verdict.sentence}`;
+  const runs = `${count(seeds.of, 'run')} passed`;
   if (!orders) return `${runs}.`;
   if (orders.wrong === 0) {
-    return `${runs}, and so are ${orders.complete ? 'all ' : ''}${orders.of} orders of events.`;
+    return `${runs}, and so did ${orders.complete ? 'all ' : ''}${orders.of} interleavings.`;
   }
-  return `${runs}. ${breakIt(orders)} ${worst?.verdict.sentence ?? ''}`.trim();
+  return `${runs}. ${describeFailedOrders(orders)} ${worst?.verdict.sentence ?? ''}`.trim();
 }
 
-function goWrong({ wrong, of }: Share): string {
-  if (wrong === of) return `All ${of} runs go wrong.`;
-  return `${wrong} of ${of} runs ${wrong === 1 ? 'goes' : 'go'} wrong.`;
+function describeFailedRuns({ wrong, of }: FailureCount): string {
+  if (wrong === of) return `All ${of} runs failed.`;
+  return `${wrong} of ${of} runs failed.`;
 }
 
-function breakIt({ wrong, of }: Share): string {
-  const each = Math.round(of / wrong);
-  return each === 1
-    ? 'Most orders of events break it.'
-    : `One order of events in ${each} breaks it.`;
+function describeFailedOrders({ wrong, of }: FailureCount): string {
+  const oneIn = Math.round(of / wrong);
+  return oneIn === 1 ? 'Most interleavings fail.' : `One interleaving in ${oneIn} fails.`;
 }

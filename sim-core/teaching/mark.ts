@@ -1,58 +1,59 @@
 /**
- * Marks one answer by running what it is about: nothing that a student hands in says whether it is
- * right. A class answers about the same few runs, so each is made once.
+ * Marking of answers. Each answer is checked by replaying its run, so a submission cannot claim to
+ * be correct. A class answers questions about the same few runs, so the runs are cached.
  */
 import { canonical } from '../base/json.ts';
-import { ok, wrong, type Result } from '../base/result.ts';
-import { questionOf } from '../explore/often.ts';
-import { writeLink } from '../run/link.ts';
-import type { PosedQuestion } from '../run/question.ts';
-import { resolveSpec } from '../run/resolve.ts';
-import type { Scenario } from '../run/scenario.ts';
-import type { RunSpec } from '../run/spec.ts';
-import type { ChallengeAnswer, LessonAnswer, OwnAnswer } from './answer.ts';
-import type { ChallengeCard, Graded } from './challenge.ts';
-import { linkOfChallenge, type OwnQuestion, type Solution } from './pack.ts';
+import { ok, err, type Result } from '../base/result.ts';
+import { findQuestion } from '../explore/outcome-rates.ts';
+import { writeLink } from '../spec/link.ts';
+import type { PosedQuestion } from '../lesson/question.ts';
+import { resolveSpec } from '../lesson/resolve.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import type { RunSpec } from '../spec/spec.ts';
+import type { ChallengeAnswer, LessonAnswer, CustomAnswer } from './answer.ts';
+import type { ChallengeCard, AttemptResult } from './challenge.ts';
+import { writeChallengeLink, type CustomQuestion, type Solution } from './pack.ts';
 
-export interface Marked {
-  /** `unread`: only a person can say. */
+export interface MarkedAnswer {
+  /** `unread` means that a person has to mark the answer. */
   readonly mark: 'right' | 'wrong' | 'unread';
   readonly ask: string;
-  /** What was answered, in words. */
+  /** The student's answer as text. */
   readonly said: string;
-  /** What would have been right; '' where it is not known. */
+  /** The correct answer, or '' if it is unknown. */
   readonly right: string;
-  /** Wrong answers of one kind have one key. */
+  /** Groups equivalent wrong answers. */
   readonly key: string;
-  /** A run that shows it, from the `#` on. */
+  /** URL fragment of a run that shows the answer. */
   readonly link: string | null;
 }
 
-export type LessonMarker = (scenario: Scenario, answer: LessonAnswer) => Result<Marked>;
+export type LessonMarker = (scenario: Scenario, answer: LessonAnswer) => Result<MarkedAnswer>;
 
-export function lessonMarker(): LessonMarker {
+export function createLessonMarker(): LessonMarker {
   const posed = new Map<string, PosedQuestion | null>();
-  const questionIn = (scenario: Scenario, spec: RunSpec): PosedQuestion | null => {
+  const getQuestion = (scenario: Scenario, spec: RunSpec): PosedQuestion | null => {
     const key = canonical({ ...spec, parameters: spec.parameters, interventions: [] });
     const known = posed.get(key);
     if (known !== undefined) return known;
-    const question = questionOf(scenario, spec);
+    const question = findQuestion(scenario, spec);
     posed.set(key, question);
     return question;
   };
   return (scenario, answer) => {
     const { variant, seed, parameters, choice } = answer;
-    const asked = { scenario: answer.lesson, variant, seed, parameters, interventions: [] };
-    const spec = resolveSpec(asked, scenario.lesson);
+    const requested = { scenario: answer.lesson, variant, seed, parameters, interventions: [] };
+    const spec = resolveSpec(requested, scenario.lesson);
     if (!spec.ok) return spec;
-    const question = questionIn(scenario, spec.value);
-    const said = question?.choices[choice];
-    if (!question || !said) return wrong('No run of this Lightcone asks what was answered here.');
+    const question = getQuestion(scenario, spec.value);
+    const chosen = question?.choices[choice];
+    if (!question || !chosen)
+      return err('This answer matches no question in this version of Lightcone.');
     const { right } = question.answer;
     return ok({
       mark: right === choice ? 'right' : 'wrong',
       ask: question.text,
-      said: said.text,
+      said: chosen.text,
       right: question.choices[right]?.text ?? '',
       key: String(choice),
       link: writeLink({ spec: spec.value, view: {} }),
@@ -60,39 +61,39 @@ export function lessonMarker(): LessonMarker {
   };
 }
 
-/** What came of an attempt at a challenge, which has been graded by what it does. */
+/** Converts the grade of a challenge attempt into a mark. */
 export function markAttempt(
   { id, ask }: ChallengeCard,
   attempt: ChallengeAnswer,
-  { solved, sentence, hint }: Graded,
-): Marked {
+  { solved, sentence, hint }: AttemptResult,
+): MarkedAnswer {
   const written = 'link' in attempt ? attempt.link.replace(/^[^#]*/, '') : '';
   return {
     mark: solved ? 'right' : 'wrong',
     ask,
     said: sentence,
     right: '',
-    // The same next step to think about: the same misunderstanding.
+    // Attempts that get the same hint share a misunderstanding.
     key: hint ?? sentence,
-    link: written === '' ? linkOfChallenge({ challenge: id }) : written,
+    link: written === '' ? writeChallengeLink({ challenge: id }) : written,
   };
 }
 
 /**
- * An answer to a teacher's own question. The words of a choice count before its number: the choices
- * may have been put in another order since.
+ * Marks an answer to a teacher's custom question. The choice's text takes precedence over its
+ * index, because the choices may have been reordered since.
  */
-export function markOwn(
-  { ask, choices }: OwnQuestion,
+export function markCustom(
+  { ask, choices }: CustomQuestion,
   solution: Solution | undefined,
-  { choice = -1, text = '' }: OwnAnswer,
-): Marked {
+  { choice = -1, text = '' }: CustomAnswer,
+): MarkedAnswer {
   const right = choices?.[solution?.choice ?? -1] ?? solution?.text ?? '';
-  const asked = { ask, right, link: null };
-  if (!choices) return { ...asked, mark: 'unread', said: text, key: text };
-  const said = text === '' ? (choices[choice] ?? '') : text;
-  const place = choices.indexOf(said);
-  const isKnown = place >= 0 && solution?.choice !== undefined;
-  const mark = !isKnown ? 'unread' : place === solution.choice ? 'right' : 'wrong';
-  return { ...asked, mark, said, key: said };
+  const requested = { ask, right, link: null };
+  if (!choices) return { ...requested, mark: 'unread', said: text, key: text };
+  const chosen = text === '' ? (choices[choice] ?? '') : text;
+  const index = choices.indexOf(chosen);
+  const isKnown = index >= 0 && solution?.choice !== undefined;
+  const mark = !isKnown ? 'unread' : index === solution.choice ? 'right' : 'wrong';
+  return { ...requested, mark, said: chosen, key: chosen };
 }

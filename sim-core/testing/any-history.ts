@@ -1,68 +1,70 @@
 /**
- * Histories of any object: clients that call at the same time, an object that carries each call out
- * at some moment in between, and some answers that are not the ones it gave.
+ * Random histories for any model. Clients make concurrent calls, and a reference object executes
+ * each call at some moment within its interval. Some results are then replaced with wrong ones.
  */
 import fc from 'fast-check';
 import type { Json } from '../base/json.ts';
 import type { HistoryOperation } from '../checkers/history.ts';
 import type { AnyModel } from '../checkers/models/all.ts';
-import { numbered, operationWith, type Timed } from './drawing.ts';
-import { PLAIN, type PlainObject } from './plain-objects.ts';
+import { assignEventIndexes, createOperation, type TimedOperation } from './drawing.ts';
+import { REFERENCE_OBJECTS, type ReferenceObject } from './plain-objects.ts';
 
 export interface HistoryStyle {
-  readonly operations: { readonly least: number; readonly most: number };
+  readonly operations: { readonly min: number; readonly max: number };
   readonly clients: number;
   readonly keys: number;
-  /** Of a hundred operations, so many get an answer from another order of events. */
-  readonly lies: number;
-  /** Of a hundred operations, so many have no known end, and half as many failed. */
+  /** Percentage of operations whose result comes from a different execution order. */
+  readonly wrongResults: number;
+  /** Percentage of operations with an unknown outcome. The failure rate is half of this. */
   readonly losses: number;
-  /** Whether every value is written once, or one of a few. */
+  /** Either every written value is unique, or values come from a small set. */
   readonly values: 'unique' | 'few';
-  /** Whether operations know when they took effect, do not, or are mistaken. */
+  /** Execution points are absent, correct or wrong. */
   readonly points: 'none' | 'right' | 'wrong';
-  /** Whether x may hold something first: of unique values, one that is written again. */
-  readonly begins: boolean;
+  /** True if the key x may have an initial value. With unique values, a call may write it again. */
+  readonly hasInitial: boolean;
 }
 
-export interface AnyHistory {
+export interface GeneratedHistory {
   readonly history: readonly HistoryOperation[];
-  /** What the objects hold first, by key. */
+  /** Initial states, by key. */
   readonly initial: { readonly [key: string]: Json };
 }
 
-/** A handful of operations, few enough for brute force. */
+/** Few enough operations for brute force. */
 export const SMALL: HistoryStyle = {
-  operations: { least: 4, most: 6 },
+  operations: { min: 4, max: 6 },
   clients: 3,
   keys: 1,
-  lies: 90,
+  wrongResults: 90,
   losses: 10,
   values: 'few',
   points: 'none',
-  begins: true,
+  hasInitial: true,
 };
 
-/** Many operations by many, all of them answered as they were carried out. */
+/** Many operations by many clients, all with correct results. */
 export const LARGE: HistoryStyle = {
   ...SMALL,
-  operations: { least: 200, most: 200 },
+  operations: { min: 200, max: 200 },
   clients: 8,
-  lies: 0,
+  wrongResults: 0,
   losses: 0,
-  begins: false,
+  hasInitial: false,
 };
 
-export function anyHistory(model: AnyModel, style: HistoryStyle): fc.Arbitrary<AnyHistory> {
-  const { least, most } = style.operations;
-  const choices = fc.array(choice, { minLength: least, maxLength: most, size: 'max' });
-  // Small numbers would all be of the first client, the first operation, the first value.
+export function anyHistory(model: AnyModel, style: HistoryStyle): fc.Arbitrary<GeneratedHistory> {
+  const { min, max } = style.operations;
+  const choices = fc.array(choice, { minLength: min, maxLength: max, size: 'max' });
+  // With fast-check's bias, most choices would be the first client, operation and value.
   return fc
-    .noBias(fc.record({ choices, begins: fc.boolean() }))
-    .map(({ choices, begins }) => historyOf(model, style, choices, begins && style.begins));
+    .noBias(fc.record({ choices, hasInitial: fc.boolean() }))
+    .map(({ choices, hasInitial }) =>
+      buildHistory(model, style, choices, hasInitial && style.hasInitial),
+    );
 }
 
-/** All that is drawn for an operation, whatever its model is. */
+/** The random choices for one operation of any model. */
 interface Choice {
   readonly client: number;
   readonly key: number;
@@ -71,9 +73,11 @@ interface Choice {
   readonly known: number;
   readonly gap: number;
   readonly length: number;
-  /** When it takes effect, between its beginning and its end. */
-  readonly share: number;
-  /** When it would, in the other order of events. */
+  /** The moment at which the operation takes effect, as a percentage of its interval. */
+  readonly fraction: number;
+  /**
+   * The operation's position in the alternative execution order, which yields the wrong results.
+   */
   readonly stray: number;
   readonly lie: number;
   readonly loss: number;
@@ -89,30 +93,30 @@ const choice: fc.Arbitrary<Choice> = fc.record({
   known: hundred,
   gap: fc.nat(20),
   length: fc.nat(20),
-  share: hundred,
+  fraction: hundred,
   stray: hundred,
   lie: hundred,
   loss: hundred,
 });
 
-/** The history of these choices: the same for the same. */
-function historyOf(
+/** Builds the history for these choices, deterministically. */
+function buildHistory(
   model: AnyModel,
   style: HistoryStyle,
   choices: readonly Choice[],
   begins = false,
-): AnyHistory {
-  const initial = begins ? { x: BEGINNINGS[model.name] ?? null } : {};
-  const calls = callsOf(model, style, choices);
-  const truth = answersOf(model, initial, calls, ({ at }) => at);
-  const rumour = answersOf(model, initial, calls, ({ choice: { stray } }) => stray);
-  const timed = calls.map((call): Timed => {
+): GeneratedHistory {
+  const initial = begins ? { x: INITIAL_STATES[model.name] ?? null } : {};
+  const calls = buildCalls(model, style, choices);
+  const truth = computeResults(model, initial, calls, ({ at }) => at);
+  const alternative = computeResults(model, initial, calls, ({ choice: { stray } }) => stray);
+  const timed = calls.map((call): TimedOperation => {
     const { operation, from, until } = call;
-    const answer = (call.choice.lie < style.lies ? rumour : truth).get(call);
+    const answer = (call.choice.lie < style.wrongResults ? alternative : truth).get(call);
     const answered = operation.outcome === 'ok' ? { ...operation, ...answer } : operation;
     return { operation: answered, from, until, at: call.happens ? call.at : null };
   });
-  return { history: pointed(numbered(timed), style), initial };
+  return { history: withPoints(assignEventIndexes(timed), style), initial };
 }
 
 interface Call {
@@ -127,8 +131,8 @@ interface Call {
 const NODES = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 const KEYS = 'xyz';
 
-/** One call of a client after the other, with gaps between them. */
-function callsOf(model: AnyModel, style: HistoryStyle, choices: readonly Choice[]): Call[] {
+/** Each client makes sequential calls, with gaps between them. */
+function buildCalls(model: AnyModel, style: HistoryStyle, choices: readonly Choice[]): Call[] {
   const clients = Array.from({ length: style.clients }, () => ({ free: 0, process: 0 }));
   const names = Object.keys(model.operations);
   return choices.map((choice, index) => {
@@ -137,102 +141,105 @@ function callsOf(model: AnyModel, style: HistoryStyle, choices: readonly Choice[
     const from = client.free + 1 + choice.gap;
     const until = from + 1 + choice.length;
     const name = names[choice.name % names.length] ?? '';
-    const operation = operationWith({
+    const operation = createOperation({
       node: NODES.charAt(number),
       process: client.process,
       name,
       key: KEYS.charAt(choice.key % style.keys),
-      args: argsOf(model, name, { ...choice, index, count: choices.length }, style),
-      ...lossOf(choice, style),
+      args: buildArgs(model, name, { ...choice, index, count: choices.length }, style),
+      ...chooseFailure(choice, style),
     });
     client.free = until;
     if (operation.outcome === 'info') client.process++;
-    const at = from + (choice.length * choice.share) / 100;
+    const at = from + (choice.length * choice.fraction) / 100;
     const { outcome } = operation;
     const happens = outcome === 'ok' || (outcome === 'info' && choice.lie % 2 === 0);
     return { choice, operation, from, until, at, happens };
   });
 }
 
-function lossOf({ loss }: Choice, { losses }: HistoryStyle): Partial<HistoryOperation> {
+function chooseFailure({ loss }: Choice, { losses }: HistoryStyle): Partial<HistoryOperation> {
   if (loss < losses) return { outcome: 'info' };
   return loss < 1.5 * losses ? { outcome: 'fail', error: 'unreachable' } : {};
 }
 
-/** What the objects answer if the calls are carried out in the order of these moments. */
-function answersOf(
+/** Returns the results of executing the calls in order of `when`. */
+function computeResults(
   model: AnyModel,
-  initial: AnyHistory['initial'],
+  initial: GeneratedHistory['initial'],
   calls: readonly Call[],
   when: (call: Call) => number,
 ): ReadonlyMap<Call, Partial<HistoryOperation>> {
-  const objects = new Map<string, PlainObject>();
+  const objects = new Map<string, ReferenceObject>();
   const inOrder = calls.filter(({ happens }) => happens).toSorted((a, b) => when(a) - when(b));
   const answers = inOrder.map((call) => {
     const { name, key, args } = call.operation;
     const begins = initial[key];
-    const object = objects.get(key) ?? plain(model, begins === undefined ? model.initial : begins);
+    const object =
+      objects.get(key) ??
+      createReferenceObject(model, begins === undefined ? model.initial : begins);
     objects.set(key, object);
     const answer = object(name, args);
-    return [call, { ...answer, value: told(model, call, answer.value) }] as const;
+    return [call, { ...answer, value: reportValue(model, call, answer.value) }] as const;
   });
   return new Map(answers);
 }
 
-export function plain(model: AnyModel, begins: Json): PlainObject {
-  const begin = PLAIN[model.name];
-  if (!begin) throw new Error(`There is no plain ${model.name}.`);
+export function createReferenceObject(model: AnyModel, begins: Json): ReferenceObject {
+  const begin = REFERENCE_OBJECTS[model.name];
+  if (!begin) throw new Error(`There is no reference object for ${model.name}.`);
   return begin(begins);
 }
 
-/** What says nothing is left out; what may be, sometimes. */
-function told(model: AnyModel, { operation, choice }: Call, value: Json): Json {
+/** Omits a meaningless result, and sometimes omits an optional one. */
+function reportValue(model: AnyModel, { operation, choice }: Call, value: Json): Json {
   const kind = model.operations[operation.name]?.returns;
-  const isLeftOut = kind === 'integer or nothing' && choice.known % 2 === 0;
-  return kind === undefined || isLeftOut ? null : value;
+  const isOmitted = kind === 'integer or nothing' && choice.known % 2 === 0;
+  return kind === undefined || isOmitted ? null : value;
 }
 
-interface Luck extends Choice {
+interface IndexedChoice extends Choice {
   readonly index: number;
   readonly count: number;
 }
 
-function argsOf(
+function buildArgs(
   model: AnyModel,
   name: string,
-  luck: Luck,
+  draws: IndexedChoice,
   { values }: HistoryStyle,
 ): HistoryOperation['args'] {
   const takes = Object.entries(model.operations[name]?.takes ?? {});
-  const fields = takes.flatMap(([said, kind]) => {
-    const field = said.replace(/\?$/, '');
-    if (field !== said && luck.fresh % 3 === 0) return [];
-    if (field === 'owner') return [[field, few(luck.known)]];
+  const fields = takes.flatMap(([declared, kind]) => {
+    const field = declared.replace(/\?$/, '');
+    if (field !== declared && draws.fresh % 3 === 0) return [];
+    if (field === 'owner') return [[field, pickSmallValue(draws.known)]];
     const isFresh = FRESH.has(field) || name === 'add';
-    const few_ = isFresh ? luck.fresh : luck.known;
-    const unique = isFresh ? luck.index : luck.known % luck.count;
-    if (kind === 'integer') return [[field, values === 'unique' ? unique + 1 : 1 - (few_ % 3)]];
+    const smallDraw = isFresh ? draws.fresh : draws.known;
+    const unique = isFresh ? draws.index : draws.known % draws.count;
+    if (kind === 'integer')
+      return [[field, values === 'unique' ? unique + 1 : 1 - (smallDraw % 3)]];
     if (values === 'unique') return [[field, `v${unique}`]];
-    return [[field, kind === 'anything' ? anything(few_) : few(few_)]];
+    return [[field, kind === 'anything' ? pickAnyValue(smallDraw) : pickSmallValue(smallDraw)]];
   });
   return Object.fromEntries(fields) as HistoryOperation['args'];
 }
 
-/** Fields that bring a value in; others name one that may be there. */
+/** Fields that write a value. Other fields refer to a value that may exist. */
 const FRESH: ReadonlySet<string> = new Set(['value', 'to', 'content']);
 
-function few(number: number): string {
+function pickSmallValue(number: number): string {
   return number % 2 === 0 ? 'a' : 'b';
 }
 
-/** Mostly one of two; now and then nothing, or something that has parts. */
-function anything(number: number): Json {
-  if (number < 90) return few(number);
+/** Usually returns one of two strings, and occasionally null or a composite value. */
+function pickAnyValue(number: number): Json {
+  if (number < 90) return pickSmallValue(number);
   return number % 2 === 0 ? null : { parts: ['a'] };
 }
 
-/** What an object can begin with, by model; of unique values one that is written again. */
-const BEGINNINGS: { readonly [model: string]: Json } = {
+/** An initial state for each model. With unique values, a call may write the same value again. */
+const INITIAL_STATES: { readonly [model: string]: Json } = {
   register: 'a',
   'cas-register': 'v1',
   'entry-store': 'a',
@@ -243,8 +250,8 @@ const BEGINNINGS: { readonly [model: string]: Json } = {
   counter: 2,
 };
 
-/** Hints as the style wants them; wrong ones belong to the operation before. */
-function pointed(history: HistoryOperation[], { points }: HistoryStyle): HistoryOperation[] {
+/** Sets execution points according to the style. A wrong point is the previous operation's. */
+function withPoints(history: HistoryOperation[], { points }: HistoryStyle): HistoryOperation[] {
   if (points === 'right') return history;
   return history.map((one, index) => ({
     ...one,

@@ -1,81 +1,81 @@
 /**
- * What the checkers of histories have to answer, as the definitions say it and in no cleverer way:
- * every order of every choice of the operations is tried. For six operations that is 1957.
+ * Brute-force oracle for the history checkers. It applies the definitions directly, by trying every
+ * order of every subset of the operations. Six operations give 1,957 orders.
  *
- *   linearizable             for each key: some order has all that was completed, keeps real time,
- *                            and every answer in it is the object's
- *   sequentially consistent  the same of all keys together, with the order of each process for
- *                            that of real time
+ *   linearizable             for each key: some order includes all completed operations, respects
+ *                            real time, and is legal for the model
+ *   sequentially consistent  the same for all keys together, with each process's program order
+ *                            instead of real time
  *
- * An operation of unknown outcome may be in it or not. One that failed is none, unless it was
- * refused by the object: then that is its answer.
+ * An operation with an unknown outcome is optional. A failed operation is ignored, unless the
+ * object rejected it, in which case the rejection is its result.
  */
 import type { Json } from '../base/json.ts';
 import type { HistoryOperation } from '../checkers/history.ts';
 import type { AnyModel } from '../checkers/models/all.ts';
 
-/** Of which object the operations are, and what it holds first, by key. */
-export interface Objects {
+/** The model, and the initial states by key. */
+export interface ModelSetup {
   readonly model: AnyModel;
   readonly initial?: { readonly [key: string]: Json };
 }
 
 type Operations = readonly HistoryOperation[];
 
-export function isLinearizable(objects: Objects, history: Operations): boolean {
-  return keysOf(objects, history).every((key) => {
-    const own = operationsOf(objects, history, key);
-    return everyOrder(own).some((order) => explains(objects, order, own));
+export function isLinearizable(setup: ModelSetup, history: Operations): boolean {
+  return listKeys(setup, history).every((key) => {
+    const keyHistory = selectByKey(setup, history, key);
+    return listOrders(keyHistory).some((order) => isLinearization(setup, order, keyHistory));
   });
 }
 
-export function isSequentiallyConsistent(objects: Objects, history: Operations): boolean {
-  const happened = history.filter((one) => mayHaveHappened(objects, one));
-  return everyOrder(happened).some(
-    (order) => hasAll(order, happened) && keepsPrograms(order) && isLegal(objects, order),
+export function isSequentiallyConsistent(setup: ModelSetup, history: Operations): boolean {
+  const happened = history.filter((one) => mayHaveHappened(setup, one));
+  return listOrders(happened).some(
+    (order) => hasAll(order, happened) && respectsProgramOrder(order) && isLegal(setup, order),
   );
 }
 
-/** Whether this order explains these operations of one key, as far as they had ended by then. */
-export function explains(
-  objects: Objects,
+/** True if the order linearizes the operations of one key that had ended by `until`. */
+export function isLinearization(
+  setup: ModelSetup,
   order: Operations,
-  own: Operations,
+  keyHistory: Operations,
   until = Infinity,
 ): boolean {
-  return hasAll(order, own, until) && keepsRealTime(order) && isLegal(objects, order);
+  return hasAll(order, keyHistory, until) && respectsRealTime(order) && isLegal(setup, order);
 }
 
-/** The operation at whose return the operations of a key cannot be explained any more. */
-export function culpritOf(objects: Objects, own: Operations): HistoryOperation | null {
-  const ended = own.filter(({ outcome }) => outcome !== 'info');
+/** Returns the first operation whose return makes the history of a key non-linearizable. */
+export function findCulprit(setup: ModelSetup, keyHistory: Operations): HistoryOperation | null {
+  const ended = keyHistory.filter(({ outcome }) => outcome !== 'info');
   const byEnd = ended.toSorted((a, b) => a.ended - b.ended);
-  return byEnd.find((one) => ordersUntil(objects, own, one.ended).length === 0) ?? null;
+  return byEnd.find((one) => ordersUntil(setup, keyHistory, one.ended).length === 0) ?? null;
 }
 
-/** In words, everything that the object can be when the culprit returns and was not placed. */
-export function statesBefore(objects: Objects, own: Operations, culprit: HistoryOperation) {
-  const others = own.filter((one) => one !== culprit);
-  const orders = ordersUntil(objects, others, culprit.ended);
-  return [...new Set(orders.map((order) => wordsAfter(objects, order, culprit.key)))].toSorted();
+/** Describes every state that the object can be in at the culprit's return, without the culprit. */
+export function statesBefore(setup: ModelSetup, keyHistory: Operations, culprit: HistoryOperation) {
+  const others = keyHistory.filter((one) => one !== culprit);
+  const orders = ordersUntil(setup, others, culprit.ended);
+  return [...new Set(orders.map((order) => describeAfter(setup, order, culprit.key)))].toSorted();
 }
 
-export function keysOf(objects: Objects, history: Operations): string[] {
-  const happened = history.filter((one) => mayHaveHappened(objects, one));
+export function listKeys(setup: ModelSetup, history: Operations): string[] {
+  const happened = history.filter((one) => mayHaveHappened(setup, one));
   return [...new Set(happened.map(({ key }) => key))];
 }
 
-export function operationsOf(objects: Objects, history: Operations, key: string) {
-  return history.filter((one) => one.key === key && mayHaveHappened(objects, one));
+export function selectByKey(setup: ModelSetup, history: Operations, key: string) {
+  return history.filter((one) => one.key === key && mayHaveHappened(setup, one));
 }
 
-export function mayHaveHappened({ model }: Objects, { name, outcome, error }: HistoryOperation) {
+export function mayHaveHappened({ model }: ModelSetup, { name, outcome, error }: HistoryOperation) {
   const refusals = model.operations[name]?.refusals ?? [];
   return outcome !== 'fail' || refusals.includes(error);
 }
 
-/** Nothing that had ended before another began stands behind it. */
-export function keepsRealTime(order: Operations): boolean {
+/** True if, whenever one operation ends before another begins, the order keeps them that way. */
+export function respectsRealTime(order: Operations): boolean {
   let latest = -1;
   for (const { begun, ended } of order) {
     if (ended < latest) return false;
@@ -84,70 +84,70 @@ export function keepsRealTime(order: Operations): boolean {
   return true;
 }
 
-/** Nothing of a client stands before what that client had seen the end of. */
-export function keepsPrograms(order: Operations): boolean {
-  return order.every((one, place) =>
-    order.slice(place + 1).every(({ node, ended }) => node !== one.node || ended > one.begun),
+/** True if the order respects each client's program order. */
+export function respectsProgramOrder(order: Operations): boolean {
+  return order.every((one, index) =>
+    order.slice(index + 1).every(({ node, ended }) => node !== one.node || ended > one.begun),
   );
 }
 
-export function isLegal(objects: Objects, order: Operations): boolean {
-  return statesAfter(objects, order) !== null;
+export function isLegal(setup: ModelSetup, order: Operations): boolean {
+  return statesAfter(setup, order) !== null;
 }
 
-/** What can be said of the object of this key after a legal order. */
-export function wordsAfter(objects: Objects, order: Operations, key: string): string {
-  const state = statesAfter(objects, order)?.get(key);
-  return objects.model.words(state === undefined ? beginningOf(objects, key) : state);
+/** Describes the state of this key after a legal order. */
+export function describeAfter(setup: ModelSetup, order: Operations, key: string): string {
+  const state = statesAfter(setup, order)?.get(key);
+  return setup.model.words(state === undefined ? getInitialState(setup, key) : state);
 }
 
-/** Every order of every part. */
-export function everyOrder(operations: Operations): Operations[] {
-  return placesOf(operations.length).map((order) => order.map((place) => operations[place]!));
+/** Returns every order of every subset. */
+export function listOrders(operations: Operations): Operations[] {
+  return getIndexOrders(operations.length).map((order) => order.map((index) => operations[index]!));
 }
 
-function ordersUntil(objects: Objects, own: Operations, moment: number): Operations[] {
-  const begun = own.filter((one) => one.begun < moment);
-  return everyOrder(begun).filter((order) => explains(objects, order, begun, moment));
+function ordersUntil(setup: ModelSetup, keyHistory: Operations, moment: number): Operations[] {
+  const begun = keyHistory.filter((one) => one.begun < moment);
+  return listOrders(begun).filter((order) => isLinearization(setup, order, begun, moment));
 }
 
 function hasAll(order: Operations, all: Operations, until = Infinity): boolean {
   return all.every((one) => one.outcome === 'info' || one.ended > until || order.includes(one));
 }
 
-/** What each key's object is after these, or null if one of them cannot have ended as it did. */
-function statesAfter(objects: Objects, order: Operations): ReadonlyMap<string, Json> | null {
+/** Returns each key's state after the order, or null if a result in it is impossible. */
+function statesAfter(setup: ModelSetup, order: Operations): ReadonlyMap<string, Json> | null {
   const states = new Map<string, Json>();
   for (const operation of order) {
     const { key } = operation;
     const state = states.get(key);
-    const before = state === undefined ? beginningOf(objects, key) : state;
-    const next = objects.model.apply(before, operation);
+    const before = state === undefined ? getInitialState(setup, key) : state;
+    const next = setup.model.apply(before, operation);
     if (next === null) return null;
     states.set(key, next.state);
   }
   return states;
 }
 
-function beginningOf({ model, initial = {} }: Objects, key: string): Json {
-  const begins = initial[key];
-  return begins === undefined ? model.initial : begins;
+function getInitialState({ model, initial = {} }: ModelSetup, key: string): Json {
+  const initialState = initial[key];
+  return initialState === undefined ? model.initial : initialState;
 }
 
-const KNOWN = new Map<number, readonly (readonly number[])[]>();
+const CACHE = new Map<number, readonly (readonly number[])[]>();
 
-/** The same for so many places: they are asked for thousands of times. */
-function placesOf(count: number): readonly (readonly number[])[] {
-  const known = KNOWN.get(count);
+/** Cached by length, because the tests request these thousands of times. */
+function getIndexOrders(count: number): readonly (readonly number[])[] {
+  const known = CACHE.get(count);
   if (known) return known;
-  const every = ordersOf(Array.from({ length: count }, (_, place) => place));
-  KNOWN.set(count, every);
-  return every;
+  const orders = buildOrders(Array.from({ length: count }, (_, index) => index));
+  CACHE.set(count, orders);
+  return orders;
 }
 
-function ordersOf(places: readonly number[]): number[][] {
-  const longer = places.flatMap((first) =>
-    ordersOf(places.filter((place) => place !== first)).map((rest) => [first, ...rest]),
+function buildOrders(indexes: readonly number[]): number[][] {
+  const longer = indexes.flatMap((first) =>
+    buildOrders(indexes.filter((index) => index !== first)).map((rest) => [first, ...rest]),
   );
   return [[], ...longer];
 }

@@ -1,35 +1,36 @@
 /**
- * What charts are really given, learned by listening to runs: so that any chart can be walked
- * through at random, whatever its protocol. Inputs come as they were heard, or with a field of
- * another input of their type, or with a number a little off.
+ * Input learning for random walks. This module records the inputs that state machines receive in
+ * real runs, so that any machine can be walked without knowledge of its protocol. A generated input
+ * is a recorded one, possibly with a field from another input of the same type, or with a number
+ * changed slightly.
  */
 import type { AnyStateMachine } from 'xstate';
 import { assert } from '../base/assert.ts';
-import { canonical, type Loose } from '../base/json.ts';
+import { canonical, type LooseJson } from '../base/json.ts';
 import type { PartInput } from '../kernel/part.ts';
 import { standardStepper, type Input, type Stepper } from '../kernel/stepper.ts';
-import { builtOf, runBuilt } from '../run/run.ts';
-import type { Scenario } from '../run/scenario.ts';
-import type { RunSpec } from '../run/spec.ts';
+import { buildCluster, runCluster } from '../run/run.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import type { RunSpec } from '../spec/spec.ts';
 import type { Draw, Walker } from './walk.ts';
 
-/** Different inputs that are kept of one chart. */
-const MOST_HEARD = 2000;
+/** Maximum number of distinct inputs stored per state machine. */
+const MAX_INPUTS = 2000;
 
-/** A part of the nodes of a group, in each of the variants that were run. */
-export interface Chart {
-  /** "store/counter, program of clients" */
+/** The state machine of one part in a node group, with a walker for each variant that was run. */
+export interface LearnedMachine {
+  /** For example, "store/counter, program of clients". */
   readonly name: string;
   readonly walkers: readonly Walker[];
 }
 
-/** Every chart of every node of the scenario, as it was met in these runs. */
-export function learnedCharts(scenario: Scenario, specs: readonly RunSpec[]): Chart[] {
-  const walkers = learnedWalkers(scenario, specs);
-  const names = new Set(walkers.map(({ chart }) => chart));
+/** Returns every state machine of the scenario, with the inputs that it received in these runs. */
+export function learnMachines(scenario: Scenario, specs: readonly RunSpec[]): LearnedMachine[] {
+  const walkers = learnWalkers(scenario, specs);
+  const names = new Set(walkers.map(({ chart: machine }) => machine));
   return [...names].map((name) => ({
     name,
-    walkers: walkers.filter(({ chart }) => chart === name),
+    walkers: walkers.filter(({ chart: machine }) => machine === name),
   }));
 }
 
@@ -37,66 +38,69 @@ interface LearnedWalker extends Walker {
   readonly chart: string;
 }
 
-function learnedWalkers(scenario: Scenario, specs: readonly RunSpec[]): LearnedWalker[] {
-  const heard = new Map<string, Heard>();
+function learnWalkers(scenario: Scenario, specs: readonly RunSpec[]): LearnedWalker[] {
+  const recorded = new Map<string, RecordedInputs>();
   for (const spec of specs) {
-    const built = builtOf(scenario, spec);
-    const names = new Map<AnyStateMachine, Names>();
-    for (const { group, parts } of built.nodes) {
+    const cluster = buildCluster(scenario, spec);
+    const names = new Map<AnyStateMachine, MachineNames>();
+    for (const { group, parts } of cluster.nodes) {
       for (const { name, machine } of parts) {
         const part = `${name} of ${group}`;
         const chart = `${spec.scenario}, ${part}`;
         names.set(machine, { chart, name: `${spec.scenario} ${spec.variant}, ${part}` });
       }
     }
-    runBuilt(built, spec, { stepper: listening(standardStepper(), names, heard) });
+    runCluster(cluster, spec, { stepper: recordingStepper(standardStepper(), names, recorded) });
   }
-  return [...heard.values()].map(asWalker);
+  return [...recorded.values()].map(createWalker);
 }
 
-interface Names {
+interface MachineNames {
   readonly chart: string;
-  /** With the variant. */
+  /** The name including the variant. */
   readonly name: string;
 }
 
-interface Heard extends Names {
+interface RecordedInputs extends MachineNames {
   readonly machine: AnyStateMachine;
   readonly starts: Map<string, PartInput>;
   readonly inputs: Map<string, Input>;
 }
 
-function listening(
+function recordingStepper(
   stepper: Stepper,
-  names: ReadonlyMap<AnyStateMachine, Names>,
-  heard: Map<string, Heard>,
+  names: ReadonlyMap<AnyStateMachine, MachineNames>,
+  recorded: Map<string, RecordedInputs>,
 ): Stepper {
-  const of = (machine: AnyStateMachine): Heard => {
-    const own = names.get(machine);
-    assert(own !== undefined, 'a chart that steps is a part of a node');
-    let one = heard.get(own.name);
-    if (!one)
-      heard.set(own.name, (one = { ...own, machine, starts: new Map(), inputs: new Map() }));
-    return one;
+  const getRecord = (machine: AnyStateMachine): RecordedInputs => {
+    const machineNames = names.get(machine);
+    assert(machineNames !== undefined, 'a stepped state machine must be a part of a node');
+    let record = recorded.get(machineNames.name);
+    if (!record)
+      recorded.set(
+        machineNames.name,
+        (record = { ...machineNames, machine, starts: new Map(), inputs: new Map() }),
+      );
+    return record;
   };
   return {
     ...stepper,
     start(machine, input) {
-      keep(of(machine).starts, input);
+      keep(getRecord(machine).starts, input);
       return stepper.start(machine, input);
     },
     step(machine, state, input) {
-      keep(of(machine).inputs, input);
+      keep(getRecord(machine).inputs, input);
       return stepper.step(machine, state, input);
     },
   };
 }
 
-function keep<T extends object>(kept: Map<string, T>, one: T): void {
-  if (kept.size < MOST_HEARD) kept.set(canonical(one as Loose), one);
+function keep<T extends object>(stored: Map<string, T>, input: T): void {
+  if (stored.size < MAX_INPUTS) stored.set(canonical(input as LooseJson), input);
 }
 
-function asWalker({ chart, name, machine, starts, inputs }: Heard): LearnedWalker {
+function createWalker({ chart, name, machine, starts, inputs }: RecordedInputs): LearnedWalker {
   const [first, given] = [[...starts.values()], [...inputs.values()]];
   const ofType = new Map<string, Input[]>();
   for (const input of given) ofType.set(input.type, [...(ofType.get(input.type) ?? []), input]);
@@ -104,29 +108,29 @@ function asWalker({ chart, name, machine, starts, inputs }: Heard): LearnedWalke
     chart,
     name,
     machine,
-    start: (draw) => one(first, draw),
+    start: (draw) => pickOne(first, draw),
     input(draw) {
       if (given.length === 0 || draw(50) === 0) return { type: 'nonsense' };
-      // First the type, so that a rare one is as likely as a frequent one.
-      const input = one(one([...ofType.values()], draw), draw);
-      return draw(4) === 0 ? varied(input, ofType.get(input.type) ?? [], draw) : input;
+      // Choose the type first, so that rare types are as likely as frequent ones.
+      const input = pickOne(pickOne([...ofType.values()], draw), draw);
+      return draw(4) === 0 ? mutateInput(input, ofType.get(input.type) ?? [], draw) : input;
     },
   };
 }
 
-/** With one of its fields as another has it, or a number one up or down. */
-function varied(input: Input, others: readonly Input[], draw: Draw): Input {
+/** Replaces one field with another input's value, or changes a number by at most one. */
+function mutateInput(input: Input, others: readonly Input[], draw: Draw): Input {
   const fields = Object.keys(input).filter((field) => field !== 'type');
   if (fields.length === 0) return input;
-  const field = one(fields, draw);
+  const field = pickOne(fields, draw);
   const value = input[field];
   if (typeof value === 'number' && draw(2) === 0) return { ...input, [field]: value + draw(3) - 1 };
-  const other = one(others, draw)[field];
+  const other = pickOne(others, draw)[field];
   return other === undefined ? input : { ...input, [field]: other };
 }
 
-function one<T>(things: readonly T[], draw: Draw): T {
-  const thing = things[draw(things.length)];
-  assert(thing !== undefined, 'there is something to choose from');
-  return thing;
+function pickOne<T>(items: readonly T[], draw: Draw): T {
+  const item = items[draw(items.length)];
+  assert(item !== undefined, 'the list must not be empty');
+  return item;
 }

@@ -1,49 +1,65 @@
 /**
- * Sessions made by hand: what clients called, what stores made of it and out of which versions they
- * answered. "A#1" is a request of A.
+ * Event builders for sessions: each client call, and the store's reads and writes for that call.
+ * "A#1" is a request of A.
  */
 import type { Json } from '../base/json.ts';
-import { askerOf, event, type Said } from './told.ts';
+import { getClient, event, type EventBuilder } from './event-builder.ts';
 
-export function begins(request: string, name = 'call'): Said {
+export function begins(request: string, name = 'call'): EventBuilder {
   const data = { process: 0, key: '', args: {} };
-  return event('begin', { node: askerOf(request), type: name, request, data });
+  return event('begin', { node: getClient(request), type: name, request, data });
 }
 
-export function ends(request: string, why: 'ok' | 'fail' | 'info' = 'ok'): Said {
+export function ends(request: string, why: 'ok' | 'fail' | 'info' = 'ok'): EventBuilder {
   const data = why === 'ok' ? { value: null } : { error: why };
-  return event('end', { node: askerOf(request), request, why, data });
+  return event('end', { node: getClient(request), request, why, data });
 }
 
-/** The store makes a version of a key: "car 3". */
-export function made(request: string, what: string): Said {
-  return stated('committed', request, { store: 'store', ...versionOf(what), value: 'x' });
+/** The store writes a version of a key, such as "car 3". */
+export function storeWrites(request: string, keyVersion: string): EventBuilder {
+  return storeFact('committed', request, {
+    store: 'store',
+    ...parseVersion(keyVersion),
+    value: 'x',
+  });
 }
 
-/** The store answers out of a version of a key: "car 3". */
-export function answered(request: string, what: string): Said {
-  return stated('read', request, { ...versionOf(what) });
+/** The store reads a version of a key, such as "car 3". */
+export function storeReads(request: string, keyVersion: string): EventBuilder {
+  return storeFact('read', request, { ...parseVersion(keyVersion) });
 }
 
-/** A whole call that makes versions: "car 3", one after the other. */
-export function writes(request: string, ...what: readonly string[]): Said[] {
-  return [begins(request, 'put'), ...what.map((one) => made(request, one)), ends(request)];
+/** A complete call that writes these versions in order. */
+export function writes(request: string, ...keyVersion: readonly string[]): EventBuilder[] {
+  return [
+    begins(request, 'put'),
+    ...keyVersion.map((one) => storeWrites(request, one)),
+    ends(request),
+  ];
 }
 
-/** A whole call that is answered out of versions. */
-export function reads(request: string, ...what: readonly string[]): Said[] {
-  return [begins(request, 'get'), ...what.map((one) => answered(request, one)), ends(request)];
+/** A complete call that reads these versions. */
+export function reads(request: string, ...keyVersion: readonly string[]): EventBuilder[] {
+  return [
+    begins(request, 'get'),
+    ...keyVersion.map((one) => storeReads(request, one)),
+    ends(request),
+  ];
 }
 
-export function crash(node: string): Said {
+export function crash(node: string): EventBuilder {
   return event('crash', { node });
 }
 
-function stated(type: string, request: string, data: { readonly [field: string]: Json }): Said {
+function storeFact(
+  type: string,
+  request: string,
+  data: { readonly [field: string]: Json },
+): EventBuilder {
   return event('fact', { node: 'store', type, request, data });
 }
 
-function versionOf(what: string): { readonly key: string; readonly version: number } {
-  const [key = '', version] = what.split(' ');
+function parseVersion(keyVersion: string): { readonly key: string; readonly version: number } {
+  const [key = '', version] = keyVersion.split(' ');
   return { key, version: Number(version) };
 }

@@ -1,58 +1,58 @@
 /**
- * Random walks of a chart: the fast stepper goes along a path of inputs, and every step is held
- * against XState's own. Charts are pure, so what the slow one said of a state and an input it need
- * not be asked again.
+ * Random walks of a state machine. The fast stepper follows a path of inputs, and every step is
+ * compared with the slow reference stepper, which is XState itself. State machines are pure, so the
+ * slow stepper's results are memoized by state and input.
  */
 import type { AnyStateMachine } from 'xstate';
-import { below } from '../base/integers.ts';
-import { canonical, type Loose } from '../base/json.ts';
-import { keyedLuck } from '../base/luck.ts';
+import { uniformBelow } from '../base/integers.ts';
+import { canonical, type LooseJson } from '../base/json.ts';
+import { keyedRng } from '../base/rng.ts';
 import type { PartInput } from '../kernel/part.ts';
 import {
   readState,
   referenceStepper,
   standardStepper,
-  type ChartState,
+  type MachineState,
   type Input,
-  type Stepped,
+  type StepResult,
   type Stepper,
 } from '../kernel/stepper.ts';
 
-/** A whole number from 0 to just below this. */
+/** Returns an integer from 0 to `count` - 1. */
 export type Draw = (count: number) => number;
 
 export interface Walker {
   readonly name: string;
   readonly machine: AnyStateMachine;
-  /** What it is given at its start; the walk starts anew now and then. */
+  /** Returns the start input. The walk restarts the machine from time to time. */
   start(draw: Draw): PartInput;
   input(draw: Draw): Input;
 }
 
 export interface Walk {
   readonly steps: number;
-  /** Steps after which the chart was in another state: a walk that stands still shows nothing. */
+  /** Number of steps that changed the state. A walk that never changes state tests nothing. */
   readonly changes: number;
-  /** Where the steppers first parted: what was given, and what either said. Null: nowhere. */
-  readonly parting: Parting | null;
+  /** The first divergence, with its input and both results. Null if the steppers always agreed. */
+  readonly divergence: Divergence | null;
 }
 
-export interface Parting {
+export interface Divergence {
   readonly step: number;
   readonly given: string;
   readonly standard: string;
   readonly reference: string;
 }
 
-/** One walk is cut into about so many. */
-const STEPS_OF_A_LIFE = 20;
+/** Average number of steps between restarts. */
+const STEPS_PER_RESTART = 20;
 
-/** Answers kept of the slow stepper: beyond them it is asked again. */
-const REMEMBERED = 20_000;
+/** Maximum number of memoized results of the slow stepper. */
+const MAX_MEMOIZED = 20_000;
 
 /**
- * @param seed another seed, another walk
- * @param fast the stepper on trial
+ * @param seed selects the walk
+ * @param fast the stepper under test
  */
 export function walk(
   { name, machine, start, input }: Walker,
@@ -60,74 +60,79 @@ export function walk(
   seed: number,
   fast: Stepper = standardStepper(),
 ): Walk {
-  const luck = keyedLuck(seed);
+  const rng = keyedRng(seed);
   let asked = 0;
-  const draw: Draw = (count) => below(count, luck.u32('walk', name, asked++));
-  const truth = rememberedReference(machine);
-  let here: ChartState | null = null;
+  const draw: Draw = (count) => uniformBelow(count, rng.u32('walk', name, asked++));
+  const truth = memoizeReference(machine);
+  let current: MachineState | null = null;
   let changes = 0;
   for (let step = 0; step < steps; step++) {
-    const from: ChartState | null = draw(STEPS_OF_A_LIFE) === 0 ? null : here;
+    const from: MachineState | null = draw(STEPS_PER_RESTART) === 0 ? null : current;
     const given = from ? input(draw) : start(draw);
     const next = attempt(() =>
       from ? fast.step(machine, from, given as Input) : fast.start(machine, given as PartInput),
     );
     const reference = truth(from, given);
-    if (next.told !== reference) {
-      const parting = { step, given: canonical(given as Loose), standard: next.told, reference };
-      return { steps: step + 1, changes, parting };
+    if (next.text !== reference) {
+      const divergence = {
+        step,
+        given: canonical(given as LooseJson),
+        standard: next.text,
+        reference,
+      };
+      return { steps: step + 1, changes, divergence };
     }
-    if (next.state !== null && next.state !== here) changes++;
-    here = next.state ?? from;
+    if (next.state !== null && next.state !== current) changes++;
+    current = next.state ?? from;
   }
-  return { steps, changes, parting: null };
+  return { steps, changes, divergence: null };
 }
 
 interface Attempt {
-  /** Null if it threw: a rule that is given what it never meets may refuse it. */
-  readonly state: ChartState | null;
-  readonly told: string;
+  /** Null if the step threw. A rule may reject an input that it never receives in a real run. */
+  readonly state: MachineState | null;
+  readonly text: string;
 }
 
-function attempt(step: () => Stepped): Attempt {
+function attempt(step: () => StepResult): Attempt {
   try {
     const next = step();
-    return { state: next.state, told: told(next) };
+    return { state: next.state, text: serializeStep(next) };
   } catch (error) {
     return {
       state: null,
-      told: `throws ${error instanceof Error ? error.message : String(error)}`,
+      text: `throws ${error instanceof Error ? error.message : String(error)}`,
     };
   }
 }
 
-/** The slow stepper, asked once for each state and input. */
-function rememberedReference(machine: AnyStateMachine) {
+/** Memoizes the slow stepper by state and input. */
+function memoizeReference(machine: AnyStateMachine) {
   const reference = referenceStepper();
   const known = new Map<string, string>();
-  const texts = new WeakMap<ChartState, string>();
-  const textOf = (state: ChartState): string => {
-    const text = texts.get(state) ?? told({ state, effects: [] });
+  const texts = new WeakMap<MachineState, string>();
+  const serializeState = (state: MachineState): string => {
+    const text = texts.get(state) ?? serializeStep({ state, effects: [] });
     texts.set(state, text);
     return text;
   };
-  return (state: ChartState | null, given: PartInput | Input): string => {
-    const key = `${state ? textOf(state) : 'start'} ${canonical(given as Loose)}`;
+  return (state: MachineState | null, given: PartInput | Input): string => {
+    const key = `${state ? serializeState(state) : 'start'} ${canonical(given as LooseJson)}`;
     const answer =
       known.get(key) ??
       attempt(() =>
         state
           ? reference.step(machine, state, given as Input)
           : reference.start(machine, given as PartInput),
-      ).told;
-    if (known.size >= REMEMBERED) known.clear();
+      ).text;
+    if (known.size >= MAX_MEMOIZED) known.clear();
     known.set(key, answer);
     return answer;
   };
 }
 
-/** State value, context and effects, as one text. */
-function told({ state, effects }: Stepped): string {
+/** Serializes the state value, context and effects. */
+function serializeStep({ state, effects }: StepResult): string {
   const asked = effects.map((effect) => [effect.type, 'params' in effect ? effect.params : null]);
-  return canonical([readState(state), asked] as unknown as Loose);
+  return canonical([readState(state), asked] as unknown as LooseJson);
 }

@@ -1,31 +1,31 @@
 /**
- * What was read from a trace is kept, so that it is read once and equal things are the same object;
- * up to a weight, then all of it is forgotten. Reading again gives equal things.
+ * Cache for values decoded from a trace. Each value is decoded once, so readers share one object.
+ * The whole cache is cleared when its weight exceeds a limit, and values are then decoded again.
  */
 export interface BoundedCache<T> {
-  /** The value under a number, read if it is not cached. */
+  /** Returns the value with this number, decoding it on a cache miss. */
   (number: number): T;
 }
 
-/** About as many list items, fields and characters as are kept at a time. */
-const MOST = 1_000_000;
+/** Approximate number of list items, fields and characters that the cache holds. */
+const MAX_WEIGHT = 1_000_000;
 
 export function boundedCache<T>(
   read: (number: number) => T,
   weightOf: (value: T) => number,
 ): BoundedCache<T> {
-  const known = new Map<number, T>();
+  const cache = new Map<number, T>();
   let weight = 0;
   return (number) => {
-    const found = known.get(number);
+    const found = cache.get(number);
     if (found !== undefined) return found;
     const value = read(number);
     weight += 1 + weightOf(value);
-    if (weight > MOST) {
-      known.clear();
+    if (weight > MAX_WEIGHT) {
+      cache.clear();
       weight = 1 + weightOf(value);
     }
-    known.set(number, value);
+    cache.set(number, value);
     return value;
   };
 }

@@ -1,42 +1,42 @@
 /**
  * Happens-before (Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System",
- * 1978): on one node the earlier event before the later, and a sending before its delivery.
+ * 1978). Events on one node are ordered, and a send precedes its delivery.
  *
- * A cone is given by its frontier, lane by lane, because on a lane the past is always a beginning
- * and the future always an end:
+ * A light cone is stored as a frontier per lane, because an event's past is a prefix of each lane
+ * and its future is a suffix:
  *
- *     A  ──●──────●───────────   past of the ●'s last: everything up to here
+ *     A  ──●──────●───────────   the past of B's last event ends here
  *           ╲      ╲
  *     B  ────●──────┊──●──────
  *                   ┊
- * What happens to a message underway (lost, doubled, delayed) is drawn on the receiver's lane, but
- * its past is its sending's, and no node learns of it. A connection that breaks or stands again is
- * told at both ends: there, an end learns of what happened at the other one.
+ * The loss, duplication or delay of a message is drawn on the receiver's lane. Its past is that of
+ * the send, and no node observes it. Both ends are notified when a connection breaks or reconnects,
+ * so such an event carries information from the other end.
  */
 import { isInTransit } from './event.ts';
 import type { Trace } from './trace.ts';
 
 export interface LightCone {
-  /** Per lane: the last event that could have caused it; -1 for none. */
+  /** Per lane: the last event that could have caused this one, or -1. */
   readonly past: readonly number[];
-  /** Per lane: the first event it could affect; the trace's length for none. */
+  /** Per lane: the first event that this one could affect, or the trace's length. */
   readonly future: readonly number[];
 }
 
-/** Everything that could have caused an event, and everything it could affect. O(events). */
+/** Computes the causal past and future of an event. O(events). */
 export function lightCone(trace: Trace, event: number): LightCone {
-  return { past: pastOf(trace, event), future: futureOf(trace, event) };
+  return { past: computePast(trace, event), future: computeFuture(trace, event) };
 }
 
 /**
- * The past of every sending, as `LightCone.past` has it, in one pass: vector clocks (Fidge 1988,
- * Mattern 1989). O(events × lanes).
+ * Computes the past of every send in one pass, in the format of `LightCone.past`. Uses vector
+ * clocks (Fidge 1988, Mattern 1989). O(events × lanes).
  */
-export function pastsOfSendings(trace: Trace): ReadonlyMap<number, readonly number[]> {
+export function computeSendPasts(trace: Trace): ReadonlyMap<number, readonly number[]> {
   const clocks = trace.nodes.map(() => trace.nodes.map(() => -1));
   const sources = new Set<number>();
   for (let index = 0; index < trace.length; index++) {
-    if (isNews(trace, index)) sources.add(sourceOf(trace, index));
+    if (isReceipt(trace, index)) sources.add(getSource(trace, index));
   }
   const pasts = new Map<number, readonly number[]>();
   for (let index = 0; index < trace.length; index++) {
@@ -44,8 +44,8 @@ export function pastsOfSendings(trace: Trace): ReadonlyMap<number, readonly numb
     const clock = clocks[lane];
     if (!clock) continue;
     clock[lane] = index;
-    const heard = isNews(trace, index) ? pasts.get(sourceOf(trace, index)) : undefined;
-    heard?.forEach((event, other) => (clock[other] = Math.max(clock[other] ?? -1, event)));
+    const received = isReceipt(trace, index) ? pasts.get(getSource(trace, index)) : undefined;
+    received?.forEach((event, other) => (clock[other] = Math.max(clock[other] ?? -1, event)));
     if (sources.has(index) || trace.kind(index) === 'send') pasts.set(index, [...clock]);
   }
   return pasts;
@@ -53,7 +53,7 @@ export function pastsOfSendings(trace: Trace): ReadonlyMap<number, readonly numb
 
 export type Relation = 'self' | 'past' | 'future' | 'concurrent';
 
-/** How another event relates to the one whose cone this is. */
+/** Returns the causal relation of `other` to the cone's event. */
 export function relation(trace: Trace, cone: LightCone, event: number, other: number): Relation {
   if (other === event) return 'self';
   const lane = trace.lane(other);
@@ -70,7 +70,7 @@ function isAfter(trace: Trace, cone: LightCone, other: number): boolean {
   return other >= (cone.future[trace.lane(other)] ?? trace.length);
 }
 
-function pastOf(trace: Trace, event: number): number[] {
+function computePast(trace: Trace, event: number): number[] {
   const frontier = trace.nodes.map(() => -1);
   const reach = (index: number): void => {
     const lane = trace.lane(index);
@@ -81,19 +81,19 @@ function pastOf(trace: Trace, event: number): number[] {
   for (let index = event; index >= 0; index--) {
     const lane = trace.lane(index);
     const reached = lane >= 0 && index <= (frontier[lane] ?? -1);
-    if (reached && isNews(trace, index)) reach(sourceOf(trace, index));
+    if (reached && isReceipt(trace, index)) reach(getSource(trace, index));
   }
   return frontier;
 }
 
-function futureOf(trace: Trace, event: number): number[] {
+function computeFuture(trace: Trace, event: number): number[] {
   const frontier = trace.nodes.map(() => trace.length);
   const lane = trace.lane(event);
   if (lane < 0 || isInTransit(trace.kind(event))) return frontier;
   frontier[lane] = event;
   for (let index = event + 1; index < trace.length; index++) {
-    if (!isNews(trace, index)) continue;
-    const sent = sourceOf(trace, index);
+    if (!isReceipt(trace, index)) continue;
+    const sent = getSource(trace, index);
     const here = trace.lane(index);
     const affected = sent >= (frontier[trace.lane(sent)] ?? trace.length);
     if (affected && index < (frontier[here] ?? trace.length)) frontier[here] = index;
@@ -101,16 +101,16 @@ function futureOf(trace: Trace, event: number): number[] {
   return frontier;
 }
 
-/** Whether an event is where one node learns of another: a delivery, or word of a connection. */
-function isNews(trace: Trace, index: number): boolean {
+/** True if a node learns about another node at this event: a delivery or a connection change. */
+function isReceipt(trace: Trace, index: number): boolean {
   const kind = trace.kind(index);
   return (
     kind === 'deliver' || ((kind === 'linkDown' || kind === 'linkUp') && trace.cause(index) >= 0)
   );
 }
 
-/** What the news is about. For a message that was lost on its way, its sending. */
-function sourceOf(trace: Trace, index: number): number {
+/** Returns the event that the node learns about. For a lost message, this is its send. */
+function getSource(trace: Trace, index: number): number {
   const cause = trace.cause(index);
   return isInTransit(trace.kind(cause)) ? trace.cause(cause) : cause;
 }

@@ -1,8 +1,8 @@
-/** Where two runs part: the first event that is in one and not, or not the same, in the other. */
-import { eventWords } from './event-words.ts';
+/** Run divergence. Finds the first event at which two runs differ. */
+import { describeTraceEvent } from './describe-event.ts';
 import { isSilent, type EventKind, type TraceEvent } from './event.ts';
 
-/** A run as far as it is compared: a trace, or another source of its events in order. */
+/** The part of a run that is compared: a trace, or any other ordered source of events. */
 export interface ComparableRun {
   readonly length: number;
   kind(index: number): EventKind;
@@ -11,54 +11,55 @@ export interface ComparableRun {
 }
 
 export interface Difference {
-  /** Null where that run is already over. */
+  /** Null if that run has already ended. */
   readonly a: TraceEvent | null;
   readonly b: TraceEvent | null;
-  /** What caused them; null for an event that nothing caused. */
+  /** The causes of the two events. Null for an event without a cause. */
   readonly causes: readonly [a: TraceEvent | null, b: TraceEvent | null];
 }
 
 /**
- * The first differing event of two runs, or null if they have the same events. Notes and facts do
- * not count. The kept hashes are bisected first, so that only one stretch is compared in full.
+ * Returns the first differing event of two runs, or null if they have the same events. Notes and
+ * facts are ignored. The hash checkpoints are bisected first, so only one interval is compared
+ * event by event.
  */
 export function firstDifference(a: ComparableRun, b: ComparableRun): Difference | null {
   let [i, j] = lastCommonMark(a, b);
   for (;;) {
-    i = nextThatCounts(a, i);
-    j = nextThatCounts(b, j);
+    i = skipSilent(a, i);
+    j = skipSilent(b, j);
     const left = i < a.length ? a.event(i) : null;
     const right = j < b.length ? b.event(j) : null;
     if (!left && !right) return null;
-    const causes = [causeOf(a, left), causeOf(b, right)] as const;
+    const causes = [getCause(a, left), getCause(b, right)] as const;
     const difference = { a: left, b: right, causes };
-    if (differIn(difference).length > 0) return difference;
+    if (findDifferingFields(difference).length > 0) return difference;
     i++;
     j++;
   }
 }
 
 /**
- * A difference in words: what happens in each run, when and where, and what is not the same.
- * @param runs what to call the two: "the first run", "Firefox"
+ * Describes the differing event of each run. If the two descriptions are identical, also names the
+ * differing field. The second argument names the two runs, such as "the first run" or "Firefox".
  */
-export function differenceSentence(
+export function describeDifference(
   difference: Difference,
   [one, other]: readonly [string, string],
 ): string {
   const { a, b, causes } = difference;
-  const words = [momentWords(a), momentWords(b)] as const;
+  const words = [describeMoment(a), describeMoment(b)] as const;
   const sentences = `In ${one}, ${words[0]}. In ${other}, ${words[1]}.`;
   if (words[0] !== words[1]) return sentences;
-  const [field = 'cause'] = differIn(difference);
+  const [field = 'cause'] = findDifferingFields(difference);
   const values =
     field === 'cause'
-      ? causes.map((cause) => (cause ? momentWords(cause) : 'nothing'))
+      ? causes.map((cause) => (cause ? describeMoment(cause) : 'nothing'))
       : [a, b].map((event) => JSON.stringify(event?.[field]));
-  return `${sentences} They differ in the ${field}: ${values.join('; ')}.`;
+  return `${sentences} They differ in the field “${field}”: ${values.join('; ')}.`;
 }
 
-/** All that fingerprints take in of an event, but what caused it. */
+/** The event fields that are fingerprinted, apart from the cause. */
 const FIELDS = [
   ...(['at', 'kind', 'node', 'part', 'peer', 'peerPart', 'type'] as const),
   ...(['n', 'copy', 'request', 'why', 'text'] as const),
@@ -66,8 +67,8 @@ const FIELDS = [
 
 type Field = (typeof FIELDS)[number] | 'cause';
 
-/** The fields that differ; causes are compared by what they are, not by number. */
-function differIn({ a, b, causes: [left, right] }: Difference): readonly Field[] {
+/** Lists the fields that differ. Causes are compared by content and not by index. */
+function findDifferingFields({ a, b, causes: [left, right] }: Difference): readonly Field[] {
   if (!a || !b) return FIELDS;
   const fields: Field[] = FIELDS.filter((field) => !isSame(a, b, field));
   const sameCause =
@@ -75,16 +76,18 @@ function differIn({ a, b, causes: [left, right] }: Difference): readonly Field[]
   return sameCause ? fields : [...fields, 'cause'];
 }
 
-/** As data: what a chart puts into a request's place may be more than a text. */
+/** Compares by value, because a state machine may use a request id that is not a string. */
 function isSame(a: TraceEvent, b: TraceEvent, field: (typeof FIELDS)[number]): boolean {
   return a[field] === b[field] || JSON.stringify(a[field]) === JSON.stringify(b[field]);
 }
 
-function causeOf(run: ComparableRun, event: TraceEvent | null): TraceEvent | null {
+function getCause(run: ComparableRun, event: TraceEvent | null): TraceEvent | null {
   return event && event.cause >= 0 ? run.event(event.cause) : null;
 }
 
-/** Event numbers just after the last mark at which both hashes agree. */
+/**
+ * Returns, for each run, the event index just after the last checkpoint at which the hashes agree.
+ */
 function lastCommonMark(a: ComparableRun, b: ComparableRun): [number, number] {
   const [left, right] = [a.data.marks, b.data.marks];
   let low = 0;
@@ -101,12 +104,12 @@ function lastCommonMark(a: ComparableRun, b: ComparableRun): [number, number] {
   return [(left[3 * low - 3] ?? -1) + 1, (right[3 * low - 3] ?? -1) + 1];
 }
 
-function nextThatCounts(run: ComparableRun, from: number): number {
+function skipSilent(run: ComparableRun, from: number): number {
   let index = from;
   while (index < run.length && isSilent(run.kind(index))) index++;
   return index;
 }
 
-function momentWords(event: TraceEvent | null): string {
-  return event ? eventWords(event) : 'nothing happens any more';
+function describeMoment(event: TraceEvent | null): string {
+  return event ? describeTraceEvent(event) : 'nothing more happens';
 }

@@ -1,50 +1,54 @@
 /**
- * 64 bits of a run: a rolling hash over time, kind, nodes, type, payload and cause of every event
- * and over every draw. Names go in, never indices; notes and facts do not. Every 256 events the
- * hash so far is kept, so that two runs that differ can be bisected to the event where they do.
+ * Run fingerprint: a 64-bit rolling hash of every event (time, kind, nodes, type, payload and
+ * cause) and every random draw. Names are hashed, never indices. Notes and facts are excluded.
+ *
+ * A checkpoint is kept every 256 events, so that two runs can be bisected to their first
+ * difference.
  */
 import { Hash64, hashText } from '../base/hash.ts';
 import { isSilent, type TraceEvent } from '../kernel/event.ts';
 import type { Recorder } from '../kernel/recorder.ts';
 
-/** The engine's format: it changes when the same spec may give another fingerprint. */
+/** Engine format version. It changes whenever the same spec may give a different fingerprint. */
 export const ENGINE_FORMAT = 2;
 
-/** Hashes that are remembered at once. */
-const MOST_KNOWN = 5000;
+/** Maximum number of cached string hashes. */
+const MAX_CACHED = 5000;
 
-/** Events between two kept hashes. */
-export const MARK_EVERY = 256;
+/** Number of events between two checkpoints. */
+export const CHECKPOINT_INTERVAL = 256;
 
-export interface Mark {
-  /** The number of the last event that the hash took in. */
+export interface HashCheckpoint {
+  /** Index of the last event included in the hash. */
   readonly event: number;
   readonly hash: string;
 }
 
 export interface FingerprintRecorder extends Recorder {
-  /** The fingerprint so far: sixteen hexadecimal digits. */
+  /** Returns the fingerprint so far, as 16 hexadecimal digits. */
   digest(): string;
-  readonly marks: readonly Mark[];
+  readonly marks: readonly HashCheckpoint[];
 }
 
 export function recordFingerprint(): FingerprintRecorder {
   const hash = new Hash64();
-  const marks: Mark[] = [];
-  /** Events by their number among those that count, so that facts may come and go. */
+  const marks: HashCheckpoint[] = [];
+  /**
+   * Each event's position among the hashed events, so that adding a fact does not change the hash.
+   */
   const ordinals: number[] = [];
-  /** Names and texts that were hashed before: most of what a run says it says again and again. */
-  const known = new Map<string, number>();
+  /** Cache of string hashes. Most names and payloads in a run repeat many times. */
+  const cache = new Map<string, number>();
   let counted = 0;
   const name = (text: string): void => {
-    let value = known.get(text);
+    let value = cache.get(text);
     if (value === undefined) {
-      if (known.size >= MOST_KNOWN) known.clear();
-      known.set(text, (value = hashText(text)));
+      if (cache.size >= MAX_CACHED) cache.clear();
+      cache.set(text, (value = hashText(text)));
     }
     hash.word(value);
   };
-  const said = (text: string): void => {
+  const hashWithLength = (text: string): void => {
     name(text);
     hash.word(text.length);
   };
@@ -70,11 +74,12 @@ export function recordFingerprint(): FingerprintRecorder {
       hash.word(event.cause < 0 ? -1 : (ordinals[event.cause] ?? -1));
       hash.word(event.n);
       hash.word(event.copy);
-      said(event.request);
+      hashWithLength(event.request);
       name(event.why);
-      said(event.text);
+      hashWithLength(event.text);
       counted++;
-      if (counted % MARK_EVERY === 0) marks.push({ event: event.index, hash: hash.digest() });
+      if (counted % CHECKPOINT_INTERVAL === 0)
+        marks.push({ event: event.index, hash: hash.digest() });
     },
   };
 }

@@ -1,20 +1,27 @@
 /**
- * The whole world at one event, without running anything again: every node's state, what is
- * underway, which timers run, which walls stand, who is down.
+ * System snapshot at any event, read from the trace without a replay: node states, messages in
+ * flight, running timers, active partitions and crashed nodes.
  */
 import type { NodeId } from '../base/names.ts';
-import type { Journey, Operation, Spans, Stretch, TimerSpan, WallSpan } from './spans.ts';
+import type {
+  MessageSpan,
+  Operation,
+  Spans,
+  StatusInterval,
+  TimerSpan,
+  PartitionSpan,
+} from './spans.ts';
 import type { NodeSnapshot, Trace } from './trace.ts';
 
 export interface Moment {
   readonly event: number;
   readonly nodes: readonly NodeMoment[];
-  readonly underway: readonly Journey[];
+  readonly inFlight: readonly MessageSpan[];
   readonly operations: readonly Operation[];
   readonly timers: readonly TimerSpan[];
-  readonly walls: readonly WallSpan[];
-  /** Who is down, paused, busy or blocked; which links are clogged, which connections broken. */
-  readonly stretches: readonly Stretch[];
+  readonly partitions: readonly PartitionSpan[];
+  /** Nodes that are down, paused, busy or blocked, clogged links and broken connections. */
+  readonly intervals: readonly StatusInterval[];
 }
 
 export interface NodeMoment {
@@ -25,49 +32,49 @@ export interface NodeMoment {
   readonly paused: boolean;
 }
 
-/** The world just after this event. */
+/** Returns the snapshot just after an event. */
 export type MomentAt = (event: number) => Moment;
 
-/** Spans that may be open are looked up by blocks of this many events. */
+/** Open spans are indexed in blocks of this many events. */
 const BLOCK = 512;
 
-/** Prepares a trace for questions about moments: one pass, then each costs a block's events. */
+/** Indexes a trace in one pass. Each lookup then scans only one block. */
 export function openMoments(trace: Trace, spans: Spans): MomentAt {
   const end = trace.length;
-  const journeys = inBlocks(
-    spans.journeys,
+  const messages = indexByBlock(
+    spans.messages,
     end,
     ({ from }) => from,
     ({ until }) => until,
   );
-  const operations = inBlocks(
+  const operations = indexByBlock(
     spans.operations,
     end,
     ({ begun }) => begun,
     ({ ended }) => ended,
   );
-  const timers = inBlocks(
+  const timers = indexByBlock(
     spans.timers,
     end,
     ({ set }) => set,
     ({ ended }) => ended,
   );
-  const walls = inBlocks(
-    spans.walls,
+  const partitions = indexByBlock(
+    spans.partitions,
     end,
-    ({ raised }) => raised,
-    ({ fell }) => fell,
+    ({ started }) => started,
+    ({ healed }) => healed,
   );
-  const stretches = inBlocks(
-    spans.stretches,
+  const intervals = indexByBlock(
+    spans.intervals,
     end,
     ({ from }) => from,
     ({ until }) => until,
   );
   return (event) => {
-    const open = stretches(event);
-    const is = (kind: Stretch['kind'], lane: number) =>
-      open.some((stretch) => stretch.kind === kind && stretch.lane === lane);
+    const open = intervals(event);
+    const is = (kind: StatusInterval['kind'], lane: number) =>
+      open.some((interval) => interval.kind === kind && interval.lane === lane);
     return {
       event,
       nodes: trace.nodes.map(({ name }, lane) => ({
@@ -76,17 +83,17 @@ export function openMoments(trace: Trace, spans: Spans): MomentAt {
         down: is('down', lane),
         paused: is('paused', lane),
       })),
-      underway: journeys(event),
+      inFlight: messages(event),
       operations: operations(event),
       timers: timers(event),
-      walls: walls(event),
-      stretches: open,
+      partitions: partitions(event),
+      intervals: open,
     };
   };
 }
 
-/** Spans by the blocks of events that they touch; a question looks at one block only. */
-function inBlocks<T>(
+/** Indexes spans by the blocks of events that they overlap. */
+function indexByBlock<T>(
   spans: readonly T[],
   end: number,
   fromOf: (span: T) => number,

@@ -1,28 +1,28 @@
 /**
- * What a trace says over stretches of time: journeys of messages, operations of clients, walls,
- * timers, downtime. Everything a diagram draws that is longer than a point.
+ * Spans derived from a trace: messages, client operations, partitions, timers and downtime. These
+ * are all the diagram elements that extend over time.
  */
 import type { Json } from '../base/json.ts';
 import type { NodeId } from '../base/names.ts';
 import type { OperationOutcome, TraceEvent } from './event.ts';
-import { Stretches, type Stretch } from './stretches.ts';
+import { IntervalReader, type StatusInterval } from './status-intervals.ts';
 import type { Trace } from './trace.ts';
 
-export type { Stretch } from './stretches.ts';
+export type { StatusInterval } from './status-intervals.ts';
 
 /** One copy of a message. */
-export interface Journey {
-  /** The event of its sending. */
+export interface MessageSpan {
+  /** Index of the send event. */
   readonly sent: number;
-  /** Where this copy set out: the sending, or the event that doubled it. */
+  /** The event at which this copy started: the send or the duplication. */
   readonly from: number;
-  /** Its delivery or loss, or -1 while it is underway at the end of the run. */
+  /** The delivery or loss event, or -1 if the copy is still in flight when the run ends. */
   readonly until: number;
   readonly fate: 'delivered' | 'lost' | 'underway';
-  /** Why it was lost. */
+  /** Reason for the loss. */
   readonly why: string;
   readonly copy: number;
-  /** Times at which it was kept back. */
+  /** Indices of its delay events. */
   readonly delays: readonly number[];
 }
 
@@ -31,29 +31,31 @@ export interface Operation {
   readonly lane: number;
   readonly n: number;
   readonly process: number;
-  /** What was called: `put`. */
+  /** Operation name: `put`. */
   readonly name: string;
   readonly key: string;
   readonly args: { readonly [field: string]: Json };
   readonly begun: number;
-  /** The event that ended it. Every operation ends: the end of the run ends the open ones. */
+  /**
+   * Index of the end event. Every operation has one, because the end of the run ends all open ones.
+   */
   readonly ended: number;
   readonly outcome: OperationOutcome;
-  /** What it returned. */
+  /** The return value. */
   readonly value: Json;
   readonly error: string;
 }
 
-/** From the event that raised it until the one that let it fall, or -1: it stands at the end. */
-export interface WallSpan {
-  readonly raised: number;
-  readonly fell: number;
+/** A partition, from its start event to its heal event. `healed` is -1 if it never heals. */
+export interface PartitionSpan {
+  readonly started: number;
+  readonly healed: number;
   readonly wall: Json;
 }
 
 /**
- * A timer: from being set until it fired, was cancelled or went down with its process or instance,
- * or -1: armed at the end.
+ * A timer, from being set until it fires, is cancelled, or is lost with its process or instance.
+ * `ended` is -1 if it is still running when the run ends.
  */
 export interface TimerSpan {
   readonly set: number;
@@ -64,45 +66,45 @@ export interface TimerSpan {
 }
 
 export interface Spans {
-  readonly journeys: readonly Journey[];
+  readonly messages: readonly MessageSpan[];
   readonly operations: readonly Operation[];
-  readonly walls: readonly WallSpan[];
+  readonly partitions: readonly PartitionSpan[];
   readonly timers: readonly TimerSpan[];
-  readonly stretches: readonly Stretch[];
+  readonly intervals: readonly StatusInterval[];
 }
 
-/** One pass over the trace. */
-export function spansOf(trace: Trace): Spans {
-  const reader = new Reader(trace);
+/** Computes all spans in one pass over the trace. */
+export function computeSpans(trace: Trace): Spans {
+  const reader = new SpanReader(trace);
   for (let index = 0; index < trace.length; index++) reader.see(index);
   return reader.spans();
 }
 
 type Open<T> = { -readonly [K in keyof T]: T[K] };
 
-class Reader {
-  private readonly journeys: Open<Journey>[] = [];
-  /** Underway: sending and copy give the journey. */
-  private readonly underway = new Map<number | string, Open<Journey>>();
+class SpanReader {
+  private readonly messages: Open<MessageSpan>[] = [];
+  /** Copies in flight, keyed by send event and copy number. */
+  private readonly inFlight = new Map<number | string, Open<MessageSpan>>();
   private readonly operations: Open<Operation>[] = [];
   private readonly open = new Map<string, Open<Operation>>();
-  private readonly walls: Open<WallSpan>[] = [];
-  private standing: Open<WallSpan>[] = [];
+  private readonly partitions: Open<PartitionSpan>[] = [];
+  private standing: Open<PartitionSpan>[] = [];
   private readonly timers: Open<TimerSpan>[] = [];
   private readonly armed = new Map<number, Open<TimerSpan>>();
-  private readonly stretches: Stretches;
+  private readonly intervals: IntervalReader;
 
   constructor(private readonly trace: Trace) {
-    this.stretches = new Stretches(trace);
+    this.intervals = new IntervalReader(trace);
   }
 
   see(index: number): void {
-    this.stretches.see(index);
+    this.intervals.see(index);
     switch (this.trace.kind(index)) {
       case 'send':
-        return this.setOut(index, index, 0);
+        return this.openMessage(index, index, 0);
       case 'duplicate':
-        return this.setOut(this.trace.cause(index), index, this.trace.copy(index));
+        return this.openMessage(this.trace.cause(index), index, this.trace.copy(index));
       case 'deliver':
       case 'lose':
       case 'delay':
@@ -112,7 +114,7 @@ class Reader {
       case 'end':
         return this.end(this.trace.event(index));
       case 'partition':
-        return this.raise(index);
+        return this.startPartition(index);
       case 'heal':
         return this.heal(index);
       case 'timerSet':
@@ -121,21 +123,21 @@ class Reader {
       case 'timerCancelled':
         return this.disarm(index);
       case 'crash':
-        return this.disarmAll(index, '');
+        return this.endTimers(index, '');
       case 'close':
-        return this.disarmAll(index, `${this.trace.event(index).peerPart}/`);
+        return this.endTimers(index, `${this.trace.event(index).peerPart}/`);
       default:
         return;
     }
   }
 
   spans(): Spans {
-    const { journeys, operations, walls, timers } = this;
-    return { journeys, operations, walls, timers, stretches: this.stretches.found };
+    const { messages, operations, partitions, timers } = this;
+    return { messages, operations, partitions, timers, intervals: this.intervals.found };
   }
 
-  private setOut(sent: number, from: number, copy: number): void {
-    const journey: Open<Journey> = {
+  private openMessage(sent: number, from: number, copy: number): void {
+    const span: Open<MessageSpan> = {
       sent,
       from,
       until: -1,
@@ -144,23 +146,23 @@ class Reader {
       copy,
       delays: [],
     };
-    this.journeys.push(journey);
-    this.underway.set(copyKey(sent, copy), journey);
+    this.messages.push(span);
+    this.inFlight.set(copyKey(sent, copy), span);
   }
 
   private recordTransit(index: number): void {
     const key = copyKey(this.trace.cause(index), this.trace.copy(index));
-    const journey = this.underway.get(key);
-    if (!journey) return;
+    const span = this.inFlight.get(key);
+    if (!span) return;
     const kind = this.trace.kind(index);
     if (kind === 'delay') {
-      journey.delays = [...journey.delays, index];
+      span.delays = [...span.delays, index];
       return;
     }
-    journey.until = index;
-    journey.fate = kind === 'deliver' ? 'delivered' : 'lost';
-    journey.why = this.trace.why(index);
-    this.underway.delete(key);
+    span.until = index;
+    span.fate = kind === 'deliver' ? 'delivered' : 'lost';
+    span.why = this.trace.why(index);
+    this.inFlight.delete(key);
   }
 
   private begin(event: TraceEvent): void {
@@ -197,18 +199,23 @@ class Reader {
     this.open.delete(`${event.node}#${event.n}`);
   }
 
-  private raise(index: number): void {
-    const wall: Open<WallSpan> = { raised: index, fell: -1, wall: this.trace.event(index).data };
-    this.walls.push(wall);
-    this.standing.push(wall);
+  private startPartition(index: number): void {
+    const partition: Open<PartitionSpan> = {
+      started: index,
+      healed: -1,
+      wall: this.trace.event(index).data,
+    };
+    this.partitions.push(partition);
+    this.standing.push(partition);
   }
 
-  /** The wall that the event names falls; all of them, where it names none. */
+  /** Heals the partition that the event names, or all partitions if it names none. */
   private heal(index: number): void {
     const { data, text } = this.trace.event(index);
-    const falls = ({ raised }: WallSpan) => data === null || this.trace.event(raised).text === text;
-    for (const wall of this.standing) if (falls(wall)) wall.fell = index;
-    this.standing = this.standing.filter(({ fell }) => fell < 0);
+    const isHealed = ({ started }: PartitionSpan) =>
+      data === null || this.trace.event(started).text === text;
+    for (const partition of this.standing) if (isHealed(partition)) partition.healed = index;
+    this.standing = this.standing.filter(({ healed }) => healed < 0);
   }
 
   private arm(index: number): void {
@@ -226,8 +233,8 @@ class Reader {
     this.armed.delete(set);
   }
 
-  /** What was armed on this lane, by a part whose timers' names begin so. */
-  private disarmAll(index: number, of: string): void {
+  /** Ends the lane's armed timers whose names start with the prefix. */
+  private endTimers(index: number, of: string): void {
     const lane = this.trace.lane(index);
     for (const [set, timer] of this.armed) {
       if (timer.lane !== lane || !timer.name.startsWith(of)) continue;
@@ -237,7 +244,7 @@ class Reader {
   }
 }
 
-/** Of a copy on its way: its sending, and for duplicates their number. */
+/** Key of a copy in flight: its send event, plus the copy number for a duplicate. */
 function copyKey(sent: number, copy: number): number | string {
   return copy === 0 ? sent : `${sent}~${copy}`;
 }

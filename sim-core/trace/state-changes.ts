@@ -1,19 +1,19 @@
-/** Node states as they come: of each, what it changed of the one before, field by field. */
+/** Recording of node states as field-level changes from the previous state. */
 import { assert } from '../base/assert.ts';
 import type { Json } from '../base/json.ts';
 import type { NodeId } from '../base/names.ts';
 import type { NodeReading, PartReading } from '../kernel/recorder.ts';
-import { BETWEEN, type NodeInfo, type StateTable } from './columns.ts';
-import { NarrowColumn, words } from './growing.ts';
+import { FIELD_SEPARATOR, type NodeInfo, type StateTable } from './columns.ts';
+import { NarrowColumn, words } from './growable.ts';
 import type { Values } from './values.ts';
 
 /** A field of a node. */
 interface Slot {
   readonly number: number;
   value: Json | undefined;
-  /** 0 while it is not there. */
+  /** 0 while the field is absent. */
   ref: number;
-  /** The reading that last had it. */
+  /** Number of the last reading that contained the field. */
   seen: number;
 }
 
@@ -23,7 +23,7 @@ interface Part {
   readonly durable: Slot;
   readonly fields: Map<string, Slot>;
   context: PartReading['context'];
-  /** Fields of its context that are there. */
+  /** Number of context fields that are present. */
   present: number;
   seen: number;
 }
@@ -31,7 +31,7 @@ interface Part {
 interface Node {
   readonly lane: number;
   readonly parts: Map<string, Part>;
-  /** Those of its parts that are there: instances come and go. */
+  /** The parts that currently exist. Instances can be opened and closed. */
   readonly present: Set<Part>;
   readonly timers: Slot;
   /** The step of its last reading. */
@@ -46,7 +46,7 @@ export class StateChanges {
   private readonly value = words();
   private readonly nodes = new Map<NodeId, Node>();
   private readings = 0;
-  /** The step whose reading is being taken. */
+  /** The step that is being recorded. */
   private now = 0;
 
   constructor(
@@ -58,7 +58,7 @@ export class StateChanges {
     this.now = step;
     this.readings++;
     const node = this.nodes.get(reading.name) ?? this.newNode(reading.name);
-    if (step < node.last) this.pullBack(step, node);
+    if (step < node.last) this.reassignNestedChanges(step, node);
     node.last = step;
     for (const part of reading.parts) this.readPart(node, part);
     if (node.present.size > reading.parts.length) this.dropParts(node);
@@ -77,10 +77,10 @@ export class StateChanges {
   }
 
   /**
-   * A step in which others happened (it opened an instance, and that began) is over after them:
-   * what they left is its own.
+   * Reassigns the changes of nested steps to the outer step, which finishes after them. A step is
+   * nested if, for example, it starts an instance that the outer step opened.
    */
-  private pullBack(step: number, { lane }: Node): void {
+  private reassignNestedChanges(step: number, { lane }: Node): void {
     for (let row = this.step.length - 1; row >= 0 && this.step.at(row) > step; row--) {
       if (this.lanes[this.slot.at(row)] === lane) this.step.put(row, step);
     }
@@ -91,7 +91,7 @@ export class StateChanges {
     node.present.add(part);
     part.seen = this.readings;
     this.set(part.value, reading.value);
-    // Before what is durable: lists are then known when they are met on the disk.
+    // Read the context before the durable state, so that lists in both are already interned.
     if (part.context !== reading.context) this.readContext(node, part, reading.context);
     this.set(part.durable, reading.durable);
   }
@@ -124,7 +124,7 @@ export class StateChanges {
     for (const part of node.present) {
       if (part.seen === this.readings) continue;
       node.present.delete(part);
-      part.context = NOTHING;
+      part.context = EMPTY_CONTEXT;
       part.present = 0;
       for (const slot of [part.value, part.durable, ...part.fields.values()]) this.drop(slot);
     }
@@ -145,7 +145,7 @@ export class StateChanges {
 
   private newNode(name: NodeId): Node {
     const lane = this.infos.findIndex((info) => info.name === name);
-    assert(lane >= 0, `a node that settles is one of the trace's: ${name}`);
+    assert(lane >= 0, `the node ${name} is in the trace`);
     const timers = this.newSlot(lane, 'timers');
     const node: Node = { lane, parts: new Map(), present: new Set(), timers, last: -1 };
     this.nodes.set(name, node);
@@ -153,16 +153,16 @@ export class StateChanges {
   }
 
   private newPart({ lane, parts }: Node, name: string): Part {
-    const value = this.newSlot(lane, [name, 'value'].join(BETWEEN));
-    const durable = this.newSlot(lane, [name, 'durable'].join(BETWEEN));
-    const empty = { fields: new Map(), context: NOTHING, present: 0, seen: 0 };
+    const value = this.newSlot(lane, [name, 'value'].join(FIELD_SEPARATOR));
+    const durable = this.newSlot(lane, [name, 'durable'].join(FIELD_SEPARATOR));
+    const empty = { fields: new Map(), context: EMPTY_CONTEXT, present: 0, seen: 0 };
     const part: Part = { name, value, durable, ...empty };
     parts.set(name, part);
     return part;
   }
 
   private newField({ lane }: Node, part: Part, field: string): Slot {
-    const slot = this.newSlot(lane, [part.name, 'context', field].join(BETWEEN));
+    const slot = this.newSlot(lane, [part.name, 'context', field].join(FIELD_SEPARATOR));
     part.fields.set(field, slot);
     return slot;
   }
@@ -173,7 +173,7 @@ export class StateChanges {
   }
 }
 
-const NOTHING: PartReading['context'] = {};
+const EMPTY_CONTEXT: PartReading['context'] = {};
 
 function isSameList(a: Json | undefined, b: readonly string[]): boolean {
   return Array.isArray(a) && a.length === b.length && b.every((item, i) => item === a[i]);

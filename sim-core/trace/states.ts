@@ -1,15 +1,15 @@
 /**
- * What nodes were like at any event. A field's changes stand in order, so its value at an event is
- * found by halving; nothing is put together from further back.
+ * Node state lookup at any event. Each field's changes are stored in order, so its value is found
+ * by binary search without replaying earlier changes.
  */
 import type { Json } from '../base/json.ts';
-import { BETWEEN, type StateTable, type TraceData } from './columns.ts';
+import { FIELD_SEPARATOR, type StateTable, type TraceData } from './columns.ts';
 import { openTexts } from './texts.ts';
 import { openValues } from './values.ts';
 
-/** All that a handler or a later delivery can depend on: no times, no counters. */
+/** All state that a handler or a later delivery can depend on. It excludes times and counters. */
 export interface NodeSnapshot {
-  /** The step that left it. */
+  /** The step that produced this state. */
   readonly step: number;
   readonly parts: readonly PartSnapshot[];
   /** Armed timers, `part/timer`. */
@@ -23,63 +23,63 @@ export interface PartSnapshot {
   readonly durable: Json;
 }
 
-/** A chart that a step led into another state; null where its part is no more. */
-export interface ChartChange {
+/** A change of a state machine's state or context. The value is null if the part was removed. */
+export interface MachineChange {
   readonly step: number;
   readonly lane: number;
   readonly part: string;
-  /** '' for the chart's state; else the field of its context that changed. */
+  /** The context field that changed, or '' for the state itself. */
   readonly field: string;
   readonly value: Json;
 }
 
-/** A node's state as it was at this event, or null before its start. */
+/** Returns a node's state at this event, or null before the node starts. */
 export type StateAt = (lane: number, event: number) => NodeSnapshot | null;
 
 export function openStates(data: TraceData, valueOf: (ref: number) => Json): StateAt {
   const { states } = data;
-  const rows = bySlot(states);
+  const rows = sortBySlot(states);
   const lanes = data.nodes.map((): Slot[] => []);
   states.fields.forEach((name, number) => {
-    // Of a trace that was cut, some fields come up later.
+    // In a truncated trace, some fields have no changes yet.
     if (rows.starts[number] === rows.starts[number + 1]) return;
-    lanes[states.node[number] ?? 0]?.push(slotOf(name, number));
+    lanes[states.node[number] ?? 0]?.push(createSlot(name, number));
   });
   return (lane, event) => {
-    const state = new Gathered();
+    const state = new SnapshotBuilder();
     for (const slot of lanes[lane] ?? []) {
-      if (slot.appears > event) break; // Slots are in the order in which they first came up.
-      if (slot.gone <= event) state.left(slot.gone);
+      if (slot.appears > event) break; // Slots are in order of first appearance.
+      if (slot.gone <= event) state.recordStep(slot.gone);
       else add(state, slot, lastBefore(slot, event));
     }
-    return state.whole();
+    return state.build();
   };
 
-  function stepOf(place: number): number {
-    return states.step[rows.order[place] ?? 0] ?? 0;
+  function getStep(position: number): number {
+    return states.step[rows.order[position] ?? 0] ?? 0;
   }
 
-  function slotOf(name: string, number: number): Slot {
-    const { part, what, field } = nameOf(name);
+  function createSlot(name: string, number: number): Slot {
+    const { part, what, field } = parseSlotName(name);
     const [from, until] = [rows.starts[number] ?? 0, rows.starts[number + 1] ?? 0];
     const isGone = states.value[rows.order[until - 1] ?? 0] === 0;
-    const gone = isGone ? stepOf(until - 1) : data.length;
-    return { part, what, field, from, until, appears: stepOf(from), gone };
+    const gone = isGone ? getStep(until - 1) : data.length;
+    return { part, what, field, from, until, appears: getStep(from), gone };
   }
 
-  function add(state: Gathered, slot: Slot, place: number): void {
-    const ref = states.value[rows.order[place] ?? 0] ?? 0;
-    state.left(stepOf(place));
+  function add(state: SnapshotBuilder, slot: Slot, position: number): void {
+    const ref = states.value[rows.order[position] ?? 0] ?? 0;
+    state.recordStep(getStep(position));
     if (ref !== 0) state.add(slot, valueOf(ref));
   }
 
-  /** The place of the last change at or before an event; there is one. */
+  /** Returns the position of the last change at or before an event. Such a change must exist. */
   function lastBefore({ from, until }: Slot, event: number): number {
     let low = from + 1;
     let high = until;
     while (low < high) {
       const middle = (low + high) >> 1;
-      if (stepOf(middle) <= event) low = middle + 1;
+      if (getStep(middle) <= event) low = middle + 1;
       else high = middle;
     }
     return low - 1;
@@ -87,17 +87,17 @@ export function openStates(data: TraceData, valueOf: (ref: number) => Json): Sta
 }
 
 /**
- * Every change of a chart's state, in the order of the steps that led to it.
- * @param fields of contexts, whose changes are wanted too
+ * Lists every state change of every state machine, in step order.
+ * @param fields context fields whose changes are included too
  */
-export function chartChanges(
+export function listMachineChanges(
   data: TraceData,
   fields: ReadonlySet<string> = new Set(),
-): ChartChange[] {
+): MachineChange[] {
   const { states } = data;
   const valueOf = openValues(data, openTexts(data.texts));
-  const names = states.fields.map(nameOf);
-  const changes: ChartChange[] = [];
+  const names = states.fields.map(parseSlotName);
+  const changes: MachineChange[] = [];
   states.slot.forEach((slot, row) => {
     const { part = '', what, field = '' } = names[slot] ?? {};
     if (what !== 'value' && !(what === 'context' && fields.has(field))) return;
@@ -109,7 +109,7 @@ export function chartChanges(
   return changes;
 }
 
-/** What a slot of the table of states is about. */
+/** The parsed name of a slot in the state table. */
 export interface FieldName {
   readonly part: string;
   /** `value`, `durable`, `context` or `timers`. */
@@ -117,34 +117,37 @@ export interface FieldName {
   readonly field: string;
 }
 
-/** Its changes have the places `from` .. `until - 1` in the order by slots. */
+/** The slot's changes are at positions `from` to `until - 1` of the rows sorted by slot. */
 interface Slot extends FieldName {
   readonly from: number;
   readonly until: number;
-  /** The step that first brought it. */
+  /** The step that first set the field. */
   readonly appears: number;
-  /** The step that took it away for good, or the trace's length. */
+  /** The step that removed the field permanently, or the trace's length. */
   readonly gone: number;
 }
 
-/** `timers`; or a part, `value` or `durable`; or a part, `context`, and a field. */
-export function nameOf(name: string): FieldName {
+/**
+ * Parses a slot name: `timers`, a part with `value` or `durable`, or a part with `context` and a
+ * field.
+ */
+export function parseSlotName(name: string): FieldName {
   if (name === 'timers') return { part: '', what: name, field: '' };
-  const [part = '', what = '', ...field] = name.split(BETWEEN);
-  return { part, what, field: field.join(BETWEEN) };
+  const [part = '', what = '', ...field] = name.split(FIELD_SEPARATOR);
+  return { part, what, field: field.join(FIELD_SEPARATOR) };
 }
 
-/** The rows slot by slot, each slot's in order: slot s has the places `starts[s]` and on. */
-function bySlot({ slot, fields }: StateTable) {
+/** Sorts the rows by slot, keeping their order. Slot s begins at position `starts[s]`. */
+function sortBySlot({ slot, fields }: StateTable) {
   const starts = new Uint32Array(fields.length + 1);
   slot.forEach((one) => (starts[one + 1] = (starts[one + 1] ?? 0) + 1));
   for (let i = 0; i < fields.length; i++) starts[i + 1] = (starts[i + 1] ?? 0) + (starts[i] ?? 0);
   const free = starts.slice();
   const order = new Uint32Array(slot.length);
   slot.forEach((one, row) => {
-    const place = free[one] ?? 0;
-    order[place] = row;
-    free[one] = place + 1;
+    const position = free[one] ?? 0;
+    order[position] = row;
+    free[one] = position + 1;
   });
   return { order, starts };
 }
@@ -156,13 +159,13 @@ interface OpenPart {
   durable: Json;
 }
 
-/** A node state that is being put together, field by field. */
-class Gathered {
+/** Assembles a node state field by field. */
+class SnapshotBuilder {
   private step = -1;
   private timers: readonly string[] = [];
   private readonly parts = new Map<string, OpenPart>();
 
-  left(step: number): void {
+  recordStep(step: number): void {
     if (step > this.step) this.step = step;
   }
 
@@ -177,7 +180,7 @@ class Gathered {
     else part.context[slot.field] = value;
   }
 
-  whole(): NodeSnapshot | null {
+  build(): NodeSnapshot | null {
     const { step, timers } = this;
     return step < 0 ? null : { step, parts: [...this.parts.values()], timers };
   }

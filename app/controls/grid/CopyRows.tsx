@@ -1,6 +1,9 @@
-/** Rows as text: by the keyboard's own copying those that are picked, by a button all of them. */
+/**
+ * Copying grid rows as text. Ctrl+C copies the selected rows. The button copies all rows if none
+ * are selected.
+ */
 import { useState, type ClipboardEvent } from 'react';
-import { count as counted } from '../../../sim-core/base/numbers-in-words.ts';
+import { count as counted } from '../../../sim-core/base/format.ts';
 import { spreadsheetCell } from '../../../sim-core/base/spreadsheet.ts';
 import { copyText } from '../../page/clipboard.ts';
 import { CopyIcon } from '../icons.tsx';
@@ -9,43 +12,43 @@ import type { RowRange } from './rows.ts';
 import styles from './grid.module.css';
 import controls from '../../style/controls.module.css';
 
-export interface Copied {
-  /** What was copied, in words; '' before. */
-  readonly told: string;
+export interface CopyState {
+  /** Status message about the last copy, or '' before the first. */
+  readonly status: string;
   readonly copy: (range: RowRange) => Promise<void>;
   readonly copyEvent: (event: ClipboardEvent, range: RowRange) => void;
 }
 
-/** More would stop the page, and no text editor would take it. */
-const MOST = 100_000;
+/** Copying more rows would freeze the page and overwhelm a text editor. */
+const MAX_ROWS = 100_000;
 
-export function useCopied(props: GridProps): Copied {
-  const [told, setTold] = useState('');
+export function useCopyRows(props: GridProps): CopyState {
+  const [status, setStatus] = useState('');
   const copy = async (range: RowRange) => {
-    const done = await copyText(tabbed(props, range));
-    setTold(done ? copiedWords(range) : 'This browser does not let the page copy.');
+    const done = await copyText(toTsv(props, range));
+    setStatus(done ? describeCopy(range) : 'The browser blocked clipboard access.');
   };
-  /** What is selected as text goes before rows. */
+  /** A text selection takes precedence over selected rows. */
   const copyEvent = (event: ClipboardEvent, range: RowRange) => {
     if (range.first < 0 || getSelection()?.isCollapsed === false) return;
-    event.clipboardData.setData('text/plain', tabbed(props, range));
+    event.clipboardData.setData('text/plain', toTsv(props, range));
     event.preventDefault();
-    setTold(copiedWords(range));
+    setStatus(describeCopy(range));
   };
-  return { told, copy, copyEvent };
+  return { status, copy, copyEvent };
 }
 
-export interface CopyRowsProps extends Copied {
+export interface CopyRowsProps extends CopyState {
   readonly count: number;
   readonly range: RowRange | null;
 }
 
-export function CopyRows({ told, copy, count, range }: CopyRowsProps) {
+export function CopyRows({ status, copy, count, range }: CopyRowsProps) {
   const rows = range ?? { first: 0, last: count - 1 };
   const name = `Copy ${counted(rows.last - rows.first + 1, 'row')}`;
   return (
     <div className={styles['copy']}>
-      <span role="status">{told}</span>
+      <span role="status">{status}</span>
       <button
         type="button"
         className={controls['icon']}
@@ -60,13 +63,14 @@ export function CopyRows({ told, copy, count, range }: CopyRowsProps) {
   );
 }
 
-/** A line a row, its cells by tabs, under a line with the columns' titles. */
-function tabbed(
+/** Formats rows as tab-separated text with a header line. */
+function toTsv(
   { columns, text }: Pick<GridProps, 'columns' | 'text'>,
   { first, last }: RowRange,
 ): string {
   const lines = [columns.map(({ title }) => title)];
-  for (let row = first; row <= Math.min(last, first + MOST - 1); row++) lines.push([...text(row)]);
+  for (let row = first; row <= Math.min(last, first + MAX_ROWS - 1); row++)
+    lines.push([...text(row)]);
   return lines.map((cells) => cells.map(toCell).join('\t')).join('\n');
 }
 
@@ -75,8 +79,8 @@ function toCell(text: string): string {
   return spreadsheetCell(text.replaceAll(/[\t\r\n]+/g, ' '), '\t', { keepsNumbers: true });
 }
 
-function copiedWords({ first, last }: RowRange): string {
+function describeCopy({ first, last }: RowRange): string {
   const rows = last - first + 1;
-  if (rows > MOST) return `Copied the first ${MOST} rows.`;
+  if (rows > MAX_ROWS) return `Copied the first ${MAX_ROWS} rows.`;
   return `Copied ${counted(rows, 'row')}.`;
 }

@@ -1,28 +1,28 @@
 /**
- * A table of any length as a real grid: only what is in sight is in the page, and the keyboard
- * walks all of it. Focus is on the grid; the active row, or cell, is the one that it points to.
- * What is cut off in a row is shown when the row becomes active.
+ * Virtualized ARIA grid. Only visible rows are in the DOM, but the keyboard reaches all rows. The
+ * grid keeps the focus and names the active row or cell in `aria-activedescendant`. The active row
+ * expands to show truncated text.
  */
 import { useId, useLayoutEffect, useRef, useState } from 'react';
 import { useSize } from '../../page/use-size.ts';
-import { CopyRows, useCopied } from './CopyRows.tsx';
-import { pointAt, type GridProps } from './grid-props.ts';
+import { CopyRows, useCopyRows } from './CopyRows.tsx';
+import { gridElementId, type GridProps } from './grid-props.ts';
 import { GridHead } from './GridHead.tsx';
 import { GridRows } from './GridRows.tsx';
-import { pressInGrid, useWalk, widestRange } from './walk.ts';
+import { handleGridKey, useGridNavigation, selectedRange } from './navigation.ts';
 import { ROW, ROW_OF_TWO_LINES, scrollTo, wholeRows } from './rows.ts';
-import { Said } from '../Said.tsx';
+import { SafeText } from '../SafeText.tsx';
 import styles from './grid.module.css';
 
 export function Grid(props: GridProps) {
   const { label, columns, count, empty, each = ROW, tree, stacked = false } = props;
   const id = useId();
-  const walk = useWalk(props);
-  const { active, cell, open } = walk;
-  const copied = useCopied(props);
-  const { box, height, scrolled, setScrolled } = useFollowing(active, { each, open });
-  const press = { walk, page: Math.max(1, wholeRows(height, each) - 1) };
-  const range = widestRange(walk.range, count);
+  const navigation = useGridNavigation(props);
+  const { active, cell, open } = navigation;
+  const copied = useCopyRows(props);
+  const { box, height, scrolled, setScrolled } = useGridScroll(active, { each, open });
+  const keyContext = { walk: navigation, page: Math.max(1, wholeRows(height, each) - 1) };
+  const range = selectedRange(navigation.range, count);
   return (
     <div className={styles['frame']}>
       <div
@@ -36,18 +36,26 @@ export function Grid(props: GridProps) {
         aria-colcount={columns.length}
         aria-multiselectable
         aria-activedescendant={
-          active >= 0 && active < count ? pointAt(id, active, cell) : undefined
+          active >= 0 && active < count ? gridElementId(id, active, cell) : undefined
         }
         tabIndex={0}
         onScroll={({ currentTarget }) => setScrolled(currentTarget.scrollTop)}
-        onKeyDown={(event) => pressInGrid(event, props, press)}
+        onKeyDown={(event) => handleGridKey(event, props, keyContext)}
         onCopy={(event) => copied.copyEvent(event, range ?? { first: active, last: active })}
       >
         <GridHead columns={columns} sorted={props.sorted} />
-        <GridRows {...props} id={id} each={each} walk={walk} {...{ scrolled, height, range }} />
+        <GridRows
+          {...props}
+          id={id}
+          each={each}
+          walk={navigation}
+          scrolled={scrolled}
+          height={height}
+          range={range}
+        />
         {count === 0 && (
           <p className={styles['empty']}>
-            <Said text={empty} />
+            <SafeText text={empty} />
           </p>
         )}
       </div>
@@ -56,14 +64,14 @@ export function Grid(props: GridProps) {
   );
 }
 
-/** The element, how high it is, how far it is scrolled, and that it goes with the active row. */
-function useFollowing(active: number, rows: Parameters<typeof scrollTo>[3]) {
+/** Tracks the scroll container's height and position, and scrolls the active row into view. */
+function useGridScroll(active: number, rows: Parameters<typeof scrollTo>[3]) {
   const box = useRef<HTMLDivElement>(null);
   const height = useSize(box)?.height ?? 0;
   const [scrolled, setScrolled] = useState(0);
   const { each, open } = rows;
   const [row, extra] = [open?.row ?? -1, open?.extra ?? 0];
-  // Before anything is painted: else the rows there would be missing for a moment.
+  // Runs before paint. Otherwise the rows at the new position would be missing for a frame.
   useLayoutEffect(() => {
     const scroller = box.current;
     if (!scroller || height === 0 || active < 0) return;

@@ -1,48 +1,51 @@
-/** Crashes in the middle of a step, and whenever something happens: where an event says so. */
+/** Crashes triggered by an event, either in the middle of a step or whenever a pattern matches. */
 import type { NodeId } from '../../../sim-core/base/names.ts';
-import type { Intervention } from '../../../sim-core/run/spec.ts';
+import type { Intervention } from '../../../sim-core/spec/spec.ts';
 import type { EventKind } from '../../../sim-core/trace/event.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { edit, type Edit } from './edit.ts';
-import type { EditPlace } from './place.ts';
+import type { EditContext } from './edit-context.ts';
 
 type Effect = Extract<Intervention, { readonly do: 'crashAfter' }>['crashAfter']['effect'];
 
-/** Events of which there is exactly one for each effect of a kind, and how that is called. */
+/** Event kinds that correspond one to one to an effect, with a description for the menu. */
 const EFFECTS: Partial<Record<EventKind, { readonly effect: Effect; readonly words: string }>> = {
   persist: { effect: 'persist', words: 'this write' },
   begin: { effect: 'begin', words: 'this call begins' },
-  call: { effect: 'call', words: 'this is handed over' },
+  call: { effect: 'call', words: 'this internal call' },
   timerSet: { effect: 'setTimer', words: 'this timer is set' },
   open: { effect: 'open', words: 'this opens' },
 };
 
-/** Kinds that come again in a changed run, and so can be waited for. */
-const AWAITED: ReadonlySet<EventKind> = new Set<EventKind>([
+/** Event kinds that recur in an edited run and can therefore trigger a fault. */
+const TRIGGER_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   ...(['send', 'deliver', 'step', 'timerFired', 'begin', 'end', 'fact'] as const),
 ]);
 
-export function boundaryEdits({ run: { trace }, event }: EditPlace, node: NodeId): readonly Edit[] {
+export function boundaryEdits(
+  { run: { trace }, event }: EditContext,
+  node: NodeId,
+): readonly Edit[] {
   if (event < 0 || trace.event(event).node !== node) return [];
-  return [...afterEffect(trace, event, node), ...whenever(trace, event, node)];
+  return [...crashAfterEdits(trace, event, node), ...triggerEdits(trace, event, node)];
 }
 
-/** The process dies just after this effect: what its step would have done next is never done. */
-function afterEffect(trace: Trace, event: number, node: NodeId): readonly Edit[] {
+/** Offers a crash just after this effect, so that the step's remaining effects are not executed. */
+function crashAfterEdits(trace: Trace, event: number, node: NodeId): readonly Edit[] {
   const { kind, part } = trace.event(event);
-  const known = EFFECTS[kind];
-  if (!known) return [];
+  const match = EFFECTS[kind];
+  if (!match) return [];
   const n = countBefore(event, (other) => {
     return trace.kind(other) === kind && isAt(trace, other, node, part);
   });
-  const crashAfter = { node, part, effect: known.effect, n };
-  return [edit('crashAfter', `Crash just after ${known.words}`, { do: 'crashAfter', crashAfter })];
+  const crashAfter = { node, part, effect: match.effect, n };
+  return [edit('crashAfter', `Crash just after ${match.words}`, { do: 'crashAfter', crashAfter })];
 }
 
-/** Wherever in time it falls, the how-manieth it is. */
-function whenever(trace: Trace, event: number, node: NodeId): readonly Edit[] {
+/** Offers a crash at the nth occurrence of this event, whenever that occurs. */
+function triggerEdits(trace: Trace, event: number, node: NodeId): readonly Edit[] {
   const { kind, type, peer, why } = trace.event(event);
-  if (!AWAITED.has(kind)) return [];
+  if (!TRIGGER_KINDS.has(kind)) return [];
   const nth =
     1 +
     countBefore(event, (other) => {
@@ -50,16 +53,16 @@ function whenever(trace: Trace, event: number, node: NodeId): readonly Edit[] {
       if (!same || trace.lane(other) !== trace.lane(event)) return false;
       return trace.peerLane(other) === trace.peerLane(event) && trace.why(other) === why;
     });
-  const said = {
+  const fields = {
     kind,
     node,
     type,
     ...(peer === '' ? {} : { peer }),
     ...(why === '' ? {} : { why }),
   };
-  const pattern = { ...said, ...(nth === 1 ? {} : { nth }) };
+  const pattern = { ...fields, ...(nth === 1 ? {} : { nth }) };
   return [
-    edit('when', 'Crash whenever it comes to this', {
+    edit('when', 'Crash whenever this happens', {
       do: 'when',
       when: pattern,
       fault: { type: 'crash', node },
@@ -67,9 +70,9 @@ function whenever(trace: Trace, event: number, node: NodeId): readonly Edit[] {
   ];
 }
 
-function countBefore(event: number, isOne: (other: number) => boolean): number {
+function countBefore(event: number, matches: (other: number) => boolean): number {
   let count = 0;
-  for (let other = 0; other < event; other++) if (isOne(other)) count++;
+  for (let other = 0; other < event; other++) if (matches(other)) count++;
   return count;
 }
 

@@ -1,80 +1,95 @@
-/** Edits between two nodes, or between two sides of the picture. */
-import { ms, timeWords } from '../../../sim-core/base/time.ts';
+/** Edits of the link between two nodes, or between two groups of lanes. */
+import { ms, formatTime } from '../../../sim-core/base/time.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
-import type { Fault } from '../../../sim-core/run/spec.ts';
-import { faultEdit, type Edit, type Offer } from './edit.ts';
-import { A_WHILE } from './node-edits.ts';
-import { everyNode, type EditPlace } from './place.ts';
+import type { Fault } from '../../../sim-core/spec/spec.ts';
+import { faultEdit, type Edit, type EditGroup } from './edit.ts';
+import { FAULT_DURATION } from './node-edits.ts';
+import { allNodes, type EditContext } from './edit-context.ts';
 
-export type Ends = readonly [NodeId, NodeId];
+export type NodePair = readonly [NodeId, NodeId];
 
-/** Between the two ends of a message. */
-export function linkOffers(place: EditPlace, ends: Ends): readonly Offer[] {
+/** Returns the edits between a message's sender and receiver. */
+export function linkGroups(context: EditContext, ends: NodePair): readonly EditGroup[] {
   const [from, to] = ends;
-  return [betweenOffer(place, ends, [wallEdits(place, [[from], [to]])]), flowOffer(place, ends)];
+  return [
+    partitionGroup(context, ends, [partitionEdits(context, [[from], [to]])]),
+    trafficGroup(context, ends),
+  ];
 }
 
-/** Between two lanes that are neighbours: all that is above from all that is below. */
-export function gapOffers(place: EditPlace, [above, below]: Sides): readonly Offer[] {
+/**
+ * Returns the edits for a gap between lanes. A partition separates all lanes above from all below.
+ */
+export function gapGroups(context: EditContext, [above, below]: Sides): readonly EditGroup[] {
   const ends = [above.at(-1) ?? '', below[0] ?? ''] as const;
-  const pair = above.length + below.length > 2 ? [pairEdits(place, ends)] : [];
-  const walls = [wallEdits(place, [above, below]), ...pair];
-  return [betweenOffer(place, ends, walls), flowOffer(place, ends)];
+  const pair = above.length + below.length > 2 ? [pairEdits(context, ends)] : [];
+  const partitions = [partitionEdits(context, [above, below]), ...pair];
+  return [partitionGroup(context, ends, partitions), trafficGroup(context, ends)];
 }
 
-function betweenOffer({ at }: EditPlace, [one, other]: Ends, sections: Offer['sections']): Offer {
-  return { about: 'link', name: `Between ${one} and ${other}, at ${timeWords(at)}`, sections };
+function partitionGroup(
+  { at }: EditContext,
+  [one, other]: NodePair,
+  sections: EditGroup['sections'],
+): EditGroup {
+  return { about: 'link', name: `Between ${one} and ${other}, at ${formatTime(at)}`, sections };
 }
 
-/** What happens to messages that no wall stops. */
-function flowOffer(place: EditPlace, ends: Ends): Offer {
+/** Returns the link edits other than partitions. */
+function trafficGroup(context: EditContext, ends: NodePair): EditGroup {
   const name = `Messages between ${ends.join(' and ')}`;
-  return { about: 'link', name, sections: [linkEdits(place, ends)] };
+  return { about: 'link', name, sections: [linkEdits(context, ends)] };
 }
 
-/** Nodes on two sides of a wall. */
+/** The nodes on the two sides of a partition. */
 export type Sides = readonly [readonly NodeId[], readonly NodeId[]];
 
-function wallEdits({ at }: EditPlace, [one, other]: Sides): readonly Edit[] {
+function partitionEdits({ at }: EditContext, [one, other]: Sides): readonly Edit[] {
   const groups = [one, other];
-  const wall: Fault = { type: 'partition', wall: { type: 'groups', groups } };
+  const partition: Fault = { type: 'partition', wall: { type: 'groups', groups } };
   const oneWay = (from: readonly NodeId[], to: readonly NodeId[], id: string) =>
     faultEdit(
-      `Wall from ${sideWords(from)} to ${sideWords(to)} only`,
+      `One-way partition from ${formatSide(from)} to ${formatSide(to)}`,
       at,
       { type: 'partition', wall: { type: 'oneWay', from, to } },
       id,
     );
   return [
-    faultEdit('Wall', at, wall),
-    wallForAWhile(at, groups, wall),
-    oneWay(one, other, 'wall there'),
-    oneWay(other, one, 'wall back'),
+    faultEdit('Partition', at, partition),
+    temporaryPartition(at, groups, partition),
+    oneWay(one, other, 'partition forward'),
+    oneWay(other, one, 'partition backward'),
   ];
 }
 
-function wallForAWhile(at: number, groups: readonly (readonly NodeId[])[], wall: Fault): Edit {
+function temporaryPartition(
+  at: number,
+  groups: readonly (readonly NodeId[])[],
+  partition: Fault,
+): Edit {
   return {
-    id: 'wall for a while',
-    short: `Wall for ${timeWords(A_WHILE)}`,
-    title: `Wall between ${groups.map(sideWords).join(' and ')} for ${timeWords(A_WHILE)}`,
-    make: [
-      { do: 'fault', at, fault: wall },
-      { do: 'fault', at: at + A_WHILE, fault: { type: 'heal' } },
+    id: 'temporary partition',
+    short: `Partition for ${formatTime(FAULT_DURATION)}`,
+    title:
+      `Partition between ${groups.map(formatSide).join(' and ')} for ` +
+      `${formatTime(FAULT_DURATION)}`,
+    interventions: [
+      { do: 'fault', at, fault: partition },
+      { do: 'fault', at: at + FAULT_DURATION, fault: { type: 'heal' } },
     ],
   };
 }
 
-/** Where there are more than these two. */
-function pairEdits({ at }: EditPlace, [one, other]: Ends): readonly Edit[] {
-  const wall = { type: 'groups', groups: [[one], [other]] } as const;
-  const short = `Wall between ${one} and ${other} alone`;
-  return [faultEdit(short, at, { type: 'partition', wall }, 'wall pair')];
+/** Partitions only these two nodes. Offered if the run has other nodes as well. */
+function pairEdits({ at }: EditContext, [one, other]: NodePair): readonly Edit[] {
+  const partition = { type: 'groups', groups: [[one], [other]] } as const;
+  const short = `Partition only ${one} and ${other}`;
+  return [faultEdit(short, at, { type: 'partition', wall: partition }, 'partition pair')];
 }
 
-function linkEdits({ run, at }: EditPlace, [one, other]: Ends): readonly Edit[] {
+function linkEdits({ run, at }: EditContext, [one, other]: NodePair): readonly Edit[] {
   const clog = (from: NodeId, to: NodeId) =>
-    faultEdit(`Hold what ${from} sends to ${to}`, at, { type: 'clog', from, to });
+    faultEdit(`Hold messages from ${from} to ${to}`, at, { type: 'clog', from, to });
   const bandwidth = { type: 'bandwidth', bytesPerSecond: 10_000, from: one, to: other } as const;
   const slow = {
     type: 'latency',
@@ -87,26 +102,26 @@ function linkEdits({ run, at }: EditPlace, [one, other]: Ends): readonly Edit[] 
     clog(one, other),
     clog(other, one),
     ...(run.links === 'ordered' ? [faultEdit('Reset the connection', at, reset)] : []),
-    weather(`Slow from ${one} to ${other}: 50 ms`, at, slow),
-    weather(`Narrow from ${one} to ${other}: 10 kB/s`, at, bandwidth),
+    conditionsEdit(`Latency from ${one} to ${other}: 50 ms`, at, slow),
+    conditionsEdit(`Bandwidth from ${one} to ${other}: 10 kB/s`, at, bandwidth),
   ];
 }
 
 type Rule = Extract<Fault, { type: 'weather' }>['rules'][number];
 
-export function weather(short: string, at: number, ...rules: readonly Rule[]): Edit {
-  return faultEdit(short, at, { type: 'weather', rules }, `weather ${rules[0]?.type ?? 'calm'}`);
+export function conditionsEdit(short: string, at: number, ...rules: readonly Rule[]): Edit {
+  return faultEdit(short, at, { type: 'weather', rules }, `conditions ${rules[0]?.type ?? 'calm'}`);
 }
 
-/** All of a side where they are few. */
-function sideWords(names: readonly NodeId[]): string {
+/** Lists up to three nodes, and abbreviates a longer list. */
+function formatSide(names: readonly NodeId[]): string {
   return names.length > 3 ? `${names[0]} … ${names.at(-1)}` : names.join(', ');
 }
 
-/** The nodes drawn above a gap, and those below it. Hidden lanes count as below. */
-export function sidesOf(place: EditPlace, order: readonly number[]): Sides | null {
-  const [upper] = place.lanes;
-  const names = everyNode(place.run);
+/** Returns the nodes drawn above and below a gap. Hidden lanes count as below. */
+export function splitAtGap(context: EditContext, order: readonly number[]): Sides | null {
+  const [upper] = context.lanes;
+  const names = allNodes(context.run);
   const cut = upper === undefined ? -1 : order.indexOf(upper);
   if (cut < 0) return null;
   const above = order.slice(0, cut + 1).map((lane) => names[lane] ?? '');

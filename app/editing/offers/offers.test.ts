@@ -1,13 +1,15 @@
-/** The edits on offer: everything that the engine takes, and nothing that it refuses. */
+/**
+ * Tests that the edits cover every intervention that the engine accepts, and none that it rejects.
+ */
 import { expect, it } from 'vitest';
-import type { Fault, Intervention, Rule } from '../../../sim-core/run/spec.ts';
+import type { Fault, Intervention, Rule } from '../../../sim-core/spec/spec.ts';
 import { SCENARIOS } from '../../../scenarios/all.ts';
 import { prepareRun } from '../../../sim-core/run/prepare.ts';
 import { SAMPLE, sampleRun } from '../../testing/sample-run.ts';
 import { withIntervention } from './interventions.ts';
-import { editAt, editsOf, nearOffersAt, offersAt } from './offers.ts';
-import { placeOf, type EditTarget } from './place.ts';
-import { toolEdit, TOOLS, toolOf } from '../tools.ts';
+import { findEdit, flattenEdits, getLocalEditGroups, getEditGroups } from './offers.ts';
+import { resolveTarget, type EditTarget } from './edit-context.ts';
+import { toolEdit, TOOLS, findTool } from '../tools.ts';
 import type { OpenRun } from '../../run/open-run.ts';
 
 const store = sampleRun();
@@ -19,142 +21,187 @@ const healed = withFaults(store, [
 ]);
 const paused = withFaults(store, [{ type: 'pause', node: 'A' }]);
 
-const made = [store, raft, healed, paused]
-  .flatMap((run) => everyTarget(run).flatMap((target) => editsOf(offersAt(run, target))))
-  .flatMap(({ make }) => make);
-const faults = made.flatMap((one) => ('fault' in one ? [one.fault] : []));
-const walls = faults.flatMap((fault) => (fault.type === 'partition' ? [fault.wall] : []));
+const interventions = [store, raft, healed, paused]
+  .flatMap((run) => everyTarget(run).flatMap((target) => flattenEdits(getEditGroups(run, target))))
+  .flatMap(({ interventions }) => interventions);
+const faults = interventions.flatMap((one) => ('fault' in one ? [one.fault] : []));
+const partitions = faults.flatMap((fault) => (fault.type === 'partition' ? [fault.wall] : []));
 
 it('has an edit for every kind of intervention', () => {
   const kinds: Record<Intervention['do'], true> = {
-    ...{ drop: true, delay: true, duplicate: true, deliver: true, last: true, loseReplies: true },
-    ...{ hurry: true, collide: true, fault: true, when: true, crashAfter: true, swarm: true },
+    drop: true,
+    delay: true,
+    duplicate: true,
+    deliver: true,
+    last: true,
+    loseReplies: true,
+    hurry: true,
+    collide: true,
+    fault: true,
+    when: true,
+    crashAfter: true,
+    swarm: true,
   };
-  expect(namesOf(made.map((one) => one.do))).toEqual(Object.keys(kinds).sort());
+  expect(uniqueSorted(interventions.map((one) => one.do))).toEqual(Object.keys(kinds).sort());
 });
 
 it('has an edit for every kind of fault', () => {
   const kinds: Record<Fault['type'], true> = {
-    ...{ partition: true, heal: true, clog: true, unclog: true, swizzle: true, reset: true },
-    ...{ weather: true, crash: true, restart: true, pause: true, resume: true, clockStep: true },
-    ...{ clockDrift: true, slowSync: true, liveness: true },
+    partition: true,
+    heal: true,
+    clog: true,
+    unclog: true,
+    swizzle: true,
+    reset: true,
+    weather: true,
+    crash: true,
+    restart: true,
+    pause: true,
+    resume: true,
+    clockStep: true,
+    clockDrift: true,
+    slowSync: true,
+    liveness: true,
   };
-  expect(namesOf(faults.map(({ type }) => type))).toEqual(Object.keys(kinds).sort());
+  expect(uniqueSorted(faults.map(({ type }) => type))).toEqual(Object.keys(kinds).sort());
 });
 
-it('has an edit for every shape of wall, drawn by hand or by luck', () => {
-  const shapes = walls.map((wall) => (wall.type === 'drawn' ? `drawn ${wall.shape}` : wall.type));
-  expect(namesOf(shapes)).toEqual([
-    ...['bridge', 'drawn bridge', 'drawn halves', 'drawn isolate', 'drawn majorityRing'],
-    ...['drawn reaches', 'groups', 'isolate', 'majorityRing', 'oneWay'],
+it('has an edit for every partition shape, fixed or random', () => {
+  const shapes = partitions.map((partition) =>
+    partition.type === 'drawn' ? `drawn ${partition.shape}` : partition.type,
+  );
+  expect(uniqueSorted(shapes)).toEqual([
+    'bridge',
+    'drawn bridge',
+    'drawn halves',
+    'drawn isolate',
+    'drawn majorityRing',
+    'drawn reaches',
+    'groups',
+    'isolate',
+    'majorityRing',
+    'oneWay',
   ]);
 });
 
-it('has an edit for every rule of the network', () => {
+it('has an edit for every network rule', () => {
   const kinds: Record<Rule['type'], true> = {
-    ...{ latency: true, offset: true, loss: true, duplication: true, reordering: true },
-    ...{ bandwidth: true, capacity: true, connection: true },
+    latency: true,
+    offset: true,
+    loss: true,
+    duplication: true,
+    reordering: true,
+    bandwidth: true,
+    capacity: true,
+    connection: true,
   };
   const rules = faults.flatMap((fault) => (fault.type === 'weather' ? fault.rules : []));
-  expect(namesOf(rules.map(({ type }) => type))).toEqual(Object.keys(kinds).sort());
+  expect(uniqueSorted(rules.map(({ type }) => type))).toEqual(Object.keys(kinds).sort());
 });
 
 it.each([
-  ['a message', { on: 'event', event: firstOf(store, 'send') }],
+  ['a message', { on: 'event', event: findFirst(store, 'send') }],
   ['a node', { on: 'lane', lane: 0, at: 20_000 }],
   ['a gap', { on: 'gap', lanes: [0, 1], at: 20_000 }],
-] as const)('offers nothing on %s that the engine refuses', (_what, target) => {
-  for (const { title, make } of editsOf(nearOffersAt(store, target))) {
+] as const)('offers no edit on %s that the engine rejects', (_what, target) => {
+  for (const { title, interventions: make } of flattenEdits(getLocalEditGroups(store, target))) {
     const interventions = make.reduce(withIntervention, []);
     expect(prepareRun(SCENARIOS, { ...SAMPLE, interventions }), title).toMatchObject({ ok: true });
   }
 });
 
-it('changes nothing that was seen before: what is done at an event comes after it', () => {
-  const event = firstOf(store, 'deliver');
-  const { at } = placeOf(store, { on: 'event', event });
+it('applies an edit after its event, so earlier events do not change', () => {
+  const event = findFirst(store, 'deliver');
+  const { at } = resolveTarget(store, { on: 'event', event });
   expect(at).toBe(store.trace.at(event) + 1);
-  const crash = toolEdit(store, toolOf('crash')!, { on: 'event', event })!;
-  const { trace } = sampleRun({ interventions: crash.make });
+  const crash = toolEdit(store, findTool('crash')!, { on: 'event', event })!;
+  const { trace } = sampleRun({ interventions: crash.interventions });
   for (let before = 0; before <= event; before++) {
     expect(trace.event(before)).toEqual(store.trace.event(before));
   }
-  expect(trace.kind(firstOf({ trace }, 'crash'))).toBe('crash');
+  expect(trace.kind(findFirst({ trace }, 'crash'))).toBe('crash');
 });
 
-it('offers who is down a restart, and who is paused to go on', () => {
+it('offers to restart a crashed node and to resume a paused one', () => {
   const { trace } = healed;
-  const down = { on: 'lane', lane: laneOf(healed, 'server'), at: trace.ends } as const;
-  const [restart, emptied, ...others] = nearOffersAt(healed, down)[0]!.sections[0]!;
+  const down = { on: 'lane', lane: findLane(healed, 'server'), at: trace.ends } as const;
+  const [restart, emptied, ...others] = getLocalEditGroups(healed, down)[0]!.sections[0]!;
   expect(restart!.title).toMatch(/^server restarts at /);
   expect(emptied!.title).toMatch(/^server restarts with an empty disk at /);
   expect(others).toEqual([]);
-  const still = { on: 'lane', lane: laneOf(paused, 'A'), at: paused.trace.ends } as const;
-  const ids = nearOffersAt(paused, still)[0]!.sections[0]!.map(({ id }) => id);
+  const pausedLane = { on: 'lane', lane: findLane(paused, 'A'), at: paused.trace.ends } as const;
+  const ids = getLocalEditGroups(paused, pausedLane)[0]!.sections[0]!.map(({ id }) => id);
   expect(ids).toContain('resume');
   expect(ids).not.toContain('pause');
 });
 
-it('delivers a message now while it is underway, else as soon as it is sent', () => {
-  const journey = raft.spans.journeys.find(({ fate }) => fate === 'delivered')!;
-  const [sent, ends] = [raft.trace.at(journey.sent), raft.trace.at(journey.until)];
+it('delivers a message now if it is in flight, else as soon as it is sent', () => {
+  const span = raft.spans.messages.find(({ fate }) => fate === 'delivered')!;
+  const [sent, ends] = [raft.trace.at(span.sent), raft.trace.at(span.until)];
   const deliver = (now: number) =>
-    editAt(raft, { on: 'event', event: journey.sent, now }, 'deliver')!;
-  expect(deliver(ends - 1).make[0]).toMatchObject({ at: ends - 1 });
+    findEdit(raft, { on: 'event', event: span.sent, now }, 'deliver')!;
+  expect(deliver(ends - 1).interventions[0]).toMatchObject({ at: ends - 1 });
   expect(deliver(ends - 1).short).toMatch(/^Deliver now/);
-  expect(deliver(ends).make[0]).toMatchObject({ at: sent + 1 });
+  expect(deliver(ends).interventions[0]).toMatchObject({ at: sent + 1 });
   expect(deliver(ends).short).toMatch(/^Deliver as soon as it is sent/);
 });
 
-it('does to all of a run that is over what is done to its network then', () => {
-  const over = { on: 'network', at: store.trace.ends } as const;
-  const [network] = offersAt(store, over);
+it('applies a network edit at the end of a run to the whole run', () => {
+  const atEnd = { on: 'network', at: store.trace.ends } as const;
+  const [network] = getEditGroups(store, atEnd);
   expect(network!.name).toBe('The whole network, from the start');
-  const hold = editsOf([network!]).find(({ id }) => id === 'clog')!;
-  expect(hold.make).toMatchObject([{ at: 0 }]);
-  const { fingerprint, notApplied } = sampleRun({ interventions: hold.make });
+  const hold = flattenEdits([network!]).find(({ id }) => id === 'clog')!;
+  expect(hold.interventions).toMatchObject([{ at: 0 }]);
+  const { fingerprint, notApplied } = sampleRun({ interventions: hold.interventions });
   expect(notApplied).toEqual([]);
   expect(fingerprint).not.toBe(store.fingerprint);
 });
 
 it.each([
-  ['lost replies', store, ['loseReplies']],
-  ['and, where messages could overtake each other, the last', raft, ['loseReplies', 'last']],
-])('has bad luck on purpose that makes a difference, at any time: %s', (_, run, ids) => {
+  ['dropped replies', store, ['loseReplies']],
+  [
+    'dropped replies and, if messages can be reordered, deliver last',
+    raft,
+    ['loseReplies', 'last'],
+  ],
+])('offers targeted faults that change the run at any time: %s', (_, run, ids) => {
   for (const at of [0, Math.floor(run.trace.ends / 3), run.trace.ends]) {
-    const offers = offersAt(run, { on: 'network', at });
-    const intents = editsOf(offers.filter(({ name }) => name.startsWith('Bad luck')));
+    const offers = getEditGroups(run, { on: 'network', at });
+    const intents = flattenEdits(offers.filter(({ name }) => name.startsWith('Targeted faults')));
     expect(intents.map(({ id }) => id)).toEqual(expect.arrayContaining(ids));
-    for (const { id, title, make } of intents) {
+    for (const { id, title, interventions } of intents) {
       if (id === 'collide') continue;
-      const { fingerprint } = sampleRun({ ...run.spec, interventions: make });
+      const { fingerprint } = sampleRun({ ...run.spec, interventions });
       expect(fingerprint, `${title}, at ${at}`).not.toBe(run.fingerprint);
     }
   }
 });
 
-it('draws a wall between what is above a gap and what is below, as lanes are arranged', () => {
+it('partitions the lanes above a gap from those below, in display order', () => {
   const target = { on: 'gap', lanes: [2, 0], at: 1000 } as const;
-  const [wall] = toolEdit(store, toolOf('wall')!, target, [2, 0, 1])!.make;
+  const [partition] = toolEdit(store, findTool('wall')!, target, [2, 0, 1])!.interventions;
   const names = store.trace.nodes.map(({ name }) => name);
   const groups = [[names[2]], [names[0], names[1]]];
-  expect(wall).toMatchObject({ fault: { wall: { type: 'groups', groups } } });
+  expect(partition).toMatchObject({ fault: { wall: { type: 'groups', groups } } });
 });
 
-it.each(TOOLS.map((tool) => [tool.name, tool] as const))('%s does something there', (_, tool) => {
-  const targets = {
-    message: { on: 'event', event: firstOf(store, 'send') },
-    lane: { on: 'lane', lane: 0, at: 10_000 },
-    gap: { on: 'gap', lanes: [0, 1], at: 10_000 },
-    any: { on: 'network', at: 0 },
-  } as const satisfies Record<string, EditTarget>;
-  expect(toolEdit(store, tool, targets[tool.aim])).not.toBeNull();
-});
+it.each(TOOLS.map((tool) => [tool.name, tool] as const))(
+  '%s has an edit for its target',
+  (_, tool) => {
+    const targets = {
+      message: { on: 'event', event: findFirst(store, 'send') },
+      lane: { on: 'lane', lane: 0, at: 10_000 },
+      gap: { on: 'gap', lanes: [0, 1], at: 10_000 },
+      any: { on: 'network', at: 0 },
+    } as const satisfies Record<string, EditTarget>;
+    expect(toolEdit(store, tool, targets[tool.aim])).not.toBeNull();
+  },
+);
 
 function everyTarget({ trace }: OpenRun): EditTarget[] {
   const middle = Math.floor(trace.ends / 2);
   const lanes = trace.nodes.map((_node, lane) => lane);
-  // Of the kinds that a run has, a few of each.
+  // Takes the first two events of each kind.
   const kinds = new Map<string, number>();
   const events = Array.from({ length: trace.length }, (_none, event) => event).filter((event) => {
     const count = kinds.get(trace.kind(event)) ?? 0;
@@ -175,15 +222,15 @@ function withFaults({ trace }: OpenRun, faults: readonly Fault[]): OpenRun {
   return sampleRun({ interventions: faults.map((fault) => ({ do: 'fault', at, fault })) });
 }
 
-function firstOf({ trace }: Pick<OpenRun, 'trace'>, kind: string): number {
+function findFirst({ trace }: Pick<OpenRun, 'trace'>, kind: string): number {
   for (let event = 0; event < trace.length; event++) if (trace.kind(event) === kind) return event;
   throw new Error(`no ${kind}`);
 }
 
-function laneOf({ trace }: OpenRun, node: string): number {
+function findLane({ trace }: OpenRun, node: string): number {
   return trace.nodes.findIndex(({ name }) => name === node);
 }
 
-function namesOf(names: readonly string[]): readonly string[] {
+function uniqueSorted(names: readonly string[]): readonly string[] {
   return [...new Set(names)].sort();
 }

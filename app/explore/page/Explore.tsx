@@ -1,7 +1,9 @@
-/** What else could have become of a run: a shorter one, other orders, other luck, all states. */
+/**
+ * Explore page: minimal counterexample, race analysis, other seeds, coverage and model checking.
+ */
 import { useEffect, useRef, type MouseEvent } from 'react';
 import { useStore } from 'zustand';
-import { stepsOf } from '../../../sim-core/run/steps.ts';
+import { findSteps } from '../../../sim-core/run/steps.ts';
 import { Logo } from '../../controls/icons.tsx';
 import { ThemeSwitch } from '../../controls/ThemeSwitch.tsx';
 import { Section } from '../../failures/Section.tsx';
@@ -11,25 +13,24 @@ import type { OpenRun } from '../../run/open-run.ts';
 import { player } from '../../session/player.ts';
 import { stopExploring, vary } from '../../session/visit.ts';
 import controls from '../../style/controls.module.css';
-import { nameWords, toldWith, verdictWords } from '../../words/claim-words.ts';
-import { outcomeWords } from '../../words/tone.ts';
+import { labelVerdict, splitVerdict, describeVerdict } from '../../text/claim-text.ts';
 import styles from '../explore.module.css';
-import { labLink, verdictLookedAt, verdictsOf, type Explored } from '../explored.ts';
-import { Orders } from '../orders/Orders.tsx';
+import { labLink, selectVerdict, getLessonVerdicts, type ExploreTarget } from '../target.ts';
+import { Orders } from '../races/Orders.tsx';
 import { Seeds } from '../seeds/Seeds.tsx';
-import { Shortest } from '../shortest/Shortest.tsx';
-import { AllStates } from '../states/AllStates.tsx';
+import { Shortest } from '../counterexample/Counterexample.tsx';
+import { ModelChecking } from '../states/ModelChecking.tsx';
 import { Coverage } from '../states/Coverage.tsx';
 import { VariantSelect } from '../VariantSelect.tsx';
 
 export function Explore({ run }: { readonly run: OpenRun }) {
-  const verdict = useStore(player, ({ claim }) => verdictLookedAt(run, claim));
+  const verdict = useStore(player, ({ claim }) => selectVerdict(run, claim));
   return (
     <div className={styles['page']}>
-      <Top run={run} verdict={verdict} />
+      <Navigation run={run} verdict={verdict} />
       <Banners />
       <main>
-        <Head run={run} verdict={verdict} />
+        <Heading run={run} verdict={verdict} />
         <Findings key={`${run.fingerprint} ${verdict.claim}`} run={run} verdict={verdict} />
       </main>
     </div>
@@ -37,34 +38,34 @@ export function Explore({ run }: { readonly run: OpenRun }) {
 }
 
 /**
- * Each in a `Section`, and made anew for another run or claim. They take their turns at long work
- * (`in-turn.ts`) in this order: the shortest run first, all states last.
+ * The page's sections, remounted when the run or claim changes. Their long tasks are queued
+ * (`task-queue.ts`) in this order, from the minimal counterexample to model checking.
  */
-function Findings(explored: Explored) {
+function Findings(target: ExploreTarget) {
   return (
     <div className={styles['findings']}>
       <Section name="The shortest run">
-        <Shortest {...explored} />
+        <Shortest {...target} />
       </Section>
-      <div className={styles['rates']} data-observation={explored.verdict.isObservation}>
+      <div className={styles['rates']} data-observation={target.verdict.isObservation}>
         <Section name="Other orders">
-          <Orders {...explored} />
+          <Orders {...target} />
         </Section>
         <Section name="Other seeds">
-          <Seeds {...explored} />
+          <Seeds {...target} />
         </Section>
       </div>
       <Section name="Coverage">
-        <Coverage {...explored} />
+        <Coverage {...target} />
       </Section>
-      <Section name="All states">
-        <AllStates {...explored} />
+      <Section name="Model checking">
+        <ModelChecking {...target} />
       </Section>
     </div>
   );
 }
 
-function Top({ run, verdict }: Explored) {
+function Navigation({ run, verdict }: ExploreTarget) {
   const back = (click: MouseEvent): void => {
     if (click.ctrlKey || click.metaKey || click.shiftKey) return;
     click.preventDefault();
@@ -72,7 +73,7 @@ function Top({ run, verdict }: Explored) {
   };
   return (
     <header className={styles['top']}>
-      <a href="#/" className={controls['brand']} aria-label="Lightcone: all scenarios">
+      <a href="#/" className={controls['brand']} aria-label="Lightcone: all lessons">
         <Logo /> <span>Lightcone</span>
       </a>
       <a href={labLink(run.spec, { claim: verdict.claim })} onClick={back}>
@@ -83,14 +84,14 @@ function Top({ run, verdict }: Explored) {
   );
 }
 
-function Head({ run, verdict }: Explored) {
+function Heading({ run, verdict }: ExploreTarget) {
   const { lesson, spec } = run;
   const title = useRef<HTMLHeadingElement>(null);
-  // The button that led here is gone, and the focus with it.
+  // The button that opened this page is gone, so move the focus to the heading.
   useEffect(() => title.current?.focus(), []);
-  const [words, rest] = toldWith(verdictWords(verdict), verdict);
-  const how = stepsOf(spec) ? 'by steps' : 'changed by hand';
-  const changes = spec.interventions.length > 0 ? ` · ${how}` : '';
+  const [words, rest] = splitVerdict(describeVerdict(verdict), verdict);
+  const editLabel = findSteps(spec) ? 'fixed steps' : 'edited';
+  const changes = spec.interventions.length > 0 ? ` · ${editLabel}` : '';
   return (
     <div className={styles['head']}>
       <p className={styles['note']}>{`${lesson.id} · seed ${spec.seed}${changes}`}</p>
@@ -107,11 +108,16 @@ function Head({ run, verdict }: Explored) {
   );
 }
 
-function Choices({ run, verdict }: Explored) {
-  const lookAt = (claim: string): void => player.setState({ claim, order: 0 });
+function formatOption(verdict: ExploreTarget['verdict']): string {
+  const [outcome, claim] = labelVerdict(verdict);
+  return `${claim} (${outcome} in this run)`;
+}
+
+function Choices({ run, verdict }: ExploreTarget) {
+  const selectClaim = (claim: string): void => player.setState({ claim, order: 0 });
   const seeVariant = (variant: string): void => {
-    // The same claim there, though another would be at stake.
-    lookAt(verdict.claim);
+    // Keep the same claim, even if the other variant would default to a different one.
+    selectClaim(verdict.claim);
     void vary(() => ({ variant }));
   };
   return (
@@ -129,11 +135,11 @@ function Choices({ run, verdict }: Explored) {
         <select
           className={controls['field']}
           value={verdict.claim}
-          onChange={({ target }) => lookAt(target.value)}
+          onChange={({ target }) => selectClaim(target.value)}
         >
-          {verdictsOf(run).map((one) => (
+          {getLessonVerdicts(run).map((one) => (
             <option key={one.claim} value={one.claim}>
-              {`${nameWords(one)} (${outcomeWords(one)})`}
+              {formatOption(one)}
             </option>
           ))}
         </select>

@@ -1,94 +1,103 @@
-/** How one claim ends under seed after seed, as the crew's answers come in. */
+/** Hook that collects one claim's outcome for each seed from the worker pool. */
 import { useEffect, useEffectEvent, useState } from 'react';
-import type { Endings, SeedEnding } from '../../../sim-core/explore/seeds.ts';
-import type { RunSpec } from '../../../sim-core/run/spec.ts';
-import { runSeeds } from '../../session/crew.ts';
-import { inTurn } from '../in-turn.ts';
+import type { SeedSamples, SeedSample } from '../../../sim-core/explore/seeds.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
+import { runSeeds } from '../../session/worker-pool.ts';
+import { enqueueTask } from '../task-queue.ts';
 
 export const ALL_SEEDS = 10_000;
 
-export interface Seeded {
-  /** Of the seeds from 1 on, without a gap. */
-  readonly endings: Endings;
-  /** How many are wanted. */
+export interface SeedResults {
+  /** Outcomes for consecutive seeds, starting at 1. */
+  readonly endings: SeedSamples;
+  /** Number of seeds requested. */
   readonly of: number;
-  /** Also while it waits for its turn. */
+  /** Also true while the task is queued. */
   readonly isRunning: boolean;
   readonly trouble: string | null;
   stop(): void;
-  /** On to all seeds. */
-  goOn(): void;
+  /** Continues up to `ALL_SEEDS`. */
+  runAll(): void;
 }
 
-/** What is done unasked takes at most about so many events, and a worker gets so many at a time. */
+/** Approximate event budgets for automatic sampling and for one worker batch. */
 const EVENTS = { unasked: 1_500_000, hand: 40_000 } as const;
-/** Ten thousand dots are sorted and painted no more often, in milliseconds. */
-const SHOWN_EVERY = 300;
-const NONE: Endings = { by: null, runs: [] };
+/** Minimum interval between repaints of up to 10,000 dots, in milliseconds. */
+const REPAINT_INTERVAL = 300;
+const NONE: SeedSamples = { by: null, runs: [] };
 
-/** The last that were found, for the way back from a run. */
-let kept = { name: '', endings: NONE };
+/** The last results, cached for when the user navigates back from a run. */
+let cache = { name: '', endings: NONE };
 
-/** @param events of one run, about */
-export function useEndings(spec: RunSpec, claim: string, events: number): Seeded {
+/** @param events the approximate number of events in one run */
+export function useEndings(spec: RunSpec, claim: string, events: number): SeedResults {
   const name = JSON.stringify([{ ...spec, seed: 0 }, claim]);
-  const [endings, setEndings] = useState(kept.name === name ? kept.endings : NONE);
-  const unasked = [ALL_SEEDS, 1000].find((seeds) => seeds * events <= EVENTS.unasked) ?? 100;
-  const [wanted, setWanted] = useState(endings.runs.length < unasked ? unasked : null);
+  const [endings, setEndings] = useState(cache.name === name ? cache.endings : NONE);
+  const initialSeeds = [ALL_SEEDS, 1000].find((seeds) => seeds * events <= EVENTS.unasked) ?? 100;
+  const [wanted, setWanted] = useState(endings.runs.length < initialSeeds ? initialSeeds : null);
   const [trouble, setTrouble] = useState<string | null>(null);
-  const work = useEffectEvent((seeds: number, over: () => void) => {
-    const coming = gather(endings, (now) => {
-      keep(name, now);
+  const work = useEffectEvent((seeds: number, onDone: () => void) => {
+    const collector = createCollector(endings, (now) => {
+      cacheEndings(name, now);
       setEndings(now);
     });
-    const hand = Math.ceil(Math.min(250, EVENTS.hand / events));
-    const crew = runSeeds(
-      'endings',
-      [{ spec, claim, first: endings.runs.length + 1, seeds, hand }],
+    const batchSize = Math.ceil(Math.min(250, EVENTS.hand / events));
+    const pool = runSeeds(
+      'samples',
+      [{ spec, claim, first: endings.runs.length + 1, seeds, batchSize }],
       {
-        found: (_, answer) => coming.add(answer.endings),
-        over: (sentence) => {
-          coming.show();
-          setTrouble(sentence);
+        onResult: (_, answer) => collector.add(answer.endings),
+        onDone: (error) => {
+          collector.show();
+          setTrouble(error);
           setWanted(null);
-          over();
+          onDone();
         },
       },
     );
     return () => {
-      crew.stop();
-      coming.show();
+      pool.stop();
+      collector.show();
     };
   });
-  useEffect(() => (wanted === null ? undefined : inTurn((over) => work(wanted, over))), [wanted]);
+  useEffect(
+    () => (wanted === null ? undefined : enqueueTask((onDone) => work(wanted, onDone))),
+    [wanted],
+  );
   return {
-    ...{ endings, trouble, of: wanted ?? endings.runs.length, isRunning: wanted !== null },
+    endings,
+    trouble,
+    of: wanted ?? endings.runs.length,
+    isRunning: wanted !== null,
     stop: () => setWanted(null),
-    goOn: () => setWanted(ALL_SEEDS),
+    runAll: () => setWanted(ALL_SEEDS),
   };
 }
 
-function keep(name: string, endings: Endings): void {
-  kept = { name, endings };
+function cacheEndings(name: string, endings: SeedSamples): void {
+  cache = { name, endings };
 }
 
-/** Hands come in any order, and short runs first would bend the count: none is shown early. */
-function gather(known: Endings, onShow: (endings: Endings) => void) {
+/**
+ * Collects batches and shows them in seed order. Short runs finish first, so showing batches as
+ * they arrive would bias the counts.
+ */
+function createCollector(known: SeedSamples, onShow: (endings: SeedSamples) => void) {
   const runs = [...known.runs];
-  const early = new Map<number, readonly SeedEnding[]>();
+  const early = new Map<number, readonly SeedSample[]>();
   let { by } = known;
-  let shown = -Infinity;
+  let lastShownAt = -Infinity;
   const show = (): void => {
-    shown = performance.now();
+    lastShownAt = performance.now();
     onShow({ by, runs: [...runs] });
   };
-  const add = (more: Endings): void => {
+  const add = (more: SeedSamples): void => {
     by = more.by;
     early.set(more.runs[0]?.seed ?? 0, more.runs);
     for (let next = early.get(runs.length + 1); next; next = early.get(runs.length + 1)) {
       runs.push(...next);
     }
-    if (performance.now() - shown >= SHOWN_EVERY) show();
+    if (performance.now() - lastShownAt >= REPAINT_INTERVAL) show();
   };
   return { add, show };
 }

@@ -1,44 +1,60 @@
-/** The limits of a search as the fields of a form, and what was typed into these as its options. */
+/** Search limits as form fields, and the conversion of the entered values to search options. */
 import { MEGABYTE, type SearchOptions } from '../../../sim-core/explore/states/report.ts';
-import { BYTES_IN_A_TAB, type Configuration } from '../../worker/search-messages.ts';
-import { megabytes } from './answers.ts';
+import { DEFAULT_SEARCH_BYTES, type ModelSummary } from '../../worker/search-messages.ts';
+import type { DisplayNames } from '../../../sim-core/trace/guide.ts';
+import { formatTimerName } from '../../text/format-data.ts';
+import { toMegabytes } from './results.ts';
 
 export interface Limit {
   readonly name: string;
   readonly title: string;
-  /** Null: none. */
-  readonly usual: number | null;
-  readonly least: number;
-  readonly most: number;
-  /** What it means where it is left empty; null: it may not be. */
+  /** Default value, or null if there is none. */
+  readonly initial: number | null;
+  readonly min: number;
+  readonly max: number;
+  /** Meaning of an empty field, or null if a value is required. */
   readonly empty: string | null;
 }
 
-/** Where there is no smallest configuration, a search is not expected to end by itself. */
-const USUAL_DEPTH = 8;
+/** Without a minimal model, a search is not expected to finish, so it needs a depth limit. */
+const DEFAULT_DEPTH = 8;
 const TIMER = 'timer ';
 
-export function limitsOf({ budgets, isSmallest }: Configuration): readonly Limit[] {
+export function getLimits(
+  { budgets, isMinimalModel }: ModelSummary,
+  words?: DisplayNames,
+): readonly Limit[] {
+  const display = (timer: string) =>
+    timer.replace(/[^/]+$/, (name) => formatTimerName(name, words));
   const { '*': others = null, ...named } = budgets.timeouts;
   const timers = Object.entries(named);
-  const budget = (name: string, title: string, usual: number | null): Limit => {
-    return { name, title, usual, least: 0, most: 99, empty: name.startsWith(TIMER) ? 'any' : null };
+  const budget = (name: string, title: string, defaultValue: number | null): Limit => {
+    return {
+      name,
+      title,
+      initial: defaultValue,
+      min: 0,
+      max: 99,
+      empty: name.startsWith(TIMER) ? 'any' : null,
+    };
   };
-  const [depth, empty] = isSmallest ? [null, 'any'] : [USUAL_DEPTH, null];
-  const memory = megabytes(BYTES_IN_A_TAB);
+  const [depth, empty] = isMinimalModel ? [null, 'any'] : [DEFAULT_DEPTH, null];
+  const memory = toMegabytes(DEFAULT_SEARCH_BYTES);
   return [
-    ...timers.map(([timer, most]) => budget(TIMER + timer, `Time-outs of ${timer}`, most)),
-    budget(`${TIMER}*`, timers.length > 0 ? 'Other time-outs' : 'Time-outs', others),
+    ...timers.map(([timer, most]) =>
+      budget(TIMER + timer, `Max. timeouts (${display(timer)})`, most),
+    ),
+    budget(`${TIMER}*`, timers.length > 0 ? 'Other timeouts' : 'Timeouts', others),
     budget('crashes', 'Crashes', budgets.crashes),
     budget('losses', 'Losses', budgets.losses),
     budget('duplicates', 'Duplicates', budgets.duplicates),
-    { name: 'depth', title: 'Depth in steps', usual: depth, least: 1, most: 9999, empty },
-    { name: 'memory', title: 'Memory in MB', usual: memory, least: 1, most: 2048, empty: null },
+    { name: 'depth', title: 'Depth in steps', initial: depth, min: 1, max: 9999, empty },
+    { name: 'memory', title: 'Memory in MB', initial: memory, min: 1, max: 2048, empty: null },
   ];
 }
 
-/** @param typed by the name of a limit: a whole number within its bounds, or '' */
-export function optionsOf(typed: ReadonlyMap<string, string>): SearchOptions {
+/** @param typed each limit's value by name: an integer within its bounds, or '' */
+export function parseLimits(typed: ReadonlyMap<string, string>): SearchOptions {
   const given = new Map(
     [...typed].filter(([, text]) => text !== '').map(([name, text]) => [name, Number(text)]),
   );
@@ -53,8 +69,8 @@ export function optionsOf(typed: ReadonlyMap<string, string>): SearchOptions {
       losses: given.get('losses') ?? 0,
       duplicates: given.get('duplicates') ?? 0,
     },
-    mostBytes: (given.get('memory') ?? 0) * MEGABYTE || BYTES_IN_A_TAB,
-    // As in the terminal, so that both count the same states.
+    mostBytes: (given.get('memory') ?? 0) * MEGABYTE || DEFAULT_SEARCH_BYTES,
+    // Match the CLI, so that both count the same states.
     ...(depth === undefined ? { symmetry: true, endsAtViolation: true } : { depth }),
   };
 }

@@ -1,15 +1,15 @@
-/** The lab's head: what is being run, in which variant, under which luck, and how it ended. */
+/** Lab header: lesson, variant, seed, parameters and verdict. */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import type { Lesson } from '../../../sim-core/run/lesson.ts';
-import { stepsOf } from '../../../sim-core/run/steps.ts';
+import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
+import { findSteps } from '../../../sim-core/run/steps.ts';
 import { Breadcrumb } from '../../controls/Breadcrumb.tsx';
 import { themeTitle } from '../../session/themes.ts';
 import { current } from '../../session/current.ts';
 import type { OpenRun } from '../../run/open-run.ts';
 import { Share } from '../../share/Share.tsx';
 import { ThemeSwitch } from '../../controls/ThemeSwitch.tsx';
-import { AfterPicture } from '../../controls/AfterPicture.tsx';
+import { AfterDiagram } from '../../controls/AfterDiagram.tsx';
 import { ChangesChip } from './ChangesChip.tsx';
 import { Help } from '../keys/Help.tsx';
 import { Parameters } from './Parameters.tsx';
@@ -22,15 +22,15 @@ import styles from './header.module.css';
 export function Header({ run }: { readonly run: OpenRun }) {
   const { lesson, spec } = run;
   const replayed = useStore(current, (state) => state.replay?.same === true);
-  const said =
+  const chipsWidth =
     (spec.interventions.length > 0 ? CHANGES : 0) +
     (replayed ? REPLAYED : 0) +
     (run.solved === null ? 0 : SOLVED) +
-    Math.max(0, LETTER * longestVerdict(run) - VERDICT);
-  // A smallest configuration has none.
-  const hasParameters = lesson.parameters.length > 0 && !stepsOf(spec)?.smallest;
-  const room = useMemo(() => roomFor(lesson, said), [lesson, said]);
-  const [tight, folded] = [useMedia(room.inOneRow), useMedia(room.sideBySide)];
+    Math.max(0, CHARACTER * longestVerdict(run) - VERDICT);
+  // A minimal model has no parameters.
+  const hasParameters = lesson.parameters.length > 0 && !findSteps(spec)?.smallest;
+  const breakpoints = useMemo(() => computeBreakpoints(lesson, chipsWidth), [lesson, chipsWidth]);
+  const [tight, folded] = [useMedia(breakpoints.inOneRow), useMedia(breakpoints.sideBySide)];
   return (
     <header className={styles['header']} data-tight={tight || undefined}>
       <Breadcrumb>
@@ -38,11 +38,11 @@ export function Header({ run }: { readonly run: OpenRun }) {
       </Breadcrumb>
       <h1>{lesson.title}</h1>
       <div className={styles['turns']}>
-        <AfterPicture>
+        <AfterDiagram>
           <VariantSwitch lesson={lesson} variant={spec.variant} folded={folded} />
           <SeedField seed={spec.seed} />
           {hasParameters && <Parameters lesson={lesson} spec={spec} />}
-        </AfterPicture>
+        </AfterDiagram>
       </div>
       <span className={styles['space']} />
       <div className={styles['came']}>
@@ -50,54 +50,60 @@ export function Header({ run }: { readonly run: OpenRun }) {
         <Replayed />
         <VerdictChip run={run} />
       </div>
-      <AfterPicture>
+      <AfterDiagram>
         <Help />
         <ThemeSwitch />
         <Share run={run} />
-      </AfterPicture>
+      </AfterDiagram>
     </header>
   );
 }
 
-/** In letters, of all that may happen in its lesson: what can be turned stays in its row. */
+/**
+ * Returns the length of the lesson's longest verdict. The header reserves that much space, so that
+ * the controls stay in the same row for every outcome.
+ */
 function longestVerdict({ lesson, trace }: OpenRun): number {
   const { happened = {} } = trace.data.guide ?? {};
   return Math.max(0, ...lesson.claims.map(({ name }) => happened[name]?.length ?? 0));
 }
 
-interface Room {
-  /** Too little for what can be turned between the title and the verdict: it gets a second row. */
+interface Breakpoints {
+  /** Matches if the controls do not fit between the title and the verdict and need a second row. */
   readonly inOneRow: MediaQueryList;
-  /** Too little for all variants in a row of their own. */
+  /** Matches if the variant buttons do not fit even in the second row. */
   readonly sideBySide: MediaQueryList;
 }
 
-/** @param said how wide what is said of this run is, beside its verdict */
-function roomFor({ title, variants, parameters }: Lesson, said: number): Room {
-  const words = variants.map((variant) => variant.title).join('');
-  const turned = BUTTON * variants.length + LETTER * words.length;
-  const others = parameters.length > 0 ? SEED + PARAMETERS : SEED;
-  const firstRow = FURNITURE + LETTER * title.length + said;
+/** @param chipsWidth width of the status chips beside the verdict */
+function computeBreakpoints(
+  { title, variants, parameters }: Lesson,
+  chipsWidth: number,
+): Breakpoints {
+  const titles = variants.map((variant) => variant.title).join('');
+  const variantsWidth = BUTTON * variants.length + CHARACTER * titles.length;
+  const otherControlsWidth = parameters.length > 0 ? SEED + PARAMETERS : SEED;
+  const firstRowWidth = FIXED_WIDTH + CHARACTER * title.length + chipsWidth;
   return {
-    inOneRow: matchMedia(`(width < ${firstRow + turned + others}px)`),
-    sideBySide: matchMedia(`(width < ${turned + others}px)`),
+    inOneRow: matchMedia(`(width < ${firstRowWidth + variantsWidth + otherControlsWidth}px)`),
+    sideBySide: matchMedia(`(width < ${variantsWidth + otherControlsWidth}px)`),
   };
 }
 
-/** In pixels, about: all that is always in the first row, a button without its words, a letter. */
-const FURNITURE = 690;
-/** So much of that is for the words of a verdict. */
+/** Approximate widths in pixels: the first row's fixed content, a button's padding, a character. */
+const FIXED_WIDTH = 690;
+/** The part of the fixed width that is reserved for the verdict's text. */
 const VERDICT = 150;
 const BUTTON = 22;
-const LETTER = 6.8;
-/** With the air about them. */
+const CHARACTER = 6.8;
+/** These widths include margins. */
 const SEED = 160;
 const PARAMETERS = 52;
 const CHANGES = 180;
 const REPLAYED = 110;
 const SOLVED = 56;
 
-/** A quiet word, where the link said what its maker saw and this is it. */
+/** Shows a note if the run's fingerprint matches the one in the link. */
 function Replayed() {
   const replay = useStore(current, (state) => state.replay);
   if (replay?.same !== true) return null;

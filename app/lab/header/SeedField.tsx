@@ -1,6 +1,6 @@
-/** The luck of a run: a number to type, and a button for the next one. */
+/** Seed field, with a button for the next seed. */
 import type { FormEvent } from 'react';
-import { current, meetProblem } from '../../session/current.ts';
+import { current, showProblem } from '../../session/current.ts';
 import { RenewIcon } from '../../controls/icons.tsx';
 import { newSeed } from '../../session/navigate.ts';
 import { parseSeed } from '../../session/seeds.ts';
@@ -12,7 +12,7 @@ export function SeedField({ seed }: { readonly seed: number }) {
     <form className={styles['seed']} onSubmit={submit} noValidate>
       <label>
         seed
-        {/* Another run brings another number, whatever was typed and left. */}
+        {/* The key resets the field for a new seed, discarding any unsubmitted text. */}
         <input
           key={seed}
           name="seed"
@@ -33,5 +33,5 @@ function submit(event: FormEvent<HTMLFormElement>): void {
   event.preventDefault();
   const seed = parseSeed(String(new FormData(event.currentTarget).get('seed')));
   if (seed.ok) void vary(() => ({ seed: seed.value }));
-  else current.setState(meetProblem({ sentence: seed.error, ways: [] }));
+  else current.setState(showProblem({ sentence: seed.error, links: [] }));
 }

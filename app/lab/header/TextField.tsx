@@ -1,7 +1,7 @@
-/** A text that a visitor may type. Escape puts back what was there; what is refused is told. */
+/** Field for a text parameter. Escape restores the previous value. Invalid text shows an error. */
 import { useState } from 'react';
-import type { TextParameter } from '../../../sim-core/run/lesson.ts';
-import type { RunSpec } from '../../../sim-core/run/spec.ts';
+import type { TextParameter } from '../../../sim-core/lesson/lesson.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { setText } from '../../session/visit.ts';
 import styles from './parameters.module.css';
 
@@ -11,18 +11,18 @@ export interface TextFieldProps {
 }
 
 export function TextField({ parameter: { name, title, usual }, spec }: TextFieldProps) {
-  const set = String(spec.parameters[name] ?? usual);
+  const currentValue = String(spec.parameters[name] ?? usual);
   const [typed, setTyped] = useState<string | null>(null);
-  const [trouble, setTrouble] = useState('');
-  const change = (text: string | null, sentence = '') => {
+  const [error, setError] = useState('');
+  const change = (text: string | null, message = '') => {
     setTyped(text);
-    setTrouble(sentence);
+    setError(message);
   };
   const finish = () => {
-    if (typed === null || typed === set) return change(null);
-    const asked = setText(name, typed);
-    if (asked.ok) change(null);
-    else change(typed, asked.error);
+    if (typed === null || typed === currentValue) return change(null);
+    const result = setText(name, typed);
+    if (result.ok) change(null);
+    else change(typed, result.error);
   };
   return (
     <form
@@ -35,17 +35,17 @@ export function TextField({ parameter: { name, title, usual }, spec }: TextField
       <label htmlFor={`parameter-${name}`}>{title}</label>
       <input
         id={`parameter-${name}`}
-        value={typed ?? set}
-        placeholder={usual === '' ? 'the lesson’s own' : usual}
+        value={typed ?? currentValue}
+        placeholder={usual === '' ? 'lesson default' : usual}
         autoComplete="off"
         spellCheck={false}
-        aria-invalid={trouble !== ''}
+        aria-invalid={error !== ''}
         data-typed={typed !== null || undefined}
         onChange={({ target }) => change(target.value)}
         onBlur={finish}
         onKeyDown={({ key }) => key === 'Escape' && change(null)}
       />
-      {trouble && <p role="alert">{trouble}</p>}
+      {error && <p role="alert">{error}</p>}
     </form>
   );
 }

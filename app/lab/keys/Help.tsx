@@ -1,13 +1,13 @@
-/** The way to the help. */
+/** Help button and dialog. */
 import { Dialog } from 'radix-ui';
-import { fetched } from '../../controls/fetched.tsx';
+import { lazyComponent } from '../../controls/lazy-component.tsx';
 import { Window } from '../../controls/Window.tsx';
 import type { Key } from './keys.ts';
 import controls from '../../style/controls.module.css';
 
-const Reading = fetched(async () => (await import('./Reading.tsx')).Reading);
+const HelpContent = lazyComponent(async () => (await import('./HelpContent.tsx')).HelpContent);
 
-/** @param keys those that do something here; left out: all */
+/** @param keys the shortcuts that apply here; defaults to all */
 export function Help({ keys }: { readonly keys?: readonly Key[] }) {
   return (
     <Dialog.Root>
@@ -15,12 +15,12 @@ export function Help({ keys }: { readonly keys?: readonly Key[] }) {
         id="open-help"
         className={controls['icon'] ?? ''}
         aria-label="Help"
-        title="How to read the picture, and the keys (?)"
+        title="Diagram guide and keyboard shortcuts (?)"
       >
         ?
       </Dialog.Trigger>
-      <Window title="The picture and the keys">
-        <Reading {...(keys && { keys })} />
+      <Window title="Diagram and keyboard shortcuts">
+        <HelpContent {...(keys && { keys })} />
       </Window>
     </Dialog.Root>
   );

@@ -1,5 +1,5 @@
 /**
- * A run of ten events, for the help: what a newcomer meets first in a picture, once each.
+ * Example run for the help dialog. Its ten events show each of the basic marks once.
  *
  *     A       ─[ put car            ok ]─────
  *                ╲            ╱
@@ -9,12 +9,12 @@
  */
 import { openRecording } from '../../run/open-recording.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
-import { askRecording } from '../../session/client.ts';
+import { requestRecording } from '../../session/client.ts';
 
 const PUT = { type: 'put', data: { alias: 'car', content: 'sedan' } };
 const GET = { type: 'get', data: { alias: 'car' } };
 
-/** Times are in milliseconds here, which is easier to read. */
+/** Times are in milliseconds here, for readability. */
 const EVENTS = [
   { at: 3, kind: 'begin', node: 'A', type: 'put', args: PUT.data },
   { at: 3, kind: 'send', node: 'A', peer: 'server', ...PUT, id: 'put' },
@@ -28,14 +28,17 @@ const EVENTS = [
   { at: 37, kind: 'end', node: 'B', outcome: 'info', error: 'timeout' },
 ];
 
-/** Opened as a recording from elsewhere would be. */
+/** Opens the example like an imported recording. */
 export async function openExample(): Promise<OpenRecording> {
-  const told = {
-    ...{ format: 'lightcone-recording', version: 1, begins: 0, ends: 40_000 },
+  const recording = {
+    format: 'lightcone-recording',
+    version: 1,
+    begins: 0,
+    ends: 40_000,
     nodes: ['A', 'server', 'B'],
     events: EVENTS.map((event) => ({ ...event, at: 1000 * event.at })),
   };
-  const read = await askRecording(new Blob([JSON.stringify(told)])).answer;
+  const read = await requestRecording(new Blob([JSON.stringify(recording)])).answer;
   if (!read.ok) throw new Error(read.error);
   return openRecording(read.value, 'An example');
 }

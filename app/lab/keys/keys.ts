@@ -1,9 +1,11 @@
-/** Which key does what. None acts in a text field, nor where the focus has its own keys. */
+/**
+ * Keyboard shortcuts. They are ignored in text fields and when the focused control uses the key.
+ */
 import { stepDifference } from '../../session/pair.ts';
-import { openMenuThere } from '../../editing/do.ts';
-import { holding, putDown, showCommands, typeAhead } from '../../editing/holding.ts';
-import { openTab, player, showCone } from '../../session/player.ts';
-import { current, dismissGhost } from '../../session/current.ts';
+import { openInspectedMenu } from '../../editing/apply-edit.ts';
+import { editorStore, clearTool, showCommands, typeAhead } from '../../editing/editor-state.ts';
+import { openTab, player, toggleCone } from '../../session/player.ts';
+import { current, dismissPreviousRun } from '../../session/current.ts';
 import { redoLast, undo } from '../../session/visit.ts';
 import {
   fitSelection,
@@ -21,26 +23,32 @@ import {
 import { stepInStory } from '../../session/story-steps.ts';
 import { keyName } from '../../page/key-name.ts';
 import { openPanel } from './panels.ts';
-import { clear, crashNode, dropMessage, listCommands, partition } from '../../editing/by-key.ts';
+import {
+  clear,
+  crashNode,
+  dropMessage,
+  listCommands,
+  partition,
+} from '../../editing/edit-commands.ts';
 
 export type Key = NamedKey &
   (
     | { readonly act: () => void }
-    /** One that does different things, with Shift or by its side. */
+    /** For shortcuts whose action depends on Shift or on which key of a pair was pressed. */
     | { readonly press: (event: KeyboardEvent) => void }
   );
 
 interface NamedKey {
-  /** As on the key, for the help. */
+  /** The key's label in the help dialog. */
   readonly shown: string;
-  /** As `keyName` says them. */
+  /** Key names as returned by `keyName`. */
   readonly keys: readonly string[];
   readonly words: string;
-  /** It makes another run: not of a recording from elsewhere. */
-  readonly makes?: true;
+  /** True if the shortcut needs a run spec, which an imported recording does not have. */
+  readonly needsSpec?: true;
 }
 
-const by = (event: KeyboardEvent) => (event.key === 'ArrowLeft' ? -1 : 1);
+const arrowDirection = (event: KeyboardEvent) => (event.key === 'ArrowLeft' ? -1 : 1);
 
 export const KEYS: readonly Key[] = [
   { shown: 'Space', keys: [' '], words: 'play or pause', act: togglePlay },
@@ -48,101 +56,113 @@ export const KEYS: readonly Key[] = [
     shown: '← →',
     keys: ['arrowleft', 'arrowright'],
     words: 'previous or next event; with Shift, on the same lane',
-    press: (event) => step(by(event), event.shiftKey),
+    press: (event) => step(arrowDirection(event), event.shiftKey),
   },
-  { shown: 'Home', keys: ['home'], words: 'to the first event', act: toStart },
-  { shown: 'End', keys: ['end'], words: 'to the last event', act: toEnd },
+  { shown: 'Home', keys: ['home'], words: 'go to the first event', act: toStart },
+  { shown: 'End', keys: ['end'], words: 'go to the last event', act: toEnd },
   {
     shown: '[',
     keys: ['['],
-    words: 'back to where the message was sent',
+    words: 'go to where the message was sent',
     act: () => followMessage(-1),
   },
-  { shown: ']', keys: [']'], words: 'on to where the message ended', act: () => followMessage(1) },
+  {
+    shown: ']',
+    keys: [']'],
+    words: 'go to where the message arrived or was lost',
+    act: () => followMessage(1),
+  },
   { shown: 'W', keys: ['w'], words: 'zoom in', act: () => zoomBy(0.5) },
   { shown: 'S', keys: ['s'], words: 'zoom out', act: () => zoomBy(2) },
   { shown: 'A', keys: ['a'], words: 'pan earlier', act: () => panBy(-0.25) },
   { shown: 'D', keys: ['d'], words: 'pan later', act: () => panBy(0.25) },
   { shown: 'F', keys: ['f'], words: 'fit the selection, or the whole run', act: fitSelection },
-  { shown: '.', keys: ['.'], words: 'next verdict, with its evidence', act: nextVerdict },
+  { shown: '.', keys: ['.'], words: 'go to the next verdict and its witness', act: nextVerdict },
   {
     shown: 'N',
     keys: ['n'],
-    words: 'next step of the story, or difference of two runs; Shift: back',
-    makes: true,
-    press: ({ shiftKey }) => goOn(shiftKey ? -1 : 1),
+    words: 'next story step, or next difference between runs; Shift: previous',
+    needsSpec: true,
+    press: ({ shiftKey }) => stepStoryOrDifference(shiftKey ? -1 : 1),
   },
   {
     shown: 'Page ↑ ↓',
     keys: ['pageup', 'pagedown'],
-    words: 'previous or next step of the story, as with a clicker',
-    makes: true,
+    words: 'previous or next story step (works with a presentation remote)',
+    needsSpec: true,
     press: ({ key }) => stepInStory(key === 'PageUp' ? -1 : 1),
   },
-  { shown: 'C', keys: ['c'], words: 'light cone on or off', act: () => player.setState(showCone) },
-  { shown: 'V', keys: ['v'], words: 'next variant', makes: true, act: nextVariant },
-  { shown: 'R', keys: ['r'], words: 'new seed', makes: true, act: newSeed },
+  {
+    shown: 'C',
+    keys: ['c'],
+    words: 'light cone on or off',
+    act: () => player.setState(toggleCone),
+  },
+  { shown: 'V', keys: ['v'], words: 'next variant', needsSpec: true, act: nextVariant },
+  { shown: 'R', keys: ['r'], words: 'new seed', needsSpec: true, act: newSeed },
   {
     shown: 'Delete',
     keys: ['delete'],
-    words: 'drop the selected message, or break its connection there',
-    makes: true,
+    words: 'drop the selected message, or reset its connection',
+    needsSpec: true,
     act: dropMessage,
   },
   {
     shown: 'X',
     keys: ['x'],
     words: 'crash the selected node, or restart it',
-    makes: true,
+    needsSpec: true,
     act: crashNode,
   },
   {
     shown: 'P',
     keys: ['p'],
-    words: 'partition: a wall between the two ends of the selected message',
-    makes: true,
+    words: 'partition the selected message’s sender from its receiver',
+    needsSpec: true,
     act: partition,
   },
   {
     shown: 'Shift F10',
     keys: ['contextmenu', 'shift+f10'],
-    words: 'all that can be done to what is selected; the menu key, too',
-    makes: true,
-    act: () => openMenuThere(),
+    words: 'open the menu for the selection (also the Menu key)',
+    needsSpec: true,
+    act: () => openInspectedMenu(),
   },
   {
     shown: 'H',
     keys: ['h'],
-    words: 'hide what would have happened without you',
-    makes: true,
-    act: hideGhost,
+    words: 'hide the previous run',
+    needsSpec: true,
+    act: hidePreviousRun,
   },
   {
     shown: 'Ctrl Z',
     keys: ['ctrl+z'],
-    words: 'undo what you did; with Shift, redo',
-    makes: true,
+    words: 'undo the last edit; with Shift, redo',
+    needsSpec: true,
     press: ({ shiftKey }) => void (shiftKey ? redoLast() : undo()),
   },
   {
     shown: 'Esc',
     keys: ['escape'],
-    words: 'put the tool down, or clear the selection',
+    words: 'deselect the tool, or clear the selection',
     act: clear,
   },
   { shown: '/', keys: ['/'], words: 'search the events', act: searchEvents },
-  { shown: 'Ctrl K', keys: ['ctrl+k'], words: 'every command, to be searched', act: listCommands },
-  { shown: '?', keys: ['?'], words: 'this help', act: () => press('open-help') },
+  { shown: 'Ctrl K', keys: ['ctrl+k'], words: 'search all commands', act: listCommands },
+  { shown: '?', keys: ['?'], words: 'show this help', act: () => press('open-help') },
 ];
 
-/** Those that only look. */
-export const LOOKING: readonly Key[] = KEYS.filter(({ makes }) => makes === undefined);
+/** The shortcuts that also work on an imported recording. */
+export const READ_ONLY_KEYS: readonly Key[] = KEYS.filter(
+  ({ needsSpec }) => needsSpec === undefined,
+);
 
-/** Listens until the returned function is called. */
+/** Handles the shortcuts until the returned function is called. */
 export function startKeys(): () => void {
   const { signal, abort } = stoppable();
-  addEventListener('keydown', hear, { signal });
-  addEventListener('contextmenu', askAtRow, { signal });
+  addEventListener('keydown', onKeyDown, { signal });
+  addEventListener('contextmenu', openRowMenu, { signal });
   return abort;
 }
 
@@ -151,59 +171,60 @@ function stoppable() {
   return { signal: controller.signal, abort: () => controller.abort() };
 }
 
-/** A secondary click on a row of the events chooses it, and asks what can be done there. */
-function askAtRow(event: MouseEvent): void {
+/** A right-click on a row of the events table selects the event and opens its context menu. */
+function openRowMenu(event: MouseEvent): void {
   const row = event.target instanceof Element ? event.target.closest(EVENT_ROW) : null;
   if (!(row instanceof HTMLElement) || event.button !== 2) return;
   event.preventDefault();
-  holding.setState(putDown);
+  editorStore.setState(clearTool);
   row.click();
-  openMenuThere({ x: event.clientX, y: event.clientY });
+  openInspectedMenu({ x: event.clientX, y: event.clientY });
 }
 
 const EVENT_ROW = '[role="grid"][aria-label="Events"] [role="row"][aria-selected]';
 
-function hear(event: KeyboardEvent): void {
+function onKeyDown(event: KeyboardEvent): void {
   if (event.defaultPrevented) return;
-  if (document.querySelector('[role="dialog"], [role="menu"]') || isTaken(event)) return;
-  if (holding.getState().commands) return hearAhead(event);
+  if (document.querySelector('[role="dialog"], [role="menu"]') || isUsedByFocus(event)) return;
+  if (editorStore.getState().commands) return bufferKey(event);
   const name = keyName(event);
-  const found = KEYS.find(({ keys }) => keys.includes(name));
-  if (!found) return;
+  const shortcut = KEYS.find(({ keys }) => keys.includes(name));
+  if (!shortcut) return;
   event.preventDefault();
-  if ('act' in found) found.act();
-  else found.press(event);
+  if ('act' in shortcut) shortcut.act();
+  else shortcut.press(event);
 }
 
-/** The list of commands is on its way: what is typed is for it, and is no command itself. */
-function hearAhead(event: KeyboardEvent): void {
+/** Buffers typing while the command palette loads, so that the keys do not act as shortcuts. */
+function bufferKey(event: KeyboardEvent): void {
   const { key, ctrlKey, metaKey, altKey } = event;
   const isTyped = key.length === 1 && !ctrlKey && !metaKey && !altKey;
   if (!isTyped && key !== 'Backspace' && key !== 'Escape') return;
   event.preventDefault();
-  holding.setState(key === 'Escape' ? showCommands(false) : typeAhead(key));
+  editorStore.setState(key === 'Escape' ? showCommands(false) : typeAhead(key));
 }
 
-const WALKED = '[role="radiogroup"], [role="tablist"], [role="slider"], [role="grid"], select';
-const WALKING = /^(Arrow|Home|End|Page)/;
+const NAVIGABLE_CONTROLS =
+  '[role="radiogroup"], [role="tablist"], [role="slider"], [role="grid"], select';
+const NAVIGATION_KEYS = /^(Arrow|Home|End|Page)/;
 
-/** Whether the element in focus has a use for the key. */
-function isTaken({ target, key }: KeyboardEvent): boolean {
+/** True if the focused element uses the key itself. */
+function isUsedByFocus({ target, key }: KeyboardEvent): boolean {
   if (!(target instanceof HTMLElement)) return false;
   if (target.matches('input:not([type="checkbox"]), textarea, [contenteditable]')) return true;
   if (key === ' ') return target.closest('button, a, select, input, [role="radio"]') !== null;
   if (key.startsWith('Page') && target.matches('aside')) return true;
-  return WALKING.test(key) && target.closest(WALKED) !== null;
+  return NAVIGATION_KEYS.test(key) && target.closest(NAVIGABLE_CONTROLS) !== null;
 }
 
-/** Of two runs their differences are the story. */
-function goOn(by: -1 | 1): void {
-  if (current.getState().beside) stepDifference(by);
-  else stepInStory(by);
+/** Steps through the differences when two runs are compared, and otherwise through the story. */
+function stepStoryOrDifference(arrowDirection: -1 | 1): void {
+  if (current.getState().comparedSpec) stepDifference(arrowDirection);
+  else stepInStory(arrowDirection);
 }
 
-function hideGhost(): void {
-  current.setState(dismissGhost);
+function hidePreviousRun(): void {
+  current.setState(dismissPreviousRun);
 }
 
 function searchEvents(): void {

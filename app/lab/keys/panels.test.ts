@@ -1,27 +1,27 @@
-/** Panels: how far they can be pulled, and what is believed of what was kept. */
+/** Panel size limits, and validation of the stored state. */
 import { beforeEach, expect, it } from 'vitest';
 import { LIMITS, panels, readPanels, resetSize, resize, type Panels } from './panels.ts';
 
-const PLAIN: Panels = {
+const DEFAULTS: Panels = {
   story: { size: null, open: null },
   inspector: { size: null, open: null },
   tables: { size: null, open: null },
 };
 
-beforeEach(() => panels.update(() => PLAIN));
+beforeEach(() => panels.update(() => DEFAULTS));
 
-it('keeps a panel within its limits, and folds one that is pulled shut', () => {
+it('clamps a panel’s size, and collapses a panel that is dragged shut', () => {
   resize('story', 1e6);
-  expect(panels.getState().story).toEqual({ size: LIMITS.story.most, open: true });
-  resize('story', LIMITS.story.least - 1);
-  expect(panels.getState().story).toEqual({ size: LIMITS.story.least, open: true });
-  resize('story', LIMITS.story.least / 2 - 1);
-  expect(panels.getState().story).toEqual({ size: LIMITS.story.least, open: false });
+  expect(panels.getState().story).toEqual({ size: LIMITS.story.max, open: true });
+  resize('story', LIMITS.story.min - 1);
+  expect(panels.getState().story).toEqual({ size: LIMITS.story.min, open: true });
+  resize('story', LIMITS.story.min / 2 - 1);
+  expect(panels.getState().story).toEqual({ size: LIMITS.story.min, open: false });
   resetSize('story');
-  expect(panels.getState()).toEqual({ ...PLAIN, story: { size: null, open: true } });
+  expect(panels.getState()).toEqual({ ...DEFAULTS, story: { size: null, open: true } });
 });
 
-it('reads back what was kept', () => {
+it('reads back the stored state', () => {
   resize('tables', 333);
   expect(readPanels(JSON.stringify(panels.getState()))).toEqual(panels.getState());
 });
@@ -35,6 +35,6 @@ it.each([
   '{"story":{"size":"300"},"inspector":{},"tables":{}}',
   '{"story":{"open":"yes"},"inspector":{},"tables":{}}',
   '{"story":{},"inspector":{}}',
-])('does not believe %s', (text) => {
+])('rejects %s', (text) => {
   expect(readPanels(text)).toBeNull();
 });

@@ -1,6 +1,6 @@
 /**
- * The panels about the picture: how large each is, and which are folded away. As the room allows,
- * until the visitor says otherwise; what they said is kept for their next visit.
+ * Sizes and collapsed state of the panels around the diagram. The defaults depend on the screen
+ * size. The user's changes are stored for the next visit.
  */
 import { flushSync } from 'react-dom';
 import { mergeFields } from '../../page/merge.ts';
@@ -10,45 +10,43 @@ export const PANELS = ['story', 'inspector', 'tables'] as const;
 export type PanelName = (typeof PANELS)[number];
 
 interface Panel {
-  /** In pixels, across or down; null: as the style sheet has it. */
+  /** Width or height in pixels, or null for the CSS default. */
   readonly size: number | null;
-  /** Null: as the width of the page suggests. */
+  /** Null for the default at the current page width. */
   readonly open: boolean | null;
 }
 
 export type Panels = Readonly<Record<PanelName, Panel>>;
 
-/** In pixels. No panel can be dragged out of sight, and the picture keeps its room. */
-export const LIMITS: Readonly<
-  Record<PanelName, { readonly least: number; readonly most: number }>
-> = {
-  story: { least: 200, most: 560 },
-  inspector: { least: 220, most: 640 },
-  tables: { least: 96, most: 620 },
+/** Size limits in pixels. They keep each panel visible and leave space for the diagram. */
+export const LIMITS: Readonly<Record<PanelName, { readonly min: number; readonly max: number }>> = {
+  story: { min: 200, max: 560 },
+  inspector: { min: 220, max: 640 },
+  tables: { min: 96, max: 620 },
 };
 
-const PLAIN: Panel = { size: null, open: null };
+const DEFAULT_PANEL: Panel = { size: null, open: null };
 
 export const panels = new StoredValue<Panels>({
   key: 'lightcone.panels',
-  empty: () => ({ story: PLAIN, inspector: PLAIN, tables: PLAIN }),
+  empty: () => ({ story: DEFAULT_PANEL, inspector: DEFAULT_PANEL, tables: DEFAULT_PANEL }),
   parse: (text) => readPanels(text) ?? undefined,
   serialise: (value) => JSON.stringify(value),
   merge: mergeFields,
 });
 
-/** Pulled to less than half of its least size, a panel folds. */
+/** Resizes a panel. Dragging it below half of its minimum size collapses it. */
 export function resize(name: PanelName, size: number): void {
-  const { least, most } = LIMITS[name];
-  if (size < least / 2) change(name, { open: false });
-  else change(name, { size: Math.round(Math.max(least, Math.min(most, size))), open: true });
+  const { min, max } = LIMITS[name];
+  if (size < min / 2) change(name, { open: false });
+  else change(name, { size: Math.round(Math.max(min, Math.min(max, size))), open: true });
 }
 
 export function resetSize(name: PanelName): void {
   change(name, { size: null, open: true });
 }
 
-/** At once: what is about to be focused is there. */
+/** Renders synchronously, so that the caller can focus an element in the panel. */
 export function openPanel(name: PanelName, open = true): void {
   flushSync(() => change(name, { open }));
 }
@@ -70,10 +68,10 @@ export function readPanels(text: string): Panels | null {
 function readPanel(name: PanelName, read: unknown): Panel | null {
   if (typeof read !== 'object' || read === null) return null;
   const { size = null, open = null } = read as Partial<Record<keyof Panel, unknown>>;
-  const { least, most } = LIMITS[name];
-  const isSize = size === null || (typeof size === 'number' && least <= size && size <= most);
-  const isOpen = open === null || typeof open === 'boolean';
-  return isSize && isOpen ? { ...read, size, open } : null;
+  const { min, max } = LIMITS[name];
+  const isValidSize = size === null || (typeof size === 'number' && min <= size && size <= max);
+  const isValidOpen = open === null || typeof open === 'boolean';
+  return isValidSize && isValidOpen ? { ...read, size, open } : null;
 }
 
 function change(name: PanelName, by: Partial<Panel>): void {

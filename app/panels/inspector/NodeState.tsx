@@ -1,15 +1,15 @@
 /**
- * A node as an event left it, and all that came of the event there: its parts' states and contexts
- * as trees with what changed in them, and the timers that run.
+ * Node state after an event has been fully handled. Shows each part's state and context with the
+ * changes marked, and the pending timers.
  */
 import { useMemo } from 'react';
 import type { Micros } from '../../../sim-core/base/time.ts';
 import type { NodeMoment } from '../../../sim-core/trace/moment.ts';
 import type { TimerSpan } from '../../../sim-core/trace/spans.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
-import { handlingOf, partsAfter, type PartView } from '../../survey/changes.ts';
+import { findInputRange, partsAfter, type PartView } from '../../trace-index/changes.ts';
 import { Tree } from './context/Tree.tsx';
-import { fieldsOf, shortTime, timerName, unbroken } from '../../words/words.ts';
+import { getFields, formatShortTime, formatTimerName, joinUnits } from '../../text/format-data.ts';
 import styles from './inspector.module.css';
 import controls from '../../style/controls.module.css';
 
@@ -22,20 +22,20 @@ export function NodeState({ run, event }: NodeStateProps) {
   const { trace } = run;
   const lane = trace.lane(event);
   const parts = useMemo(() => partsAfter(trace, event), [trace, event]);
-  const { last } = handlingOf(trace, event);
+  const { last } = findInputRange(trace, event);
   const moment = run.momentAt(last);
   const timers = moment.timers.filter((timer) => timer.lane === lane);
-  const standing = standingWords(moment.nodes[lane]);
+  const status = describeStatus(moment.nodes[lane]);
   return (
     <>
-      {standing !== '' && <p className={styles['fine']}>{standing}</p>}
+      {status !== '' && <p className={styles['fine']}>{status}</p>}
       {parts.map((part) => (
-        <PartOf key={part.name} part={part} />
+        <PartState key={part.name} part={part} />
       ))}
       {timers.length > 0 && (
-        <ul className={styles['timers']} aria-label="Armed timers">
+        <ul className={styles['timers']} aria-label="Pending timers">
           {timers.map((timer) => (
-            <li key={timer.set}>{unbroken(timerWords(run, timer, trace.at(last)))}</li>
+            <li key={timer.set}>{joinUnits(describeTimer(run, timer, trace.at(last)))}</li>
           ))}
         </ul>
       )}
@@ -43,13 +43,15 @@ export function NodeState({ run, event }: NodeStateProps) {
   );
 }
 
-/** What a process does that is not simply running. */
-function standingWords(node: NodeMoment | undefined): string {
-  if (node?.down) return 'It is down: what it knew is gone, but for what is on its disk.';
-  return node?.paused ? 'It stands still, and knows nothing of it: what arrives waits.' : '';
+/** Describes a node that is down or paused. Returns '' for a running node. */
+function describeStatus(node: NodeMoment | undefined): string {
+  if (node?.down) return 'The node is down. Only the state on its disk survives.';
+  return node?.paused
+    ? 'The node is paused and cannot detect it. Incoming messages are queued.'
+    : '';
 }
 
-function PartOf({ part: { name, value, was, fields } }: { readonly part: PartView }) {
+function PartState({ part: { name, value, was, fields } }: { readonly part: PartView }) {
   return (
     <>
       <h4 className={styles['part']}>
@@ -69,12 +71,12 @@ function PartOf({ part: { name, value, was, fields } }: { readonly part: PartVie
   );
 }
 
-function timerWords({ trace }: OpenRecording, { set, name }: TimerSpan, now: Micros): string {
-  const { length } = fieldsOf(trace.event(set).data);
-  const timer = `timer ${timerName(name)}`;
-  if (typeof length !== 'number') return `${timer}, set at ${shortTime(trace.at(set))}`;
+function describeTimer({ trace }: OpenRecording, { set, name }: TimerSpan, now: Micros): string {
+  const { length } = getFields(trace.event(set).data);
+  const timer = `timer ${formatTimerName(name, trace.data.guide?.words)}`;
+  if (typeof length !== 'number') return `${timer}, set at ${formatShortTime(trace.at(set))}`;
   const due = trace.at(set) + length;
-  // On a clock that drifts it fires a little earlier or later than it seems from outside.
-  const left = now < due ? `, in ${shortTime((due - now) as Micros)}` : '';
-  return `${timer}, due at ${shortTime(due as Micros)}${left}`;
+  // With clock drift, the timer fires slightly before or after this time.
+  const left = now < due ? `, in ${formatShortTime((due - now) as Micros)}` : '';
+  return `${timer}, due at ${formatShortTime(due as Micros)}${left}`;
 }

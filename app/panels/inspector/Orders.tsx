@@ -1,15 +1,15 @@
 /**
- * The argument of a verdict in words: an order of the operations, step by step, and what cannot
- * come next. The diagram draws the same order.
+ * Evidence for a verdict: an order of the operations, and the operation that cannot come next. The
+ * diagram draws the same order.
  */
 import { useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { OrderShown } from '../../../sim-core/checkers/evidence.ts';
+import type { EvidenceOrder } from '../../../sim-core/checkers/evidence.ts';
 import type { Verdict } from '../../../sim-core/checkers/claim.ts';
 import { goTo, player, showOrder } from '../../session/player.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { BackIcon, CloseIcon, ForwardIcon } from '../../controls/icons.tsx';
-import { firstListed, orderHeading } from '../../words/order-words.ts';
+import { getFirstListed, formatOrderHeading } from '../../text/order-text.ts';
 import styles from './orders.module.css';
 import controls from '../../style/controls.module.css';
 
@@ -20,25 +20,25 @@ export interface OrdersProps {
 
 export function Orders({ run, verdict: { claim, outcome, evidence } }: OrdersProps) {
   const { key = '', orders = [] } = evidence ?? {};
-  const place = useStore(player, (state) => Math.min(state.order, orders.length - 1));
-  const order = orders[place];
+  const index = useStore(player, (state) => Math.min(state.order, orders.length - 1));
+  const order = orders[index];
   if (!order) return null;
   return (
     <div
       role="group"
-      aria-label="Order of the calls"
+      aria-label="Order of operations"
       className={styles['orders']}
       data-outcome={outcome}
     >
-      <h3 className={controls['heading']}>{orderHeading(outcome, key)}</h3>
-      {orders.length > 1 && <Stepper place={place} of={orders.length} />}
-      <Steps key={`${run.fingerprint ?? run.title} ${claim} ${place}`} run={run} order={order} />
+      <h3 className={controls['heading']}>{formatOrderHeading(outcome, key)}</h3>
+      {orders.length > 1 && <Stepper index={index} of={orders.length} />}
+      <Steps key={`${run.fingerprint ?? run.title} ${claim} ${index}`} run={run} order={order} />
     </div>
   );
 }
 
-/** Through the orders that get about as far. */
-function Stepper({ place, of }: { readonly place: number; readonly of: number }) {
+/** Steps through the alternative orders, which are about equally long. */
+function Stepper({ index, of }: { readonly index: number; readonly of: number }) {
   const go = (to: number) => () => player.setState(showOrder(to));
   return (
     <p className={styles['stepper']}>
@@ -46,20 +46,20 @@ function Stepper({ place, of }: { readonly place: number; readonly of: number })
         type="button"
         className={controls['icon']}
         aria-label="Previous order"
-        aria-disabled={place === 0}
-        onClick={go(Math.max(0, place - 1))}
+        aria-disabled={index === 0}
+        onClick={go(Math.max(0, index - 1))}
       >
         <BackIcon />
       </button>
       <span aria-live="polite">
-        order {place + 1} of {of}
+        order {index + 1} of {of}
       </span>
       <button
         type="button"
         className={controls['icon']}
         aria-label="Next order"
-        aria-disabled={place === of - 1}
-        onClick={go(Math.min(of - 1, place + 1))}
+        aria-disabled={index === of - 1}
+        onClick={go(Math.min(of - 1, index + 1))}
       >
         <ForwardIcon />
       </button>
@@ -69,25 +69,29 @@ function Stepper({ place, of }: { readonly place: number; readonly of: number })
 
 interface StepsProps {
   readonly run: OpenRecording;
-  readonly order: OrderShown;
+  readonly order: EvidenceOrder;
 }
 
-/** The end of a long order is what it is about; what is before that comes when it is asked for. */
+/** Lists the last steps of a long order, which matter most. Earlier steps are shown on request. */
 function Steps({ run, order: { steps, stuck } }: StepsProps) {
-  const [asked, setAsked] = useState(0);
-  const first = firstListed(steps.length, asked);
+  const [expansions, setExpansions] = useState(0);
+  const first = getFirstListed(steps.length, expansions);
   return (
     <>
       {first > 0 && (
-        <button type="button" className={controls['link']} onClick={() => setAsked(asked + 1)}>
-          … {first} more before
+        <button
+          type="button"
+          className={controls['link']}
+          onClick={() => setExpansions(expansions + 1)}
+        >
+          … {first} earlier
         </button>
       )}
       <ol className={styles['steps']}>
-        {steps.slice(first).map(({ begun, words, leaves }, place) => (
-          <li key={begun} value={first + place + 1}>
+        {steps.slice(first).map(({ begun, words, leaves }, index) => (
+          <li key={begun} value={first + index + 1}>
             <StepButton run={run} begun={begun}>
-              <b>{first + place + 1}</b>{' '}
+              <b>{first + index + 1}</b>{' '}
               <span>
                 {words} <i>— {leaves}</i>
               </span>

@@ -1,13 +1,13 @@
-/** The past of an event, one cause at a time, and its light cone in numbers. */
+/** Causes of an event, one step at a time, and the size of its light cone. */
 import { useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { count as counted } from '../../../sim-core/base/numbers-in-words.ts';
-import { goTo, goToCause, player, showCone } from '../../session/player.ts';
-import { shownEvents } from '../../axis/steps.ts';
+import { count as counted } from '../../../sim-core/base/format.ts';
+import { goTo, goToCause, player, toggleCone } from '../../session/player.ts';
+import { listVisibleEvents } from '../../axis/steps.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
-import { Moment } from '../../controls/Moment.tsx';
-import { sentenceOf } from '../../words/sentences.ts';
-import { beginningWords, reasonsOf, standing } from '../../survey/why.ts';
+import { Timestamp } from '../../controls/Timestamp.tsx';
+import { describeEvent } from '../../text/sentences.ts';
+import { describeNoCause, findCauses, countCone } from '../../trace-index/causes.ts';
 import styles from './inspector.module.css';
 import controls from '../../style/controls.module.css';
 
@@ -19,27 +19,27 @@ export interface WhyProps {
 export function Why({ run, event }: WhyProps) {
   const { trace } = run;
   const all = useStore(player, (state) => state.all);
-  const { cause, before } = reasonsOf(trace, event, all);
+  const { cause, before } = findCauses(trace, event, all);
   return (
     <>
-      {cause === null && <p className={styles['fine']}>{beginningWords(trace.kind(event))}</p>}
+      {cause === null && <p className={styles['fine']}>{describeNoCause(trace.kind(event))}</p>}
       <ul className={styles['causes']}>
-        {cause !== null && <Reason {...{ run, event, cause }} />}
+        {cause !== null && <Reason run={run} event={event} cause={cause} />}
         {before !== null && (
-          <Reason {...{ run, event, cause: before }}>
-            <p className={styles['last']}>What {trace.event(event).node} had done last:</p>
+          <Reason run={run} event={event} cause={before}>
+            <p className={styles['last']}>Previous event on {trace.event(event).node}:</p>
           </Reason>
         )}
       </ul>
-      <AskedFrom run={run} />
-      {trace.lane(event) >= 0 && <Standing {...{ run, event, cause }} />}
+      <BackLink run={run} />
+      {trace.lane(event) >= 0 && <ConeCounts run={run} event={event} cause={cause} />}
     </>
   );
 }
 
 interface ReasonProps extends WhyProps {
   readonly cause: number;
-  /** Above it. */
+  /** Shown above the cause. */
   readonly children?: ReactNode;
 }
 
@@ -52,14 +52,14 @@ function Reason({ run: { trace }, event, cause, children }: ReasonProps) {
         className={styles['cause']}
         onClick={() => player.setState(goToCause(cause, event, trace))}
       >
-        <Moment at={trace.at(cause)} /> {sentenceOf(trace.event(cause))}
+        <Timestamp at={trace.at(cause)} /> {describeEvent(trace.event(cause))}
       </button>
     </li>
   );
 }
 
-/** The way back, for who has gone from cause to cause. */
-function AskedFrom({ run: { trace } }: Pick<WhyProps, 'run'>) {
+/** Link back to the event from which the user started following causes. */
+function BackLink({ run: { trace } }: Pick<WhyProps, 'run'>) {
   const causes = useStore(player, (state) => state.causes);
   const [first] = causes;
   if (first === undefined || first >= trace.length) return null;
@@ -71,35 +71,35 @@ function AskedFrom({ run: { trace } }: Pick<WhyProps, 'run'>) {
         className={controls['link']}
         onClick={() => player.setState(goTo(first, trace))}
       >
-        {sentenceOf(trace.event(first))}
+        {describeEvent(trace.event(first))}
       </button>
     </p>
   );
 }
 
-interface StandingProps extends WhyProps {
-  /** The one that is named above. */
+interface ConeCountsProps extends WhyProps {
+  /** The cause that is shown above the counts. */
   readonly cause: number | null;
 }
 
-function Standing({ run: { trace }, event, cause }: StandingProps) {
+function ConeCounts({ run: { trace }, event, cause }: ConeCountsProps) {
   const cone = useStore(player, (state) => state.cone);
-  const chosen = useStore(player, (state) => state.selected !== null);
+  const hasSelection = useStore(player, (state) => state.selected !== null);
   const all = useStore(player, (state) => state.all);
   const { past, future, concurrent } = useMemo(
-    () => standing(trace, event, shownEvents(trace, all), cause),
+    () => countCone(trace, event, listVisibleEvents(trace, all), cause),
     [trace, event, all, cause],
   );
   return (
     <>
       <ul className={styles['standing']}>
         <li data-relation="past">{counted(past, 'event')} could have caused it</li>
-        <li data-relation="future">{future} it could affect</li>
-        <li data-relation="concurrent">{concurrent} concurrent</li>
+        <li data-relation="future">it could affect {counted(future, 'event')}</li>
+        <li data-relation="concurrent">{counted(concurrent, 'concurrent event')}</li>
       </ul>
-      {chosen && (
+      {hasSelection && (
         <label className={styles['check']}>
-          <input type="checkbox" checked={cone} onChange={() => player.setState(showCone)} />
+          <input type="checkbox" checked={cone} onChange={() => player.setState(toggleCone)} />
           Show the light cone
         </label>
       )}

@@ -1,11 +1,11 @@
-/** A row for each entry: what it holds, in which version, who has it, and who keeps replicas. */
+/** Entries table. Each row shows an entry's value, version, node and replicas. */
 import type { OpenRecording } from '../../run/open-run.ts';
-import { dataWords } from '../../words/words.ts';
+import { formatData } from '../../text/format-data.ts';
 import { Changed } from './Changed.tsx';
 import type { EntryRow, ReplicaCell } from './entries.ts';
-import type { CommitFact } from '../../survey/store-facts.ts';
+import type { CommitFact } from '../../trace-index/store-facts.ts';
 import { Strip, type VersionMark } from './Strip.tsx';
-import { To } from './To.tsx';
+import { EventLink } from './EventLink.tsx';
 import styles from './stores.module.css';
 
 export interface EntriesTableProps {
@@ -21,9 +21,9 @@ export function EntriesTable({ run, entries }: EntriesTableProps) {
         <thead>
           <tr>
             <th scope="col">Entry</th>
-            <th scope="col">Content</th>
+            <th scope="col">Value</th>
             <th scope="col">Version</th>
-            <th scope="col">Kept by</th>
+            <th scope="col">Stored on</th>
             {hasReplicas && <th scope="col">Replicas</th>}
             <th scope="col">Writes</th>
           </tr>
@@ -40,52 +40,64 @@ export function EntriesTable({ run, entries }: EntriesTableProps) {
                 </Changed>
               </td>
               <td>
-                <To run={run} event={entry.written} title="Who wrote it">
+                <EventLink run={run} event={entry.written} title="Go to the write">
                   {entry.version}
-                </To>
+                </EventLink>
               </td>
               <td>
-                {entry.node || 'nobody'} <b className={styles['behind']}>{standingOf(entry)}</b>
+                {entry.node || 'no node'}{' '}
+                <b className={styles['behind']}>{describeStatus(entry)}</b>
               </td>
               {hasReplicas && <td>{entry.replicas.map(Replica)}</td>}
               <td>
-                <Strip run={run} versions={entry.writes.map((write) => inStrip(write, entry))} />
+                <Strip
+                  run={run}
+                  versions={entry.writes.map((write) => toVersionMark(write, entry))}
+                />
               </td>
             </tr>
           ))}
         </tbody>
       </table>
-      {entries.length === 0 && <p className={styles['empty']}>There is no entry yet.</p>}
+      {entries.length === 0 && <p className={styles['empty']}>There are no entries yet.</p>}
     </section>
   );
 }
 
 function Content({ entry: { content, node } }: { readonly entry: EntryRow }) {
   if (content === '') return <i>empty</i>;
-  if (content !== null) return <>{dataWords(content)}</>;
+  if (content !== null) return <>{formatData(content)}</>;
   return node === '' ? <b className={styles['bad']}>lost</b> : <i>removed</i>;
 }
 
-function standingOf({ isDown, strayFrom }: EntryRow): string {
+function describeStatus({ isDown, strayFrom }: EntryRow): string {
   if (isDown) return 'down';
-  return strayFrom === null ? '' : `belongs to ${strayFrom || 'nobody'}`;
+  return strayFrom === null ? '' : `belongs to ${strayFrom || 'no node'}`;
 }
 
-function inStrip(
+function toVersionMark(
   { version, value, event, client }: CommitFact,
   { written }: EntryRow,
 ): VersionMark {
-  // What one node does for another is part of no client's request.
+  // `client` is empty if one node made the write for another node, without a client request.
   const note = client === '' ? '' : `by ${client}`;
   const became = event === written ? 'held' : 'replaced';
-  return { version, value, event, became, words: `written ${note}`.trim(), sign: '', note };
+  return {
+    version,
+    value,
+    event,
+    outcome: became,
+    words: `written ${note}`.trim(),
+    symbol: '',
+    note,
+  };
 }
 
 function Replica({ node, version, isOld, changed }: ReplicaCell) {
   return (
     <span key={node} className={styles['replica']}>
       {node}: <Changed is={changed}>{version}</Changed>
-      {isOld && <b className={styles['behind']}> old</b>}
+      {isOld && <b className={styles['behind']}> stale</b>}
     </span>
   );
 }

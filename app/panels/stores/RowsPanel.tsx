@@ -1,27 +1,27 @@
-/** Whatever a field holds, a row for each: the waiters of a lock, the jobs of a queue. */
+/** Rows panel. Shows one row per item of a field, such as a lock's waiters or a queue's jobs. */
 import { useMemo } from 'react';
-import { dataWords } from '../../words/words.ts';
+import { formatData } from '../../text/format-data.ts';
 import { Changed } from './Changed.tsx';
-import { keptRows } from './kept-rows.ts';
+import { computeStoredRows } from './stored-rows.ts';
 import type { StorePanelProps } from './store-panel.ts';
-import { turnAt } from './turn.ts';
+import { computeStoreStep } from './store-step.ts';
 import styles from './stores.module.css';
 
-export function RowsPanel({ run, event, kept }: StorePanelProps<'rows'>) {
-  const { part, field, title, empty = 'Nothing is kept yet.' } = kept;
+export function RowsPanel({ run, event, table }: StorePanelProps<'rows'>) {
+  const { part, field, title, empty = 'Nothing is stored yet.' } = table;
   const rows = useMemo(
-    () => keptRows(turnAt(run, event, part), field, run.trace.data.guide?.words),
+    () => computeStoredRows(computeStoreStep(run, event, part), field, run.trace.data.guide?.words),
     [run, event, part, field],
   );
   return (
     <div className={styles['panel']}>
       <section className={styles['part']} aria-label={title}>
-        <table className={styles['table']} aria-label={`${title}: what is kept`}>
+        <table className={styles['table']} aria-label={`${title}: stored values`}>
           <thead>
             <tr>
               <th scope="col">Node</th>
               <th scope="col">Name</th>
-              <th scope="col">Holds</th>
+              <th scope="col">Value</th>
             </tr>
           </thead>
           <tbody>
@@ -32,7 +32,7 @@ export function RowsPanel({ run, event, kept }: StorePanelProps<'rows'>) {
                   <code>{name}</code>
                 </td>
                 <td>
-                  <Changed is={changed}>{dataWords(value)}</Changed>
+                  <Changed is={changed}>{formatData(value)}</Changed>
                 </td>
               </tr>
             ))}

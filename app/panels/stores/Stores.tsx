@@ -1,9 +1,13 @@
-/** What the nodes of a run keep, at the playhead: a panel for each shape that it may have. */
+/**
+ * Stored state of a run's nodes at the playhead. The trace's guide names the parts that hold the
+ * state and declares the state's shape. Each shape has its own panel. `lessons.slow.test.ts` checks
+ * every lesson against its guide, and fails if a part changes shape.
+ */
 import { useStore } from 'zustand';
 import { unreachable } from '../../../sim-core/base/assert.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { currentEvent, player } from '../../session/player.ts';
-import { keptIn } from '../../session/tabs.ts';
+import { findStoredData } from '../../session/tabs.ts';
 import { ConditionsPanel } from './conditions/ConditionsPanel.tsx';
 import { EntriesPanel } from './EntriesPanel.tsx';
 import { JobRingPanel } from './job-ring/JobRingPanel.tsx';
@@ -14,25 +18,25 @@ import { TreePanel } from './TreePanel.tsx';
 
 export default function Stores({ run }: { readonly run: OpenRecording }) {
   const event = useStore(player, (state) => currentEvent(state, run.trace));
-  const kept = keptIn(run.trace);
-  switch (kept?.shape) {
+  const table = findStoredData(run.trace);
+  switch (table?.shape) {
     case undefined:
       return null;
     case 'entries':
-      return <EntriesPanel run={run} event={event} kept={kept} />;
+      return <EntriesPanel run={run} event={event} table={table} />;
     case 'tree':
-      return <TreePanel run={run} event={event} kept={kept} />;
+      return <TreePanel run={run} event={event} table={table} />;
     case 'rows':
-      return <RowsPanel run={run} event={event} kept={kept} />;
+      return <RowsPanel run={run} event={event} table={table} />;
     case 'sockets':
       return <SocketsPanel run={run} event={event} />;
     case 'ring':
-      return <JobRingPanel run={run} event={event} kept={kept} />;
+      return <JobRingPanel run={run} event={event} table={table} />;
     case 'states':
-      return <StatesPanel run={run} event={event} kept={kept} />;
+      return <StatesPanel run={run} event={event} table={table} />;
     case 'conditions':
-      return <ConditionsPanel run={run} event={event} kept={kept} />;
+      return <ConditionsPanel run={run} event={event} table={table} />;
     default:
-      return unreachable(kept);
+      return unreachable(table);
   }
 }

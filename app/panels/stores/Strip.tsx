@@ -1,8 +1,8 @@
-/** Versions in their order, each of which leads to its event. */
+/** Version strip. Lists versions in order, each linked to its event. */
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
-import { valueInShort } from './short.ts';
-import { To } from './To.tsx';
+import { formatShortValue } from './short-value.ts';
+import { EventLink } from './EventLink.tsx';
 import styles from './stores.module.css';
 import controls from '../../style/controls.module.css';
 
@@ -15,38 +15,38 @@ export interface VersionMark {
   readonly version: number;
   readonly value: Json;
   readonly event: number;
-  /** What became of it: tells it apart from the others, by its border and by a sign. */
-  readonly became: string;
-  readonly sign: string;
-  /** The same in words: "left out", "written by A". */
+  /** The version's outcome, shown by its border and by a symbol. */
+  readonly outcome: string;
+  readonly symbol: string;
+  /** The outcome as text: "skipped", "written by A". */
   readonly words: string;
-  /** The part of it that is always visible: "by A"; '' for nothing. */
+  /** The part of that text that is always visible ("by A"), or ''. */
   readonly note: string;
 }
 
-/** What came before these is only counted. */
-const MOST = 20;
+/** Maximum number of versions to list. Earlier versions are only counted. */
+const MAX_VERSIONS = 20;
 
 export function Strip({ run, versions }: StripProps) {
-  const leftOut = Math.max(0, versions.length - MOST);
+  const omitted = Math.max(0, versions.length - MAX_VERSIONS);
   return (
-    <ol className={styles['strip']} start={leftOut + 1}>
-      {leftOut > 0 && <li className={styles['none']}>{leftOut} earlier</li>}
+    <ol className={styles['strip']} start={omitted + 1}>
+      {omitted > 0 && <li className={styles['none']}>{omitted} earlier</li>}
       {versions
-        .slice(leftOut)
-        .map(({ version, value, event, became, sign, words, note }, place) => (
-          <li key={`${event} ${version}`} className={styles['version']} data-became={became}>
-            <To run={run} event={event} title={words}>
+        .slice(omitted)
+        .map(({ version, value, event, outcome, symbol, words, note }, place) => (
+          <li key={`${event} ${version}`} className={styles['version']} data-became={outcome}>
+            <EventLink run={run} event={event} title={words}>
               <span className={controls['hidden']}>version </span>
               <b>{version}</b>{' '}
-              <span>{valueInShort(value, versions[leftOut + place - 1]?.value)}</span>
-              {sign !== '' && <small aria-hidden> {sign}</small>}
+              <span>{formatShortValue(value, versions[omitted + place - 1]?.value)}</span>
+              {symbol !== '' && <small aria-hidden> {symbol}</small>}
               {note === '' ? (
                 <span className={controls['hidden']}>, {words}</span>
               ) : (
                 <small> {note}</small>
               )}
-            </To>
+            </EventLink>
           </li>
         ))}
     </ol>

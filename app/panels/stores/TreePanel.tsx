@@ -1,26 +1,33 @@
-/** A copied hash tree: how far each rank is, what one of them has, what watchers were told. */
+/**
+ * Replicated hash tree panel. Shows the version on each node (rank), one rank's tree, and the
+ * watchers' notifications.
+ */
 import { useMemo, useState } from 'react';
-import { openingsOf } from './openings.ts';
+import { findWatchLifetimes } from './watch-lifetimes.ts';
 import { RanksTable } from './RanksTable.tsx';
-import { ranksAt } from './ranks.ts';
-import { treeOf } from './tree.ts';
+import { computeRanks } from './ranks.ts';
+import { computeTree } from './tree.ts';
 import { TreeTable } from './TreeTable.tsx';
 import type { StorePanelProps } from './store-panel.ts';
-import { turnAt } from './turn.ts';
-import { watchersAt } from './watchers.ts';
+import { computeStoreStep } from './store-step.ts';
+import { computeWatchers } from './watchers.ts';
 import { WatchersTable } from './WatchersTable.tsx';
 import styles from './stores.module.css';
 
-export function TreePanel({ run, event, kept: { part } }: StorePanelProps<'tree'>) {
+export function TreePanel({ run, event, table: { part } }: StorePanelProps<'tree'>) {
   const { trace } = run;
   const [chosen, setChosen] = useState('');
-  const turn = useMemo(() => turnAt(run, event, part), [run, event, part]);
-  const ranks = useMemo(() => ranksAt(trace, turn), [trace, turn]);
-  const watchers = useMemo(() => watchersAt(trace, turn.last), [trace, turn]);
-  const shown = turn.keepers.find(({ now }) => now.name === chosen) ?? turn.keepers[0];
-  const tree = useMemo(() => (shown ? treeOf(trace, shown, turn.last) : []), [trace, shown, turn]);
-  // From the beginning on, so that nothing moves when the first one comes.
-  const isWatched = openingsOf(trace).length > 0;
+  const step = useMemo(() => computeStoreStep(run, event, part), [run, event, part]);
+  const ranks = useMemo(() => computeRanks(trace, step), [trace, step]);
+  const watchers = useMemo(() => computeWatchers(trace, step.last), [trace, step]);
+  const shown = step.keepers.find(({ now }) => now.name === chosen) ?? step.keepers[0];
+  const tree = useMemo(
+    () => (shown ? computeTree(trace, shown, step.last) : []),
+    [trace, shown, step],
+  );
+  // True if the run has a watcher at any time, so that the layout does not shift when the first
+  // watcher appears.
+  const isWatched = findWatchLifetimes(trace).length > 0;
   return (
     <div className={styles['panel']}>
       <div className={styles['parts']} data-watched={isWatched || undefined}>

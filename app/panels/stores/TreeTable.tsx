@@ -1,14 +1,17 @@
-/** The tree that a rank has, key by key, with what the commits of its version changed. */
+/**
+ * Table of the tree on one node (rank), key by key. Marks the changes that the rank's current
+ * version made.
+ */
 import type { CSSProperties } from 'react';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { Changed } from './Changed.tsx';
-import { To } from './To.tsx';
+import { EventLink } from './EventLink.tsx';
 import type { KvsTreeRow } from './tree.ts';
 import styles from './stores.module.css';
 
 export interface TreeTableProps {
   readonly run: OpenRecording;
-  /** Whose it is. */
+  /** Name of the rank. */
   readonly name: string;
   readonly rows: readonly KvsTreeRow[];
 }
@@ -20,7 +23,7 @@ export function TreeTable({ run, name, rows }: TreeTableProps) {
         <thead>
           <tr>
             <th scope="col">Tree of {name}</th>
-            <th scope="col">Holds</th>
+            <th scope="col">Value</th>
           </tr>
         </thead>
         <tbody>
@@ -30,25 +33,25 @@ export function TreeTable({ run, name, rows }: TreeTableProps) {
                 <code title={row.key}>{row.name}</code>
               </th>
               <td>
-                <Holds run={run} row={row} />
+                <ValueCell run={run} row={row} />
               </td>
             </tr>
           ))}
         </tbody>
       </table>
-      {rows.length === 0 && <p className={styles['empty']}>It has no root.</p>}
+      {rows.length === 0 && <p className={styles['empty']}>This rank has no root.</p>}
     </section>
   );
 }
 
-function Holds({ run, row }: { readonly run: OpenRecording; readonly row: KvsTreeRow }) {
+function ValueCell({ run, row }: { readonly run: OpenRecording; readonly row: KvsTreeRow }) {
   const { ref, value, isHere, became, written } = row;
   const isNew = became === 'changed';
   if (became === 'removed') {
     return (
-      <To run={run} event={written} title="Who removed it">
+      <EventLink run={run} event={written} title="Go to the removal">
         <Changed is>removed</Changed>
-      </To>
+      </EventLink>
     );
   }
   if (value === null) {
@@ -57,13 +60,13 @@ function Holds({ run, row }: { readonly run: OpenRecording; readonly row: KvsTre
         <Changed is={isNew}>
           <code className={styles['ref']}>{ref}</code>
         </Changed>
-        {!isHere && <i className={styles['none']}> not here</i>}
+        {!isHere && <i className={styles['none']}> not cached</i>}
       </>
     );
   }
   return (
-    <To run={run} event={written} title="Who wrote it">
+    <EventLink run={run} event={written} title="Go to the write">
       <Changed is={isNew}>{value.map((piece) => piece.trim()).join(' · ')}</Changed>
-    </To>
+    </EventLink>
   );
 }

@@ -1,8 +1,11 @@
-/** A row for each watcher: every commit to what it watches, and whether it was told of that. */
+/**
+ * Watchers table. Each row shows every commit to the watched key, and whether the watcher was
+ * notified.
+ */
 import type { OpenRecording } from '../../run/open-run.ts';
 import type { WatchOutcome, WatchedCommit, WatcherRow } from './watchers.ts';
 import { Strip, type VersionMark } from './Strip.tsx';
-import { To } from './To.tsx';
+import { EventLink } from './EventLink.tsx';
 import styles from './stores.module.css';
 
 export interface WatchersTableProps {
@@ -11,10 +14,10 @@ export interface WatchersTableProps {
 }
 
 export function WatchersTable({ run, watchers }: WatchersTableProps) {
-  const became = new Set(watchers.flatMap(({ marks }) => marks.map((mark) => mark.became)));
+  const became = new Set(watchers.flatMap(({ marks }) => marks.map((mark) => mark.outcome)));
   return (
     <section className={styles['part']} aria-label="Watchers">
-      <table className={styles['table']} aria-label="What watchers were told">
+      <table className={styles['table']} aria-label="Notifications to watchers">
         <thead>
           <tr>
             <th scope="col">Watcher</th>
@@ -25,45 +28,45 @@ export function WatchersTable({ run, watchers }: WatchersTableProps) {
           {watchers.map((watcher) => (
             <tr key={watcher.opened}>
               <th scope="row">
-                <To run={run} event={watcher.opened} title="When it began to watch">
+                <EventLink run={run} event={watcher.opened} title="Go to the start of the watch">
                   {watcher.name}
-                </To>{' '}
+                </EventLink>{' '}
                 <code>{watcher.key}</code> <small>{watcher.flags.join(' ')}</small>
               </th>
               <td>
-                <Strip run={run} versions={watcher.marks.map(inStrip)} />
+                <Strip run={run} versions={watcher.marks.map(toVersionMark)} />
                 <Notes run={run} watcher={watcher} />
               </td>
             </tr>
           ))}
         </tbody>
       </table>
-      {watchers.length === 0 && <p className={styles['empty']}>Nobody watches yet.</p>}
-      <Key became={became} />
+      {watchers.length === 0 && <p className={styles['empty']}>There are no watchers yet.</p>}
+      <Legend became={became} />
     </section>
   );
 }
 
-/** In the order of a legend: its sign, and what it says of a version. */
+/** Symbol and description of each outcome, in legend order. */
 const MEANINGS: Readonly<Record<WatchOutcome, readonly [sign: string, words: string]>> = {
-  told: ['', 'told'],
-  'told twice': ['×2', 'told twice'],
-  'told late': ['↓', 'told after a newer one'],
-  'left out': ['✕', 'left out'],
-  'not yet': ['…', 'not told yet'],
+  told: ['', 'notified'],
+  'told twice': ['×2', 'notified twice'],
+  'told late': ['↓', 'notified out of order'],
+  'left out': ['✕', 'skipped'],
+  'not yet': ['…', 'not notified yet'],
   merged: ['⤳', 'overwritten in the same version'],
-  same: ['=', 'no other value than before'],
-  'not named': ['↑', 'the commit named a directory above it'],
-  before: ['‹', 'before the watch'],
-  over: ['›', 'after its end'],
+  same: ['=', 'value unchanged'],
+  'not named': ['↑', 'the commit named a parent directory'],
+  before: ['‹', 'before the watch started'],
+  over: ['›', 'after the watch ended'],
 };
 
-function inStrip(mark: WatchedCommit): VersionMark {
-  const [sign, words] = MEANINGS[mark.became];
-  return { ...mark, sign, words, note: '' };
+function toVersionMark(mark: WatchedCommit): VersionMark {
+  const [sign, words] = MEANINGS[mark.outcome];
+  return { ...mark, symbol: sign, words, note: '' };
 }
 
-/** How far it is, how it was over, and which guarantees are broken, in their judges' words. */
+/** Shows a watcher's lag, how it ended, and the checkers' messages for violated guarantees. */
 function Notes({ run, watcher }: { readonly run: OpenRecording; readonly watcher: WatcherRow }) {
   const { behind, isOver, ended, error, broken } = watcher;
   return (
@@ -71,25 +74,25 @@ function Notes({ run, watcher }: { readonly run: OpenRecording; readonly watcher
       {behind > 0 && <b className={styles['behind']}>{behind} behind</b>}
       {isOver && (
         <b className={error === '' ? styles['over'] : styles['bad']}>
-          <To run={run} event={ended} title="How it was over">
-            over{error === '' ? '' : `: ${error}`}
-          </To>
+          <EventLink run={run} event={ended} title="Go to the end of the watch">
+            ended{error === '' ? '' : `: ${error}`}
+          </EventLink>
         </b>
       )}
       {broken.map(({ guarantee, sentence, event }) => (
         <p key={`${event} ${guarantee}`} className={styles['broken']}>
           <b className={styles['bad']}>not {guarantee}</b>{' '}
-          <To run={run} event={event} title="Where it shows">
+          <EventLink run={run} event={event} title="Go to the violation">
             {sentence}
-          </To>
+          </EventLink>
         </p>
       ))}
     </>
   );
 }
 
-/** What the borders and signs mean, of those that are there. */
-function Key({ became }: { readonly became: ReadonlySet<WatchOutcome> }) {
+/** Legend for the borders and symbols that are in use. */
+function Legend({ became }: { readonly became: ReadonlySet<WatchOutcome> }) {
   const shown = (Object.keys(MEANINGS) as WatchOutcome[]).filter((one) => became.has(one));
   if (shown.length === 0) return null;
   return (

@@ -1,57 +1,59 @@
 /**
- * The entries of wrpme's store: who has which, in what version. In a hive an entry belongs to the
- * node whose range it is in; while entries move, another one may still have it, or two.
+ * Entries of wrpme's key-value store, with their nodes and versions. In a cluster (hive), an entry
+ * belongs to the node that owns its hash range. During a migration, the entry may still be on
+ * another node, or on two nodes.
  */
-import { idOf, isOn, type Arc } from '../../../sim-core/base/circle.ts';
+import { hashToId, isOnArc, type Arc } from '../../../sim-core/base/circle.ts';
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
 import { compareNames } from '../../../sim-core/base/names.ts';
 import type { NodeMoment } from '../../../sim-core/trace/moment.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { fieldsOf, type DataFields } from '../../words/words.ts';
-import { commitsUpTo, type CommitFact } from '../../survey/store-facts.ts';
-import { fieldsIn, type Keeper, type Turn } from './turn.ts';
+import { getFields, type DataFields } from '../../text/format-data.ts';
+import { commitsUpTo, type CommitFact } from '../../trace-index/store-facts.ts';
+import { readPartFields, type StoreNode, type StoreStep } from './store-step.ts';
 
 export interface EntryRow extends HeldEntry {
-  /** Every write under this alias, whatever became of it. */
+  /** Every write to this key (alias), including overwritten and lost writes. */
   readonly writes: readonly CommitFact[];
-  /** The event of the one that this is; null for what was there from the beginning. */
+  /** The event that wrote this version, or null for an initial entry. */
   readonly written: number | null;
-  /** Whether the step to the playhead brought this version here. */
+  /** True if the step at the playhead stored this version on this node. */
   readonly changed: boolean;
   readonly isDown: boolean;
-  /** The owner, if another node has it; '' if it has no owner. Null where it belongs. */
+  /** Null if the entry is on its owner. Otherwise the owner's name, or '' if it has no owner. */
   readonly strayFrom: string | null;
   readonly replicas: readonly ReplicaCell[];
 }
 
-/** An entry, as a node has it. */
+/** An entry as stored on one node. */
 interface HeldEntry {
   readonly alias: string;
-  /** '' for none: it is lost. */
+  /** '' if the entry is lost. */
   readonly node: string;
-  /** Null: removed, or lost. */
+  /** Null if the entry is removed or lost. */
   readonly content: Json;
   readonly version: number;
 }
 
-/** What another node keeps, to take over one day. */
+/** A replica that another node holds for failover. */
 export interface ReplicaCell extends HeldEntry {
-  /** Whether the entry has a newer version. */
+  /** True if the entry has a newer version. */
   readonly isOld: boolean;
   readonly changed: boolean;
 }
 
-/** By alias; of one that several nodes have, a row for each. */
-export function entriesAt(trace: Trace, { keepers, last }: Turn): readonly EntryRow[] {
+/** Returns rows sorted by alias. An entry that is on several nodes has a row for each. */
+export function computeEntries(trace: Trace, { keepers, last }: StoreStep): readonly EntryRow[] {
   const commits = commitsUpTo(trace, last);
-  const holdings = keepers.flatMap(holdingsOf);
+  const holdings = keepers.flatMap(listHoldings);
   const replicas = holdings.filter(({ of }) => of !== null);
-  // A node that gave an entry away knows its version; it is gone only if no node has it.
-  const kept = holdings.filter(({ of, content, alias }) => {
+  // A node that migrated an entry still knows its version. The entry counts as removed only if no
+  // node has it.
+  const stored = holdings.filter(({ of, content, alias }) => {
     return of === null && (content !== null || !holdings.some((one) => isEntryOf(one, alias)));
   });
-  const entries = [...kept, ...lostFrom(commits, kept)].sort(byAlias);
-  const rowOf = ({ alias, of }: Holding) =>
+  const entries = [...stored, ...findLost(commits, stored)].sort(byAlias);
+  const findRow = ({ alias, of }: Holding) =>
     entries.find((entry) => entry.alias === alias && entry.node === of) ??
     entries.find((entry) => entry.alias === alias);
   return entries.map((entry) => {
@@ -59,86 +61,97 @@ export function entriesAt(trace: Trace, { keepers, last }: Turn): readonly Entry
     return {
       ...entry,
       writes,
-      written: writes.findLast((write) => isOf(write, entry))?.event ?? null,
+      written: writes.findLast((write) => isWriteOf(write, entry))?.event ?? null,
       strayFrom: strayFrom(keepers, entry),
       replicas: replicas
-        .filter((replica) => rowOf(replica) === entry)
+        .filter((replica) => findRow(replica) === entry)
         .map((replica) => ({ ...replica, isOld: replica.version < entry.version })),
     };
   });
 }
 
-/** What was written, and not removed, and is in no memory and on no disk. */
-function lostFrom(commits: readonly CommitFact[], kept: readonly HeldEntry[]): readonly Holding[] {
+/** Returns entries that were written and never removed, but are in no node's memory or disk. */
+function findLost(
+  commits: readonly CommitFact[],
+  stored: readonly HeldEntry[],
+): readonly Holding[] {
   const last = new Map(commits.map((commit) => [commit.key, commit]));
   return [...last.values()]
-    .filter(({ key, value }) => value !== null && !kept.some(({ alias }) => alias === key))
+    .filter(({ key, value }) => value !== null && !stored.some(({ alias }) => alias === key))
     .map(({ key: alias, version }) => {
       return { alias, node: '', content: null, version, of: null, isDown: false, changed: false };
     });
 }
 
 interface Holding extends HeldEntry {
-  /** Whose replica it is; null for an entry. */
+  /** For a replica, the node that holds the primary entry. Null for a primary entry. */
   readonly of: string | null;
   readonly isDown: boolean;
   readonly changed: boolean;
 }
 
-/** All that a node has, with what the step to the playhead changed in it. */
-function holdingsOf({ part, now, before }: Keeper): readonly Holding[] {
-  const old = before && new Set(heldBy(before, part).map(textOf));
-  return heldBy(now, part).map((held) => {
-    return { ...held, isDown: now.down, changed: old !== null && !old.has(textOf(held)) };
+/** Returns a node's entries and replicas, marking those that the step at the playhead changed. */
+function listHoldings({ part, now, before }: StoreNode): readonly Holding[] {
+  const old = before && new Set(readEntries(before, part).map(toKey));
+  return readEntries(now, part).map((held) => {
+    return { ...held, isDown: now.down, changed: old !== null && !old.has(toKey(held)) };
   });
 }
 
-/** What has the same text is as it was. */
-function textOf({ alias, content, version, of }: Kept): string {
+/** Returns a key for detecting changes. */
+function toKey({ alias, content, version, of }: StoredEntry): string {
   return canonical([alias, content, version, of]);
 }
 
-type Kept = Pick<Holding, keyof HeldEntry | 'of'>;
+type StoredEntry = Pick<Holding, keyof HeldEntry | 'of'>;
 
-function heldBy(node: NodeMoment, part: string): readonly Kept[] {
-  const { entries = {}, copies = {}, versions = {} } = fieldsIn(node, part);
-  const kept = (alias: string, fields: DataFields, of: string | null): Kept => {
+function readEntries(node: NodeMoment, part: string): readonly StoredEntry[] {
+  const { entries = {}, copies = {}, versions = {} } = readPartFields(node, part);
+  const stored = (alias: string, fields: DataFields, of: string | null): StoredEntry => {
     const { content = null, version } = fields;
     return { alias, node: node.name, content, version: Number(version), of };
   };
-  const removed = Object.entries(fieldsOf(versions)).filter(
-    ([alias]) => !Object.hasOwn(fieldsOf(entries), alias),
+  const removed = Object.entries(getFields(versions)).filter(
+    ([alias]) => !Object.hasOwn(getFields(entries), alias),
   );
   return [
-    ...Object.entries(fieldsOf(entries)).map(([alias, one]) => kept(alias, fieldsOf(one), null)),
-    ...removed.map(([alias, version]) => kept(alias, { version }, null)),
-    ...Object.entries(fieldsOf(copies)).map(([alias, one]) => {
-      const { of = null, ...fields } = fieldsOf(one);
-      return kept(alias, fields, String(of));
+    ...Object.entries(getFields(entries)).map(([alias, one]) =>
+      stored(alias, getFields(one), null),
+    ),
+    ...removed.map(([alias, version]) => stored(alias, { version }, null)),
+    ...Object.entries(getFields(copies)).map(([alias, one]) => {
+      const { of = null, ...fields } = getFields(one);
+      return stored(alias, fields, String(of));
     }),
   ];
 }
 
-/** One server has no range, nor has the disk of a node that is down: what they have is theirs. */
-function strayFrom(keepers: readonly Keeper[], { alias, node }: HeldEntry): string | null {
+/**
+ * Computes `EntryRow.strayFrom`. A single server and a crashed node's disk have no range, so their
+ * entries are never stray.
+ */
+function strayFrom(keepers: readonly StoreNode[], { alias, node }: HeldEntry): string | null {
   const holder = keepers.find(({ now }) => now.name === node);
-  if (!holder || rangeOf(holder) === undefined) return null;
+  if (!holder || getRange(holder) === undefined) return null;
   const owners = keepers.filter((keeper) => {
-    const range = rangeOf(keeper);
-    return range !== undefined && range !== null && isOn(range, idOf(alias));
+    const range = getRange(keeper);
+    return range !== undefined && range !== null && isOnArc(range, hashToId(alias));
   });
   if (owners.includes(holder)) return null;
   return owners[0]?.now.name ?? '';
 }
 
-/** What a node of a hive takes for its own, null while it has no place. */
-export function rangeOf({ now, part }: Pick<Keeper, 'now' | 'part'>): Arc | null | undefined {
-  // The state of a part is what its chart made of it.
-  return fieldsIn(now, part)['owns'] as Arc | null | undefined;
+/** Returns the range that a hive node believes it owns, or null until it has joined the ring. */
+export function getRange({ now, part }: Pick<StoreNode, 'now' | 'part'>): Arc | null | undefined {
+  // The part's state machine guarantees this shape.
+  return readPartFields(now, part)['owns'] as Arc | null | undefined;
 }
 
-/** Two nodes may have made the same version of different contents. */
-function isOf({ version, value }: CommitFact, held: HeldEntry): boolean {
+/**
+ * True if a write produced this entry. Compares the contents too, because two nodes may have
+ * written the same version number.
+ */
+function isWriteOf({ version, value }: CommitFact, held: HeldEntry): boolean {
   return version === held.version && canonical(value) === canonical(held.content);
 }
 

@@ -1,11 +1,14 @@
-/** The ring of a hive: where its nodes and entries have their places, and which range is whose. */
-import { idOf, type Arc } from '../../../sim-core/base/circle.ts';
-import { chartChanges } from '../../../sim-core/trace/states.ts';
+/**
+ * Hash ring of a cluster of store nodes (a hive): the positions of nodes and entries, and the owner
+ * of each range.
+ */
+import { hashToId, type Arc } from '../../../sim-core/base/circle.ts';
+import { listMachineChanges } from '../../../sim-core/trace/states.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { chartWords } from '../../survey/changes.ts';
-import { once } from '../../page/once.ts';
-import { rangeOf, type EntryRow } from './entries.ts';
-import type { Keeper, Turn } from './turn.ts';
+import { formatState } from '../../trace-index/changes.ts';
+import { memoize } from '../../page/memoize.ts';
+import { getRange, type EntryRow } from './entries.ts';
+import type { StoreNode, StoreStep } from './store-step.ts';
 
 export interface HiveRing {
   readonly nodes: readonly RingNode[];
@@ -15,65 +18,68 @@ export interface HiveRing {
 export interface RingNode {
   readonly name: string;
   readonly id: number;
-  /** What it takes for its own; null while it has no place. */
+  /** The range that the node believes it owns, or null until it has joined. */
   readonly owns: Arc | null;
-  /** The chart's state, `stable` where all is well; or `down`, `paused`. */
+  /** The state machine's state (`stable` when healthy), `down` or `paused`. */
   readonly state: string;
 }
 
 export interface RingEntry {
   readonly alias: string;
   readonly id: number;
-  /** Who has it. */
+  /** The node that stores the entry. */
   readonly node: string;
-  /** It is not that node's own: it is on its way, or was forgotten there. */
+  /** True if that node is not the owner. The entry is migrating or was left behind. */
   readonly isStray: boolean;
 }
 
-export interface Ringed {
+export interface RingSource {
   readonly trace: Trace;
-  /** The part that knows its node's place on the ring. */
+  /** Name of the part that holds a node's ring position. */
   readonly ring: string;
 }
 
-/** Null where there is none: one server has everything. */
-export function ringAt(
-  { trace, ring }: Ringed,
-  turn: Turn,
+/** Returns null for a single server, which has no ring. */
+export function computeRing(
+  { trace, ring }: RingSource,
+  step: StoreStep,
   entries: readonly EntryRow[],
 ): HiveRing | null {
-  const ids = idsOf(trace, ring);
-  const nodes = turn.keepers.flatMap((keeper): RingNode[] => {
+  const ids = findIds(trace, ring);
+  const nodes = step.keepers.flatMap((keeper): RingNode[] => {
     const id = ids.get(keeper.lane);
-    return id === undefined ? [] : [nodeOf(keeper, id, ring)];
+    return id === undefined ? [] : [toRingNode(keeper, id, ring)];
   });
   if (nodes.length === 0) return null;
   const held = entries.filter(({ content }) => content !== null);
   return {
     nodes,
     entries: held.map(({ alias, node, strayFrom }) => {
-      return { alias, node, id: idOf(alias), isStray: strayFrom !== null };
+      return { alias, node, id: hashToId(alias), isStray: strayFrom !== null };
     }),
   };
 }
 
-function nodeOf(keeper: Keeper, id: number, ring: string): RingNode {
+function toRingNode(keeper: StoreNode, id: number, ring: string): RingNode {
   const { name, state, down, paused } = keeper.now;
-  const chart = state?.parts.find((part) => part.name === ring);
-  const words = down ? 'down' : paused ? 'paused' : chartWords(chart?.value ?? 'waiting');
-  return { name, id, owns: down ? null : (rangeOf(keeper) ?? null), state: words };
+  const machine = state?.parts.find((part) => part.name === ring);
+  const words = down ? 'down' : paused ? 'paused' : formatState(machine?.value ?? 'waiting');
+  return { name, id, owns: down ? null : (getRange(keeper) ?? null), state: words };
 }
 
-/** By lane. A node keeps its place as long as the run lasts, and is still drawn when it is down. */
-function idsOf(trace: Trace, ring: string): ReadonlyMap<number, number> {
-  return once(known, trace, () => {
+/**
+ * Returns ring ids by lane. A node keeps its id for the whole run, and is still drawn when it is
+ * down.
+ */
+function findIds(trace: Trace, ring: string): ReadonlyMap<number, number> {
+  return memoize(cache, trace, () => {
     const ids = new Map<number, number>();
-    for (const { part, field, lane, value } of chartChanges(trace.data, new Set(['id']))) {
-      // A process that goes down takes what it knows with it.
+    for (const { part, field, lane, value } of listMachineChanges(trace.data, new Set(['id']))) {
+      // A crash clears the id, so null values are ignored.
       if (part === ring && field === 'id' && value !== null) ids.set(lane, Number(value));
     }
     return ids;
   });
 }
 
-const known = new WeakMap<Trace, ReadonlyMap<number, number>>();
+const cache = new WeakMap<Trace, ReadonlyMap<number, number>>();

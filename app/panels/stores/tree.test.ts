@@ -1,10 +1,10 @@
-/** The tree of a rank: what stands where, what a version changed in it, and who wrote it. */
+/** A rank's tree: its keys, the changes in each version, and the commit of each value. */
 import { expect, it } from 'vitest';
 import type { Op } from '../../../sim-core/protocols/kvs/transaction.ts';
 import { kvs } from '../../../sim-core/protocols/kvs/index.ts';
 import { kvsRun } from './testing/instance.ts';
-import { treeOf, type KvsTreeRow } from './tree.ts';
-import { turnAt } from './turn.ts';
+import { computeTree, type KvsTreeRow } from './tree.ts';
+import { computeStoreStep } from './store-step.ts';
 
 const REPLACED: Op = {
   key: 'job',
@@ -38,13 +38,13 @@ it.each([
   [12, '.*  job*  job.log=a  job.state=running*  shop  shop.car=sedan'],
   [22, '.*  job*  job.log=a+b*  job.state=running  shop  shop.car=sedan'],
   [32, '.*  job*  job.log removed*  job.state=running  shop  shop.car=sedan'],
-  // Writing a directory replaces all that is in it.
+  // Writing a directory replaces its contents.
   [42, '.*  job*  job.old*  job.state=new*  shop  shop.car=sedan'],
-])('of rank 0 at %i ms', (time, tree) => {
-  expect(rowsAt(time, 0).map(told).join('  ')).toBe(tree);
+])('shows the tree of rank 0 at %i ms', (time, tree) => {
+  expect(rowsAt(time, 0).map(formatRow).join('  ')).toBe(tree);
 });
 
-it('shares what a version did not change, and has new objects above what it did', () => {
+it('shares unchanged objects, and creates new ones above a change', () => {
   const refs = (time: number) => new Map(rowsAt(time, 0).map(({ key, ref }) => [key, ref]));
   const [before, after] = [refs(0), refs(12)];
   expect(after.get('.')).toMatch(/^[0-9a-f]{4}$/);
@@ -53,7 +53,7 @@ it('shares what a version did not change, and has new objects above what it did'
   expect(after.get('shop')).toBe(before.get('shop'));
 });
 
-it('of a follower is the root alone, until somebody asks there', () => {
+it('shows only the root on a follower until a client reads from it', () => {
   expect(rowsAt(14, 1).map(({ key, isHere }) => [key, isHere])).toEqual([['.', false]]);
   expect(rowsAt(19, 1).map(({ key, isHere }) => [key, isHere])).toEqual([
     ['.', true],
@@ -63,7 +63,7 @@ it('of a follower is the root alone, until somebody asks there', () => {
   ]);
 });
 
-it('leads to the commit of each value, and nowhere from what was always there', () => {
+it('links each value to its commit, except for initial values', () => {
   const written = new Map(rowsAt(42, 0).map(({ key, written: event }) => [key, event]));
   expect(run.trace.event(written.get('job.state') ?? -1)).toMatchObject({
     type: 'committed',
@@ -72,20 +72,20 @@ it('leads to the commit of each value, and nowhere from what was always there', 
   expect(written.get('shop.car')).toBeNull();
 });
 
-it('of a follower that is behind has nothing of what came after', () => {
+it('shows no later commits on a lagging follower', () => {
   const state = (rank: number) => rowsAt(42, rank).find(({ key }) => key === 'job.state')!;
-  expect([state(0), state(1)].map(told)).toEqual(['job.state=new*', 'job.state=running']);
+  expect([state(0), state(1)].map(formatRow)).toEqual(['job.state=new*', 'job.state=running']);
   const { data } = run.trace.event(state(1).written!);
   expect(data).toMatchObject({ key: 'job.state', version: 1 });
 });
 
 function rowsAt(time: number, rank: number): readonly KvsTreeRow[] {
-  const { keepers, last } = turnAt(run, run.by(time), 'kvs');
-  return treeOf(run.trace, keepers[rank]!, last);
+  const { keepers, last } = computeStoreStep(run, run.by(time), 'kvs');
+  return computeTree(run.trace, keepers[rank]!, last);
 }
 
-function told({ key, value, became }: KvsTreeRow): string {
-  const sign = became === 'same' ? '' : '*';
+function formatRow({ key, value, became }: KvsTreeRow): string {
+  const mark = became === 'same' ? '' : '*';
   if (became === 'removed') return `${key} removed*`;
-  return value === null ? `${key}${sign}` : `${key}=${value.join('+')}${sign}`;
+  return value === null ? `${key}${mark}` : `${key}=${value.join('+')}${mark}`;
 }

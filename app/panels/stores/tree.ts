@@ -1,91 +1,102 @@
 /**
- * The tree that a rank of Flux's KVS has. It is a hash tree: a version shares with the one before
- * all objects but those on the way from its root to what a commit changed.
+ * Hash tree on one node (rank) of Flux's key-value store. A version shares all objects with the
+ * previous version, except those on the path from the root to a change.
  *
  *     version 3   . 824d ── lwj 51be ── next-id "6"
  *                                 └──── 7 f0a4 ── state "running"
- *     version 4   . a934 ── lwj c28c ── next-id "7"                 three things are new,
- *                                 └──── 7 f0a4 ── state "running"   and two are as before
+ *     version 4   . a934 ── lwj c28c ── next-id "7"                 three items are new,
+ *                                 └──── 7 f0a4 ── state "running"   and two are shared
  */
 import type { Json } from '../../../sim-core/base/json.ts';
 import { compareNames } from '../../../sim-core/base/names.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { fieldsOf, type DataFields } from '../../words/words.ts';
-import { shortHash } from '../../../sim-core/trace/plain-words.ts';
-import { commitsUpTo, type CommitFact } from '../../survey/store-facts.ts';
-import { PRIMARY, rootOf } from './ranks.ts';
-import { fieldsIn, type Keeper } from './turn.ts';
+import { getFields, type DataFields } from '../../text/format-data.ts';
+import { shortHash } from '../../../sim-core/trace/display-message.ts';
+import { commitsUpTo, type CommitFact } from '../../trace-index/store-facts.ts';
+import { PRIMARY, readRoot } from './ranks.ts';
+import { readPartFields, type StoreNode } from './store-step.ts';
 
 export interface KvsTreeRow {
-  /** The whole key: `lwj.next-id`; `.` for the root. */
+  /** The full key, such as `lwj.next-id`, or `.` for the root. */
   readonly key: string;
   readonly name: string;
   /** 0 for the root. */
   readonly level: number;
-  /** The beginning of an object's hash; '' for a value that stands in its directory. */
+  /** Prefix of the object's hash, or '' for a value stored inline in its directory. */
   readonly ref: string;
-  /** Null for a directory. What was appended to stays in pieces. */
+  /** Null for a directory. An appended value has one string per piece. */
   readonly value: readonly string[] | null;
-  /** Whether this rank has the object; else it has to ask for it. */
+  /** True if this rank has cached the object, false if the rank would have to fetch it. */
   readonly isHere: boolean;
-  /** By the commits of this version. */
+  /** The effect of this version's commits. */
   readonly became: 'same' | 'changed' | 'removed';
-  /** The event that wrote it; null for a directory, and for what was there from the beginning. */
+  /** The event that wrote the value, or null for a directory or an initial value. */
   readonly written: number | null;
 }
 
-/** More rows than this are of no use to a reader. */
-const MOST_ROWS = 200;
+/** More rows would not be readable. */
+const MAX_ROWS = 200;
 
-/** @returns none where the rank knows no root */
-export function treeOf(trace: Trace, { now, part }: Keeper, until: number): readonly KvsTreeRow[] {
-  const { rootref, rootseq } = rootOf(now, part);
+/** Returns no rows if the rank has no root. */
+export function computeTree(
+  trace: Trace,
+  { now, part }: StoreNode,
+  until: number,
+): readonly KvsTreeRow[] {
+  const { rootref, rootseq } = readRoot(now, part);
   if (typeof rootref !== 'string') return [];
   const commits = commitsUpTo(trace, until)
     .filter(({ store, version }) => store === PRIMARY && version <= Number(rootseq))
     .map((commit) => ({ ...commit, isLast: commit.version === rootseq }));
-  const cache = fieldsOf(fieldsIn(now, part)['cache'] ?? null);
-  const root: Place = { key: '.', name: '.', level: 0 };
-  return rowsOf(root, { type: 'dirref', data: [rootref] }, { cache, commits }).slice(0, MOST_ROWS);
+  const cache = getFields(readPartFields(now, part)['cache'] ?? null);
+  const root: TreePosition = { key: '.', name: '.', level: 0 };
+  return buildRows(root, { type: 'dirref', data: [rootref] }, { cache, commits }).slice(
+    0,
+    MAX_ROWS,
+  );
 }
 
-interface Known {
-  /** Objects by their hashes. */
+interface TreeSource {
+  /** Objects by hash. */
   readonly cache: DataFields;
-  /** Up to this version, in their order. */
+  /** Commits up to this version, in order. */
   readonly commits: readonly (CommitFact & { readonly isLast: boolean })[];
 }
 
-type Place = Pick<KvsTreeRow, 'key' | 'name' | 'level'>;
+type TreePosition = Pick<KvsTreeRow, 'key' | 'name' | 'level'>;
 
-/** An entry of a directory, and all that is below it. */
-function rowsOf(place: Place, entry: Json, known: Known): readonly KvsTreeRow[] {
-  const { type, data } = fieldsOf(entry);
+/** Returns the rows of a directory entry and its descendants. */
+function buildRows(place: TreePosition, entry: Json, source: TreeSource): readonly KvsTreeRow[] {
+  const { type, data } = getFields(entry);
   const refs = Array.isArray(data) ? data.map(String) : [];
-  const objects = refs.map((ref) => fieldsOf(known.cache[ref] ?? null));
+  const objects = refs.map((ref) => getFields(source.cache[ref] ?? null));
   const row = {
     ...place,
     ref: refs.length === 1 ? shortHash(refs[0] ?? '') : '',
     isHere: objects.every((object) => object['type'] !== undefined),
   };
-  if (type === 'val') return [{ ...row, value: [String(data)], ...writtenBy(place, known) }];
+  if (type === 'val') return [{ ...row, value: [String(data)], ...findWrite(place, source) }];
   if (type === 'valref') {
     const value = objects.map((object) => String(object['data'] ?? '…'));
-    return [{ ...row, value, ...writtenBy(place, known) }];
+    return [{ ...row, value, ...findWrite(place, source) }];
   }
-  const isNew = known.commits.some(
+  const isNew = source.commits.some(
     ({ isLast, key }) => isLast && (isWithin(key, place.key) || isWithin(place.key, key)),
   );
   const became = isNew ? 'changed' : 'same';
   const directory: KvsTreeRow = { ...row, value: null, written: null, became };
-  const entries = fieldsOf(type === 'dir' ? (data ?? null) : (objects[0]?.['data'] ?? null));
-  return [directory, ...below(place, entries, known)];
+  const entries = getFields(type === 'dir' ? (data ?? null) : (objects[0]?.['data'] ?? null));
+  return [directory, ...buildChildRows(place, entries, source)];
 }
 
-/** By name, and among them what this version removed. */
-function below(parent: Place, entries: DataFields, known: Known): readonly KvsTreeRow[] {
+/** Returns a directory's children by name, including those that this version removed. */
+function buildChildRows(
+  parent: TreePosition,
+  entries: DataFields,
+  source: TreeSource,
+): readonly KvsTreeRow[] {
   const level = parent.level + 1;
-  const gone = known.commits
+  const gone = source.commits
     .filter(({ isLast, value, key }) => isLast && value === null && isWithin(key, parent.key))
     .map(({ key }) => nameBelow(parent.key, key))
     .filter((name) => !name.includes('.') && !Object.hasOwn(entries, name));
@@ -93,19 +104,25 @@ function below(parent: Place, entries: DataFields, known: Known): readonly KvsTr
   return names.flatMap((name): readonly KvsTreeRow[] => {
     const place = { key: parent.key === '.' ? name : `${parent.key}.${name}`, name, level };
     const entry = entries[name];
-    if (entry !== undefined) return rowsOf(place, entry, known);
-    const { written } = writtenBy(place, known);
+    if (entry !== undefined) return buildRows(place, entry, source);
+    const { written } = findWrite(place, source);
     return [{ ...place, ref: '', value: [], isHere: true, became: 'removed', written }];
   });
 }
 
-/** By a commit of the key, or of a directory that it is in: that replaces all there is below. */
-function writtenBy({ key }: Place, { commits }: Known): Pick<KvsTreeRow, 'became' | 'written'> {
+/**
+ * Finds the last commit to the key or to a parent directory. A commit to a directory replaces all
+ * of the directory's contents.
+ */
+function findWrite(
+  { key }: TreePosition,
+  { commits }: TreeSource,
+): Pick<KvsTreeRow, 'became' | 'written'> {
   const last = commits.findLast((commit) => isWithin(key, commit.key));
   return { became: last?.isLast ? 'changed' : 'same', written: last?.event ?? null };
 }
 
-/** Whether a key is another one, or below it. */
+/** True if `key` equals `other` or is below it. */
 function isWithin(key: string, other: string): boolean {
   return other === '.' || key === other || key.startsWith(`${other}.`);
 }

@@ -1,41 +1,42 @@
 /**
- * The watchers of keys in Flux's KVS: what was committed to a key, and what its watcher was told.
+ * Watcher rows for Flux's KVS. Compares the commits to a key with the notifications that its
+ * watcher received.
  *
  *     committed   2 reserved   3 starting   4 running   5 complete
- *     JSC.2       before       told         left out    told              broken: reliable
+ *     JSC.2       before       notified     skipped     notified          violated: reliable
  *
- * A watch begins with what is there: that is its first response, and no change. Whether a guarantee
- * is broken those say who judge watches.
+ * A watch's first response is the current value, not a change. The watch checkers decide whether a
+ * guarantee is violated.
  */
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
-import type { WatchBreach } from '../../../sim-core/checkers/watches/breach.ts';
+import type { WatchViolation } from '../../../sim-core/checkers/watches/violation.ts';
 import type { StoreChange } from '../../../sim-core/checkers/watches/changes.ts';
-import { judgeWatches } from '../../../sim-core/checkers/watches/judge.ts';
+import { checkWatches } from '../../../sim-core/checkers/watches/check.ts';
 import {
-  gatherWatches,
+  createWatchRecorder,
   type ObservedEvent,
   type Watch,
 } from '../../../sim-core/checkers/watches/record.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { fieldsOf } from '../../words/words.ts';
-import { commitsUpTo, storeFacts, type CommitFact } from '../../survey/store-facts.ts';
-import { openingsOf, type Opening } from './openings.ts';
+import { getFields } from '../../text/format-data.ts';
+import { commitsUpTo, storeFacts, type CommitFact } from '../../trace-index/store-facts.ts';
+import { findWatchLifetimes, type WatchLifetime } from './watch-lifetimes.ts';
 
-export interface WatcherRow extends Opening {
+export interface WatcherRow extends WatchLifetime {
   readonly marks: readonly WatchedCommit[];
-  /** Changes that it is still to be told of. */
+  /** Number of changes that the watcher has not been notified of yet. */
   readonly behind: number;
   readonly isOver: boolean;
-  readonly broken: readonly WatchBreach[];
+  readonly broken: readonly WatchViolation[];
 }
 
-/** A commit that changed what is watched. */
+/** A commit that changed the watched key. */
 export interface WatchedCommit {
   readonly version: number;
   readonly value: Json;
-  /** Where the viewer is led: to the telling, or else to the commit. */
+  /** The link target: the notification, or the commit if there is none. */
   readonly event: number;
-  readonly became: WatchOutcome;
+  readonly outcome: WatchOutcome;
 }
 
 export type WatchOutcome =
@@ -44,99 +45,112 @@ export type WatchOutcome =
   | 'told late'
   | 'left out'
   | 'not yet'
-  /** Changed again in the same version: no client can have seen this value. */
+  /** Overwritten within the same version, so no client can have seen this value. */
   | 'merged'
-  /** The value is what it was, and the watcher only wants to hear of others. */
+  /** The value is unchanged, and the watcher asked only for changes. */
   | 'same'
-  /** The commit named a directory that the key is in, and a watcher goes by names. */
+  /** The commit named a parent directory, but the watcher matches only the key's own name. */
   | 'not named'
   | 'before'
   | 'over';
 
-/** Those that stand at an event, and those that have been. */
-export function watchersAt(trace: Trace, event: number): readonly WatcherRow[] {
-  const { record, see } = gatherWatches();
+/** Returns the watchers that are open or already closed at an event. */
+export function computeWatchers(trace: Trace, event: number): readonly WatcherRow[] {
+  const { record, see } = createWatchRecorder();
   for (const fact of storeFacts(trace)) if (fact.index <= event) see(fact);
   const written = commitsUpTo(trace, event);
-  return openingsOf(trace).flatMap((opening): WatcherRow[] => {
-    if (opening.opened > event) return [];
-    const watch = record.watches.find(({ opened }) => opened?.event === opening.begun);
-    const commits = commitsTo(opening, written);
-    return [rowOf(opening, { event, commits, watch: watch ?? null })];
+  return findWatchLifetimes(trace).flatMap((lifetime): WatcherRow[] => {
+    if (lifetime.opened > event) return [];
+    const watch = record.watches.find(({ opened }) => opened?.event === lifetime.begun);
+    const commits = findCommits(lifetime, written);
+    return [buildRow(lifetime, { event, commits, watch: watch ?? null })];
   });
 }
 
-/** A commit, as it concerns one key. */
-interface Touch extends StoreChange {
-  /** Whether it named the key, and not a directory that this is in. */
+/** A commit's effect on one key. */
+interface KeyCommit extends StoreChange {
+  /** True if the commit named the key itself, not a parent directory. */
   readonly isNamed: boolean;
 }
 
-interface Seen {
-  /** The playhead's. */
+interface WatchInput {
+  /** The event at the playhead. */
   readonly event: number;
-  readonly commits: readonly Touch[];
-  /** Null while it has told nothing. */
+  readonly commits: readonly KeyCommit[];
+  /** Null until the first notification. */
   readonly watch: Watch | null;
 }
 
-function rowOf(opening: Opening, { event, commits, watch }: Seen): WatcherRow {
-  const isOver = opening.ended >= 0 && opening.ended <= event;
-  const told = (watch?.told ?? []).filter((one) => one.kind === 'observed');
-  const story = { opening, isOver, told, commits, start: told[0]?.version ?? null };
+function buildRow(lifetime: WatchLifetime, { event, commits, watch }: WatchInput): WatcherRow {
+  const isOver = lifetime.ended >= 0 && lifetime.ended <= event;
+  const notified = (watch?.received ?? []).filter((one) => one.kind === 'observed');
+  const history = {
+    opening: lifetime,
+    isOver,
+    told: notified,
+    commits,
+    start: notified[0]?.version ?? null,
+  };
   const marks = commits.map((commit, place): WatchedCommit => {
     const { version } = commit;
-    const tellings = tellingsOf(story, commit);
+    const notifications = findNotifications(history, commit);
     return {
       version,
       value: commit.value,
-      became: becameOf(story, place, tellings),
-      event: tellings[0]?.event ?? commit.event,
+      outcome: classifyCommit(history, place, notifications),
+      event: notifications[0]?.event ?? commit.event,
     };
   });
-  const owed = commits.filter((_, place) => !NOT_OWED.has(marks[place]?.became ?? 'told'));
+  const owed = commits.filter((_, place) => !NOT_OWED.has(marks[place]?.outcome ?? 'told'));
   return {
-    ...opening,
+    ...lifetime,
     marks,
-    behind: marks.filter(({ became }) => became === 'not yet').length,
+    behind: marks.filter(({ outcome }) => outcome === 'not yet').length,
     isOver,
-    broken: watch ? breachesOf(watch, owed) : [],
+    broken: watch ? findBreaches(watch, owed) : [],
   };
 }
 
 const NOT_OWED: ReadonlySet<WatchOutcome> = new Set<WatchOutcome>(['same', 'not named']);
 
-/** One watcher, and all there is to say of what it was told. */
-interface Story {
-  readonly opening: Opening;
+/** A watcher with its commits and notifications. */
+interface WatchHistory {
+  readonly opening: WatchLifetime;
   readonly isOver: boolean;
-  readonly commits: readonly Touch[];
+  readonly commits: readonly KeyCommit[];
   readonly told: readonly ObservedEvent[];
-  /** The version out of which it was first told; null while it was not. */
+  /** The version of the first response, or null if there is none yet. */
   readonly start: number | null;
 }
 
-function becameOf(story: Story, place: number, tellings: readonly ObservedEvent[]): WatchOutcome {
-  const { opening, isOver, commits, told, start } = story;
+function classifyCommit(
+  history: WatchHistory,
+  place: number,
+  notifications: readonly ObservedEvent[],
+): WatchOutcome {
+  const { opening, isOver, commits, told: notified, start } = history;
   const commit = commits[place];
   if (!commit) return 'not yet';
   const { version, isNamed } = commit;
   const has = (flag: string) => opening.flags.includes(flag);
   if (isOverwritten(commit, commits[place + 1])) return 'merged';
-  const [first, again] = tellings;
-  if (first && again && !isInPieces(story)) return 'told twice';
-  if (first) return told.some((one) => isOvertaking(one, first)) ? 'told late' : 'told';
+  const [first, again] = notifications;
+  if (first && again && !isInPieces(history)) return 'told twice';
+  if (first) return notified.some((one) => isOvertaking(one, first)) ? 'told late' : 'told';
   if (start === null ? commit.event < opening.opened : version < start) return 'before';
   if (!isNamed && !has('WATCH_FULL')) return 'not named';
   const compares = has('WATCH_FULL') || has('WATCH_UNIQ');
   const isSame = canonical(commit.value) === canonical(commits[place - 1]?.value);
   if (compares && isSame) return 'same';
-  if (told.some((one) => one.version > version)) return 'left out';
+  if (notified.some((one) => one.version > version)) return 'left out';
   return isOver ? 'over' : 'not yet';
 }
 
-/** Not where the next one of the version only appended to it. */
-function isOverwritten({ version, value }: Touch, next: Touch | undefined): boolean {
+/**
+ * True if the next commit overwrites this one within the same version. An append does not count as
+ * an overwrite.
+ */
+function isOverwritten({ version, value }: KeyCommit, next: KeyCommit | undefined): boolean {
   return next?.version === version && !String(next.value).startsWith(String(value));
 }
 
@@ -144,54 +158,62 @@ function isOvertaking(one: ObservedEvent, late: ObservedEvent): boolean {
   return one.event < late.event && one.version > late.version;
 }
 
-/** The first response tells what is there, and so of the last change before it. */
-function tellingsOf(story: Story, { version }: Touch): readonly ObservedEvent[] {
-  const { told, commits, start } = story;
+/**
+ * Returns the notifications that report a commit. The first response carries the current value, so
+ * it also reports the last change before the watch started.
+ */
+function findNotifications(
+  history: WatchHistory,
+  { version }: KeyCommit,
+): readonly ObservedEvent[] {
+  const { told: notified, commits, start } = history;
   const isBefore = start !== null && version <= start;
-  const isThere = isBefore && !commits.some((one) => version < one.version && one.version <= start);
-  // Of what was appended everything is there.
-  const isTold = isThere || (isBefore && isInPieces(story));
-  return told.filter((one) => one.version === (isTold ? start : version));
+  const isInitialValue =
+    isBefore && !commits.some((one) => version < one.version && one.version <= start);
+  // For an appended value, the first response includes all earlier pieces.
+  const isNotified = isInitialValue || (isBefore && isInPieces(history));
+  return notified.filter((one) => one.version === (isNotified ? start : version));
 }
 
-function isInPieces({ opening: { flags } }: Story): boolean {
+function isInPieces({ opening: { flags } }: WatchHistory): boolean {
   return flags.includes('WATCH_APPEND') || flags.includes('STREAM');
 }
 
 /**
- * A watch's first response is no change, and of a value in pieces each is told by itself: what was
- * told is not held against what was committed, only whether all of it was, once and in order.
+ * Returns violations of three guarantees: every change is delivered, once, and in order. Values are
+ * not compared with commits, because the first response is not a change and appended pieces arrive
+ * separately.
  */
-function breachesOf(watch: Watch, owed: readonly StoreChange[]): readonly WatchBreach[] {
+function findBreaches(watch: Watch, owed: readonly StoreChange[]): readonly WatchViolation[] {
   const store = watch.opened?.store ?? '';
   const record = { stores: new Map([[store, owed]]), watches: [watch] };
-  const isTold = (version: number) =>
-    watch.told.some((one) => one.kind === 'observed' && one.version === version);
-  return judgeWatches(record, ['ordered', 'unique', 'reliable']).filter(
+  const isNotified = (version: number) =>
+    watch.received.some((one) => one.kind === 'observed' && one.version === version);
+  return checkWatches(record, ['ordered', 'unique', 'reliable']).filter(
     ({ guarantee, version }) =>
-      (guarantee !== 'reliable' || !isTold(version)) &&
+      (guarantee !== 'reliable' || !isNotified(version)) &&
       (guarantee !== 'unique' || watch.opened?.pieces === undefined),
   );
 }
 
-/** Of the key, or of a directory that it is in, with what the key then holds. */
-function commitsTo({ key }: Opening, written: readonly CommitFact[]): readonly Touch[] {
+/** Returns the commits to the key or to a parent directory, each with the key's resulting value. */
+function findCommits({ key }: WatchLifetime, written: readonly CommitFact[]): readonly KeyCommit[] {
   return written
     .filter((commit) => `${key}.`.startsWith(`${commit.key}.`))
-    .map((commit): Touch => {
+    .map((commit): KeyCommit => {
       const { version, event } = commit;
       const isNamed = commit.key === key;
       const path = key.slice(commit.key.length).split('.').slice(1);
-      const value = isNamed ? commit.value : valueIn(commit.value, path);
+      const value = isNamed ? commit.value : readValue(commit.value, path);
       return { key, version, value, event, isNamed };
     });
 }
 
-/** What a key holds once a directory above it was replaced. */
-function valueIn(replaced: Json, path: readonly string[]): Json {
+/** Returns a key's value after a parent directory was replaced. */
+function readValue(replaced: Json, path: readonly string[]): Json {
   const entry = path.reduce<Json>((directory, name) => {
-    return fieldsOf(fieldsOf(directory)['data'] ?? null)[name] ?? null;
+    return getFields(getFields(directory)['data'] ?? null)[name] ?? null;
   }, replaced);
-  const { type, data = null } = fieldsOf(entry);
+  const { type, data = null } = getFields(entry);
   return type === 'val' ? data : entry;
 }

@@ -1,15 +1,15 @@
 /**
- * In how many runs something happens: a row for each choice of a parameter, a column for each
- * variant. Every number opens such a run.
+ * Outcome table: violation counts with a row per parameter value and a column per variant. Each
+ * count opens a matching run.
  */
 import { useId } from 'react';
 import { useStore } from 'zustand';
-import type { Lesson, OutcomeTable as Table } from '../../../sim-core/run/lesson.ts';
+import type { Lesson, OutcomeTable as Table } from '../../../sim-core/lesson/lesson.ts';
 import type { OpenRun } from '../../run/open-run.ts';
-import { seeVariant } from '../../session/visit.ts';
+import { openVariant } from '../../session/visit.ts';
 import controls from '../../style/controls.module.css';
-import { verdictWords } from '../../words/claim-words.ts';
-import { countAll, counts, rowsOf, SEEDS, stopCounting, type Cell } from './outcome-counts.ts';
+import { describeVerdict } from '../../text/claim-text.ts';
+import { countAll, counts, getRows, SEEDS, stopCounting, type Cell } from './outcome-counts.ts';
 import styles from './outcome-table.module.css';
 import { Prose } from './Prose.tsx';
 
@@ -22,14 +22,14 @@ export function OutcomeTable({ run, table }: OutcomeTableProps) {
   const id = useId();
   const counted = useStore(counts);
   const { variants } = run.lesson;
-  const rows = rowsOf(run, table, counted);
+  const rows = getRows(run, table, counted);
   return (
     <section className={styles['outcomes']} aria-labelledby={id}>
       <h3 id={id} className={controls['heading']}>
         {table.title}
       </h3>
       <p>
-        <Prose text={`${whatHappened(run, table)}, in so many of ${SEEDS} runs:`} />
+        <Prose text={`${describeViolation(run, table)} (out of ${SEEDS} runs):`} />
       </p>
       <table aria-labelledby={id}>
         <thead>
@@ -54,8 +54,8 @@ export function OutcomeTable({ run, table }: OutcomeTableProps) {
                   <Count
                     cell={cell}
                     isRunning={counted.isRunning}
-                    isOpen={isOf(run, table, cell)}
-                    heads={`${id}-${row} ${id}-${cell.variant}`}
+                    isOpen={isRunOfCell(run, table, cell)}
+                    headerIds={`${id}-${row} ${id}-${cell.variant}`}
                   />
                 </td>
               ))}
@@ -84,9 +84,9 @@ function Counting({ run, table, cells }: CountingProps) {
       >
         {isRunning ? 'Stop' : `Run all ${cells.length}`}
       </button>
-      {isRunning && <progress value={done} max={of} aria-label="Runs made" />}
+      {isRunning && <progress value={done} max={of} aria-label="Runs completed" />}
       <span role="status">
-        {trouble ?? (!isRunning && done > 0 ? `${done} runs. Choose a number to see one.` : '')}
+        {trouble ?? (!isRunning && done > 0 ? `${done} runs. Click a number to open one.` : '')}
       </span>
     </div>
   );
@@ -95,13 +95,13 @@ function Counting({ run, table, cells }: CountingProps) {
 interface CountProps {
   readonly cell: Cell;
   readonly isRunning: boolean;
-  /** The run on the screen is one of these. */
+  /** True if the current run belongs to this cell. */
   readonly isOpen: boolean;
-  /** The elements that say what it is a count of. */
-  readonly heads: string;
+  /** Ids of the row and column headers. */
+  readonly headerIds: string;
 }
 
-function Count({ cell, isRunning, isOpen, heads }: CountProps) {
+function Count({ cell, isRunning, isOpen, headerIds }: CountProps) {
   const { variant, parameters, runs, violated, first } = cell;
   const isPartial = isRunning && runs < SEEDS;
   if (runs === 0 || isPartial) {
@@ -112,18 +112,18 @@ function Count({ cell, isRunning, isOpen, heads }: CountProps) {
       </span>
     );
   }
-  const share = Math.round((100 * violated) / runs);
+  const rate = Math.round((100 * violated) / runs);
   return (
     <button
       type="button"
       className={styles['count']}
       aria-current={isOpen || undefined}
-      aria-describedby={heads}
+      aria-describedby={headerIds}
       data-leaves-story
-      onClick={() => void seeVariant(variant, { parameters, seed: first ?? 1 })}
+      onClick={() => void openVariant(variant, { parameters, seed: first ?? 1 })}
     >
-      <strong>{`${share} %`}</strong>
-      <i data-counted style={{ width: `${share}%` }} />
+      <strong>{`${rate}%`}</strong>
+      <i data-counted style={{ width: `${rate}%` }} />
       <small>
         <span className={controls['hidden']}>, </span>
         <span>{`${violated} of ${runs}`}</span>
@@ -133,23 +133,29 @@ function Count({ cell, isRunning, isOpen, heads }: CountProps) {
   );
 }
 
-function isOf({ spec, lesson }: OpenRun, { parameter }: Table, cell: Cell): boolean {
-  const usual = lesson.parameters.find(({ name }) => name === parameter)?.usual;
-  const [open, own] = [spec, cell].map(({ parameters }) => parameters[parameter] ?? usual);
-  return spec.variant === cell.variant && open === own;
+function isRunOfCell({ spec, lesson }: OpenRun, { parameter }: Table, cell: Cell): boolean {
+  const fallback = lesson.parameters.find(({ name }) => name === parameter)?.usual;
+  const [runValue, cellValue] = [spec, cell].map(
+    ({ parameters }) => parameters[parameter] ?? fallback,
+  );
+  return spec.variant === cell.variant && runValue === cellValue;
 }
 
-/** "A seat was sold twice", as the lesson's family says it. */
-function whatHappened({ lesson, trace }: OpenRun, { claim }: Table): string {
+/** Returns the family's description of the violation: "A seat was sold twice". */
+function describeViolation({ lesson, trace }: OpenRun, { claim }: Table): string {
   const { guide } = trace.data;
-  const words = wordsOf(lesson, claim);
-  return verdictWords({
-    ...{ ...words, claim, outcome: 'violated', premises: 1 },
-    ...{ happened: guide?.happened?.[claim], words: guide?.claims?.[claim] },
+  const words = findClaim(lesson, claim);
+  return describeVerdict({
+    ...words,
+    claim,
+    outcome: 'violated',
+    premises: 1,
+    happened: guide?.happened?.[claim],
+    words: guide?.claims?.[claim],
   });
 }
 
-function wordsOf({ claims }: Lesson, claim: string) {
+function findClaim({ claims }: Lesson, claim: string) {
   const found = claims.find(({ name }) => name === claim);
   return { kind: found?.kind ?? 'never', sentence: found?.sentence ?? '' } as const;
 }

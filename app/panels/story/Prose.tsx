@@ -1,41 +1,41 @@
 /**
- * A paragraph of a lesson: words in `backquotes` are identifiers, *these* are said with stress. A
- * name that a newcomer does not know explains itself to pointer, focus and touch.
+ * Lesson text with inline markup: `backticks` for code and *asterisks* for emphasis. Glossary terms
+ * show a definition on hover, focus or touch.
  */
 import { useId, type ReactNode } from 'react';
 import type { Names } from '../../../sim-core/trace/guide.ts';
-import { cutAt } from '../../words/terms.ts';
+import { splitAtTerm } from '../../text/terms.ts';
 import styles from './story.module.css';
 
 interface ProseProps {
   readonly text: string;
-  /** What to explain in it, each where it stands first. */
+  /** Terms to explain at their first occurrence. */
   readonly terms?: Names;
 }
 
 export function Prose({ text, terms = {} }: ProseProps) {
-  const left = new Map(Object.entries(terms));
-  const explained = (words: string): ReactNode => {
-    for (const [name, about] of left) {
-      const [before, found, after] = cutAt(words, name) ?? [];
+  const remaining = new Map(Object.entries(terms));
+  const explainTerms = (words: string): ReactNode => {
+    for (const [name, about] of remaining) {
+      const [before, found, after] = splitAtTerm(words, name) ?? [];
       if (found === undefined) continue;
-      left.delete(name);
+      remaining.delete(name);
       return (
         <>
-          {explained(before ?? '')}
+          {explainTerms(before ?? '')}
           <Term about={about}>{found}</Term>
-          {explained(after ?? '')}
+          {explainTerms(after ?? '')}
         </>
       );
     }
     return words;
   };
-  // A piece is known by its place: the text of a lesson never changes.
-  return text.split(/(`[^`]+`|\*\*[^*]+\*\*|\*[^*]+\*)/).map((piece, place) => {
-    if (piece.startsWith('`')) return <code key={place}>{explained(piece.slice(1, -1))}</code>;
-    if (piece.startsWith('**')) return <strong key={place}>{piece.slice(2, -2)}</strong>;
-    if (piece.startsWith('*')) return <em key={place}>{piece.slice(1, -1)}</em>;
-    return <span key={place}>{explained(piece)}</span>;
+  // Index keys are safe, because a lesson's text never changes.
+  return text.split(/(`[^`]+`|\*\*[^*]+\*\*|\*[^*]+\*)/).map((piece, index) => {
+    if (piece.startsWith('`')) return <code key={index}>{explainTerms(piece.slice(1, -1))}</code>;
+    if (piece.startsWith('**')) return <strong key={index}>{piece.slice(2, -2)}</strong>;
+    if (piece.startsWith('*')) return <em key={index}>{piece.slice(1, -1)}</em>;
+    return <span key={index}>{explainTerms(piece)}</span>;
   });
 }
 

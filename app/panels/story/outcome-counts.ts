@@ -1,57 +1,57 @@
 /**
- * A lesson's table as it fills, run after run. It is kept while the visitor opens runs out of it,
- * and given up with the lesson.
+ * State of a lesson's outcome table. It persists while the user opens runs from the table, and
+ * counting stops when the user leaves the lesson.
  */
 import { createStore } from 'zustand/vanilla';
 import { canonical } from '../../../sim-core/base/json.ts';
-import type { OutcomeTable } from '../../../sim-core/run/lesson.ts';
-import type { RunSpec, Settings } from '../../../sim-core/run/spec.ts';
-import { hasRecipe, type OpenRun } from '../../run/open-run.ts';
-import { runSeeds, type Crew } from '../../session/crew.ts';
+import type { OutcomeTable } from '../../../sim-core/lesson/lesson.ts';
+import type { RunSpec, Settings } from '../../../sim-core/spec/spec.ts';
+import { hasSpec, type OpenRun } from '../../run/open-run.ts';
+import { runSeeds, type WorkerPool } from '../../session/worker-pool.ts';
 import { current } from '../../session/current.ts';
 
-/** Of each cell. */
+/** Seeds per cell. */
 export const SEEDS = 50;
 
-/** A cell's runs: of this variant, with this choice. */
+/** The runs of one variant with one parameter value. */
 export interface Cell {
   readonly variant: string;
   readonly parameters: Settings;
-  /** How many there are by now, and in how many of them the claim is violated. */
+  /** Number of runs so far, and how many of them violate the claim. */
   readonly runs: number;
   readonly violated: number;
-  /** The first seed with which it is; null: with none. */
+  /** The first violating seed, or null. */
   readonly first: number | null;
 }
 
 export interface Row {
   readonly choice: string;
-  /** In the order of the variants. */
+  /** In variant order. */
   readonly cells: readonly Cell[];
 }
 
 interface Counts {
   readonly scenario: string;
-  /** What else is turned, as text: with something else it is another table. */
+  /** The other parameters as canonical text. Different values make a different table. */
   readonly others: string;
-  /** In the order in which the table is read. */
+  /** In row-major order. */
   readonly cells: readonly Cell[];
   readonly isRunning: boolean;
-  /** A sentence for the visitor. */
+  /** Error message for the user, or null. */
   readonly trouble: string | null;
 }
 
-const NOTHING: Counts = { scenario: '', others: '', cells: [], isRunning: false, trouble: null };
+const EMPTY: Counts = { scenario: '', others: '', cells: [], isRunning: false, trouble: null };
 
-export const counts = createStore<Counts>(() => NOTHING);
+export const counts = createStore<Counts>(() => EMPTY);
 
-/** The table that belongs to a run: what else is turned there is turned in all of it. */
-export function rowsOf(
+/** Returns the table for a run. The run's other parameters apply to every cell. */
+export function getRows(
   { spec, lesson }: Pick<OpenRun, 'spec' | 'lesson'>,
   { parameter: name }: OutcomeTable,
   counted: Counts,
 ): readonly Row[] {
-  const others = othersIn(spec, name);
+  const others = getOtherParameters(spec, name);
   const isCounted = counted.scenario === spec.scenario && counted.others === canonical(others);
   const parameter = lesson.parameters.find((one) => one.name === name);
   if (!parameter || parameter.unit === 'text') return [];
@@ -68,37 +68,37 @@ export function rowsOf(
   });
 }
 
-/** Every cell anew, with the seeds from 1 on. */
+/** Recounts every cell, starting at seed 1. */
 export function countAll(run: OpenRun, table: OutcomeTable): void {
-  crew?.stop();
-  const cells = rowsOf(run, table, NOTHING).flatMap((row) => row.cells);
-  const others = canonical(othersIn(run.spec, table.parameter));
-  counts.setState({ ...NOTHING, scenario: run.spec.scenario, others, cells, isRunning: true });
-  const wanted = cells.map(({ variant, parameters }) => {
+  pool?.stop();
+  const cells = getRows(run, table, EMPTY).flatMap((row) => row.cells);
+  const others = canonical(getOtherParameters(run.spec, table.parameter));
+  counts.setState({ ...EMPTY, scenario: run.spec.scenario, others, cells, isRunning: true });
+  const jobs = cells.map(({ variant, parameters }) => {
     return { spec: { ...run.spec, variant, parameters, interventions: [] }, seeds: SEEDS };
   });
-  crew = runSeeds('tally', wanted, {
-    found(place, { tally }) {
+  pool = runSeeds('tally', jobs, {
+    onResult(place, { tally }) {
       const { times = 0, first = null } = tally.claims[table.claim]?.violated ?? {};
       counts.setState((before) => ({
         cells: before.cells.map((cell, at) => {
-          return at === place ? withMore(cell, tally.runs, times, first) : cell;
+          return at === place ? addRuns(cell, tally.runs, times, first) : cell;
         }),
       }));
     },
-    over: (trouble) => counts.setState({ isRunning: false, trouble }),
+    onDone: (trouble) => counts.setState({ isRunning: false, trouble }),
   });
 }
 
 export function stopCounting(): void {
-  crew?.stop();
-  crew = null;
+  pool?.stop();
+  pool = null;
   counts.setState({ isRunning: false });
 }
 
-let crew: Crew | null = null;
+let pool: WorkerPool | null = null;
 
-function withMore(cell: Cell, runs: number, violated: number, first: number | null): Cell {
+function addRuns(cell: Cell, runs: number, violated: number, first: number | null): Cell {
   const firsts = [cell.first, first].filter((one) => one !== null);
   return {
     ...cell,
@@ -108,14 +108,14 @@ function withMore(cell: Cell, runs: number, violated: number, first: number | nu
   };
 }
 
-function othersIn({ parameters }: RunSpec, parameter: string): Settings {
+function getOtherParameters({ parameters }: RunSpec, parameter: string): Settings {
   const { [parameter]: _, ...others } = parameters;
   return others;
 }
 
-// A lesson that was left needs no more runs.
+// Stop counting when the user leaves the lesson.
 current.subscribe(({ run, place }) => {
   const { isRunning, scenario } = counts.getState();
-  const isOpen = place === 'lab' && run && hasRecipe(run) && run.spec.scenario === scenario;
+  const isOpen = place === 'lab' && run && hasSpec(run) && run.spec.scenario === scenario;
   if (isRunning && !isOpen) stopCounting();
 });

@@ -1,25 +1,25 @@
-/** The field in which the events are searched, with what could be typed next, and examples. */
+/** Search field of the events table, with autocompletion. */
 import { Popover } from 'radix-ui';
 import { useId, useRef, useState, type KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
-import { MOST_FIND } from '../../../sim-core/run/schema.ts';
+import { MAX_SEARCH_LENGTH } from '../../../sim-core/spec/schema.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { findEvents, player } from '../../session/player.ts';
-import { completionsOf, type Completion } from './completions.ts';
-import styles from './find.module.css';
+import { getCompletions, type Completion } from './completions.ts';
+import styles from './query.module.css';
 import controls from '../../style/controls.module.css';
 
 export interface FindFieldProps {
   readonly trace: Trace;
-  /** What names the sentences about what was not understood. */
-  readonly troubleId: string | undefined;
+  /** Id of the element with the query's error messages. */
+  readonly errorId: string | undefined;
 }
 
-export function FindField({ trace, troubleId }: FindFieldProps) {
+export function FindField({ trace, errorId }: FindFieldProps) {
   const find = useStore(player, (state) => state.find);
   const field = useRef<HTMLInputElement>(null);
   const list = useId();
-  const offered = useOffered(trace, field);
+  const offered = useSuggestions(trace, field);
   const { open, at } = offered;
   return (
     <Popover.Root open={open} modal={false}>
@@ -35,52 +35,52 @@ export function FindField({ trace, troubleId }: FindFieldProps) {
           aria-expanded={open}
           aria-controls={open ? list : undefined}
           aria-activedescendant={open && at >= 0 ? `${list}-${at}` : undefined}
-          aria-invalid={troubleId !== undefined}
-          aria-describedby={troubleId}
+          aria-invalid={errorId !== undefined}
+          aria-describedby={errorId}
           placeholder="Search ( / )"
           autoComplete="off"
           spellCheck={false}
-          maxLength={MOST_FIND}
+          maxLength={MAX_SEARCH_LENGTH}
           value={find}
           onChange={({ target }) => {
             player.setState(findEvents(target.value));
-            offered.offer(target);
+            offered.suggest(target);
           }}
-          onKeyDown={(event) => press(event, offered)}
+          onKeyDown={(event) => handleKey(event, offered)}
           onBlur={offered.close}
         />
       </Popover.Anchor>
-      {/* Not at the page's end: what is offered belongs to the field, and to its landmark. */}
-      <Offered id={list} offered={offered} />
+      {/* No portal, so that the suggestions stay inside the field's landmark. */}
+      <SuggestionList id={list} suggestions={offered} />
     </Popover.Root>
   );
 }
 
-interface OfferedProps {
+interface SuggestionListProps {
   readonly id: string;
-  readonly offered: Offers;
+  readonly suggestions: Suggestions;
 }
 
-function Offered({ id, offered: { items, at, take } }: OfferedProps) {
+function SuggestionList({ id, suggestions: { items, at, accept } }: SuggestionListProps) {
   return (
     <Popover.Content
       className={styles['offered'] ?? ''}
       id={id}
       role="listbox"
-      aria-label="Could come next"
+      aria-label="Suggestions"
       side="top"
       align="start"
       sideOffset={6}
       onOpenAutoFocus={(event) => event.preventDefault()}
       onCloseAutoFocus={(event) => event.preventDefault()}
     >
-      {items.map((item, place) => (
+      {items.map((item, index) => (
         <Option
           key={item.text}
-          id={`${id}-${place}`}
+          id={`${id}-${index}`}
           item={item}
-          chosen={place === at}
-          onTake={() => take(item)}
+          chosen={index === at}
+          onTake={() => accept(item)}
         />
       ))}
     </Popover.Content>
@@ -94,7 +94,7 @@ interface OptionProps {
   readonly onTake: () => void;
 }
 
-/** The field keeps the focus: what is taken goes on being typed. */
+/** The field keeps the focus, so that the user can continue typing. */
 function Option({ id, item, chosen, onTake }: OptionProps) {
   return (
     <div
@@ -111,51 +111,54 @@ function Option({ id, item, chosen, onTake }: OptionProps) {
   );
 }
 
-interface Offers {
+interface Suggestions {
   readonly open: boolean;
   readonly items: readonly Completion[];
-  /** The one that Enter takes, or -1. */
+  /** Index of the suggestion that Enter accepts, or -1. */
   readonly at: number;
-  offer(field: HTMLInputElement): void;
-  walk(by: number): void;
-  take(item: Completion): void;
+  suggest(field: HTMLInputElement): void;
+  move(by: number): void;
+  accept(item: Completion): void;
   close(): void;
 }
 
-function useOffered(trace: Trace, field: React.RefObject<HTMLInputElement | null>): Offers {
+function useSuggestions(
+  trace: Trace,
+  field: React.RefObject<HTMLInputElement | null>,
+): Suggestions {
   const [items, setItems] = useState<readonly Completion[]>([]);
   const [at, setAt] = useState(-1);
   const show = (line: string, caret: number): void => {
-    setItems(completionsOf(trace, line, caret));
+    setItems(getCompletions(trace, line, caret));
     setAt(-1);
   };
   return {
     open: items.length > 0,
     items,
     at,
-    offer: ({ value, selectionStart }) => show(value, selectionStart ?? value.length),
-    walk: (by) => {
+    suggest: ({ value, selectionStart }) => show(value, selectionStart ?? value.length),
+    move: (by) => {
       const from = by > 0 ? at : Math.max(at, 0);
       setAt((from + by + items.length) % items.length);
     },
-    take: ({ line, caret }) => {
-      if (line.length > MOST_FIND) return;
+    accept: ({ line, caret }) => {
+      if (line.length > MAX_SEARCH_LENGTH) return;
       player.setState(findEvents(line));
       show(line, caret);
-      // The caret can be put once the line is there.
+      // Set the caret after the new text is rendered.
       requestAnimationFrame(() => field.current?.setSelectionRange(caret, caret));
     },
     close: () => setItems([]),
   };
 }
 
-function press(event: KeyboardEvent<HTMLInputElement>, offered: Offers): void {
+function handleKey(event: KeyboardEvent<HTMLInputElement>, offered: Suggestions): void {
   const { open, items, at } = offered;
   const chosen = items[at];
   if (event.key === 'ArrowDown' || event.key === 'ArrowUp') {
-    if (open) offered.walk(event.key === 'ArrowDown' ? 1 : -1);
-    else offered.offer(event.currentTarget);
-  } else if (event.key === 'Enter' && chosen) offered.take(chosen);
+    if (open) offered.move(event.key === 'ArrowDown' ? 1 : -1);
+    else offered.suggest(event.currentTarget);
+  } else if (event.key === 'Enter' && chosen) offered.accept(chosen);
   else if (event.key === 'Enter' || (event.key === 'Escape' && open)) offered.close();
   else return;
   event.preventDefault();

@@ -1,22 +1,21 @@
-/** Every claim and its verdict; a row leads to its evidence. */
+/** Table of claims and verdicts. Each row leads to its witness. */
 import { useStore } from 'zustand';
 import { player } from '../../session/player.ts';
-import { nameWords } from '../../words/claim-words.ts';
+import { labelVerdict } from '../../text/claim-text.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { showVerdict } from '../../session/navigate.ts';
 import { Grid } from '../../controls/grid/Grid.tsx';
 import type { GridColumn } from '../../controls/grid/grid-props.ts';
 import { ROW_OF_THREE_LINES, ROW_OF_TWO_LINES } from '../../controls/grid/rows.ts';
-import { outcomeWords } from '../../words/tone.ts';
 import { NARROW, PHONE, useMedia } from '../../page/use-media.ts';
 import { ToneIcon } from '../verdicts/VerdictChip.tsx';
 import styles from './tables.module.css';
 
 const OUTCOME: GridColumn = { title: 'Verdict', width: '128px' };
 const CLAIM = 'Claim';
-const SENTENCE = 'What this run shows';
+const SENTENCE = 'Details';
 
-/** How it is laid out: the sentence is what a row is for, and is not cut where it need not be. */
+/** Layouts. The sentence is the most important column, so it gets as much space as possible. */
 const WIDE = {
   columns: [
     OUTCOME,
@@ -24,8 +23,8 @@ const WIDE = {
     { title: SENTENCE, width: 'minmax(0, 1fr)' },
   ],
 } as const;
-const MIDDLING = { ...WIDE, each: ROW_OF_TWO_LINES } as const;
-/** On a phone: under the claim. */
+const MEDIUM = { ...WIDE, each: ROW_OF_TWO_LINES } as const;
+/** Layout on a phone, with the sentence below the claim. */
 const STACKED = {
   columns: [OUTCOME, { title: CLAIM, width: 'minmax(0, 1fr)' }, { title: SENTENCE, width: '' }],
   each: ROW_OF_THREE_LINES,
@@ -41,7 +40,7 @@ export function VerdictsTable({ run: { verdicts } }: { readonly run: OpenRecordi
   return (
     <Grid
       label="Verdicts"
-      {...(phone ? STACKED : narrow ? MIDDLING : WIDE)}
+      {...(phone ? STACKED : narrow ? MEDIUM : WIDE)}
       count={verdicts.length}
       current={current}
       keyOf={(row) => verdicts[row]?.claim ?? row}
@@ -49,23 +48,24 @@ export function VerdictsTable({ run: { verdicts } }: { readonly run: OpenRecordi
         const verdict = verdicts[row];
         if (!verdict) return [];
         const { tone } = verdict;
+        const [outcome, claim] = labelVerdict(verdict);
         return [
           <span key="outcome" className={styles['outcome']} data-tone={tone}>
-            <ToneIcon tone={tone} /> {outcomeWords(verdict)}
+            <ToneIcon tone={tone} /> {outcome}
           </span>,
-          nameWords(verdict),
+          claim,
           verdict.sentence,
         ];
       }}
       text={(row) => {
         const verdict = verdicts[row];
-        return verdict ? [outcomeWords(verdict), nameWords(verdict), verdict.sentence] : [];
+        return verdict ? [...labelVerdict(verdict), verdict.sentence] : [];
       }}
       onEnter={(row) => {
         const verdict = verdicts[row];
         if (verdict) showVerdict(verdict);
       }}
-      empty="No claim is asked of this variant."
+      empty="This variant has no claims."
     />
   );
 }

@@ -1,91 +1,108 @@
-/** What may be typed next in the search field: fields, and what this run has in them. */
+/** Autocompletion for the search field: field names and the values that occur in this run. */
 import { EVENT_KINDS } from '../../../sim-core/trace/event.ts';
 import { openTexts } from '../../../sim-core/trace/texts.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { once } from '../../page/once.ts';
-import { COUNTED, NAMED, SIDES, wordsOf, written, type NameField } from './find.ts';
-import { nodesOf } from './search.ts';
+import { memoize } from '../../page/memoize.ts';
+import {
+  NUMBER_FIELDS,
+  NAME_FIELDS,
+  SIDES,
+  tokenize,
+  quoteValue,
+  type NameField,
+} from './query.ts';
+import { formatKind } from '../../text/format-data.ts';
+import { getNodeNames } from './search.ts';
 
 export interface Completion {
-  /** The whole line, once it is taken. */
+  /** The whole query after accepting the completion. */
   readonly line: string;
-  /** Where one goes on typing then. */
+  /** The caret position after accepting it. */
   readonly caret: number;
-  /** What is taken. */
+  /** The inserted text. */
   readonly text: string;
   readonly words: string;
 }
 
-const MOST = 12;
+const MAX_COMPLETIONS = 12;
 
-const WORDS: Readonly<Record<(typeof NAMED | typeof COUNTED | typeof SIDES)[number], string>> = {
-  node: 'on whose line',
+const HINTS: Readonly<
+  Record<(typeof NAME_FIELDS | typeof NUMBER_FIELDS | typeof SIDES)[number], string>
+> = {
+  node: 'the event’s node',
   kind: 'send, lose, crash …',
-  type: 'of message, timer or call',
+  type: 'message, timer or call name',
   peer: 'the other end',
-  part: 'of a node',
-  why: 'lost or held, or the outcome',
-  request: 'all copies of one',
-  at: 'when: at>12ms',
-  event: 'its number',
-  n: 'the how-manieth, from 0',
-  copy: 'above 0: doubled on the way',
-  past: 'could have caused the selected',
-  future: 'the selected could affect it',
-  concurrent: 'neither of the two',
+  part: 'a state machine of a node',
+  why: 'reason or outcome',
+  request: 'request ID',
+  at: 'time: at>12ms',
+  event: 'event number',
+  n: 'occurrence, from 0',
+  copy: 'above 0 for duplicates',
+  past: 'may have caused the selection',
+  future: 'may depend on the selection',
+  concurrent: 'neither past nor future',
 };
 
-/** @param caret where one types */
-export function completionsOf(trace: Trace, line: string, caret: number): readonly Completion[] {
-  const word = wordsOf(line).find(({ from, until }) => from <= caret && caret <= until);
+/** @param caret the caret's index in `line` */
+export function getCompletions(trace: Trace, line: string, caret: number): readonly Completion[] {
+  const word = tokenize(line).find(({ from, until }) => from <= caret && caret <= until);
   const { from, text } = word ?? { from: caret, text: '' };
   const [, minus = '', name = '', is = '', value = ''] =
     /^(-?)([a-z]*)(!=|=|:)?(.*)$/is.exec(text) ?? [];
-  const put = (taken: string, words: string, after = ''): Completion => {
+  const complete = (inserted: string, words: string, after = ''): Completion => {
     const rest = line.slice(word?.until ?? caret).trimStart();
-    const start = `${line.slice(0, from)}${minus}${taken}${after}`;
-    return { line: `${start}${rest}`, caret: start.length, text: taken, words };
+    const start = `${line.slice(0, from)}${minus}${inserted}${after}`;
+    return { line: `${start}${rest}`, caret: start.length, text: inserted, words };
   };
   if (is === '')
-    return bare(name, value).map(([one, sign]) => put(one + sign, WORDS[one], after(sign)));
-  const field = NAMED.find((one) => one === name.toLowerCase());
-  const begun = value.replaceAll('"', '').toLowerCase();
-  return (field ? valuesOf(trace, field) : [])
-    .filter((one) => one.toLowerCase().includes(begun) && one.toLowerCase() !== begun)
-    .slice(0, MOST)
-    .map((one) => put(`${field}${is}${written(one)}`, '', ' '));
+    return matchKeywords(name, value).map(([one, operator]) =>
+      complete(one + operator, HINTS[one], after(operator)),
+    );
+  const field = NAME_FIELDS.find((one) => one === name.toLowerCase());
+  const prefix = value.replaceAll('"', '').toLowerCase();
+  return (field ? getValues(trace, field) : [])
+    .filter((one) => one.toLowerCase().includes(prefix) && one.toLowerCase() !== prefix)
+    .slice(0, MAX_COMPLETIONS)
+    .map((one) => complete(`${field}${is}${quoteValue(one)}`, describeValue(field, one), ' '));
 }
 
-/** A field is followed by what it should be, a side by the next word. */
-function after(sign: string): string {
-  return sign === '' ? ' ' : '';
+/** Returns the display name of an event kind if it differs from the id, otherwise ''. */
+function describeValue(field: NameField | undefined, value: string): string {
+  return field === 'kind' && formatKind(value) !== value ? formatKind(value) : '';
 }
 
-type Begun = readonly [keyof typeof WORDS, sign: string];
+/** Returns a space after a light-cone keyword. A field's value follows without one. */
+function after(operator: string): string {
+  return operator === '' ? ' ' : '';
+}
 
-function bare(begun: string, rest: string): readonly Begun[] {
+type Keyword = readonly [keyof typeof HINTS, sign: string];
+
+function matchKeywords(prefix: string, rest: string): readonly Keyword[] {
   if (rest !== '') return [];
-  const fields: readonly Begun[] = [
-    ...NAMED.map((name) => [name, '='] as const),
-    ...COUNTED.map((name) => [name, '>'] as const),
+  const fields: readonly Keyword[] = [
+    ...NAME_FIELDS.map((name) => [name, '='] as const),
+    ...NUMBER_FIELDS.map((name) => [name, '>'] as const),
     ...SIDES.map((name) => [name, ''] as const),
   ];
-  return fields.filter(([name]) => name.startsWith(begun.toLowerCase()) && name !== begun);
+  return fields.filter(([name]) => name.startsWith(prefix.toLowerCase()) && name !== prefix);
 }
 
-/** By run: what its events have in a field, each once. */
-const known = new WeakMap<Trace, Map<NameField, readonly string[]>>();
+/** Cache of each field's distinct values, per trace. */
+const cache = new WeakMap<Trace, Map<NameField, readonly string[]>>();
 
-function valuesOf(trace: Trace, field: NameField): readonly string[] {
-  const fields = once(known, trace, () => new Map<NameField, readonly string[]>());
-  return once(fields, field, () => [...new Set(readValues(trace, field))].filter(Boolean));
+function getValues(trace: Trace, field: NameField): readonly string[] {
+  const fields = memoize(cache, trace, () => new Map<NameField, readonly string[]>());
+  return memoize(fields, field, () => [...new Set(readValues(trace, field))].filter(Boolean));
 }
 
 function readValues(trace: Trace, field: NameField): readonly string[] {
   switch (field) {
     case 'node':
     case 'peer':
-      return nodesOf(trace);
+      return getNodeNames(trace);
     case 'part':
       return trace.nodes.flatMap(({ parts }) => parts);
     case 'type':
@@ -93,14 +110,14 @@ function readValues(trace: Trace, field: NameField): readonly string[] {
     case 'kind':
       return [...new Set(trace.data.kind)].map((kind) => EVENT_KINDS[kind] ?? '');
     case 'why':
-      return textsIn(trace, 2);
+      return readTexts(trace, 2);
     default:
-      return textsIn(trace, 1);
+      return readTexts(trace, 1);
   }
 }
 
-/** The texts in a column of the table of details. */
-function textsIn({ data: { details, texts } }: Trace, word: number): readonly string[] {
+/** Returns the strings in one column of the trace's details table. */
+function readTexts({ data: { details, texts } }: Trace, word: number): readonly string[] {
   const text = openTexts(texts);
   const numbers = new Set<number>();
   for (let row = word; row < details.length && numbers.size < 500; row += 4) {

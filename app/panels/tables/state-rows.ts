@@ -1,43 +1,43 @@
-/** Every part of every node at one event, as rows: in each what the step to that event changed. */
+/** Rows of the states table: every part at one event, with the changes since the previous step. */
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
 import type { NodeMoment } from '../../../sim-core/trace/moment.ts';
 import type { PartSnapshot } from '../../../sim-core/trace/states.ts';
-import { chartWords } from '../../survey/changes.ts';
-import { dataWords, fieldsOf } from '../../words/words.ts';
+import { formatState } from '../../trace-index/changes.ts';
+import { formatData, getFields } from '../../text/format-data.ts';
 import { isShown } from '../../axis/steps.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 
 export interface PartRow {
-  /** What it is known by, whatever becomes of it. */
+  /** Stable key of the row. */
   readonly key: string;
   readonly node: string;
   readonly part: string;
   readonly state: string;
-  /** What the state was, if it is another one now. */
+  /** The previous state, or null if it is unchanged. */
   readonly stateWas: string | null;
   readonly fields: readonly FieldRow[];
-  /** The step that left it so. */
+  /** Index of the step event that produced this state. */
   readonly step: number;
 }
 
 export interface FieldRow {
   readonly name: string;
   readonly words: string;
-  /** What it was, if it is something else now. */
+  /** The previous value, or null if it is unchanged. */
   readonly was: string | null;
 }
 
-/** @param all bookkeeping is stepped through, too */
-export function stateRows(run: OpenRecording, event: number, all: boolean): readonly PartRow[] {
+/** @param all true if stepping includes internal events */
+export function getStateRows(run: OpenRecording, event: number, all: boolean): readonly PartRow[] {
   const { trace, momentAt } = run;
   const before = stepBefore(run, event, all);
   return momentAt(event).nodes.flatMap((node, lane) => {
     const old = before < 0 ? null : trace.stateAt(lane, before);
-    return rowsOf(node, old?.parts ?? null, event);
+    return getNodeRows(node, old?.parts ?? null, event);
   });
 }
 
-/** What a viewer saw before they stepped to the last thing that is shown by now. */
+/** Returns the second-to-last visible event at or before `event`. */
 function stepBefore({ trace }: OpenRecording, event: number, all: boolean): number {
   const lastShown = (from: number): number => {
     let last = from;
@@ -47,8 +47,8 @@ function stepBefore({ trace }: OpenRecording, event: number, all: boolean): numb
   return lastShown(lastShown(event) - 1);
 }
 
-/** A row for each part; of a process that is down what its disk keeps of them, if anything. */
-function rowsOf(
+/** Returns one row per part. For a crashed node, the rows show its durable state, if any. */
+function getNodeRows(
   moment: NodeMoment,
   before: readonly PartSnapshot[] | null,
   event: number,
@@ -65,22 +65,25 @@ function rowsOf(
     const { name, value } = part;
     const isNew = old !== null && !down && canonical(old.value) !== canonical(value);
     return {
-      ...{ key: `${node}/${name}`, node, part: name, step },
-      state: stateWords(moment, value),
-      stateWas: isNew ? chartWords(old.value) : null,
-      fields: fieldRows(down ? part.durable : part.context, old && !down ? old.context : null),
+      key: `${node}/${name}`,
+      node,
+      part: name,
+      step,
+      state: describeState(moment, value),
+      stateWas: isNew ? formatState(old.value) : null,
+      fields: getFieldRows(down ? part.durable : part.context, old && !down ? old.context : null),
     };
   });
 }
 
-function stateWords({ down, paused }: NodeMoment, value: Json): string {
-  return down ? 'down: on its disk' : `${paused ? 'paused · ' : ''}${chartWords(value)}`;
+function describeState({ down, paused }: NodeMoment, value: Json): string {
+  return down ? 'down (disk contents)' : `${paused ? 'paused · ' : ''}${formatState(value)}`;
 }
 
-function fieldRows(held: Json, before: PartSnapshot['context'] | null): readonly FieldRow[] {
-  return Object.entries(fieldsOf(held)).map(([name, value]) => {
+function getFieldRows(held: Json, before: PartSnapshot['context'] | null): readonly FieldRow[] {
+  return Object.entries(getFields(held)).map(([name, value]) => {
     const old = before?.[name] ?? null;
     const isNew = before !== null && canonical(old) !== canonical(value);
-    return { name, words: dataWords(value), was: isNew ? dataWords(old) : null };
+    return { name, words: formatData(value), was: isNew ? formatData(old) : null };
   });
 }

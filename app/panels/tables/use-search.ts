@@ -1,47 +1,49 @@
-/** The search of the events table: at once where it is short, else on frames, beside the rest. */
+/**
+ * Hook that searches events. A short search finishes at once, and a long one is spread over frames.
+ */
 import { useEffect, useMemo, useReducer } from 'react';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { onEveryFrame } from '../../page/frames.ts';
-import type { Find } from './find.ts';
+import type { Query } from './query.ts';
 import { startSearch, type Search } from './search.ts';
 
-/** What one frame has time for, in milliseconds. */
+/** Time budget per frame, in milliseconds. */
 const SLICE = 8;
-/** Until the clock is looked at again. */
+/** Number of events between checks of the clock. */
 const EVENTS = 500;
 
-export interface Searched {
+export interface SearchProgress {
   readonly search: Search;
-  /** How many it has found by now; the list itself grows in place. */
+  /** Number of matches so far. The list itself grows in place. */
   readonly count: number;
   readonly over: boolean;
 }
 
 export function useSearch(
   trace: Trace,
-  find: Find,
+  find: Query,
   all: boolean,
   selected: number | null,
-): Searched {
+): SearchProgress {
   const search = useMemo(() => {
     const started = startSearch(trace, { find, all, selected });
-    lookFor(started, SLICE);
+    advanceFor(started, SLICE);
     return started;
   }, [trace, find, all, selected]);
-  const [, tell] = useReducer((told: number) => told + 1, 0);
+  const [, rerender] = useReducer((version: number) => version + 1, 0);
   useEffect(() => {
     if (search.done === 1) return;
     return onEveryFrame(() => {
-      const over = lookFor(search, SLICE);
-      tell();
+      const over = advanceFor(search, SLICE);
+      rerender();
       return !over;
     });
   }, [search]);
   return { search, count: search.found.length, over: search.done === 1 };
 }
 
-function lookFor(search: Search, millis: number): boolean {
+function advanceFor(search: Search, millis: number): boolean {
   const until = performance.now() + millis;
-  while (performance.now() < until) if (search.look(EVENTS)) return true;
+  while (performance.now() < until) if (search.advance(EVENTS)) return true;
   return false;
 }

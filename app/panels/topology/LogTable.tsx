@@ -1,4 +1,4 @@
-/** The servers' logs, entry by entry: who has what, of which term, and what is committed. */
+/** Log table. Shows each server's entries with their terms and commit status. */
 import { memo, useEffect, useMemo, useRef, useState } from 'react';
 import type { OpenRecording } from '../../run/open-run.ts';
 import {
@@ -6,22 +6,22 @@ import {
   type LogCell,
   type LogRow,
   type RowSnapshot,
-} from '../../survey/logs/log-table.ts';
-import { snapshotName, snapshotWords } from '../../survey/logs/snapshots.ts';
+} from '../../trace-index/logs/log-table.ts';
+import { snapshotName, describeSnapshot } from '../../trace-index/logs/snapshots.ts';
 import styles from './log.module.css';
 import terms from '../../style/terms.module.css';
 import controls from '../../style/controls.module.css';
 
 export interface LogTableProps {
   readonly run: OpenRecording;
-  /** The last that has happened. */
+  /** The event at the playhead. */
   readonly event: number;
 }
 
 export function LogTable({ run: { trace }, event }: LogTableProps) {
   const [open, setOpen] = useState(true);
   const table = useMemo(() => logTableAt(trace, event), [trace, event]);
-  const { columns, packed, rows, leader, focus, leftOut } = table;
+  const { columns, packed, rows, leader, focus, omitted } = table;
   const scroller = useScrollTo(focus);
   return (
     <section className={styles.logs} aria-label="Logs">
@@ -44,7 +44,7 @@ export function LogTable({ run: { trace }, event }: LogTableProps) {
           <table className={styles.table} aria-label="Logs of the servers">
             <thead>
               <tr>
-                <th scope="col">{leftOut > 0 ? `from ${leftOut + 1}` : 'Index'}</th>
+                <th scope="col">{omitted > 0 ? `from ${omitted + 1}` : 'Index'}</th>
                 {columns.map((index) => (
                   <th key={index} scope="col" data-focus={index === focus || undefined}>
                     {index === packed ? snapshotName(index) : index}
@@ -60,8 +60,8 @@ export function LogTable({ run: { trace }, event }: LogTableProps) {
           </table>
         </div>
       )}
-      {open && <Reading rows={rows} />}
-      {open && <Key leader={leader} />}
+      {open && <PendingReads rows={rows} />}
+      {open && <Legend leader={leader} />}
     </section>
   );
 }
@@ -107,12 +107,12 @@ function Row({ row, columns }: RowProps) {
   );
 }
 
-/** One state, where other servers may still have entries. */
+/** A snapshot spans the columns of its entries, which other servers may still have. */
 function Snapshot({ last, term, changed }: RowSnapshot) {
   return (
     <span
       className={`${styles.cell} ${styles.snapshot} ${terms['term']}`}
-      title={`${snapshotWords(last)}${term === null ? '' : `; the last is of term ${term}`}`}
+      title={`${describeSnapshot(last)}${term === null ? '' : `; last term ${term}`}`}
       data-term={term === null ? undefined : term % 6}
       data-committed
       data-changed={changed || undefined}
@@ -120,7 +120,7 @@ function Snapshot({ last, term, changed }: RowSnapshot) {
       {term !== null && <b>{term}</b>}{' '}
       <span>
         <span aria-hidden>snapshot {snapshotName(last)}</span>
-        <span className={controls['hidden']}>{snapshotWords(last)}</span>
+        <span className={controls['hidden']}>{describeSnapshot(last)}</span>
       </span>
       {changed && <span className={controls['hidden']}>, changed</span>}
     </span>
@@ -155,8 +155,8 @@ function Mark({ sign, words }: { readonly sign: string; readonly words: string }
   );
 }
 
-/** What reads wait for, of each server that has some. */
-function Reading({ rows }: { readonly rows: readonly LogRow[] }) {
+/** Shows what each server's pending reads are waiting for. */
+function PendingReads({ rows }: { readonly rows: readonly LogRow[] }) {
   return rows.map(({ name, reading }) => {
     return (
       reading !== null && (
@@ -168,18 +168,18 @@ function Reading({ rows }: { readonly rows: readonly LogRow[] }) {
   });
 }
 
-/** What the borders and marks mean; the leader's only where there is one. */
-function Key({ leader }: { readonly leader: string | null }) {
+/** Legend for the borders and marks. The leader's marks appear only if there is a leader. */
+function Legend({ leader }: { readonly leader: string | null }) {
   return (
     <p className={styles.key}>
       <span className={styles.solid}>committed</span>
-      <span className={styles.dashed}>not yet</span>
+      <span className={styles.dashed}>uncommitted</span>
       {leader !== null && <span>as {leader} sees it: ● matchIndex, ↑ nextIndex</span>}
     </p>
   );
 }
 
-/** Keeps a column in sight with the next one; nothing but the table itself is scrolled. */
+/** Keeps a column and the next one in view. Scrolls only the table. */
 function useScrollTo(column: number) {
   const scroller = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -193,7 +193,7 @@ function useScrollTo(column: number) {
     const last = heads[place + 1] ?? focus;
     const least = last.offsetLeft + last.offsetWidth - box.clientWidth;
     if (least <= box.scrollLeft && box.scrollLeft <= startOf(focus)) return;
-    // It begins with a whole column, and has the room for that behind its end.
+    // Scrolls to a column boundary, and adds a margin after the table to make that possible.
     const start = Math.min(
       startOf(heads.find((head) => startOf(head) >= least) ?? focus),
       startOf(focus),

@@ -1,20 +1,29 @@
-/** The run at one moment: nodes, links, what is underway, walls, timers, and any logs. */
+/**
+ * Topology panel. Shows the nodes, links, in-flight messages, partitions, timers and logs at one
+ * moment.
+ */
 import { useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
-import { handlingOf } from '../../survey/changes.ts';
-import { hasLogs } from '../../survey/logs/keepers.ts';
+import { findInputRange } from '../../trace-index/changes.ts';
+import { hasLogs } from '../../trace-index/logs/log-parts.ts';
 import { leaveFocus } from '../../page/leave-focus.ts';
 import { currentEvent, player } from '../../session/player.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { Segments } from '../../controls/Segments.tsx';
-import { useMostHeight, useSize, type Size } from '../../page/use-size.ts';
-import { layOutNodes, shapeFor, type Layout, type LayoutShape } from './layout.ts';
+import { useMaxHeight, useSize, type Size } from '../../page/use-size.ts';
+import { layOutNodes, chooseShape, type Layout, type LayoutShape } from './layout.ts';
 import { Legend } from './Legend.tsx';
 import { LogTable } from './LogTable.tsx';
-import { placesKey, placesOf, places, standAs, withMoved } from './places.ts';
+import {
+  getArrangementKey,
+  getArrangement,
+  arrangements,
+  setShape,
+  withMoved,
+} from './arrangement.ts';
 import type { Stage as World } from './scene.ts';
 import { Stage } from './Stage.tsx';
-import { talkOf } from './talk.ts';
+import { getCommunication } from './communication.ts';
 import styles from './topology.module.css';
 import controls from '../../style/controls.module.css';
 
@@ -23,8 +32,9 @@ export default function Topology({ run }: { readonly run: OpenRecording }) {
   const frame = useRef<HTMLElement>(null);
   const foot = useRef<HTMLDivElement>(null);
   const layout = useLayout(run, useSize(room));
-  // A larger picture has more marks, and their legend would make it smaller again, without end.
-  const minHeight = useMostHeight(foot, run, useSize(frame)?.height ?? 0);
+  // The footer never shrinks, which prevents a layout loop: a larger diagram has more marks, and
+  // their longer legend would shrink the diagram again.
+  const minHeight = useMaxHeight(foot, run, useSize(frame)?.height ?? 0);
   const event = useStore(player, (state) => currentEvent(state, run.trace));
   const world = useWorld(run, layout, event);
   const withLogs = useMemo(() => hasLogs(run.trace), [run]);
@@ -50,12 +60,17 @@ export default function Topology({ run }: { readonly run: OpenRecording }) {
 
 function useLayout(run: OpenRecording, size: Size | null): Layout | null {
   const { trace, spans } = run;
-  const key = placesKey(run);
-  const { shape, moved } = useStore(places, (all) => placesOf(all, key));
+  const key = getArrangementKey(run);
+  const { shape, moved } = useStore(arrangements, (all) => getArrangement(all, key));
   const laidOut = useMemo(() => {
     if (!size || size.width === 0 || size.height === 0) return null;
-    const talk = talkOf(trace, spans);
-    return layOutNodes(trace.nodes, talk, shape ?? shapeFor(trace.nodes, talk), size);
+    const communication = getCommunication(trace, spans);
+    return layOutNodes(
+      trace.nodes,
+      communication,
+      shape ?? chooseShape(trace.nodes, communication),
+      size,
+    );
   }, [trace, spans, shape, size]);
   return useMemo(() => {
     const names = trace.nodes.map(({ name }) => name);
@@ -63,38 +78,41 @@ function useLayout(run: OpenRecording, size: Size | null): Layout | null {
   }, [laidOut, trace, moved]);
 }
 
-/** A step is shown with all that came of it at once on its node, as the inspector tells it. */
+/**
+ * Returns the stage at an event, including the event's immediate consequences on its node, as in
+ * the inspector.
+ */
 function useWorld(run: OpenRecording, layout: Layout | null, event: number): World | null {
   const { trace, spans, momentAt } = run;
   const moment = useMemo(
-    () => momentAt(event < 0 ? event : handlingOf(trace, event).last),
+    () => momentAt(event < 0 ? event : findInputRange(trace, event).last),
     [momentAt, trace, event],
   );
   return useMemo(
-    () => layout && { trace, spans, talk: talkOf(trace, spans), layout, moment, event },
+    () => layout && { trace, spans, talk: getCommunication(trace, spans), layout, moment, event },
     [trace, spans, layout, moment, event],
   );
 }
 
-const SHAPE_WORDS: Readonly<Record<LayoutShape, string>> = { ring: 'Ring', columns: 'Columns' };
+const SHAPE_LABELS: Readonly<Record<LayoutShape, string>> = { ring: 'Ring', columns: 'Columns' };
 
 function ShapeChoice({ run }: { readonly run: OpenRecording }) {
   const { trace, spans } = run;
-  const key = placesKey(run);
-  const { shape, moved } = useStore(places, (all) => placesOf(all, key));
-  const shown = shape ?? shapeFor(trace.nodes, talkOf(trace, spans));
+  const key = getArrangementKey(run);
+  const { shape, moved } = useStore(arrangements, (all) => getArrangement(all, key));
+  const shown = shape ?? chooseShape(trace.nodes, getCommunication(trace, spans));
   return (
     <div className={styles.shapes}>
       <Segments
-        name="Nodes stand"
-        words={SHAPE_WORDS}
+        name="Node layout"
+        words={SHAPE_LABELS}
         value={shown}
-        onChange={(chosen) => standAs(key, chosen)}
+        onChange={(chosen) => setShape(key, chosen)}
         onMouseDown={leaveFocus}
       />
       {Object.keys(moved).length > 0 && (
-        <button type="button" className={controls['button']} onClick={() => standAs(key, shape)}>
-          Put back
+        <button type="button" className={controls['button']} onClick={() => setShape(key, shape)}>
+          Reset positions
         </button>
       )}
     </div>

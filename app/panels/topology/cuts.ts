@@ -1,6 +1,6 @@
 /**
- * Walls among nodes that stand anywhere: one straight cut where a line can part the two sides, or,
- * where none can, a short cut across each link that is closed.
+ * Partition geometry for any node layout. A partition is one straight cut if a line can separate
+ * its two sides. Otherwise it is a short cut across each blocked link.
  *
  *        S1   ╱╱   S3
  *             ╱╱          nothing passes between S1, S2 and S3, S4
@@ -9,45 +9,53 @@
 import { unreachable } from '../../../sim-core/base/assert.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
-import { separates, type Wall } from '../../../sim-core/run/spec.ts';
+import { separates, type Partition } from '../../../sim-core/spec/spec.ts';
 import { between, distance, type Point } from '../../canvas/geometry.ts';
 import type { Layout } from './layout.ts';
-import type { TalkingPair } from './talk.ts';
+import type { LanePair } from './communication.ts';
 
 export interface Cut {
   readonly from: Point;
   readonly to: Point;
-  /** Where it lets nothing through: a direction of length 1; null: both ways. */
+  /** Unit vector of the blocked direction, or null if both directions are blocked. */
   readonly blocks: Point | null;
 }
 
-/** Whether a wall lets nothing pass from one lane to another. */
-export function isClosed(wall: Json, names: readonly NodeId[], from: number, to: number): boolean {
-  return separates(wallOf(wall), names[from] ?? '', names[to] ?? '');
+/** True if a partition blocks messages from one lane to another. */
+export function isBlocked(
+  partition: Json,
+  names: readonly NodeId[],
+  from: number,
+  to: number,
+): boolean {
+  return separates(asPartition(partition), names[from] ?? '', names[to] ?? '');
 }
 
 export interface CutContext {
-  /** By lane. */
+  /** Node names, indexed by lane. */
   readonly names: readonly NodeId[];
   readonly layout: Layout;
-  /** Every two lanes that talk. */
-  readonly pairs: readonly TalkingPair[];
-  /** Who stands in the middle: where no line parts all, one that parts these is drawn. */
+  /** Every pair of lanes that exchange messages. */
+  readonly pairs: readonly LanePair[];
+  /**
+   * Lanes of the nodes on the ring. If no line separates the two sides, the cut separates only
+   * these nodes.
+   */
   readonly peers: readonly number[];
 }
 
-export function cutsOf(wall: Json, standing: CutContext): readonly Cut[] {
-  const { names, layout, peers } = standing;
-  return sidesOf(wallOf(wall), names).flatMap((sides) => {
+export function computeCuts(partition: Json, context: CutContext): readonly Cut[] {
+  const { names, layout, peers } = context;
+  return listSides(asPartition(partition), names).flatMap((sides) => {
     const whole = lineCut(sides, layout);
     if (whole) return [whole];
     const among = (lanes: readonly number[]) => lanes.filter((lane) => peers.includes(lane));
     const part = lineCut({ ...sides, near: among(sides.near), far: among(sides.far) }, layout);
-    return [...(part ? [part] : []), ...linkCuts(sides, standing, part)];
+    return [...(part ? [part] : []), ...linkCuts(sides, context, part)];
   });
 }
 
-/** Across each link from one side to the other that no line cuts. */
+/** Cuts each link between the two sides that `line` does not cross. */
 function linkCuts(
   { near, far, oneWay }: Sides,
   { layout, pairs }: CutContext,
@@ -60,70 +68,76 @@ function linkCuts(
       ? [layout.at[low], layout.at[high]]
       : [layout.at[high], layout.at[low]];
     if (!from || !to || (line && crosses(line, from, to))) return [];
-    return [across(from, to, oneWay)];
+    return [cutAcross(from, to, oneWay)];
   });
 }
 
-/** Whether a cut stands between two points. */
+/** True if a cut lies between two points. */
 export function crosses({ from, to }: Cut, a: Point, b: Point): boolean {
-  return turns(from, to, a) !== turns(from, to, b) && turns(a, b, from) !== turns(a, b, to);
+  return (
+    turnsRight(from, to, a) !== turnsRight(from, to, b) &&
+    turnsRight(a, b, from) !== turnsRight(a, b, to)
+  );
 }
 
-function turns(a: Point, b: Point, c: Point): boolean {
+function turnsRight(a: Point, b: Point, c: Point): boolean {
   return (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x) > 0;
 }
 
-/** The share of the way from one lane to another at which a cut stands. */
-export function shareOfCut(cut: Cut, from: Point, to: Point): number {
+/** Returns the fraction of the distance between two points at which a cut lies. */
+export function getCutFraction(cut: Cut, from: Point, to: Point): number {
   const along = { x: cut.to.x - cut.from.x, y: cut.to.y - cut.from.y };
-  const way = { x: to.x - from.x, y: to.y - from.y };
-  const turn = way.x * along.y - way.y * along.x;
+  const direction = { x: to.x - from.x, y: to.y - from.y };
+  const turn = direction.x * along.y - direction.y * along.x;
   if (turn === 0) return 0.5;
   const gap = { x: cut.from.x - from.x, y: cut.from.y - from.y };
-  const share = (gap.x * along.y - gap.y * along.x) / turn;
-  return Math.max(0.2, Math.min(0.8, share));
+  const fraction = (gap.x * along.y - gap.y * along.x) / turn;
+  return Math.max(0.2, Math.min(0.8, fraction));
 }
 
 interface Sides {
   readonly near: readonly number[];
   readonly far: readonly number[];
-  /** Nothing passes from near to far; back it does. */
+  /** True if only messages from near to far are blocked. */
   readonly oneWay: boolean;
 }
 
-function sidesOf(wall: Wall, names: readonly NodeId[]): Sides[] {
-  const lanes = (some: readonly NodeId[]) =>
-    some.map((name) => names.indexOf(name)).filter((lane) => lane >= 0);
-  const all = names.map((_, lane) => lane);
-  switch (wall.type) {
+function listSides(partition: Partition, names: readonly NodeId[]): Sides[] {
+  const lanes = (nodeNames: readonly NodeId[]) =>
+    nodeNames.map((name) => names.indexOf(name)).filter((lane) => lane >= 0);
+  const allLanes = names.map((_, lane) => lane);
+  switch (partition.type) {
     case 'groups':
-      return apart(wall.groups.map(lanes));
+      return pairGroups(partition.groups.map(lanes));
     case 'bridge':
-      return apart(wall.sides.map(lanes));
+      return pairGroups(partition.sides.map(lanes));
     case 'oneWay':
-      return [{ near: lanes(wall.from), far: lanes(wall.to), oneWay: true }];
+      return [{ near: lanes(partition.from), far: lanes(partition.to), oneWay: true }];
     case 'isolate': {
-      const near = lanes([wall.node]);
-      return [{ near, far: all.filter((lane) => !near.includes(lane)), oneWay: false }];
+      const near = lanes([partition.node]);
+      return [{ near, far: allLanes.filter((lane) => !near.includes(lane)), oneWay: false }];
     }
     case 'majorityRing':
-      return all.flatMap((a) =>
-        all
-          .filter((b) => a < b && separates(wall, names[a] ?? '', names[b] ?? ''))
+      return allLanes.flatMap((a) =>
+        allLanes
+          .filter((b) => a < b && separates(partition, names[a] ?? '', names[b] ?? ''))
           .map((b) => ({ near: [a], far: [b], oneWay: false })),
       );
     default:
-      return unreachable(wall);
+      return unreachable(partition);
   }
 }
 
-function apart(groups: readonly (readonly number[])[]): Sides[] {
+function pairGroups(groups: readonly (readonly number[])[]): Sides[] {
   return groups.flatMap((near, place) =>
     groups.slice(place + 1).map((far) => ({ near, far, oneWay: false })),
   );
 }
 
-/** The points whose product with `normal` is `offset`; near has less, far has more. */
+/**
+ * A line: the points whose dot product with `normal` equals `offset`. The dot product is lower on
+ * the near side.
+ */
 interface Line {
   readonly normal: Point;
   readonly offset: number;
@@ -131,37 +145,37 @@ interface Line {
 
 const ANGLES = 72;
 
-/** The line that leaves most room on both of its sides, if it leaves enough to be drawn. */
+/** Returns the separating line with the widest margin, or null if the margin is too narrow. */
 function lineCut(sides: Sides, layout: Layout): Cut | null {
   const { near, far } = sides;
   const { at, size } = layout;
   if (near.length === 0 || far.length === 0) return null;
   let best: Line | null = null;
-  let most = 2 * size.radius + 12;
+  let bestMargin = 2 * size.radius + 12;
   for (let turn = 0; turn < ANGLES; turn++) {
     const angle = (turn / ANGLES) * 2 * Math.PI;
     const normal = { x: Math.cos(angle), y: Math.sin(angle) };
-    const high = Math.max(...near.map((lane) => product(at[lane], normal)));
-    const low = Math.min(...far.map((lane) => product(at[lane], normal)));
-    if (low - high <= most + 1e-6) continue;
-    most = low - high;
+    const high = Math.max(...near.map((lane) => dot(at[lane], normal)));
+    const low = Math.min(...far.map((lane) => dot(at[lane], normal)));
+    if (low - high <= bestMargin + 1e-6) continue;
+    bestMargin = low - high;
     best = { normal, offset: (low + high) / 2 };
   }
-  return best && lengthOf(best, sides, layout);
+  return best && clipLine(best, sides, layout);
 }
 
-/** Farther than what it cuts; not so far that it seems to cut what is open. */
-const PAST = 14;
+/** Overhang of a cut. It is short, so that the cut does not seem to cross open links. */
+const OVERHANG = 14;
 
-/** As long as reaches past all that it cuts. */
-function lengthOf({ normal, offset }: Line, { near, far, oneWay }: Sides, layout: Layout): Cut {
+/** Clips a line to a segment that extends just past every link that it cuts. */
+function clipLine({ normal, offset }: Line, { near, far, oneWay }: Sides, layout: Layout): Cut {
   const { at } = layout;
   const ahead = { x: -normal.y, y: normal.x };
   const places = near.flatMap((a) =>
     far.map((b) => {
-      const [low, high] = [product(at[a], normal), product(at[b], normal)];
-      const share = (offset - low) / (high - low);
-      return product(at[a], ahead) * (1 - share) + product(at[b], ahead) * share;
+      const [low, high] = [dot(at[a], normal), dot(at[b], normal)];
+      const fraction = (offset - low) / (high - low);
+      return dot(at[a], ahead) * (1 - fraction) + dot(at[b], ahead) * fraction;
     }),
   );
   const point = (place: number): Point => ({
@@ -169,16 +183,16 @@ function lengthOf({ normal, offset }: Line, { near, far, oneWay }: Sides, layout
     y: normal.y * offset + ahead.y * place,
   });
   return {
-    from: point(Math.min(...places) - PAST),
-    to: point(Math.max(...places) + PAST),
+    from: point(Math.min(...places) - OVERHANG),
+    to: point(Math.max(...places) + OVERHANG),
     blocks: oneWay ? normal : null,
   };
 }
 
 const SHORT = 13;
 
-/** Across the middle of one link. */
-function across(from: Point, to: Point, oneWay: boolean): Cut {
+/** Returns a cut across the middle of one link. */
+function cutAcross(from: Point, to: Point, oneWay: boolean): Cut {
   const whole = Math.max(1, distance(from, to));
   const ahead = { x: (to.x - from.x) / whole, y: (to.y - from.y) / whole };
   const middle = between(from, to, 0.5);
@@ -189,11 +203,11 @@ function across(from: Point, to: Point, oneWay: boolean): Cut {
   };
 }
 
-function product(point: Point | undefined, { x, y }: Point): number {
+function dot(point: Point | undefined, { x, y }: Point): number {
   return (point?.x ?? 0) * x + (point?.y ?? 0) * y;
 }
 
-/** The network raised it: it is one. */
-function wallOf(wall: Json): Wall {
-  return wall as unknown as Wall;
+/** The cast is safe because the network recorded the partition. */
+function asPartition(partition: Json): Partition {
+  return partition as unknown as Partition;
 }

@@ -1,13 +1,13 @@
-/** What a visitor does to the picture: looks at something, without going to when it happened. */
+/** User actions in the topology panel. Selecting an event here does not move the playhead. */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { pointAt } from '../../editing/do.ts';
-import { holding } from '../../editing/holding.ts';
+import { handlePointer } from '../../editing/apply-edit.ts';
+import { editorStore } from '../../editing/editor-state.ts';
 import { clearSelection, pause, player } from '../../session/player.ts';
 import { isShown } from '../../axis/steps.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import type { ClientPoint, ToolTarget } from '../../timeline/props.ts';
 
-/** Pauses, so that the event stays in view. */
+/** Selects an event and pauses playback, so that the event stays in view. */
 export function inspect(event: number): void {
   player.setState((state) => ({ ...pause(state), selected: event }));
 }
@@ -16,8 +16,8 @@ export function inspectNothing(): void {
   player.setState(clearSelection());
 }
 
-/** The last thing worth seeing that happened to a node, up to an event; 0 if nothing did. */
-export function lastEventOn(trace: Trace, lane: number, until: number): number {
+/** Returns a node's last visible event up to `until`, or 0 if it has no events. */
+export function findLastEvent(trace: Trace, lane: number, until: number): number {
   const { all } = player.getState();
   let found = 0;
   for (let event = until; event >= 0; event--) {
@@ -28,18 +28,18 @@ export function lastEventOn(trace: Trace, lane: number, until: number): number {
   return found;
 }
 
-/** Uses the selected tool; without one, selects what was clicked. */
-export function touch(
+/** Applies the selected tool, or selects the clicked event if there is no tool. */
+export function handleClick(
   run: OpenRecording,
   event: number,
   target: ToolTarget,
   at: ClientPoint,
 ): void {
-  if (holding.getState().tool === null) inspect(event);
-  else pointAt(run, target, at);
+  if (editorStore.getState().tool === null) inspect(event);
+  else handlePointer(run, target, at);
 }
 
-/** A node as a target, at the playhead. */
+/** Returns a node at the playhead as a tool target. */
 export function nodeTarget(lane: number): ToolTarget {
   return { on: 'lane', lane, at: Math.floor(player.getState().at) };
 }

@@ -1,13 +1,17 @@
-/** What is under the pointer among all that is not a node. */
+/** Hit testing for everything except nodes. */
 import { distance, distanceTo, type Point } from '../../canvas/geometry.ts';
 import type { Ground, Traffic } from './scene.ts';
 
-/** A finger is broader than a message. */
+/** The hit radius is larger than a message, to suit touch input. */
 const REACH = 14;
-const WALL_REACH = 9;
+const PARTITION_REACH = 9;
 
-/** The event that it stands for; null where there is nothing. */
-export function hitAt({ walls, queues }: Ground, { messages, losses }: Traffic, point: Point) {
+/** Returns the event of the mark at a point, or null. */
+export function hitTest(
+  { partitions, queues }: Ground,
+  { messages, losses }: Traffic,
+  point: Point,
+) {
   const marks = [...losses, ...messages, ...queues];
   let [found, least] = [null as number | null, REACH];
   for (const { event, at } of marks) {
@@ -15,6 +19,8 @@ export function hitAt({ walls, queues }: Ground, { messages, losses }: Traffic, 
     if (away >= least) continue;
     [found, least] = [event, away];
   }
-  const wall = walls.find(({ from, to }) => distanceTo([from, to], point) < WALL_REACH);
-  return found ?? wall?.event ?? null;
+  const partition = partitions.find(
+    ({ from, to }) => distanceTo([from, to], point) < PARTITION_REACH,
+  );
+  return found ?? partition?.event ?? null;
 }

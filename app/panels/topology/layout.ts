@@ -1,7 +1,6 @@
 /**
- * Where the nodes stand: on a ring, with its clients outside, or in columns by group. A function
- * of the nodes, of which of them talk to each other, and of the room there is, so that the same
- * run always looks the same.
+ * Node layout: a ring with clients outside it, or columns by group. The layout depends only on the
+ * nodes, their message pairs and the available space, so a run always looks the same.
  *
  *      A ──     S1           A     S1
  *            S5    S2
@@ -9,7 +8,7 @@
  */
 import type { NodeInfo } from '../../../sim-core/trace/columns.ts';
 import type { Point } from '../../canvas/geometry.ts';
-import type { TalkingPair, Talk } from './talk.ts';
+import type { LanePair, Communication } from './communication.ts';
 
 export const SHAPES = ['ring', 'columns'] as const;
 export type LayoutShape = (typeof SHAPES)[number];
@@ -20,7 +19,7 @@ export interface StageSize {
   readonly height: number;
 }
 
-/** How large a node is drawn, and what it takes with its timers and words, from its middle. */
+/** A node's radius, and the space that its timers and captions need around its centre. */
 interface NodeSize {
   readonly name: 'large' | 'middle' | 'compact' | 'small';
   readonly radius: number;
@@ -33,11 +32,11 @@ export interface Layout {
   readonly shape: LayoutShape;
   readonly size: NodeSize;
   readonly room: StageSize;
-  /** The middles of the nodes, by lane. */
+  /** Node centres, by lane. */
   readonly at: readonly Point[];
 }
 
-/** From the best to the least; the small one is all that a crowd gets. */
+/** Largest first. The last is the fallback for many nodes. */
 const SIZES: readonly NodeSize[] = [
   { name: 'large', radius: 30, aside: 58, above: 46, below: 82 },
   { name: 'middle', radius: 21, aside: 40, above: 33, below: 54 },
@@ -45,27 +44,35 @@ const SIZES: readonly NodeSize[] = [
   { name: 'small', radius: 11, aside: 14, above: 14, below: 14 },
 ];
 
-export type Who = readonly Pick<NodeInfo, 'group'>[];
-export type Talks = Pick<Talk, 'pairs' | 'callers'>;
+export type NodeGroups = readonly Pick<NodeInfo, 'group'>[];
+export type Connectivity = Pick<Communication, 'pairs' | 'callers'>;
 
-/** A ring where peers talk among each other; otherwise columns. */
-export function shapeFor(who: Who, talk: Talks): LayoutShape {
-  return peersOf(who, talk.pairs).length > 0 ? 'ring' : 'columns';
+/** Chooses a ring if peers talk to each other, and columns otherwise. */
+export function chooseShape(nodes: NodeGroups, connectivity: Connectivity): LayoutShape {
+  return findPeers(nodes, connectivity.pairs).length > 0 ? 'ring' : 'columns';
 }
 
-export function layOutNodes(who: Who, talk: Talks, shape: LayoutShape, room: StageSize): Layout {
+export function layOutNodes(
+  nodes: NodeGroups,
+  connectivity: Connectivity,
+  shape: LayoutShape,
+  room: StageSize,
+): Layout {
   let at: readonly Point[] = [];
   for (const size of SIZES) {
-    at = shape === 'ring' ? onRing(who, talk, size, room) : inColumns(who, talk, size, room);
+    at =
+      shape === 'ring'
+        ? layOutOnRing(nodes, connectivity, size, room)
+        : layOutInColumns(nodes, connectivity, size, room);
     if (fits(at, size, room)) return { shape, size, room, at };
   }
   return { shape, size: SIZES.at(-1)!, room, at };
 }
 
-/** The largest group whose members talk to each other; empty if there is none. */
-export function peersOf(who: Who, pairs: readonly TalkingPair[]): readonly number[] {
+/** Returns the largest group whose members talk to each other, or an empty list. */
+export function findPeers(nodes: NodeGroups, pairs: readonly LanePair[]): readonly number[] {
   const groups = new Map<string, number[]>();
-  who.forEach(({ group }, lane) => groups.set(group, [...(groups.get(group) ?? []), lane]));
+  nodes.forEach(({ group }, lane) => groups.set(group, [...(groups.get(group) ?? []), lane]));
   const rings = [...groups.values()].filter((lanes) => {
     const within = pairs.filter((pair) => pair.lanes.every((lane) => lanes.includes(lane)));
     return lanes.length >= 3 && within.length >= lanes.length - 1;
@@ -73,18 +80,23 @@ export function peersOf(who: Who, pairs: readonly TalkingPair[]): readonly numbe
   return rings.toSorted((a, b) => b.length - a.length)[0] ?? [];
 }
 
-function onRing(who: Who, { pairs }: Talks, size: NodeSize, room: StageSize): Point[] {
-  const peers = peersOf(who, pairs);
-  const inside = peers.length > 0 ? peers : who.map((_, lane) => lane);
-  const outside = who.map((_, lane) => lane).filter((lane) => !inside.includes(lane));
+function layOutOnRing(
+  nodes: NodeGroups,
+  { pairs }: Connectivity,
+  size: NodeSize,
+  room: StageSize,
+): Point[] {
+  const peers = findPeers(nodes, pairs);
+  const inside = peers.length > 0 ? peers : nodes.map((_, lane) => lane);
+  const outside = nodes.map((_, lane) => lane).filter((lane) => !inside.includes(lane));
   const isWide = room.width >= 0.8 * room.height;
-  const facing = facingOf(inside, outside, pairs, isWide);
-  const circle = circleIn(size, room, isWide, facing);
+  const facing = assignSides(inside, outside, pairs, isWide);
+  const circle = fitCircle(size, room, isWide, facing);
   const at: Point[] = [];
   inside.forEach((lane, place) => (at[lane] = onCircle(circle, place / inside.length)));
   const [before, behind] = facing;
   for (const [lanes, side] of [[before, -1] as const, [behind, 1] as const]) {
-    standBeside(at, lanes, { circle, side, isWide, size, room });
+    placeOutside(at, lanes, { circle, side, isWide, size, room });
   }
   return at;
 }
@@ -93,7 +105,7 @@ interface Circle extends Point {
   readonly radius: number;
 }
 
-/** From the top, with the clock. */
+/** Clockwise from the top. */
 function onCircle({ x, y, radius }: Circle, turn: number): Point {
   const angle = (turn - 0.25) * 2 * Math.PI;
   return { x: x + radius * Math.cos(angle), y: y + radius * Math.sin(angle) };
@@ -101,11 +113,14 @@ function onCircle({ x, y, radius }: Circle, turn: number): Point {
 
 type Facing = readonly [before: readonly number[], behind: readonly number[]];
 
-/** An outer node is placed beside the nodes it talks to most; in doubt beside the first. */
-function facingOf(
+/**
+ * Puts each node outside the ring on the side of the ring nodes that it talks to most. The default
+ * is the first side.
+ */
+function assignSides(
   inside: readonly number[],
   outside: readonly number[],
-  pairs: readonly TalkingPair[],
+  pairs: readonly LanePair[],
   isWide: boolean,
 ): Facing {
   const unit = { x: 0, y: 0, radius: 1 };
@@ -128,9 +143,11 @@ function facingOf(
   return [onSide(false), onSide(true)];
 }
 
-/** As large as there is room for beside those who stand outside, the whole in the middle. */
-function circleIn(size: NodeSize, room: StageSize, isWide: boolean, facing: Facing): Circle {
-  const [before, behind] = facing.map((lanes) => depthOf(lanes.length, size, room, isWide));
+/**
+ * Returns the largest circle that leaves room for the outer nodes, with the whole layout centred.
+ */
+function fitCircle(size: NodeSize, room: StageSize, isWide: boolean, facing: Facing): Circle {
+  const [before, behind] = facing.map((lanes) => getDepth(lanes.length, size, room, isWide));
   const taken = (before ?? 0) + (behind ?? 0);
   const width = room.width - (isWide ? taken : 0) - 2 * size.aside;
   const height = room.height - (isWide ? 0 : taken) - size.above - size.below;
@@ -143,20 +160,20 @@ function circleIn(size: NodeSize, room: StageSize, isWide: boolean, facing: Faci
   };
 }
 
-/** What a row of nodes outside the ring takes of the room, with the way to it. */
-function depthOf(count: number, size: NodeSize, room: StageSize, isWide: boolean): number {
+/** Returns the space needed by the nodes outside the ring, including their links. */
+function getDepth(count: number, size: NodeSize, room: StageSize, isWide: boolean): number {
   if (count === 0) return 0;
-  const one = isWide ? 2 * size.aside : size.above + size.below;
-  return one * ranksOf(count, size, room, isWide) + size.radius;
+  const nodeExtent = isWide ? 2 * size.aside : size.above + size.below;
+  return nodeExtent * countRanks(count, size, room, isWide) + size.radius;
 }
 
-function ranksOf(count: number, size: NodeSize, room: StageSize, isWide: boolean): number {
-  const one = isWide ? size.above + size.below : 2 * size.aside;
-  const most = Math.max(1, Math.floor((isWide ? room.height : room.width) / one));
-  return Math.ceil(count / most);
+function countRanks(count: number, size: NodeSize, room: StageSize, isWide: boolean): number {
+  const nodeExtent = isWide ? size.above + size.below : 2 * size.aside;
+  const perRank = Math.max(1, Math.floor((isWide ? room.height : room.width) / nodeExtent));
+  return Math.ceil(count / perRank);
 }
 
-interface Beside {
+interface SidePlacement {
   readonly circle: Circle;
   readonly side: 1 | -1;
   readonly isWide: boolean;
@@ -164,74 +181,81 @@ interface Beside {
   readonly room: StageSize;
 }
 
-/** Farther from the ring where there is room to spare, so that what is underway can be seen. */
-const FARTHEST = 150;
+/** Maximum gap to the ring. Spare space widens the gap, so that in-flight messages are visible. */
+const MAX_GAP = 150;
 
-function standBeside(at: Point[], lanes: readonly number[], beside: Beside): void {
-  const { circle, side, isWide, size, room } = beside;
-  const ranks = ranksOf(lanes.length, size, room, isWide);
+function placeOutside(at: Point[], lanes: readonly number[], placement: SidePlacement): void {
+  const { circle, side, isWide, size, room } = placement;
+  const ranks = countRanks(lanes.length, size, room, isWide);
   const perRank = Math.ceil(lanes.length / Math.max(1, ranks));
   const deep = isWide ? 2 * size.aside : size.above + size.below;
   const [reach, free] = isWide
     ? [size.aside, side < 0 ? circle.x : room.width - circle.x]
     : [side < 0 ? size.above : size.below, side < 0 ? circle.y : room.height - circle.y];
   const edge = free - circle.radius - deep / 2 - reach - deep * (ranks - 1);
-  const away = circle.radius + deep / 2 + Math.max(size.radius, Math.min(edge, FARTHEST));
+  const away = circle.radius + deep / 2 + Math.max(size.radius, Math.min(edge, MAX_GAP));
   lanes.forEach((lane, place) => {
     const rank = Math.floor(place / perRank);
     const inRank = Math.min(perRank, lanes.length - rank * perRank);
     const across = side * (away + deep * rank);
     const spread = isWide ? room.height : room.width;
     const lead = isWide ? (size.above - size.below) / 2 : 0;
-    const along = spread / 2 + lead + offsetIn(place % perRank, inRank, { spread, size, isWide });
+    const along = spread / 2 + lead + getOffset(place % perRank, inRank, { spread, size, isWide });
     at[lane] = isWide ? { x: circle.x + across, y: along } : { x: along, y: circle.y + across };
   });
 }
 
 interface Rank {
-  /** How long it is. */
+  /** Length of the row or column. */
   readonly spread: number;
   readonly size: NodeSize;
-  /** It runs downwards. */
+  /** True for a column. */
   readonly isWide: boolean;
 }
 
-/** From the middle of a row or column. */
-function offsetIn(place: number, count: number, { spread, size, isWide }: Rank): number {
-  const one = isWide ? size.above + size.below : 2 * size.aside;
-  return (place - (count - 1) / 2) * Math.min(spread / count, one * 1.5);
+/** Returns the offset from the middle of a row or column. */
+function getOffset(place: number, count: number, { spread, size, isWide }: Rank): number {
+  const nodeExtent = isWide ? size.above + size.below : 2 * size.aside;
+  return (place - (count - 1) / 2) * Math.min(spread / count, nodeExtent * 1.5);
 }
 
-/** Farther apart, a group no longer looks like one. */
-const WIDEST_COLUMN = 340;
+/** With wider spacing, a group would no longer look like a group. */
+const MAX_COLUMN_WIDTH = 340;
 
-/** Those who call stand left, whom they call right; each group in as many columns as it needs. */
-function inColumns(who: Who, { callers }: Talks, size: NodeSize, room: StageSize): Point[] {
+/**
+ * Puts callers on the left and servers on the right. Each group gets as many columns as it needs.
+ */
+function layOutInColumns(
+  nodes: NodeGroups,
+  { callers }: Connectivity,
+  size: NodeSize,
+  room: StageSize,
+): Point[] {
   const groups = new Map<string, number[]>();
-  who.forEach(({ group }, lane) => groups.set(group, [...(groups.get(group) ?? []), lane]));
+  nodes.forEach(({ group }, lane) => groups.set(group, [...(groups.get(group) ?? []), lane]));
   const isCalling = (lanes: readonly number[]) => lanes.some((lane) => callers.has(lane));
   const ordered = [...groups.values()].toSorted(
     (a, b) => Number(isCalling(b)) - Number(isCalling(a)),
   );
   const columns = ordered.flatMap((lanes) => {
-    const ranks = ranksOf(lanes.length, size, room, true);
+    const ranks = countRanks(lanes.length, size, room, true);
     const rows = Math.ceil(lanes.length / ranks);
     return Array.from({ length: ranks }, (_, rank) => lanes.slice(rank * rows, (rank + 1) * rows));
   });
-  const across = Math.min(room.width / Math.max(1, columns.length), WIDEST_COLUMN);
+  const across = Math.min(room.width / Math.max(1, columns.length), MAX_COLUMN_WIDTH);
   const at: Point[] = [];
   const rank: Rank = { spread: room.height, size, isWide: true };
   columns.forEach((lanes, column) => {
     const x = room.width / 2 + (column - (columns.length - 1) / 2) * across;
     const middle = (room.height + size.above - size.below) / 2;
     lanes.forEach((lane, row) => {
-      at[lane] = { x, y: middle + offsetIn(row, lanes.length, rank) };
+      at[lane] = { x, y: middle + getOffset(row, lanes.length, rank) };
     });
   });
   return at;
 }
 
-/** Whether every node has its room, and none is in that of another. */
+/** True if every node is inside the area and no two overlap. */
 function fits(at: readonly Point[], size: NodeSize, room: StageSize): boolean {
   const { aside, above, below } = size;
   const isWithin = ({ x, y }: Point) =>

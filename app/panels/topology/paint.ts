@@ -1,9 +1,12 @@
-/** Strokes a scene. It decides nothing: where and what is the scene's, which colour the theme's. */
-import { fillBox, strokeBox, strokePath, write } from '../../canvas/brush.ts';
+/**
+ * Topology painter. The scene supplies the shapes and positions, and the theme supplies the
+ * colours.
+ */
+import { fillBox, strokeBox, strokePath, drawLabel } from '../../canvas/brush.ts';
 import type { Brush, Pen } from '../../canvas/brush.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { boxAbout, line, type Point } from '../../canvas/geometry.ts';
-import type { Wording } from './labels.ts';
+import { boxAround, line, type Point } from '../../canvas/geometry.ts';
+import type { TrafficLabel } from './labels.ts';
 import type { Layout } from './layout.ts';
 import type { QueueMark } from './queues.ts';
 import type {
@@ -13,37 +16,42 @@ import type {
   MessageMark,
   TimerMark,
   Traffic,
-  TopologyWall,
+  PartitionMark,
 } from './scene.ts';
-import type { LinkCurve } from './way.ts';
+import type { LinkCurve } from './curve.ts';
 
-export interface Look {
+export interface PaintOptions {
   readonly palette: Palette;
-  /** Calm while time runs; heads and words when it stands. */
+  /** Arrowheads and labels are hidden during playback. */
   readonly playing: boolean;
-  /** The event that is looked at: its message stands out. */
+  /** The selected event, whose message is highlighted. */
   readonly marked: number | null;
-  readonly labels: readonly Wording[];
+  readonly labels: readonly TrafficLabel[];
 }
 
 export function paintGround(brush: Brush, ground: Ground, palette: Palette): void {
-  const { links, walls, queues } = ground;
+  const { links, partitions, queues } = ground;
   for (const link of links) paintLink(brush, link, palette);
-  for (const wall of walls) paintWall(brush, wall, palette);
+  for (const partition of partitions) paintPartition(brush, partition, palette);
   for (const queue of queues) paintQueue(brush, queue, palette);
 }
 
-export function paintTraffic(brush: Brush, traffic: Traffic, layout: Layout, look: Look): void {
-  for (const timer of traffic.timers) paintTimer(brush, timer, layout, look.palette);
-  for (const loss of traffic.losses) paintLoss(brush, loss, look.palette);
-  const radius = radiusOf(traffic.messages.length, layout);
-  for (const message of traffic.messages) paintMessage(brush, message, radius, look);
+export function paintTraffic(
+  brush: Brush,
+  traffic: Traffic,
+  layout: Layout,
+  options: PaintOptions,
+): void {
+  for (const timer of traffic.timers) paintTimer(brush, timer, layout, options.palette);
+  for (const loss of traffic.losses) paintLoss(brush, loss, options.palette);
+  const radius = getRadius(traffic.messages.length, layout);
+  for (const message of traffic.messages) paintMessage(brush, message, radius, options);
   brush.globalAlpha = 1;
-  for (const { label, of } of look.labels) {
-    const { palette } = look;
+  for (const { label, of } of options.labels) {
+    const { palette } = options;
     const color = { message: palette.soft, held: palette.unknown, loss: palette.bad }[of];
     const face = of === 'message' ? 'code' : 'words';
-    write(brush, label, { face, color, halo: palette.paper });
+    drawLabel(brush, label, { face, color, halo: palette.paper });
   }
 }
 
@@ -54,14 +62,14 @@ const LINKS: Readonly<Record<LinkMark['state'], { width: number; dash: readonly 
   broken: { width: 1.5, dash: [3, 7] },
 };
 
-function paintLink(brush: Brush, { way, state }: LinkMark, palette: Palette): void {
+function paintLink(brush: Brush, { curve, state }: LinkMark, palette: Palette): void {
   const colors = { open: palette.rule, closed: palette.rule, clogged: palette.wall };
   const color = state === 'broken' ? palette.bad : colors[state];
-  strokeWay(brush, way, { color, ...LINKS[state] });
+  strokeCurve(brush, curve, { color, ...LINKS[state] });
 }
 
-/** A curve, as pieces: a brush of ours has straight lines only. */
-function strokeWay(brush: Brush, { start, over, end }: LinkCurve, pen: Pen): void {
+/** Approximates a curve with segments, because a `Brush` draws only straight lines. */
+function strokeCurve(brush: Brush, { start, over, end }: LinkCurve, pen: Pen): void {
   const isStraight = Math.hypot(start.x + end.x - 2 * over.x, start.y + end.y - 2 * over.y) < 24;
   const path = isStraight
     ? [start, end]
@@ -74,20 +82,23 @@ function onCurve(a: Point, b: Point, c: Point, t: number): Point {
   return { x: p * a.x + q * b.x + r * c.x, y: p * a.y + q * b.y + r * c.y };
 }
 
-/** Tiles as in the picture of the sockets: hollow until they are sent, full once they have come. */
+/**
+ * Draws a queue with the tiles of the sockets panel: hollow before sending, and filled after
+ * arrival.
+ */
 function paintQueue(brush: Brush, { at, stage, label }: QueueMark, palette: Palette): void {
   const color = stage === 'to be read' ? palette.message : palette.unknown;
-  const box = boxAbout(at, 10, 12);
+  const box = boxAround(at, 10, 12);
   fillBox(brush, box, stage === 'to be read' ? color : palette.unknownSoft, 2);
   strokeBox(brush, box, { color, width: 1.5 }, 2);
-  write(brush, label, { face: 'words', color, halo: palette.paper });
+  drawLabel(brush, label, { face: 'words', color, halo: palette.paper });
 }
 
-/** Half as thick as a wall is, and how far apart its hatching. */
+/** Half the thickness of a partition, and the spacing of its hatching. */
 const HALF = 5;
 const HATCH = 6;
 
-function paintWall(brush: Brush, { from, to, blocks }: TopologyWall, palette: Palette): void {
+function paintPartition(brush: Brush, { from, to, blocks }: PartitionMark, palette: Palette): void {
   const whole = Math.max(1, Math.hypot(to.x - from.x, to.y - from.y));
   const ahead = { x: (to.x - from.x) / whole, y: (to.y - from.y) / whole };
   const on = (along: number, aside: number): Point => ({
@@ -109,7 +120,7 @@ interface Direction {
   readonly color: string;
 }
 
-/** An arrow that runs into the wall from the side from which nothing passes. */
+/** Draws an arrow into a one-way partition from the blocked side. */
 function paintDirection(brush: Brush, { at, blocks, color }: Direction): void {
   const tip = { x: at.x - blocks.x * (HALF + 2), y: at.y - blocks.y * (HALF + 2) };
   const tail = { x: tip.x - blocks.x * 20, y: tip.y - blocks.y * 20 };
@@ -133,19 +144,20 @@ function fillHead(
   brush.fill();
 }
 
-/** Smaller in a crowd. */
-function radiusOf(messages: number, { size }: Layout): number {
+/** Messages are smaller when there are many. */
+function getRadius(messages: number, { size }: Layout): number {
   if (messages > 80 || size.name === 'small') return 4;
   return size.name === 'large' ? 7 : 6;
 }
 
-function paintMessage(brush: Brush, mark: MessageMark, whole: number, look: Look): void {
-  const { palette, playing, marked } = look;
-  const { at, shape, copy, held, event, way, heading } = mark;
+function paintMessage(brush: Brush, mark: MessageMark, whole: number, options: PaintOptions): void {
+  const { palette, playing, marked } = options;
+  const { at, shape, copy, held, event, curve, heading } = mark;
   const radius = copy ? whole * 0.7 : whole;
   const isReply = shape === 'reply';
   const color = isReply ? palette.reply : palette.message;
-  if (event === marked) strokeWay(brush, way, { color, width: 1.5, dash: isReply ? [5, 4] : [] });
+  if (event === marked)
+    strokeCurve(brush, curve, { color, width: 1.5, dash: isReply ? [5, 4] : [] });
   if (!playing) {
     const reach = radius + 6;
     const tip = { x: at.x + Math.cos(heading) * reach, y: at.y + Math.sin(heading) * reach };
@@ -163,7 +175,7 @@ function paintMessage(brush: Brush, mark: MessageMark, whole: number, look: Look
   if (event === marked) paintRing(brush, at, radius + 4, palette.ink);
 }
 
-/** Two bars, as on the timeline: it does not go on. */
+/** Draws a pause symbol, as in the space-time diagram. */
 function paintHold(brush: Brush, { x, y }: Point, radius: number, palette: Palette): void {
   const pen = { color: palette.unknown, width: 2 };
   for (const at of [x - 2.5, x + 2.5]) {
@@ -192,18 +204,18 @@ function paintLoss(brush: Brush, { at: { x, y }, ink }: LossMark, palette: Palet
   brush.globalAlpha = 1;
 }
 
-/** The first ring about a node, and how far the next one is. */
+/** Offset of the first timer ring, and the spacing between rings. */
 const RING = 6;
 const RINGS_APART = 5;
 
-/** An arc that shrinks with the clock until the timer fires; each timer of a node has its ring. */
+/** Draws an arc that shrinks until the timer fires. Each timer of a node has its own ring. */
 function paintTimer(brush: Brush, mark: TimerMark, { at, size }: Layout, palette: Palette): void {
   const middle = at[mark.lane];
   if (!middle) return;
   const radius = size.radius + RING + RINGS_APART * mark.ring;
   brush.beginPath();
   const top = -Math.PI / 2;
-  brush.arc(middle.x, middle.y, radius, top, top + 2 * Math.PI * Math.min(1, mark.share));
+  brush.arc(middle.x, middle.y, radius, top, top + 2 * Math.PI * Math.min(1, mark.fraction));
   brush.strokeStyle = mark.ring === 0 ? palette.accent : palette.soft;
   brush.lineWidth = mark.ring === 0 ? 3 : 2;
   brush.setLineDash(mark.ring === 0 ? [] : [3, 3]);

@@ -1,47 +1,54 @@
 /**
- * What is to be seen of a run at one moment: every mark with its place. A function of the run, the
- * moment and where the nodes stand; `paint.ts` strokes it and decides nothing.
+ * Topology scene: every mark and its position at one moment. The scene is a function of the run,
+ * the moment and the layout. `paint.ts` only draws it.
  */
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import type { Moment } from '../../../sim-core/trace/moment.ts';
-import type { Journey, Spans, TimerSpan } from '../../../sim-core/trace/spans.ts';
+import type { MessageSpan, Spans, TimerSpan } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { fieldsOf } from '../../words/words.ts';
+import { getFields } from '../../text/format-data.ts';
 import { countUpTo } from '../../axis/steps.ts';
-import { once } from '../../page/once.ts';
+import { memoize } from '../../page/memoize.ts';
 import type { Point } from '../../canvas/geometry.ts';
-import { paceOf } from '../../axis/pace.ts';
-import { journeyAt, surveyOf } from '../../survey/survey.ts';
-import { delayWords, lossWords, messageWords } from '../../words/wording.ts';
-import { crosses, cutsOf, isClosed, shareOfCut, type Cut, type CutContext } from './cuts.ts';
-import { peersOf, type Layout } from './layout.ts';
-import { bendBetween, wayOf } from './link-ways.ts';
-import { queuesOn, type QueueMark } from './queues.ts';
-import type { Talk } from './talk.ts';
-import { headingOn, linkBetween, NEARLY, pointOn, shareAt, type LinkCurve } from './way.ts';
+import { getTimeScale } from '../../axis/time-scale.ts';
+import { findSpanByEvent, getTraceIndex } from '../../trace-index/trace-index.ts';
+import { getDelayLabel, getLossLabel, getMessageLabels } from '../../text/labels.ts';
+import {
+  crosses,
+  computeCuts,
+  isBlocked,
+  getCutFraction,
+  type Cut,
+  type CutContext,
+} from './cuts.ts';
+import { findPeers, type Layout } from './layout.ts';
+import { getBend, getCurve } from './link-curves.ts';
+import { getQueueMarks, type QueueMark } from './queues.ts';
+import type { Communication } from './communication.ts';
+import { headingOn, linkBetween, NEARLY, pointOn, getProgress, type LinkCurve } from './curve.ts';
 
-/** What does not move until something happens. */
+/** Marks that change only at events. */
 export interface Ground {
   readonly layout: Layout;
   readonly links: readonly LinkMark[];
-  readonly walls: readonly TopologyWall[];
+  readonly partitions: readonly PartitionMark[];
   readonly queues: readonly QueueMark[];
 }
 
 export interface LinkMark {
   readonly lanes: readonly [number, number];
-  readonly way: LinkCurve;
-  /** Nothing passes a wall; a clogged link holds what it is given; a connection may break. */
+  readonly curve: LinkCurve;
+  /** `closed`: partitioned. `clogged`: messages are held. `broken`: the connection is down. */
   readonly state: 'open' | 'closed' | 'clogged' | 'broken';
 }
 
-export interface TopologyWall extends Cut {
-  /** The event that raised it. */
+export interface PartitionMark extends Cut {
+  /** The event that started the partition. */
   readonly event: number;
 }
 
-/** What moves as time goes on. */
+/** Marks that move with time. */
 export interface Traffic {
   readonly messages: readonly MessageMark[];
   readonly losses: readonly LossMark[];
@@ -49,28 +56,28 @@ export interface Traffic {
 }
 
 export interface MessageMark {
-  /** Where it set out: what is inspected when it is chosen. */
+  /** The departure event, which a click selects. */
   readonly event: number;
   readonly lane: number;
   readonly peer: number;
   readonly at: Point;
   readonly heading: number;
-  readonly way: LinkCurve;
-  readonly share: number;
+  readonly curve: LinkCurve;
+  readonly fraction: number;
   readonly shape: 'request' | 'reply';
   readonly copy: boolean;
-  /** What it says, from the longest. */
+  /** Alternative labels, longest first. */
   readonly words: readonly string[];
-  /** Why it is kept back; '' while it is not. */
+  /** The reason for a delay, or ''. */
   readonly held: string;
-  /** Microseconds until it arrives; null: it will not. */
+  /** Microseconds until it arrives, or null if it never does. */
   readonly left: number | null;
 }
 
 export interface LossMark {
   readonly event: number;
   readonly at: Point;
-  /** 1 at first, and then less until it is gone. */
+  /** Opacity, fading from 1 to 0. */
   readonly ink: number;
   readonly words: string;
 }
@@ -79,181 +86,201 @@ export interface TimerMark {
   readonly event: number;
   readonly lane: number;
   readonly name: string;
-  /** Its place among the names of its node's timers: which ring about the node it is on. */
+  /** Index of the timer's ring around the node. */
   readonly ring: number;
-  /** Of the longest of its name, from 1 to 0. */
-  readonly share: number;
+  /** Remaining time as a fraction of the longest timer with this name. */
+  readonly fraction: number;
   readonly left: number;
 }
 
 export interface Stage {
   readonly trace: Trace;
   readonly spans: Spans;
-  readonly talk: Talk;
+  readonly talk: Communication;
   readonly layout: Layout;
   readonly moment: Moment;
-  /** Where the viewer stands; the moment is after all that came of it. */
+  /** The event at the playhead. `moment` is the state after its immediate consequences. */
   readonly event: number;
 }
 
-export function groundOf(stage: Stage): Ground {
+export function computeGround(stage: Stage): Ground {
   const { trace, talk, layout, moment } = stage;
   const names = trace.nodes.map(({ name }) => name);
-  const walls = moment.walls.flatMap(({ raised, wall }) =>
-    cutsOf(wall, standingOf(stage)).map((cut) => ({ ...cut, event: raised })),
+  const partitions = moment.partitions.flatMap(({ started, wall: partition }) =>
+    computeCuts(partition, getCutContext(stage)).map((cut) => ({ ...cut, event: started })),
   );
   const links = talk.pairs.flatMap(({ lanes }): LinkMark[] => {
     const [a, b] = [layout.at[lanes[0]], layout.at[lanes[1]]];
     if (!a || !b) return [];
-    const way = linkBetween(a, b, bendBetween(layout, ...lanes));
-    return [{ lanes, way, state: linkState(stage, names, lanes) }];
+    const curve = linkBetween(a, b, getBend(layout, ...lanes));
+    return [{ lanes, curve, state: linkState(stage, names, lanes) }];
   });
-  return { layout, links, walls, queues: queuesOn(stage) };
+  return { layout, links, partitions, queues: getQueueMarks(stage) };
 }
 
-/** @param at in microseconds; between two events while playing */
-export function trafficAt(stage: Stage, at: number): Traffic {
+/** @param at in microseconds. During playback, it can lie between two events. */
+export function computeTraffic(stage: Stage, at: number): Traffic {
   return {
-    messages: [...stage.moment.underway, ...arrivedAt(stage, at)].flatMap((journey) =>
-      messageAt(stage, journey, at),
+    messages: [...stage.moment.inFlight, ...findJustArrived(stage, at)].flatMap((span) =>
+      createMessageMark(stage, span, at),
     ),
-    losses: lossesAt(stage, at),
-    timers: stage.moment.timers.flatMap((timer) => timerAt(stage, timer, at)),
+    losses: listLosses(stage, at),
+    timers: stage.moment.timers.flatMap((timer) => createTimerMark(stage, timer, at)),
   };
 }
 
-/** With the playhead at a delivery, the message that has just arrived is still shown. */
-function arrivedAt({ trace, spans, event }: Stage, at: number): Journey[] {
+/** Returns the message that is delivered at the playhead, if any, so that it stays visible. */
+function findJustArrived({ trace, spans, event }: Stage, at: number): MessageSpan[] {
   if (event < 0 || trace.kind(event) !== 'deliver' || trace.at(event) !== at) return [];
-  const journey = journeyAt(trace, spans, event);
-  return journey?.until === event ? [journey] : [];
+  const span = findSpanByEvent(trace, spans, event);
+  return span?.until === event ? [span] : [];
 }
 
 const stops = new WeakMap<Layout, Map<number, number>>();
 
-/** How far a message had come when an event took it or kept it back: to a wall, or nearly there. */
-function stopOf(stage: Stage, event: number): number {
+/**
+ * Returns how far a message got before an event dropped or delayed it: to the partition, or most of
+ * the way.
+ */
+function getStopFraction(stage: Stage, event: number): number {
   const { trace, layout } = stage;
   if (trace.why(event) !== 'partition') return NEARLY;
-  const known = once(stops, layout, () => new Map<number, number>());
-  return once(known, event, () => stopAtWall(stage, event));
+  const cache = memoize(stops, layout, () => new Map<number, number>());
+  return memoize(cache, event, () => stopAtPartition(stage, event));
 }
 
-function stopAtWall(stage: Stage, event: number): number {
+function stopAtPartition(stage: Stage, event: number): number {
   const { trace, spans, layout } = stage;
-  const standing = standingOf(stage);
+  const context = getCutContext(stage);
   const [lane, peer] = [trace.peerLane(event), trace.lane(event)];
-  const wall = spans.walls.find(
-    ({ raised, fell, wall: one }) =>
-      raised < event && (fell < 0 || event < fell) && isClosed(one, standing.names, lane, peer),
+  const partition = spans.partitions.find(
+    ({ started, healed, wall: one }) =>
+      started < event &&
+      (healed < 0 || event < healed) &&
+      isBlocked(one, context.names, lane, peer),
   );
   const [from, to] = [layout.at[lane], layout.at[peer]];
-  if (!wall || !from || !to) return 0.5;
-  const met = cutsOf(wall.wall, standing).filter((cut) => crosses(cut, from, to));
-  const shares = met.map((cut) => shareOfCut(cut, from, to));
-  return shares.length === 0 ? 0.5 : Math.max(0.1, Math.min(...shares) - 0.05);
+  if (!partition || !from || !to) return 0.5;
+  const met = computeCuts(partition.wall, context).filter((cut) => crosses(cut, from, to));
+  const fractions = met.map((cut) => getCutFraction(cut, from, to));
+  return fractions.length === 0 ? 0.5 : Math.max(0.1, Math.min(...fractions) - 0.05);
 }
 
-function standingOf({ trace, talk, layout }: Stage): CutContext {
+function getCutContext({ trace, talk, layout }: Stage): CutContext {
   const names = trace.nodes.map(({ name }) => name);
-  return { names, layout, pairs: talk.pairs, peers: peersOf(trace.nodes, talk.pairs) };
+  return { names, layout, pairs: talk.pairs, peers: findPeers(trace.nodes, talk.pairs) };
 }
 
-function messageAt(stage: Stage, journey: Journey, at: number): MessageMark[] {
+function createMessageMark(stage: Stage, span: MessageSpan, at: number): MessageMark[] {
   const { trace, spans, layout } = stage;
-  const [lane, peer] = [trace.lane(journey.sent), trace.peerLane(journey.sent)];
-  const way = wayOf(layout, lane, peer);
-  if (!way) return [];
-  const share = shareAt(trace, journey, at, (event) => stopOf(stage, event));
-  const { event, shape, words } = sayingOf(trace, spans, journey);
-  const held = journey.delays.findLast((delay) => delay <= stage.moment.event);
+  const [lane, peer] = [trace.lane(span.sent), trace.peerLane(span.sent)];
+  const curve = getCurve(layout, lane, peer);
+  if (!curve) return [];
+  const fraction = getProgress(trace, span, at, (event) => getStopFraction(stage, event));
+  const { event, shape, words } = getLabels(trace, spans, span);
+  const held = span.delays.findLast((delay) => delay <= stage.moment.event);
   return [
     {
-      ...{ event, lane, peer, way, share, shape, words },
-      at: pointOn(way, share),
-      heading: headingOn(way, share),
-      copy: journey.copy > 0,
-      held: held === undefined ? '' : delayWords(trace.why(held)),
-      left: journey.fate === 'delivered' ? trace.at(journey.until) - at : null,
+      event,
+      lane,
+      peer,
+      curve,
+      fraction,
+      shape,
+      words,
+      at: pointOn(curve, fraction),
+      heading: headingOn(curve, fraction),
+      copy: span.copy > 0,
+      held: held === undefined ? '' : getDelayLabel(trace.why(held)),
+      left: span.fate === 'delivered' ? trace.at(span.until) - at : null,
     },
   ];
 }
 
-interface Saying {
+interface MessageLabels {
   readonly event: number;
   readonly shape: 'request' | 'reply';
   readonly words: readonly string[];
 }
 
-const sayings = new WeakMap<Journey, Saying>();
+const labelCache = new WeakMap<MessageSpan, MessageLabels>();
 
-/** What a message says does not change on its way. */
-function sayingOf(trace: Trace, spans: Spans, journey: Journey): Saying {
-  return once(sayings, journey, () => {
-    const survey = surveyOf(trace, spans);
-    const number = survey.journeyOf[journey.from] ?? -1;
-    const event = trace.event(journey.sent);
+/** A message's labels do not change in flight, so they are cached. */
+function getLabels(trace: Trace, spans: Spans, span: MessageSpan): MessageLabels {
+  return memoize(labelCache, span, () => {
+    const traceIndex = getTraceIndex(trace, spans);
+    const number = traceIndex.spanByEvent[span.from] ?? -1;
+    const event = trace.event(span.sent);
     const { type, data, short } = event.said ?? { ...event, short: undefined };
-    const shape = survey.replies[number] === 1 ? 'reply' : 'request';
-    return { event: journey.from, shape, words: messageWords(type, data, short) };
+    const shape = traceIndex.replies[number] === 1 ? 'reply' : 'request';
+    return { event: span.from, shape, words: getMessageLabels(type, data, short) };
   });
 }
 
-/** How long a ✕ stays, as a share of the whole run as it is played. */
+/** Lifetime of a ✕, as a fraction of the run's playback time. */
 const LINGERS = 0.04;
-const MOST_LOSSES = 40;
+const MAX_LOSSES = 40;
 
-/** Those that were lost just now: of each way the last, for the others would lie under it. */
-function lossesAt(stage: Stage, at: number): LossMark[] {
+/**
+ * Returns recent losses. Keeps only the latest loss in each direction of a link, because its mark
+ * would cover the earlier ones.
+ */
+function listLosses(stage: Stage, at: number): LossMark[] {
   const { trace, talk, moment } = stage;
-  const pace = paceOf(trace);
-  const whole = LINGERS * pace.shown(trace.ends);
+  const timeScale = getTimeScale(trace);
+  const whole = LINGERS * timeScale.toAxis(trace.ends);
   const last = countUpTo(talk.lostBy, moment.event);
   const shown = new Map<number, LossMark>();
-  for (const journey of talk.lost.slice(Math.max(0, last - MOST_LOSSES), last)) {
-    const age = pace.shown(at) - pace.shown(trace.at(journey.until));
+  for (const span of talk.lost.slice(Math.max(0, last - MAX_LOSSES), last)) {
+    const age = timeScale.toAxis(at) - timeScale.toAxis(trace.at(span.until));
     if (age >= whole) continue;
-    const [lane, peer] = [trace.lane(journey.sent), trace.peerLane(journey.sent)];
-    const mark = lossAt(stage, journey, whole === 0 ? 1 : 1 - age / whole);
+    const [lane, peer] = [trace.lane(span.sent), trace.peerLane(span.sent)];
+    const mark = createLossMark(stage, span, whole === 0 ? 1 : 1 - age / whole);
     if (mark) shown.set(lane * trace.nodes.length + peer, mark);
   }
   return [...shown.values()];
 }
 
-function lossAt(stage: Stage, journey: Journey, ink: number): LossMark | null {
+function createLossMark(stage: Stage, span: MessageSpan, ink: number): LossMark | null {
   const { trace, layout } = stage;
-  const { sent, until, why } = journey;
-  const way = wayOf(layout, trace.lane(sent), trace.peerLane(sent));
-  if (!way) return null;
-  const share = shareAt(trace, journey, trace.at(until), (event) => stopOf(stage, event));
-  return { event: until, at: pointOn(way, share), ink, words: lossWords(why) };
+  const { sent, until, why } = span;
+  const curve = getCurve(layout, trace.lane(sent), trace.peerLane(sent));
+  if (!curve) return null;
+  const fraction = getProgress(trace, span, trace.at(until), (event) =>
+    getStopFraction(stage, event),
+  );
+  return { event: until, at: pointOn(curve, fraction), ink, words: getLossLabel(why) };
 }
 
-/** A timer that runs longer than several runs says nothing about this one. */
+/** Timers longer than this multiple of the run's length are hidden. */
 const ENDLESS = 4;
 
-function timerAt({ trace, talk, layout }: Stage, timer: TimerSpan, at: number): TimerMark[] {
+function createTimerMark(
+  { trace, talk, layout }: Stage,
+  timer: TimerSpan,
+  at: number,
+): TimerMark[] {
   const { set, lane, name } = timer;
-  const length = lengthOf(trace, timer);
+  const length = getDuration(trace, timer);
   if (length === null || length > trace.ends * ENDLESS || layout.size.name === 'small') return [];
   const left = Math.max(0, trace.at(set) + length - at);
   const longest = talk.longest.get(name) ?? length;
-  const ring = ringOf(talk, name);
-  return [{ event: set, lane, name, ring, share: longest === 0 ? 0 : left / longest, left }];
+  const ring = getRingIndex(talk, name);
+  return [{ event: set, lane, name, ring, fraction: longest === 0 ? 0 : left / longest, left }];
 }
 
 const lengths = new WeakMap<TimerSpan, number | null>();
 
-/** For how long it was set: read once, and not on every frame. */
-function lengthOf(trace: Trace, timer: TimerSpan): number | null {
-  return once(lengths, timer, () => {
-    const { length } = fieldsOf(trace.event(timer.set).data);
+/** Returns a timer's duration. Cached, so that it is not read on every frame. */
+function getDuration(trace: Trace, timer: TimerSpan): number | null {
+  return memoize(lengths, timer, () => {
+    const { length } = getFields(trace.event(timer.set).data);
     return typeof length === 'number' ? length : null;
   });
 }
 
-/** A timer's place among those of its part, in the order in which they first ran. */
-function ringOf({ longest }: Talk, name: string): number {
+/** Returns a timer's index among its part's timers, in order of first use. */
+function getRingIndex({ longest }: Communication, name: string): number {
   const part = name.slice(0, name.lastIndexOf('/') + 1);
   return Math.max(0, [...longest.keys()].filter((other) => other.startsWith(part)).indexOf(name));
 }
@@ -263,11 +290,11 @@ function linkState(
   names: readonly NodeId[],
   [a, b]: readonly [number, number],
 ): LinkMark['state'] {
-  const isShut = moment.walls.some(
-    ({ wall }) => isClosed(wall, names, a, b) || isClosed(wall, names, b, a),
+  const isShut = moment.partitions.some(
+    ({ wall: partition }) => isBlocked(partition, names, a, b) || isBlocked(partition, names, b, a),
   );
   if (isShut) return 'closed';
-  for (const { kind, from } of moment.stretches) {
+  for (const { kind, from } of moment.intervals) {
     if (kind === 'broken') {
       const ends = [trace.lane(from), trace.peerLane(from)];
       if (ends.includes(a) && ends.includes(b)) return 'broken';
@@ -278,9 +305,9 @@ function linkState(
   return 'open';
 }
 
-/** Whether a clog holds what goes between two nodes, either way. */
+/** True if a clog holds messages between two nodes, in either direction. */
 function isClogged(data: Json, a: string | undefined, b: string | undefined): boolean {
-  const { from, to } = fieldsOf(data);
+  const { from, to } = getFields(data);
   const fits = (named: Json | undefined, name: string | undefined) =>
     named === undefined || named === '' || named === name;
   return (fits(from, a) && fits(to, b)) || (fits(from, b) && fits(to, a));

@@ -1,29 +1,44 @@
-/** Who waits for whom, at the playhead: a graph that grows while the run plays. */
+/** Wait-for graph panel. Shows the graph at the playhead. */
 import { useMemo, type CSSProperties } from 'react';
 import { useStore } from 'zustand';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { jumpTo } from '../../session/navigate.ts';
 import { currentEvent, player } from '../../session/player.ts';
-import { handlingOf } from '../../survey/changes.ts';
-import { lengthWords } from '../../words/wording.ts';
-import { boxFor, pathOf, spotsOf, TALL, WIDE, type Box, type Spot } from './lay-out.ts';
-import { pastWaits, thingsOf, waitsAt, type Arrow, type Thing, type WaitsAt } from './waits-at.ts';
-import { findingOf, sentencesOf } from './waits-words.ts';
+import { findInputRange } from '../../trace-index/changes.ts';
+import { formatDuration } from '../../text/labels.ts';
+import {
+  getBoxSize,
+  arrowPath,
+  placeVertices,
+  HEIGHT,
+  WIDTH,
+  type Box,
+  type Spot,
+} from './layout.ts';
+import {
+  listPastWaits,
+  listVertices,
+  computeWaits,
+  type Arrow,
+  type WaitVertex,
+  type WaitsView,
+} from './waits-at.ts';
+import { summarizeWaits, describeWaits } from './waits-text.ts';
 import beside from '../../style/beside.module.css';
 import styles from './waits.module.css';
 
 export default function WaitsPanel({ run: { trace } }: { readonly run: OpenRecording }) {
   const event = useStore(player, (state) => currentEvent(state, trace));
-  const until = event < 0 ? event : handlingOf(trace, event).last;
-  const waits = useMemo(() => waitsAt(trace, until), [trace, until]);
+  const until = event < 0 ? event : findInputRange(trace, event).last;
+  const waits = useMemo(() => computeWaits(trace, until), [trace, until]);
   return (
     <section className={`${beside['panel']} ${styles['panel']}`} aria-label="Who waits for whom">
-      <h2 data-stuck={waits.stuck.length > 0 || undefined}>{findingOf(waits)}</h2>
-      {waits.things.length > 0 && <Picture trace={trace} waits={waits} />}
+      <h2 data-stuck={waits.stuck.length > 0 || undefined}>{summarizeWaits(waits)}</h2>
+      {waits.vertices.length > 0 && <Graph trace={trace} waits={waits} />}
       <div className={`${beside['told']} ${styles['told']}`}>
         <ol>
-          {sentencesOf(waits).map(({ event: began, text }) => (
+          {describeWaits(waits).map(({ event: began, text }) => (
             <li key={`${began} ${text}`}>
               <button type="button" {...jumpTo(trace, began)}>
                 {text}
@@ -31,28 +46,28 @@ export default function WaitsPanel({ run: { trace } }: { readonly run: OpenRecor
             </li>
           ))}
         </ol>
-        {waits.arrows.some(({ says }) => says === 'waits') ? (
-          <Signs waits={waits} />
+        {waits.arrows.some(({ relation }) => relation === 'waits') ? (
+          <Legend waits={waits} />
         ) : (
-          <Past trace={trace} until={until} />
+          <PastWaits trace={trace} until={until} />
         )}
       </div>
     </section>
   );
 }
 
-/** Where nothing waits now: what did before, and the way there. */
-function Past({ trace, until }: { readonly trace: Trace; readonly until: number }) {
-  const waits = pastWaits(trace, until);
-  if (waits.length === 0) return <p className={styles['signs']}>None had to wait before.</p>;
+/** Lists earlier waits, with links to them. Shown when nothing is waiting. */
+function PastWaits({ trace, until }: { readonly trace: Trace; readonly until: number }) {
+  const waits = listPastWaits(trace, until);
+  if (waits.length === 0) return <p className={styles['signs']}>There were no earlier waits.</p>;
   return (
     <>
-      <p className={styles['signs']}>Before, they waited for longest:</p>
+      <p className={styles['signs']}>Longest earlier waits:</p>
       <ol>
         {waits.map(({ event, by, of, took }) => (
           <li key={event}>
             <button type="button" {...jumpTo(trace, event)}>
-              {by} for {of}, {lengthWords(took)}
+              {by} waited for {of}, {formatDuration(took)}
             </button>
           </li>
         ))}
@@ -61,50 +76,50 @@ function Past({ trace, until }: { readonly trace: Trace; readonly until: number 
   );
 }
 
-interface PictureProps {
+interface GraphProps {
   readonly trace: Trace;
-  readonly waits: WaitsAt;
+  readonly waits: WaitsView;
 }
 
-function Picture({ trace, waits: { things, arrows, stuck } }: PictureProps) {
-  const spots = useMemo(() => spotsOf(thingsOf(trace), things), [trace, things]);
-  const isStuck = ({ id }: Thing) =>
+function Graph({ trace, waits: { vertices, arrows, stuck } }: GraphProps) {
+  const spots = useMemo(() => placeVertices(listVertices(trace), vertices), [trace, vertices]);
+  const isStuck = ({ id }: WaitVertex) =>
     stuck.includes(id) || arrows.some((arrow) => arrow.isStuck && arrow.to === id);
   return (
     <div className={`${beside['picture']} ${styles['picture']}`}>
-      <svg viewBox={`0 0 ${WIDE} ${TALL}`} aria-hidden>
-        <Heads />
+      <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden>
+        <Arrowheads />
         {arrows.map((arrow) => (
           <path
             key={`${arrow.from}>${arrow.to}`}
-            d={pathOf(arrow, spots, arrows.some(isOpposite(arrow)))}
-            data-says={arrow.says}
+            d={arrowPath(arrow, spots, arrows.some(isOpposite(arrow)))}
+            data-says={arrow.relation}
             data-stuck={arrow.isStuck || undefined}
             markerEnd={`url(#${arrow.isStuck ? 'waits-stuck' : 'waits-plain'})`}
           />
         ))}
       </svg>
-      {things.map((thing) => (
+      {vertices.map((vertex) => (
         <button
-          key={thing.id}
+          key={vertex.id}
           type="button"
           className={styles['thing']}
-          data-resource={thing.isResource || undefined}
-          data-stuck={isStuck(thing) || undefined}
-          style={placeAt(spots.get(thing.id), boxFor(spots.size))}
-          title={thing.name}
-          {...jumpTo(trace, lastAbout(thing, arrows))}
+          data-resource={vertex.isResource || undefined}
+          data-stuck={isStuck(vertex) || undefined}
+          style={placeAt(spots.get(vertex.id), getBoxSize(spots.size))}
+          title={vertex.name}
+          {...jumpTo(trace, findLastEvent(vertex, arrows))}
         >
-          <b>{thing.name}</b>
-          {thing.system && <span>{thing.system}</span>}
+          <b>{vertex.name}</b>
+          {vertex.system && <span>{vertex.system}</span>}
         </button>
       ))}
     </div>
   );
 }
 
-/** The heads of the arrows: a marker has no colour of its own path in every browser. */
-function Heads() {
+/** One arrowhead per colour, because a marker cannot inherit its path's colour in every browser. */
+function Arrowheads() {
   return (
     <defs>
       {['plain', 'stuck'].map((kind) => (
@@ -129,12 +144,12 @@ function Heads() {
   );
 }
 
-function Signs({ waits: { arrows } }: { readonly waits: WaitsAt }) {
+function Legend({ waits: { arrows } }: { readonly waits: WaitsView }) {
   return (
     <p className={styles['signs']}>
       <span data-says="waits">waits for</span>
-      {arrows.some(({ says }) => says === 'in hands') && (
-        <span data-says="in hands">in the hands of</span>
+      {arrows.some(({ relation }) => relation === 'in hands') && (
+        <span data-says="in hands">held by</span>
       )}
     </p>
   );
@@ -144,15 +159,15 @@ function isOpposite({ from, to }: Arrow) {
   return (other: Arrow): boolean => other.from === to && other.to === from;
 }
 
-/** The latest that was said of it. */
-function lastAbout({ id }: Thing, arrows: readonly Arrow[]): number {
-  const own = arrows.filter(({ from, to }) => from === id || to === id);
-  return Math.max(...own.map(({ event }) => event));
+/** Returns the latest event that involves a vertex. */
+function findLastEvent({ id }: WaitVertex, arrows: readonly Arrow[]): number {
+  const vertexArrows = arrows.filter(({ from, to }) => from === id || to === id);
+  return Math.max(...vertexArrows.map(({ event }) => event));
 }
 
-/** As shares of the picture, which is as large as there is room. */
+/** Uses percentages, because the diagram scales to the available space. */
 function placeAt(spot: Spot | undefined, box: Box): CSSProperties {
   const { x, y } = spot ?? { x: 0, y: 0 };
-  const [width, height] = [`${(100 * box.width) / WIDE}cqw`, `${(100 * box.height) / WIDE}cqw`];
-  return { left: `${(100 * x) / WIDE}%`, top: `${(100 * y) / TALL}%`, width, height };
+  const [width, height] = [`${(100 * box.width) / WIDTH}cqw`, `${(100 * box.height) / WIDTH}cqw`];
+  return { left: `${(100 * x) / WIDTH}%`, top: `${(100 * y) / HEIGHT}%`, width, height };
 }

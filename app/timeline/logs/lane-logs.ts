@@ -1,29 +1,29 @@
 /**
- * Replicated logs at the ends of lanes, as they are at one moment: the same columns in all of them,
- * up to the last entry that any server has.
+ * Layout of the replicated logs at one point in time. All logs share the same columns, up to the
+ * last entry that any server has.
  */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { lossesIn, type LogLoss } from '../../survey/logs/losses.ts';
+import { getLogLosses, type LogLoss } from '../../trace-index/logs/losses.ts';
 import {
   logTableAt,
   type LogCell,
   type LogRow,
   type RowSnapshot,
-} from '../../survey/logs/log-table.ts';
-import { snapshotName } from '../../survey/logs/snapshots.ts';
+} from '../../trace-index/logs/log-table.ts';
+import { snapshotName } from '../../trace-index/logs/snapshots.ts';
 
 export interface LaneLogs {
   readonly columns: readonly LogColumn[];
-  /** Entries before the first column. */
+  /** Number of entries before the first column. */
   readonly before: number;
   readonly logs: readonly LaneLog[];
 }
 
 export interface LogColumn {
   readonly index: number;
-  /** `6`, or `1–5` where none has any of these. */
+  /** The log index (`6`), or a range (`1–5`) if every server has compacted these entries. */
   readonly label: string;
-  /** In CSS pixels: the longest name in it has room, within reason. */
+  /** Width in CSS pixels. Fits the column's longest name, within limits. */
   readonly width: number;
 }
 
@@ -31,11 +31,13 @@ export interface LaneLog {
   readonly lane: number;
   readonly name: string;
   readonly down: boolean;
-  /** In the place of its first entries; of its columns only those count that are shown. */
+  /**
+   * The snapshot that replaces the first entries. Its `columns` counts only the visible columns.
+   */
   readonly snapshot: LaneSnapshot | null;
-  /** By column; null where the log has nothing. */
+  /** Entries by column, or null where the log has none. */
   readonly cells: readonly (LogCell | null)[];
-  /** What it had and has no more, the newest last. */
+  /** Entries that the server has lost, newest last. */
   readonly lost: readonly LogLoss[];
 }
 
@@ -44,38 +46,46 @@ export interface LaneSnapshot extends RowSnapshot {
   readonly width: number;
 }
 
-/** The width of an entry, with what its name and its term take; the gap; what is before all. */
+/**
+ * Widths in CSS pixels: of an entry (minimum, maximum, per character, for its term), of the gap
+ * between entries, and of the left margin.
+ */
 const ENTRY = { least: 40, most: 96, letter: 9, term: 28 } as const;
 const GAP = 3;
-const BEFORE = 10;
-/** Entries that a server lost, at its log's end. */
-const MOST_LOST = 2;
-/** In CSS pixels: a letter of its name, and what is about it; and the room that is always there. */
+const LEFT_MARGIN = 10;
+/** Maximum number of lost entries shown after a log. */
+const MAX_LOST = 2;
+/** Widths of a lost entry in CSS pixels: per character, padding, and the space always reserved. */
 const LOST = { letter: 9, around: 11, least: 34 } as const;
 
-/** @param width what they all have */
-export function laneLogsAt(trace: Trace, event: number, width: number): LaneLogs {
-  const { columns: all, packed, rows } = logTableAt(trace, event);
-  const ends = all.findLastIndex((_, place) => {
-    return rows.some(({ cells, snapshot }) => cells[place] || place < (snapshot?.columns ?? 0));
+/** @param width total width available to a log */
+export function layOutLaneLogs(trace: Trace, event: number, width: number): LaneLogs {
+  const { columns: indices, packed, rows } = logTableAt(trace, event);
+  const lastColumn = indices.findLastIndex((_, position) => {
+    return rows.some(
+      ({ cells, snapshot }) => cells[position] || position < (snapshot?.columns ?? 0),
+    );
   });
   const columns: LogColumn[] = [];
-  const losses = rows.map((row) => lostBy(trace, event, row, all[0] ?? 1));
-  let room = width - BEFORE - Math.max(LOST.least, ...losses.map(lossesWidth));
-  for (let place = ends; place >= 0; place--) {
-    const own = entryWidth(rows, place);
-    room -= own + GAP;
-    if (room < 0 && place < ends) break;
-    const index = all[place] ?? 0;
+  const losses = rows.map((row) => findLostEntries(trace, event, row, indices[0] ?? 1));
+  let remaining = width - LEFT_MARGIN - Math.max(LOST.least, ...losses.map(lossesWidth));
+  for (let position = lastColumn; position >= 0; position--) {
+    const own = entryWidth(rows, position);
+    remaining -= own + GAP;
+    if (remaining < 0 && position < lastColumn) break;
+    const index = indices[position] ?? 0;
     const label = index === packed ? snapshotName(index) : String(index);
     columns.unshift({ index, label, width: own });
   }
-  const first = ends + 1 - columns.length;
+  const first = lastColumn + 1 - columns.length;
   const logs = rows.map(({ lane, name, isDown, cells, snapshot }, row): LaneLog => {
-    const shown = cells.slice(first, ends + 1);
+    const shown = cells.slice(first, lastColumn + 1);
     return {
-      ...{ lane, name, down: isDown, cells: shown },
-      snapshot: snapshot && shownOf(snapshot, columns, first),
+      lane,
+      name,
+      down: isDown,
+      cells: shown,
+      snapshot: snapshot && clipSnapshot(snapshot, columns, first),
       lost: losses[row] ?? [],
     };
   });
@@ -83,7 +93,7 @@ export function laneLogsAt(trace: Trace, event: number, width: number): LaneLogs
   return { columns, before, logs };
 }
 
-function shownOf(
+function clipSnapshot(
   snapshot: RowSnapshot,
   columns: readonly LogColumn[],
   first: number,
@@ -94,41 +104,43 @@ function shownOf(
   return { ...snapshot, columns: own.length, width };
 }
 
-function entryWidth(rows: readonly LogRow[], place: number): number {
+function entryWidth(rows: readonly LogRow[], position: number): number {
   const longest = Math.max(
     ...rows.map(({ cells, snapshot }) => {
-      // Its last column may be the only one that is shown; its edge is broader than an entry's.
-      const isLast = place + 1 === snapshot?.columns;
-      return isLast ? snapshotName(snapshot.last).length + 1 : (cells[place]?.name.length ?? 0);
+      // The snapshot's last column may be its only visible one, and its border is wider.
+      const isLast = position + 1 === snapshot?.columns;
+      return isLast ? snapshotName(snapshot.last).length + 1 : (cells[position]?.name.length ?? 0);
     }),
   );
   return Math.min(ENTRY.most, Math.max(ENTRY.least, longest * ENTRY.letter + ENTRY.term));
 }
 
 /** @param first the index of a log's first cell */
-function lostBy(
+function findLostEntries(
   trace: Trace,
   event: number,
   { lane, cells }: LogRow,
   first: number,
 ): readonly LogLoss[] {
-  const lost = lossesIn(trace).filter((loss) => {
-    return loss.lane === lane && loss.step <= event && !isThere(cells[loss.index - first], loss);
+  const lost = getLogLosses(trace).filter((loss) => {
+    return (
+      loss.lane === lane && loss.step <= event && !isSameEntry(cells[loss.index - first], loss)
+    );
   });
-  return lastOfEach(lost).slice(-MOST_LOST);
+  return newestPerIndex(lost).slice(-MAX_LOST);
 }
 
 function lossesWidth(losses: readonly LogLoss[]): number {
   return losses.reduce((sum, { name }) => sum + name.length * LOST.letter + LOST.around, 0);
 }
 
-function isThere(cell: LogCell | null | undefined, { term, name }: LogLoss): boolean {
+function isSameEntry(cell: LogCell | null | undefined, { term, name }: LogLoss): boolean {
   return cell?.term === term && cell.name === name;
 }
 
-/** At one index only the newest. */
-function lastOfEach(losses: readonly LogLoss[]): readonly LogLoss[] {
-  return losses.filter(({ index }, place) => {
-    return losses.findLastIndex((other) => other.index === index) === place;
+/** Keeps only the newest loss at each index. */
+function newestPerIndex(losses: readonly LogLoss[]): readonly LogLoss[] {
+  return losses.filter(({ index }, position) => {
+    return losses.findLastIndex((other) => other.index === index) === position;
   });
 }

@@ -1,46 +1,46 @@
 /**
- * Messages as arrows at their true latency. What became of a message is in its shape: it arrives
- * with a head, is lost in mid-air, is kept back with a kink, or is still underway when the run
- * ends.
+ * Messages, drawn as arrows with their true latency. The shape shows the delivery outcome. A
+ * delivered message has a head, a lost one ends in a cross, and a delayed one has a kink. A message
+ * may also still be in flight when the run ends.
  */
-import type { Journey } from '../../../sim-core/trace/spans.ts';
+import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { once } from '../../page/once.ts';
-import { headAt, pathOf, type ArrowPath } from './arrow-path.ts';
-import { nameArrow } from './arrow-words.ts';
+import { memoize } from '../../page/memoize.ts';
+import { arrowHead, computeArrowPath, type ArrowPath } from './arrow-path.ts';
+import { placeArrowLabel } from './arrow-labels.ts';
 import { fillBox, fillPath, strokeBox, strokePath } from '../../canvas/brush.ts';
-import { write, type Brush, type Pen } from '../../canvas/brush.ts';
+import { drawLabel, type Brush, type Pen } from '../../canvas/brush.ts';
 import type { Dots } from './dots.ts';
-import { weightOf, type Drawing } from '../sheet/drawing.ts';
-import { between, boxAbout, distance, distanceTo } from '../../canvas/geometry.ts';
-import { line, longestPiece, type Label, type Point } from '../../canvas/geometry.ts';
-import { INK, type Weight } from '../../canvas/ink.ts';
-import { nearest } from '../sheet/nearest.ts';
-import { boxPath, discPath, type LegendEntry } from '../sheet/legend-entry.ts';
+import { getEmphasis, type Drawing } from '../plot/drawing.ts';
+import { between, boxAround, distance, distanceTo } from '../../canvas/geometry.ts';
+import { line, longestSegment, type Label, type Point } from '../../canvas/geometry.ts';
+import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
+import { nearest } from '../plot/nearest.ts';
+import { boxPath, discPath, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { levelBox } from '../../canvas/room.ts';
-import { backgroundOf } from '../../survey/background.ts';
-import type { Survey } from '../../survey/survey.ts';
-import { delayWords, lossWords } from '../../words/wording.ts';
+import { labelBox } from '../../canvas/label-placer.ts';
+import { getBackground } from '../../trace-index/background.ts';
+import type { TraceIndex } from '../../trace-index/trace-index.ts';
+import { getDelayLabel, getLossLabel } from '../../text/labels.ts';
 
 export interface ArrowMark extends ArrowPath {
-  readonly journey: number;
+  readonly message: number;
   readonly sent: number;
   readonly until: number;
   readonly shape: 'request' | 'reply';
-  /** A further copy of the same message: thinner. */
+  /** True for a duplicate, which is drawn thinner. */
   readonly copy: boolean;
-  /** Between servers, beside clients: less is made of it. */
+  /** True for a message between servers in a run with clients. It is drawn fainter. */
   readonly quiet: boolean;
-  /** Nothing came of it: the least is made of it. */
+  /** True for a message that changed nothing, such as a heartbeat. It is drawn faintest. */
   readonly idle: boolean;
-  /** The lesson is not about it, and nor is anything that is looked at. */
-  readonly aside: boolean;
-  readonly weight: Weight;
-  /** The viewer changed what became of it. */
-  readonly byViewer: boolean;
+  /** True for background traffic that is not highlighted. */
+  readonly isBackground: boolean;
+  readonly weight: Emphasis;
+  /** True if the user changed the delivery outcome. */
+  readonly isEdited: boolean;
   readonly label: Label | null;
-  /** Why it was lost or kept back. */
+  /** The reason for the loss or delay. */
   readonly reason: Label | null;
 }
 
@@ -49,9 +49,9 @@ export interface Arrows {
 }
 
 export const arrows = {
-  /** Once for a drawing: a ring about a loss is where the message was. */
+  /** Cached per drawing, because the ring around a loss also needs the arrow's end point. */
   layOut(drawing: Drawing): readonly ArrowMark[] {
-    return once(known, drawing, () => arrowsIn(drawing));
+    return memoize(cache, drawing, () => layOutArrows(drawing));
   },
 
   paint(brush: Brush, { arrows }: Arrows, palette: Palette): void {
@@ -65,200 +65,221 @@ export const arrows = {
   paintWords(brush: Brush, { arrows }: Arrows, palette: Palette): void {
     for (const arrow of arrows) {
       brush.globalAlpha = arrow.weight === 'dim' ? 0.5 : 1;
-      const style = { face: 'code', color: colorOf(arrow, palette), halo: palette.paper } as const;
-      write(brush, arrow.label, style);
+      const style = {
+        face: 'code',
+        color: arrowColor(arrow, palette),
+        halo: palette.paper,
+      } as const;
+      drawLabel(brush, arrow.label, style);
     }
     brush.globalAlpha = 1;
   },
 
-  /** The end of the message that is nearer, as far as it came. */
+  /** Returns the event at the nearer end of the arrow. */
   eventAt({ arrows }: Arrows, point: Point): number | null {
-    const arrow = nearest(arrows, ({ points }) => distanceTo(points, point), REACH.line);
+    const arrow = nearest(arrows, ({ points }) => distanceTo(points, point), HIT_RADIUS.line);
     const [first, last] = [arrow?.points[0], arrow?.points.at(-1)];
     if (!arrow || !first || !last) return null;
     const early = distance(first, point) < distance(last, point);
     return early || arrow.until < 0 ? arrow.sent : arrow.until;
   },
 
-  /** A ✕ stands for the loss, and not for the sending. */
+  /** A click on the ✕ selects the loss, not the send. */
   lossAt({ arrows }: Arrows, point: Point): number | null {
     const lost = arrows.filter(({ end }) => end === 'lost');
     const away = ({ points }: ArrowMark): number => distance(points.at(-1) ?? point, point);
-    return nearest(lost, away, REACH.loss)?.until ?? null;
+    return nearest(lost, away, HIT_RADIUS.loss)?.until ?? null;
   },
 
   legend: [
     {
       kind: 'byViewer',
-      words: 'by you',
+      label: 'your edit',
       swatch: [{ path: boxPath(1, 2, [24, 10], 4), color: 'accent', fill: 'accentSoft' }],
-      isIn: ({ arrows }) => arrows.some(({ byViewer }) => byViewer),
-      eventsIn: ({ spans, trace }) =>
-        spans.journeys
+      isPresent: ({ arrows }) => arrows.some(({ isEdited }) => isEdited),
+      findEvents: ({ spans, trace }) =>
+        spans.messages
           .flatMap(({ from, until, delays }) => [from, until, ...delays])
           .filter((event) => event >= 0 && trace.why(event) === 'you'),
     },
     {
       kind: 'request',
-      words: 'message',
+      label: 'message',
       swatch: [{ path: 'M1 7h18M18 4l6 3-6 3z', color: 'message', fill: 'message' }],
-      isIn: ({ arrows }) => arrows.some(({ shape }) => shape === 'request'),
-      eventsIn: (survey) => sentOf(survey, (number) => survey.replies[number] !== 1),
+      isPresent: ({ arrows }) => arrows.some(({ shape }) => shape === 'request'),
+      findEvents: (traceIndex) =>
+        findSends(traceIndex, (number) => traceIndex.replies[number] !== 1),
     },
     {
       kind: 'reply',
-      words: 'reply',
+      label: 'reply',
       swatch: [
         { path: 'M1 7h18', color: 'reply', dash: '5 3' },
         { path: 'M18 4l6 3-6 3z', color: 'reply', fill: 'reply' },
       ],
-      isIn: ({ arrows }) => arrows.some(({ shape }) => shape === 'reply'),
-      eventsIn: (survey) => sentOf(survey, (number) => survey.replies[number] === 1),
+      isPresent: ({ arrows }) => arrows.some(({ shape }) => shape === 'reply'),
+      findEvents: (traceIndex) =>
+        findSends(traceIndex, (number) => traceIndex.replies[number] === 1),
     },
     {
       kind: 'lost',
-      words: 'lost',
+      label: 'lost',
       swatch: [
         { path: 'M1 7h18', color: 'message' },
         { path: 'M17 3.5l7 7m0-7l-7 7', color: 'bad', width: 2 },
       ],
-      isIn: ({ arrows }) => arrows.some(({ end }) => end === 'lost'),
-      eventsIn: ({ spans }) =>
-        spans.journeys.filter(({ fate }) => fate === 'lost').map(({ until }) => until),
+      isPresent: ({ arrows }) => arrows.some(({ end }) => end === 'lost'),
+      findEvents: ({ spans }) =>
+        spans.messages.filter(({ fate: outcome }) => outcome === 'lost').map(({ until }) => until),
     },
     {
       kind: 'copy',
-      words: 'second copy',
+      label: 'duplicate',
       swatch: [{ path: 'M1 7h18M19 5l5 2-5 2z', color: 'message', fill: 'message', width: 0.8 }],
-      isIn: ({ arrows }) => arrows.some(({ copy }) => copy),
-      eventsIn: ({ spans }) =>
-        spans.journeys.filter(({ copy }) => copy > 0).map(({ from }) => from),
+      isPresent: ({ arrows }) => arrows.some(({ copy }) => copy),
+      findEvents: ({ spans }) =>
+        spans.messages.filter(({ copy }) => copy > 0).map(({ from }) => from),
     },
     {
       kind: 'idle',
-      words: 'nothing new',
+      label: 'heartbeat',
       swatch: [{ path: [6, 13, 20].map((x) => discPath(x, 1.6)).join(''), fill: 'soft', width: 0 }],
-      isIn: ({ arrows, dots }) => [...dots, ...arrows].some(({ idle }) => idle),
-      eventsIn: (survey) => sentOf(survey, (number) => survey.idle.journeys[number] === 1),
+      isPresent: ({ arrows, dots }) => [...dots, ...arrows].some(({ idle }) => idle),
+      findEvents: (traceIndex) =>
+        findSends(traceIndex, (number) => traceIndex.idle.messages[number] === 1),
     },
     {
       kind: 'aside',
-      words: 'matters less here',
+      label: 'background traffic',
       swatch: [{ path: 'M1 7h18M18 4l6 3-6 3z', color: 'faint', width: 0.6 }],
-      isIn: ({ arrows }) => arrows.some(({ aside }) => aside),
+      isPresent: ({ arrows }) => arrows.some(({ isBackground }) => isBackground),
     },
     {
       kind: 'delayed',
-      words: 'kept back',
+      label: 'delayed',
       swatch: [{ path: 'M1 7h24M11 2v10M15 2v10', color: 'unknown' }],
-      isIn: ({ arrows }) => arrows.some(({ delays }) => delays.length > 0),
-      eventsIn: ({ spans }) => spans.journeys.flatMap(({ delays }) => delays),
+      isPresent: ({ arrows }) => arrows.some(({ delays }) => delays.length > 0),
+      findEvents: ({ spans }) => spans.messages.flatMap(({ delays }) => delays),
     },
   ] satisfies readonly LegendEntry<Arrows & Dots>[],
 };
 
 /**
- * With more messages than these in sight, those with nothing new are left out, and less is made
- * of each that is left. A miniature has less room.
+ * Thresholds on the number of visible messages. Above `idle`, heartbeats and background traffic are
+ * omitted. Above `loud`, the remaining arrows are drawn fainter. Thumbnails have lower thresholds.
  */
-const ROOM = { whole: { idle: 200, loud: 400 }, bare: { idle: 40, loud: 40 } } as const;
-/** So many are drawn, the longest ... */
-const MOST = 400;
-/** ... and with so many that events are no longer dots, a few stand for all. */
-const CROWD = 2500;
-const LONGEST = 120;
+const THRESHOLDS = { whole: { idle: 200, loud: 400 }, bare: { idle: 40, loud: 40 } } as const;
+/** Maximum number of arrows. The longest are kept. */
+const MAX_ARROWS = 400;
+/**
+ * Above this many messages, events are no longer drawn as dots, and only the longest few arrows are
+ * drawn.
+ */
+const DENSE_THRESHOLD = 2500;
+const MAX_DENSE_ARROWS = 120;
 
-/** Above this many, words on arrows would be a carpet. */
-const MOST_LABELLED = 160;
+/** Above this many arrows, labels would be unreadable. */
+const MAX_LABELLED = 160;
 
-/** A finger is broader than an arrow, and a ✕ broader than a line. */
-const REACH = { line: 6, loss: 9 } as const;
+/** Hit radii. A finger is wider than a line, and so is a ✕. */
+const HIT_RADIUS = { line: 6, loss: 9 } as const;
 
-const known = new WeakMap<Drawing, readonly ArrowMark[]>();
+const cache = new WeakMap<Drawing, readonly ArrowMark[]>();
 
-function arrowsIn(drawing: Drawing): readonly ArrowMark[] {
-  const { survey, sheet } = drawing;
-  const { from, until } = sheet.seen;
-  const all = survey.journeys.count(from, until);
-  const { idle, loud } = ROOM[drawing.furniture];
-  const telling = backgroundOf(survey, drawing.picture)?.telling ?? survey.telling;
-  const shown = all > idle ? telling : survey.journeys;
+function layOutArrows(drawing: Drawing): readonly ArrowMark[] {
+  const { traceIndex, plot } = drawing;
+  const { from, until } = plot.visible;
+  const visibleCount = traceIndex.messages.count(from, until);
+  const { idle, loud } = THRESHOLDS[drawing.furniture];
+  const significant =
+    getBackground(traceIndex, drawing.options)?.significant ?? traceIndex.significant;
+  const shown = visibleCount > idle ? significant : traceIndex.messages;
   const total = shown.count(from, until);
-  const found = shown.longest(sheet.seen, total > CROWD ? LONGEST : MOST);
-  const numbers = [...new Set([...found, ...markedJourneys(drawing)])].sort((a, b) => a - b);
-  const quiet = total > loud && total <= CROWD;
+  const found = shown.longest(
+    plot.visible,
+    total > DENSE_THRESHOLD ? MAX_DENSE_ARROWS : MAX_ARROWS,
+  );
+  const numbers = [...new Set([...found, ...findMarkedMessages(drawing)])].sort((a, b) => a - b);
+  const quiet = total > loud && total <= DENSE_THRESHOLD;
   const arrows: ArrowMark[] = [];
   for (const number of numbers) {
-    const arrow = arrowOf(drawing, number, quiet);
+    const arrow = layOutArrow(drawing, number, quiet);
     if (arrow) arrows.push(arrow);
   }
-  const named = arrows.length <= MOST_LABELLED && total <= MOST && drawing.furniture === 'whole';
-  // What the lesson is not about is there for the asking, and no fault of the zoom.
-  const others = survey.telling.count(from, until);
-  drawing.leftOut.note(
+  const named =
+    arrows.length <= MAX_LABELLED && total <= MAX_ARROWS && drawing.furniture === 'whole';
+  // Background traffic is not reported as omitted. The report advises zooming in, but only "Show
+  // all" is sure to reveal that traffic.
+  const significantCount = traceIndex.significant.count(from, until);
+  drawing.omissions.note(
     { number: total - found.length, noun: 'message' },
-    { number: all - Math.max(total, others), noun: 'message', which: 'with nothing new' },
+    { number: visibleCount - Math.max(total, significantCount), noun: 'heartbeat' },
   );
-  return named ? withWords(drawing, arrows) : arrows;
+  return named ? addLabels(drawing, arrows) : arrows;
 }
 
-function markedJourneys({ survey, marked, request }: Drawing): number[] {
+function findMarkedMessages({ traceIndex, marked, request }: Drawing): number[] {
   return [...marked, ...request]
-    .map((event) => survey.journeyOf[event] ?? -1)
+    .map((event) => traceIndex.spanByEvent[event] ?? -1)
     .filter((number) => number >= 0);
 }
 
-/** @param quiet less is made of each of them */
-function arrowOf(drawing: Drawing, number: number, quiet: boolean): ArrowMark | null {
-  const { survey } = drawing;
-  const journey = survey.spans.journeys[number];
-  const path = journey && pathOf(drawing, journey);
+/** @param quiet true to draw the arrow fainter */
+function layOutArrow(drawing: Drawing, number: number, quiet: boolean): ArrowMark | null {
+  const { traceIndex } = drawing;
+  const message = traceIndex.spans.messages[number];
+  const path = message && computeArrowPath(drawing, message);
   if (!path) return null;
-  const weight = weightOf(drawing, journey.sent, journey.until);
-  const byViewer = isByViewer(survey.trace, journey);
-  const isBehind = backgroundOf(survey, drawing.picture)?.journeys[number] === 1;
+  const weight = getEmphasis(drawing, message.sent, message.until);
+  const byUser = isEditedByUser(traceIndex.trace, message);
+  const inBackground = getBackground(traceIndex, drawing.options)?.messages[number] === 1;
   return {
-    journey: number,
-    sent: journey.sent,
-    until: journey.until,
+    message: number,
+    sent: message.sent,
+    until: message.until,
     points: path.points,
-    shape: survey.replies[number] === 1 ? 'reply' : 'request',
-    copy: journey.copy > 0,
-    quiet: quiet || survey.quiet[number] === 1,
-    idle: survey.idle.journeys[number] === 1,
+    shape: traceIndex.replies[number] === 1 ? 'reply' : 'request',
+    copy: message.copy > 0,
+    quiet: quiet || traceIndex.quiet[number] === 1,
+    idle: traceIndex.idle.messages[number] === 1,
     end: path.end,
     fades: path.fades,
     delays: path.delays,
-    aside: isBehind && weight !== 'lit' && !byViewer,
+    isBackground: inBackground && weight !== 'lit' && !byUser,
     weight,
-    byViewer,
+    isEdited: byUser,
     label: null,
     reason: null,
   };
 }
 
-/** What befell the message says so. */
-function isByViewer(trace: Trace, { sent, from, delays, why }: Journey): boolean {
+/** True if one of the message's events was caused by the user. */
+function isEditedByUser(trace: Trace, { sent, from, delays, why }: MessageSpan): boolean {
   if (why === 'you' || (from !== sent && trace.why(from) === 'you')) return true;
   return delays.some((event) => trace.why(event) === 'you');
 }
 
-/** What was lost says why first; then the marked arrows are named, then the long ones. */
-function withWords(drawing: Drawing, arrows: readonly ArrowMark[]): ArrowMark[] {
-  const { trace } = drawing.survey;
+/** Places loss and delay reasons first, then labels for highlighted arrows, then for long ones. */
+function addLabels(drawing: Drawing, arrows: readonly ArrowMark[]): ArrowMark[] {
+  const { trace } = drawing.traceIndex;
   const transport = new Set(trace.data.guide?.transport);
   const polls = trace.data.guide?.polls !== undefined;
-  const reasons = arrows.map((arrow) => (arrow.aside ? null : reasonFor(drawing, arrow)));
+  const reasons = arrows.map((arrow) => (arrow.isBackground ? null : placeReason(drawing, arrow)));
   const labels = new Map<ArrowMark, Label | null>();
   const named = new Set<string>();
-  for (const arrow of [...arrows].sort((a, b) => urgency(b) - urgency(a))) {
-    if (arrow.copy || arrow.fades !== null || arrow.aside) continue;
-    const standsBack = transport.has(trace.type(arrow.sent)) || (polls && arrow.idle);
-    if (standsBack && arrow.weight !== 'lit') continue;
-    // What one step says to all is named once, if not along each way.
+  for (const arrow of [...arrows].sort((a, b) => labelPriority(b) - labelPriority(a))) {
+    if (arrow.copy || arrow.fades !== null || arrow.isBackground) continue;
+    const isMinor = transport.has(trace.type(arrow.sent)) || (polls && arrow.idle);
+    if (isMinor && arrow.weight !== 'lit') continue;
+    // A broadcast gets at most one label beside its arrows. Labels along the arrows are not
+    // limited.
     const step = `${trace.cause(arrow.sent)} ${trace.type(arrow.sent)}`;
     const beside = !named.has(step) && !arrow.idle;
-    const label = nameArrow(drawing, { sent: arrow.sent, points: arrow.points, beside }, arrows);
+    const label = placeArrowLabel(
+      drawing,
+      { sent: arrow.sent, points: arrow.points, beside },
+      arrows,
+    );
     if (label) named.add(step);
     labels.set(arrow, label);
   }
@@ -269,9 +290,9 @@ function withWords(drawing: Drawing, arrows: readonly ArrowMark[]): ArrowMark[] 
   }));
 }
 
-function urgency({ weight, points, shape, idle }: ArrowMark): number {
-  const piece = longestPiece(points);
-  const length = piece ? distance(...piece) : 0;
+function labelPriority({ weight, points, shape, idle }: ArrowMark): number {
+  const segment = longestSegment(points);
+  const length = segment ? distance(...segment) : 0;
   return (
     length +
     (weight === 'lit' ? 10_000 : 0) -
@@ -281,44 +302,44 @@ function urgency({ weight, points, shape, idle }: ArrowMark): number {
   );
 }
 
-/** Beside the ✕ or the kink: to the right if there is room, else to the left. */
-function reasonFor({ survey, room, sheet }: Drawing, arrow: ArrowMark): Label | null {
+/** Places the reason beside the ✕ or the kink: on the right if it fits, otherwise on the left. */
+function placeReason({ traceIndex, placer, plot }: Drawing, arrow: ArrowMark): Label | null {
   const { end, delays, until } = arrow;
-  const spot = end === 'lost' ? arrow.points.at(-1) : (delays[0] ?? doubledAt(arrow));
-  if (!spot || spot.x < sheet.plot.left || spot.x > sheet.plot.right) return null;
-  room.block(boxAbout(spot, 12, 12));
-  const delay = survey.spans.journeys[arrow.journey]?.delays[0] ?? -1;
+  const spot = end === 'lost' ? arrow.points.at(-1) : (delays[0] ?? duplicateLabelPoint(arrow));
+  if (!spot || spot.x < plot.area.left || spot.x > plot.area.right) return null;
+  placer.block(boxAround(spot, 12, 12));
+  const delay = traceIndex.spans.messages[arrow.message]?.delays[0] ?? -1;
   const event = end === 'lost' ? until : delay;
-  const why = event < 0 ? '' : survey.trace.why(event);
-  const delayed = delays.length > 0 ? delayWords(why) : 'doubled by you';
-  const text = end === 'lost' ? lossWords(why) : delayed;
+  const why = event < 0 ? '' : traceIndex.trace.why(event);
+  const delayed = delays.length > 0 ? getDelayLabel(why) : 'duplicated by you';
+  const text = end === 'lost' ? getLossLabel(why) : delayed;
   return (
-    room.place(text, 'words', { x: spot.x + 10, y: spot.y, align: 'left' }) ??
-    room.place(text, 'words', { x: spot.x - 10, y: spot.y, align: 'right' })
+    placer.place(text, 'words', { x: spot.x + 10, y: spot.y, align: 'left' }) ??
+    placer.place(text, 'words', { x: spot.x - 10, y: spot.y, align: 'right' })
   );
 }
 
-/** Early on its way a copy that the viewer made says so. */
-function doubledAt({ points, copy, byViewer }: ArrowMark): Point | undefined {
-  const piece = copy && byViewer ? longestPiece(points) : null;
-  return piece ? between(...piece, 0.3) : undefined;
+/** Returns the label position for a duplicate that the user created, early on its path. */
+function duplicateLabelPoint({ points, copy, isEdited }: ArrowMark): Point | undefined {
+  const segment = copy && isEdited ? longestSegment(points) : null;
+  return segment ? between(...segment, 0.3) : undefined;
 }
 
-/** Between servers; and where nothing came of it. */
-const QUIET = 0.5;
-const IDLE = 0.28;
+/** Opacity of messages between servers, and of heartbeats. */
+const QUIET_OPACITY = 0.5;
+const IDLE_OPACITY = 0.28;
 
 function paintArrow(brush: Brush, arrow: ArrowMark, palette: Palette): void {
   const { points, shape, copy, quiet, end, delays, weight } = arrow;
-  const idle = arrow.idle || arrow.aside;
-  const color = colorOf(arrow, palette);
+  const idle = arrow.idle || arrow.isBackground;
+  const color = arrowColor(arrow, palette);
   const width = weight === 'lit' ? 2.4 : copy || quiet || idle ? 1 : 1.5;
-  const ink = idle ? IDLE : quiet ? QUIET : INK.plain;
-  brush.globalAlpha = weight === 'plain' ? ink : INK[weight];
+  const opacity = idle ? IDLE_OPACITY : quiet ? QUIET_OPACITY : OPACITY.plain;
+  brush.globalAlpha = weight === 'plain' ? opacity : OPACITY[weight];
   paintLine(brush, arrow, { color, width, dash: shape === 'reply' ? [5, 4] : [] });
   const tip = points.at(-1);
   const before = points.at(-2);
-  if (tip && before && end === 'head') fillPath(brush, headAt(before, tip, copy ? 6 : 8), color);
+  if (tip && before && end === 'head') fillPath(brush, arrowHead(before, tip, copy ? 6 : 8), color);
   for (const { x, y } of delays) {
     const pen = { color: palette.unknown, width: 2 };
     for (const side of [x - 2, x + 2]) strokePath(brush, line(side, y - 5, side, y + 5), pen);
@@ -327,29 +348,29 @@ function paintArrow(brush: Brush, arrow: ArrowMark, palette: Palette): void {
   brush.globalAlpha = 1;
 }
 
-function colorOf({ shape }: ArrowMark, palette: Palette): string {
+function arrowColor({ shape }: ArrowMark, palette: Palette): string {
   return shape === 'reply' ? palette.reply : palette.message;
 }
 
 const FADE = 24;
 const FADE_STEPS = 4;
 
-/** Where it goes to, or comes from, a lane that is not in the picture, it fades away. */
+/** Strokes the line. An end that leads to a hidden lane fades out. */
 function paintLine(brush: Brush, { points, fades }: ArrowMark, pen: Pen): void {
   if (fades === null) return strokePath(brush, points, pen);
   const [tip, before, ...rest] = fades === 'to' ? points.toReversed() : points;
   if (!tip || !before) return;
   const alpha = brush.globalAlpha;
   if (rest.length > 0) strokePath(brush, [before, ...rest], pen);
-  // Of the last piece the farther end is paler, in steps that the eye takes for one slope.
+  // Fade the end of the last segment in steps that look like a gradient.
   const length = Math.max(1, distance(before, tip));
   const solid = Math.max(0, 1 - FADE / length);
   if (solid > 0) strokePath(brush, [before, between(before, tip, solid)], pen);
   for (let step = 0; step < FADE_STEPS; step++) {
-    const share = (part: number): Point =>
+    const fraction = (part: number): Point =>
       between(before, tip, solid + ((1 - solid) * part) / FADE_STEPS);
     brush.globalAlpha = alpha * (1 - (step + 0.5) / FADE_STEPS);
-    strokePath(brush, [share(step), share(step + 1)], pen);
+    strokePath(brush, [fraction(step), fraction(step + 1)], pen);
   }
   brush.globalAlpha = alpha;
 }
@@ -372,24 +393,27 @@ function paintCross(brush: Brush, { x, y }: Point, palette: Palette): void {
   }
 }
 
-/** What the viewer did is on a tag of its own: it is no accident. */
+/** A user's edit is drawn on a tag, to distinguish it from a random fault. */
 function paintReason(brush: Brush, arrow: ArrowMark, reason: Label, palette: Palette): void {
-  const { end, weight, byViewer } = arrow;
+  const { end, weight, isEdited } = arrow;
   brush.globalAlpha = weight === 'dim' ? 0.5 : 1;
-  if (byViewer) {
-    const { left, right, top, bottom } = levelBox(reason.text, 'words', reason);
+  if (isEdited) {
+    const { left, right, top, bottom } = labelBox(reason.text, 'words', reason);
     const tag = { left: left - 2, right: right + 2, top: top - 1, bottom: bottom + 1 };
     fillBox(brush, tag, palette.accentSoft, 4);
     strokeBox(brush, tag, { color: palette.accent, width: 1 }, 4);
-    write(brush, reason, { face: 'words', color: palette.accent });
+    drawLabel(brush, reason, { face: 'words', color: palette.accent });
   } else {
     const color = end === 'lost' ? palette.bad : palette.unknown;
-    write(brush, reason, { face: 'words', color, halo: palette.paper });
+    drawLabel(brush, reason, { face: 'words', color, halo: palette.paper });
   }
   brush.globalAlpha = 1;
 }
 
-/** Where the messages were sent that are of a kind, by their numbers. */
-function sentOf({ spans }: Survey, isOfKind: (number: number) => boolean): readonly number[] {
-  return spans.journeys.filter((_one, number) => isOfKind(number)).map(({ sent }) => sent);
+/** Returns the send events of the messages whose indices match the predicate. */
+function findSends(
+  { spans }: TraceIndex,
+  isOfKind: (number: number) => boolean,
+): readonly number[] {
+  return spans.messages.filter((_one, number) => isOfKind(number)).map(({ sent }) => sent);
 }

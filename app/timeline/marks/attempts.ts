@@ -1,14 +1,14 @@
 /**
- * How often the request that is looked at was asked, carried out and answered, in words beside the
- * lane that asks: "C#1: asked 3 times, carried out twice, answered once".
+ * Attempt counts for the selected request, shown beside the client's lane. The label says how often
+ * the request was sent, executed and replied to.
  */
-import { write, type Brush } from '../../canvas/brush.ts';
+import { drawLabel, type Brush } from '../../canvas/brush.ts';
 import type { Label } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { firstOf, LINE, widthOf } from '../../canvas/room.ts';
-import { attemptsIn, attemptsInShort, attemptWords } from '../../survey/attempts.ts';
-import type { Drawing } from '../sheet/drawing.ts';
-import type { Row, Sheet } from '../sheet/sheet.ts';
+import { findFirst, LINE_HEIGHT, textWidth } from '../../canvas/label-placer.ts';
+import { countAttempts, summariseAttempts, describeAttempts } from '../../trace-index/attempts.ts';
+import type { Drawing } from '../plot/drawing.ts';
+import type { Row, Plot } from '../plot/plot.ts';
 
 interface AttemptsMark {
   readonly attempts: Label | null;
@@ -16,51 +16,53 @@ interface AttemptsMark {
 
 export const attempts = {
   layOut(drawing: Drawing): Label | null {
-    const { survey, sheet, request, room, furniture } = drawing;
+    const { traceIndex, plot, request, placer, furniture } = drawing;
     if (request.size === 0 || furniture === 'bare') return null;
     const events = [...request];
-    const told = attemptsIn(survey.trace, events);
+    const counts = countAttempts(traceIndex.trace, events);
     const row =
-      told && sheet.rowOf(events.find((one) => survey.trace.lane(one) === told.lane) ?? 0);
-    if (!told || !row) return null;
-    const { left, right } = sheet.plot;
-    const first = sheet.xOf(events[0] ?? 0);
-    // A tag of its first execution may stand there.
+      counts && plot.rowOf(events.find((one) => traceIndex.trace.lane(one) === counts.lane) ?? 0);
+    if (!counts || !row) return null;
+    const { left, right } = plot.area;
+    const first = plot.xOf(events[0] ?? 0);
+    // The tag of the first execution may occupy the first position.
     const place = (text: string, y: number) =>
-      firstOf([first, first + ASIDE], (from) => {
-        const x = Math.max(left + 4, Math.min(from, right - widthOf(text, 'words') - 4));
-        return room.place(text, 'words', { x, y, align: 'left' });
+      findFirst([first, first + TAG_OFFSET], (from) => {
+        const x = Math.max(left + 4, Math.min(from, right - textWidth(text, 'words') - 4));
+        return placer.place(text, 'words', { x, y, align: 'left' });
       });
-    return firstOf([attemptWords(told), attemptsInShort(told)], (text) => {
-      const found = firstOf(linesFor(row, sheet), (y) => place(text, y));
-      return found ?? atFoot(drawing, text, first);
+    return findFirst([describeAttempts(counts), summariseAttempts(counts)], (text) => {
+      const found = findFirst(candidateYs(row, plot), (y) => place(text, y));
+      return found ?? placeInFooter(drawing, text, first);
     });
   },
 
   paintWords(brush: Brush, { attempts }: AttemptsMark, palette: Palette): void {
-    write(brush, attempts, { face: 'words', color: palette.accent, halo: palette.paper });
+    drawLabel(brush, attempts, { face: 'words', color: palette.accent, halo: palette.paper });
   },
 };
 
-/** Where no message passes: above the first lane or below the last one, and under all lanes. */
-function linesFor({ row, y, half }: Row, { rows, plot }: Sheet): readonly number[] {
+/** Returns label positions that no message crosses: beyond the outer lanes, or below all lanes. */
+function candidateYs({ row, y, half }: Row, { rows, area }: Plot): readonly number[] {
   const isOuter = row === 0 || row === rows.length - 1;
   const side = row === 0 ? -1 : 1;
-  const beside = isOuter ? LINES.map((line) => y + side * (half + 3 + line * LINE)) : [];
-  return [...beside, plot.bottom - 2];
+  const beside = isOuter
+    ? LINE_OFFSETS.map((line) => y + side * (half + 3 + line * LINE_HEIGHT))
+    : [];
+  return [...beside, area.bottom - 2];
 }
 
-/** The room for the names of verdicts, where there are none. */
-function atFoot({ sheet, verdicts }: Drawing, text: string, first: number): Label | null {
-  const { plot, axis } = sheet;
-  const width = widthOf(text, 'words');
-  const isFree = axis !== null && axis - plot.bottom > 2.5 * LINE && verdicts.length === 0;
-  if (!isFree || width > plot.right - plot.left) return null;
-  const x = Math.max(plot.left, Math.min(first, plot.right - width));
-  return { text, x, y: plot.bottom + LINE + 2, align: 'left', turn: 0 };
+/** Falls back to the space for verdict labels, if there are no verdicts. */
+function placeInFooter({ plot, verdicts }: Drawing, text: string, first: number): Label | null {
+  const { area, axis } = plot;
+  const width = textWidth(text, 'words');
+  const isFree = axis !== null && axis - area.bottom > 2.5 * LINE_HEIGHT && verdicts.length === 0;
+  if (!isFree || width > area.right - area.left) return null;
+  const x = Math.max(area.left, Math.min(first, area.right - width));
+  return { text, x, y: area.bottom + LINE_HEIGHT + 2, align: 'left', turn: 0 };
 }
 
-const ASIDE = 16;
+const TAG_OFFSET = 16;
 
-/** From the lane's edge to the middle of the words, in lines. */
-const LINES = [0.5, 1.5, 2.5, 3.5, 4.5] as const;
+/** Distances from the lane's edge to the label's centre, in lines. */
+const LINE_OFFSETS = [0.5, 1.5, 2.5, 3.5, 4.5] as const;

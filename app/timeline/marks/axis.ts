@@ -1,78 +1,84 @@
-/** The axis under the lanes: its figures, and where it leaves something out. */
-import { grouped } from '../../../sim-core/base/numbers-in-words.ts';
+/** Axis layout: ticks and breaks. */
+import { formatNumber } from '../../../sim-core/base/format.ts';
 import { tickStep } from 'd3-array';
-import type { Drawing } from '../sheet/drawing.ts';
-import { widthOf } from '../../canvas/room.ts';
-import type { BreakMark, Tick } from '../sheet/foot.ts';
-import type { Sheet } from '../sheet/sheet.ts';
+import type { Drawing } from '../plot/drawing.ts';
+import { textWidth } from '../../canvas/label-placer.ts';
+import type { BreakMark, Tick } from '../plot/footer.ts';
+import type { Plot } from '../plot/plot.ts';
 import type { TimeView } from '../../axis/view.ts';
-import { lengthWords } from '../../words/wording.ts';
-import type { Pace } from '../../axis/axis.ts';
+import { formatDuration } from '../../text/labels.ts';
+import type { TimeScale } from '../../axis/axis.ts';
 
-/** Room that one figure needs. */
-const PER_TICK = 88;
-/** So many of them, about, tell a stretch. */
-const FIGURES = 10;
+/** Width needed per tick label. */
+const TICK_SPACING = 88;
+/** Approximate number of ticks in a view. */
+const TICKS_PER_VIEW = 10;
 
-/** Figures where there is room; in a break there is none, and after it they go on. */
-export function ticksOf(drawing: Drawing): Tick[] {
-  const { sheet } = drawing;
-  const { plot, view, pace } = sheet;
-  if (pace.axis === 'logical') return numbersOf(drawing);
-  if (pace.axis === 'warped') return timesOf(drawing);
-  const count = Math.max(2, Math.floor((plot.right - plot.left) / PER_TICK));
-  const length = pace.shown(view.until) - pace.shown(view.from);
-  const unit = unitFor(length / count);
+/** Computes the ticks. There are none inside a break. */
+export function computeTicks(drawing: Drawing): Tick[] {
+  const { plot } = drawing;
+  const { area, view, timeScale } = plot;
+  if (timeScale.axis === 'logical') return computeLogicalTicks(drawing);
+  if (timeScale.axis === 'warped') return computeWarpedTicks(drawing);
+  const count = Math.max(2, Math.floor((area.right - area.left) / TICK_SPACING));
+  const length = timeScale.toAxis(view.until) - timeScale.toAxis(view.from);
+  const unit = chooseUnit(length / count);
   const step = tickStep(0, length / unit.micros, count);
   const digits = Math.max(0, -Math.floor(Math.log10(step)));
   const ticks: Tick[] = [];
-  const breaks = breaksOf(drawing);
-  for (const { from, until } of busyStretches(pace, view)) {
+  const breaks = layOutBreaks(drawing);
+  for (const { from, until } of findBusyRanges(timeScale, view)) {
     const first = Math.ceil(Math.max(0, from) / unit.micros / step);
     const last = Math.floor(until / unit.micros / step);
     for (let i = first; i <= last; i++) {
-      const text = i === 0 ? '0' : `${figure(i * step, digits)} ${unit.name}`;
-      const tick = { x: sharp(sheet.x(i * step * unit.micros)), text };
-      if (!isUnderBreak(breaks, tick)) add(sheet, ticks, tick);
+      const text = i === 0 ? '0' : `${formatTick(i * step, digits)} ${unit.name}`;
+      const tick = { x: snapToPixel(plot.x(i * step * unit.micros)), text };
+      if (!isUnderBreak(breaks, tick)) addTick(plot, ticks, tick);
     }
   }
   return ticks;
 }
 
-/** On the logical axis: the numbers of events, as the table has them. */
-function numbersOf({ survey, sheet }: Drawing): Tick[] {
-  const { plot, view, pace } = sheet;
-  const [from, until] = [pace.shown(view.from), pace.shown(view.until)];
-  const count = Math.max(2, Math.floor((plot.right - plot.left) / PER_TICK));
+/** Ticks of the logical axis: event numbers, as in the event table. */
+function computeLogicalTicks({ traceIndex, plot }: Drawing): Tick[] {
+  const { area, view, timeScale } = plot;
+  const [from, until] = [timeScale.toAxis(view.from), timeScale.toAxis(view.until)];
+  const count = Math.max(2, Math.floor((area.right - area.left) / TICK_SPACING));
   const step = Math.max(1, tickStep(from, until, count));
   const ticks: Tick[] = [];
-  for (let place = Math.max(1, Math.ceil(from / step) * step); place <= until; place += step) {
-    const event = pace.first(place);
-    if (event >= survey.trace.length) break;
-    add(sheet, ticks, { x: sharp(sheet.xOf(event)), text: `#${grouped(event)}` });
+  for (
+    let position = Math.max(1, Math.ceil(from / step) * step);
+    position <= until;
+    position += step
+  ) {
+    const event = timeScale.firstEvent(position);
+    if (event >= traceIndex.trace.length) break;
+    addTick(plot, ticks, { x: snapToPixel(plot.xOf(event)), text: `#${formatNumber(event)}` });
   }
   return ticks;
 }
 
 /**
- * On the warped axis: at about even distances, the roundest time that is near. How round depends on
- * how much time there is to either side.
+ * Ticks of the compressed axis: the roundest time near each evenly spaced position. The precision
+ * depends on how much time lies to either side.
  */
-function timesOf({ survey, sheet }: Drawing): Tick[] {
-  const { plot, view } = sheet;
-  const unit = unitFor((view.until - view.from) / FIGURES);
+function computeWarpedTicks({ traceIndex, plot }: Drawing): Tick[] {
+  const { area, view } = plot;
+  const unit = chooseUnit((view.until - view.from) / TICKS_PER_VIEW);
   const ticks: Tick[] = [];
-  for (let x = plot.left; x <= plot.right; x += PER_TICK) {
-    const [before, after] = [sheet.at(x - PER_TICK / 3), sheet.at(x + PER_TICK / 3)];
-    const at = roundest(Math.max(0, before), Math.min(after, survey.trace.ends));
-    if (at !== null && sheet.x(at) >= plot.left)
-      add(sheet, ticks, { x: sharp(sheet.x(at)), text: instantWords(at, unit) });
+  for (let x = area.left; x <= area.right; x += TICK_SPACING) {
+    const [before, after] = [plot.at(x - TICK_SPACING / 3), plot.at(x + TICK_SPACING / 3)];
+    const at = findRoundestTime(Math.max(0, before), Math.min(after, traceIndex.trace.ends));
+    if (at !== null && plot.x(at) >= area.left)
+      addTick(plot, ticks, { x: snapToPixel(plot.x(at)), text: formatInstant(at, unit) });
   }
   return ticks;
 }
 
-/** Of all times between these, one with the fewest figures; null where there is none. */
-function roundest(from: number, until: number): number | null {
+/**
+ * Returns a time in the range with the fewest significant digits, or null if the range is empty.
+ */
+function findRoundestTime(from: number, until: number): number | null {
   if (from > until) return null;
   for (let unit = 10 ** Math.ceil(Math.log10(until + 1)); unit >= 1; unit /= 10) {
     for (const step of [unit, unit / 2]) {
@@ -83,60 +89,63 @@ function roundest(from: number, until: number): number | null {
   return Math.round((from + until) / 2);
 }
 
-/** One after the other, where each has room. */
-function add({ width }: Sheet, ticks: Tick[], tick: Tick): void {
-  const room = widthOf(tick.text, 'code');
+/** Appends a tick if its label fits after the previous one. */
+function addTick({ width }: Plot, ticks: Tick[], tick: Tick): void {
+  const labelWidth = textWidth(tick.text, 'code');
   const before = ticks.at(-1)?.x ?? -Infinity;
-  if (tick.x - before >= room + 10 && tick.x + room / 2 <= width) ticks.push(tick);
+  if (tick.x - before >= labelWidth + 10 && tick.x + labelWidth / 2 <= width) ticks.push(tick);
 }
 
-/** Where a break says how much it leaves out, no figure has room. */
+/** True if the tick's label would overlap a break's label. */
 function isUnderBreak(breaks: readonly BreakMark[], { x, text }: Tick): boolean {
-  const reach = widthOf(text, 'code') / 2 + 6;
+  const reach = textWidth(text, 'code') / 2 + 6;
   return breaks.some(({ label }) => {
-    return label && Math.abs(label.x - x) < reach + widthOf(label.text, 'words') / 2;
+    return label && Math.abs(label.x - x) < reach + textWidth(label.text, 'words') / 2;
   });
 }
 
-/** In the middle of a pixel, so that a line of one pixel is one. */
-function sharp(x: number): number {
+/** Snaps to the pixel centre, so that a one-pixel line is crisp. */
+function snapToPixel(x: number): number {
   return Math.floor(x) + 0.5;
 }
 
-/** What is on the screen, without its breaks. */
-function busyStretches(pace: Pace, { from, until }: TimeView): TimeView[] {
-  const stretches: TimeView[] = [];
+/** Returns the visible time ranges between breaks. */
+function findBusyRanges(timeScale: TimeScale, { from, until }: TimeView): TimeView[] {
+  const ranges: TimeView[] = [];
   let start = from;
-  for (const pause of pace.breaks) {
+  for (const pause of timeScale.breaks) {
     if (pause.until <= from || pause.from >= until) continue;
-    stretches.push({ from: start, until: pause.from });
+    ranges.push({ from: start, until: pause.from });
     start = pause.until;
   }
-  return [...stretches, { from: start, until }];
+  return [...ranges, { from: start, until }];
 }
 
-/** Where time is drawn short, and how much of it: only that, or the axis would be a lie. */
-export function breaksOf({ sheet }: Drawing): BreakMark[] {
-  const { plot, pace } = sheet;
-  return pace.breaks.flatMap(({ from, until }) => {
-    const [left, right] = [sheet.x(from), sheet.x(until)];
-    if (right < plot.left || left > plot.right) return [];
-    const within = { left: Math.max(left, plot.left), right: Math.min(right, plot.right) };
+/**
+ * Lays out the visible breaks. Each is labelled with its duration, so that the axis does not
+ * mislead.
+ */
+export function layOutBreaks({ plot }: Drawing): BreakMark[] {
+  const { area, timeScale } = plot;
+  return timeScale.breaks.flatMap(({ from, until }) => {
+    const [left, right] = [plot.x(from), plot.x(until)];
+    if (right < area.left || left > area.right) return [];
+    const within = { left: Math.max(left, area.left), right: Math.min(right, area.right) };
     const middle = (within.left + within.right) / 2;
-    const text = `${lengthWords(until - from)} later`;
-    const fits = widthOf(text, 'words') + 8 < within.right - within.left;
-    const label = { text, x: middle, y: (sheet.axis ?? 0) + 13, align: 'center', turn: 0 } as const;
-    return [{ ...within, label: fits && sheet.axis !== null ? label : null }];
+    const text = `${formatDuration(until - from)} later`;
+    const fits = textWidth(text, 'words') + 8 < within.right - within.left;
+    const label = { text, x: middle, y: (plot.axis ?? 0) + 13, align: 'center', turn: 0 } as const;
+    return [{ ...within, label: fits && plot.axis !== null ? label : null }];
   });
 }
 
-function instantWords(at: number, { name, micros }: Unit): string {
+function formatInstant(at: number, { name, micros }: Unit): string {
   if (at === 0) return '0';
   const [whole = '', rest = ''] = (at / micros)
     .toFixed(6)
     .replace(/\.?0+$/, '')
     .split('.');
-  return `${grouped(Number(whole))}${rest === '' ? '' : `.${rest}`} ${name}`;
+  return `${formatNumber(Number(whole))}${rest === '' ? '' : `.${rest}`} ${name}`;
 }
 
 interface Unit {
@@ -144,18 +153,15 @@ interface Unit {
   readonly micros: number;
 }
 
-/**
- * Seconds once ticks are seconds apart, microseconds once they are nearer than a tenth of a
- * millisecond.
- */
-function unitFor(apart: number): Unit {
-  if (apart >= 500_000) return { name: 's', micros: 1_000_000 };
-  return apart < 10 ? { name: 'µs', micros: 1 } : { name: 'ms', micros: 1000 };
+/** Chooses seconds, milliseconds or microseconds from the tick spacing. */
+function chooseUnit(spacing: number): Unit {
+  if (spacing >= 500_000) return { name: 's', micros: 1_000_000 };
+  return spacing < 10 ? { name: 'µs', micros: 1 } : { name: 'ms', micros: 1000 };
 }
 
-/** With as many digits as its neighbours need, and the thousands set apart. */
-function figure(value: number, digits: number): string {
+/** Formats a tick value with the given decimals and thousands separators. */
+function formatTick(value: number, digits: number): string {
   const [whole = '', part] = value.toFixed(digits).split('.');
-  const grouping = grouped(Number(whole));
+  const grouping = formatNumber(Number(whole));
   return part === undefined ? grouping : `${grouping}.${part}`;
 }

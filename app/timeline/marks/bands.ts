@@ -1,23 +1,23 @@
-/** Stretches of a lane in which a node is in one state of its chart, or blocked. */
-import { fillBox, hatch, strokeBox, write, type Brush } from '../../canvas/brush.ts';
-import { doingsOf, type Block } from '../../survey/doings.ts';
-import type { Drawing } from '../sheet/drawing.ts';
+/** State bands: intervals of a lane during which a node is in one state, or is blocked. */
+import { fillBox, hatch, strokeBox, drawLabel, type Brush } from '../../canvas/brush.ts';
+import { getThreadActivity, type BlockedInterval } from '../../trace-index/thread-activity.ts';
+import type { Drawing } from '../plot/drawing.ts';
 import type { Box, Label } from '../../canvas/geometry.ts';
-import { heldOf } from '../../survey/held.ts';
+import { getLaneValues } from '../../trace-index/lane-values.ts';
 import type { Intervals } from '../../axis/intervals.ts';
-import { BAR, boxPath, type LegendEntry } from '../sheet/legend-entry.ts';
+import { BAR, boxPath, type LegendEntry } from '../plot/legend-entry.ts';
 import { termColors, type Palette } from '../../canvas/palette.ts';
-import { firstOf, LINE, TYPE_SIZE, widthOf } from '../../canvas/room.ts';
-import type { Row } from '../sheet/sheet.ts';
-import type { Stay } from '../../survey/stays.ts';
-import type { Stance } from '../../survey/terms.ts';
+import { findFirst, LINE_HEIGHT, FONT_SIZE, textWidth } from '../../canvas/label-placer.ts';
+import type { Row } from '../plot/plot.ts';
+import type { StateInterval } from '../../trace-index/state-intervals.ts';
+import type { ElectionRole } from '../../trace-index/terms.ts';
 
 export interface BandMark extends Box {
   readonly tone: 'busy' | 'waiting' | 'blocked';
-  /** Where nodes elect a leader: whose colour and edge it has. */
+  /** The term, in protocols that elect a leader. It sets the band's colours. */
   readonly term: number | null;
-  readonly stance: Stance | null;
-  /** What the run's protocol calls a term, if that is another word. */
+  readonly stance: ElectionRole | null;
+  /** The protocol's own word for a term, if it has one. */
   readonly termName?: string;
   readonly label: Label | null;
 }
@@ -28,21 +28,24 @@ interface Bands {
 
 export const bands = {
   layOut(drawing: Drawing): readonly BandMark[] {
-    const { survey } = drawing;
-    const { blocks, blockIntervals } = doingsOf(survey);
-    const blocked = longestIn(drawing, blockIntervals).flatMap((number) => {
+    const { traceIndex } = drawing;
+    const { blocks, blockIntervals } = getThreadActivity(traceIndex);
+    const blocked = findVisibleIntervals(drawing, blockIntervals).flatMap((number) => {
       const block = blocks[number];
-      return block ? blockedBands(drawing, block) : [];
+      return block ? layOutBlockedBands(drawing, block) : [];
     });
-    // A state that blocks its thread is told by that.
-    const isTold = ({ left, top }: Box): boolean =>
+    // A state that blocks its thread is already shown by the blocked band.
+    const isBlocked = ({ left, top }: Box): boolean =>
       blocked.some((block) => block.top === top && Math.abs(block.left - left) < 1);
-    // Who leads is named before who follows, where there is no room for both.
-    const inSight = longestIn(drawing, survey.stayIntervals).flatMap((n) => survey.stays[n] ?? []);
-    const stays = [...inSight.filter(leads), ...inSight.filter((stay) => !leads(stay))].flatMap(
-      (stay) => stayBands(drawing, stay, isTold),
+    // Label leaders before followers, in case there is no space for both.
+    const visible = findVisibleIntervals(drawing, traceIndex.stateIntervals).flatMap(
+      (n) => traceIndex.states[n] ?? [],
     );
-    return [...stays, ...blocked];
+    const stateRanges = [
+      ...visible.filter(isLeader),
+      ...visible.filter((interval) => !isLeader(interval)),
+    ].flatMap((interval) => layOutStateBands(drawing, interval, isBlocked));
+    return [...stateRanges, ...blocked];
   },
 
   paint(brush: Brush, { bands }: Bands, palette: Palette): void {
@@ -52,197 +55,218 @@ export const bands = {
     }
   },
 
-  /** In its band without a rim, over it with one. */
+  /** Labels above a band get a halo. Labels inside it get one only on a blocked band. */
   paintWords(brush: Brush, { bands }: Bands, palette: Palette): void {
     for (const { label, top, term, tone } of bands) {
       const over = label !== null && label.y < top;
       const color = term === null ? palette.soft : palette.ink;
-      const rim = over ? { halo: palette.paper } : tone === 'blocked' ? { halo: palette.lane } : {};
-      write(brush, label, { face: 'words', color, ...rim });
+      const halo = over
+        ? { halo: palette.paper }
+        : tone === 'blocked'
+          ? { halo: palette.lane }
+          : {};
+      drawLabel(brush, label, { face: 'words', color, ...halo });
     }
   },
 
   legend: [
     {
       kind: 'leads',
-      words: 'leads; colour is the term',
-      wordsIn: ({ bands }) => `leads; colour is the ${bands[0]?.termName ?? 'term'}`,
+      label: 'leader (one colour per term)',
+      getLabel: ({ bands }) => `leader (one colour per ${bands[0]?.termName ?? 'term'})`,
       swatch: [{ path: BAR, color: 'term0', fill: 'term0Soft' }],
-      isIn: ({ bands }) => bands.some(({ stance }) => stance === 'leads'),
-      eventsIn: ({ stays }) => stepsInto(stays, ({ stance }) => stance === 'leads'),
+      isPresent: ({ bands }) => bands.some(({ stance }) => stance === 'leads'),
+      findEvents: ({ states }) => findEntrySteps(states, ({ stance }) => stance === 'leads'),
     },
     {
       kind: 'stands',
-      words: 'stands for election',
+      label: 'candidate',
       swatch: [{ path: BAR, color: 'term0', fill: 'term0Soft', dash: '3 2' }],
-      isIn: ({ bands }) => bands.some(({ stance }) => stance === 'stands'),
-      eventsIn: ({ stays }) => stepsInto(stays, ({ stance }) => stance === 'stands'),
+      isPresent: ({ bands }) => bands.some(({ stance }) => stance === 'stands'),
+      findEvents: ({ states }) => findEntrySteps(states, ({ stance }) => stance === 'stands'),
     },
     {
       kind: 'follows',
-      words: 'follows',
+      label: 'follower',
       swatch: [{ path: BAR, fill: 'term0Soft', width: 0 }],
-      isIn: ({ bands }) => bands.some(({ stance }) => stance === 'follows'),
-      eventsIn: ({ stays }) => stepsInto(stays, ({ stance }) => stance === 'follows'),
+      isPresent: ({ bands }) => bands.some(({ stance }) => stance === 'follows'),
+      findEvents: ({ states }) => findEntrySteps(states, ({ stance }) => stance === 'follows'),
     },
     {
       kind: 'waiting',
-      words: 'waiting',
+      label: 'waiting',
       swatch: [{ path: 'M1 12l8-10M7 12l8-10M13 12l8-10M19 12l6-8', color: 'soft' }],
-      isIn: ({ bands }) => bands.some(({ tone }) => tone === 'waiting'),
-      eventsIn: ({ stays }) => stepsInto(stays, isWaiting),
+      isPresent: ({ bands }) => bands.some(({ tone }) => tone === 'waiting'),
+      findEvents: ({ states }) => findEntrySteps(states, isWaiting),
     },
     {
       kind: 'blocked',
-      words: 'blocked',
+      label: 'blocked',
       swatch: [
         { path: boxPath(1, 2, [24, 10], 2), color: 'soft' },
         { path: 'M2 11l7-9M7 12l8-10M12 12l8-10M17 12l7-9', color: 'soft' },
       ],
-      isIn: ({ bands }) => bands.some(({ tone }) => tone === 'blocked'),
-      eventsIn: (survey) => doingsOf(survey).blocks.map(({ event }) => event),
+      isPresent: ({ bands }) => bands.some(({ tone }) => tone === 'blocked'),
+      findEvents: (traceIndex) => getThreadActivity(traceIndex).blocks.map(({ event }) => event),
     },
   ] satisfies readonly LegendEntry<Bands>[],
 };
 
-const MOST = 600;
-/** What is narrower cannot be told from its neighbours. */
-const LEAST = 3;
+const MAX_MARKS = 600;
+/** Minimum width in pixels. Narrower bands cannot be distinguished. */
+const MIN_WIDTH = 3;
 const PADDING = 7;
-/** So many times its name is long a stay worth naming over its lane. */
-const LONG = 4;
-/** Terms are what such a picture is about: named wherever there is room for it. */
-const SHORT = 1.1;
-/** Half the height that a figure needs. */
-const FIGURE = 5;
-/** So many places in a stretch are tried for the shortest name. */
-const TRIES = 16;
-/** Who leads is worth a word that is wider than its stay. */
-const LEADS = 0.5;
+/** A band is labelled above its lane if it is at least this many times as wide as the label. */
+const STATE_RATIO = 4;
+/** Like `STATE_RATIO`, for election terms, which matter most and are labelled wherever they fit. */
+const TERM_RATIO = 1.1;
+/** Half the height that a digit needs. */
+const DIGIT_HALF_HEIGHT = 5;
+/** Number of positions to try for the shortest label. */
+const MAX_TRIES = 16;
+/** Like `STATE_RATIO`, for leaders, whose label may be wider than the band. */
+const LEADER_RATIO = 0.5;
 
-/** The longest that are in sight and wide enough to be seen. */
-export function longestIn({ sheet }: Drawing, intervals: Intervals): number[] {
-  const least = LEAST * sheet.pixel;
-  return intervals.longest({ ...sheet.seen, least }, MOST).sort((a, b) => a - b);
+/** Returns the longest visible intervals that are wide enough to see. */
+export function findVisibleIntervals({ plot }: Drawing, intervals: Intervals): number[] {
+  const least = MIN_WIDTH * plot.pixel;
+  return intervals.longest({ ...plot.visible, minLength: least }, MAX_MARKS).sort((a, b) => a - b);
 }
 
-function stayBands(drawing: Drawing, stay: Stay, isTold: (box: Box) => boolean): BandMark[] {
-  const { term, stance } = stay;
-  const rows = drawing.sheet.rowsOf(stay.lane).filter(({ strand }) => strand === stay.strand);
-  const termName = drawing.survey.trace.data.guide?.words?.term;
-  const names = namesOf(stay, termName);
-  const tone = isWaiting(stay) ? 'waiting' : 'busy';
-  // What a node holds says more than the name of its state.
-  const isHolding = heldOf(drawing.survey, drawing.picture).lanes.has(stay.lane);
+function layOutStateBands(
+  drawing: Drawing,
+  interval: StateInterval,
+  isBlocked: (box: Box) => boolean,
+): BandMark[] {
+  const { term, stance } = interval;
+  const rows = drawing.plot
+    .rowsOf(interval.lane)
+    .filter(({ strand }) => strand === interval.strand);
+  const termName = drawing.traceIndex.trace.data.guide?.words?.term;
+  const names = getBandLabels(interval, termName);
+  const tone = isWaiting(interval) ? 'waiting' : 'busy';
+  // A stored value is more informative than a state name, so the value gets the space.
+  const isHolding = getLaneValues(drawing.traceIndex, drawing.options).lanes.has(interval.lane);
   const makesRoom = isHolding && term === null && tone === 'busy';
   return rows.flatMap((row): BandMark[] => {
-    const box = boxIn(drawing, row, stay);
-    if (term === null && isTold(box)) return [];
-    // Nothing is called by less than a letter, and most stays of a long run are that short.
+    const box = intervalBox(drawing, row, interval);
+    if (term === null && isBlocked(box)) return [];
+    // Do not label bands narrower than one character. Most bands of a long run are that narrow.
     const isNamed = !makesRoom && box.right - box.left >= 2 * PADDING;
-    const label = isNamed ? labelIn(drawing, row, box, names) : null;
+    const label = isNamed ? placeBandLabel(drawing, row, box, names) : null;
     return [{ ...box, tone, term, stance, label, ...(termName ? { termName } : {}) }];
   });
 }
 
-function leads({ stance }: Stay): boolean {
+function isLeader({ stance }: StateInterval): boolean {
   return stance === 'leads';
 }
 
-/** By the name of the state, which is all that a page knows of it. */
-function isWaiting({ states, term }: Stay): boolean {
+/** True if a state's name contains "wait" or "block". The page knows only the names of states. */
+function isWaiting({ states, term }: StateInterval): boolean {
   return term === null && states.some((state) => /wait|block/.test(state));
 }
 
-/** What a stretch may be called. */
-interface Names {
-  /** Where they have room in it, from the longest to the shortest. */
+/** Candidate labels for a band. */
+interface BandLabels {
+  /** Labels to try inside the band, from longest to shortest. */
   readonly inside: readonly string[];
-  /** Else above it, if it is so many times as wide as that. */
+  /** Fallback above the band, used if the band is `least` times as wide as the label. */
   readonly above: string;
   readonly least: number;
-  /** Else in it after all, where nothing is in its way. */
+  /** Last resort, placed at any free position inside the band. */
   readonly shortest?: string;
 }
 
-/** All that its parts are doing, or the last of them, which is the nearest to the network. */
-function namesOf({ states, term, stance }: Stay, termName = 'term'): Names {
-  const [all, last] = [states.join(' · '), states.at(-1) ?? ''];
-  if (term === null) return { inside: [all, last], above: last, least: LONG };
-  if (last === '') return { inside: [String(term)], above: '', least: LONG };
+/**
+ * Returns a band's candidate labels: the states of all parts, or only the state of the last part,
+ * which is closest to the network.
+ */
+function getBandLabels({ states, term, stance }: StateInterval, termName = 'term'): BandLabels {
+  const [allStates, last] = [states.join(' · '), states.at(-1) ?? ''];
+  if (term === null) return { inside: [allStates, last], above: last, least: STATE_RATIO };
+  if (last === '') return { inside: [String(term)], above: '', least: STATE_RATIO };
   const short = `${last} · ${term}`;
-  const least = stance === 'leads' ? LEADS : SHORT;
+  const least = stance === 'leads' ? LEADER_RATIO : TERM_RATIO;
   return {
-    ...{ inside: [`${all} · ${termName} ${term}`, short], above: short, least },
+    inside: [`${allStates} · ${termName} ${term}`, short],
+    above: short,
+    least,
     shortest: String(term),
   };
 }
 
-function blockedBands(drawing: Drawing, block: Block): BandMark[] {
-  const row = drawing.sheet.rowOf(block.event);
+function layOutBlockedBands(drawing: Drawing, block: BlockedInterval): BandMark[] {
+  const row = drawing.plot.rowOf(block.event);
   if (!row) return [];
-  const box = boxIn(drawing, row, block);
+  const box = intervalBox(drawing, row, block);
   const { state, isNamed } = block;
   const inside = isNamed ? [state] : [`blocked: ${state}`, 'blocked'];
   const above = isNamed ? state : 'blocked';
-  const label = labelIn(drawing, row, box, { inside, above, least: SHORT });
+  const label = placeBandLabel(drawing, row, box, { inside, above, least: TERM_RATIO });
   return [{ ...box, tone: 'blocked', term: null, stance: null, label }];
 }
 
-/** Where a stretch of a lane is, with a little of what is beyond the plot. */
-export function boxIn(
-  { sheet }: Drawing,
+/** Returns the box of an interval on a lane, clipped to slightly beyond the plot area. */
+export function intervalBox(
+  { plot }: Drawing,
   { y, half }: Row,
-  stretch: { readonly from: number; readonly until: number },
+  interval: { readonly from: number; readonly until: number },
 ): Box {
-  const { plot, x } = sheet;
-  const left = Math.max(x(stretch.from), plot.left - 10);
-  const right = Math.min(x(stretch.until), plot.right + 10);
+  const { area, x } = plot;
+  const left = Math.max(x(interval.from), area.left - 10);
+  const right = Math.min(x(interval.until), area.right + 10);
   return { left, right, top: y - half, bottom: y + half };
 }
 
-/** The first of its names that has room in the stretch, or else above it. */
-export function labelIn(
-  { sheet, room, furniture }: Drawing,
+/** Places the first label that fits inside the band, or else above it. */
+export function placeBandLabel(
+  { plot, placer, furniture }: Drawing,
   row: Row,
   box: Box,
-  { inside, above, least, shortest }: Names,
+  { inside, above, least, shortest }: BandLabels,
 ): Label | null {
   if (furniture !== 'whole' || row.folded) return null;
-  const x = Math.max(box.left, sheet.plot.left) + PADDING;
-  const space = Math.min(box.right, sheet.plot.right) - x - PADDING;
+  const x = Math.max(box.left, plot.area.left) + PADDING;
+  const space = Math.min(box.right, plot.area.right) - x - PADDING;
   const within = (text: string): Label | null => {
-    if (sheet.half < 7 || widthOf(text, 'words') > space) return null;
-    return room.place(text, 'words', { x, y: (box.top + box.bottom) / 2, align: 'left' });
+    if (plot.half < 7 || textWidth(text, 'words') > space) return null;
+    return placer.place(text, 'words', { x, y: (box.top + box.bottom) / 2, align: 'left' });
   };
   const over = (): Label | null => {
-    if (above === '' || widthOf(above, 'words') * least > space) return null;
-    return room.place(above, 'words', { x: x - PADDING, y: box.top - LINE / 2 - 1, align: 'left' });
+    if (above === '' || textWidth(above, 'words') * least > space) return null;
+    return placer.place(above, 'words', {
+      x: x - PADDING,
+      y: box.top - LINE_HEIGHT / 2 - 1,
+      align: 'left',
+    });
   };
   const along = (text: string): Label | null => {
     const y = (box.top + box.bottom) / 2;
-    const places = Array.from({ length: TRIES }, (_none, n) => x + n * TYPE_SIZE);
-    const last = x + space - widthOf(text, 'words');
-    return firstOf(places, (at) =>
-      at > last ? null : room.place(text, 'words', { x: at, y, align: 'left' }),
+    const positions = Array.from({ length: MAX_TRIES }, (_none, n) => x + n * FONT_SIZE);
+    const last = x + space - textWidth(text, 'words');
+    return findFirst(positions, (at) =>
+      at > last ? null : placer.place(text, 'words', { x: at, y, align: 'left' }),
     );
   };
   return (
-    firstOf(inside, within) ?? over() ?? (shortest && sheet.half >= FIGURE ? along(shortest) : null)
+    findFirst(inside, within) ??
+    over() ??
+    (shortest && plot.half >= DIGIT_HALF_HEIGHT ? along(shortest) : null)
   );
 }
 
-/** How strong a term's tint is: of leaders and candidates, and of followers. */
+/** Opacity of a term's tint: strong for leaders and candidates, faint for followers. */
 export const TERM_TINT = { strong: 1, faint: 0.78 } as const;
 
-/** The corners of a narrower band cannot be seen. */
-const ROUND_FROM = 10;
+/** Minimum width at which rounded corners are visible. */
+const MIN_ROUNDED_WIDTH = 10;
 
 function paintState(brush: Brush, band: BandMark, palette: Palette): void {
   const { tone } = band;
   if (tone !== 'blocked') {
     brush.globalAlpha = 0.07;
-    fillBox(brush, band, palette.ink, band.right - band.left < ROUND_FROM ? 0 : 3);
+    fillBox(brush, band, palette.ink, band.right - band.left < MIN_ROUNDED_WIDTH ? 0 : 3);
   }
   if (tone !== 'busy') {
     brush.globalAlpha = tone === 'blocked' ? 0.42 : 0.15;
@@ -252,7 +276,10 @@ function paintState(brush: Brush, band: BandMark, palette: Palette): void {
   if (tone === 'blocked') strokeBox(brush, band, { color: palette.soft, width: 1 }, 2);
 }
 
-/** The colour is the term. A leader has an edge, a candidate a broken one, a follower none. */
+/**
+ * The colour shows the term. A leader has a solid outline, a candidate a dashed one, a follower
+ * none.
+ */
 function paintTerm(brush: Brush, band: BandMark, term: number, palette: Palette): void {
   const follows = band.stance === 'follows';
   brush.globalAlpha = follows ? TERM_TINT.faint : TERM_TINT.strong;
@@ -264,7 +291,10 @@ function paintTerm(brush: Brush, band: BandMark, term: number, palette: Palette)
   strokeBox(brush, band, { color: edge, width: 1.6, dash }, 2);
 }
 
-/** The step with which each began. */
-function stepsInto(stays: readonly Stay[], isOfKind: (stay: Stay) => boolean): readonly number[] {
-  return stays.filter(isOfKind).map(({ step }) => step);
+/** Returns the step that began each matching interval. */
+function findEntrySteps(
+  stateRanges: readonly StateInterval[],
+  isOfKind: (interval: StateInterval) => boolean,
+): readonly number[] {
+  return stateRanges.filter(isOfKind).map(({ step }) => step);
 }

@@ -1,8 +1,11 @@
-/** Clients' operations as bars above their lanes, from invocation to answer, with their outcome. */
+/**
+ * Client operations, drawn as bars beside their lanes from invocation to response, with the
+ * outcome.
+ */
 import type { Spans } from '../../../sim-core/trace/spans.ts';
-import { cornerOf, fillBox, fillPath, strokeBox, strokePath } from '../../canvas/brush.ts';
-import { write, type Brush } from '../../canvas/brush.ts';
-import { stretchWeight, type Drawing } from '../sheet/drawing.ts';
+import { getCornerRadius, fillBox, fillPath, strokeBox, strokePath } from '../../canvas/brush.ts';
+import { drawLabel, type Brush } from '../../canvas/brush.ts';
+import { getIntervalEmphasis, type Drawing } from '../plot/drawing.ts';
 import {
   contains,
   type Box,
@@ -10,22 +13,22 @@ import {
   type Polyline,
   type Point,
 } from '../../canvas/geometry.ts';
-import { INK, type Weight } from '../../canvas/ink.ts';
-import { order, takenOf } from './order.ts';
-import { routeOf, type Route } from './order-route.ts';
-import { BAR, type LegendEntry } from '../sheet/legend-entry.ts';
+import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
+import { order, getOccupiedRange } from './order.ts';
+import { getRoute, type Route } from './order-route.ts';
+import { BAR, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { firstOf, LINE, widthOf, type Spot } from '../../canvas/room.ts';
-import { barBox } from '../sheet/sheet.ts';
-import { operationWords } from '../../words/wording.ts';
+import { findFirst, LINE_HEIGHT, textWidth, type LabelAnchor } from '../../canvas/label-placer.ts';
+import { barBox } from '../plot/plot.ts';
+import { getOperationLabels } from '../../text/labels.ts';
 
 export interface BarMark extends Box {
   readonly operation: number;
   readonly begun: number;
   readonly ended: number;
-  /** Of a call that goes on where a run has stopped, it is still to come. */
+  /** `to come` marks a call that is still pending when the run stops. */
   readonly outcome: 'ok' | 'fail' | 'info' | 'to come';
-  readonly weight: Weight;
+  readonly weight: Emphasis;
   readonly label: Label | null;
 }
 
@@ -34,12 +37,15 @@ interface Bars {
 }
 
 export const bars = {
-  /** First the bars, then the order that leads through them: their words keep clear of it. */
+  /**
+   * Lays out the bars, then the linearization order through them, then the labels, which must avoid
+   * that order.
+   */
   layOut(drawing: Drawing): readonly BarMark[] {
-    const route = routeOf(drawing);
-    const bars = withoutWords(drawing, route);
+    const route = getRoute(drawing);
+    const bars = layOutBars(drawing, route);
     order.layOut(drawing);
-    return withWords(drawing, bars, route);
+    return addLabels(drawing, bars, route);
   },
 
   paint(brush: Brush, { bars }: Bars, palette: Palette): void {
@@ -49,12 +55,12 @@ export const bars = {
   paintWords(brush: Brush, { bars }: Bars, palette: Palette): void {
     for (const { label, outcome, weight } of bars) {
       brush.globalAlpha = weight === 'dim' ? 0.5 : 1;
-      write(brush, label, { face: 'code', color: palette[OUTCOMES[outcome].line] });
+      drawLabel(brush, label, { face: 'code', color: palette[OUTCOMES[outcome].line] });
     }
     brush.globalAlpha = 1;
   },
 
-  /** The nearer end of the operation. */
+  /** Returns the event at the nearer end of the operation. */
   eventAt({ bars }: Bars, point: Point): number | null {
     const bar = bars.find((mark) => contains(mark, point));
     if (!bar) return null;
@@ -65,145 +71,171 @@ export const bars = {
   legend: [
     {
       kind: 'ok',
-      words: 'call answered ok',
+      label: 'call succeeded',
       swatch: [{ path: BAR, color: 'ok', fill: 'okSoft' }],
-      isIn: ({ bars }) => bars.some(({ outcome }) => outcome === 'ok'),
-      eventsIn: ({ spans }) => endsOf(spans, 'ok'),
+      isPresent: ({ bars }) => bars.some(({ outcome }) => outcome === 'ok'),
+      findEvents: ({ spans }) => findEndEvents(spans, 'ok'),
     },
     {
       kind: 'to come',
-      words: 'call, not answered yet',
+      label: 'call pending',
       swatch: [{ path: 'M25 2H1v10h24', color: 'ok', fill: 'okSoft' }],
-      isIn: ({ bars }) => bars.some(({ outcome }) => outcome === 'to come'),
+      isPresent: ({ bars }) => bars.some(({ outcome }) => outcome === 'to come'),
     },
     {
       kind: 'fail',
-      words: 'call refused',
+      label: 'call failed',
       swatch: [{ path: BAR, color: 'fail', fill: 'failSoft', dash: '4 2' }],
-      isIn: ({ bars }) => bars.some(({ outcome }) => outcome === 'fail'),
-      eventsIn: ({ spans }) => endsOf(spans, 'fail'),
+      isPresent: ({ bars }) => bars.some(({ outcome }) => outcome === 'fail'),
+      findEvents: ({ spans }) => findEndEvents(spans, 'fail'),
     },
     {
       kind: 'unknown',
-      words: 'outcome unknown',
+      label: 'outcome unknown',
       swatch: [
         { path: 'M24 2H1v10h23l-3-2 3-2-3-2 3-2-3-1z', color: 'unknown', fill: 'unknownSoft' },
       ],
-      isIn: ({ bars }) => bars.some(({ outcome }) => outcome === 'info'),
-      eventsIn: ({ spans }) =>
+      isPresent: ({ bars }) => bars.some(({ outcome }) => outcome === 'info'),
+      findEvents: ({ spans }) =>
         spans.operations.filter(({ outcome }) => outcome === 'info').map(({ begun }) => begun),
     },
   ] satisfies readonly LegendEntry<Bars>[],
 };
 
-/** With more operations than this in sight, a few of the longest stand for all. */
-const MOST = 240;
-const LONGEST = 120;
-/** Above this many, words beside bars would be a carpet. */
-const MOST_NAMED = 80;
+/** Above this many visible operations, only the longest few are drawn. */
+const MAX_BARS = 240;
+const MAX_DENSE_BARS = 120;
+/** Above this many bars, labels go only inside them. */
+const MAX_LABELLED = 80;
 const PADDING = 5;
-/** A bar lower than this cannot hold a word. */
-const LEAST_HEIGHT = 15;
-/** From a bar's edge to the middle of a line of words over or under it. */
-const LINE_OFF = 9;
+/** Minimum height of a bar that can hold a label. */
+const MIN_LABEL_HEIGHT = 15;
+/** Distance from a bar's edge to the centre of a label above or below it. */
+const LABEL_OFFSET = 9;
 
-/** @param route the order that is shown: its bars come forward */
-function withoutWords(drawing: Drawing, route: Route | null): readonly BarMark[] {
-  const { survey, sheet } = drawing;
-  const { from, until } = sheet.seen;
-  const total = survey.operations.count(from, until);
-  const found = survey.operations
-    .longest(sheet.seen, total > MOST ? LONGEST : MOST)
+/** @param route the displayed order, whose bars are highlighted */
+function layOutBars(drawing: Drawing, route: Route | null): readonly BarMark[] {
+  const { traceIndex, plot } = drawing;
+  const { from, until } = plot.visible;
+  const total = traceIndex.operations.count(from, until);
+  const found = traceIndex.operations
+    .longest(plot.visible, total > MAX_BARS ? MAX_DENSE_BARS : MAX_BARS)
     .sort((a, b) => a - b);
-  const bars = found.map((number) => barOf(drawing, number, route)).filter((bar) => bar !== null);
-  for (const bar of bars) drawing.room.block(bar);
-  drawing.leftOut.note({ number: total - found.length, noun: 'operation' });
+  const bars = found
+    .map((number) => layOutBar(drawing, number, route))
+    .filter((bar) => bar !== null);
+  for (const bar of bars) drawing.placer.block(bar);
+  drawing.omissions.note({ number: total - found.length, noun: 'operation' });
   return bars;
 }
 
-/** They keep clear of an order's ticks. */
-function withWords(
+/** Adds labels that avoid the order's ticks. */
+function addLabels(
   drawing: Drawing,
   bars: readonly BarMark[],
   route: Route | null,
 ): readonly BarMark[] {
   if (drawing.furniture !== 'whole') return bars;
-  const taken = new Map(route?.stops.map((stop) => [stop.begun, takenOf(stop, false)]));
-  if (route?.stuck) taken.set(route.stuck.begun, takenOf(route.stuck, true));
-  const label = bars.length > MOST_NAMED ? labelInside : labelFor;
-  return bars.map((bar) => ({ ...bar, label: label(drawing, bar, taken.get(bar.begun)) }));
+  const occupied = new Map(route?.stops.map((stop) => [stop.begun, getOccupiedRange(stop, false)]));
+  if (route?.stuck) occupied.set(route.stuck.begun, getOccupiedRange(route.stuck, true));
+  const label = bars.length > MAX_LABELLED ? placeInnerLabel : placeBestLabel;
+  return bars.map((bar) => ({ ...bar, label: label(drawing, bar, occupied.get(bar.begun)) }));
 }
 
-function barOf(drawing: Drawing, number: number, route: Route | null): BarMark | null {
-  const { survey, sheet } = drawing;
-  const operation = survey.spans.operations[number];
+function layOutBar(drawing: Drawing, number: number, route: Route | null): BarMark | null {
+  const { traceIndex, plot } = drawing;
+  const operation = traceIndex.spans.operations[number];
   if (!operation) return null;
-  const { trace } = survey;
+  const { trace } = traceIndex;
   const { begun, ended, outcome } = operation;
-  const row = sheet.rowOf(begun);
+  const row = plot.rowOf(begun);
   if (!row || row.folded) return null;
-  const left = sheet.xOf(begun);
-  const right = ended < 0 ? sheet.x(trace.ends) : sheet.xOf(ended);
+  const left = plot.xOf(begun);
+  const right = ended < 0 ? plot.x(trace.ends) : plot.xOf(ended);
   return {
-    ...{ operation: number, begun, ended },
+    operation: number,
+    begun,
+    ended,
     outcome: ended < 0 ? 'to come' : outcome,
-    ...barBox(sheet, row, survey.rows[number] ?? 0),
-    left: Math.max(left, sheet.plot.left - 10),
-    right: Math.min(Math.max(right, left + 2), sheet.plot.right + 10),
-    weight: route?.has(begun) ? 'lit' : stretchWeight(drawing, begun, ended < 0 ? begun : ended),
+    ...barBox(plot, row, traceIndex.rows[number] ?? 0),
+    left: Math.max(left, plot.area.left - 10),
+    right: Math.min(Math.max(right, left + 2), plot.area.right + 10),
+    weight: route?.has(begun)
+      ? 'lit'
+      : getIntervalEmphasis(drawing, begun, ended < 0 ? begun : ended),
     label: null,
   };
 }
 
 /**
- * The longest words that fit into the bar. If they would have to leave out what was written, or
- * what went wrong, better have them whole beside it.
+ * Places the longest label that fits. A label beside the bar is preferred to a shorter one inside
+ * it, which would omit the written value or the error.
  */
-function labelFor(drawing: Drawing, bar: BarMark, taken: Taken = NOWHERE): Label | null {
-  const operation = drawing.survey.spans.operations[bar.operation];
+function placeBestLabel(
+  drawing: Drawing,
+  bar: BarMark,
+  occupied: OccupiedRange = EMPTY_RANGE,
+): Label | null {
+  const operation = drawing.traceIndex.spans.operations[bar.operation];
   if (!operation) return null;
-  const [whole = '', ...shorter] = operationWords(operation);
+  const words = drawing.traceIndex.trace.data.guide?.words;
+  const [whole = '', ...shorter] = getOperationLabels(operation, words);
   return (
-    inside(drawing, whole, bar, taken) ??
-    firstOf(shorter, (text) => inside(drawing, text, bar, taken) ?? beside(drawing, bar, text))
+    placeInside(drawing, whole, bar, occupied) ??
+    findFirst(
+      shorter,
+      (text) => placeInside(drawing, text, bar, occupied) ?? placeBeside(drawing, bar, text),
+    )
   );
 }
 
-/** The longest words that fit into the bar, if any do. */
-function labelInside(drawing: Drawing, bar: BarMark, taken: Taken = NOWHERE): Label | null {
-  const operation = drawing.survey.spans.operations[bar.operation];
-  if (!operation || bar.right - bar.left < 2 * LINE) return null;
-  return firstOf(operationWords(operation), (text) => inside(drawing, text, bar, taken));
+/** Places the longest label that fits inside the bar, if any does. */
+function placeInnerLabel(
+  drawing: Drawing,
+  bar: BarMark,
+  occupied: OccupiedRange = EMPTY_RANGE,
+): Label | null {
+  const operation = drawing.traceIndex.spans.operations[bar.operation];
+  if (!operation || bar.right - bar.left < 2 * LINE_HEIGHT) return null;
+  const labels = getOperationLabels(operation, drawing.traceIndex.trace.data.guide?.words);
+  return findFirst(labels, (text) => placeInside(drawing, text, bar, occupied));
 }
 
-/** What is in the way within a bar. */
-type Taken = Pick<Box, 'left' | 'right'>;
+/** The occupied x range within a bar. */
+type OccupiedRange = Pick<Box, 'left' | 'right'>;
 
-const NOWHERE: Taken = { left: Infinity, right: -Infinity };
+const EMPTY_RANGE: OccupiedRange = { left: Infinity, right: -Infinity };
 
-/** Where it begins, before what is in the way; else behind that. */
-function inside({ sheet }: Drawing, text: string, bar: BarMark, taken: Taken): Label | null {
-  if (bar.bottom - bar.top < LEAST_HEIGHT) return null;
-  const left = Math.max(bar.left, sheet.plot.left);
-  const right = Math.min(bar.right, sheet.plot.right);
-  const needed = widthOf(text, 'code') + 2 * PADDING;
-  const behind = Math.max(left, taken.right);
-  const start = left + needed <= Math.min(right, taken.left) ? left : behind;
+/**
+ * Places a label at the start of the bar if it fits before the occupied range, or else after it.
+ */
+function placeInside(
+  { plot }: Drawing,
+  text: string,
+  bar: BarMark,
+  occupied: OccupiedRange,
+): Label | null {
+  if (bar.bottom - bar.top < MIN_LABEL_HEIGHT) return null;
+  const left = Math.max(bar.left, plot.area.left);
+  const right = Math.min(bar.right, plot.area.right);
+  const needed = textWidth(text, 'code') + 2 * PADDING;
+  const behind = Math.max(left, occupied.right);
+  const start = left + needed <= Math.min(right, occupied.left) ? left : behind;
   if (start + needed > right) return null;
-  return { text, x: start + PADDING, y: middleOf(bar), align: 'left', turn: 0 };
+  return { text, x: start + PADDING, y: centreY(bar), align: 'left', turn: 0 };
 }
 
-/** On the side where no messages are; then where the call ends, then where it begins. */
-function beside({ sheet, room }: Drawing, bar: BarMark, text: string): Label | null {
-  const isLow = middleOf(bar) > (sheet.rows[0]?.y ?? 0);
+/** Tries the side without messages first, then after the bar, then before it. */
+function placeBeside({ plot, placer }: Drawing, bar: BarMark, text: string): Label | null {
+  const isLow = centreY(bar) > (plot.rows[0]?.y ?? 0);
   const off = (lines: number): number => {
-    const away = LINE_OFF + lines * LINE;
+    const away = LABEL_OFFSET + lines * LINE_HEIGHT;
     return isLow ? bar.bottom + away : bar.top - away;
   };
-  const left = Math.max(bar.left, sheet.plot.left) + 1;
-  const right = Math.min(bar.right, sheet.plot.right) - 1;
-  const level = middleOf(bar);
-  const spots: Spot[] = [
+  const left = Math.max(bar.left, plot.area.left) + 1;
+  const right = Math.min(bar.right, plot.area.right) - 1;
+  const level = centreY(bar);
+  const spots: LabelAnchor[] = [
     { x: left, y: off(0), align: 'left' },
     { x: right, y: off(0), align: 'right' },
     { x: bar.right + PADDING, y: level, align: 'left' },
@@ -211,10 +243,10 @@ function beside({ sheet, room }: Drawing, bar: BarMark, text: string): Label | n
     { x: left, y: off(1), align: 'left' },
     { x: right, y: off(1), align: 'right' },
   ];
-  return firstOf(spots, (spot) => room.place(text, 'code', spot));
+  return findFirst(spots, (spot) => placer.place(text, 'code', spot));
 }
 
-function middleOf({ top, bottom }: BarMark): number {
+function centreY({ top, bottom }: BarMark): number {
   return (top + bottom) / 2;
 }
 
@@ -227,13 +259,13 @@ const OUTCOMES = {
 
 function paintBar(brush: Brush, bar: BarMark, palette: Palette): void {
   const { line, fill, dash } = OUTCOMES[bar.outcome];
-  const radius = cornerOf(bar);
-  brush.globalAlpha = INK[bar.weight];
+  const radius = getCornerRadius(bar);
+  brush.globalAlpha = OPACITY[bar.weight];
   const pen = { color: palette[line], width: 1.2, dash };
   if (bar.outcome === 'info') {
     const ragged = raggedBar(bar);
     fillPath(brush, ragged, palette[fill]);
-    // Open on the right: its end is not known.
+    // Leave the right side open, because the end is unknown.
     const torn = ragged.length - 2;
     strokePath(brush, [...ragged.slice(torn), ...ragged.slice(0, 2)], pen);
   } else {
@@ -243,7 +275,7 @@ function paintBar(brush: Brush, bar: BarMark, palette: Palette): void {
   brush.globalAlpha = 1;
 }
 
-/** The upper side, then down a torn edge, then back along the lower side. */
+/** Returns the outline: the top side, a torn right edge, then the bottom side. */
 function raggedBar({ left, right, top, bottom }: BarMark): Polyline {
   const teeth = 6;
   const depth = Math.min(4, (right - left) / 3);
@@ -254,6 +286,6 @@ function raggedBar({ left, right, top, bottom }: BarMark): Polyline {
   return [{ x: left, y: top }, ...edge, { x: left, y: bottom }];
 }
 
-function endsOf({ operations }: Spans, outcome: BarMark['outcome']): readonly number[] {
+function findEndEvents({ operations }: Spans, outcome: BarMark['outcome']): readonly number[] {
   return operations.filter((one) => one.outcome === outcome).map(({ ended }) => ended);
 }

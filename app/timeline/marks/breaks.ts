@@ -1,53 +1,53 @@
-/** Where the axis leaves out time: a torn strip through all that goes on meanwhile. */
-import { breaksOf } from './axis.ts';
+/** Axis breaks, drawn as a torn strip across all lanes. */
+import { layOutBreaks } from './axis.ts';
 import { fillPath, strokePath, type Brush } from '../../canvas/brush.ts';
-import type { Drawing } from '../sheet/drawing.ts';
+import type { Drawing } from '../plot/drawing.ts';
 import type { Polyline } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import type { BreakMark } from '../sheet/foot.ts';
-import type { LegendEntry } from '../sheet/legend-entry.ts';
-import type { Sheet } from '../sheet/sheet.ts';
+import type { BreakMark } from '../plot/footer.ts';
+import type { LegendEntry } from '../plot/legend-entry.ts';
+import type { Plot } from '../plot/plot.ts';
 
 interface Breaks {
   readonly breaks: readonly BreakMark[];
-  readonly sheet: Sheet;
+  readonly plot: Plot;
 }
 
 export const breaks = {
-  /** No word should lie across the tear. */
+  /** Reserves the tear, so that no label crosses it. */
   layOut(drawing: Drawing): readonly BreakMark[] {
-    const breaks = breaksOf(drawing);
+    const breaks = layOutBreaks(drawing);
     for (const one of breaks) {
-      const middle = middleOf(one);
-      drawing.room.block({ ...drawing.sheet.plot, left: middle - 8, right: middle + 8 });
+      const middle = centreX(one);
+      drawing.placer.block({ ...drawing.plot.area, left: middle - 8, right: middle + 8 });
     }
     return breaks;
   },
 
-  paint(brush: Brush, { breaks, sheet }: Breaks, palette: Palette): void {
-    for (const one of breaks) paintTear(brush, middleOf(one), sheet, palette);
+  paint(brush: Brush, { breaks, plot }: Breaks, palette: Palette): void {
+    for (const one of breaks) paintTear(brush, centreX(one), plot, palette);
   },
 
   legend: [
     {
       kind: 'break',
-      words: 'quiet time left out',
+      label: 'idle time skipped',
       swatch: [
         { path: 'M9 0l3 3.5-3 3.5 3 3.5-3 3.5M14 0l3 3.5-3 3.5 3 3.5-3 3.5', color: 'faint' },
       ],
-      isIn: ({ breaks }) => breaks.length > 0,
+      isPresent: ({ breaks }) => breaks.length > 0,
     },
   ] satisfies readonly LegendEntry<Breaks>[],
 };
 
-function middleOf({ left, right }: BreakMark): number {
+function centreX({ left, right }: BreakMark): number {
   return (left + right) / 2;
 }
 
-function paintTear(brush: Brush, middle: number, { plot, axis }: Sheet, palette: Palette): void {
-  const steps = Math.round(((axis ?? plot.bottom) - plot.top) / 7);
+function paintTear(brush: Brush, middle: number, { area, axis }: Plot, palette: Palette): void {
+  const steps = Math.round(((axis ?? area.bottom) - area.top) / 7);
   const edge = (x: number): Polyline =>
-    Array.from({ length: steps + 1 }, (_, i) => ({ x: x + (i % 2) * 4 - 2, y: plot.top + i * 7 }));
+    Array.from({ length: steps + 1 }, (_, i) => ({ x: x + (i % 2) * 4 - 2, y: area.top + i * 7 }));
   const [left, right] = [edge(middle - 4), edge(middle + 4)];
   fillPath(brush, [...left, ...right.toReversed()], palette.paper);
   for (const side of [left, right]) strokePath(brush, side, { color: palette.faint, width: 1 });

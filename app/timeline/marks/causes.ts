@@ -1,19 +1,19 @@
 /**
- * "Why?", asked again and again, as one heavy line: from the first cause that was found to the
- * event that was asked about. Along a lane, and along the messages between lanes.
+ * Causal chain. Repeated "Why?" steps are drawn as one heavy line along lanes and messages, from
+ * the earliest cause found to the original event.
  */
-import { headAt } from './arrow-path.ts';
-import { fillDisc, fillPath, strokePath, write, type Brush } from '../../canvas/brush.ts';
-import type { Drawing } from '../sheet/drawing.ts';
+import { arrowHead } from './arrow-path.ts';
+import { fillDisc, fillPath, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
+import type { Drawing } from '../plot/drawing.ts';
 import { between, clipX, type Polyline, type Point } from '../../canvas/geometry.ts';
-import type { LegendEntry } from '../sheet/legend-entry.ts';
+import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 
 export interface CausesMark {
-  /** From the first cause to the event that was asked about, as the causes took effect. */
+  /** The path in causal order, from the earliest cause to the original event. */
   readonly points: Polyline;
-  /** Each event of it, with how many questions it is away; the one asked about has 0. */
-  readonly events: readonly (Point & { readonly event: number; readonly asked: number })[];
+  /** The chain's events, each with its distance in steps from the original event. */
+  readonly events: readonly (Point & { readonly event: number; readonly depth: number })[];
 }
 
 interface Causes {
@@ -21,51 +21,51 @@ interface Causes {
 }
 
 export const causes = {
-  /** Events of hidden lanes are passed over. */
-  layOut({ sheet, causes, selection }: Drawing): CausesMark | null {
+  /** Skips events on hidden lanes. */
+  layOut({ plot, causes, selection }: Drawing): CausesMark | null {
     if (causes.length === 0 || selection === null) return null;
-    const way = [...causes.filter((event) => event !== selection), selection];
-    const events = way.flatMap((event, asked) => {
-      const row = sheet.rowOf(event);
-      return row ? [{ event, asked, x: sheet.xOf(event), y: row.y }] : [];
+    const chain = [...causes.filter((event) => event !== selection), selection];
+    const events = chain.flatMap((event, depth) => {
+      const row = plot.rowOf(event);
+      return row ? [{ event, depth, x: plot.xOf(event), y: row.y }] : [];
     });
-    const upwards: Point[] = events.map(({ x, y }) => ({ x, y })).reverse();
-    const { left, right } = sheet.plot;
-    const points = clipX(upwards, left - 20, right + 20);
-    const inSight = events.filter(({ x }) => x >= left && x <= right);
-    return points.length < 2 && inSight.length === 0 ? null : { points, events: inSight };
+    const causalOrder: Point[] = events.map(({ x, y }) => ({ x, y })).reverse();
+    const { left, right } = plot.area;
+    const points = clipX(causalOrder, left - 20, right + 20);
+    const visible = events.filter(({ x }) => x >= left && x <= right);
+    return points.length < 2 && visible.length === 0 ? null : { points, events: visible };
   },
 
-  /** Heavier than any message, with a head on each piece: cause before effect. */
+  /** Paints a line heavier than any message. Each segment has an arrowhead from cause to effect. */
   paint(brush: Brush, { causes }: Causes, palette: Palette): void {
     if (!causes) return;
     const { points } = causes;
-    strokePath(brush, points, { color: palette.paper, width: LINE.rim });
-    strokePath(brush, points, { color: palette.past, width: LINE.width });
+    strokePath(brush, points, { color: palette.paper, width: STYLE.rim });
+    strokePath(brush, points, { color: palette.past, width: STYLE.width });
     points.slice(1).forEach((tip, i) => {
       const from = points[i];
-      if (from) fillPath(brush, headAt(from, between(from, tip, 0.58), 13), palette.past);
+      if (from) fillPath(brush, arrowHead(from, between(from, tip, 0.58), 13), palette.past);
     });
   },
 
-  /** The numbers of the questions: 1 is the cause of what was asked about. */
+  /** Numbers the steps. 1 is the direct cause of the original event. */
   paintNumbers(brush: Brush, { causes }: Causes, palette: Palette): void {
-    for (const { x, y, asked } of causes?.events ?? []) {
-      if (asked === 0) continue;
+    for (const { x, y, depth } of causes?.events ?? []) {
+      if (depth === 0) continue;
       brush.fillStyle = palette.past;
-      fillDisc(brush, x, y, LINE.disc);
-      const label = { x, y: y + 0.5, text: String(asked), align: 'center', turn: 0 } as const;
-      write(brush, label, { face: 'words', color: palette.paper });
+      fillDisc(brush, x, y, STYLE.disc);
+      const label = { x, y: y + 0.5, text: String(depth), align: 'center', turn: 0 } as const;
+      drawLabel(brush, label, { face: 'words', color: palette.paper });
     }
   },
 
   legend: [
     {
       kind: 'causes',
-      words: 'why: cause by cause',
+      label: 'causal chain',
       swatch: [{ path: 'M2 11L10 4l6 5 8-6', color: 'past', width: 3 }],
-      isIn: ({ causes }) => causes !== null,
-      eventsIn: (_survey, { causes, selection }) => [
+      isPresent: ({ causes }) => causes !== null,
+      findEvents: (_traceIndex, { causes, selection }) => [
         ...causes,
         ...(selection === null ? [] : [selection]),
       ],
@@ -73,4 +73,4 @@ export const causes = {
   ] satisfies readonly LegendEntry<Causes>[],
 };
 
-const LINE = { width: 4, rim: 7, disc: 8 } as const;
+const STYLE = { width: 4, rim: 7, disc: 8 } as const;

@@ -1,13 +1,13 @@
 /**
- * The light cone as two tinted regions: what could have caused the selected event, and what it
- * could affect. Their edges run from frontier to frontier, lane by lane.
+ * The light cone, drawn as two tinted regions: the causal past and the causal future of the
+ * selected event. Each region's edge connects its frontier events from lane to lane.
  */
-import { fillPath, strokePath, write, type Brush } from '../../canvas/brush.ts';
-import type { Drawing } from '../sheet/drawing.ts';
+import { fillPath, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
+import type { Drawing } from '../plot/drawing.ts';
 import type { Point, Label } from '../../canvas/geometry.ts';
-import { BAR, type LegendEntry } from '../sheet/legend-entry.ts';
+import { BAR, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { firstOf } from '../../canvas/room.ts';
+import { findFirst } from '../../canvas/label-placer.ts';
 
 export interface ConeMark {
   readonly side: 'past' | 'future';
@@ -21,14 +21,14 @@ export interface Cones {
 
 export const cones = {
   layOut(drawing: Drawing): readonly ConeMark[] {
-    const { cone, survey } = drawing;
+    const { cone, traceIndex } = drawing;
     if (!cone) return [];
-    const { trace } = survey;
+    const { trace } = traceIndex;
     const past = cone.past.map((event) => (event < 0 ? null : event));
     const future = affectsNothing(drawing)
       ? []
       : cone.future.map((event) => (event >= trace.length ? null : event));
-    return [regionOf(drawing, 'past', past), regionOf(drawing, 'future', future)].filter(
+    return [layOutRegion(drawing, 'past', past), layOutRegion(drawing, 'future', future)].filter(
       (mark) => mark !== null,
     );
   },
@@ -37,7 +37,7 @@ export const cones = {
     for (const { side, outline } of cones) {
       fillPath(brush, outline, side === 'past' ? palette.pastSoft : palette.futureSoft);
       brush.globalAlpha = 0.5;
-      // The edge only, without the sides that are the sheet's own.
+      // Stroke only the frontier, not the sides along the plot's border.
       strokePath(brush, outline.slice(1, -1), { color: palette[side], width: 1, dash: [1, 3] });
       brush.globalAlpha = 1;
     }
@@ -45,87 +45,101 @@ export const cones = {
 
   paintWords(brush: Brush, { cones }: Cones, palette: Palette): void {
     for (const { label, side } of cones) {
-      write(brush, label, { face: 'words', color: palette[side], halo: palette.paper });
+      drawLabel(brush, label, { face: 'words', color: palette[side], halo: palette.paper });
     }
   },
 
   legend: [
     {
       kind: 'past',
-      words: 'past: could have caused it',
+      label: 'past: possible causes',
       swatch: [{ path: BAR, color: 'past', fill: 'pastSoft' }],
-      isIn: ({ cones }) => cones.some(({ side }) => side === 'past'),
+      isPresent: ({ cones }) => cones.some(({ side }) => side === 'past'),
     },
     {
       kind: 'future',
-      words: 'future: it could affect',
+      label: 'future: possible effects',
       swatch: [{ path: BAR, color: 'future', fill: 'futureSoft' }],
-      isIn: ({ cones }) => cones.some(({ side }) => side === 'future'),
+      isPresent: ({ cones }) => cones.some(({ side }) => side === 'future'),
     },
   ] satisfies readonly LegendEntry<Cones>[],
 };
 
-/** Narrower than this a region has no room for its name. */
-const LEAST_FOOT = 48;
-/** From the plot's foot, and from its head, to the middle of a region's name. */
-const FOOT = 9;
-const HEAD = 10;
+/** Minimum width of a labelled region. */
+const MIN_LABELLED_WIDTH = 48;
+/** Distances from the bottom and top of the plot area to the centre of a region's label. */
+const BOTTOM_OFFSET = 9;
+const TOP_OFFSET = 10;
 
-const WORDS = {
-  past: ['past: could have caused it', 'past'],
-  future: ['future: it could affect', 'future'],
+const LABELS = {
+  past: ['past: possible causes', 'past'],
+  future: ['future: possible effects', 'future'],
 } as const;
 
-/** A process that never comes back leaves its lane, and nothing on it: that is no region. */
-function affectsNothing({ cone, selection, survey }: Drawing): boolean {
-  const { trace, tracks } = survey;
+/**
+ * True for a crash with no restart and no effects. Its future is an empty lane and is not drawn.
+ */
+function affectsNothing({ cone, selection, traceIndex }: Drawing): boolean {
+  const { trace, tracks } = traceIndex;
   if (!cone || selection === null || trace.kind(selection) !== 'crash') return false;
-  const own = trace.lane(selection);
-  if (cone.future.some((event, lane) => lane !== own && event < trace.length)) return false;
-  return tracks.every(({ lane, events }) => lane !== own || (events.at(-1) ?? -1) <= selection);
+  const crashedLane = trace.lane(selection);
+  if (cone.future.some((event, lane) => lane !== crashedLane && event < trace.length)) return false;
+  return tracks.every(
+    ({ lane, events }) => lane !== crashedLane || (events.at(-1) ?? -1) <= selection,
+  );
 }
 
-/** By lane, an event. */
+/** Indexed by lane: the last event of the causal past, or the first event of the causal future. */
 type Frontier = readonly (number | null)[];
 
-/** A lane without a frontier is outside: there the edge runs to the region's own side. */
-function regionOf(drawing: Drawing, side: ConeMark['side'], frontier: Frontier): ConeMark | null {
+/**
+ * Lays out the past or future region. A lane without a frontier event is outside the cone, so on
+ * that lane the edge returns to the region's far side.
+ */
+function layOutRegion(
+  drawing: Drawing,
+  side: ConeMark['side'],
+  frontier: Frontier,
+): ConeMark | null {
   if (frontier.every((event) => event === null)) return null;
-  const { sheet, survey } = drawing;
-  const { plot } = sheet;
-  const within = (x: number): number => Math.max(plot.left, Math.min(plot.right, x));
-  const far = within(sheet.x(side === 'past' ? 0 : survey.trace.ends));
-  const edge = sheet.rows.map(({ lane, y }) => {
+  const { plot, traceIndex } = drawing;
+  const { area } = plot;
+  const clampX = (x: number): number => Math.max(area.left, Math.min(area.right, x));
+  const far = clampX(plot.x(side === 'past' ? 0 : traceIndex.trace.ends));
+  const edge = plot.rows.map(({ lane, y }) => {
     const event = frontier[lane] ?? null;
-    return { x: event === null ? far : within(sheet.xOf(event)), y };
+    return { x: event === null ? far : clampX(plot.xOf(event)), y };
   });
   const [first, last] = [edge[0], edge.at(-1)];
   if (!first || !last || edge.every(({ x }) => Math.abs(x - far) < 1)) return null;
   const outline = [
-    { x: far, y: plot.top },
-    { x: first.x, y: plot.top },
+    { x: far, y: area.top },
+    { x: first.x, y: area.top },
     ...edge,
-    { x: last.x, y: plot.bottom },
-    { x: far, y: plot.bottom },
+    { x: last.x, y: area.bottom },
+    { x: far, y: area.bottom },
   ];
-  return { side, outline, label: labelFor(drawing, side, edge) };
+  return { side, outline, label: placeLabel(drawing, side, edge) };
 }
 
-/** Inside its edge: at the region's foot, else at its head. None where it is too narrow. */
-function labelFor(
-  { room, sheet, furniture }: Drawing,
+/**
+ * Places the label inside the edge, at the bottom or else at the top. Null if the region is too
+ * narrow.
+ */
+function placeLabel(
+  { placer, plot, furniture }: Drawing,
   side: ConeMark['side'],
   edge: readonly Point[],
 ): Label | null {
-  const { plot } = sheet;
+  const { area } = plot;
   if (furniture === 'bare') return null;
-  const aside = side === 'past' ? -8 : 8;
+  const offset = side === 'past' ? -8 : 8;
   const align = side === 'past' ? 'right' : 'left';
   const spots = [
-    { x: edge.at(-1)?.x ?? plot.left, y: plot.bottom - FOOT },
-    { x: edge[0]?.x ?? plot.left, y: plot.top + HEAD },
-  ].filter(({ x }) => (side === 'past' ? x - plot.left : plot.right - x) >= LEAST_FOOT);
-  return firstOf(WORDS[side], (text) =>
-    firstOf(spots, ({ x, y }) => room.place(text, 'words', { x: x + aside, y, align })),
+    { x: edge.at(-1)?.x ?? area.left, y: area.bottom - BOTTOM_OFFSET },
+    { x: edge[0]?.x ?? area.left, y: area.top + TOP_OFFSET },
+  ].filter(({ x }) => (side === 'past' ? x - area.left : area.right - x) >= MIN_LABELLED_WIDTH);
+  return findFirst(LABELS[side], (text) =>
+    findFirst(spots, ({ x, y }) => placer.place(text, 'words', { x: x + offset, y, align })),
   );
 }

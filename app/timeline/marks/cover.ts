@@ -1,97 +1,100 @@
 /**
- * What has not been played yet: covered, from the playhead on. Where a run has stopped to ask, the
- * messages underway lead to a question mark, and not at their true slope: that would tell when they
- * arrive.
+ * Cover over the unplayed part of a run, from the playhead onwards. When a run stops for a
+ * question, in-flight messages lead to a question mark. The messages are not drawn at their true
+ * slope, which would reveal when they arrive.
  *
  *     A  ───●────╲──┃▒▒▒▒▒▒▒▒▒▒
  *                 ╲ ┃· · · (?)▒
  *     B  ───────────┃▒▒▒▒▒▒▒▒▒▒
  */
-import { fillBox, fillDisc, strokePath, write, type Brush } from '../../canvas/brush.ts';
+import { fillBox, fillDisc, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
 import { clipX, line, type Box, type Point, type Polyline } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { firstOf, widthOf } from '../../canvas/room.ts';
-import type { Sheet } from '../sheet/sheet.ts';
+import { findFirst, textWidth } from '../../canvas/label-placer.ts';
+import type { Plot } from '../plot/plot.ts';
 import type { Arrows } from './arrows.ts';
 
 export interface CoverMark {
   readonly box: Box;
-  /** Beyond the edge: ways of messages that are underway. */
-  readonly ways: readonly Polyline[];
+  /** Paths of in-flight messages beyond the cover's edge. */
+  readonly paths: readonly Polyline[];
   readonly questions: readonly Point[];
-  readonly words: string;
+  readonly caption: string;
 }
 
 interface Scene extends Arrows {
-  readonly sheet: Sheet;
+  readonly plot: Plot;
   readonly ends: number;
 }
 
-/** @param asks the run has a question where it ends; else it is being played on */
-export function coverOn(scene: Scene, at: number, asks: boolean): CoverMark {
-  const { sheet, ends } = scene;
-  const { plot } = sheet;
-  const left = Math.max(plot.left, Math.min(sheet.x(at), plot.right));
-  const bottom = sheet.axis ?? plot.bottom;
-  const box = { left, right: plot.right, top: 0, bottom };
-  if (!asks || at < ends) return { box, ways: [], questions: [], words: '' };
-  const ways = scene.arrows
-    .filter(({ end, idle, aside, fades }) => {
-      return end === 'underway' && !idle && !aside && fades === null;
+/** @param hasQuestion true if the run stops at a question, false if the rest is being played */
+export function layOutCover(scene: Scene, at: number, hasQuestion: boolean): CoverMark {
+  const { plot, ends } = scene;
+  const { area } = plot;
+  const left = Math.max(area.left, Math.min(plot.x(at), area.right));
+  const bottom = plot.axis ?? area.bottom;
+  const box = { left, right: area.right, top: 0, bottom };
+  if (!hasQuestion || at < ends) return { box, paths: [], questions: [], caption: '' };
+  const paths = scene.arrows
+    .filter(({ end, idle, isBackground, fades }) => {
+      return end === 'underway' && !idle && !isBackground && fades === null;
     })
-    .map(({ sent }) => wayAhead(sheet, sent))
-    .filter((way) => way !== null);
-  const tips = ways.flatMap((way) => way.at(-1) ?? []);
-  const questions = tips.filter(({ y }, place) => tips.findIndex((tip) => tip.y === y) === place);
-  const room = plot.right - left;
-  const middle = { x: aheadOf(sheet, left), y: (plot.top + plot.bottom) / 2 };
+    .map(({ sent }) => pathToQuestion(plot, sent))
+    .filter((path) => path !== null);
+  const tips = paths.flatMap((path) => path.at(-1) ?? []);
+  const questions = tips.filter(({ y }, index) => tips.findIndex((tip) => tip.y === y) === index);
+  const coverWidth = area.right - left;
+  const middle = { x: questionX(plot, left), y: (area.top + area.bottom) / 2 };
   return {
     box,
-    ways: ways.map((way) => clipX(way, left, plot.right)),
+    paths: paths.map((path) => clipX(path, left, area.right)),
     questions: questions.length > 0 ? questions : [middle],
-    words: firstOf(WORDS, (words) => (widthOf(words, 'words') + 24 < room ? words : null)) ?? '',
+    caption:
+      findFirst(CAPTIONS, (words) =>
+        textWidth(words, 'words') + 24 < coverWidth ? words : null,
+      ) ?? '',
   };
 }
 
-const WORDS = ['Not played yet. Your answer plays it.', 'Not played yet.'];
+const CAPTIONS = ['Pick an answer to see what happens.', 'Not played yet.'];
 
-/** So far beyond the edge is the question mark, where there is room for it. */
-const AHEAD = 96;
+/** Distance from the cover's edge to the question mark, if there is enough space. */
+const QUESTION_OFFSET = 96;
 
-function aheadOf({ plot }: Sheet, x: number): number {
-  return Math.min(x + AHEAD, (x + plot.right) / 2);
+function questionX({ area }: Plot, x: number): number {
+  return Math.min(x + QUESTION_OFFSET, (x + area.right) / 2);
 }
 
 /**
- * A message that is underway where the run stops: from its sender to the question mark on its
- * receiver's lane. Null where one of the two is not in the picture.
+ * Returns the path of an in-flight message from its sender to the question mark on the receiver's
+ * lane. Returns null if either lane is hidden.
  */
-export function wayAhead(sheet: Sheet, sent: number): Polyline | null {
-  const [from, to] = [sheet.rowOf(sent), sheet.peerRowOf(sent)];
+export function pathToQuestion(plot: Plot, sent: number): Polyline | null {
+  const [from, to] = [plot.rowOf(sent), plot.peerRowOf(sent)];
   if (!from || !to) return null;
-  return line(sheet.xOf(sent), from.y, aheadOf(sheet, sheet.stop ?? sheet.plot.right), to.y);
+  return line(plot.xOf(sent), from.y, questionX(plot, plot.stop ?? plot.area.right), to.y);
 }
 
 const RADIUS = 15;
 
 export function paintCover(brush: Brush, mark: CoverMark, palette: Palette): void {
-  const { box, ways, questions, words } = mark;
+  const { box, paths, questions, caption } = mark;
   const { left, right, top, bottom } = box;
   fillBox(brush, box, palette.paper);
   brush.globalAlpha = 0.55;
   fillBox(brush, box, palette.lane);
   brush.globalAlpha = 1;
   strokePath(brush, line(left, top, left, bottom), { color: palette.ink, width: 2 });
-  for (const way of ways)
-    strokePath(brush, way, { color: palette.message, width: 2, dash: [2, 5] });
+  for (const path of paths)
+    strokePath(brush, path, { color: palette.message, width: 2, dash: [2, 5] });
   for (const { x, y } of questions) {
     brush.fillStyle = palette.ink;
     fillDisc(brush, x, y, RADIUS);
     brush.fillStyle = palette.paper;
     fillDisc(brush, x, y, RADIUS - 1.8);
     const mark = { text: '?', x, y: y + 0.5, align: 'center', turn: 0 } as const;
-    write(brush, mark, { face: 'words', color: palette.ink });
+    drawLabel(brush, mark, { face: 'words', color: palette.ink });
   }
-  const told = { text: words, x: right - 12, y: bottom - 16, align: 'right', turn: 0 } as const;
-  if (words !== '') write(brush, told, { face: 'words', color: palette.soft });
+  const label = { text: caption, x: right - 12, y: bottom - 16, align: 'right', turn: 0 } as const;
+  if (caption !== '') drawLabel(brush, label, { face: 'words', color: palette.soft });
 }

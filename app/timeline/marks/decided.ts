@@ -1,37 +1,37 @@
-/** The event that made the difference, after a visitor has predicted how a run goes on. */
-import { fillDisc, strokePath, write, type Brush } from '../../canvas/brush.ts';
+/** The deciding event, marked after the user has predicted a run's outcome. */
+import { fillDisc, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
 import { line, type Label, type Point } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { firstOf } from '../../canvas/room.ts';
-import type { Drawing } from '../sheet/drawing.ts';
-import { discPath, type LegendEntry } from '../sheet/legend-entry.ts';
+import { findFirst } from '../../canvas/label-placer.ts';
+import type { Drawing } from '../plot/drawing.ts';
+import { discPath, type LegendEntry } from '../plot/legend-entry.ts';
 
 export interface DecidedMark extends Point {
   readonly event: number;
   readonly label: Label | null;
 }
 
-interface Decided {
+interface DecidedLayer {
   readonly decided: DecidedMark | null;
 }
 
 export const decided = {
   layOut(drawing: Drawing): DecidedMark | null {
-    const { sheet, decided: wanted, room } = drawing;
-    const row = wanted && sheet.rowOf(wanted.event);
+    const { plot, decided: wanted, placer } = drawing;
+    const row = wanted && plot.rowOf(wanted.event);
     if (!row) return null;
-    const x = sheet.xOf(wanted.event);
-    if (x < sheet.plot.left || x > sheet.plot.right) return null;
-    const away = RADIUS + 18;
-    const spots = [away, -away, 2 * away, -2 * away].flatMap((down) => [
+    const x = plot.xOf(wanted.event);
+    if (x < plot.area.left || x > plot.area.right) return null;
+    const offset = RADIUS + 18;
+    const spots = [offset, -offset, 2 * offset, -2 * offset].flatMap((down) => [
       { x: x - 12, y: row.y + down, align: 'right' } as const,
       { x: x + 12, y: row.y + down, align: 'left' } as const,
     ]);
-    const label = firstOf(spots, (spot) => room.place(wanted.words, 'words', spot));
+    const label = findFirst(spots, (spot) => placer.place(wanted.words, 'words', spot));
     return { event: wanted.event, x, y: row.y, label };
   },
 
-  paint(brush: Brush, { decided: mark }: Decided, palette: Palette): void {
+  paint(brush: Brush, { decided: mark }: DecidedLayer, palette: Palette): void {
     if (!mark) return;
     const { x, y, label } = mark;
     const pen = { color: palette.ink, width: 1 };
@@ -44,22 +44,22 @@ export const decided = {
     fillDisc(brush, x, y, 4);
   },
 
-  paintWords(brush: Brush, { decided: mark }: Decided, palette: Palette): void {
+  paintWords(brush: Brush, { decided: mark }: DecidedLayer, palette: Palette): void {
     const style = { face: 'words', color: palette.ink, halo: palette.paper } as const;
-    write(brush, mark?.label ?? null, style);
+    drawLabel(brush, mark?.label ?? null, style);
   },
 
   legend: [
     {
       kind: 'decided',
-      words: 'this decided it',
+      label: 'deciding event',
       swatch: [
         { path: discPath(13, 5), color: 'accent', width: 2.4 },
         { path: discPath(13, 2), color: 'ink', fill: 'ink' },
       ],
-      isIn: ({ decided: mark }) => mark !== null,
+      isPresent: ({ decided: mark }) => mark !== null,
     },
-  ] satisfies readonly LegendEntry<Decided>[],
+  ] satisfies readonly LegendEntry<DecidedLayer>[],
 };
 
 const RADIUS = 10;

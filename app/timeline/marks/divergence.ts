@@ -1,17 +1,17 @@
-/** A flag at the first event that is not so in the run that this one is compared with. */
+/** Divergence flag: marks the first event that differs from the compared run. */
 import { isShown } from '../../axis/steps.ts';
-import { fillPath, strokePath, write, type Brush } from '../../canvas/brush.ts';
+import { fillPath, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
 import type { Dots } from './dots.ts';
-import type { Drawing } from '../sheet/drawing.ts';
+import type { Drawing } from '../plot/drawing.ts';
 import { line, type Label, type Point } from '../../canvas/geometry.ts';
-import type { LegendEntry } from '../sheet/legend-entry.ts';
+import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { firstOf, type Spot } from '../../canvas/room.ts';
-import type { Row, Sheet } from '../sheet/sheet.ts';
+import { findFirst, type LabelAnchor } from '../../canvas/label-placer.ts';
+import type { Row, Plot } from '../plot/plot.ts';
 
 export interface DivergenceMark extends Point {
   readonly event: number;
-  /** Where its staff ends, above the lane or below it. */
+  /** The y of the flagpole's tip, above or below the lane. */
   readonly tip: number;
   readonly label: Label | null;
 }
@@ -22,25 +22,25 @@ interface Divergence {
 
 export const divergence = {
   layOut(drawing: Drawing): DivergenceMark | null {
-    const { sheet, room, furniture } = drawing;
-    const event = firstDiffering(drawing);
+    const { plot, placer, furniture } = drawing;
+    const event = findDivergence(drawing);
     if (event < 0) return null;
-    const x = sheet.xOf(event);
-    const { left, right } = sheet.plot;
-    const row = sheet.rowOf(event) ?? sheet.rows[0];
+    const x = plot.xOf(event);
+    const { left, right } = plot.area;
+    const row = plot.rowOf(event) ?? plot.rows[0];
     if (!row || x < left || x > right) return null;
-    const tip = tipOf(sheet, row, sheet.peerRowOf(event));
+    const tip = computeTipY(plot, row, plot.peerRowOf(event));
     const mark = { event, x, y: row.y, tip };
     if (furniture === 'bare') return { ...mark, label: null };
     const y = tip + 5 * Math.sign(row.y - tip);
-    room.block({ left: x - 2, right: x + 12, top: y - 5, bottom: y + 5 });
-    const spots: Spot[] = [
+    placer.block({ left: x - 2, right: x + 12, top: y - 5, bottom: y + 5 });
+    const spots: LabelAnchor[] = [
       { x: x + 15, y, align: 'left' },
       { x: x - 6, y, align: 'right' },
     ];
-    const words = ['here they part', 'they part'];
-    const label = firstOf(words, (text) =>
-      firstOf(spots, (spot) => room.place(text, 'words', spot)),
+    const texts = ['runs diverge', 'diverge'];
+    const label = findFirst(texts, (text) =>
+      findFirst(spots, (spot) => placer.place(text, 'words', spot)),
     );
     return { ...mark, label };
   },
@@ -56,37 +56,41 @@ export const divergence = {
       { x, y: tip + 10 * inwards },
     ];
     fillPath(brush, flag, palette.accent);
-    write(brush, label, { face: 'words', color: palette.accent, halo: palette.paper });
+    drawLabel(brush, label, { face: 'words', color: palette.accent, halo: palette.paper });
   },
 
   legend: [
     {
       kind: 'differs',
-      words: 'only in this run',
+      label: 'only in this run',
       swatch: [{ path: 'M13 1.5l5.5 5.5-5.5 5.5-5.5-5.5z', color: 'accent', fill: 'accent' }],
-      isIn: ({ divergence, dots }) => divergence !== null || dots.some(({ differs }) => differs),
-      eventsIn: (_survey, { differs }) =>
-        [...(differs ?? [])].flatMap((one, event) => (one === 1 ? event : [])),
+      isPresent: ({ divergence, dots }) =>
+        divergence !== null || dots.some(({ differs }) => differs),
+      findEvents: (_traceIndex, { differs }) =>
+        [...(differs ?? [])].flatMap((status, event) => (status === 1 ? event : [])),
     },
   ] satisfies readonly LegendEntry<Divergence & Dots>[],
 };
 
-/** From the lane to the flag. */
-const STAFF = 24;
+/** Length of the flagpole. */
+const POLE_LENGTH = 24;
 
-/** Bookkeeping has no mark that a flag could stand at, unless nothing else differs. */
-function firstDiffering({ differs, survey }: Drawing): number {
-  const isSeen = (one: number, event: number): boolean =>
-    one > 0 && isShown(survey.trace.kind(event), false);
-  const seen = differs?.findIndex(isSeen) ?? -1;
-  return seen < 0 ? (differs?.findIndex((one) => one > 0) ?? -1) : seen;
+/**
+ * Returns the first differing event, or -1. Bookkeeping events have no mark, so they are chosen
+ * only if nothing else differs.
+ */
+function findDivergence({ differs, traceIndex }: Drawing): number {
+  const isVisible = (status: number, event: number): boolean =>
+    status > 0 && isShown(traceIndex.trace.kind(event), false);
+  const firstVisible = differs?.findIndex(isVisible) ?? -1;
+  return firstVisible < 0 ? (differs?.findIndex((status) => status > 0) ?? -1) : firstVisible;
 }
 
-/** On the side of its lane where there are no operations, and not the message that it is about. */
-function tipOf({ rows }: Sheet, { y, half, row, bars }: Row, peer: Row | null): number {
+/** Chooses the side of the lane that has neither operations nor the event's own message. */
+function computeTipY({ rows }: Plot, { y, half, row, bars }: Row, peer: Row | null): number {
   const isLast = row > 0 && row === rows.length - 1;
   const hasBars = bars > 0;
   const above = row > 0 && !(hasBars && !isLast) && !(peer && peer.row < row);
   const below = !(hasBars && isLast) && !(peer && peer.row > row);
-  return above || !below ? y - half - STAFF : y + half + STAFF;
+  return above || !below ? y - half - POLE_LENGTH : y + half + POLE_LENGTH;
 }

@@ -1,142 +1,145 @@
-/** Events as dots on their lanes, or as signs of what befell the node. */
-import { once } from '../../page/once.ts';
+/** Events, drawn as dots or glyphs on their lanes. */
+import { memoize } from '../../page/memoize.ts';
 import { fillDisc, fillPath, strokePath, type Brush } from '../../canvas/brush.ts';
-import { weightOf, type Drawing } from '../sheet/drawing.ts';
-import { boxAbout, diamond, distance, type Box, type Point } from '../../canvas/geometry.ts';
-import { paintSign, type DotShape } from './dot-signs.ts';
-import { INK, type Weight } from '../../canvas/ink.ts';
+import { getEmphasis, type Drawing } from '../plot/drawing.ts';
+import { boxAround, diamond, distance, type Box, type Point } from '../../canvas/geometry.ts';
+import { paintGlyph, type DotShape } from './glyphs.ts';
+import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
 import { before } from '../../axis/intervals.ts';
-import { backgroundOf } from '../../survey/background.ts';
+import { getBackground } from '../../trace-index/background.ts';
 import type { EventKind } from '../../../sim-core/trace/event.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { nearest } from '../sheet/nearest.ts';
-import { boxPath, discPath, type LegendEntry } from '../sheet/legend-entry.ts';
+import { nearest } from '../plot/nearest.ts';
+import { boxPath, discPath, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import type { Row, Sheet } from '../sheet/sheet.ts';
+import type { Row, Plot } from '../plot/plot.ts';
 
 export interface DotMark extends Point {
-  /** Events at one spot, in order. */
+  /** The events at this point, in order. */
   readonly events: readonly number[];
   readonly shape: DotShape;
-  readonly weight: Weight;
-  /** Nothing came of any of them. */
+  readonly weight: Emphasis;
+  /** True if none of the events changed anything. */
   readonly idle: boolean;
-  /** The lesson is about none of them. */
+  /** True if all of the events are background traffic. */
   readonly aside: boolean;
-  /** The run that this one is compared with has no such event. */
+  /** True if the compared run has no such event. */
   readonly differs: boolean;
 }
 
 export interface Dots {
-  readonly sheet: Sheet;
+  readonly plot: Plot;
   readonly dots: readonly DotMark[];
 }
 
 export const dots = {
   layOut(drawing: Drawing): readonly DotMark[] {
-    const marked = markedDots(drawing);
-    if (crowdIn(drawing) > 0) return marked;
-    const events = eventsInSight(drawing);
-    const dots = drawing.sheet.rows.flatMap((row, number) => {
-      return dotsOn(drawing, row, inOrder(events[number] ?? []));
+    const marked = layOutMarkedDots(drawing);
+    if (countIfTooDense(drawing) > 0) return marked;
+    const events = getVisibleEvents(drawing);
+    const dots = drawing.plot.rows.flatMap((row, number) => {
+      return layOutRow(drawing, row, mergeSorted(events[number] ?? []));
     });
     const others = marked.filter(({ events: [event = -1] }) => !isAmong(dots, event));
-    for (const box of crowdsOf(dots)) drawing.room.block(box);
+    for (const box of mergeDotBoxes(dots)) drawing.placer.block(box);
     return [...dots, ...others];
   },
 
-  paint(brush: Brush, { dots, sheet }: Dots, palette: Palette): void {
-    for (const dot of dots) paintDot(brush, dot, sheet.dot, palette);
+  paint(brush: Brush, { dots, plot }: Dots, palette: Palette): void {
+    for (const dot of dots) paintDot(brush, dot, plot.dot, palette);
   },
 
-  /** Of several events at one spot the first; asked again with that one selected, the next. */
+  /** Returns the first event at the point, or the next one if one of them is already selected. */
   eventAt({ dots }: Dots, point: Point, selection: number | null): number | null {
-    const dot = nearest(dots, (mark) => distance(mark, point), REACH);
+    const dot = nearest(dots, (mark) => distance(mark, point), HIT_RADIUS);
     if (!dot) return null;
-    const place = selection === null ? -1 : dot.events.indexOf(selection);
-    return dot.events[(place + 1) % dot.events.length] ?? null;
+    const index = selection === null ? -1 : dot.events.indexOf(selection);
+    return dot.events[(index + 1) % dot.events.length] ?? null;
   },
 
   legend: [
     {
       kind: 'event',
-      words: 'event',
+      label: 'event',
       swatch: [{ path: discPath(13, 2.6), color: 'ink', fill: 'ink' }],
-      isIn: ({ dots }) => dots.some(({ shape }) => shape === 'event'),
+      isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'event'),
     },
     {
       kind: 'start',
-      words: 'start',
+      label: 'start',
       swatch: [{ path: 'M13 2v10', width: 2 }],
-      isIn: ({ dots }) => dots.some(({ shape }) => shape === 'start'),
+      isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'start'),
     },
     {
       kind: 'crash',
-      words: 'crash',
+      label: 'crash',
       swatch: [{ path: 'M8.5 2.5l9 9m0-9l-9 9', color: 'bad' }],
-      isIn: ({ dots }) => dots.some(({ shape }) => shape === 'crash'),
-      eventsIn: ({ trace }) => eventsOf(trace, 'crash'),
+      isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'crash'),
+      findEvents: ({ trace }) => eventsOfKind(trace, 'crash'),
     },
     {
       kind: 'restart',
-      words: 'restart',
+      label: 'restart',
       swatch: [{ path: 'M17.5 5.5a5 5 0 1 1-3-3M14 .5l3 2.2-3 2', color: 'ok' }],
-      isIn: ({ dots }) => dots.some(({ shape }) => shape === 'restart'),
-      eventsIn: ({ trace }) => eventsOf(trace, 'restart'),
+      isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'restart'),
+      findEvents: ({ trace }) => eventsOfKind(trace, 'restart'),
     },
     {
       kind: 'reset',
-      words: 'connection broken',
+      label: 'connection reset',
       swatch: [{ path: 'M9.5 3.5l7 7m0-7l-7 7', color: 'wall' }],
-      isIn: ({ dots }) => dots.some(({ shape }) => shape === 'linkDown'),
-      eventsIn: ({ trace }) => eventsOf(trace, 'linkDown'),
+      isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'linkDown'),
+      findEvents: ({ trace }) => eventsOfKind(trace, 'linkDown'),
     },
     {
       kind: 'reconnect',
-      words: 'connected again',
+      label: 'reconnected',
       swatch: [{ path: discPath(13, 3.4), color: 'wall' }],
-      isIn: ({ dots }) => dots.some(({ shape }) => shape === 'linkUp'),
-      eventsIn: ({ trace }) => eventsOf(trace, 'linkUp'),
+      isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'linkUp'),
+      findEvents: ({ trace }) => eventsOfKind(trace, 'linkUp'),
     },
     {
       kind: 'change',
-      words: 'clock or disk changed',
+      label: 'clock or disk changed',
       swatch: [{ path: boxPath(9, 3, [8, 8]), color: 'unknown', fill: 'unknown' }],
-      isIn: ({ dots }) => dots.some(({ shape }) => shape === 'change'),
-      eventsIn: ({ trace }) => eventsOf(trace, 'clock', 'slowSync'),
+      isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'change'),
+      findEvents: ({ trace }) => eventsOfKind(trace, 'clock', 'slowSync'),
     },
     {
       kind: 'timer',
-      words: 'timer fired',
+      label: 'timer fired',
       swatch: [{ path: 'M9 2.5h8l-8 9h8z', color: 'ink', fill: 'ink' }],
-      isIn: ({ dots }) => dots.some(({ shape }) => shape === 'timer'),
-      eventsIn: ({ trace }) => eventsOf(trace, 'timerFired'),
+      isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'timer'),
+      findEvents: ({ trace }) => eventsOfKind(trace, 'timerFired'),
     },
   ] satisfies readonly LegendEntry<Dots>[],
 };
 
-/** A finger is broader than a dot. */
-const REACH = 9;
-/** More events than this in sight are no longer dots. */
-const MOST = 2500;
-/** Nearer than this they are one mark. */
-const SAME_SPOT = 1;
+/** Hit radius. A finger is wider than a dot. */
+const HIT_RADIUS = 9;
+/** Above this many visible events, lanes show density profiles instead of dots. */
+const MAX_DOTS = 2500;
+/** Events closer than this many pixels share one mark. */
+const MERGE_DISTANCE = 1;
 
-/** How many events are in sight, where they are too many for a dot each; else 0. */
-export function crowdIn(drawing: Drawing): number {
-  const total = eventsInSight(drawing)
+/** Returns the number of visible events if there are too many for dots, and 0 otherwise. */
+export function countIfTooDense(drawing: Drawing): number {
+  const total = getVisibleEvents(drawing)
     .flat()
     .reduce((sum, { length }) => sum + length, 0);
-  return total > MOST ? total : 0;
+  return total > MAX_DOTS ? total : 0;
 }
 
-const known = new WeakMap<Drawing, readonly (readonly Uint32Array[])[]>();
+const cache = new WeakMap<Drawing, readonly (readonly Uint32Array[])[]>();
 
-/** By row, and there by track. */
-function eventsInSight(drawing: Drawing): readonly (readonly Uint32Array[])[] {
-  return once(known, drawing, () => {
-    const { rows, pace, view } = drawing.sheet;
-    const [first, end] = [pace.first(pace.shown(view.from)), pace.first(pace.shown(view.until))];
+/** Returns the visible events by row and track. */
+function getVisibleEvents(drawing: Drawing): readonly (readonly Uint32Array[])[] {
+  return memoize(cache, drawing, () => {
+    const { rows, timeScale, view } = drawing.plot;
+    const [first, end] = [
+      timeScale.firstEvent(timeScale.toAxis(view.from)),
+      timeScale.firstEvent(timeScale.toAxis(view.until)),
+    ];
     return rows.map(({ tracks }) =>
       tracks.map(({ events }) => events.subarray(before(events, first), before(events, end))),
     );
@@ -147,106 +150,118 @@ function isAmong(dots: readonly DotMark[], event: number): boolean {
   return dots.some(({ events }) => events.includes(event));
 }
 
-/** What dots cover: those that touch, together. They come lane by lane, in order of time. */
-function crowdsOf(dots: readonly DotMark[]): Box[] {
-  const crowds: { -readonly [side in keyof Box]: number }[] = [];
+/** Merges touching dots into boxes. The dots must be ordered by lane and then by time. */
+function mergeDotBoxes(dots: readonly DotMark[]): Box[] {
+  const boxes: { -readonly [side in keyof Box]: number }[] = [];
   for (const dot of dots) {
-    const box = boxAbout(dot, 7, 7);
-    const last = crowds.at(-1);
+    const box = boxAround(dot, 7, 7);
+    const last = boxes.at(-1);
     const touches = last?.top === box.top && box.left <= last.right && box.left >= last.left;
     if (last && touches) last.right = box.right;
-    else crowds.push(box);
+    else boxes.push(box);
   }
-  return crowds;
+  return boxes;
 }
 
-/** A row of several strands shows them as one. */
-function inOrder(ranges: readonly Uint32Array[]): Uint32Array {
+/** Merges the events of a row's strands into one sorted list. */
+function mergeSorted(ranges: readonly Uint32Array[]): Uint32Array {
   const [first = new Uint32Array(), ...others] = ranges;
   if (others.length === 0) return first;
   return Uint32Array.from(ranges.flatMap((range) => [...range])).sort();
 }
 
-function dotsOn(drawing: Drawing, { y }: Row, events: Uint32Array): DotMark[] {
+function layOutRow(drawing: Drawing, { y }: Row, events: Uint32Array): DotMark[] {
   const spots: { readonly x: number; readonly events: number[] }[] = [];
   for (const event of events) {
-    const x = drawing.sheet.xOf(event);
+    const x = drawing.plot.xOf(event);
     const last = spots.at(-1);
-    if (last && x - last.x < SAME_SPOT) last.events.push(event);
+    if (last && x - last.x < MERGE_DISTANCE) last.events.push(event);
     else spots.push({ x, events: [event] });
   }
-  const background = backgroundOf(drawing.survey, drawing.picture)?.events;
-  const isIdle = (event: number): boolean => drawing.survey.idle.events[event] === 1;
-  const isAside = (event: number): boolean => background?.[event] === 1;
-  return spots.map(({ x, events: here }) => ({
+  const background = getBackground(drawing.traceIndex, drawing.options)?.events;
+  const isIdle = (event: number): boolean => drawing.traceIndex.idle.events[event] === 1;
+  const inBackground = (event: number): boolean => background?.[event] === 1;
+  return spots.map(({ x, events: spotEvents }) => ({
     x,
     y,
-    events: here,
-    shape: shapeOf(drawing, here),
-    weight: weightIn(drawing, here),
-    idle: here.every(isIdle),
-    // A heartbeat is at one spot with the timer that sent it.
-    aside: here.some(isAside) && here.every((event) => isAside(event) || isIdle(event)),
-    differs: drawing.differs !== null && here.some((event) => drawing.differs?.[event] === 1),
+    events: spotEvents,
+    shape: chooseShape(drawing, spotEvents),
+    weight: getDotEmphasis(drawing, spotEvents),
+    idle: spotEvents.every(isIdle),
+    // A heartbeat shares its dot with the timer that sent it.
+    aside:
+      spotEvents.some(inBackground) &&
+      spotEvents.every((event) => inBackground(event) || isIdle(event)),
+    differs: drawing.differs !== null && spotEvents.some((event) => drawing.differs?.[event] === 1),
   }));
 }
 
-/** Something new at a spot is not beside the point because something known is there, too. */
-function weightIn(drawing: Drawing, events: readonly number[]): Weight {
+/**
+ * Returns a dot's emphasis. A dot with an event that differs from the compared run is not dimmed,
+ * even if it also has an event that both runs share.
+ */
+function getDotEmphasis(drawing: Drawing, events: readonly number[]): Emphasis {
   if (drawing.isPlain) return 'plain';
-  const weights = events.map((event) => weightOf(drawing, event));
+  const weights = events.map((event) => getEmphasis(drawing, event));
   if (drawing.differs && weights.includes('plain') && !weights.includes('lit')) return 'plain';
-  return weightOf(drawing, ...events);
+  return getEmphasis(drawing, ...events);
 }
 
-/** The gravest of what happened at one spot gives the mark its shape. */
-function shapeOf({ survey }: Drawing, events: readonly number[]): DotShape {
+/** The most severe event at a point determines the glyph. */
+function chooseShape({ traceIndex }: Drawing, events: readonly number[]): DotShape {
   const [first = 0] = events;
-  if (events.length === 1) return SHAPES[survey.trace.kind(first)] ?? 'event';
-  const shapes = events.map((event) => SHAPES[survey.trace.kind(event)] ?? 'event');
-  return GRAVEST.find((shape) => shapes.includes(shape)) ?? shapes[0] ?? 'event';
+  if (events.length === 1) return SHAPES[traceIndex.trace.kind(first)] ?? 'event';
+  const shapes = events.map((event) => SHAPES[traceIndex.trace.kind(event)] ?? 'event');
+  return BY_SEVERITY.find((shape) => shapes.includes(shape)) ?? shapes[0] ?? 'event';
 }
 
 const SHAPES: Partial<Readonly<Record<EventKind, DotShape>>> = {
-  ...{ start: 'start', timerFired: 'timer', crash: 'crash', restart: 'restart', pause: 'pause' },
-  ...{ resume: 'resume', linkDown: 'linkDown', linkUp: 'linkUp', clock: 'change' },
+  start: 'start',
+  timerFired: 'timer',
+  crash: 'crash',
+  restart: 'restart',
+  pause: 'pause',
+  resume: 'resume',
+  linkDown: 'linkDown',
+  linkUp: 'linkUp',
+  clock: 'change',
   slowSync: 'change',
 };
 
-const GRAVEST: readonly DotShape[] = [
+const BY_SEVERITY: readonly DotShape[] = [
   ...(['crash', 'restart', 'pause', 'resume', 'linkDown', 'linkUp', 'change'] as const),
 ];
 
-/** Steps, facts and the like have no dots, unless they are what it is about. */
-function markedDots(drawing: Drawing): DotMark[] {
-  const { survey, sheet, marked } = drawing;
-  const { trace } = survey;
+/** Returns dots for the selection and the witness. Steps and facts have no dot otherwise. */
+function layOutMarkedDots(drawing: Drawing): DotMark[] {
+  const { traceIndex, plot, marked } = drawing;
+  const { trace } = traceIndex;
   return [...marked].flatMap((event) => {
-    const row = sheet.rowOf(event);
+    const row = plot.rowOf(event);
     if (!row || trace.kind(event) === 'lose') return [];
-    const shape = shapeOf(drawing, [event]);
+    const shape = chooseShape(drawing, [event]);
     const differs = drawing.differs?.[event] === 1;
-    const spot = { x: sheet.xOf(event), y: row.y };
-    const looked = { weight: 'lit', idle: false, aside: false } as const;
-    return { ...spot, events: [event], shape, differs, ...looked };
+    const spot = { x: plot.xOf(event), y: row.y };
+    const highlight = { weight: 'lit', idle: false, aside: false } as const;
+    return { ...spot, events: [event], shape, differs, ...highlight };
   });
 }
 
 function paintDot(brush: Brush, dot: DotMark, radius: number, palette: Palette): void {
-  brush.globalAlpha = INK[dot.weight];
+  brush.globalAlpha = OPACITY[dot.weight];
   if (dot.differs) paintDiffers(brush, dot, radius, palette);
   else if ((dot.idle || dot.aside) && dot.weight !== 'lit') paintIdle(brush, dot, radius, palette);
-  else paintSign(brush, dot, radius, palette);
+  else paintGlyph(brush, dot, radius, palette);
   brush.globalAlpha = 1;
 }
 
-/** Of a heartbeat it is enough to see that there was one. */
+/** Paints a small dot, which is enough for a heartbeat. */
 function paintIdle(brush: Brush, { x, y }: DotMark, radius: number, palette: Palette): void {
   brush.fillStyle = palette.soft;
   fillDisc(brush, x, y, radius * 0.5);
 }
 
-/** What only this run has is a diamond; a sign that it has besides stands in it. */
+/** Paints an event unique to this run as a diamond. Any fault glyph goes inside it. */
 function paintDiffers(brush: Brush, dot: DotMark, radius: number, palette: Palette): void {
   const { shape } = dot;
   const isPlain = shape === 'event' || shape === 'start' || shape === 'timer';
@@ -255,11 +270,11 @@ function paintDiffers(brush: Brush, dot: DotMark, radius: number, palette: Palet
   if (isPlain) return fillPath(brush, diamond(dot, size), palette.accent);
   const outline = diamond(dot, size);
   strokePath(brush, [...outline, ...outline.slice(0, 2)], { color: palette.accent, width: 1.6 });
-  paintSign(brush, dot, radius, palette);
+  paintGlyph(brush, dot, radius, palette);
 }
 
-/** In the whole run. */
-export function* eventsOf(trace: Trace, ...kinds: readonly EventKind[]): Iterable<number> {
+/** Yields all events of these kinds in the whole run. */
+export function* eventsOfKind(trace: Trace, ...kinds: readonly EventKind[]): Iterable<number> {
   const wanted = new Set(kinds);
   for (let event = 0; event < trace.length; event++) {
     if (wanted.has(trace.kind(event))) yield event;

@@ -1,30 +1,31 @@
 /**
- * Messages that were dropped before they left, or that nothing wants where they came to, as
- * crossed-out tiles beside the lane that dropped them: what waits is a tile there, too.
+ * Locally dropped messages: those dropped before sending, and those that the receiver has no use
+ * for. Each is drawn beside the lane that dropped it, as a crossed-out version of a queued
+ * message's tile.
  *
  *     ──●────●────●──  P
  *       │    ☒    ☒ 12 dropped: queue full
  */
-import { fillBox, strokeBox, strokePath, write, type Brush } from '../../canvas/brush.ts';
-import { boxAbout, distance, line, type Label, type Point } from '../../canvas/geometry.ts';
-import { INK, type Weight } from '../../canvas/ink.ts';
+import { fillBox, strokeBox, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
+import { boxAround, distance, line, type Label, type Point } from '../../canvas/geometry.ts';
+import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { firstOf, type Spot } from '../../canvas/room.ts';
-import { dropsOf, type Drop } from '../../survey/drops.ts';
-import { weightOf, type Drawing } from '../sheet/drawing.ts';
-import { boxPath, type LegendEntry } from '../sheet/legend-entry.ts';
-import { nearest } from '../sheet/nearest.ts';
-import type { Row } from '../sheet/sheet.ts';
-import { sideOf } from './executions.ts';
+import { findFirst, type LabelAnchor } from '../../canvas/label-placer.ts';
+import { getDrops, type Drop } from '../../trace-index/drops.ts';
+import { getEmphasis, type Drawing } from '../plot/drawing.ts';
+import { boxPath, type LegendEntry } from '../plot/legend-entry.ts';
+import { nearest } from '../plot/nearest.ts';
+import type { Row } from '../plot/plot.ts';
+import { getTagSide } from './executions.ts';
 
 export interface DropMark extends Point {
-  /** Facts at one spot, in order. */
+  /** The `dropped` facts at this point, in order. */
   readonly events: readonly number[];
-  /** The edge of the band that it fell from. */
+  /** The y of the lane edge that the tile hangs from. */
   readonly edge: number;
-  /** They had come that far already, and nothing there wants them. */
+  /** True if a message had arrived, but matched no condition or call at the receiver. */
   readonly hadArrived: boolean;
-  readonly weight: Weight;
+  readonly weight: Emphasis;
   readonly label: Label | null;
 }
 
@@ -34,26 +35,28 @@ interface Drops {
 
 export const drops = {
   layOut(drawing: Drawing): readonly DropMark[] {
-    const { plot } = drawing.sheet;
-    const piles: Pile[] = [];
-    for (const drop of dropsOf(drawing.survey.trace)) {
-      const x = drawing.sheet.xOf(drop.event);
-      const row = x < plot.left || x > plot.right ? null : drawing.sheet.rowOf(drop.event);
+    const { area } = drawing.plot;
+    const groups: DropGroup[] = [];
+    for (const drop of getDrops(drawing.traceIndex.trace)) {
+      const x = drawing.plot.xOf(drop.event);
+      const row = x < area.left || x > area.right ? null : drawing.plot.rowOf(drop.event);
       if (!row || row.folded) continue;
-      const pile = piles.findLast((one) => one.row === row);
-      if (pile && x - pile.x < TILE + 2) pile.drops.push(drop);
-      else piles.push({ row, x, drops: [drop] });
+      const group = groups.findLast((one) => one.row === row);
+      if (group && x - group.x < TILE_SIZE + 2) group.drops.push(drop);
+      else groups.push({ row, x, drops: [drop] });
     }
-    const marks = piles.slice(0, MOST).map((pile) => ({ pile, mark: markOf(drawing, pile) }));
-    for (const { mark } of marks) drawing.room.block(boxAbout(mark, TILE, TILE));
+    const marks = groups
+      .slice(0, MAX_MARKS)
+      .map((group) => ({ pile: group, mark: layOutTile(drawing, group) }));
+    for (const { mark } of marks) drawing.placer.block(boxAround(mark, TILE_SIZE, TILE_SIZE));
     if (drawing.furniture === 'bare') return marks.map(({ mark }) => mark);
-    return marks.map(({ pile, mark }) => ({ ...mark, label: labelOf(drawing, pile, mark) }));
+    return marks.map(({ pile, mark }) => ({ ...mark, label: placeLabel(drawing, pile, mark) }));
   },
 
   paint(brush: Brush, { drops }: Drops, palette: Palette): void {
     for (const { weight, edge, label, ...mark } of drops) {
-      brush.globalAlpha = INK[weight];
-      const { left, right, top, bottom } = boxAbout(mark, TILE, TILE);
+      brush.globalAlpha = OPACITY[weight];
+      const { left, right, top, bottom } = boxAround(mark, TILE_SIZE, TILE_SIZE);
       const near = edge < mark.y ? top : bottom;
       strokePath(brush, line(mark.x, edge, mark.x, near), { color: palette.message, width: 1.5 });
       fillBox(brush, { left, right, top, bottom }, palette.paper, 2);
@@ -61,77 +64,81 @@ export const drops = {
       strokeBox(brush, { left, right, top, bottom }, pen, 2);
       strokePath(brush, line(left + 2, top + 2, right - 2, bottom - 2), pen);
       strokePath(brush, line(left + 2, bottom - 2, right - 2, top + 2), pen);
-      write(brush, label, { face: 'words', color: palette.bad, halo: palette.paper });
+      drawLabel(brush, label, { face: 'words', color: palette.bad, halo: palette.paper });
       brush.globalAlpha = 1;
     }
   },
 
-  /** Asked again with one of them selected, the next. */
+  /** Returns the first event at the point, or the next one if one of them is already selected. */
   eventAt({ drops }: Drops, point: Point, selection: number | null): number | null {
-    const { events = [] } = nearest(drops, (mark) => distance(mark, point), REACH) ?? {};
-    const place = selection === null ? -1 : events.indexOf(selection);
-    return events[(place + 1) % events.length] ?? null;
+    const { events = [] } = nearest(drops, (mark) => distance(mark, point), HIT_RADIUS) ?? {};
+    const index = selection === null ? -1 : events.indexOf(selection);
+    return events[(index + 1) % events.length] ?? null;
   },
 
   legend: [
     {
       kind: 'dropped',
-      words: 'dropped unsent',
-      wordsIn: ({ drops }) =>
-        drops.some(({ hadArrived }) => hadArrived) ? 'dropped' : 'dropped unsent',
+      label: 'dropped at sender',
+      getLabel: ({ drops }) =>
+        drops.some(({ hadArrived }) => hadArrived) ? 'dropped' : 'dropped at sender',
       swatch: [{ path: `${boxPath(8, 2, [10, 10], 2)}M10 4l6 6M10 10l6-6`, color: 'bad' }],
-      isIn: ({ drops }) => drops.length > 0,
-      eventsIn: ({ trace }) => dropsOf(trace).map(({ event }) => event),
+      isPresent: ({ drops }) => drops.length > 0,
+      findEvents: ({ trace }) => getDrops(trace).map(({ event }) => event),
     },
   ] satisfies readonly LegendEntry<Drops>[],
 };
 
-/** In CSS pixels, as all below. */
-const TILE = 10;
-/** From the edge of the band to a tile's middle. */
-const OFF = 12;
-/** A finger is broader than a tile. */
-const REACH = 9;
-const MOST = 120;
+/** Tile size. All sizes here are in CSS pixels. */
+const TILE_SIZE = 10;
+/** Distance from the lane's edge to a tile's centre. */
+const OFFSET = 12;
+/** Hit radius. A finger is wider than a tile. */
+const HIT_RADIUS = 9;
+const MAX_MARKS = 120;
 
-/** Those that would lie over each other. */
-interface Pile {
+/** Drops whose tiles would overlap. */
+interface DropGroup {
   readonly row: Row;
   readonly x: number;
   readonly drops: Drop[];
 }
 
-/** On the other side than what was executed again, unless operations are there. */
-function markOf(drawing: Drawing, { row, x, drops: all }: Pile): DropMark {
-  const side = row.bars > 0 ? sideOf(row, drawing.sheet) : -sideOf(row, drawing.sheet);
+/** Places the tile opposite the execution tags, unless operations are on that side. */
+function layOutTile(drawing: Drawing, { row, x, drops: groupDrops }: DropGroup): DropMark {
+  const side = row.bars > 0 ? getTagSide(row, drawing.plot) : -getTagSide(row, drawing.plot);
   const edge = row.y + side * row.half;
-  const events = all.map(({ event }) => event);
+  const events = groupDrops.map(({ event }) => event);
   return {
     x,
-    y: edge + side * OFF,
+    y: edge + side * OFFSET,
     edge,
     events,
-    hadArrived: all.some(({ why }) => why === 'no condition' || why === 'no call'),
-    weight: weightOf(drawing, ...events),
+    hadArrived: groupDrops.some(({ why }) => why === 'no condition' || why === 'no call'),
+    weight: getEmphasis(drawing, ...events),
     label: null,
   };
 }
 
-function labelOf({ room }: Drawing, { drops: all }: Pile, { x, y }: DropMark): Label | null {
-  const what = all.length === 1 ? 'dropped' : `${all.length} dropped`;
-  const reasons = new Set(all.map(({ why }) => WHY[why] ?? why));
-  const spots: readonly Spot[] = [
-    { x: x + TILE, y, align: 'left' },
-    { x: x - TILE, y, align: 'right' },
+function placeLabel(
+  { placer }: Drawing,
+  { drops: groupDrops }: DropGroup,
+  { x, y }: DropMark,
+): Label | null {
+  const summary = groupDrops.length === 1 ? 'dropped' : `${groupDrops.length} dropped`;
+  const reasons = new Set(groupDrops.map(({ why }) => REASON_LABELS[why] ?? why));
+  const spots: readonly LabelAnchor[] = [
+    { x: x + TILE_SIZE, y, align: 'left' },
+    { x: x - TILE_SIZE, y, align: 'right' },
   ];
-  const words = [`${what}: ${[...reasons].join(', ')}`, what];
-  return firstOf(words, (text) => firstOf(spots, (spot) => room.place(text, 'words', spot)));
+  const texts = [`${summary}: ${[...reasons].join(', ')}`, summary];
+  return findFirst(texts, (text) => findFirst(spots, (spot) => placer.place(text, 'words', spot)));
 }
 
-const WHY: Readonly<Record<string, string>> = {
+const REASON_LABELS: Readonly<Record<string, string>> = {
   full: 'queue full',
   'no peer': 'no such peer',
   'peer left': 'receiver left',
-  'no condition': 'no condition takes it',
-  'no call': 'no call asks for it',
+  'no condition': 'no matching condition',
+  'no call': 'no matching call',
 };

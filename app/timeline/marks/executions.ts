@@ -1,26 +1,26 @@
 /**
- * Tags beside the lane of a server: it carried out a request again, or answered from memory. Of the
- * request that is looked at, the first time has one, too.
+ * Execution tags beside a server's lane. A tag shows that a request was executed again or got a
+ * cached reply. The selected request also has a tag for its first execution.
  */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { fillBox, fillPath, strokeBox, strokePath } from '../../canvas/brush.ts';
-import { write, type Brush } from '../../canvas/brush.ts';
-import { weightOf, type Drawing } from '../sheet/drawing.ts';
-import { executionsOf, type Execution } from '../../survey/executions.ts';
-import { boxAbout, distance, type Label, type Point } from '../../canvas/geometry.ts';
-import { INK, type Weight } from '../../canvas/ink.ts';
-import { nearest } from '../sheet/nearest.ts';
-import { boxPath, type LegendEntry } from '../sheet/legend-entry.ts';
+import { drawLabel, type Brush } from '../../canvas/brush.ts';
+import { getEmphasis, type Drawing } from '../plot/drawing.ts';
+import { getExecutions, type Execution } from '../../trace-index/executions.ts';
+import { boxAround, distance, type Label, type Point } from '../../canvas/geometry.ts';
+import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
+import { nearest } from '../plot/nearest.ts';
+import { boxPath, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { firstOf, type Spot } from '../../canvas/room.ts';
-import type { Row, Sheet } from '../sheet/sheet.ts';
+import { findFirst, type LabelAnchor } from '../../canvas/label-placer.ts';
+import type { Row, Plot } from '../plot/plot.ts';
 
 export interface ExecutionMark extends Point {
   readonly event: number;
   readonly kind: Execution['kind'];
-  /** Which execution of its request it is, from 1. */
+  /** The number of this execution of the request, starting at 1. */
   readonly nth: number;
-  readonly weight: Weight;
+  readonly weight: Emphasis;
   readonly label: Label | null;
 }
 
@@ -30,20 +30,20 @@ interface Executions {
 
 export const executions = {
   layOut(drawing: Drawing): readonly ExecutionMark[] {
-    const { sheet, survey, room, request } = drawing;
-    const { left, right } = sheet.plot;
-    const marks = executionsOf(survey.trace).flatMap(({ event, kind, nth }) => {
+    const { plot, traceIndex, placer, request } = drawing;
+    const { left, right } = plot.area;
+    const marks = getExecutions(traceIndex.trace).flatMap(({ event, kind, nth }) => {
       if (kind === 'first' && !request.has(event)) return [];
-      const x = sheet.xOf(event);
-      const row = x < left || x > right ? null : sheet.rowOf(event);
+      const x = plot.xOf(event);
+      const row = x < left || x > right ? null : plot.rowOf(event);
       if (!row || row.folded) return [];
-      const y = row.y + sideOf(row, sheet) * (row.half + OFF);
-      return [{ event, kind, nth, x, y, weight: weightOf(drawing, event), label: null }];
+      const y = row.y + getTagSide(row, plot) * (row.half + OFFSET);
+      return [{ event, kind, nth, x, y, weight: getEmphasis(drawing, event), label: null }];
     });
-    const shown = marks.slice(0, MOST);
-    for (const mark of shown) room.block(boxAbout(mark, TAG.width, TAG.height));
-    if (drawing.furniture === 'bare') return shown;
-    return shown.map((mark) => ({ ...mark, label: labelOf(drawing, mark) }));
+    const drawn = marks.slice(0, MAX_MARKS);
+    for (const mark of drawn) placer.block(boxAround(mark, TAG_SIZE.width, TAG_SIZE.height));
+    if (drawing.furniture === 'bare') return drawn;
+    return drawn.map((mark) => ({ ...mark, label: placeLabel(drawing, mark) }));
   },
 
   paint(brush: Brush, { executions }: Executions, palette: Palette): void {
@@ -51,87 +51,89 @@ export const executions = {
   },
 
   eventAt({ executions }: Executions, point: Point): number | null {
-    return nearest(executions, (mark) => distance(mark, point), REACH)?.event ?? null;
+    return nearest(executions, (mark) => distance(mark, point), HIT_RADIUS)?.event ?? null;
   },
 
   legend: [
     {
       kind: 'again',
-      words: 'executed again',
+      label: 'executed again',
       swatch: [{ path: boxPath(5, 1.5, [16, 11], 3), color: 'bad', fill: 'bad' }],
-      isIn: ({ executions }) => executions.some(({ kind }) => kind === 'again'),
-      eventsIn: ({ trace }) => eventsWith(trace, 'again'),
+      isPresent: ({ executions }) => executions.some(({ kind }) => kind === 'again'),
+      findEvents: ({ trace }) => findExecutions(trace, 'again'),
     },
     {
       kind: 'recalled',
-      words: 'answered from memory',
+      label: 'cached reply',
       swatch: [
         { path: boxPath(5, 1.5, [16, 11], 3), color: 'ok' },
         { path: 'M17 4v4H9m2-2l-2.4 2 2.4 2', color: 'ok' },
       ],
-      isIn: ({ executions }) => executions.some(({ kind }) => kind === 'recalled'),
-      eventsIn: ({ trace }) => eventsWith(trace, 'recalled'),
+      isPresent: ({ executions }) => executions.some(({ kind }) => kind === 'recalled'),
+      findEvents: ({ trace }) => findExecutions(trace, 'recalled'),
     },
   ] satisfies readonly LegendEntry<Executions>[],
 };
 
-/** A finger is broader than a tag. */
-const REACH = 9;
-/** More than these in sight are a pattern and no longer an argument. */
-const MOST = 120;
-/** From the edge of the band to a tag's middle. */
-const OFF = 10;
-/** A tag's size. */
-const TAG = { width: 18, height: 13 } as const;
+/** Hit radius. A finger is wider than a tag. */
+const HIT_RADIUS = 9;
+/** Maximum number of tags. More would add no information. */
+const MAX_MARKS = 120;
+/** Distance from the lane's edge to a tag's centre. */
+const OFFSET = 10;
+const TAG_SIZE = { width: 18, height: 13 } as const;
 
-/** Above, unless operations are there; of the last lane below, where no message passes. */
-export function sideOf({ row, bars, y, half }: Row, { rows, axis, height }: Sheet): 1 | -1 {
-  const hasRoom = axis !== null || y + half + OFF + TAG.height / 2 <= height;
+/**
+ * Returns the side of the lane for tags: -1 (above), or 1 (below) for the last lane, because no
+ * messages pass below it. Uses the opposite side if operation bars are in the way.
+ */
+export function getTagSide({ row, bars, y, half }: Row, { rows, axis, height }: Plot): 1 | -1 {
+  const hasRoom = axis !== null || y + half + OFFSET + TAG_SIZE.height / 2 <= height;
   const isLast = row > 0 && row === rows.length - 1 && hasRoom;
   return bars > 0 === isLast ? -1 : 1;
 }
 
-function labelOf({ room }: Drawing, { x, y, kind, nth }: ExecutionMark): Label | null {
-  const aside = TAG.width / 2 + 4;
-  const spots: Spot[] = [
-    { x: x + aside, y, align: 'left' },
-    { x: x - aside, y, align: 'right' },
+function placeLabel({ placer }: Drawing, { x, y, kind, nth }: ExecutionMark): Label | null {
+  const offset = TAG_SIZE.width / 2 + 4;
+  const spots: LabelAnchor[] = [
+    { x: x + offset, y, align: 'left' },
+    { x: x - offset, y, align: 'right' },
   ];
   if (kind === 'first') return null;
-  const words = kind === 'recalled' ? ['answered from memory', 'from memory'] : wordsFor(nth);
-  return firstOf(words, (text) => firstOf(spots, (spot) => room.place(text, 'words', spot)));
+  const texts = kind === 'recalled' ? ['cached reply', 'cached'] : repeatLabels(nth);
+  return findFirst(texts, (text) => findFirst(spots, (spot) => placer.place(text, 'words', spot)));
 }
 
-function wordsFor(nth: number): readonly string[] {
+function repeatLabels(nth: number): readonly string[] {
   return nth === 2 ? ['executed twice', 'twice'] : [`executed ${nth} times`];
 }
 
-/** Filled with how often it was carried out, or hollow with an arrow back to memory. */
+/** Paints a filled tag with the execution count, or a hollow one with ↩ for a cached reply. */
 function paintTag(brush: Brush, mark: ExecutionMark, palette: Palette): void {
   const { x, y, kind, nth, weight, label } = mark;
   const color = { first: palette.accent, again: palette.bad, recalled: palette.ok }[kind];
-  const box = boxAbout(mark, TAG.width, TAG.height);
-  brush.globalAlpha = INK[weight];
+  const box = boxAround(mark, TAG_SIZE.width, TAG_SIZE.height);
+  brush.globalAlpha = OPACITY[weight];
   fillBox(brush, box, kind === 'recalled' ? palette.paper : color, 3);
   if (kind !== 'recalled') {
     const times = { x, y: y + 0.5, text: `${nth}×`, align: 'center', turn: 0 } as const;
-    write(brush, times, { face: 'words', color: palette.paper });
+    drawLabel(brush, times, { face: 'words', color: palette.paper });
   } else {
     strokeBox(brush, box, { color, width: 1.4 }, 3);
-    paintBack(brush, mark, color);
+    paintReturnArrow(brush, mark, color);
   }
-  write(brush, label, { face: 'words', color, halo: palette.paper });
+  drawLabel(brush, label, { face: 'words', color, halo: palette.paper });
   brush.globalAlpha = 1;
 }
 
-/** ↩, as far as it fits into a tag. */
-function paintBack(brush: Brush, { x, y }: Point, color: string): void {
-  const way = [
+/** Paints ↩ inside a tag. */
+function paintReturnArrow(brush: Brush, { x, y }: Point, color: string): void {
+  const path = [
     { x: x + 5, y: y - 3 },
     { x: x + 5, y: y + 1.5 },
     { x: x - 2, y: y + 1.5 },
   ];
-  strokePath(brush, way, { color, width: 1.4 });
+  strokePath(brush, path, { color, width: 1.4 });
   const head = [
     { x: x - 6, y: y + 1.5 },
     { x: x - 1.5, y: y - 1.5 },
@@ -140,6 +142,6 @@ function paintBack(brush: Brush, { x, y }: Point, color: string): void {
   fillPath(brush, head, color);
 }
 
-function eventsWith(trace: Trace, kind: ExecutionMark['kind']): readonly number[] {
-  return executionsOf(trace).flatMap((one) => (one.kind === kind ? one.event : []));
+function findExecutions(trace: Trace, kind: ExecutionMark['kind']): readonly number[] {
+  return getExecutions(trace).flatMap((one) => (one.kind === kind ? one.event : []));
 }

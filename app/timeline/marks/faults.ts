@@ -1,19 +1,19 @@
 /**
- * What befell the network as a whole, in a strip above the lanes, for as long as it lasted:
+ * Network-wide faults, drawn for their duration in a strip above the lanes:
  *
  *     ▐ clogged S1 → S2 ▌
  *     S1  ────────────────────────────
  */
-import { fillBox, strokePath, write, type Brush } from '../../canvas/brush.ts';
-import type { Drawing } from '../sheet/drawing.ts';
-import type { FaultSpan } from '../../survey/outages.ts';
+import { fillBox, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
+import type { Drawing } from '../plot/drawing.ts';
+import type { FaultSpan } from '../../trace-index/outages.ts';
 import { contains, line, type Box, type Label, type Point } from '../../canvas/geometry.ts';
-import type { LegendEntry } from '../sheet/legend-entry.ts';
+import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { firstOf, widthOf, type Spot } from '../../canvas/room.ts';
-import type { MinimapFault } from '../sheet/foot.ts';
-import { FAULT_ROW } from '../sheet/sheet.ts';
-import type { Survey } from '../../survey/survey.ts';
+import { findFirst, textWidth, type LabelAnchor } from '../../canvas/label-placer.ts';
+import type { MinimapFault } from '../plot/footer.ts';
+import { FAULT_ROW } from '../plot/plot.ts';
+import type { TraceIndex } from '../../trace-index/trace-index.ts';
 
 export interface FaultMark extends Box {
   readonly event: number;
@@ -25,18 +25,18 @@ interface Faults {
 }
 
 export const faults = {
-  /** Words beside one mark keep clear of every other. */
+  /** Reserves all boxes first, so that no label overlaps another fault. */
   layOut(drawing: Drawing): readonly FaultMark[] {
     if (drawing.furniture === 'bare') return [];
-    const { seen } = drawing.sheet;
-    const spans = drawing.survey.faults.filter(
-      ({ from, until }) => from <= seen.until && until >= seen.from,
+    const { visible } = drawing.plot;
+    const spans = drawing.traceIndex.faults.filter(
+      ({ from, until }) => from <= visible.until && until >= visible.from,
     );
-    const boxes = spans.map((span) => boxOf(drawing, span));
-    for (const box of boxes) drawing.room.block(box);
-    return spans.flatMap(({ event, words }, place) => {
-      const box = boxes[place];
-      return box ? [{ ...box, event, label: labelFor(drawing, box, words) }] : [];
+    const boxes = spans.map((span) => faultBox(drawing, span));
+    for (const box of boxes) drawing.placer.block(box);
+    return spans.flatMap(({ event, words }, index) => {
+      const box = boxes[index];
+      return box ? [{ ...box, event, label: placeLabel(drawing, box, words) }] : [];
     });
   },
 
@@ -51,7 +51,7 @@ export const faults = {
   },
 
   paintWords(brush: Brush, { faults }: Faults, palette: Palette): void {
-    for (const { label } of faults) write(brush, label, { face: 'words', color: palette.wall });
+    for (const { label } of faults) drawLabel(brush, label, { face: 'words', color: palette.wall });
   },
 
   eventAt({ faults }: Faults, point: Point): number | null {
@@ -61,40 +61,44 @@ export const faults = {
   legend: [
     {
       kind: 'fault',
-      words: 'the network changed',
+      label: 'network change',
       swatch: [{ path: 'M2 2v10M2 2h23v10H2', color: 'wall' }],
-      isIn: ({ faults }) => faults.length > 0,
-      eventsIn: ({ faults }) => faults.map(({ event }) => event),
+      isPresent: ({ faults }) => faults.length > 0,
+      findEvents: ({ faults }) => faults.map(({ event }) => event),
     },
   ] satisfies readonly LegendEntry<Faults>[],
 };
 
 const PADDING = 5;
 
-function boxOf({ sheet }: Drawing, { from, until, row }: FaultSpan): Box {
-  const { plot, strip, x } = sheet;
-  const left = Math.max(x(from), plot.left);
+function faultBox({ plot }: Drawing, { from, until, row }: FaultSpan): Box {
+  const { area, strip, x } = plot;
+  const left = Math.max(x(from), area.left);
   const top = strip + row * FAULT_ROW;
-  const right = Math.min(Math.max(x(until), left + 3), plot.right);
+  const right = Math.min(Math.max(x(until), left + 3), area.right);
   return { left, right, top, bottom: top + FAULT_ROW - 3 };
 }
 
-/** The longest words that fit into the mark; or those that have room behind it, or before it. */
-function labelFor({ room }: Drawing, box: Box, words: readonly string[]): Label | null {
+/** Places the longest label that fits inside the mark, or else after or before it. */
+function placeLabel({ placer }: Drawing, box: Box, words: readonly string[]): Label | null {
   const { left, right } = box;
   const y = (box.top + box.bottom) / 2;
-  const text = words.find((one) => widthOf(one, 'words') + 2 * PADDING <= right - left);
+  const text = words.find(
+    (labelText) => textWidth(labelText, 'words') + 2 * PADDING <= right - left,
+  );
   if (text !== undefined) return { text, x: left + PADDING, y, align: 'left', turn: 0 };
-  const spots: Spot[] = [
+  const spots: LabelAnchor[] = [
     { x: right + PADDING, y, align: 'left' },
     { x: left - PADDING, y, align: 'right' },
   ];
-  return firstOf(words, (one) => firstOf(spots, (spot) => room.place(one, 'words', spot)));
+  return findFirst(words, (labelText) =>
+    findFirst(spots, (spot) => placer.place(labelText, 'words', spot)),
+  );
 }
 
-/** In the minimap: each in the row of its process. `x` is where a time is there. */
-export function minimapFaults(
-  { outages }: Survey,
+/** Lays out outages in their node's minimap row. `x` maps a time to the minimap. */
+export function layOutMinimapFaults(
+  { outages }: TraceIndex,
   x: (at: number) => number,
 ): readonly MinimapFault[] {
   return outages.map(({ kind, lane, from, until }) => {

@@ -1,26 +1,26 @@
-/** Each row of the picture as a band, as long as the run and broken off where its node is down. */
+/** Lanes. Each row is a band that spans the run, with gaps while its node is down. */
 import { fillBox, type Brush } from '../../canvas/brush.ts';
-import type { Drawing } from '../sheet/drawing.ts';
+import type { Drawing } from '../plot/drawing.ts';
 import type { Box } from '../../canvas/geometry.ts';
-import { gapsOf } from './outages.ts';
+import { findLaneGaps } from './outages.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import type { Row } from '../sheet/sheet.ts';
+import type { Row } from '../plot/plot.ts';
 
 export interface LaneMark extends Row {
-  /** From where to where it is drawn: the run's extent within the plot. */
+  /** Horizontal extent: the run's duration, clipped to the plot area. */
   readonly left: number;
   readonly right: number;
-  /** Where its process is down. */
+  /** Ranges in which the process is down. */
   readonly gaps: readonly Pick<Box, 'left' | 'right'>[];
 }
 
 export const lanes = {
   layOut(drawing: Drawing): readonly LaneMark[] {
-    const { survey, sheet } = drawing;
-    const { plot } = sheet;
-    const left = Math.max(plot.left, sheet.x(0));
-    const right = Math.min(plot.right, sheet.x(survey.trace.ends));
-    return sheet.rows.map((row) => ({ ...row, left, right, gaps: gapsOf(drawing, row.lane) }));
+    const { traceIndex, plot } = drawing;
+    const { area } = plot;
+    const left = Math.max(area.left, plot.x(0));
+    const right = Math.min(area.right, plot.x(traceIndex.trace.ends));
+    return plot.rows.map((row) => ({ ...row, left, right, gaps: findLaneGaps(drawing, row.lane) }));
   },
 
   paint(brush: Brush, { lanes }: { readonly lanes: readonly LaneMark[] }, palette: Palette): void {

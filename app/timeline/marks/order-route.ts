@@ -1,81 +1,90 @@
 /**
- * Where an order of operations is on the sheet: a point in each bar, and from one to the next.
+ * Route of an order of operations: a linearization point in each bar, joined in order.
  *
  *     A  ────[ 1│ put roadster  ok ]────────[ 3│ get  ok ]────
  *               └────────┐             ┌───────┘
  *     B  ──────────────[ 2│ put sedan  ok ]──
  *
- * Where the order is the store's own, an operation's point is the event at which the store carried
- * it out. Elsewhere it is the moment at which the last of those up to it in the order had begun.
- * That is within the operation's bar: it had begun by then itself, and none that comes before it
- * can have begun after it ended, for an order respects real time. So no path goes back in time.
+ * If the order is the store's execution order, each point is the event at which the store executed
+ * the operation. Otherwise an operation's point is the latest invocation time among that operation
+ * and those before it in the order. That time lies within the operation's bar: the operation has
+ * begun by then, and because the order respects real time, no earlier operation begins after this
+ * one ends. The path therefore never goes back in time.
  *
- * An order that keeps no more than each client's own program, as sequential consistency asks, may
- * put an operation after one that began when it was over. Its points are kept within their bars,
- * and its path may run back.
+ * Sequential consistency preserves only each client's program order. Such an order may put X before
+ * Y even though Y ended before X began. The points are then clamped to their bars, and the path may
+ * run backwards.
  */
-import type { OrderShown } from '../../../sim-core/checkers/evidence.ts';
-import { once } from '../../page/once.ts';
-import type { Drawing } from '../sheet/drawing.ts';
+import type { EvidenceOrder } from '../../../sim-core/checkers/evidence.ts';
+import { memoize } from '../../page/memoize.ts';
+import type { Drawing } from '../plot/drawing.ts';
 import type { Box } from '../../canvas/geometry.ts';
 import { after, before } from '../../axis/intervals.ts';
-import { barBox, type Sheet } from '../sheet/sheet.ts';
-import type { Survey } from '../../survey/survey.ts';
+import { barBox, type Plot } from '../plot/plot.ts';
+import type { TraceIndex } from '../../trace-index/trace-index.ts';
 
-/** The steps of an order that are on the sheet, with one beyond either edge. */
+/** The visible steps of an order, plus one beyond each edge. */
 export interface Route {
-  readonly stops: readonly Stop[];
-  readonly stuck: Stop | null;
-  /** Whether the operation that began there is in the order, or the one that cannot come next. */
+  readonly stops: readonly RouteStop[];
+  readonly stuck: RouteStop | null;
+  /**
+   * True if the operation that this event began is in the order, or is the step that cannot come
+   * next.
+   */
   has(begun: number): boolean;
 }
 
-export interface Stop {
+export interface RouteStop {
   readonly begun: number;
-  /** Its place in the order, from 1. */
+  /** Position in the order, starting at 1. */
   readonly number: number;
   readonly x: number;
-  /** Its operation's bar; of what took effect after its client had given up, a mark beside it. */
+  /**
+   * The operation's bar, or a mark beside it if the operation took effect after the client gave up.
+   */
   readonly bar: Box;
-  /** The side on which its lane is. */
+  /** The side of the bar that faces its lane. */
   readonly inner: 'top' | 'bottom';
-  /** Where its own bar ended, if it is beyond that. */
+  /** The x at which the operation's bar ends, if the point lies beyond the bar. Otherwise null. */
   readonly since: number | null;
 }
 
-/** More steps in sight are a thicket: the last ones before the end are what it is about. */
-const MOST = 400;
-/** From one point to the next that could be at the same instant. */
+/** Maximum number of visible steps. The last ones are kept, because they matter most. */
+const MAX_STEPS = 400;
+/** Horizontal distance between points that could be simultaneous. */
 const STEP = 9;
-/** How many points to come are seen to have room. */
-const AHEAD = 24;
-/** What lies farther beyond the edge is not worth knowing. */
-const BEYOND = 24;
-/** The mark of a point beyond its own bar: between the bars and the lane. */
-const LATE = { off: 3, height: 7 } as const;
+/** Number of later points to leave space for. */
+const LOOKAHEAD = 24;
+/** Points are clamped to this distance beyond the plot area. */
+const OVERSHOOT = 24;
+/**
+ * Offset and height of the mark for a point beyond its bar. The mark lies between the bars and the
+ * lane.
+ */
+const LATE_MARK = { off: 3, height: 7 } as const;
 
 const routes = new WeakMap<Drawing, Route | null>();
 
-/** Found once for a drawing: operations ask for it, too. */
-export function routeOf(drawing: Drawing): Route | null {
-  return once(routes, drawing, () => findRoute(drawing));
+/** Cached per drawing, because the bars also need the route. */
+export function getRoute(drawing: Drawing): Route | null {
+  return memoize(routes, drawing, () => findRoute(drawing));
 }
 
 function findRoute(drawing: Drawing): Route | null {
-  const { order, survey, sheet } = drawing;
+  const { order, traceIndex, plot } = drawing;
   if (!order) return null;
-  const times = timesOf(survey, order);
-  const { from, until } = sheet.seen;
+  const times = getStepBounds(traceIndex, order);
+  const { from, until } = plot.visible;
   const end = Math.min(times.size, after(times.earliest, until) + 1);
-  const seen = Math.max(0, before(times.earliest, from) - 1);
-  const start = Math.max(seen, end - MOST);
-  const lead = Math.max(0, start - AHEAD);
-  const xs = spread(sheet, times, { from: lead, until: end });
+  const firstVisible = Math.max(0, before(times.earliest, from) - 1);
+  const start = Math.max(firstVisible, end - MAX_STEPS);
+  const lead = Math.max(0, start - LOOKAHEAD);
+  const xs = spreadSteps(plot, times, { from: lead, until: end });
   const stops = xs
     .slice(start - lead)
-    .flatMap((x, i) => stopAt(drawing, times, start + i, x) ?? []);
+    .flatMap((x, i) => layOutStop(drawing, times, start + i, x) ?? []);
   const last = order.stuck && end === times.size ? (stops.at(-1) ?? null) : null;
-  drawing.leftOut.note({ number: start - seen, noun: 'step', which: 'of the order' });
+  drawing.omissions.note({ number: start - firstVisible, noun: 'step', which: 'of the order' });
   return {
     stops: last ? stops.slice(0, -1) : stops,
     stuck: last,
@@ -83,26 +92,29 @@ function findRoute(drawing: Drawing): Route | null {
   };
 }
 
-/** When each step may have happened, in microseconds: found once for an order. */
-interface Times {
-  /** The steps, and the one that cannot come next. */
+/** Time bounds of each step, in microseconds. Cached per order. */
+interface StepBounds {
+  /** Number of steps, including the one that cannot come next. */
   readonly size: number;
-  /** By step, the operation's number: -1 if it is not one of this run. */
+  /** Operation index by step, or -1 if the operation is not in this run. */
   readonly operations: Int32Array;
-  /** When the last of those up to it had begun, or been carried out. Never falls. */
+  /** Latest invocation or execution time among the steps up to this one. Never decreases. */
   readonly earliest: Float64Array;
-  /** When the first of those from it on had ended, or was carried out. Never falls. */
+  /** Earliest response or execution time among the steps from this one on. Never decreases. */
   readonly latest: Float64Array;
   readonly begun: ReadonlySet<number>;
 }
 
-const known = new WeakMap<OrderShown, Times>();
+const boundsCache = new WeakMap<EvidenceOrder, StepBounds>();
 
-function timesOf(survey: Survey, order: OrderShown): Times {
-  return once(known, order, () => timed(survey, order));
+function getStepBounds(traceIndex: TraceIndex, order: EvidenceOrder): StepBounds {
+  return memoize(boundsCache, order, () => computeStepBounds(traceIndex, order));
 }
 
-function timed({ trace, spans }: Survey, { steps, stuck }: OrderShown): Times {
+function computeStepBounds(
+  { trace, spans }: TraceIndex,
+  { steps, stuck }: EvidenceOrder,
+): StepBounds {
   const begun = [...steps, ...(stuck ? [stuck] : [])].map((step) => step.begun);
   const size = begun.length;
   const numbers = new Map(spans.operations.map((one, number) => [one.begun, number]));
@@ -122,55 +134,59 @@ function timed({ trace, spans }: Survey, { steps, stuck }: OrderShown): Times {
 }
 
 /**
- * The x of these steps: each where it is earliest, but a step beyond the one before it; nearer
- * where those to come would not have room for that. One whose moment is known has no room but
- * there.
+ * Returns the x of each step. A step goes at its earliest time, but `STEP` after the previous one,
+ * or closer if later steps need the space. A step with a known time goes exactly there.
  */
-function spread(
-  sheet: Sheet,
-  times: Times,
-  { from, until }: Pick<Sheet['view'], 'from' | 'until'>,
+function spreadSteps(
+  plot: Plot,
+  times: StepBounds,
+  { from, until }: Pick<Plot['view'], 'from' | 'until'>,
 ) {
   const xs: number[] = [];
   for (let i = from; i < until; i++) {
-    const least = sheet.x(times.earliest[i] ?? 0);
-    const base = Math.max(xs.at(-1) ?? least, least);
+    const minX = plot.x(times.earliest[i] ?? 0);
+    const base = Math.max(xs.at(-1) ?? minX, minX);
     let step = STEP;
-    for (let k = i; k < Math.min(until, i + AHEAD); k++) {
-      step = Math.min(step, (sheet.x(times.latest[k] ?? 0) - base) / (k - i + 2));
+    for (let k = i; k < Math.min(until, i + LOOKAHEAD); k++) {
+      step = Math.min(step, (plot.x(times.latest[k] ?? 0) - base) / (k - i + 2));
     }
     xs.push(base + Math.max(0, step));
   }
   return xs;
 }
 
-function stopAt({ survey, sheet }: Drawing, times: Times, place: number, x: number): Stop | null {
-  const number = times.operations[place] ?? -1;
-  const operation = survey.spans.operations[number];
+function layOutStop(
+  { traceIndex, plot }: Drawing,
+  times: StepBounds,
+  index: number,
+  x: number,
+): RouteStop | null {
+  const number = times.operations[index] ?? -1;
+  const operation = traceIndex.spans.operations[number];
   if (!operation) return null;
   const { begun, ended, outcome } = operation;
-  const row = sheet.rowOf(begun);
+  const row = plot.rowOf(begun);
   if (!row) return null;
-  const left = sheet.xOf(begun);
-  const right = ended < 0 ? sheet.x(survey.trace.ends) : sheet.xOf(ended);
-  const bar = { left, right, ...barBox(sheet, row, survey.rows[number] ?? 0) };
+  const left = plot.xOf(begun);
+  const right = ended < 0 ? plot.x(traceIndex.trace.ends) : plot.xOf(ended);
+  const bar = { left, right, ...barBox(plot, row, traceIndex.rows[number] ?? 0) };
   const inner = bar.bottom < row.y ? 'bottom' : 'top';
-  const stop = { begun, number: place + 1, inner } as const;
+  const stop = { begun, number: index + 1, inner } as const;
   if (outcome !== 'info' || x <= right) {
     const within = Math.max(left, Math.min(x, right));
-    return { ...stop, x: nearTo(sheet, within), bar, since: null };
+    return { ...stop, x: clampNearPlot(plot, within), bar, since: null };
   }
-  const near = nearTo(sheet, x);
-  return { ...stop, x: near, bar: besideBar(bar, inner, near), since: nearTo(sheet, right) };
+  const near = clampNearPlot(plot, x);
+  return { ...stop, x: near, bar: besideBar(bar, inner, near), since: clampNearPlot(plot, right) };
 }
 
-function nearTo({ plot }: Sheet, x: number): number {
-  return Math.max(plot.left - BEYOND, Math.min(x, plot.right + BEYOND));
+function clampNearPlot({ area }: Plot, x: number): number {
+  return Math.max(area.left - OVERSHOOT, Math.min(x, area.right + OVERSHOOT));
 }
 
-/** Its row may hold the next bar by now. */
-function besideBar(bar: Box, inner: Stop['inner'], x: number): Box {
-  const { off, height } = LATE;
+/** Moves the mark out of the bar's row, which may already hold the next bar. */
+function besideBar(bar: Box, inner: RouteStop['inner'], x: number): Box {
+  const { off, height } = LATE_MARK;
   const top = inner === 'bottom' ? bar.bottom + off : bar.top - off - height;
   return { left: x, right: x, top, bottom: top + height };
 }

@@ -1,21 +1,28 @@
 /**
- * The path of an order as marks: a tick in each bar with its number, a line from tick to tick in
- * the gaps between bars and lanes, and at its end the step that cannot come next.
+ * Marks for an order of operations. Each bar gets a numbered tick, and a line joins the ticks
+ * through the gaps between bars and lanes. The line ends at the step that cannot come next, if
+ * there is one.
  */
-import type { Stuck } from '../../../sim-core/checkers/evidence.ts';
-import { once } from '../../page/once.ts';
-import { cornerOf, strokeBox, strokePath, write, type Brush } from '../../canvas/brush.ts';
-import type { Drawing } from '../sheet/drawing.ts';
-import { boxAbout, line } from '../../canvas/geometry.ts';
+import type { StuckOperation } from '../../../sim-core/checkers/evidence.ts';
+import { memoize } from '../../page/memoize.ts';
+import {
+  getCornerRadius,
+  strokeBox,
+  strokePath,
+  drawLabel,
+  type Brush,
+} from '../../canvas/brush.ts';
+import type { Drawing } from '../plot/drawing.ts';
+import { boxAround, line } from '../../canvas/geometry.ts';
 import type { Box, Label, Polyline, Point } from '../../canvas/geometry.ts';
-import { routeOf, type Stop } from './order-route.ts';
-import type { LegendEntry } from '../sheet/legend-entry.ts';
+import { getRoute, type RouteStop } from './order-route.ts';
+import type { LegendEntry } from '../plot/legend-entry.ts';
 import { toneColor, type Palette } from '../../canvas/palette.ts';
-import { firstOf, LINE, widthOf, type Spot } from '../../canvas/room.ts';
-import type { Tone } from '../../words/tone.ts';
+import { findFirst, LINE_HEIGHT, textWidth, type LabelAnchor } from '../../canvas/label-placer.ts';
+import type { Tone } from '../../text/tone.ts';
 
 export interface OrderMark {
-  /** From tick to tick, behind the bars. */
+  /** The line from tick to tick, drawn behind the bars. */
   readonly path: Polyline;
   readonly steps: readonly StepMark[];
   readonly stuck: StuckMark | null;
@@ -24,21 +31,21 @@ export interface OrderMark {
 /** A tick across a bar. */
 interface StepMark {
   readonly begun: number;
-  /** Its place in the order, from 1. */
+  /** Position in the order, starting at 1. */
   readonly number: number;
   readonly x: number;
   readonly top: number;
   readonly bottom: number;
-  /** From the bar's end, where the tick is beyond it. */
+  /** Line from the bar's end to the tick, if the tick lies beyond the bar. */
   readonly lead: Polyline;
   readonly label: Label | null;
 }
 
-/** What cannot come next: the way there, and a ✕ on its bar, whose box this is. */
+/** The step that cannot come next: its bar's box, the path to it and a ✕. */
 interface StuckMark extends Point, Box {
   readonly begun: number;
-  readonly way: Polyline;
-  /** Of the verdict: where it is not known, other orders may get farther. */
+  readonly path: Polyline;
+  /** The verdict's tone. If the verdict is unknown, another order may get further. */
   readonly tone: Tone;
   readonly label: Label | null;
 }
@@ -48,101 +55,102 @@ export interface OrderMarks {
 }
 
 export const order = {
-  /** Laid out once for a drawing: the words of operations keep clear of it. */
+  /** Cached per drawing, because the bars' labels must avoid the order. */
   layOut(drawing: Drawing): OrderMark | null {
-    return once(known, drawing, () => markOf(drawing));
+    return memoize(cache, drawing, () => layOutOrder(drawing));
   },
 
-  /** The lines: they pass behind bars that are not on the way. */
+  /** Paints the lines, which pass behind unrelated bars. */
   paint(brush: Brush, { order }: OrderMarks, palette: Palette): void {
     if (!order) return;
     const { path, stuck } = order;
-    const pens = pensFor(order);
+    const pens = choosePens(order);
     brush.lineJoin = 'round';
-    strokePath(brush, path, { color: palette.paper, width: pens.rim });
+    strokePath(brush, path, { color: palette.paper, width: pens.halo });
     strokePath(brush, path, { color: palette.ink, width: pens.line });
     if (!stuck) return;
-    strokePath(brush, stuck.way, { color: palette.paper, width: FEW.rim });
-    strokePath(brush, stuck.way, { color: toneColor(stuck.tone, palette), width: 2, dash: DASH });
+    strokePath(brush, stuck.path, { color: palette.paper, width: NORMAL_PENS.halo });
+    strokePath(brush, stuck.path, { color: toneColor(stuck.tone, palette), width: 2, dash: DASH });
   },
 
-  /** Ticks, numbers, the ✕ and its reason. */
+  /** Paints the ticks, their numbers, and the ✕ with its reason. */
   paintTicks(brush: Brush, { order }: OrderMarks, palette: Palette): void {
     if (!order) return;
     const { steps, stuck } = order;
-    const { tick } = pensFor(order);
+    const { tick } = choosePens(order);
     for (const step of steps) paintStep(brush, step, tick, palette);
-    for (const { label } of steps) write(brush, label, { face: 'words', color: palette.ink });
+    for (const { label } of steps) drawLabel(brush, label, { face: 'words', color: palette.ink });
     if (stuck) paintStuck(brush, stuck, palette);
   },
 
   legend: [
     {
       kind: 'order',
-      words: 'one order of the calls',
+      label: 'call order',
       swatch: [{ path: 'M1 10h12V3h12M4 7v6M22 0v6' }],
-      isIn: ({ order }) => order !== null && order.steps.length > 0,
-      eventsIn: (_survey, { order }) => order?.steps.map(({ begun }) => begun) ?? [],
+      isPresent: ({ order }) => order !== null && order.steps.length > 0,
+      findEvents: (_traceIndex, { order }) => order?.steps.map(({ begun }) => begun) ?? [],
     },
     {
       kind: 'stuck',
-      words: 'cannot come next',
+      label: 'cannot come next',
       swatch: [
         { path: 'M1 7h12', width: 2, dash: '3 2' },
         { path: 'M17 3.5l7 7m0-7l-7 7', width: 2 },
       ],
-      isIn: ({ order }) => order !== null && order.stuck !== null,
-      toneIn: ({ order }) => order?.stuck?.tone ?? null,
-      eventsIn: (_survey, { order }) => (order?.stuck ? [order.stuck.begun] : []),
+      isPresent: ({ order }) => order !== null && order.stuck !== null,
+      getTone: ({ order }) => order?.stuck?.tone ?? null,
+      findEvents: (_traceIndex, { order }) => (order?.stuck ? [order.stuck.begun] : []),
     },
   ] satisfies readonly LegendEntry<OrderMarks>[],
 };
 
-/** From a bar's edge to where a line runs along it. */
+/** Distance from a bar's edge to a line that runs along it. */
 const AISLE = 5;
-/** On either side of a line or a tick, no words. */
-const CLEAR = 4;
-/** From a bar's edge to the middle of a line of words over or under it. */
-const LINE_OFF = 9;
-/** A bar lower than this cannot hold a word. */
-const LEAST_HEIGHT = 15;
-/** As far as bars are drawn beyond the edge of the plot. */
-const BEYOND = 10;
-/** Half of what the ✕ takes. */
+/** Label clearance on each side of a line or tick. */
+const CLEARANCE = 4;
+/** Distance from a bar's edge to the centre of a label above or below it. */
+const LABEL_OFFSET = 9;
+/** Minimum height of a bar that can hold a label. */
+const MIN_LABEL_HEIGHT = 15;
+/** Distance by which bars extend beyond the plot area. */
+const OVERSHOOT = 10;
+/** Half the width reserved for the ✕. */
 const CROSS = 8;
 
-const known = new WeakMap<Drawing, OrderMark | null>();
+const cache = new WeakMap<Drawing, OrderMark | null>();
 
-function markOf(drawing: Drawing): OrderMark | null {
-  const route = routeOf(drawing);
+function layOutOrder(drawing: Drawing): OrderMark | null {
+  const route = getRoute(drawing);
   if (!route) return null;
   const { stops, stuck } = route;
-  const path = stops.flatMap((stop, i) => legTo(stops[i - 1], stop));
-  for (const box of boxesOf(path)) drawing.room.block(box);
-  const end = stuck && stuckMark(drawing, stops.at(-1), stuck);
-  const steps = stops.map((stop) => stepMark(drawing, stop));
+  const path = stops.flatMap((stop, i) => connectStops(stops[i - 1], stop));
+  for (const box of segmentBoxes(path)) drawing.placer.block(box);
+  const end = stuck && layOutStuckStep(drawing, stops.at(-1), stuck);
+  const steps = stops.map((stop) => layOutStep(drawing, stop));
   return { path, steps, stuck: end };
 }
 
 /**
- * What a tick with its number, or the ✕, takes of its own bar: the bar's words keep clear of it.
+ * Returns the x range that a numbered tick or ✕ occupies in a bar. The bar's label avoids that
+ * range.
  */
-export function takenOf(stop: Stop, isStuck: boolean): Pick<Box, 'left' | 'right'> {
-  const half = isStuck ? CROSS : CLEAR;
+export function getOccupiedRange(stop: RouteStop, isStuck: boolean): Pick<Box, 'left' | 'right'> {
+  const half = isStuck ? CROSS : CLEARANCE;
   const tick = { left: stop.x - half, right: stop.x + half };
   const number = isStuck ? null : numberInside(stop);
   if (!number) return tick;
-  const width = widthOf(number.text, 'words') + CLEAR;
+  const width = textWidth(number.text, 'words') + CLEARANCE;
   return number.align === 'left'
     ? { ...tick, right: number.x + width }
     : { ...tick, left: number.x - width };
 }
 
-function stepMark(drawing: Drawing, stop: Stop): StepMark {
+function layOutStep(drawing: Drawing, stop: RouteStop): StepMark {
   const { begun, number, x, bar, since, inner } = stop;
-  const { left, right } = drawing.sheet.plot;
-  const inSight = left <= x && x <= right;
-  const label = inSight ? (numberInside(stop) ?? numberBeside(drawing, stop)) : null;
+  const { left, right } = drawing.plot.area;
+  const isVisible = left <= x && x <= right;
+  const label = isVisible ? (numberInside(stop) ?? numberBeside(drawing, stop)) : null;
   const y = inner === 'bottom' ? bar.top : bar.bottom;
   const lead =
     since === null
@@ -154,69 +162,81 @@ function stepMark(drawing: Drawing, stop: Stop): StepMark {
   return { begun, number, x, top: bar.top, bottom: bar.bottom, lead, label };
 }
 
-/** Behind its tick, or before it, where the bar has room. */
-function numberInside({ number, x, bar, since }: Stop): Label | null {
-  if (since !== null || bar.bottom - bar.top < LEAST_HEIGHT) return null;
+/** Places the number inside the bar, after or before its tick. */
+function numberInside({ number, x, bar, since }: RouteStop): Label | null {
+  if (since !== null || bar.bottom - bar.top < MIN_LABEL_HEIGHT) return null;
   const text = String(number);
-  const width = widthOf(text, 'words') + 2 * CLEAR;
+  const width = textWidth(text, 'words') + 2 * CLEARANCE;
   const y = (bar.top + bar.bottom) / 2;
-  if (x + width <= bar.right) return { text, x: x + CLEAR, y, align: 'left', turn: 0 };
-  if (x - width >= bar.left) return { text, x: x - CLEAR, y, align: 'right', turn: 0 };
+  if (x + width <= bar.right) return { text, x: x + CLEARANCE, y, align: 'left', turn: 0 };
+  if (x - width >= bar.left) return { text, x: x - CLEARANCE, y, align: 'right', turn: 0 };
   return null;
 }
 
-/** On the far side of the lane; else beside the tick. */
-function numberBeside({ room }: Drawing, { number, x, bar, inner }: Stop): Label | null {
+/** Places the number on the side away from the lane, or else beside the tick. */
+function numberBeside({ placer }: Drawing, { number, x, bar, inner }: RouteStop): Label | null {
   const y = (bar.top + bar.bottom) / 2;
-  const spots: Spot[] = [
-    { x, y: inner === 'bottom' ? bar.top - LINE_OFF : bar.bottom + LINE_OFF, align: 'center' },
-    { x: x + CLEAR + 1, y, align: 'left' },
-    { x: x - CLEAR - 1, y, align: 'right' },
+  const spots: LabelAnchor[] = [
+    {
+      x,
+      y: inner === 'bottom' ? bar.top - LABEL_OFFSET : bar.bottom + LABEL_OFFSET,
+      align: 'center',
+    },
+    { x: x + CLEARANCE + 1, y, align: 'left' },
+    { x: x - CLEARANCE - 1, y, align: 'right' },
   ];
-  return firstOf(spots, (spot) => room.place(String(number), 'words', spot));
+  return findFirst(spots, (spot) => placer.place(String(number), 'words', spot));
 }
 
-/** The way to the step that cannot be, its ✕, and why, where there is room for that. */
-function stuckMark(drawing: Drawing, from: Stop | undefined, stop: Stop): StuckMark {
+/** Lays out the path to the impossible step, its ✕ and, if it fits, the reason. */
+function layOutStuckStep(
+  drawing: Drawing,
+  from: RouteStop | undefined,
+  stop: RouteStop,
+): StuckMark {
   const { begun, x, bar } = stop;
-  const way = legTo(from, stop);
-  for (const box of boxesOf(way)) drawing.room.block(box);
+  const path = connectStops(from, stop);
+  for (const box of segmentBoxes(path)) drawing.placer.block(box);
   const y = (bar.top + bar.bottom) / 2;
-  const label = becauseOf(drawing, stop, drawing.order?.stuck ?? null);
+  const label = placeReason(drawing, stop, drawing.order?.stuck ?? null);
   const tone = drawing.tone ?? 'violated';
-  const { plot } = drawing.sheet;
-  // A dashed outline of a bar that reaches far out would take very long.
-  const left = Math.max(bar.left, plot.left - BEYOND);
-  const right = Math.min(bar.right, plot.right + BEYOND);
-  return { begun, way, x, y, ...bar, left, right, tone, label };
+  const { area } = drawing.plot;
+  // Clip the bar, because a very long dashed outline is slow to draw.
+  const left = Math.max(bar.left, area.left - OVERSHOOT);
+  const right = Math.min(bar.right, area.right + OVERSHOOT);
+  return { begun, path, x, y, ...bar, left, right, tone, label };
 }
 
-function becauseOf({ room }: Drawing, { x, bar, inner }: Stop, stuck: Stuck | null): Label | null {
+function placeReason(
+  { placer }: Drawing,
+  { x, bar, inner }: RouteStop,
+  stuck: StuckOperation | null,
+): Label | null {
   if (!stuck) return null;
-  const [over, under] = [bar.top - LINE_OFF, bar.bottom + LINE_OFF];
+  const [over, under] = [bar.top - LABEL_OFFSET, bar.bottom + LABEL_OFFSET];
   const [outer, within] = inner === 'bottom' ? [over, under] : [under, over];
-  const away = inner === 'bottom' ? -LINE : LINE;
-  const spots = [outer, outer + away, within, within - away].flatMap((y): Spot[] => [
+  const away = inner === 'bottom' ? -LINE_HEIGHT : LINE_HEIGHT;
+  const spots = [outer, outer + away, within, within - away].flatMap((y): LabelAnchor[] => [
     { x: x - CROSS, y, align: 'left' },
     { x, y, align: 'center' },
     { x: x + CROSS, y, align: 'right' },
   ]);
   const texts = [`cannot come next: ${stuck.because}`, stuck.because];
-  return firstOf(texts, (text) => firstOf(spots, (spot) => room.place(text, 'words', spot)));
+  return findFirst(texts, (text) => findFirst(spots, (spot) => placer.place(text, 'words', spot)));
 }
 
 /**
- * From one tick into the next: out of the bar on the next one's side, along the bar, and across
- * when it is time.
+ * Returns the path between two ticks. The path leaves the first bar on the side that faces the
+ * second, runs horizontally, and enters the second bar at its tick.
  */
-function legTo(from: Stop | undefined, to: Stop): Point[] {
+function connectStops(from: RouteStop | undefined, to: RouteStop): Point[] {
   const { top, bottom } = to.bar;
   if (!from) return [];
   const below = top > from.bar.bottom;
   const above = bottom < from.bar.top;
   const down = below || (!above && from.inner === 'bottom');
   const start = down ? from.bar.bottom : from.bar.top;
-  // Between two rows of one lane there is hardly a gap.
+  // Two rows of bars on one lane have only a small gap.
   const gap = below || above ? Math.abs((down ? top : bottom) - start) / 2 : AISLE;
   const aisle = start + (down ? 1 : -1) * Math.min(AISLE, gap);
   const entry = below ? top : above ? bottom : start;
@@ -224,51 +244,58 @@ function legTo(from: Stop | undefined, to: Stop): Point[] {
   return [exit, { x: from.x, y: aisle }, { x: to.x, y: aisle }, { x: to.x, y: entry }];
 }
 
-/** What a path keeps words from: its level and its upright pieces. */
-function boxesOf(path: Polyline): Box[] {
+/** Returns boxes around the path's horizontal and vertical segments, for labels to avoid. */
+function segmentBoxes(path: Polyline): Box[] {
   return path.slice(1).map((b, i) => {
     const a = path[i] ?? b;
     const middle = { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
-    return boxAbout(middle, Math.abs(b.x - a.x) + CLEAR, Math.abs(b.y - a.y) + CLEAR);
+    return boxAround(middle, Math.abs(b.x - a.x) + CLEARANCE, Math.abs(b.y - a.y) + CLEARANCE);
   });
 }
 
 interface Pens {
-  /** In the paper's colour: the line is to be told from the messages that it crosses. */
-  readonly rim: number;
+  /** Width of the halo that separates the line from the messages it crosses. */
+  readonly halo: number;
   readonly line: number;
   readonly tick: number;
 }
 
-const FEW: Pens = { rim: 5.5, line: 1.8, tick: 3 };
-/** Of very many steps, so that there is something to be seen between them. */
-const MANY: Pens = { rim: 2.6, line: 1, tick: 2 };
+const NORMAL_PENS: Pens = { halo: 5.5, line: 1.8, tick: 3 };
+/** Thinner pens for long orders, so that the marks between steps stay visible. */
+const THIN_PENS: Pens = { halo: 2.6, line: 1, tick: 2 };
 const MANY_STEPS = 100;
-/** So a tick stands out of its bar. */
-const OVER = 2;
+/** Distance by which a tick extends beyond its bar. */
+const TICK_OVERHANG = 2;
 /** Half the width of the ✕. */
 const ARM = 5;
 const DASH = [5, 4] as const;
 
-function pensFor({ steps }: OrderMark): Pens {
-  return steps.length > MANY_STEPS ? MANY : FEW;
+function choosePens({ steps }: OrderMark): Pens {
+  return steps.length > MANY_STEPS ? THIN_PENS : NORMAL_PENS;
 }
 
 function paintStep(brush: Brush, step: StepMark, width: number, palette: Palette): void {
   const { x, top, bottom, lead } = step;
   if (lead.length > 0) strokePath(brush, lead, { color: palette.unknown, width: 1, dash: [2, 3] });
-  strokePath(brush, line(x, top - OVER, x, bottom + OVER), { color: palette.ink, width });
+  strokePath(brush, line(x, top - TICK_OVERHANG, x, bottom + TICK_OVERHANG), {
+    color: palette.ink,
+    width,
+  });
 }
 
 function paintStuck(brush: Brush, stuck: StuckMark, palette: Palette): void {
   const { x, y, left, right, top, bottom, label } = stuck;
   const color = toneColor(stuck.tone, palette);
-  // In place of its outcome's outline: answered it was, and the answer is what cannot be.
+  // Replace the outcome's outline: the call got a response, but that response is impossible.
   if (left < right) {
-    strokeBox(brush, stuck, { color: palette.paper, width: 3 }, cornerOf(stuck));
-    strokeBox(brush, stuck, { color, width: 1.6, dash: DASH }, cornerOf(stuck));
+    strokeBox(brush, stuck, { color: palette.paper, width: 3 }, getCornerRadius(stuck));
+    strokeBox(brush, stuck, { color, width: 1.6, dash: DASH }, getCornerRadius(stuck));
   }
-  strokePath(brush, line(x, top - OVER, x, bottom + OVER), { color, width: 2, dash: DASH });
+  strokePath(brush, line(x, top - TICK_OVERHANG, x, bottom + TICK_OVERHANG), {
+    color,
+    width: 2,
+    dash: DASH,
+  });
   for (const pen of [
     { color: palette.paper, width: 6 },
     { color, width: 2.6 },
@@ -277,5 +304,5 @@ function paintStuck(brush: Brush, stuck: StuckMark, palette: Palette): void {
       strokePath(brush, line(x - ARM, y - rise, x + ARM, y + rise), pen);
     }
   }
-  write(brush, label, { face: 'words', color, halo: palette.paper });
+  drawLabel(brush, label, { face: 'words', color, halo: palette.paper });
 }

@@ -1,24 +1,25 @@
-/** What stands under the lanes, as strokes: axis, figures, verdicts. */
-import { fillDisc, fillPath, strokePath, write, type Brush } from '../../canvas/brush.ts';
+/** Axis painter: the axis line, tick labels and verdict marks. */
+import { fillDisc, fillPath, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
 import { line } from '../../canvas/geometry.ts';
-import type { Tone } from '../../words/tone.ts';
+import type { Tone } from '../../text/tone.ts';
 import { toneColor, type Palette } from '../../canvas/palette.ts';
-import type { AlongAxis as Scene, VerdictMark } from '../sheet/foot.ts';
+import type { AxisScene as Scene, VerdictMark } from '../plot/footer.ts';
 
 export function paintAxis(brush: Brush, scene: Scene, palette: Palette): void {
-  const { axis, plot } = scene.sheet;
+  const { axis, area } = scene.plot;
   if (axis === null) return;
-  strokePath(brush, line(plot.left, axis, plot.right, axis), { color: palette.faint, width: 1 });
+  strokePath(brush, line(area.left, axis, area.right, axis), { color: palette.faint, width: 1 });
   for (const { x, text } of scene.ticks) {
     strokePath(brush, line(x, axis, x, axis + 4), { color: palette.faint, width: 1 });
     const label = { x, y: axis + 13, text, align: 'center', turn: 0 } as const;
-    write(brush, label, { face: 'code', color: palette.soft });
+    drawLabel(brush, label, { face: 'code', color: palette.soft });
   }
-  for (const { label } of scene.breaks) write(brush, label, { face: 'words', color: palette.soft });
+  for (const { label } of scene.breaks)
+    drawLabel(brush, label, { face: 'words', color: palette.soft });
   for (const verdict of scene.verdicts) paintVerdict(brush, verdict, palette);
 }
 
-/** Each tone has a shape of its own, and its colour. */
+/** Each tone has its own shape as well as a colour. */
 function paintVerdict(brush: Brush, { x, y, tone, label }: VerdictMark, palette: Palette): void {
   const color = toneColor(tone, palette);
   const outline = SHAPES[tone].map(([dx, dy]) => ({ x: x + dx, y: y + dy }));
@@ -27,7 +28,7 @@ function paintVerdict(brush: Brush, { x, y, tone, label }: VerdictMark, palette:
     fillDisc(brush, x, y, 4.5);
   } else if (tone !== 'unknown') fillPath(brush, outline, color);
   else strokePath(brush, [...outline, ...outline.slice(0, 2)], { color, width: 1.6 });
-  write(brush, label, { face: 'words', color, halo: palette.paper });
+  drawLabel(brush, label, { face: 'words', color, halo: palette.paper });
 }
 
 const TRIANGLE = [

@@ -1,46 +1,60 @@
 /**
- * The minimap as strokes. Its ground stays the same during pan and zoom, and a page keeps
- * it on a canvas of its own; over it go the window and the verdicts.
+ * Minimap painter. The background does not change on pan or zoom, so the page keeps it on a
+ * separate canvas. The visible range and the verdicts are painted over it.
  */
 import { fillBox, fillPath, hatch, strokeBox, strokePath, type Brush } from '../../canvas/brush.ts';
 import { line } from '../../canvas/geometry.ts';
 import { toneColor, type Palette } from '../../canvas/palette.ts';
-import { COLUMN, type MinimapFault, type MinimapGround, type MinimapMark } from '../sheet/foot.ts';
+import {
+  COLUMN_WIDTH,
+  type MinimapFault,
+  type MinimapBackground,
+  type MinimapMark,
+} from '../plot/footer.ts';
 
-export function paintGround(brush: Brush, ground: MinimapGround, palette: Palette): void {
-  const { left, top, bottom, rows, walls, faults, breaks } = ground;
-  fillBox(brush, ground, palette.lane, 4);
+export function paintMinimapBackground(
+  brush: Brush,
+  background: MinimapBackground,
+  palette: Palette,
+): void {
+  const { left, top, bottom, rows, partitions, faults, breaks } = background;
+  fillBox(brush, background, palette.lane, 4);
   const pen = { color: palette.wall, width: 1 };
-  for (const wall of walls) hatch(brush, { ...ground, ...wall }, pen, 5);
+  for (const partition of partitions) hatch(brush, { ...background, ...partition }, pen, 5);
   brush.fillStyle = palette.message;
-  const pitch = pitchOf(ground);
+  const pitch = rowHeight(background);
   rows.forEach((row, lane) => {
     brush.beginPath();
     row.forEach((height, column) => {
       if (height === 0) return;
-      const tall = Math.max(1.5, height * (pitch - 1));
-      brush.rect(left + column * COLUMN, top + 2 + (lane + 0.5) * pitch - tall / 2, 1.6, tall);
+      const barHeight = Math.max(1.5, height * (pitch - 1));
+      brush.rect(
+        left + column * COLUMN_WIDTH,
+        top + 2 + (lane + 0.5) * pitch - barHeight / 2,
+        1.6,
+        barHeight,
+      );
     });
     brush.fill();
   });
-  for (const fault of faults) paintFault(brush, ground, fault, palette);
+  for (const fault of faults) paintFault(brush, background, fault, palette);
   for (const x of breaks) fillBox(brush, { left: x - 2, right: x + 2, top, bottom }, palette.paper);
 }
 
-/** The height that a lane has. */
-function pitchOf({ top, bottom, rows }: MinimapGround): number {
+/** Returns the height of one lane's row. */
+function rowHeight({ top, bottom, rows }: MinimapBackground): number {
   return (bottom - top - 4) / Math.max(1, rows.length);
 }
 
-/** In its process's row: nothing where it is down, after a tick; dots where it stands still. */
+/** Paints a crash as a tick followed by a blank, and a pause as a dotted line. */
 function paintFault(
   brush: Brush,
-  ground: MinimapGround,
+  background: MinimapBackground,
   { row, left, right, kind }: MinimapFault,
   palette: Palette,
 ): void {
-  const pitch = pitchOf(ground);
-  const y = ground.top + 2 + (row + 0.5) * pitch;
+  const pitch = rowHeight(background);
+  const y = background.top + 2 + (row + 0.5) * pitch;
   const half = Math.max(1, pitch / 2 - 0.5);
   const box = { left, right, top: y - half, bottom: y + half };
   if (kind === 'down') {
@@ -52,13 +66,13 @@ function paintFault(
   strokePath(brush, line(left, y, right, y), pen);
 }
 
-/** What goes over the ground: the verdicts, and which part of the run is on the sheet. */
-export function paintOverGround(
+/** Paints the verdicts and the visible range over the background. */
+export function paintMinimapOverlay(
   brush: Brush,
-  { ground, verdicts, window }: MinimapMark,
+  { background, verdicts, window }: MinimapMark,
   palette: Palette,
 ): void {
-  const { top, bottom } = ground;
+  const { top, bottom } = background;
   for (const { x, tone } of verdicts) {
     fillBox(brush, { left: x - 1, right: x + 1, top, bottom }, toneColor(tone, palette));
     const head = [
@@ -70,8 +84,8 @@ export function paintOverGround(
   }
   if (!window) return;
   const beyond = [
-    { ...ground, right: window.left },
-    { ...ground, left: window.right },
+    { ...background, right: window.left },
+    { ...background, left: window.right },
   ];
   brush.globalAlpha = 0.6;
   for (const box of beyond) fillBox(brush, box, palette.paper);

@@ -1,96 +1,101 @@
 /**
- * Where the viewer is in the run: a line, a veil over what is still to come, and messages on their
- * way as travelling dots. Painted over the scene, so that playing repaints nothing but this.
+ * The playhead: a line, a veil over the future, and moving dots for in-flight messages. It is
+ * painted on its own layer, so that playback repaints nothing else.
  */
 import { fillBox, fillDisc, strokePath, type Brush } from '../../canvas/brush.ts';
 import { line, pointAtX, type Box, type Polyline, type Point } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { levelBox } from '../../canvas/room.ts';
+import { labelBox } from '../../canvas/label-placer.ts';
 import type { Arrows } from './arrows.ts';
-import { batchAt, paintBatch, type Batches, type BatchMark } from './batches.ts';
+import { findBatchAt, paintBatch, type Batches, type BatchMark } from './batches.ts';
 import type { Cones } from './cones.ts';
 import type { OrderMarks } from './order.ts';
-import type { Sheet } from '../sheet/sheet.ts';
+import type { Plot } from '../plot/plot.ts';
 import type { Verdicts } from './verdicts.ts';
 
-/** What it goes by. */
+/** The parts of the scene that the playhead needs. */
 interface Scene extends Arrows, Batches, Cones, OrderMarks, Verdicts {
-  readonly sheet: Sheet;
+  readonly plot: Plot;
   readonly ends: number;
 }
 
-type Piece = Pick<Box, 'top' | 'bottom'>;
+type Segment = Pick<Box, 'top' | 'bottom'>;
 
 export interface PlayheadMark {
   readonly x: number;
-  /** From where to where its line goes: over the words of an argument it is interrupted. */
-  readonly pieces: readonly Piece[];
-  /** What is still to come. With a cone or an order there is none: they say what matters. */
+  /** Vertical segments of the line, which has gaps for important labels. */
+  readonly segments: readonly Segment[];
+  /** Veil over the future. Null while a light cone or an order provides the emphasis. */
   readonly veil: Box | null;
-  readonly travellers: readonly Point[];
-  /** What was just handed to a handler. At the end of the run nothing is new. */
+  readonly inFlight: readonly Point[];
+  /** The batch that was just passed to a handler. Null at the end of the run. */
   readonly batch: BatchMark | null;
 }
 
 /**
- * Where the playhead is on a scene; null for one that is out of sight and veils nothing.
- * @param stepped the event that it was put to, if it was: there it is, among others of its time
+ * Lays out the playhead. Returns null if it is beyond the right edge and veils nothing.
+ * @param stepped the event that it was stepped to, which fixes its x among simultaneous events
  */
-export function playheadOn(
+export function layOutPlayhead(
   scene: Scene,
   at: number,
   stepped: number | null = null,
 ): PlayheadMark | null {
-  const { sheet, arrows, cones, order } = scene;
-  const { plot } = sheet;
-  const x = stepped === null ? sheet.x(at) : sheet.xOf(stepped);
-  if (x > plot.right + 1) return null;
-  const bottom = sheet.axis ?? plot.bottom;
-  const left = Math.max(plot.left, x);
+  const { plot, arrows, cones, order } = scene;
+  const { area } = plot;
+  const x = stepped === null ? plot.x(at) : plot.xOf(stepped);
+  if (x > area.right + 1) return null;
+  const bottom = plot.axis ?? area.bottom;
+  const left = Math.max(area.left, x);
   const isPlain = at < scene.ends && cones.length === 0 && order === null;
   return {
     x: Math.floor(x) + 0.5,
-    pieces: without({ top: plot.top, bottom }, wordsAt(scene, x)),
-    veil: isPlain ? { ...plot, left } : null,
-    travellers: arrows.flatMap(({ points, aside }) => (aside ? [] : (onItsWay(points, x) ?? []))),
-    batch: at < scene.ends ? batchAt(scene, x) : null,
+    segments: subtractGaps({ top: area.top, bottom }, findCrossedLabels(scene, x)),
+    veil: isPlain ? { ...area, left } : null,
+    inFlight: arrows.flatMap(({ points, isBackground }) =>
+      isBackground ? [] : (inFlightPoint(points, x) ?? []),
+    ),
+    batch: at < scene.ends ? findBatchAt(scene, x) : null,
   };
 }
 
-/** Why a call cannot come next, and the names of verdicts, where the line would strike them out. */
-function wordsAt({ order, verdicts }: Scene, x: number): readonly Box[] {
+/**
+ * Returns the boxes of the labels that the line would cross: those of verdicts, and that of the
+ * step that cannot come next.
+ */
+function findCrossedLabels({ order, verdicts }: Scene, x: number): readonly Box[] {
   return [order?.stuck, ...verdicts]
-    .flatMap((mark) => (mark?.label ? [levelBox(mark.label.text, 'words', mark.label)] : []))
+    .flatMap((mark) => (mark?.label ? [labelBox(mark.label.text, 'words', mark.label)] : []))
     .filter(({ left, right }) => left <= x && x <= right);
 }
 
-function without({ top, bottom }: Piece, gaps: readonly Box[]): readonly Piece[] {
+function subtractGaps({ top, bottom }: Segment, gaps: readonly Box[]): readonly Segment[] {
   const downwards = [...gaps].sort((a, b) => a.top - b.top);
   const starts = [top, ...downwards.map((gap) => gap.bottom)];
   const ends = [...downwards.map((gap) => gap.top), bottom];
   return starts
     .map((start, i) => ({ top: start, bottom: ends[i] ?? bottom }))
-    .filter((piece) => piece.top < piece.bottom);
+    .filter((segment) => segment.top < segment.bottom);
 }
 
-/** Where a message is that has set out and is not there yet. */
-function onItsWay(points: Polyline, x: number): Point | null {
+/** Returns the position of a message that is in flight at this x. */
+function inFlightPoint(points: Polyline, x: number): Point | null {
   const [first, last] = [points[0], points.at(-1)];
   return first && last && first.x < x && x < last.x ? pointAtX(points, x) : null;
 }
 
 export function paintPlayhead(brush: Brush, mark: PlayheadMark | null, palette: Palette): void {
   if (!mark) return;
-  const { x, pieces, veil, travellers, batch } = mark;
+  const { x, segments, veil, inFlight, batch } = mark;
   if (veil) {
     brush.globalAlpha = 0.52;
     fillBox(brush, veil, palette.paper);
     brush.globalAlpha = 1;
   }
   if (batch) paintBatch(brush, batch, palette);
-  for (const { top, bottom } of pieces) {
+  for (const { top, bottom } of segments) {
     strokePath(brush, line(x, top, x, bottom), { color: palette.ink, width: 1, dash: [2, 3] });
   }
   brush.fillStyle = palette.ink;
-  for (const point of travellers) fillDisc(brush, point.x, point.y, 3.5);
+  for (const point of inFlight) fillDisc(brush, point.x, point.y, 3.5);
 }

@@ -1,19 +1,19 @@
-/** Lanes with so many events that they are drawn as a profile of how many there are when. */
+/** Density profiles, which replace dots when too many events are visible. */
 import type { Brush } from '../../canvas/brush.ts';
-import { crowdIn } from './dots.ts';
-import type { Drawing } from '../sheet/drawing.ts';
-import type { LegendEntry } from '../sheet/legend-entry.ts';
+import { countIfTooDense } from './dots.ts';
+import type { Drawing } from '../plot/drawing.ts';
+import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { profileOf } from '../sheet/profile.ts';
-import { COLUMN } from '../sheet/foot.ts';
+import { computeDensity } from '../plot/profile.ts';
+import { COLUMN_WIDTH } from '../plot/footer.ts';
 
 export interface ProfileMark {
   readonly row: number;
   readonly y: number;
-  /** The height of 1. */
+  /** Half the height of a column with value 1. */
   readonly half: number;
   readonly left: number;
-  /** Column by column, from 0 to 1. */
+  /** Height of each column, from 0 to 1. */
   readonly heights: readonly number[];
 }
 
@@ -23,26 +23,26 @@ interface Profiles {
 
 export const profiles = {
   layOut(drawing: Drawing): readonly ProfileMark[] {
-    const crowd = crowdIn(drawing);
-    if (crowd === 0) return [];
-    drawing.leftOut.noteProfiled(crowd);
-    const { rows, pace, view, plot } = drawing.sheet;
-    const columns = Math.max(1, Math.floor((plot.right - plot.left) / COLUMN));
-    const stretch = { from: pace.shown(view.from), until: pace.shown(view.until) };
+    const eventCount = countIfTooDense(drawing);
+    if (eventCount === 0) return [];
+    drawing.omissions.noteProfiled(eventCount);
+    const { rows, timeScale, view, area } = drawing.plot;
+    const columns = Math.max(1, Math.floor((area.right - area.left) / COLUMN_WIDTH));
+    const range = { from: timeScale.toAxis(view.from), until: timeScale.toAxis(view.until) };
     const tracks = rows.map((row) => row.tracks);
-    const heights = profileOf(tracks, pace, stretch, columns);
+    const heights = computeDensity(tracks, timeScale, range, columns);
     return rows.map(({ row, y, half }, number) => {
-      return { row, left: plot.left, y, half, heights: heights[number] ?? [] };
+      return { row, left: area.left, y, half, heights: heights[number] ?? [] };
     });
   },
 
-  /** Lines of one pixel: a canvas has them ready much sooner than boxes. */
+  /** Uses one-pixel lines, which a canvas draws much faster than rectangles. */
   paint(brush: Brush, { profiles }: Profiles, palette: Palette): void {
     for (const { left, y, half, heights } of profiles) {
       brush.beginPath();
       heights.forEach((height, column) => {
         if (height === 0) return;
-        const x = Math.floor(left) + column * COLUMN + 0.5;
+        const x = Math.floor(left) + column * COLUMN_WIDTH + 0.5;
         brush.moveTo(x, y - half * height);
         brush.lineTo(x, y + half * height);
       });
@@ -56,9 +56,9 @@ export const profiles = {
   legend: [
     {
       kind: 'profile',
-      words: 'many events',
+      label: 'many events',
       swatch: [{ path: 'M3 9V5M6 10V4M9 8V6M12 12V2M15 10V4M18 8V6M21 9V5' }],
-      isIn: ({ profiles }) => profiles.length > 0,
+      isPresent: ({ profiles }) => profiles.length > 0,
     },
   ] satisfies readonly LegendEntry<Profiles>[],
 };

@@ -1,57 +1,59 @@
 /**
- * The request that is looked at, as one thread: a ribbon along each lane, from the first to the
- * last of its events there, and along its messages, which are the way from lane to lane.
+ * Path of the selected request. On each lane, a ribbon runs from the request's first event to its
+ * last. Between lanes, the ribbon follows the request's messages.
  *
- *     A   ──●═══════●═══════●──     sends, sends again, is answered
+ *     A   ──●═══════●═══════●──     sends, retries, gets the reply
  *            ╲╲      ╲╲    ╱╱
- *     S1  ────●═══════●═══●────     executes, answers from memory
+ *     S1  ────●═══════●═══●────     executes, sends the cached reply
  */
 import { strokePath, type Brush } from '../../canvas/brush.ts';
-import { shownRequest, type Drawing } from '../sheet/drawing.ts';
+import { findHighlightedRequest, type Drawing } from '../plot/drawing.ts';
 import { line, type Polyline } from '../../canvas/geometry.ts';
-import type { LegendEntry } from '../sheet/legend-entry.ts';
+import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import type { Row } from '../sheet/sheet.ts';
+import type { Row } from '../plot/plot.ts';
 import { arrows } from './arrows.ts';
 
-export interface RequestThread {
-  /** Along both edges of bands: between them are words. */
+export interface RequestPathMark {
+  /** Lines along both edges of each lane, which leave the middle free for labels. */
   readonly lanes: readonly Polyline[];
   readonly messages: readonly Polyline[];
 }
 
 interface RequestPath {
-  readonly requestPath: RequestThread;
+  readonly requestPath: RequestPathMark;
 }
 
 export const requestPath = {
-  layOut(drawing: Drawing): RequestThread {
-    const { survey, sheet, request } = drawing;
+  layOut(drawing: Drawing): RequestPathMark {
+    const { traceIndex, plot, request } = drawing;
     if (request.size === 0) return { lanes: [], messages: [] };
     const spans = new Map<Row, { left: number; right: number }>();
     for (const event of request) {
-      const row = survey.trace.kind(event) === 'lose' ? null : sheet.rowOf(event);
+      const row = traceIndex.trace.kind(event) === 'lose' ? null : plot.rowOf(event);
       if (!row) continue;
-      const x = sheet.xOf(event);
-      const known = spans.get(row);
-      const [left, right] = known ? [Math.min(known.left, x), Math.max(known.right, x)] : [x, x];
+      const x = plot.xOf(event);
+      const existing = spans.get(row);
+      const [left, right] = existing
+        ? [Math.min(existing.left, x), Math.max(existing.right, x)]
+        : [x, x];
       spans.set(row, { left, right });
     }
-    const { plot } = sheet;
+    const { area } = plot;
     const lanes = [...spans].flatMap(([row, { left, right }]) => {
-      const [from, until] = [Math.max(left, plot.left - 10), Math.min(right, plot.right + 10)];
-      const edges = [row.y - row.half + EDGE / 2, row.y + row.half - EDGE / 2];
+      const [from, until] = [Math.max(left, area.left - 10), Math.min(right, area.right + 10)];
+      const edges = [row.y - row.half + EDGE_WIDTH / 2, row.y + row.half - EDGE_WIDTH / 2];
       return until > from ? edges.map((y) => line(from, y, until, y)) : [];
     });
-    const own = arrows.layOut(drawing).filter(({ sent }) => request.has(sent));
-    return { lanes, messages: own.map(({ points }) => points) };
+    const requestArrows = arrows.layOut(drawing).filter(({ sent }) => request.has(sent));
+    return { lanes, messages: requestArrows.map(({ points }) => points) };
   },
 
-  /** Under its messages and its events, and over the bands. */
+  /** Painted over the bands, and under messages and events. */
   paint(brush: Brush, { requestPath }: RequestPath, palette: Palette): void {
     const { lanes, messages } = requestPath;
     brush.globalAlpha = 0.5;
-    for (const path of lanes) strokePath(brush, path, { color: palette.accent, width: EDGE });
+    for (const path of lanes) strokePath(brush, path, { color: palette.accent, width: EDGE_WIDTH });
     brush.globalAlpha = 0.28;
     for (const path of messages) strokePath(brush, path, { color: palette.accent, width: 10 });
     brush.globalAlpha = 1;
@@ -60,13 +62,13 @@ export const requestPath = {
   legend: [
     {
       kind: 'requestPath',
-      words: 'one request',
+      label: 'request path',
       swatch: [{ path: 'M1 3h9l6 8h9', color: 'accent' }],
-      isIn: ({ requestPath }) => requestPath.lanes.length + requestPath.messages.length > 0,
-      eventsIn: ({ trace }, shown) => shownRequest(trace, shown),
+      isPresent: ({ requestPath }) => requestPath.lanes.length + requestPath.messages.length > 0,
+      findEvents: ({ trace }, display) => findHighlightedRequest(trace, display),
     },
   ] satisfies readonly LegendEntry<RequestPath>[],
 };
 
 /** In CSS pixels. */
-const EDGE = 2.5;
+const EDGE_WIDTH = 2.5;

@@ -1,16 +1,16 @@
-/** Rings about the selected event, and about each that shows the open verdict. */
+/** Rings around the selected event and around each witness event of the open verdict. */
 import { arrows } from './arrows.ts';
 import type { Brush } from '../../canvas/brush.ts';
-import type { Drawing } from '../sheet/drawing.ts';
+import type { Drawing } from '../plot/drawing.ts';
 import type { Point } from '../../canvas/geometry.ts';
-import { discPath, type LegendEntry } from '../sheet/legend-entry.ts';
+import { discPath, type LegendEntry } from '../plot/legend-entry.ts';
 import { toneColor, type Palette } from '../../canvas/palette.ts';
-import type { Tone } from '../../words/tone.ts';
+import type { Tone } from '../../text/tone.ts';
 
 export interface RingMark extends Point {
   readonly event: number;
   readonly kind: 'selection' | 'witness';
-  /** A witness is lit in the tone of its verdict. */
+  /** The verdict's tone, for a witness. */
   readonly tone: Tone | null;
 }
 
@@ -22,7 +22,7 @@ export const rings = {
   layOut(drawing: Drawing): readonly RingMark[] {
     const { selection, witness, tone } = drawing;
     const ring = (event: number, kind: RingMark['kind']): RingMark[] => {
-      const spot = spotOf(drawing, event);
+      const spot = locateEvent(drawing, event);
       const lit = kind === 'witness' ? tone : null;
       return spot ? [{ event, kind, tone: lit, x: spot.x, y: spot.y }] : [];
     };
@@ -45,29 +45,29 @@ export const rings = {
   legend: [
     {
       kind: 'witness',
-      words: 'shows the verdict',
+      label: 'witness',
       swatch: [{ path: discPath(13, 5.2) }],
-      isIn: ({ rings }) => rings.some(({ kind }) => kind === 'witness'),
-      toneIn: ({ rings }) => rings.find(({ kind }) => kind === 'witness')?.tone ?? null,
-      eventsIn: (_survey, { witness }) => witness,
+      isPresent: ({ rings }) => rings.some(({ kind }) => kind === 'witness'),
+      getTone: ({ rings }) => rings.find(({ kind }) => kind === 'witness')?.tone ?? null,
+      findEvents: (_traceIndex, { witness }) => witness,
     },
     {
       kind: 'selection',
-      words: 'selected event',
+      label: 'selected event',
       swatch: [{ path: discPath(13, 5.6), color: 'accent', width: 2 }],
-      isIn: ({ rings }) => rings.some(({ kind }) => kind === 'selection'),
+      isPresent: ({ rings }) => rings.some(({ kind }) => kind === 'selection'),
     },
   ] satisfies readonly LegendEntry<Rings>[],
 };
 
-/** Where an event is on the sheet. What befalls a message is where the message is. */
-function spotOf(drawing: Drawing, event: number): Point | null {
-  const { sheet } = drawing;
-  const x = sheet.xOf(event);
-  if (x < sheet.plot.left - 1 || x > sheet.plot.right + 1) return null;
+/** Returns an event's position. A loss is at the end of its message's arrow. */
+function locateEvent(drawing: Drawing, event: number): Point | null {
+  const { plot } = drawing;
+  const x = plot.xOf(event);
+  if (x < plot.area.left - 1 || x > plot.area.right + 1) return null;
   const lost = arrows.layOut(drawing).find(({ end, until }) => end === 'lost' && until === event);
   const tip = lost?.points.at(-1);
   if (tip) return tip;
-  const row = sheet.rowOf(event);
+  const row = plot.rowOf(event);
   return row ? { x, y: row.y } : null;
 }

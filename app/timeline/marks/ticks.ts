@@ -1,26 +1,26 @@
-/** The figures of the axis, each with a fine line up through the lanes. */
-import { ticksOf } from './axis.ts';
+/** Axis ticks, each with a grid line through the lanes. */
+import { computeTicks } from './axis.ts';
 import { strokePath, type Brush } from '../../canvas/brush.ts';
-import type { Drawing } from '../sheet/drawing.ts';
+import type { Drawing } from '../plot/drawing.ts';
 import { line } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import type { Tick } from '../sheet/foot.ts';
-import type { Sheet } from '../sheet/sheet.ts';
+import type { Tick } from '../plot/footer.ts';
+import type { Plot } from '../plot/plot.ts';
 
 export const ticks = {
   layOut(drawing: Drawing): readonly Tick[] {
-    return drawing.furniture === 'whole' ? ticksOf(drawing) : [];
+    return drawing.furniture === 'whole' ? computeTicks(drawing) : [];
   },
 
   paint(
     brush: Brush,
-    { ticks, sheet }: { readonly ticks: readonly Tick[]; readonly sheet: Sheet },
+    { ticks, plot }: { readonly ticks: readonly Tick[]; readonly plot: Plot },
     palette: Palette,
   ): void {
-    const { top, bottom } = sheet.plot;
+    const { top, bottom } = plot.area;
     for (const { x } of ticks) {
       const pen = { color: palette.rule, width: 1 };
-      strokePath(brush, line(x, top, x, sheet.axis ?? bottom), pen);
+      strokePath(brush, line(x, top, x, plot.axis ?? bottom), pen);
     }
   },
 };

@@ -1,17 +1,23 @@
 /**
- * Verdicts as marks on the axis, at the last event of each witness. Those of one tone at one spot
- * are one mark with both names; of several tones each has a mark, side by side.
+ * Verdict marks on the axis, at the last event of each witness. Verdicts with the same tone and
+ * position share one mark with all their names. Different tones get marks side by side.
  *
  *       silent conflict            the second row of names
  *     ──────────────▲● store is linearizable ──── axis
  */
-import { markWords } from '../../words/claim-words.ts';
-import { isMarked, type Tone, type ToldVerdict } from '../../words/tone.ts';
-import type { Drawing } from '../sheet/drawing.ts';
-import { boxAbout, distance, type Label, type Point } from '../../canvas/geometry.ts';
-import { firstOf, levelBox, Room, widthOf, type Spot } from '../../canvas/room.ts';
-import { boxPath, discPath, type LegendEntry } from '../sheet/legend-entry.ts';
-import type { VerdictMark } from '../sheet/foot.ts';
+import { formatMarkLabel } from '../../text/claim-text.ts';
+import { isMarked, type Tone, type DisplayVerdict } from '../../text/tone.ts';
+import type { Drawing } from '../plot/drawing.ts';
+import { boxAround, distance, type Label, type Point } from '../../canvas/geometry.ts';
+import {
+  findFirst,
+  labelBox,
+  LabelPlacer,
+  textWidth,
+  type LabelAnchor,
+} from '../../canvas/label-placer.ts';
+import { boxPath, discPath, type LegendEntry } from '../plot/legend-entry.ts';
+import type { VerdictMark } from '../plot/footer.ts';
 
 export interface Verdicts {
   readonly verdicts: readonly VerdictMark[];
@@ -21,200 +27,208 @@ export const verdicts = {
   layOut(drawing: Drawing): readonly VerdictMark[] {
     if (drawing.furniture === 'bare') return [];
     const marks: VerdictMark[] = [];
-    for (const spot of spotsOf(drawing)) {
-      const x = asideOf(drawing, marks, spot.x);
-      marks.push(markOf(drawing, spot, x));
+    for (const spot of groupVerdicts(drawing)) {
+      const x = findFreeX(drawing, marks, spot.x);
+      marks.push(createMark(drawing, spot, x));
     }
-    return nameVerdicts(
+    return addLabels(
       drawing,
       marks.sort((a, b) => a.x - b.x),
     );
   },
 
   markAt({ verdicts }: Verdicts, point: Point): VerdictMark | null {
-    return verdicts.find((mark) => distance(mark, point) < FINGER) ?? null;
+    return verdicts.find((mark) => distance(mark, point) < HIT_RADIUS) ?? null;
   },
 
   legend: [
     {
       kind: 'violated',
-      words: 'went wrong',
+      label: 'violated',
       swatch: [{ path: 'M13 2l6 10H7z', color: 'bad', fill: 'bad' }],
-      isIn: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'violated'),
-      eventsIn: (_survey, { verdicts }) => lastShown(verdicts, 'violated'),
+      isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'violated'),
+      findEvents: (_traceIndex, { verdicts }) => lastWitnessEvents(verdicts, 'violated'),
     },
     {
       kind: 'undecided',
-      words: 'undecided',
+      label: 'verdict unknown',
       swatch: [{ path: 'M13 2l6 10H7z', color: 'unknown' }],
-      isIn: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'unknown'),
-      eventsIn: (_survey, { verdicts }) => lastShown(verdicts, 'unknown'),
+      isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'unknown'),
+      findEvents: (_traceIndex, { verdicts }) => lastWitnessEvents(verdicts, 'unknown'),
     },
     {
       kind: 'noticed',
-      words: 'conflict noticed',
+      label: 'conflict noticed',
       swatch: [{ path: 'M13 1l6 6-6 6-6-6z', color: 'unknown', fill: 'unknown' }],
-      isIn: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'noticed'),
-      eventsIn: (_survey, { verdicts }) => lastShown(verdicts, 'noticed'),
+      isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'noticed'),
+      findEvents: (_traceIndex, { verdicts }) => lastWitnessEvents(verdicts, 'noticed'),
     },
     {
       kind: 'refused',
-      words: 'conflict refused',
+      label: 'conflict rejected',
       swatch: [{ path: boxPath(8, 2, [10, 10]), color: 'fail', fill: 'fail' }],
-      isIn: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'refused'),
-      eventsIn: (_survey, { verdicts }) => lastShown(verdicts, 'refused'),
+      isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'refused'),
+      findEvents: (_traceIndex, { verdicts }) => lastWitnessEvents(verdicts, 'refused'),
     },
     {
       kind: 'observed',
-      words: 'observed',
+      label: 'observed',
       swatch: [{ path: 'M13 1l6 6-6 6-6-6z', color: 'unknown', fill: 'unknown' }],
-      isIn: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'observed'),
-      eventsIn: (_survey, { verdicts }) => lastShown(verdicts, 'observed'),
+      isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'observed'),
+      findEvents: (_traceIndex, { verdicts }) => lastWitnessEvents(verdicts, 'observed'),
     },
     {
       kind: 'holds',
-      words: 'kept',
+      label: 'holds',
       swatch: [{ path: discPath(13, 4), color: 'ok', fill: 'ok' }],
-      isIn: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'holds'),
-      eventsIn: (_survey, { verdicts }) => lastShown(verdicts, 'holds'),
+      isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'holds'),
+      findEvents: (_traceIndex, { verdicts }) => lastWitnessEvents(verdicts, 'holds'),
     },
   ] satisfies readonly LegendEntry<Verdicts>[],
 };
 
-/** Verdicts at one spot stand side by side. */
+/** Distance between marks that share a position. */
 const STEP = 14;
 
-/** As far as those that stand side by side are from each other, about. */
-const NEIGHBOUR = 1.5 * STEP;
+/** Marks within this distance count as neighbours. */
+const NEIGHBOUR_DISTANCE = 1.5 * STEP;
 
-/** Nearer than this they would run into each other. */
-const APART = 12;
+/** Minimum distance at which two marks do not overlap. */
+const MIN_DISTANCE = 12;
 
-/** The rows of names, from the marks' own upwards. */
-const ROW = 17;
+/** Height of a row of labels. Rows stack upwards from the marks. */
+const ROW_HEIGHT = 17;
 
-/** What a mark needs beside its middle. */
-const REACH = 7;
+/** Half the width of a mark. */
+const MARK_RADIUS = 7;
 
-/** A finger is broader than a mark. */
-const FINGER = 11;
+/** Hit radius. A finger is wider than a mark. */
+const HIT_RADIUS = 11;
 
-/** What a line of words keeps free on either side, and a mark's neighbour may touch. */
+/** Horizontal padding of a label, which a neighbouring mark may overlap. */
 const PADDING = 2;
 
-/** Verdicts of one tone at one spot. */
-interface VerdictSpot {
+/** Verdicts with the same tone and position. */
+interface VerdictGroup {
   readonly x: number;
-  readonly told: ToldVerdict[];
+  readonly members: DisplayVerdict[];
 }
 
-/** What went wrong, what is undecided, and what held all the same: in sight. */
-function spotsOf({ verdicts, survey, sheet }: Drawing): VerdictSpot[] {
-  const spots: VerdictSpot[] = [];
+/** Groups the visible verdicts that get a mark. */
+function groupVerdicts({ verdicts, traceIndex, plot }: Drawing): VerdictGroup[] {
+  const spots: VerdictGroup[] = [];
   for (const verdict of verdicts.filter(isMarked)) {
-    const shown = Math.max(-1, ...verdict.witness);
-    const at = shown < 0 ? survey.trace.ends : survey.trace.at(shown);
-    if (at < sheet.seen.from || at > sheet.seen.until) continue;
-    const x = sheet.x(at);
-    const same = spots.find(({ x: other, told: [first] }) => {
+    const lastWitness = Math.max(-1, ...verdict.witness);
+    const at = lastWitness < 0 ? traceIndex.trace.ends : traceIndex.trace.at(lastWitness);
+    if (at < plot.visible.from || at > plot.visible.until) continue;
+    const x = plot.x(at);
+    const same = spots.find(({ x: other, members: [first] }) => {
       return Math.abs(other - x) < STEP && first?.tone === verdict.tone;
     });
-    if (same) same.told.push(verdict);
-    else spots.push({ x, told: [verdict] });
+    if (same) same.members.push(verdict);
+    else spots.push({ x, members: [verdict] });
   }
   return spots;
 }
 
-function markOf({ sheet }: Drawing, { told }: VerdictSpot, x: number): VerdictMark {
-  const { claim = '', tone = 'holds' } = told[0] ?? {};
-  const words = told.map(markWords).join(' · ');
-  const sentence = told.map((verdict) => verdict.sentence).join(' ');
+function createMark({ plot }: Drawing, { members }: VerdictGroup, x: number): VerdictMark {
+  const { claim = '', tone = 'holds' } = members[0] ?? {};
+  const words = members.map(formatMarkLabel).join(' · ');
+  const sentence = members.map((verdict) => verdict.sentence).join(' ');
   const label = null;
-  return { ...{ claim, tone, words, sentence, x, label }, y: (sheet.axis ?? sheet.height) - 8 };
+  return { claim, tone, words, sentence, x, label, y: (plot.axis ?? plot.height) - 8 };
 }
 
-/** The nearest place that is free, and never beyond the axis. */
-function asideOf({ sheet }: Drawing, marks: readonly VerdictMark[], x: number): number {
-  const { left, right } = sheet.plot;
-  const start = Math.max(left + REACH, Math.min(right - REACH, x));
-  const isFree = (place: number): boolean =>
-    left + REACH <= place &&
-    place <= right - REACH &&
-    marks.every((other) => Math.abs(other.x - place) >= APART);
-  // Each mark is in the way of two places at most.
+/** Returns the nearest free x on the axis. */
+function findFreeX({ plot }: Drawing, marks: readonly VerdictMark[], x: number): number {
+  const { left, right } = plot.area;
+  const start = Math.max(left + MARK_RADIUS, Math.min(right - MARK_RADIUS, x));
+  const isFree = (position: number): boolean =>
+    left + MARK_RADIUS <= position &&
+    position <= right - MARK_RADIUS &&
+    marks.every((other) => Math.abs(other.x - position) >= MIN_DISTANCE);
+  // Each mark blocks at most two positions.
   const steps = [...marks, ...marks].flatMap((_, i) => {
     return [start + (i + 1) * STEP, start - (i + 1) * STEP];
   });
   return [start, ...steps].find(isFree) ?? start;
 }
 
-/** Each with its claims' names, as long as there is room. The last one has least choice. */
-function nameVerdicts(drawing: Drawing, marks: readonly VerdictMark[]): VerdictMark[] {
-  const { sheet } = drawing;
-  const free = new Room({ ...sheet.plot, top: sheet.plot.bottom, bottom: sheet.height });
-  for (const mark of marks) free.block(boxAbout(mark, STEP, STEP));
+/**
+ * Labels the marks with their claims' names. Starts with the last mark, which has the fewest
+ * options.
+ */
+function addLabels(drawing: Drawing, marks: readonly VerdictMark[]): VerdictMark[] {
+  const { plot } = drawing;
+  const free = new LabelPlacer({ ...plot.area, top: plot.area.bottom, bottom: plot.height });
+  for (const mark of marks) free.block(boxAround(mark, STEP, STEP));
   const named = marks.toReversed().map((mark) => {
     const others = marks.filter((other) => other !== mark);
-    return { ...mark, label: nameOf(drawing, free, mark, others) };
+    return { ...mark, label: placeLabel(drawing, free, mark, others) };
   });
   return named.toReversed();
 }
 
 /**
- * Never over a mark that is elsewhere: it would be read as that one's name. Rather the first name
- * alone. One at the same spot may be under it if there is no other way, as at the end of the axis.
+ * Places a mark's label. Above a distant mark, the label would seem to belong to that mark, so it
+ * is shortened to its first claim name instead. As a last resort, such as at the end of the axis,
+ * the label may go above a neighbouring mark.
  */
-function nameOf(
+function placeLabel(
   drawing: Drawing,
-  free: Room,
+  free: LabelPlacer,
   mark: VerdictMark,
   others: readonly VerdictMark[],
 ): Label | null {
   const [first = '', ...more] = mark.words.split(' · ');
   const texts = more.length > 0 ? [mark.words, `${first} +${more.length}`] : [mark.words];
-  const afar = others.filter(({ x }) => Math.abs(x - mark.x) > NEIGHBOUR);
-  return firstOf([others, afar], (shunned) =>
-    firstOf(texts, (text) => placeOf(drawing, free, { ...mark, words: text }, shunned)),
+  const distant = others.filter(({ x }) => Math.abs(x - mark.x) > NEIGHBOUR_DISTANCE);
+  return findFirst([others, distant], (avoided) =>
+    findFirst(texts, (text) => tryLabel(drawing, free, { ...mark, words: text }, avoided)),
   );
 }
 
-/** Beside it, else over it; in the lanes' room only if they left some. */
-function placeOf(
-  { room }: Drawing,
-  free: Room,
+/** Tries beside the mark, then above it, then any free space in the plot area. */
+function tryLabel(
+  { placer }: Drawing,
+  free: LabelPlacer,
   mark: VerdictMark,
-  shunned: readonly VerdictMark[],
+  avoided: readonly VerdictMark[],
 ): Label | null {
   const { x, y, words } = mark;
-  const beside: Spot[] = [
+  const beside: LabelAnchor[] = [
     { x: x + 11, y, align: 'left' },
     { x: x - 11, y, align: 'right' },
   ];
-  const isClear = (spot: Spot): boolean => !shunned.some((other) => isOver(other, words, spot));
-  const near = [...beside, ...over(mark, words, ROW)].filter(isClear);
-  const high = [ROW, 2 * ROW].flatMap((up) => over(mark, words, up)).filter(isClear);
+  const isClear = (spot: LabelAnchor): boolean =>
+    !avoided.some((other) => isOver(other, words, spot));
+  const near = [...beside, ...anchorsAbove(mark, words, ROW_HEIGHT)].filter(isClear);
+  const high = [ROW_HEIGHT, 2 * ROW_HEIGHT]
+    .flatMap((up) => anchorsAbove(mark, words, up))
+    .filter(isClear);
   return (
-    firstOf(near, (spot) => free.place(words, 'words', spot)) ??
-    firstOf(high, (spot) => room.place(words, 'words', spot))
+    findFirst(near, (spot) => free.place(words, 'words', spot)) ??
+    findFirst(high, (spot) => placer.place(words, 'words', spot))
   );
 }
 
-/** Whether words at this spot reach to where a mark is, in whatever row. */
-function isOver({ x }: VerdictMark, words: string, spot: Spot): boolean {
-  const { left, right } = levelBox(words, 'words', spot);
-  return left < x + REACH - PADDING && right > x - REACH + PADDING;
+/** True if a label at this anchor overlaps the mark horizontally, in any row. */
+function isOver({ x }: VerdictMark, words: string, spot: LabelAnchor): boolean {
+  const { left, right } = labelBox(words, 'words', spot);
+  return left < x + MARK_RADIUS - PADDING && right > x - MARK_RADIUS + PADDING;
 }
 
 /**
- * From ending over the mark to beginning there. The width of words is an estimate: what is to end
- * at a place is aligned there, or it would end short of it, over a neighbour perhaps.
+ * Returns anchors above the mark, from right-aligned to left-aligned. A label that must end at the
+ * mark is right-aligned. Text width is only an estimate, so a left-aligned label could end early,
+ * above a neighbouring mark.
  */
-function over({ x, y }: VerdictMark, text: string, up: number): Spot[] {
-  const inset = REACH - 2;
-  const slack = widthOf(text, 'words') - 2 * inset;
+function anchorsAbove({ x, y }: VerdictMark, text: string, up: number): LabelAnchor[] {
+  const inset = MARK_RADIUS - 2;
+  const slack = textWidth(text, 'words') - 2 * inset;
   const row = y - up;
-  const partly = (share: number): Spot => {
-    return { x: x - inset - share * slack, y: row, align: 'left' };
+  const partly = (fraction: number): LabelAnchor => {
+    return { x: x - inset - fraction * slack, y: row, align: 'left' };
   };
   return [
     { x: x + inset, y: row, align: 'right' },
@@ -225,8 +239,8 @@ function over({ x, y }: VerdictMark, text: string, up: number): Spot[] {
   ];
 }
 
-/** Of each verdict of this tone the last event that shows it. */
-function lastShown(verdicts: readonly ToldVerdict[], tone: Tone): readonly number[] {
-  const told = verdicts.filter((verdict) => verdict.tone === tone);
-  return told.map(({ witness }) => Math.max(-1, ...witness));
+/** Returns the last witness event of each verdict with this tone. */
+function lastWitnessEvents(verdicts: readonly DisplayVerdict[], tone: Tone): readonly number[] {
+  const members = verdicts.filter((verdict) => verdict.tone === tone);
+  return members.map(({ witness }) => Math.max(-1, ...witness));
 }

@@ -1,16 +1,16 @@
-/** A brush that writes down what it was told, a stroke a line: the painter's golden is text. */
+/** A brush that records one line of text per stroke, for the painter's golden files. */
 import type { Brush } from '../../canvas/brush.ts';
 
-export interface WritingBrush {
+export interface RecordingBrush {
   readonly brush: Brush;
   readonly lines: readonly string[];
 }
 
-/** Longer paths are hatching, of which a few strokes say enough. */
-const MOST = 20;
+/** A longer path is a hatch pattern, so only its first few segments are printed. */
+const MAX_PATH_LENGTH = 20;
 
-/** @param names what colours are called in the text, by colour */
-export function writingBrush(names: ReadonlyMap<string, string>): WritingBrush {
+/** @param names the name to print for each colour */
+export function createRecordingBrush(names: ReadonlyMap<string, string>): RecordingBrush {
   const lines: string[] = [];
   let path: string[] = [];
   let dash: readonly number[] = [];
@@ -21,12 +21,19 @@ export function writingBrush(names: ReadonlyMap<string, string>): WritingBrush {
     lines.push(`${verb} ${nameOf(style)}${faded()}: ${what}`);
   };
   const shape = (): string =>
-    path.length <= MOST
+    path.length <= MAX_PATH_LENGTH
       ? path.join(' ')
       : `${path.slice(0, 4).join(' ')} ... ${path.length} in all`;
   const brush: Brush = {
-    ...{ fillStyle: '', strokeStyle: '', lineWidth: 1, globalAlpha: 1, font: '' },
-    ...{ textAlign: 'left', textBaseline: 'middle', lineJoin: 'miter', lineCap: 'butt' },
+    fillStyle: '',
+    strokeStyle: '',
+    lineWidth: 1,
+    globalAlpha: 1,
+    font: '',
+    textAlign: 'left',
+    textBaseline: 'middle',
+    lineJoin: 'miter',
+    lineCap: 'butt',
     save: () => {},
     restore: () => void (origin = ''),
     beginPath: () => void (path = []),

@@ -1,16 +1,16 @@
 /**
- * Operations and nothing else, for tests of how orders of them are drawn.
+ * Test histories that contain only operations, for tests of how orders are drawn.
  *
  *     A  ─[ write 1 ]──────────[ read 1 ]──
  *     B  ───────[ write 2 ]───────────────
  *     C  ───[ write 3   unknown ┊──────────
  */
-import type { OrderShown } from '../../../sim-core/checkers/evidence.ts';
-import { recorded, surveyed, type WrittenEvent } from './recorded.ts';
-import type { Survey } from '../../survey/survey.ts';
+import type { EvidenceOrder } from '../../../sim-core/checkers/evidence.ts';
+import { buildTrace, buildIndex, type EventSpec } from './build-trace.ts';
+import type { TraceIndex } from '../../trace-index/trace-index.ts';
 
-/** Who calls what, from when to when in milliseconds; how `info` ends is unknown. */
-export type ToldCall = readonly [
+/** A call with its start and end in milliseconds. `info` marks an unknown outcome. */
+export type CallSpec = readonly [
   node: string,
   call: string,
   from: number,
@@ -18,9 +18,9 @@ export type ToldCall = readonly [
   info?: 'info',
 ];
 
-export function history(nodes: readonly string[], told: readonly ToldCall[]): Survey {
+export function history(nodes: readonly string[], calls: readonly CallSpec[]): TraceIndex {
   const counts = new Map<string, number>();
-  const events = told.flatMap(([node, call, from, until, why = 'ok']): WrittenEvent[] => {
+  const events = calls.flatMap(([node, call, from, until, why = 'ok']): EventSpec[] => {
     const n = counts.get(node) ?? 0;
     counts.set(node, n + 1);
     const [type = '', value = ''] = call.split(' ');
@@ -30,22 +30,22 @@ export function history(nodes: readonly string[], told: readonly ToldCall[]): Su
       { ms: until, kind: 'end', node, type, n, why, data: {} },
     ];
   });
-  // In order of time; what ends then does so before anything begins.
+  // Sort by time, with ends before beginnings at the same instant.
   const first = (kind: string): number => (kind === 'end' ? 0 : 1);
   events.sort((a, b) => a.ms - b.ms || first(a.kind) - first(b.kind));
-  return surveyed(recorded(nodes, events));
+  return buildIndex(buildTrace(nodes, events));
 }
 
-/** The order of these operations, by their places in the history; the last one may be stuck. */
-export function orderOf(
-  { spans }: Survey,
+/** Builds an order from indices into the history, optionally with a step that cannot come next. */
+export function buildOrder(
+  { spans }: TraceIndex,
   steps: readonly number[],
   stuck: number | null = null,
-): OrderShown {
-  const begun = (place: number): number => spans.operations[place]?.begun ?? -1;
-  const words = (place: number): string => `${spans.operations[place]?.node}'s`;
+): EvidenceOrder {
+  const begun = (index: number): number => spans.operations[index]?.begun ?? -1;
+  const words = (index: number): string => `${spans.operations[index]?.node}'s`;
   return {
-    steps: steps.map((place) => ({ begun: begun(place), words: words(place), leaves: '1' })),
+    steps: steps.map((index) => ({ begun: begun(index), words: words(index), leaves: '1' })),
     stuck:
       stuck === null ? null : { begun: begun(stuck), words: words(stuck), because: 'x holds 2' },
   };

@@ -1,9 +1,9 @@
 /**
- * A run that never was, as large as wanted: clients call a leader, which asks its followers and
- * beats its heart; messages are lost, a wall stands for a while, processes crash and pause. For
- * measuring how drawing grows: it has of everything as much as a run of that length would.
+ * Synthetic traces of any size, for measuring how drawing scales. Clients call a leader, which
+ * replicates to its followers and sends heartbeats. Messages are lost, the network partitions, and
+ * processes crash and pause, in the proportions of a real run of that length.
  */
-import { numberLuck } from './number-luck.ts';
+import { xorshiftRng } from './xorshift.ts';
 import type { Instant } from '../../../sim-core/base/time.ts';
 import type { TraceData } from '../../../sim-core/trace/columns.ts';
 import { recordTrace, type TraceRecorder } from '../../../sim-core/trace/record.ts';
@@ -11,36 +11,36 @@ import type { EventKind, TraceEvent } from '../../../sim-core/trace/event.ts';
 
 export interface SyntheticOptions {
   readonly events: number;
-  /** Three of them are clients. */
+  /** Number of nodes, three of which are clients. */
   readonly nodes: number;
 }
 
-/** About so many events on so many nodes: the same ones every time. */
+/** Generates a deterministic trace with about this many events. */
 export function syntheticTrace({ events, nodes }: SyntheticOptions): TraceData {
   const names = Array.from({ length: nodes }, (_, i) => (i < CLIENTS ? 'ABC'[i] : `S${i - 2}`));
   const run = new Run(names.map((name) => name ?? ''));
-  run.goOn(events);
+  run.runUntil(events);
   return run.finish();
 }
 
 const CLIENTS = 3;
 const MILLI = 1000;
-/** A client gives up, a leader beats its heart, a follower fears it is dead. */
-const PATIENCE = 60 * MILLI;
+/** Client timeout, heartbeat interval and election timeout. */
+const CLIENT_TIMEOUT = 60 * MILLI;
 const HEARTBEAT = 15 * MILLI;
 const ELECTION = 150 * MILLI;
 
-interface Plan {
+interface ScheduledAction {
   readonly at: number;
   readonly act: () => void;
 }
 
-type Said = Partial<Omit<TraceEvent, 'at' | 'index' | 'kind' | 'node'>>;
+type EventFields = Partial<Omit<TraceEvent, 'at' | 'index' | 'kind' | 'node'>>;
 
-/** What a message brings about where it arrives, given the events of its delivery and its step. */
-type Arrival = (delivery: number, step: number) => void;
+/** Delivery callback. It receives the indices of the delivery and step events. */
+type DeliveryCallback = (delivery: number, step: number) => void;
 
-/** What a node knows of entries. */
+/** A node's log progress. */
 type Context = { readonly [field: string]: number };
 
 interface Message {
@@ -51,13 +51,13 @@ interface Message {
 }
 
 class Run {
-  private readonly luck = numberLuck(1);
-  private readonly plans: Plan[] = [];
+  private readonly rng = xorshiftRng(1);
+  private readonly queue: ScheduledAction[] = [];
   private readonly recorder: TraceRecorder;
   private readonly clients: readonly string[];
   private readonly followers: readonly string[];
   private readonly leader: string;
-  private readonly away = new Set<string>();
+  private readonly stopped = new Set<string>();
   private readonly timers = new Map<string, number>();
   private isolated = '';
   private now = 0;
@@ -74,16 +74,16 @@ class Run {
     this.clients = names.slice(0, CLIENTS);
     const [leader = '', ...followers] = names.slice(CLIENTS);
     [this.leader, this.followers] = [leader, followers];
-    for (const name of names) this.tell('start', name);
-    this.settle(leader, 'leader', this.tell('step', leader));
+    for (const name of names) this.emit('start', name);
+    this.recordState(leader, 'leader', this.emit('step', leader));
     for (const client of this.clients) this.think(client);
-    this.beat(this.tell('timerSet', leader, { type: 'heartbeat' }));
-    this.trouble();
+    this.scheduleHeartbeat(this.emit('timerSet', leader, { type: 'heartbeat' }));
+    this.scheduleFault();
   }
 
-  goOn(events: number): void {
+  runUntil(events: number): void {
     while (this.index < events) {
-      const next = this.plans.shift();
+      const next = this.queue.shift();
       if (!next) break;
       this.now = next.at;
       next.act();
@@ -95,191 +95,205 @@ class Run {
   }
 
   private think(client: string): void {
-    this.later(2 * MILLI + this.luck(20 * MILLI), () => this.call(client));
+    this.schedule(2 * MILLI + this.rng(20 * MILLI), () => this.call(client));
   }
 
   private call(client: string): void {
     const n = ++this.calls;
     const request = `${client}#${n}`;
     const args = { value: `v${n % 50}` };
-    const begun = this.tell('begin', client, {
-      ...{ type: 'write', n, data: { key: 'x', args, process: 0 } },
+    const begun = this.emit('begin', client, {
+      type: 'write',
+      n,
+      data: { key: 'x', args, process: 0 },
     });
-    this.settle(client, 'waiting', begun);
-    const timer = this.tell('timerSet', client, { type: 'giveUp', cause: begun });
+    this.recordState(client, 'waiting', begun);
+    const timer = this.emit('timerSet', client, { type: 'giveUp', cause: begun });
     let open = true;
     const end = (why: string, cause: number, value: string): void => {
       if (!open) return;
       open = false;
-      this.tell('end', client, { type: 'write', n, why, cause, data: { value } });
-      this.settle(client, 'thinking', this.tell('step', client, { cause }));
+      this.emit('end', client, { type: 'write', n, why, cause, data: { value } });
+      this.recordState(client, 'thinking', this.emit('step', client, { cause }));
       this.think(client);
     };
-    this.later(PATIENCE, () => {
-      if (open) end('info', this.tell('timerFired', client, { type: 'giveUp', cause: timer }), '');
+    this.schedule(CLIENT_TIMEOUT, () => {
+      if (open) end('info', this.emit('timerFired', client, { type: 'giveUp', cause: timer }), '');
     });
-    this.send({ from: client, to: this.leader, type: 'write', request }, begun, (asked) => {
-      this.replicate(asked, n, () => {
+    this.send({ from: client, to: this.leader, type: 'write', request }, begun, (delivery) => {
+      this.replicate(delivery, n, () => {
         const reply = { from: this.leader, to: client, type: 'writeReply', request };
-        this.send(reply, asked, (answered) => {
-          if (open) this.tell('timerCancelled', client, { type: 'giveUp', cause: timer });
-          end('ok', answered, 'ok');
+        this.send(reply, delivery, (replyDelivery) => {
+          if (open) this.emit('timerCancelled', client, { type: 'giveUp', cause: timer });
+          end('ok', replyDelivery, 'ok');
         });
       });
     });
   }
 
   /**
-   * All followers are told; the second that has it makes a majority.
+   * Sends an entry to all followers. The second acknowledgement makes a majority.
    * @param entry 0 for a heartbeat, which changes nothing
    */
   private replicate(cause: number, entry: number, done: () => void): void {
-    let have = 0;
+    let acks = 0;
     for (const follower of this.followers) {
       const message = { from: this.leader, to: follower, type: 'AppendEntries' };
-      this.send(message, cause, (told, step) => {
-        this.calm(follower, told);
-        if (entry > 0) this.settle(follower, 'follower', step, { entry });
+      this.send(message, cause, (received, step) => {
+        this.resetElectionTimer(follower, received);
+        if (entry > 0) this.recordState(follower, 'follower', step, { entry });
         const reply = { from: follower, to: this.leader, type: 'AppendEntriesReply' };
-        this.send(reply, told, (_heard, counted) => {
-          if (entry > 0) this.settle(this.leader, 'leader', counted, { [follower]: entry });
-          if (++have === 2) done();
+        this.send(reply, received, (_heard, counted) => {
+          if (entry > 0) this.recordState(this.leader, 'leader', counted, { [follower]: entry });
+          if (++acks === 2) done();
         });
       });
     }
   }
 
-  private beat(timer: number): void {
-    this.later(HEARTBEAT, () => {
-      const fired = this.tell('timerFired', this.leader, { type: 'heartbeat', cause: timer });
+  private scheduleHeartbeat(timer: number): void {
+    this.schedule(HEARTBEAT, () => {
+      const fired = this.emit('timerFired', this.leader, { type: 'heartbeat', cause: timer });
       this.replicate(fired, 0, () => {});
-      this.beat(this.tell('timerSet', this.leader, { type: 'heartbeat', cause: fired }));
+      this.scheduleHeartbeat(
+        this.emit('timerSet', this.leader, { type: 'heartbeat', cause: fired }),
+      );
     });
   }
 
-  /** A follower's timer is set anew; where nothing came for long it fires. */
-  private calm(follower: string, cause: number): void {
+  /** Resets a follower's election timer, which fires if no message arrives in time. */
+  private resetElectionTimer(follower: string, cause: number): void {
     const before = this.timers.get(follower);
-    const said = { type: 'election' };
-    if (before !== undefined) this.tell('timerCancelled', follower, { ...said, cause: before });
-    const set = this.tell('timerSet', follower, { ...said, cause });
+    const fields = { type: 'election' };
+    if (before !== undefined) this.emit('timerCancelled', follower, { ...fields, cause: before });
+    const set = this.emit('timerSet', follower, { ...fields, cause });
     this.timers.set(follower, set);
-    this.later(ELECTION, () => {
+    this.schedule(ELECTION, () => {
       if (this.timers.get(follower) !== set) return;
       this.timers.delete(follower);
-      this.tell('timerFired', follower, { ...said, cause: set });
+      this.emit('timerFired', follower, { ...fields, cause: set });
     });
   }
 
-  /** Now a wall, now a crash, now a pause, each for a while. */
-  private trouble(): void {
-    this.later(200 * MILLI + this.luck(300 * MILLI), () => {
-      const node = this.followers[this.luck(this.followers.length)] ?? '';
-      const kind = (['wall', 'crash', 'pause'] as const)[this.luck(3)] ?? 'wall';
-      if (this.away.has(node) || this.isolated !== '') return this.trouble();
-      if (kind === 'wall') this.raise(node);
-      else this.takeAway(node, kind);
-      this.later(80 * MILLI, () => {
-        if (kind === 'wall') this.raise('');
-        else this.bringBack(node, kind);
-        this.trouble();
+  /** Repeatedly injects a temporary partition, crash or pause. */
+  private scheduleFault(): void {
+    this.schedule(200 * MILLI + this.rng(300 * MILLI), () => {
+      const node = this.followers[this.rng(this.followers.length)] ?? '';
+      const kind = (['partition', 'crash', 'pause'] as const)[this.rng(3)] ?? 'partition';
+      if (this.stopped.has(node) || this.isolated !== '') return this.scheduleFault();
+      if (kind === 'partition') this.isolate(node);
+      else this.stopNode(node, kind);
+      this.schedule(80 * MILLI, () => {
+        if (kind === 'partition') this.isolate('');
+        else this.recoverNode(node, kind);
+        this.scheduleFault();
       });
     });
   }
 
-  private raise(node: string): void {
+  private isolate(node: string): void {
     this.isolated = node;
-    if (node === '') this.tell('heal', '');
-    else this.tell('partition', '', { data: { type: 'isolate', node } });
+    if (node === '') this.emit('heal', '');
+    else this.emit('partition', '', { data: { type: 'isolate', node } });
   }
 
-  private takeAway(node: string, kind: 'crash' | 'pause'): void {
-    this.away.add(node);
+  private stopNode(node: string, kind: 'crash' | 'pause'): void {
+    this.stopped.add(node);
     if (kind === 'crash') this.timers.delete(node);
-    this.tell(kind, node);
+    this.emit(kind, node);
   }
 
-  private bringBack(node: string, kind: 'crash' | 'pause'): void {
-    this.away.delete(node);
-    this.tell(kind === 'crash' ? 'restart' : 'resume', node);
+  private recoverNode(node: string, kind: 'crash' | 'pause'): void {
+    this.stopped.delete(node);
+    this.emit(kind === 'crash' ? 'restart' : 'resume', node);
   }
 
-  private send(message: Message, cause: number, arrive: Arrival): void {
+  private send(message: Message, cause: number, arrive: DeliveryCallback): void {
     const { from, to, type, request = '' } = message;
-    const sent = this.tell('send', from, { peer: to, type, request, cause });
-    this.later(MILLI + this.luck(6 * MILLI), () => {
+    const sent = this.emit('send', from, { peer: to, type, request, cause });
+    this.schedule(MILLI + this.rng(6 * MILLI), () => {
       const why = this.whyLost(message);
-      const said = { peer: from, type, request, why, cause: sent };
-      if (why !== '') return void this.tell('lose', to, said);
-      const delivery = this.tell('deliver', to, said);
-      arrive(delivery, this.tell('step', to, { type, cause: delivery }));
+      const fields = { peer: from, type, request, why, cause: sent };
+      if (why !== '') return void this.emit('lose', to, fields);
+      const delivery = this.emit('deliver', to, fields);
+      arrive(delivery, this.emit('step', to, { type, cause: delivery }));
     });
   }
 
   private whyLost({ from, to }: Message): string {
-    if (this.away.has(to)) return 'down';
+    if (this.stopped.has(to)) return 'down';
     if (from === this.isolated || to === this.isolated) return 'partition';
-    return this.luck(40) === 0 ? 'loss' : '';
+    return this.rng(40) === 0 ? 'loss' : '';
   }
 
-  private settle(name: string, value: string, step: number, context: Context = {}): void {
+  private recordState(name: string, value: string, step: number, context: Context = {}): void {
     const part = { name: 'part', value, context, durable: null };
     this.recorder.settled?.(step, { name, parts: [part], timers: () => [] });
   }
 
-  private tell(kind: EventKind, node: string, said: Said = {}): number {
-    const { peer = '', type = '', cause = -1, n = 0, request = '', why = '', data = null } = said;
+  private emit(kind: EventKind, node: string, fields: EventFields = {}): number {
+    const { peer = '', type = '', cause = -1, n = 0, request = '', why = '', data = null } = fields;
     const text = data === null ? '' : JSON.stringify(data);
     const part = node === '' ? '' : 'part';
     const { index } = this;
     const at = this.now as Instant;
     const where = { node, part, peer, peerPart: 'part' };
     this.recorder.event({
-      ...{ index, at, kind, type, cause, n, copy: 0, request, why, data, text },
+      index,
+      at,
+      kind,
+      type,
+      cause,
+      n,
+      copy: 0,
+      request,
+      why,
+      data,
+      text,
       ...where,
     });
     return this.index++;
   }
 
-  private later(after: number, act: () => void): void {
+  private schedule(after: number, act: () => void): void {
     const at = this.now + after;
-    let place = this.plans.length;
-    while (place > 0 && (this.plans[place - 1]?.at ?? 0) > at) place--;
-    this.plans.splice(place, 0, { at, act });
+    let position = this.queue.length;
+    while (position > 0 && (this.queue[position - 1]?.at ?? 0) > at) position--;
+    this.queue.splice(position, 0, { at, act });
   }
 }
 
-/** A run that does all of it again and again: a million events in no time. */
-export function repeated(data: TraceData, times: number): TraceData {
+/** Repeats a trace, which produces a million events quickly. */
+export function repeatTrace(data: TraceData, times: number): TraceData {
   const { length, ends, states } = data;
-  const again = <T extends Column>(column: T, by = 0): T => {
+  const repeatColumn = <T extends Column>(column: T, by = 0): T => {
     const of = column.constructor as new (size: number) => T;
-    const all = new of(column.length * times);
-    all.forEach((_none, i) => {
+    const repeated = new of(column.length * times);
+    repeated.forEach((_none, i) => {
       const value = column[i % column.length] ?? 0;
-      all[i] = value < 0 ? value : value + by * Math.floor(i / column.length);
+      repeated[i] = value < 0 ? value : value + by * Math.floor(i / column.length);
     });
-    return all;
+    return repeated;
   };
-  const happened = (column: Column): Column => column.subarray(0, length);
+  const usedPart = (column: Column): Column => column.subarray(0, length);
   return {
     ...data,
     length: length * times,
     ends: (ends * times) as Instant,
-    at: again(data.at.subarray(0, length), ends),
-    kind: again(data.kind.subarray(0, length)),
-    place: again(happened(data.place)) as TraceData['place'],
-    peer: again(happened(data.peer)) as TraceData['peer'],
-    type: again(happened(data.type)) as TraceData['type'],
-    n: again(happened(data.n)) as TraceData['n'],
-    cause: again(data.cause.subarray(0, length), length),
-    detail: again(data.detail.subarray(0, length)),
+    at: repeatColumn(data.at.subarray(0, length), ends),
+    kind: repeatColumn(data.kind.subarray(0, length)),
+    place: repeatColumn(usedPart(data.place)) as TraceData['place'],
+    peer: repeatColumn(usedPart(data.peer)) as TraceData['peer'],
+    type: repeatColumn(usedPart(data.type)) as TraceData['type'],
+    n: repeatColumn(usedPart(data.n)) as TraceData['n'],
+    cause: repeatColumn(data.cause.subarray(0, length), length),
+    detail: repeatColumn(data.detail.subarray(0, length)),
     states: {
       ...states,
-      node: again(states.node),
-      step: again(states.step, length),
-      slot: again(states.slot),
-      value: again(states.value),
+      node: repeatColumn(states.node),
+      step: repeatColumn(states.step, length),
+      slot: repeatColumn(states.slot),
+      value: repeatColumn(states.value),
     },
   };
 }

@@ -1,4 +1,4 @@
-/** A server that may die between any two of its steps, and a client that asks again. */
+/** Ordering challenge. The server may crash between any two steps, and the client retries. */
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at, when } from '../../../sim-core/kernel/script.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
@@ -8,66 +8,75 @@ import {
   type ServerStep,
 } from '../../../sim-core/protocols/rpc/index.ts';
 import { neverExecuted, noneExecutedTwice } from '../../../sim-core/protocols/rpc/retry-claims.ts';
-import { gradeRule, type Trial, type Words } from '../../../sim-core/teaching/grade-rule.ts';
-import { byTiles } from '../../../sim-core/teaching/grade.ts';
+import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
+import { createTileChallenge } from '../../../sim-core/teaching/grade.ts';
 import { holds, violated, type Claim } from '../../../sim-core/checkers/claim.ts';
 import { lesson as executedTwice } from '../../rpc/executed-twice/lesson.ts';
 import { FAMILY } from '../../rpc/family.ts';
-import { connectAtOnce } from '../../rpc/orders.ts';
-import { calmConnections, prose, within } from '../../vocabulary.ts';
-import { trialOf, type How } from '../made.ts';
+import { connectAtOnce } from '../../rpc/reductions.ts';
+import { reliableNetwork, prose, within } from '../../vocabulary.ts';
+import { createTrial, type BuildMode } from '../player-scenario.ts';
 import { KEY_AND_EFFECT as card } from './cards.ts';
-import { comesBefore, nothingLaid, stepsOf } from './tiles.ts';
+import { comesBefore, noSteps, tilesToSteps } from './tiles.ts';
 
-export const challenge = byTiles(card, (tiles) =>
+export const challenge = createTileChallenge(card, (tiles) =>
   tiles.length === 0
-    ? nothingLaid
-    : gradeRule(card, { answer: tiles, steps: tiles.length }, trial(tiles), words),
+    ? noSteps
+    : gradeRule(card, { answer: tiles, steps: tiles.length }, trial(tiles), feedback),
 );
 
 const STEPS: Readonly<Record<string, ServerStep>> = {
-  ...{ look: 'look', work: 'work', key: 'key', both: 'both', answer: 'answer' },
+  look: 'look',
+  work: 'work',
+  key: 'key',
+  both: 'both',
+  answer: 'answer',
 };
 
-const dies = { kind: 'crash' } as const;
+const onCrash = { kind: 'crash' } as const;
 
-/** Twice at most: the third and last time that C asks, it is served. */
-function script(how: How) {
-  if (how === 'smallest') return [at(0, crash('S')), when(dies, restart('S'))];
+/** The server crashes at most twice, so C's third and last attempt is served. */
+function script(mode: BuildMode) {
+  if (mode === 'smallest') return [at(0, crash('S')), when(onCrash, restart('S'))];
   return [
-    ...[at(ms(300), crash('S')), at(ms(3100), crash('S'))],
-    when(dies, restart('S'), { after: ms(300), times: 2 }),
+    at(ms(300), crash('S')),
+    at(ms(3100), crash('S')),
+    when(onCrash, restart('S'), { after: ms(300), times: 2 }),
   ];
 }
 
 export function trial(tiles: readonly string[]): Trial {
-  return trialOf({
-    ...{ card, family: FAMILY, source: executedTwice.source },
+  return createTrial({
+    card,
+    family: FAMILY,
+    source: executedTwice.source,
     claims: [noneExecutedTwice(), neverExecuted(), isAnswered()],
     story: [
-      { when: { kind: 'crash', node: 'S' }, text: 'The server dies. Only its disk is left.' },
+      { when: { kind: 'crash', node: 'S' }, text: 'The server crashes. Only its disk survives.' },
       {
         when: { kind: 'timerFired', node: 'C', type: 'patience' },
-        text: 'C has had no answer for 2.5 s, and asks again with the same key.',
+        text: 'C has had no reply for 2.5 s and retries with the same key.',
       },
       {
         when: { kind: 'fact', type: 'recalled' },
-        text: 'The server finds the key, and takes the payment to be made.',
+        text: 'The server finds the key and assumes that the payment was made.',
       },
       { when: { violated: 'executed-twice' }, text: 'The same payment is made a second time.' },
     ],
-    build: (how) => ({
+    build: (mode) => ({
       nodes: [
         rpcClient('C', {
-          ...{ servers: ['S'], requests: how === 'smallest' ? 1 : 3, think: within(0, 300) },
+          servers: ['S'],
+          requests: mode === 'smallest' ? 1 : 3,
+          think: within(0, 300),
         }),
-        rpcStepServer('S', stepsOf(STEPS, tiles), within(20, 100)),
+        rpcStepServer('S', tilesToSteps(STEPS, tiles), within(20, 100)),
       ],
-      network: calmConnections,
-      script: script(how),
+      network: reliableNetwork,
+      script: script(mode),
       ends: seconds(30),
     }),
-    search: { endless: [], patient: ['client/patience'], prompt: connectAtOnce('C', 'S') },
+    search: { disabled: [], whenIdle: ['client/patience'], eager: connectAtOnce('C', 'S') },
   });
 }
 
@@ -75,8 +84,8 @@ function isAnswered(): Claim {
   return {
     name: 'each-request-is-answered',
     kind: 'eventually',
-    sentence: 'Each request is answered, if not the first time that it is sent.',
-    source: 'what the challenge asks for',
+    sentence: 'Every request gets a reply, possibly after a retry.',
+    source: 'the goal of the challenge',
     monitor() {
       const open = new Map<string, number>();
       let answered = 0;
@@ -88,46 +97,52 @@ function isAnswered(): Claim {
           open.delete(`${node}#${n}`);
         },
         verdict() {
-          if (open.size === 0) return holds('C had an answer each time.', answered);
-          return violated('C asked three times, and was never answered.', [...open.values()]);
+          if (open.size === 0) return holds('C got a reply to every request.', answered);
+          return violated('C tried three times and never got a reply.', [...open.values()]);
         },
       };
     },
   };
 }
 
-const words: Words<readonly string[]> = {
+const feedback: Feedback<readonly string[]> = {
   known: [
     {
       like: (tiles) => !tiles.includes('answer'),
-      hint: 'C waits, and asks again. What is it waiting for?',
+      hint: 'C waits and retries. What is it waiting for?',
     },
     {
       like: (tiles) => !tiles.includes('work') && !tiles.includes('both'),
-      hint: 'C gets an answer. But what for?',
+      hint: 'C gets a reply. But was the payment made?',
     },
     {
       like: (tiles) => !tiles.includes('look'),
-      hint: 'C asks a second time. How could the server know that it has done this already?',
+      hint:
+        'C sends the request a second time. How could the server know that it has already ' +
+        'executed this request?',
     },
     {
       like: comesBefore('answer', 'work'),
-      hint: 'C has its answer, and the server dies. Who will still make the payment?',
+      hint: 'C gets its reply, and then the server crashes. Who will make the payment now?',
     },
     {
       like: comesBefore('answer', 'both'),
-      hint: 'C has its answer, and the server dies. Who will still make the payment?',
+      hint: 'C gets its reply, and then the server crashes. Who will make the payment now?',
     },
     {
       like: comesBefore('work', 'key'),
-      hint: 'Let the server die right after the payment. What does it find when C asks again?',
+      hint:
+        'Suppose the server crashes right after the payment. What does the server find when C ' +
+        'retries?',
     },
     {
       like: comesBefore('key', 'work'),
-      hint: 'Let the server die right after it has written the key. What is missing now?',
+      hint: 'Suppose the server crashes right after it writes the key. What is missing?',
     },
   ],
-  hint: 'Let the server die after each of its steps. What does it find on its disk?',
-  idea: prose`Between two steps there is always room to die. With the payment first it may be made
-    twice, with the key first it may never be made. So make one step of the two.`,
+  hint:
+    'Imagine a crash after each of the server’s steps. What does the restarted server find on ' +
+    'disk?',
+  idea: prose`A server can crash between any two steps. If the payment comes first, it may be made
+    twice. If the key comes first, the payment may never be made. So do both in one atomic step.`,
 };

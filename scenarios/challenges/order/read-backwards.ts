@@ -1,77 +1,87 @@
-/** A reader that trusts a pair if two numbers are equal: in which order does it read? */
+/**
+ * Ordering challenge. A reader trusts a pair if two version numbers are equal, which is safe only
+ * for some read orders.
+ */
 import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
 import { tornPairAccepted } from '../../../sim-core/protocols/store/pair-claims.ts';
 import { THE_PAIR } from '../../../sim-core/protocols/store/programs/read-pair.ts';
 import {
   takeSteps,
-  type Seen,
+  type ReadValues,
   type Step,
 } from '../../../sim-core/protocols/store/programs/steps.ts';
 import type { Fact } from '../../../sim-core/kernel/facts.ts';
-import { gradeRule, type Trial, type Words } from '../../../sim-core/teaching/grade-rule.ts';
-import { byTiles, notYet } from '../../../sim-core/teaching/grade.ts';
+import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
+import { createTileChallenge, gradeUnsolved } from '../../../sim-core/teaching/grade.ts';
 import { FAMILY } from '../../store/family.ts';
 import { prose } from '../../vocabulary.ts';
-import { trialOf } from '../made.ts';
+import { createTrial } from '../player-scenario.ts';
 import { READ_BACKWARDS as card } from './cards.ts';
-import { connections, PAIRS, paceOf } from './pairs.ts';
+import { getNetwork, PAIRS, getStepTiming } from './pairs.ts';
 
-/** In the order in which the writer updates them. */
+/** The entries, in the order in which the writer updates them. */
 const ENTRIES = ['begun', 'car', 'motorbike', 'done'] as const;
 
-/** What both halves are: at first, and after each round. */
+/** The value of both halves of the pair (car and motorbike), initially and after each round. */
 const CONTENTS = ['tourer', 'roadster', 'racer', 'cruiser'] as const;
 
-const tooFew = notYet(
-  'B cannot say whether it has a pair: it needs both numbers and both halves.',
-  'Lay all four steps first. Then ask yourself what may change while B is reading.',
+const tooFew = gradeUnsolved(
+  'B cannot tell whether it has a pair. It needs both numbers, the car and the motorbike.',
+  'Add all four steps first. Then consider what may change while B is reading.',
 );
 
-export const challenge = byTiles(card, (tiles) =>
+export const challenge = createTileChallenge(card, (tiles) =>
   tiles.length < ENTRIES.length
     ? tooFew
-    : gradeRule(card, { answer: tiles, steps: tiles.length }, trial(tiles), words),
+    : gradeRule(card, { answer: tiles, steps: tiles.length }, trial(tiles), feedback),
 );
 
 export function trial(tiles: readonly string[]): Trial {
   const reads = tiles.map((alias): Step => ({ request: () => ({ type: 'get', alias }) }));
-  return trialOf({
-    ...{ card, family: FAMILY, source: PAIRS, claims: [tornPairAccepted()] },
+  return createTrial({
+    card,
+    family: FAMILY,
+    source: PAIRS,
+    claims: [tornPairAccepted()],
     story: [
       {
         when: { violated: 'torn-pair-accepted' },
-        text: 'Both numbers are equal, so B trusts the halves. They are of two different pairs.',
+        text:
+          'The two numbers are equal, so B trusts the car and the motorbike. But they belong to ' +
+          'different pairs.',
       },
     ],
-    build: (how) => ({
+    build: (mode) => ({
       nodes: [
-        storeClient('A', 'server', [takeSteps(writes(how === 'smallest' ? 2 : 3), paceOf(how))]),
+        storeClient('A', 'server', [
+          takeSteps(writes(mode === 'smallest' ? 2 : 3), getStepTiming(mode)),
+        ]),
         storeServer(
           'server',
-          Object.fromEntries(ENTRIES.map((alias) => [alias, contentOf(alias, 0)])),
+          Object.fromEntries(ENTRIES.map((alias) => [alias, getContent(alias, 0)])),
         ),
-        storeClient('B', 'server', [takeSteps(reads, paceOf(how), conclude)]),
+        storeClient('B', 'server', [takeSteps(reads, getStepTiming(mode), conclude)]),
       ],
-      network: connections(how),
+      network: getNetwork(mode),
       script: [],
     }),
-    search: { endless: ['store/timeout'], prompt: ['server>A', 'server>B'] },
+    search: { disabled: ['store/timeout'], eager: ['server>A', 'server>B'] },
   });
 }
 
 function writes(rounds: number): readonly Step[] {
-  return CONTENTS.slice(1, rounds + 1).flatMap((_, place) =>
+  return CONTENTS.slice(1, rounds + 1).flatMap((_, index) =>
     ENTRIES.map((alias): Step => {
-      return { request: () => ({ type: 'update', alias, content: contentOf(alias, place + 1) }) };
+      return { request: () => ({ type: 'update', alias, content: getContent(alias, index + 1) }) };
     }),
   );
 }
 
-function contentOf(alias: string, round: number): string {
+function getContent(alias: string, round: number): string {
   return alias === 'begun' || alias === 'done' ? String(round) : (CONTENTS[round] ?? '');
 }
 
-function conclude({ begun, done, car = '', motorbike = '' }: Seen): readonly Fact[] {
+function conclude({ begun, done, car = '', motorbike = '' }: ReadValues): readonly Fact[] {
   const isTrusted = begun === done;
   return [
     isTrusted
@@ -80,19 +90,23 @@ function conclude({ begun, done, car = '', motorbike = '' }: Seen): readonly Fac
   ];
 }
 
-const words: Words<readonly string[]> = {
+const feedback: Feedback<readonly string[]> = {
   known: [
     {
       like: ([first]) => first === 'begun',
-      hint: '*begun* is already old when B reads *done*. Which pair may A have begun meanwhile?',
+      hint:
+        'The number in *begun* is already stale when B reads *done*. Which pair may A have ' +
+        'started in the meantime?',
     },
     {
       like: ([first, ...rest]) => first !== 'done' || rest.at(-1) !== 'begun',
-      hint: 'One half is read before the first number, or after the last. Is it still the same?',
+      hint:
+        'B reads the car or the motorbike before the first number or after the last number. ' +
+        'Could that entry have changed?',
     },
   ],
-  hint: 'Which number tells B that a pair is complete, and which one that no new pair has begun?',
-  idea: prose`Read against the writer’s order: what is written last is read first. *Done* says that
-    all of this pair was there, and *begun* says afterwards that nothing of the next one was. Many
-    of the other orders pass 200 runs, and are wrong.`,
+  hint: 'Which number shows that a pair is complete, and which shows that no new pair has started?',
+  idea: prose`Read in the reverse of the writer’s order. The number in *done* shows that the whole
+    pair had been written. The number in *begun*, read afterwards, shows that the next pair had not
+    been started. Many other orders pass 200 runs and are still wrong.`,
 };

@@ -1,21 +1,21 @@
-/** A writer brings out new pairs while a reader looks for the newest one. */
+/** Ordering challenge. A writer publishes new pairs while a reader looks up the newest one. */
 import { holds, violated, type Claim, type Judgement } from '../../../sim-core/checkers/claim.ts';
-import { stated } from '../../../sim-core/checkers/stated.ts';
+import { readFact } from '../../../sim-core/checkers/stated.ts';
 import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
 import { takeSteps, type Step } from '../../../sim-core/protocols/store/programs/steps.ts';
-import { gradeRule, type Trial, type Words } from '../../../sim-core/teaching/grade-rule.ts';
-import { byTiles } from '../../../sim-core/teaching/grade.ts';
+import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
+import { createTileChallenge } from '../../../sim-core/teaching/grade.ts';
 import { FAMILY } from '../../store/family.ts';
 import { prose } from '../../vocabulary.ts';
-import { trialOf } from '../made.ts';
+import { createTrial } from '../player-scenario.ts';
 import { TIDY_UP as card } from './cards.ts';
-import { connections, PAIRS, paceOf } from './pairs.ts';
-import { comesBefore, nothingLaid, stepsOf } from './tiles.ts';
+import { getNetwork, PAIRS, getStepTiming } from './pairs.ts';
+import { comesBefore, noSteps, tilesToSteps } from './tiles.ts';
 
-export const challenge = byTiles(card, (tiles) =>
+export const challenge = createTileChallenge(card, (tiles) =>
   tiles.length === 0
-    ? nothingLaid
-    : gradeRule(card, { answer: tiles, steps: tiles.length }, trial(tiles), words),
+    ? noSteps
+    : gradeRule(card, { answer: tiles, steps: tiles.length }, trial(tiles), feedback),
 );
 
 const ROUNDS = [1, 2];
@@ -44,47 +44,58 @@ const READS: readonly Step[] = [
 const CONTENTS = { newest: '0', 'car 0': 'car 0', 'motorbike 0': 'motorbike 0' };
 
 export function trial(tiles: readonly string[]): Trial {
-  const writes = ROUNDS.flatMap((round) => stepsOf(stepsFor(round), tiles).flat());
-  return trialOf({
-    ...{ card, family: FAMILY, source: PAIRS, claims: [findsBoth(), newestIsTold()] },
+  const writes = ROUNDS.flatMap((round) => tilesToSteps(stepsFor(round), tiles).flat());
+  return createTrial({
+    card,
+    family: FAMILY,
+    source: PAIRS,
+    claims: [findsBoth(), newestIsAnnounced()],
     story: [
       {
         when: { kind: 'end', node: 'B', type: 'get' },
-        text: 'B knows which pair is the newest, and goes to get its two halves.',
+        text:
+          'B knows which pair is the newest and requests its two halves, the car and the ' +
+          'motorbike.',
       },
-      { when: { violated: 'the-reader-finds-both-halves' }, text: 'One half is not there.' },
+      {
+        when: { violated: 'the-reader-finds-both-halves' },
+        text: 'One half of the pair is missing.',
+      },
     ],
-    build: (how) => ({
+    build: (mode) => ({
       nodes: [
-        storeClient('A', 'server', [takeSteps(writes, paceOf(how))]),
+        storeClient('A', 'server', [takeSteps(writes, getStepTiming(mode))]),
         storeServer('server', CONTENTS),
-        storeClient('B', 'server', [takeSteps(READS, paceOf(how))]),
+        storeClient('B', 'server', [takeSteps(READS, getStepTiming(mode))]),
       ],
-      network: connections(how),
+      network: getNetwork(mode),
       script: [],
     }),
-    search: { endless: ['store/timeout'], prompt: ['server>A', 'server>B'] },
+    search: { disabled: ['store/timeout'], eager: ['server>A', 'server>B'] },
   });
 }
 
-/** The halves have the number in their names: a reader that finds both has a pair. */
+/**
+ * Violated if the reader looks up an entry that does not exist. The key of each half contains the
+ * pair's number, so a reader that finds both halves has a matching pair.
+ */
 function findsBoth(): Claim {
   return {
     name: 'the-reader-finds-both-halves',
     kind: 'always',
-    sentence: 'The reader finds both halves of the pair that it looks for.',
-    source: 'what the challenge asks for',
+    sentence: 'The reader finds both halves of the pair that it looks up.',
+    source: 'the goal of the challenge',
     monitor() {
-      let asked = '';
+      let requestedKey = '';
       let found = 0;
       let missing: Judgement | null = null;
       return {
         see({ kind, node, index, why, data }) {
           if (node !== 'B') return;
-          if (kind === 'begin') asked = (data as { readonly key: string }).key;
+          if (kind === 'begin') requestedKey = (data as { readonly key: string }).key;
           if (kind !== 'end') return;
           if (why === 'ok') found++;
-          else missing ??= violated(`B looked for ${asked}, and there was none.`, [index]);
+          else missing ??= violated(`B looked up ${requestedKey}, which did not exist.`, [index]);
         },
         verdict: () => missing ?? holds('B found both halves.', found),
       };
@@ -92,51 +103,55 @@ function findsBoth(): Claim {
   };
 }
 
-/** A writer that never says so would leave its readers with the old pair. */
-function newestIsTold(): Claim {
+/**
+ * Violated if `newest` is never set to the last pair's number, which would leave readers with an
+ * old pair.
+ */
+function newestIsAnnounced(): Claim {
   const last = String(ROUNDS.at(-1));
   return {
     name: 'readers-are-told-of-the-newest-pair',
     kind: 'eventually',
-    sentence: 'In the end, the entry *newest* has the number of the last pair.',
-    source: 'what the challenge asks for',
+    sentence: 'The entry *newest* eventually holds the number of the last pair.',
+    source: 'the goal of the challenge',
     monitor() {
-      let told = -1;
+      let announcedAt = -1;
       return {
         see(event) {
-          const committed = stated(event, 'committed');
-          if (committed?.key === 'newest' && committed.value === last) told = event.index;
+          const committed = readFact(event, 'committed');
+          if (committed?.key === 'newest' && committed.value === last) announcedAt = event.index;
         },
         verdict: ({ events }) =>
-          told < 0
-            ? violated('Readers never hear of the new pairs.', [Math.max(0, events - 1)])
-            : holds(`Readers are told of pair ${last}.`, 1, [told]),
+          announcedAt < 0
+            ? violated('The new pairs are never announced to readers.', [Math.max(0, events - 1)])
+            : holds(`Pair ${last} is announced to readers.`, 1, [announcedAt]),
       };
     },
   };
 }
 
-const words: Words<readonly string[]> = {
+const feedback: Feedback<readonly string[]> = {
   known: [
     {
       like: (tiles) => !tiles.includes('newest'),
-      hint: 'The new pair may be there, but how would B know of it?',
+      hint: 'The new pair may exist, but how would B find out?',
     },
     {
       like: (tiles) => !tiles.includes('car') || !tiles.includes('motorbike'),
-      hint: 'Which two entries does B look for, once it knows the number?',
+      hint: 'Which two entries does B look up once it knows the number?',
     },
     {
       like: (tiles) =>
         comesBefore('newest', 'car')(tiles) || comesBefore('newest', 'motorbike')(tiles),
-      hint: 'Stop A right after it has updated *newest*. What is not there yet?',
+      hint: 'Stop A right after it updates *newest*. What does not exist yet?',
     },
     {
       like: (tiles) => tiles.includes('tidy'),
-      hint: 'B has just read the old number. What does it look for now?',
+      hint: 'B has just read the old number. What does it look up next?',
     },
   ],
   hint: 'Stop A after each of its steps. Would B find everything?',
-  idea: prose`What others look at comes last. And tidying up is a write like any other: a reader may
-    still need the old pair. With *newest* in the middle 200 runs are right, and yet it is wrong.`,
+  idea: prose`Write last the value that readers check. Removing the old pair is also a write, and a
+    reader may still need that pair. If A updates *newest* between the two puts, 200 runs pass, but
+    the order is still wrong.`,
 };

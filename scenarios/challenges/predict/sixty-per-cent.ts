@@ -1,18 +1,18 @@
-/** Predict it: what 60 % of a few workers is, when it is rounded down. */
+/** Prediction challenge. A threshold of 60% of a few workers is rounded down. */
 import type { Guess } from '../../../sim-core/teaching/challenge.ts';
 import type { Prediction, Truth } from '../../../sim-core/teaching/prediction.ts';
 import { prose } from '../../vocabulary.ts';
 
 const NEVER = 'never';
 
-function afterHowMany(id: string, workers: number): Guess {
-  const counts = Array.from({ length: workers }, (_, place) => `${place + 1}`);
+function createGuess(id: string, workers: number): Guess {
+  const counts = Array.from({ length: workers }, (_, index) => `${index + 1}`);
   const options = [...counts.map((count) => ({ id: count, text: `After ${count}` }))];
   const ask = `With *${workers === 1 ? 'one* worker' : `${workers}* workers`}`;
   return { id, ask, of: 'one', options: [...options, { id: NEVER, text: 'Never' }] };
 }
 
-function answersWith(workers: number): Truth {
+function repliesNeeded(workers: number): Truth {
   return {
     of: 'most runs',
     link: `#/proxy/sixty-percent?variant=rounded-down&workers=${workers}`,
@@ -37,30 +37,30 @@ export const sixtyPerCent: Prediction = {
     level: 2,
     minutes: 2,
     title: 'Sixty per cent',
-    ask: prose`A master has sent work to its workers. It should act as soon as *60 %* of them have
-      answered. After how many answers does it really act?`,
+    ask: prose`A master has sent work to its workers. The master should act as soon as *60%* of them
+      have replied. After how many replies does it actually act?`,
     par: 1,
     play: {
       by: 'guess',
-      guesses: [afterHowMany('five', 5), afterHowMany('four', 4), afterHowMany('one', 1)],
+      guesses: [createGuess('five', 5), createGuess('four', 4), createGuess('one', 1)],
     },
   },
-  truths: { five: answersWith(5), four: answersWith(4), one: answersWith(1) },
+  truths: { five: repliesNeeded(5), four: repliesNeeded(4), one: repliesNeeded(1) },
   known: [
     {
       like: ({ five }) => five !== '3',
-      hint: 'Begin with five workers: there, 60 % is a whole number.',
+      hint: 'Start with five workers, where 60% is a whole number.',
     },
     {
       like: ({ four }) => four === '3',
-      hint: 'What is 60 % of four? And without what stands behind the point?',
+      hint: 'What is 60% of four? What if you drop the decimals?',
     },
     {
       like: ({ one }) => one === '1',
-      hint: 'What is 60 % of one, without what stands behind the point?',
+      hint: 'What is 60% of one if you drop the decimals?',
     },
   ],
-  hint: 'The program works out 60 % of the workers, and drops what stands behind the point.',
-  idea: prose`60 % of four is 2.4, which is rounded down to two: half of the workers. 60 % of one is
-    rounded down to none, and the master never acts. Try a rule with one, and with none.`,
+  hint: 'The program computes 60% of the workers and rounds down.',
+  idea: prose`60% of four is 2.4, which rounds down to two, or half of the workers. 60% of one
+    rounds down to zero, and the master never acts. Always test a rule with one and with zero.`,
 };

@@ -1,17 +1,17 @@
-/** A trigger that overtakes the data: what has to be sent with it? */
-import type { Settings } from '../../../sim-core/run/spec.ts';
-import { gradeRule, type Trial, type Words } from '../../../sim-core/teaching/grade-rule.ts';
-import { bySwitches } from '../../../sim-core/teaching/grade.ts';
+/** Repair challenge. A "reload" message (the trigger) overtakes the data that it announces. */
+import type { Settings } from '../../../sim-core/spec/spec.ts';
+import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
+import { createSwitchChallenge } from '../../../sim-core/teaching/grade.ts';
 import { FAMILY } from '../../kvs/family.ts';
 import { scenario as outOfBandTrigger } from '../../kvs/out-of-band-trigger/scenario.ts';
 import { prose } from '../../vocabulary.ts';
 import { READY_WHEN_YOU_ARE as card } from './cards.ts';
 
-export const challenge = bySwitches(card, ({ does = '' }) =>
-  gradeRule(card, { answer: does, steps: 1 }, trial(does), words),
+export const challenge = createSwitchChallenge(card, ({ does = '' }) =>
+  gradeRule(card, { answer: does, steps: 1 }, trial(does), feedback),
 );
 
-/** Most options are variants of the lesson. */
+/** The `slower` option changes a parameter. Every other option is a variant of the lesson. */
 const SLOWER: { readonly variant: string; readonly parameters: Settings } = {
   variant: 'trigger-only',
   parameters: { trigger: 200 },
@@ -19,23 +19,25 @@ const SLOWER: { readonly variant: string; readonly parameters: Settings } = {
 
 export function trial(does: string): Trial {
   const scenario = { ...outOfBandTrigger, family: FAMILY };
-  const way = does === 'slower' ? SLOWER : { variant: does };
-  return { scenario, ...way, hasOrders: true };
+  const config = does === 'slower' ? SLOWER : { variant: does };
+  return { scenario, ...config, hasOrders: true };
 }
 
-const words: Words<string> = {
+const feedback: Feedback<string> = {
   known: [
     {
       like: (does) => does === 'slower',
-      hint: 'How slow may the other way be? Send something that B can wait for.',
+      hint: 'How slow can the data be? Send something that B can wait for.',
     },
     {
       like: (does) => does === 'commit-version',
-      hint: 'Compare the version that B waits for with the one that has the new value.',
+      hint: 'Compare the version that B waits for with the version that contains the new value.',
     },
   ],
-  hint: 'The word and the data go two ways. How could B know that the data have arrived?',
-  idea: prose`The right cure with the wrong number is no cure. A’s rank answers the commit with the
-    version that it still has, and takes the new one afterwards: so we read the source, and have not
-    tried it on a real Flux.`,
+  hint:
+    'The trigger and the data take different routes. How could B know that the data has ' +
+    'arrived?',
+  idea: prose`Waiting for a version works only with the right version. A’s rank (its local broker)
+    replies to the commit with the old version and adopts the new one afterwards. This is our
+    reading of the source code, and we have not tested it on a real Flux.`,
 };

@@ -1,41 +1,47 @@
-/** A compare-and-swap was refused: what the next try expects, and what it writes. */
+/**
+ * Repair challenge. After a failed compare-and-swap, the player chooses what the retry expects and
+ * writes.
+ */
 import { seconds } from '../../../sim-core/base/time.ts';
 import type { Part } from '../../../sim-core/kernel/part.ts';
 import { asks, programPart, waits, type Path } from '../../../sim-core/protocols/program/index.ts';
 import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
 import type { StoreResult } from '../../../sim-core/protocols/store/messages.ts';
-import { invoke, isOk } from '../../../sim-core/protocols/store/programs/asking.ts';
-import { gradeRule, type Trial, type Words } from '../../../sim-core/teaching/grade-rule.ts';
-import { bySwitches } from '../../../sim-core/teaching/grade.ts';
+import { invoke, isOk } from '../../../sim-core/protocols/store/programs/calls.ts';
+import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
+import { createSwitchChallenge } from '../../../sim-core/teaching/grade.ts';
 import { FAMILY } from '../../store/family.ts';
-import { calmConnections, prose, within } from '../../vocabulary.ts';
+import { reliableNetwork, prose, within } from '../../vocabulary.ts';
 import { CLIENTS, CONTENTS, COUNTER, countingStory, endsAtTwelve, MANUAL } from '../counting.ts';
-import { trialOf } from '../made.ts';
+import { createTrial } from '../player-scenario.ts';
 import { REFUSED_AND_NOW as card } from './cards.ts';
 
-export const challenge = bySwitches(card, ({ does = '' }) =>
-  gradeRule(card, { answer: does, steps: 1 }, trial(does), words),
+export const challenge = createSwitchChallenge(card, ({ does = '' }) =>
+  gradeRule(card, { answer: does, steps: 1 }, trial(does), feedback),
 );
 
 type Memory = {
-  /** What it takes to be there, and what it would write. */
+  /** The value that the client expects, and the value that it would write. */
   readonly expects: string;
   readonly writes: string;
 };
 
 type Next = Path<Memory, StoreResult>;
 
-/** After a refusal: what it makes of the content that came back, and where it goes on. */
+/**
+ * Behaviour after a rejection, by option: how the client uses the returned value, and its next
+ * state.
+ */
 const NEXT: Readonly<Record<string, Next>> = {
   same: { go: 'swapping' },
   update: { go: 'updating' },
   expects: { learns: (_, { content }) => ({ expects: content ?? '' }), go: 'swapping' },
-  writes: { learns: (_, { content }) => ({ writes: oneMore(content) }), go: 'swapping' },
-  both: { learns: saw, go: 'swapping' },
+  writes: { learns: (_, { content }) => ({ writes: increment(content) }), go: 'swapping' },
+  both: { learns: rememberValue, go: 'swapping' },
   again: { go: 'reading' },
 };
 
-function counting(next: Next): Part {
+function counterProgram(next: Next): Part {
   const get = () => invoke({ type: 'get', alias: COUNTER });
   const update = ({ writes }: Memory) =>
     invoke({ type: 'update', alias: COUNTER, content: writes });
@@ -48,7 +54,7 @@ function counting(next: Next): Part {
     timers: { think: within(0, 60) },
     states: {
       thinking: waits('think', 'reading'),
-      reading: asks(get, { learns: saw, go: 'swapping' }),
+      reading: asks(get, { learns: rememberValue, go: 'swapping' }),
       swapping: asks(swap, { if: isOk, go: 'done' }, next),
       updating: asks(update, 'done'),
       done: {},
@@ -56,24 +62,27 @@ function counting(next: Next): Part {
   });
 }
 
-function saw(_memory: Memory, { content }: StoreResult): Memory {
-  return { expects: content ?? '', writes: oneMore(content) };
+function rememberValue(_memory: Memory, { content }: StoreResult): Memory {
+  return { expects: content ?? '', writes: increment(content) };
 }
 
-function oneMore(content: string | null): string {
+function increment(content: string | null): string {
   return String(Number(content) + 1);
 }
 
 export function trial(does: string): Trial {
-  const program = counting(NEXT[does] ?? { go: 'done' });
+  const program = counterProgram(NEXT[does] ?? { go: 'done' });
   const [first = '', second = ''] = CLIENTS;
-  return trialOf({
-    ...{ card, family: FAMILY, source: MANUAL, claims: [endsAtTwelve()] },
+  return createTrial({
+    card,
+    family: FAMILY,
+    source: MANUAL,
+    claims: [endsAtTwelve()],
     story: [
       ...countingStory,
       {
         when: { kind: 'end', type: 'compare_and_swap', why: 'fail' },
-        text: 'Refused. The answer brings the 11 that is there.',
+        text: 'Rejected. The reply contains the current value, 11.',
       },
     ],
     build: () => ({
@@ -82,31 +91,33 @@ export function trial(does: string): Trial {
         storeServer('server', CONTENTS),
         storeClient(second, 'server', [program]),
       ],
-      network: calmConnections,
+      network: reliableNetwork,
       script: [],
-      // A client that is always refused would ask for ever.
+      // A client that is always rejected would retry forever.
       ends: seconds(1),
     }),
-    search: { endless: ['store/timeout'] },
+    search: { disabled: ['store/timeout'] },
   });
 }
 
-const words: Words<string> = {
+const feedback: Feedback<string> = {
   known: [
     {
       like: (does) => does === 'same' || does === 'writes',
-      hint: 'The store compares with 10. What would have to be there for it to say yes?',
+      hint:
+        'The store compares the counter with 10. What value would the counter need to hold for ' +
+        'the store to accept the request?',
     },
     {
       like: (does) => does === 'expects',
-      hint: 'You expect 11 and write 11. Who has added something?',
+      hint: 'You expect 11 and write 11. Where is your increment?',
     },
     {
       like: (does) => does === 'update',
-      hint: 'The 11 that is there is the other client’s. What becomes of it?',
+      hint: 'The stored 11 is the other client’s increment. What happens to it?',
     },
   ],
-  hint: 'The store has just said what is there now. What does the next try make of that?',
-  idea: prose`A compare-and-swap protects what you expect, and not what you worked out from it. If
-    you expect something new, work out anew what to write.`,
+  hint: 'The store has just returned the current value. How should the retry use that value?',
+  idea: prose`A compare-and-swap checks the value that you expect, not the value that you computed
+    from it. If you expect a new value, recompute what to write.`,
 };

@@ -1,7 +1,7 @@
-/** An entry as a lock, with everything at once: owners die, and answers are lost. */
+/** Repair challenge. An entry is used as a lock while owners crash and replies are lost. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
-import type { Beat } from '../../../sim-core/run/lesson.ts';
-import { ofEach } from '../../store/two-clients.ts';
+import type { Beat } from '../../../sim-core/lesson/lesson.ts';
+import { forEachClient } from '../../store/two-clients.ts';
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { when } from '../../../sim-core/kernel/script.ts';
@@ -14,106 +14,115 @@ import {
   twoHolders,
 } from '../../../sim-core/protocols/store/lock-claims.ts';
 import { lock } from '../../../sim-core/protocols/store/programs/lock.ts';
-import { gradeRule, type Trial, type Words } from '../../../sim-core/teaching/grade-rule.ts';
-import { bySwitches } from '../../../sim-core/teaching/grade.ts';
+import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
+import { createSwitchChallenge } from '../../../sim-core/teaching/grade.ts';
 import { connectionBreaks } from '../../store/broken-connections.ts';
 import { FAMILY } from '../../store/family.ts';
 import { lesson as putAsLock } from '../../store/put-as-lock/lesson.ts';
-import { calmConnections, prose, within } from '../../vocabulary.ts';
-import { trialOf } from '../made.ts';
+import { reliableNetwork, prose, within } from '../../vocabulary.ts';
+import { createTrial } from '../player-scenario.ts';
 import { THREE_SWITCHES as card } from './cards.ts';
 
 type Switches = { readonly [id: string]: string };
 
-export const challenge = bySwitches(card, (switches) =>
-  gradeRule(card, { answer: switches, steps: 3 }, trial(switches), words),
+export const challenge = createSwitchChallenge(card, (switches) =>
+  gradeRule(card, { answer: switches, steps: 3 }, trial(switches), feedback),
 );
 
-const LASTS: Readonly<Record<string, number>> = { soon: 50, late: 500 };
+const EXPIRY_MS: Readonly<Record<string, number>> = { soon: 50, late: 500 };
 
-const PACE = { rest: within(0, 40), work: within(0, 120), again: within(20, 40) };
+const TIMING = { rest: within(0, 40), work: within(0, 120), again: within(20, 40) };
 
 export function trial({ expires = '', release, onSilence }: Switches): Trial {
-  const lasts = LASTS[expires];
+  const expiryMs = EXPIRY_MS[expires];
   const program = (client: string) =>
     lock(
       {
-        ...{ alias: 'lock', token: client, turns: 2, tries: 40 },
+        alias: 'lock',
+        token: client,
+        turns: 2,
+        tries: 40,
         release: release === 'remove' ? 'remove' : 'remove_if',
         onSilence: onSilence === 'look' ? 'look' : 'put again',
-        ...(lasts === undefined ? {} : { expires: ms(lasts) }),
+        ...(expiryMs === undefined ? {} : { expires: ms(expiryMs) }),
       },
-      PACE,
+      TIMING,
     );
-  const dies = when(hasIt, crash(THAT_NODE), {
-    ...{ chance: ratio(1, 3), after: ms(2) },
+  const ownerCrash = when(acquiresLock, crash(THAT_NODE), {
+    chance: ratio(1, 3),
+    after: ms(2),
   });
   const breaks = ['A', 'B'].flatMap((client) =>
     connectionBreaks(client, { answers: ratio(1, 10) }),
   );
-  return trialOf({
-    ...{ card, family: FAMILY, source: putAsLock.source },
+  return createTrial({
+    card,
+    family: FAMILY,
+    source: putAsLock.source,
     claims: [twoHolders(), removedAnothersLock(), lockNeverFree(), refusedByOwnLock()],
     story,
     build: () => ({
       nodes: [
         storeClient('A', 'server', [program('A')], ms(50)),
-        storeServer('server', {}, { expiry: lasts !== undefined }),
+        storeServer('server', {}, { expiry: expiryMs !== undefined }),
         storeClient('B', 'server', [program('B')], ms(50)),
       ],
-      network: calmConnections,
-      script: [dies, ...breaks],
+      network: reliableNetwork,
+      script: [ownerCrash, ...breaks],
     }),
   });
 }
 
-const hasIt: Pattern = { kind: 'fact', type: 'holds' };
+const acquiresLock: Pattern = { kind: 'fact', type: 'holds' };
 
 const story: readonly Beat[] = [
-  ...ofEach((owner) => ({
-    when: { kind: 'crash', node: owner, after: { ...hasIt, node: owner } },
+  ...forEachClient((owner) => ({
+    when: { kind: 'crash', node: owner, after: { ...acquiresLock, node: owner } },
     unless: { kind: 'fact', type: 'releases', node: owner },
-    text: `${owner} dies while it has the lock.`,
+    text: `${owner} crashes while it holds the lock.`,
   })),
   {
     when: { kind: 'lose', type: 'reply' },
-    text: 'An answer is lost. The client cannot know whether its call was carried out.',
+    text: 'A reply is lost. The client cannot know whether its call was executed.',
   },
   {
     when: { violated: 'refused-by-own-put' },
-    text: 'This client is refused because of its own lock. It does not know that it has one.',
+    text:
+      'This client is rejected because of its own lock. It does not know that it holds the ' +
+      'lock.',
   },
   {
     when: { violated: 'removed-anothers-lock' },
-    text: 'This removes a lock, but it is the other client’s by now.',
+    text: 'This request removes the lock, which now belongs to the other client.',
   },
-  { when: { violated: 'two-holders' }, text: 'Two clients have the lock now.' },
+  { when: { violated: 'two-holders' }, text: 'Two clients now hold the lock.' },
   {
     when: { violated: 'lock-never-free' },
-    text: 'From here on this client asks for the lock in vain.',
+    text: 'From here on, every attempt by this client to get the lock fails.',
   },
 ];
 
-const words: Words<Switches> = {
+const feedback: Feedback<Switches> = {
   known: [
     {
       like: ({ expires }) => expires === 'never',
-      hint: 'An owner dies while it has the lock. Who removes it?',
+      hint: 'An owner crashes while it holds the lock. Who removes the lock?',
     },
     {
       like: ({ expires }) => expires === 'soon',
-      hint: 'An owner works for up to 120 ms. Whose lock is it after 50?',
+      hint: 'An owner works for up to 120 ms. Who holds the lock after 50 ms?',
     },
     {
       like: ({ onSilence }) => onSilence === 'put again',
-      hint: 'The first `put` was carried out, only its answer is lost. What does the second find?',
+      hint: 'The first `put` was executed, but its reply was lost. What does the retry find?',
     },
     {
       like: ({ release }) => release === 'remove',
-      hint: 'A client had no answer, and removes a second time. Whose lock is it by then?',
+      hint: 'A client got no reply and repeats its `remove`. Who holds the lock by then?',
     },
   ],
-  hint: 'What if an owner dies, and what if an answer is lost? Ask that of each switch.',
-  idea: prose`Each switch cures one thing: a dead owner, another’s lock, a lost answer. With two of
-    the three right, it looks almost mended. And it still trusts its owner to be done in 500 ms.`,
+  hint: 'For each switch, ask what happens if an owner crashes or a reply is lost.',
+  idea: prose`Each switch fixes one problem: a crashed owner, removing another client’s lock, or a
+    lost reply. With two of the three right, the lock looks almost fixed. Even with all three, it
+    assumes that the owner finishes within 500 ms.`,
 };

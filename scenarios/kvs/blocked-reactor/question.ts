@@ -1,83 +1,95 @@
-/** How many answers will there be, of two services that ask each other? */
-import { apart, type Played } from '../../../sim-core/run/played.ts';
+/** Question: how many requests complete when two services call each other? */
+import { formatGap, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {
-  // Usually they ask so seldom that most runs go well.
+  // With the default think time, calls are so rare that most runs succeed.
   parameters: { think: 100 },
   stop: { kind: 'begin' },
 
   ask: () => ({
-    text: prose`To answer A, the service \`jobs\` has to ask the service \`nodes\`. To answer B,
-      \`nodes\` has to ask \`jobs\`. A and B ask twice each. How many of the four questions will
-      be answered?`,
+    text: prose`To serve A, the service \`jobs\` has to call the service \`nodes\`. To serve B,
+      \`nodes\` has to call \`jobs\`. A and B send two requests each. How many of the four requests
+      will complete?`,
     choices: [
-      { text: 'all four', because: 'Each service knows what it is asked.' },
-      { text: 'one, two or three', because: 'Now and then they get in each other’s way.' },
+      { text: 'all four', because: 'Each service has the data that it is asked for.' },
+      { text: 'one, two or three', because: 'The services sometimes block each other.' },
       { text: 'none', because: 'Each waits for the other.' },
     ],
   }),
 
   tell(run) {
-    const answers = run.all({ kind: 'end', why: 'ok' });
-    const { first, second } = stuckIn(run);
-    const isStuck = answers.length < 4;
-    const [asker, other] = second?.node === 'rank1' ? ['jobs', 'nodes'] : ['nodes', 'jobs'];
+    const responses = run.all({ kind: 'end', why: 'ok' });
+    const { first, second } = findLastCalls(run);
+    const isStuck = responses.length < 4;
+    const [caller, other] = second?.node === 'rank1' ? ['jobs', 'nodes'] : ['nodes', 'jobs'];
     return {
-      right: answers.length === 4 ? 0 : answers.length > 0 ? 1 : 2,
-      happened: `${['None', 'One', 'Two', 'Three', 'All four'][answers.length] ?? ''} ${
-        answers.length < 2 ? 'was' : 'were'
-      } answered.`,
+      right: responses.length === 4 ? 0 : responses.length > 0 ? 1 : 2,
+      happened:
+        `${['None', 'One', 'Two', 'Three', 'All four'][responses.length] ?? ''} ` +
+        `${responses.length < 2 ? 'was' : 'were'} completed.`,
       because: isStuck
-        ? prose`\`${asker ?? ''}\` asked ${apart(first, second)} after \`${other ?? ''}\`, whose
-            question was still on its way. Now each waits for the other, and answers nothing.`
+        ? prose`\`${caller ?? ''}\` made its call ${formatGap(first, second)} after
+          \`${other ?? ''}\`, whose request was still in flight. Now each waits for the other and
+          serves nothing.`
         : run.variant === 'blocking'
-          ? 'Whenever one service waited, the other was free. That was luck.'
-          : 'A service that waits for an answer goes on answering others.',
-      decides: isStuck ? second : (answers.at(-1) ?? null),
+          ? 'By chance, whenever one service waited, the other was free.'
+          : 'A service that is waiting for a response keeps serving other requests.',
+      decides: isStuck ? second : (responses.at(-1) ?? null),
       ...(isStuck ? { label: 'now each waits for the other' } : {}),
-      shows: isStuck ? null : (answers.at(-1) ?? null),
-      measure: closestIn(run),
+      shows: isStuck ? null : (responses.at(-1) ?? null),
+      measure: computeSmallestGap(run),
     };
   },
 
   often: (variant) =>
     variant === 'blocking'
       ? {
-          ask: 'In how many of 100 runs do the two get stuck?',
+          ask: 'In how many of 100 runs do the services deadlock?',
           counts: [1, 2],
-          yes: 'got stuck',
-          no: 'went well',
-          by: { title: 'When one asked, from the arrival of the other’s question', unit: 'ms' },
+          yes: 'deadlocked',
+          no: 'completed',
+          by: {
+            title: 'Time of one call, relative to the arrival of the other’s request',
+            unit: 'ms',
+          },
         }
       : null,
   next: {
-    ask: 'Which one message would have to come later, so that all four are answered?',
-    answer: 'B’s first question. If it comes 10 ms later, `nodes` is free to answer `jobs`.',
+    ask: 'Which single message must be delayed so that all four requests complete?',
+    answer: 'B’s first request. If it arrives 10 ms later, `nodes` is free to respond to `jobs`.',
     change: {
-      ...{ do: 'delay', by: 10_000, from: 'B', to: 'rank2', type: 'nodes.drain', n: 0, copy: 0 },
+      do: 'delay',
+      by: 10_000,
+      from: 'B',
+      to: 'rank2',
+      type: 'nodes.drain',
+      n: 0,
+      copy: 0,
     },
   },
 };
 
-/** The last two questions between the services: in a run that got stuck, the two that did it. */
-function stuckIn(run: Played) {
-  const asked = run.all({ kind: 'fact', type: 'awaits' });
-  return { first: asked.at(-2) ?? null, second: asked.at(-1) ?? null };
+/**
+ * Returns the last two calls between the services. In a deadlocked run, these caused the deadlock.
+ */
+function findLastCalls(run: RunHistory) {
+  const waits = run.all({ kind: 'fact', type: 'awaits' });
+  return { first: waits.at(-2) ?? null, second: waits.at(-1) ?? null };
 }
 
-/** The closest they came: one's question, from the arrival of the other's before it. */
-function closestIn(run: Played): number | null {
-  const ways = [
+/** Returns the smallest gap from the arrival of one service's call to the other's next call. */
+function computeSmallestGap(run: RunHistory): number | null {
+  const directions = [
     { asks: 'rank1', type: 'nodes.free', other: 'rank2', back: 'jobs.running' },
     { asks: 'rank2', type: 'jobs.running', other: 'rank1', back: 'nodes.free' },
   ];
-  const gaps = ways.flatMap(({ asks, type, other, back }) => {
+  const gaps = directions.flatMap(({ asks, type, other, back }) => {
     const arrivals = run.all({ kind: 'deliver', node: other, peer: 'rank0', type });
-    const answers = run.all({ kind: 'send', node: other, peer: 'rank0', type: back });
-    return run.all({ kind: 'send', node: asks, peer: 'rank0', type }).flatMap((sent, place) => {
-      const next = answers.find(({ index }) => index > sent.index);
-      const arrival = arrivals[place];
+    const responses = run.all({ kind: 'send', node: other, peer: 'rank0', type: back });
+    return run.all({ kind: 'send', node: asks, peer: 'rank0', type }).flatMap((sent, index) => {
+      const next = responses.find(({ index }) => index > sent.index);
+      const arrival = arrivals[index];
       return next && arrival ? [next.at - arrival.at] : [];
     });
   });

@@ -1,25 +1,27 @@
-/** Two services at different ranks, and a client of each; the variants differ in how they wait. */
+/**
+ * Scenario: two services on different ranks, each with a client. Variants differ in how they wait.
+ */
 import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { BOTH_ANSWERED } from '../../../sim-core/protocols/flux/claim-words.ts';
 import { allAnswered, bothCall, deadlock } from '../../../sim-core/protocols/flux/claims.ts';
 import {
-  askingService,
+  callingService,
   calls,
   fluxClient,
   fluxInstance,
   type WaitingStyle,
 } from '../../../sim-core/protocols/flux/index.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, drop } from '../../vocabulary.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, drop } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { treeOf } from '../instance.ts';
+import { createTreeNetwork } from '../instance.ts';
 
-const WAYS: readonly WaitingStyle[] = ['blocking', 'asynchronous', 'coroutine'];
+const VARIANTS: readonly WaitingStyle[] = ['blocking', 'asynchronous', 'coroutine'];
 
 interface Size {
-  /** Where the services are. */
+  /** Ranks of the two services. */
   readonly jobs: number;
   readonly nodes: number;
   readonly times: number;
@@ -35,32 +37,41 @@ export const scenario: Scenario = {
     change: { ...drop('rank2', 'rank0', 'jobs.running'), do: 'delay', by: 100_000 },
   },
   build: (variant, parameters) =>
-    built(variant, { jobs: 1, nodes: 2, times: 2, think: ms(parameters['think'] ?? 0) }),
+    buildCluster(variant, { jobs: 1, nodes: 2, times: 2, think: ms(parameters['think'] ?? 0) }),
   smallest: (variant) => {
     const once = { times: 1, think: 0 };
-    // A blocked reactor needs a thread to block, and what threads do has many orders.
+    // A blocked reactor needs its own thread, and threads add many interleavings.
     const size =
       variant === 'blocking'
         ? ({ jobs: 0, nodes: 0, ...once } as const)
         : ({ jobs: 1, nodes: 2, ...once, threads: 'one' } as const);
-    return { ...built(variant, size), endless: [] };
+    return { ...buildCluster(variant, size), disabled: [] };
   },
 };
 
-function built(variant: string, { jobs, nodes, times, think, threads = 'own' }: Size): Built {
-  const waiting = WAYS.find((way) => way === variant);
-  assert(waiting !== undefined, `a way to build ${variant}`);
-  const jobsService = askingService(
+function buildCluster(
+  variant: string,
+  { jobs, nodes, times, think, threads = 'own' }: Size,
+): Cluster {
+  const waiting = VARIANTS.find((style) => style === variant);
+  assert(waiting !== undefined, `the variant ${variant} exists`);
+  const jobsService = callingService(
     {
-      ...{ name: 'jobs', asks: 'jobs.submit', other: { topic: 'nodes.free', nodeid: nodes } },
-      ...{ tells: 'jobs.running', answer: { running: 3 } },
+      name: 'jobs',
+      asks: 'jobs.submit',
+      other: { topic: 'nodes.free', nodeid: nodes },
+      tells: 'jobs.running',
+      answer: { running: 3 },
     },
     waiting,
   );
-  const nodesService = askingService(
+  const nodesService = callingService(
     {
-      ...{ name: 'nodes', asks: 'nodes.drain', other: { topic: 'jobs.running', nodeid: jobs } },
-      ...{ tells: 'nodes.free', answer: { free: 5 } },
+      name: 'nodes',
+      asks: 'nodes.drain',
+      other: { topic: 'jobs.running', nodeid: jobs },
+      tells: 'nodes.free',
+      answer: { free: 5 },
     },
     waiting,
   );
@@ -80,9 +91,9 @@ function built(variant: string, { jobs, nodes, times, think, threads = 'own' }: 
       }),
       fluxClient('B', { rank: nodes, program: calls({ call: drain, times, think }) }),
     ],
-    network: treeOf(clients),
+    network: createTreeNetwork(clients),
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       deadlock(),
       allAnswered(BOTH_ANSWERED, { A: times, B: times }),
       bothCall(clients),

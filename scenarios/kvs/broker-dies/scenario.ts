@@ -1,6 +1,6 @@
 /**
- * Four brokers, two clients that write, and one that asks another rank; the variants differ in who
- * dies, and when.
+ * Scenario: four brokers, two writers and a client that polls another rank. Variants differ in
+ * which broker crashes, and when.
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import { at, when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
@@ -10,35 +10,40 @@ import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
 import { diary, kvsModules } from '../../../sim-core/protocols/kvs/index.ts';
 import {
   allIsWritten,
-  doneAndNotTold,
+  committedWithoutAck,
   othersAreCutOff,
 } from '../../../sim-core/protocols/kvs/outage-claims.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, drop, inStates, lookUp } from '../../vocabulary.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, drop, minimalModel, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { treeOf } from '../instance.ts';
+import { createTreeNetwork } from '../instance.ts';
 
-/** How long a broker is gone. */
+/** Downtime of a broker. */
 const OUTAGE = ms(50);
 
-/** However often it is gone: a viewer may break more. */
-const BACK = { after: OUTAGE, times: 100 };
+/** Restarts the broker after every crash, since the user may inject more faults. */
+const RESTART_OPTIONS = { after: OUTAGE, times: 100 };
 
-interface Way {
+interface VariantConfig {
   readonly failed: string;
-  /** Those who write by way of other brokers. */
+  /** Clients that write through other brokers. */
   readonly others: readonly string[];
   readonly script: readonly ScriptedFault[];
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   interior: {
     failed: 'rank1',
     others: ['A', 'B'],
     script: [
       at(ms(60), crash('rank1')),
-      when({ kind: 'crash', node: 'rank1' }, restart('rank1'), BACK),
+      when({ kind: 'crash', node: 'rank1' }, restart('rank1'), RESTART_OPTIONS),
     ],
   },
   leaf: {
@@ -53,21 +58,25 @@ const WAYS: Readonly<Record<string, Way>> = {
       when({ kind: 'send', node: 'rank1', type: 'kvs.relaycommit' }, crash('rank1'), {
         after: ms(6),
       }),
-      when({ kind: 'crash', node: 'rank1' }, restart('rank1'), BACK),
+      when({ kind: 'crash', node: 'rank1' }, restart('rank1'), RESTART_OPTIONS),
     ],
   },
 };
 
-/** Rank 3 is below rank 1, and ranks 1 and 2 are below the root. */
+/** Rank 3 is a child of rank 1. Ranks 1 and 2 are children of the root. */
 const TREE = { size: 4, fanout: 2 };
 
 const PAGES = 3;
 
-/** C asks rank 3 for its version, so often that it also does while there is no way there. */
-const asking = calls({
+/** C polls rank 3 for its version, often enough to hit the outage. */
+const poller = calls({
   call: {
-    ...{ operation: 'get_version', key: '.', returns: 'rootseq' },
-    ...{ topic: 'kvs.getroot', nodeid: 3, payload: { namespace: 'primary' } },
+    operation: 'get_version',
+    key: '.',
+    returns: 'rootseq',
+    topic: 'kvs.getroot',
+    nodeid: 3,
+    payload: { namespace: 'primary' },
   },
   times: 5,
   think: ms(40),
@@ -78,11 +87,11 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 1, change: drop('A', 'rank3', 'kvs.commit') },
   build,
-  smallest,
+  smallest: buildMinimalModel,
 };
 
-function build(variant: string, parameters: Parameters): Built {
-  const way = lookUp(WAYS, variant);
+function build(variant: string, parameters: Parameters): Cluster {
+  const config = lookUp(VARIANTS, variant);
   const think = ms(parameters['think'] ?? 0);
   return {
     nodes: [
@@ -92,25 +101,25 @@ function build(variant: string, parameters: Parameters): Built {
       }),
       fluxClient('A', { rank: 3, program: diary({ key: 'A', pages: PAGES, think }) }),
       fluxClient('B', { rank: 2, program: diary({ key: 'B', pages: PAGES, think }) }),
-      fluxClient('C', { rank: 0, program: asking }),
+      fluxClient('C', { rank: 0, program: poller }),
     ],
-    network: treeOf(['A', 'B', 'C']),
-    script: way.script,
-    claims: claimsOf(lesson, variant, [
-      othersAreCutOff({ failed: way.failed, clients: way.others, tree: TREE }),
-      doneAndNotTold(),
+    network: createTreeNetwork(['A', 'B', 'C']),
+    script: config.script,
+    claims: selectClaims(lesson, variant, [
+      othersAreCutOff({ failed: config.failed, clients: config.others, tree: TREE }),
+      committedWithoutAck(),
       allIsWritten({ A: `page ${PAGES}`, B: `page ${PAGES}` }),
       ...contract(),
     ]),
   };
 }
 
-/** A alone, with one page. The broker dies at any moment, and is back at any later one. */
-function smallest(variant: string): Smallest {
-  const built = build(variant, {});
-  const { failed = '' } = WAYS[variant] ?? {};
-  return inStates(built, {
-    nodes: built.nodes.filter(({ name }) => name !== 'B' && name !== 'C'),
+/** Minimal model: only A, with one page. The broker may crash and restart at any point. */
+function buildMinimalModel(variant: string): MinimalModel {
+  const cluster = build(variant, {});
+  const { failed = '' } = VARIANTS[variant] ?? {};
+  return minimalModel(cluster, {
+    nodes: cluster.nodes.filter(({ name }) => name !== 'B' && name !== 'C'),
     script: [at(0, crash(failed)), when({ kind: 'crash' }, restart(failed))],
     budgets: { timeouts: { 'program/think': 1, 'program/patience': 1 } },
   });

@@ -1,91 +1,106 @@
-/** Where will A look for a service that moves? */
-import { apart, saidIn, timeFrom, violationIn, type Played } from '../../../sim-core/run/played.ts';
-import { prose, type HowOften, type Question } from '../../vocabulary.ts';
-import { adopts, believes } from '../moments.ts';
+/** Question: at which addresses does A look for a service that moves? */
+import {
+  formatGap,
+  getField,
+  timeFrom,
+  findViolation,
+  type RunHistory,
+} from '../../../sim-core/lesson/run-history.ts';
+import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
+import { adopts, believes } from '../patterns.ts';
 
 export const question: Question = {
   stop: (run) => {
     const moves = run.first({ kind: 'begin', node: 'db' });
-    const comes = run.first({ kind: 'send', node: 'A' });
-    return moves && comes && comes.index < moves.index ? comes : moves;
+    const joins = run.first({ kind: 'send', node: 'A' });
+    return moves && joins && joins.index < moves.index ? joins : moves;
   },
 
   ask: () => ({
-    text: prose`\`db\` will move three times, and each time write down its new host and port
-      together. A wants to follow it. Where will A look for \`db\`?`,
+    text: prose`The service \`db\` will move three times, and write its new host and port together
+      each time. Client A wants to follow it. Where will A look for \`db\`?`,
     choices: [
-      { text: 'at each of its places, in turn', because: 'A is told of each change.' },
+      { text: 'at each of its addresses, in turn', because: 'A is notified of each change.' },
       {
-        text: 'at some of its places, and nowhere else',
-        because: 'A may come too late for the others.',
+        text: 'at only some of its addresses',
+        because: 'A may join too late for the others.',
       },
       {
-        text: 'even at a place where it never was',
-        because: 'A may take a new host with an old port.',
+        text: 'even at an address it never had',
+        because: 'A may combine a new host with an old port.',
       },
     ],
   }),
 
   tell(run) {
-    const wrong = violationIn(run, 'stale-pair-of-triggers');
-    const comes = comesIn(run);
+    const violation = findViolation(run, 'stale-pair-of-triggers');
+    const joins = findWatchStart(run);
     const second = run.first(adopts('rank1', 2));
-    const shows = wrong ?? run.last(believes('A', { about: 'db' }));
-    const common = { shows, measure: timeFrom(second, comes) };
-    if (wrong) {
+    const shows = violation ?? run.last(believes('A', { about: 'db' }));
+    const common = { shows, measure: timeFrom(second, joins) };
+    if (violation) {
       return {
-        ...{ ...common, right: 2, happened: `A looked at *${saidIn(wrong, 'value')}*.` },
-        because: prose`\`db\` was never there. A follows host and port in two separate watches, and
-          had been told of only one change when it acted.`,
-        ...{ decides: wrong, label: 'half new, half old' },
+        ...common,
+        right: 2,
+        happened: `A looked at *${getField(violation, 'value')}*.`,
+        because: prose`\`db\` was never there. A follows host and port with two separate watches,
+          and had received only one update when it acted.`,
+        decides: violation,
+        label: 'half new, half old',
       };
     }
-    if (violationIn(run, 'transition-missed')) {
+    if (findViolation(run, 'transition-missed')) {
       return {
-        ...{ ...common, right: 1, happened: 'A looked only at some of its places.' },
-        because: prose`It came ${apart(second, comes)} after its machine had heard of the second
-          move, and what was replaced is gone.`,
-        ...{ decides: comes, label: 'A comes too late' },
+        ...common,
+        right: 1,
+        happened: 'A looked at only some of the addresses.',
+        because: prose`A joined ${formatGap(second, joins)} after its machine learned of the second
+          move, and replaced values are gone.`,
+        decides: joins,
+        label: 'A joins too late',
       };
     }
     return {
-      ...{ ...common, right: 0, happened: 'A looked at each place, in turn.' },
+      ...common,
+      right: 0,
+      happened: 'A looked at each address in turn.',
       because: run.variant.endsWith('append')
-        ? prose`Each place was appended to the others, so it did not matter when A came.`
-        : prose`It came in time, ${apart(comes, second)} before its machine heard of the second
-            move.`,
-      ...{ decides: comes, label: 'A comes' },
+        ? prose`Each address was appended, so it did not matter when A joined.`
+        : prose`A joined in time, ${formatGap(joins, second)} before its machine learned of the
+          second move.`,
+      decides: joins,
+      label: 'A joins',
     };
   },
 
-  often: (variant) => OFTEN[variant] ?? null,
+  often: (variant) => RATE_QUESTIONS[variant] ?? null,
   next: {
-    ask: 'Whose promise is broken when A looks at a place where `db` never was?',
-    answer: prose`None of the store’s. Host and port change together there, but A asked for them in
-      two separate watches.`,
+    ask: 'Which guarantee is violated when A looks at an address that `db` never had?',
+    answer: prose`None of the store’s guarantees. The store changes host and port atomically, but A
+      used two separate watches.`,
   },
 };
 
-const MIXED_UP: HowOften = {
+const TORN_READ_RATE: RateQuestion = {
   ask: 'In how many of 100 runs does A look where `db` never was?',
   counts: [2],
-  yes: 'looked at a wrong place',
+  yes: 'tried a wrong address',
   no: 'did not',
 };
 
-const OFTEN: Readonly<Record<string, HowOften>> = {
-  'scattered-replace': MIXED_UP,
-  'scattered-append': MIXED_UP,
+const RATE_QUESTIONS: Readonly<Record<string, RateQuestion>> = {
+  'scattered-replace': TORN_READ_RATE,
+  'scattered-append': TORN_READ_RATE,
   'grouped-replace': {
-    ask: 'In how many of 100 runs does A miss one of the places?',
+    ask: 'In how many of 100 runs does A miss an address?',
     counts: [1],
-    yes: 'missed a place',
+    yes: 'missed an address',
     no: 'missed none',
-    by: { title: 'When A came, from the moment when the second new place was known', unit: 'ms' },
+    by: { title: 'Start of A’s watch, relative to the arrival of the second move', unit: 'ms' },
   },
 };
 
-/** When its last watch begins. */
-function comesIn(run: Played) {
+/** Returns the event at which A's last watch starts. */
+function findWatchStart(run: RunHistory) {
   return run.last({ kind: 'deliver', node: 'rank1', peer: 'A', type: 'kvs-watch.lookup' });
 }

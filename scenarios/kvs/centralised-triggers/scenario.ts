@@ -1,29 +1,36 @@
-/** A service that moves, and a client that follows it; the variants differ in what is watched. */
+/**
+ * Scenario: a service that moves and a client that follows it. Variants differ in the watched keys.
+ */
 import { ms } from '../../../sim-core/base/time.ts';
 import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index.ts';
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
 import { kvsModules } from '../../../sim-core/protocols/kvs/index.ts';
 import {
-  contentsAtFirst,
-  FIRST_PLACE,
+  getInitialContents,
+  FIRST_ADDRESS,
   follower,
   mover,
-  pointNames,
+  listKeys,
   SERVICE,
-  type Points,
+  type KeyLayout,
 } from '../../../sim-core/protocols/kvs/programs/moves.ts';
 import {
   knowsInTheEnd,
   stalePair,
   transitionMissed,
 } from '../../../sim-core/protocols/kvs/trigger-claims.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, lookUp, prose } from '../../vocabulary.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, minimalModel, lookUp, prose } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { treeOf } from '../instance.ts';
+import { createTreeNetwork } from '../instance.ts';
 
-const WAYS: Readonly<Record<string, Points>> = {
+const VARIANTS: Readonly<Record<string, KeyLayout>> = {
   'scattered-replace': { grouped: false, appends: false },
   'grouped-replace': { grouped: true, appends: false },
   'scattered-append': { grouped: false, appends: true },
@@ -34,27 +41,30 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
-  whyNoSmallest: prose`Two watches of two logs, through two moves, have more states than a tab
-    searches in 20 seconds.`,
+  smallest: buildMinimalModel,
+  whyNoSmallest: prose`Two watches on two logs, over two moves, have more states than a browser tab
+    can search in 20 seconds.`,
 };
 
-function build(variant: string, { gap = 0, late = 0 }: Parameters): Built {
-  const points = lookUp(WAYS, variant);
-  const contents = contentsAtFirst(points);
+function build(variant: string, { gap = 0, late = 0 }: Parameters): Cluster {
+  const layout = lookUp(VARIANTS, variant);
+  const contents = getInitialContents(layout);
   const trigger = {
-    ...{ writer: SERVICE, follower: 'A', points: pointNames(points) },
-    ...{ about: SERVICE, first: FIRST_PLACE },
+    writer: SERVICE,
+    follower: 'A',
+    points: listKeys(layout),
+    about: SERVICE,
+    first: FIRST_ADDRESS,
   };
   return {
     nodes: [
-      fluxClient(SERVICE, { rank: 0, program: mover(points, ms(gap)) }),
+      fluxClient(SERVICE, { rank: 0, program: mover(layout, ms(gap)) }),
       ...fluxInstance({ size: 2, modules: (rank) => kvsModules(rank, { contents }) }),
-      fluxClient('A', { rank: 1, program: follower(points, { late: ms(late), react: ms(10) }) }),
+      fluxClient('A', { rank: 1, program: follower(layout, { late: ms(late), react: ms(10) }) }),
     ],
-    network: treeOf([SERVICE, 'A']),
+    network: createTreeNetwork([SERVICE, 'A']),
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       stalePair(trigger),
       transitionMissed(trigger),
       knowsInTheEnd(trigger),
@@ -63,11 +73,14 @@ function build(variant: string, { gap = 0, late = 0 }: Parameters): Built {
   };
 }
 
-/** Two watches, and the two moves that one can miss. A rank's own work is done at once. */
-function smallest(variant: string): Smallest | null {
+/**
+ * Minimal model: two watches and the two moves that can be missed. A rank's local work is eager: it
+ * happens immediately.
+ */
+function buildMinimalModel(variant: string): MinimalModel | null {
   if (variant === 'scattered-append') return null;
-  return inStates(build(variant, {}), {
-    prompt: [
+  return minimalModel(build(variant, {}), {
+    eager: [
       `rank0>${SERVICE}`,
       `${SERVICE}>rank0`,
       'rank1>A',
@@ -75,6 +88,6 @@ function smallest(variant: string): Smallest | null {
       'kvs/store',
       'kvs-watch/behind',
     ],
-    keepsPrompt: true,
+    keepsEager: true,
   });
 }

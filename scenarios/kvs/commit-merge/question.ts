@@ -1,13 +1,19 @@
-/** How many different places in the queue will four clients get? */
-import { saidIn, violationIn, type Played } from '../../../sim-core/run/played.ts';
+/** Question: how many distinct queue positions do four clients get? */
+import { getField, findViolation, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { prose, type HowOften, type Question } from '../../vocabulary.ts';
-import { commits } from '../moments.ts';
+import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
+import { commits } from '../patterns.ts';
 
-/** X is there too, but what it asks for is impossible. */
+/** Excludes X, whose commit is invalid. */
 const CLIENTS = ['A', 'B', 'C', 'D'];
 
-const HOW_MANY = ['no place', 'only one place', 'only two places', 'three places', 'four places'];
+const POSITION_COUNTS = [
+  'no position',
+  'only one position',
+  'only two positions',
+  'three positions',
+  'four positions',
+];
 
 export const question: Question = {
   stop: (run) => {
@@ -15,66 +21,70 @@ export const question: Question = {
   },
 
   ask: () => ({
-    text: prose`A, B, C and D line up. Each adds its name to the store, is told which version that
-      made, and takes this number for its place. How many different places will they get?`,
+    text: prose`Clients A, B, C and D line up. Each adds its name to the store and uses the
+      resulting version number as its position. How many different positions will they get?`,
     choices: [
-      { text: 'four', because: 'Every change makes a new version.' },
-      { text: 'three', because: 'Two of them may come at the same time.' },
-      { text: 'two or one', because: 'The store may take many changes together.' },
+      { text: 'four', because: 'Every change creates a new version.' },
+      { text: 'three', because: 'Two of them may commit at the same time.' },
+      { text: 'two or one', because: 'The store may batch many changes.' },
     ],
   }),
 
   tell(run) {
-    const places = new Set(placesIn(run).map((end) => saidIn(end, 'value')));
-    const refused = violationIn(run, 'refused-for-another');
-    const shared = sharedIn(run);
+    const positions = new Set(findAcks(run).map((end) => getField(end, 'value')));
+    const rejected = findViolation(run, 'refused-for-another');
+    const shared = findMergedWrites(run);
     const names = shared
-      .map((event) => saidIn(event, 'key').replace('queue.', ''))
+      .map((event) => getField(event, 'key').replace('queue.', ''))
       .join(', ')
       .replace(/, (\w)$/, ' and $1');
     return {
-      right: places.size === 4 ? 0 : places.size === 3 ? 1 : 2,
-      happened: `They got ${HOW_MANY[places.size] ?? ''}.`,
-      because: refused
-        ? prose`${refused.node} has none: it was waiting together with X, whose mistake was held
-            against both.`
+      right: positions.size === 4 ? 0 : positions.size === 3 ? 1 : 2,
+      happened: `They got ${POSITION_COUNTS[positions.size] ?? ''}.`,
+      because: rejected
+        ? prose`${rejected.node} has no position. Its commit was merged with X’s invalid one, and
+          both were rejected.`
         : shared.length > 1
-          ? prose`${names} were waiting together, and the store made one version of their changes.`
+          ? prose`${names} were waiting at the same time, and the store merged their changes into
+            one version.`
           : run.variant === 'no-merge'
-            ? 'The store made a version for each of them, though some were waiting together.'
-            : 'None of them was waiting together with another one. That was luck.',
-      decides: refused ?? shared.at(-1) ?? run.last(commits()),
-      ...(shared.length > 1 && !refused ? { label: `one version for ${names}` } : {}),
+            ? 'The store created a version for each commit, although some were waiting at the ' +
+              'same time.'
+            : 'By chance, no two commits were waiting at the same time.',
+      decides: rejected ?? shared.at(-1) ?? run.last(commits()),
+      ...(shared.length > 1 && !rejected ? { label: `one version for ${names}` } : {}),
       shows: run.last({ kind: 'end', type: 'commit' }),
     };
   },
 
-  often: (variant) => (variant === 'no-merge' ? null : OFTEN),
+  often: (variant) => (variant === 'no-merge' ? null : RATE_QUESTION),
   next: {
-    ask: 'Whose promise is broken if two have the same place?',
-    answer: 'None of the store’s. It counts versions, and never said that it counts changes.',
+    ask: 'Which guarantee is violated if two clients get the same position?',
+    answer:
+      'None of the store’s guarantees. The store counts versions, and never promised to count ' +
+      'changes.',
   },
 };
 
-const OFTEN: HowOften = {
-  ask: 'In how many of 100 runs are there fewer than four places?',
+const RATE_QUESTION: RateQuestion = {
+  ask: 'In how many of 100 runs are there fewer than four positions?',
   counts: [1, 2],
   yes: 'had fewer than four',
   no: 'had four',
 };
 
-/** The answers with a number. */
-function placesIn(run: Played): readonly TraceEvent[] {
+/** Returns the successful commits, each of which has a version number. */
+function findAcks(run: RunHistory): readonly TraceEvent[] {
   return run.all({ kind: 'end', type: 'commit', why: 'ok' });
 }
 
-/** The names that came with others into one version: of the first such version. */
-function sharedIn(run: Played): readonly TraceEvent[] {
+/** Returns the writes of the first version that merged several commits. */
+function findMergedWrites(run: RunHistory): readonly TraceEvent[] {
   const names = run.all(commits());
   const version = names
-    .map((name) => saidIn(name, 'version'))
-    .find((one, place, all) => {
-      return all.indexOf(one) !== place;
+    .map((name) => getField(name, 'version'))
+    .find((candidate, index, versions) => {
+      return versions.indexOf(candidate) !== index;
     });
-  return names.filter((name) => saidIn(name, 'version') === version);
+  return names.filter((name) => getField(name, 'version') === version);
 }

@@ -1,4 +1,6 @@
-/** An operator at a leaf, and a module on each rank that is to know; the variants differ in how. */
+/**
+ * Scenario: an operator at a leaf notifies a module on each rank. Variants differ in the mechanism.
+ */
 import { ms } from '../../../sim-core/base/time.ts';
 import { fluxClient, fluxInstance, rankName } from '../../../sim-core/protocols/flux/index.ts';
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
@@ -7,22 +9,27 @@ import {
   everybodyKnows,
   itIsAnnounced,
   messages,
-  toldThatAndNotWhat,
-  untilTheLastKnew,
+  notifiedWithoutValue,
+  propagationTime,
 } from '../../../sim-core/protocols/kvs/maintenance-claims.ts';
 import type { Announcement } from '../../../sim-core/protocols/kvs/index.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, lookUp } from '../../vocabulary.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, minimalModel, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { treeOf } from '../instance.ts';
+import { createTreeNetwork } from '../instance.ts';
 
-const WAYS: Readonly<Record<string, Announcement>> = { watches: 'key', event: 'event' };
+const VARIANTS: Readonly<Record<string, Announcement>> = { watches: 'key', event: 'event' };
 
-export const scenario: Scenario = { lesson, question, build, smallest };
+export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
 
-function build(variant: string, parameters: Parameters): Built {
-  const by = lookUp(WAYS, variant);
+function build(variant: string, parameters: Parameters): Cluster {
+  const by = lookUp(VARIANTS, variant);
   const size = parameters['brokers'] ?? 3;
   const contents = { maintenance: 'none' };
   return {
@@ -33,19 +40,19 @@ function build(variant: string, parameters: Parameters): Built {
       }),
       fluxClient('operator', { rank: size - 1, program: operator(by, ms(5)) }),
     ],
-    network: treeOf(['operator']),
+    network: createTreeNetwork(['operator']),
     script: [],
-    claims: claimsOf(lesson, variant, [
-      toldThatAndNotWhat(),
+    claims: selectClaims(lesson, variant, [
+      notifiedWithoutValue(),
       everybodyKnows(Array.from({ length: size }, (_, rank) => rankName(rank))),
       itIsAnnounced(),
       ...contract(),
     ]),
-    measures: [messages(), untilTheLastKnew()],
+    measures: [messages(), propagationTime()],
   };
 }
 
-/** For the contract of the KVS, which an event does not use. */
-function smallest(variant: string): Smallest | null {
-  return variant === 'event' ? null : inStates(build(variant, {}));
+/** Minimal model for the KVS contract. The event variant does not use the KVS. */
+function buildMinimalModel(variant: string): MinimalModel | null {
+  return variant === 'event' ? null : minimalModel(build(variant, {}));
 }

@@ -1,4 +1,6 @@
-/** A version that one rank never hears of; the variants differ in what is done about it. */
+/**
+ * Scenario: a broker (rank) misses a root update (`setroot`). Variants differ in how it recovers.
+ */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -6,27 +8,32 @@ import { when } from '../../../sim-core/kernel/script.ts';
 import type { Fault } from '../../../sim-core/network/faults.ts';
 import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index.ts';
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
-import { ranksCatchUp, watcherNeverTold } from '../../../sim-core/protocols/kvs/gap-claims.ts';
+import { ranksCatchUp, watcherNeverNotified } from '../../../sim-core/protocols/kvs/gap-claims.ts';
 import { kvsModules, type WatchFlag } from '../../../sim-core/protocols/kvs/index.ts';
 import {
   admin,
   governor,
   LIMIT,
-  LIMIT_AT_FIRST,
+  INITIAL_LIMIT,
   logger,
 } from '../../../sim-core/protocols/kvs/programs/limits.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, lookUp, prose } from '../../vocabulary.ts';
-import { treeOf } from '../instance.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, minimalModel, lookUp, prose } from '../../vocabulary.ts';
+import { createTreeNetwork } from '../instance.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
+interface VariantConfig {
   readonly flags: readonly WatchFlag[];
   readonly resendsEvents: boolean;
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   'log-only': { flags: [], resendsEvents: false },
   'full-watch': { flags: ['WATCH_FULL'], resendsEvents: false },
   resend: { flags: [], resendsEvents: true },
@@ -36,12 +43,12 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
-  whyNoSmallest: prose`It rests on a script: the connection breaks under that one version. Any
-    later, it takes a commit or an answer with it.`,
+  smallest: buildMinimalModel,
+  whyNoSmallest: prose`This depends on a script that breaks the connection during one particular
+    setroot. A later break would also lose a commit or a response.`,
 };
 
-/** The version with the new limit, on its way to rank 1. */
+/** Matches the setroot with the new limit when it is sent to rank 1. */
 const newLimit: Pattern = {
   kind: 'send',
   type: 'kvs.namespace-primary-setroot',
@@ -49,10 +56,10 @@ const newLimit: Pattern = {
   after: { kind: 'fact', type: 'committed', data: { key: LIMIT } },
 };
 
-const breaks: Fault = { type: 'reset', between: ['rank0', 'rank1'] };
+const connectionReset: Fault = { type: 'reset', between: ['rank0', 'rank1'] };
 
-function build(variant: string, parameters: Parameters): Built {
-  const way = lookUp(WAYS, variant);
+function build(variant: string, parameters: Parameters): Cluster {
+  const config = lookUp(VARIANTS, variant);
   const next = ms(parameters['next'] ?? 0);
   return {
     nodes: [
@@ -62,18 +69,18 @@ function build(variant: string, parameters: Parameters): Built {
       }),
       ...fluxInstance({
         size: 2,
-        resendsEvents: way.resendsEvents,
-        // Else rank 1 would start again, and ask for the newest version.
+        resendsEvents: config.resendsEvents,
+        // If rank 1 noticed the break, it would restart and fetch the latest version.
         noticesBreaks: false,
-        modules: (rank) => kvsModules(rank, { contents: LIMIT_AT_FIRST }),
+        modules: (rank) => kvsModules(rank, { contents: INITIAL_LIMIT }),
       }),
       fluxClient('admin', { rank: 1, program: admin({ low: ms(20), high: ms(40) }) }),
-      fluxClient('governor', { rank: 1, program: governor(way.flags) }),
+      fluxClient('governor', { rank: 1, program: governor(config.flags) }),
     ],
-    network: treeOf(['logger', 'admin', 'governor']),
-    script: [when(newLimit, breaks, { chance: ratio(1, 3) })],
-    claims: claimsOf(lesson, variant, [
-      watcherNeverTold('governor', LIMIT),
+    network: createTreeNetwork(['logger', 'admin', 'governor']),
+    script: [when(newLimit, connectionReset, { chance: ratio(1, 3) })],
+    claims: selectClaims(lesson, variant, [
+      watcherNeverNotified('governor', LIMIT),
       ranksCatchUp(2),
       ...contract(),
     ]),
@@ -81,14 +88,14 @@ function build(variant: string, parameters: Parameters): Built {
 }
 
 /**
- * For the contract of the KVS. The connection breaks at any moment after that version, and may take
- * more with it: a commit, or an answer that the watch needs.
+ * Minimal model for the KVS contract. The connection may break at any point after the setroot with
+ * the new limit, so the break may also drop a commit or a response that the watch needs.
  */
-function smallest(variant: string): Smallest {
-  return inStates(build(variant, {}), {
-    script: [when(newLimit, breaks)],
-    prompt: ['rank0>logger', 'rank1>admin', 'rank1>governor', 'kvs/check', 'kvs/store'],
-    keepsPrompt: true,
+function buildMinimalModel(variant: string): MinimalModel {
+  return minimalModel(build(variant, {}), {
+    script: [when(newLimit, connectionReset)],
+    eager: ['rank0>logger', 'rank1>admin', 'rank1>governor', 'kvs/check', 'kvs/store'],
+    keepsEager: true,
     but: ['watcher-never-told', 'each-commit-name-answered-once'],
   });
 }

@@ -1,19 +1,19 @@
-/** A reload that overtakes what is to be loaded; the variants differ in what is sent with it. */
+/** Scenario: a reload trigger overtakes the data. Variants differ in what the trigger carries. */
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
 import {
   ENDS_WITH_THE_NEW,
-  LOOKS_WHEN_TOLD,
+  READS_WHEN_NOTIFIED,
 } from '../../../sim-core/protocols/kvs/follower-claim-words.ts';
 import { actedBeforeTheData } from '../../../sim-core/protocols/kvs/follower-claims.ts';
-import { isAnswered, learnsTheLast } from '../../../sim-core/protocols/kvs/order-claims.ts';
-import type { Saying } from '../../../sim-core/protocols/kvs/programs/reload.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
+import { readsAValue, learnsTheLast } from '../../../sim-core/protocols/kvs/order-claims.ts';
+import type { NotificationKind } from '../../../sim-core/protocols/kvs/programs/reload.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { loading, twoRanks, type TwoRanks } from '../two-ranks.ts';
+import { polledConfig, twoRanks, type TwoRanksOptions } from '../two-ranks.ts';
 
-const WAYS: Readonly<Record<string, Saying>> = {
+const VARIANTS: Readonly<Record<string, NotificationKind>> = {
   'trigger-only': 'changed',
   'commit-version': 'version of the commit',
   'version-afterwards': 'version afterwards',
@@ -28,13 +28,14 @@ export const scenario: Scenario = {
   smallest: (variant) => {
     const isEvent = variant === 'in-band' || variant === 'request';
     return {
-      // Where a trigger is one message A looks, too: else there is hardly an order to choose.
+      // If the trigger goes directly to B, A also reads the key. Without that read there would be
+      // hardly any interleavings.
       ...build(variant, {}, { threads: 'one', looks: !isEvent }),
-      endless: [],
-      // Nothing is sent before there is a listener.
-      patient: isEvent ? ['program/wait'] : [],
-      // What A is told only lets it go on.
-      prompt: isEvent ? [] : ['rank1>A'],
+      disabled: [],
+      // A starts only when nothing else can happen, so that B is already listening.
+      whenIdle: isEvent ? ['program/wait'] : [],
+      // Responses to A are delivered immediately, since they only let A continue.
+      eager: isEvent ? [] : ['rank1>A'],
     };
   },
 };
@@ -42,15 +43,15 @@ export const scenario: Scenario = {
 function build(
   variant: string,
   { far = 0, trigger = 1 }: Parameters,
-  way: Pick<TwoRanks, 'threads' | 'looks'>,
-): Built {
-  const says = lookUp(WAYS, variant);
+  options: Pick<TwoRanksOptions, 'threads' | 'looks'>,
+): Cluster {
+  const notification = lookUp(VARIANTS, variant);
   return {
-    ...twoRanks({ says, far, word: trigger, again: null, ...way }),
-    claims: claimsOf(lesson, variant, [
+    ...twoRanks({ says: notification, maxLag: far, word: trigger, again: null, ...options }),
+    claims: selectClaims(lesson, variant, [
       actedBeforeTheData(),
-      learnsTheLast(loading, ENDS_WITH_THE_NEW),
-      isAnswered(loading, LOOKS_WHEN_TOLD),
+      learnsTheLast(polledConfig, ENDS_WITH_THE_NEW),
+      readsAValue(polledConfig, READS_WHEN_NOTIFIED),
       ...contract(),
     ]),
   };

@@ -1,34 +1,37 @@
-/** A door, and a client that looks twice; the variants differ in how answers are taken. */
+/**
+ * Scenario: a client looks up a door's state twice. Variants differ in how it handles the
+ * responses.
+ */
 import { ms } from '../../../sim-core/base/time.ts';
 import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index.ts';
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
 import { kvsModules } from '../../../sim-core/protocols/kvs/index.ts';
 import {
-  isAnswered,
+  readsAValue,
   learnsTheLast,
   olderAfterNewer,
 } from '../../../sim-core/protocols/kvs/order-claims.ts';
 import {
   DOOR,
-  DOOR_AT_FIRST,
+  INITIAL_DOOR,
   DOOR_STATES,
   keeper,
   watchman,
-  type AnswerOrder,
+  type ResponseOrder,
 } from '../../../sim-core/protocols/kvs/programs/door.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
-import { treeOf } from '../instance.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
+import { createTreeNetwork } from '../instance.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: Readonly<Record<string, AnswerOrder>> = {
+const VARIANTS: Readonly<Record<string, ResponseOrder>> = {
   'by-arrival': 'as they come',
   wait: 'one by one',
   'by-number': 'by number',
 };
 
-const looking = { key: DOOR, looker: 'watchman', values: DOOR_STATES };
+const polledKey = { key: DOOR, looker: 'watchman', values: DOOR_STATES };
 
 export const scenario: Scenario = {
   lesson,
@@ -36,30 +39,30 @@ export const scenario: Scenario = {
   build,
   smallest: (variant) => ({
     ...build(variant, { open: 0 }),
-    endless: [],
-    prompt: ['rank0>keeper', 'watchman>rank1', 'rank1>watchman'],
-    // The watchman has subscribed before the door moves.
-    keepsPrompt: true,
+    disabled: [],
+    eager: ['rank0>keeper', 'watchman>rank1', 'rank1>watchman'],
+    // The watchman subscribes before the door moves.
+    keepsEager: true,
   }),
 };
 
-function build(variant: string, { open = 0 }: Parameters): Built {
-  const taking = lookUp(WAYS, variant);
+function build(variant: string, { open = 0 }: Parameters): Cluster {
+  const order = lookUp(VARIANTS, variant);
   return {
     nodes: [
       fluxClient('keeper', { rank: 0, program: keeper(ms(open)) }),
       ...fluxInstance({
         size: 2,
-        modules: (rank) => kvsModules(rank, { contents: DOOR_AT_FIRST }),
+        modules: (rank) => kvsModules(rank, { contents: INITIAL_DOOR }),
       }),
-      fluxClient('watchman', { rank: 1, program: watchman(taking) }),
+      fluxClient('watchman', { rank: 1, program: watchman(order) }),
     ],
-    network: treeOf(['keeper', 'watchman']),
+    network: createTreeNetwork(['keeper', 'watchman']),
     script: [],
-    claims: claimsOf(lesson, variant, [
-      olderAfterNewer(looking),
-      learnsTheLast(looking),
-      isAnswered(looking),
+    claims: selectClaims(lesson, variant, [
+      olderAfterNewer(polledKey),
+      learnsTheLast(polledKey),
+      readsAValue(polledKey),
       ...contract(),
     ]),
   };

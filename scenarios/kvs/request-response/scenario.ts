@@ -1,4 +1,6 @@
-/** Two clients, and a clerk that dies once; the variants differ in how it learns of requests. */
+/**
+ * Scenario: two clients and a clerk that crashes once. Variants differ in how it finds requests.
+ */
 import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { at, when } from '../../../sim-core/kernel/script.ts';
@@ -10,36 +12,41 @@ import { clerk } from '../../../sim-core/protocols/kvs/programs/clerk.ts';
 import {
   requester,
   responseKey,
-  type Touching,
+  type RequestTrigger,
 } from '../../../sim-core/protocols/kvs/programs/requests.ts';
 import {
   eachRequestWritten,
   requestForgotten,
   servedTwice,
 } from '../../../sim-core/protocols/kvs/request-claims.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, prose } from '../../vocabulary.ts';
-import { treeOf } from '../instance.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, minimalModel, prose } from '../../vocabulary.ts';
+import { createTreeNetwork } from '../instance.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: readonly Touching[] = ['scattered', 'touch-point', 'event', 'rpc'];
+const VARIANTS: readonly RequestTrigger[] = ['scattered', 'touch-point', 'event', 'rpc'];
 
 export const scenario: Scenario = {
   lesson,
   question,
   solution: { seed: 1, change: { do: 'fault', at: 56_000, fault: crash('clerk') } },
   build,
-  smallest,
-  whyNoSmallest: prose`It rests on time: a clerk that were back before its last commit has arrived
-    would serve again.`,
+  smallest: buildMinimalModel,
+  whyNoSmallest: prose`This depends on elapsed time. A clerk that restarted before its last commit
+    arrived would serve the request again.`,
 };
 
 const clients = ['A', 'B'];
 
-function build(variant: string, { think = 0 }: Parameters): Built {
-  const by = WAYS.find((way) => way === variant);
-  assert(by !== undefined, `a way to build ${variant}`);
+function build(variant: string, { think = 0 }: Parameters): Cluster {
+  const by = VARIANTS.find((style) => style === variant);
+  assert(by !== undefined, `the variant ${variant} exists`);
   const requests = clients.map((client) => ({ client, response: responseKey(client) }));
   return {
     nodes: [
@@ -49,9 +56,9 @@ function build(variant: string, { think = 0 }: Parameters): Built {
         fluxClient(name, { rank: 1, program: requester({ name, by, think: ms(think) }) }),
       ),
     ],
-    network: treeOf(['clerk', ...clients]),
+    network: createTreeNetwork(['clerk', ...clients]),
     script: [at(ms(25), crash('clerk')), at(ms(55), restart('clerk'))],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       servedTwice(requests),
       requestForgotten(requests),
       eachRequestWritten(requests),
@@ -61,13 +68,13 @@ function build(variant: string, { think = 0 }: Parameters): Built {
 }
 
 /**
- * A alone, and the clerk dies at any moment. It may be back before its last commit has arrived, and
- * serve A again: that a restart takes longer is a matter of time.
+ * Minimal model: only A, and the clerk may crash at any point. Model checking ignores how long a
+ * restart takes, so the clerk may restart before its last commit arrives and serve A again.
  */
-function smallest(variant: string): Smallest {
-  const built = build(variant, {});
-  return inStates(built, {
-    nodes: built.nodes.filter(({ name }) => name !== 'B'),
+function buildMinimalModel(variant: string): MinimalModel {
+  const cluster = build(variant, {});
+  return minimalModel(cluster, {
+    nodes: cluster.nodes.filter(({ name }) => name !== 'B'),
     script: [at(0, crash('clerk')), when({ kind: 'crash' }, restart('clerk'))],
     budgets: { timeouts: { 'program/again': 1 } },
     but: ['served-twice'],

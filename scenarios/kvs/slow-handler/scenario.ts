@@ -1,4 +1,7 @@
-/** One service, a client that wants a lot and one that wants little; the variants differ in how. */
+/**
+ * Scenario: one service, with a client that sends a long request and one that sends short ones.
+ * Variants differ in how the service does the long work.
+ */
 import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import {
@@ -18,29 +21,29 @@ import {
   workingService,
   type WorkingStyle,
 } from '../../../sim-core/protocols/flux/index.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf } from '../../vocabulary.ts';
-import { treeOf } from '../instance.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims } from '../../vocabulary.ts';
+import { createTreeNetwork } from '../instance.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: readonly WorkingStyle[] = ['inline', 'slices', 'asynchronous'];
+const VARIANTS: readonly WorkingStyle[] = ['inline', 'slices', 'asynchronous'];
 
-/** Two seconds in flux-core; this lesson has no time for that. */
+/** Heartbeat period. flux-core's two seconds are too long for this lesson. */
 const PERIOD = ms(100);
 
-/** When A wants its report, at the latest. */
+/** Latest time at which A requests its report. */
 const THINK = ms(200);
 
 const report = { operation: 'report', key: 'jobs', topic: 'jobs.report', returns: 'report' };
 const count = { operation: 'count', key: 'jobs', topic: 'jobs.count', returns: 'count' };
 
-/** No `smallest`: it is about how long some wait, and where orders are tried no time passes. */
+/** No minimal model, because this lesson is about waiting times and model checking ignores time. */
 export const scenario: Scenario = { lesson, question, build };
 
-function build(variant: string, parameters: Parameters): Built {
-  const working = WAYS.find((way) => way === variant);
-  assert(working !== undefined, `a way to build ${variant}`);
+function build(variant: string, parameters: Parameters): Cluster {
+  const working = VARIANTS.find((style) => style === variant);
+  assert(working !== undefined, `the variant ${variant} exists`);
   const work = ms(parameters['work'] ?? 0);
   const pause = ms(parameters['pause'] ?? 0);
   return {
@@ -52,11 +55,11 @@ function build(variant: string, parameters: Parameters): Built {
       }),
       fluxClient('B', { rank: 1, program: calls({ call: count, times: 2, think: pause }) }),
     ],
-    network: treeOf(['A', 'B']),
+    network: createTreeNetwork(['A', 'B']),
     script: [],
-    // When the report is made and both short requests are answered, and a heartbeat later.
+    // The run ends one heartbeat period after the report and both short requests have completed.
     ends: THINK + 2 * work + 2 * pause + PERIOD,
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       shortRequestsWait('count', ms(50)),
       heartbeatHeardLate(PULSE, PERIOD),
       allAnswered(ALL_IS_DONE, { A: 1, B: 2 }),

@@ -1,16 +1,16 @@
-/** A client writes at one rank, and reads at two; the variants differ in what the other is told. */
+/** Scenario: a key is written at one rank and read at two. Variants differ in what A sends to B. */
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
 import { ENDS_WITH_THE_NEW } from '../../../sim-core/protocols/kvs/follower-claim-words.ts';
 import { readOlderThanAcknowledged } from '../../../sim-core/protocols/kvs/follower-claims.ts';
 import { learnsTheLast } from '../../../sim-core/protocols/kvs/order-claims.ts';
-import type { Saying } from '../../../sim-core/protocols/kvs/programs/reload.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
+import type { NotificationKind } from '../../../sim-core/protocols/kvs/programs/reload.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { loading, twoRanks } from '../two-ranks.ts';
+import { polledConfig, twoRanks } from '../two-ranks.ts';
 
-const WAYS: Readonly<Record<string, Saying>> = {
+const VARIANTS: Readonly<Record<string, NotificationKind>> = {
   'plain-get': 'changed',
   'wait-version': 'version afterwards',
   'pinned-root': 'root',
@@ -22,20 +22,25 @@ export const scenario: Scenario = {
   build: (variant, parameters) => build(variant, parameters, 'own'),
   smallest: (variant) => ({
     ...build(variant, {}, 'one'),
-    endless: [],
-    patient: ['program/again'],
-    // What they are told only lets them go on. A plain lookup leaves few orders as it is.
-    prompt: variant === 'plain-get' ? ['rank1>A'] : ['rank1>A', 'rank2>B'],
+    disabled: [],
+    whenIdle: ['program/again'],
+    // Responses are delivered immediately, since they only let the clients continue. B's are exempt
+    // with a plain lookup, which has few interleavings anyway.
+    eager: variant === 'plain-get' ? ['rank1>A'] : ['rank1>A', 'rank2>B'],
   }),
 };
 
-function build(variant: string, { far = 0, again = 0 }: Parameters, threads: 'own' | 'one'): Built {
-  const says = lookUp(WAYS, variant);
+function build(
+  variant: string,
+  { far = 0, again = 0 }: Parameters,
+  threads: 'own' | 'one',
+): Cluster {
+  const notification = lookUp(VARIANTS, variant);
   return {
-    ...twoRanks({ says, far, word: 10, looks: true, again, threads }),
-    claims: claimsOf(lesson, variant, [
+    ...twoRanks({ says: notification, maxLag: far, word: 10, looks: true, again, threads }),
+    claims: selectClaims(lesson, variant, [
       readOlderThanAcknowledged(),
-      learnsTheLast(loading, ENDS_WITH_THE_NEW),
+      learnsTheLast(polledConfig, ENDS_WITH_THE_NEW),
       ...contract(),
     ]),
   };

@@ -1,102 +1,125 @@
-/** What will JSC be told first of a new job? */
-import { apart, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
-import { prose, type HowOften, type Question } from '../../vocabulary.ts';
-import { believes, commits } from '../moments.ts';
+/** Question: which state of a new job does the job status service (JSC) see first? */
+import {
+  formatGap,
+  getField,
+  timeFrom,
+  type RunHistory,
+} from '../../../sim-core/lesson/run-history.ts';
+import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
+import { believes, commits } from '../patterns.ts';
 
 export const question: Question = {
   stop: { kind: 'begin', node: 'wreck' },
 
   ask: () => ({
-    text: prose`A new job, number 7, will be *reserved*, then *starting*, *running* and
-      *complete*. JSC wants to hear of each state. Which one will it be told first?`,
+    text: prose`A new job, number 7, will be *reserved*, then *starting*, *running* and *complete*.
+      The job status service, JSC, wants to see every state. Which state will JSC see first?`,
     choices: [
-      { text: '*reserved*', because: 'Every job begins with that.' },
+      { text: '*reserved*', because: 'Every job starts in that state.' },
       { text: '*starting*', because: 'The job does not wait for JSC.' },
       { text: '*running* or *complete*', because: 'JSC may be busy for a while.' },
-      { text: 'none, ever', because: 'There may be nothing to follow yet.' },
+      { text: 'none, ever', because: 'There may be nothing to watch yet.' },
     ],
   }),
 
   tell(run) {
-    const { asked, reserved, replaced } = momentsOf(run);
-    const told = run.first(believes('JSC', { about: 'job 7' }));
-    const state = saidIn(told, 'value');
+    const { asked, reserved, replaced } = findKeyEvents(run);
+    const firstSeen = run.first(believes('JSC', { about: 'job 7' }));
+    const state = getField(firstSeen, 'value');
     const right = ['reserved', 'starting', 'running', 'complete', ''].indexOf(state);
-    const before = apart(asked, reserved);
-    const common = { shows: told, measure: timeFrom(isWaiting(run) ? replaced : reserved, asked) };
-    if (!told) {
+    const before = formatGap(asked, reserved);
+    const common = {
+      shows: firstSeen,
+      measure: timeFrom(isWaitingForKey(run) ? replaced : reserved, asked),
+    };
+    if (!firstSeen) {
       return {
-        ...{ ...common, right: 3, happened: 'JSC was never told anything of job 7.' },
-        because: prose`It asked ${before} before the job was *reserved*. There was nothing to
-          follow yet, and that ended its watch.`,
-        ...{ decides: asked, label: `JSC asks ${before} too early`, shows: null },
+        ...common,
+        right: 3,
+        happened: 'JSC never saw any state of job 7.',
+        because: prose`JSC asked ${before} before the job was *reserved*. The key did not exist yet,
+          which ended the watch.`,
+        decides: asked,
+        label: `JSC asks ${before} too early`,
+        shows: null,
       };
     }
-    const happened = `JSC was told *${state}* first.`;
+    const happened = `JSC saw *${state}* first.`;
     if (right > 0) {
       return {
-        ...{ ...common, right: Math.min(right, 2), happened },
-        because: prose`*reserved* had been replaced ${apart(replaced, asked)} before JSC asked. A
-          watch tells what there is now, not what there was.`,
-        ...{ decides: replaced, label: '“reserved” is replaced' },
+        ...common,
+        right: Math.min(right, 2),
+        happened,
+        because: prose`*reserved* was replaced ${formatGap(replaced, asked)} before JSC asked. A
+          watch reports the current value, not earlier ones.`,
+        decides: replaced,
+        label: '“reserved” is replaced',
       };
     }
     const isEarly = (timeFrom(reserved, asked) ?? 0) < 0;
     return {
-      ...{ ...common, right, happened },
+      ...common,
+      right,
+      happened,
       because:
         NO_RACE[run.variant] ??
         (isEarly
-          ? prose`It asked ${before} before the job was *reserved*, and its watch waited for that.`
-          : prose`It asked ${apart(asked, replaced)} before *reserved* was replaced by *starting*.
-              That was luck.`),
+          ? prose`JSC asked ${before} before the job was *reserved*, and its watch waited for that
+            state.`
+          : prose`By chance, it asked ${formatGap(asked, replaced)} before *reserved* was replaced
+            by *starting*.`),
       decides: asked ?? run.first({ kind: 'end', node: 'wreck' }),
       ...(asked ? { label: 'JSC asks in time' } : {}),
     };
   },
 
-  often: (variant) => OFTEN[variant] ?? null,
+  often: (variant) => RATE_QUESTIONS[variant] ?? null,
   next: {
-    ask: 'Which one message would have to come later, so that JSC is told *reserved* first?',
-    answer: prose`\`wreck\`’s word that the job is *starting*. If it comes 40 ms later, JSC is in
+    ask: 'Which single message must be delayed so that JSC sees *reserved* first?',
+    answer: prose`The commit that sets the job to *starting*. If it arrives 40 ms later, JSC is in
       time.`,
     change: {
-      ...{ do: 'delay', by: 40_000, from: 'rank1', to: 'rank0', type: 'kvs.relaycommit' },
-      ...{ n: 2, copy: 0 },
+      do: 'delay',
+      by: 40_000,
+      from: 'rank1',
+      to: 'rank0',
+      type: 'kvs.relaycommit',
+      n: 2,
+      copy: 0,
     },
   },
 };
 
 const NO_RACE: Readonly<Record<string, string>> = {
-  handshake: 'The job did not begin before JSC was watching.',
-  'touch-point': 'Its states are appended to one key, so none of them is ever gone.',
-  'event-with-version': prose`An event said which version has that state, and JSC looked there. A
-    version never changes.`,
+  handshake: 'The job did not start until JSC was watching.',
+  'touch-point': 'The job’s states are appended to one key, so none is ever overwritten.',
+  'event-with-version': prose`An event named the version with that state, and JSC read that version.
+    A version never changes.`,
 };
 
-const OFTEN: Readonly<Record<string, HowOften>> = {
+const RATE_QUESTIONS: Readonly<Record<string, RateQuestion>> = {
   chained: {
-    ask: 'In how many of 100 runs is JSC never told anything of the job?',
+    ask: 'In how many of 100 runs does JSC see no state of the job?',
     counts: [3],
-    yes: 'never told JSC of the job',
-    no: 'told JSC something',
-    by: { title: 'When JSC asked, from the moment when the job was *reserved*', unit: 'ms' },
+    yes: 'showed JSC no state',
+    no: 'showed JSC a state',
+    by: { title: 'JSC’s request, relative to the commit of *reserved*', unit: 'ms' },
   },
   waitcreate: {
-    ask: 'In how many of 100 runs does JSC not hear of *reserved*?',
+    ask: 'In how many of 100 runs does JSC miss *reserved*?',
     counts: [1, 2],
-    yes: 'left *reserved* out',
-    no: 'told JSC of it',
-    by: { title: 'When JSC asked, from the moment when the job was *starting*', unit: 'ms' },
+    yes: 'missed *reserved*',
+    no: 'saw it',
+    by: { title: 'JSC’s request, relative to the commit of *starting*', unit: 'ms' },
   },
 };
 
-/** Whether a watch waits for its key: then only the next state can end *reserved*. */
-function isWaiting({ variant }: Played): boolean {
+/** True if the watch waits for its key. JSC can then miss *reserved* only by being late. */
+function isWaitingForKey({ variant }: RunHistory): boolean {
   return variant !== 'chained';
 }
 
-function momentsOf(run: Played) {
+function findKeyEvents(run: RunHistory) {
   const type = 'kvs-watch.lookup';
   return {
     asked: run.first({ kind: 'deliver', node: 'rank0', peer: 'JSC', type, nth: 2 }),

@@ -1,24 +1,24 @@
-/** Two threads that read a counter and add one to it. */
+/** Scenario: two threads read a counter and increment it. */
 import { deadlock, everyThreadEnds, updateLost } from '../../../sim-core/protocols/locks/claims.ts';
 import {
   lock,
   memory,
   process,
-  upgrade,
+  upgradeThread,
   type LockKind,
-  type Upgrading,
+  type UpgradeConfig,
 } from '../../../sim-core/protocols/locks/index.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
+interface VariantConfig {
   readonly kind: LockKind;
-  readonly by: Upgrading['by'];
+  readonly by: UpgradeConfig['by'];
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   promote: { kind: 'RWLock', by: 'promote' },
   'release-first': { kind: 'RWLock', by: 'release' },
   'one-upgrader': { kind: 'one upgrader', by: 'promote' },
@@ -30,16 +30,16 @@ export const scenario: Scenario = {
   build: (variant) => build(variant, ['P1', 'P2']),
   smallest: (variant) => ({
     ...build(variant, ['P1', 'P2', 'P3']),
-    endless: [],
-    prompt: ['call process', 'P1/change', 'P2/change', 'P3/change'],
-    keepsPrompt: true,
+    disabled: [],
+    eager: ['call process', 'P1/change', 'P2/change', 'P3/change'],
+    keepsEager: true,
   }),
 };
 
-function build(variant: string, threads: readonly string[]): Built {
-  const way = lookUp(WAYS, variant);
-  const upgrading = { lock: 'lock', counter: 'counter', by: way.by };
-  const pace = {
+function build(variant: string, threads: readonly string[]): Cluster {
+  const config = lookUp(VARIANTS, variant);
+  const upgrading = { lock: 'lock', counter: 'counter', by: config.by };
+  const timings = {
     rest: within(0, 80),
     think: within(15, 30),
     change: within(5, 10),
@@ -48,13 +48,13 @@ function build(variant: string, threads: readonly string[]): Built {
   return {
     nodes: [
       process('process', [
-        ...threads.map((name) => upgrade(name, upgrading, pace)),
-        lock('lock', way.kind),
+        ...threads.map((name) => upgradeThread(name, upgrading, timings)),
+        lock('lock', config.kind),
         memory('counter', { count: 10 }),
       ]),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [updateLost(), deadlock(), everyThreadEnds()]),
+    claims: selectClaims(lesson, variant, [updateLost(), deadlock(), everyThreadEnds()]),
   };
 }

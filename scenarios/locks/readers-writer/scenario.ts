@@ -1,8 +1,8 @@
-/** Two readers and two writers of one file; the variants differ in who goes first. */
+/** Scenario: two readers and two writers of one file. The variants differ in lock priority. */
 import { ms } from '../../../sim-core/base/time.ts';
 import {
   everyThreadEnds,
-  halfAFile,
+  tornRead,
   readerStarves,
   writerAlone,
   writerStarves,
@@ -15,8 +15,8 @@ import {
   writer,
   type LockKind,
 } from '../../../sim-core/protocols/locks/index.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { reliableNetwork, selectClaims, minimalModel, lookUp, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -33,22 +33,23 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant, { rest = 0 }: Parameters) => build(variant, { ...THREADS, turns: 3, rest }),
-  // With a turn each a request is overtaken once, if at all: a fair lock lets none be.
+  // With one turn per thread, a request is overtaken at most once. A fair lock allows no
+  // overtaking.
   smallest: (variant) =>
     variant.endsWith('-first')
-      ? inStates(build(variant, { ...THREADS, turns: 1, rest: 10, overtaken: 0 }), {
+      ? minimalModel(build(variant, { ...THREADS, turns: 1, rest: 10, overtaken: 0 }), {
           but: [variant === 'readers-first' ? 'reader-starves' : 'writer-starves'],
-          prompt: ['call process'],
-          keepsPrompt: true,
+          eager: ['call process'],
+          keepsEager: true,
         })
       : {
           ...build(variant, { ...THREADS, turns: 1, rest: 10, overtaken: 0 }),
-          endless: [],
-          prompt: ['call process'],
-          keepsPrompt: true,
+          disabled: [],
+          eager: ['call process'],
+          keepsEager: true,
         },
   whyNoSmallest:
-    'It bears that a request is overtaken a few times: so many turns have too many states.',
+    'The claim tolerates a few overtakes per request, and that many turns produce too many states.',
 };
 
 interface Threads {
@@ -57,27 +58,27 @@ interface Threads {
   readonly turns: number;
   /** In milliseconds. */
   readonly rest: number;
-  /** How often a request may be; left out: as often as the claim says. */
+  /** Maximum number of times a request may be overtaken. Defaults to the claim's limit. */
   readonly overtaken?: number;
 }
 
-function build(variant: string, { readers, writers, turns, rest, overtaken }: Threads): Built {
+function build(variant: string, { readers, writers, turns, rest, overtaken }: Threads): Cluster {
   const kind = lookUp(KINDS, variant);
   const sharing = { lock: kind && 'lock', file: 'file', turns };
-  const pace = { rest: within(0, rest), line: { low: ms(8), high: ms(16) } };
+  const timings = { rest: within(0, rest), line: { low: ms(8), high: ms(16) } };
   return {
     nodes: [
       process('process', [
-        ...readers.map((name) => reader(name, sharing, pace)),
-        ...writers.map((name) => writer(name, sharing, pace)),
+        ...readers.map((name) => reader(name, sharing, timings)),
+        ...writers.map((name) => writer(name, sharing, timings)),
         ...(kind ? [lock('lock', kind)] : []),
         memory('file', { first: 'W0', second: 'W0' }),
       ]),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
-      halfAFile(),
+    claims: selectClaims(lesson, variant, [
+      tornRead(),
       writerAlone(),
       writerStarves(overtaken),
       readerStarves(overtaken),

@@ -1,7 +1,7 @@
-/** A thread acquires a lock that it has: the decision record’s first example. */
+/** Lesson: a thread acquires a lock that it already holds (the decision record’s first example). */
 import {
   GETS_THE_LOCK,
-  OTHERS_WAIT_FOR_EVER,
+  OTHERS_WAIT_FOREVER,
   WAITS_FOR_ITSELF,
 } from '../../../sim-core/protocols/locks/claim-words.ts';
 import { breaks, holds, prose, type Beat, type Lesson } from '../../vocabulary.ts';
@@ -9,7 +9,7 @@ import { DECISION } from '../documents.ts';
 
 const once: Beat = {
   when: { kind: 'step', node: 'process', part: 'A', enters: 'once' },
-  text: 'A has the lock, and prints: “Got the lock once.”',
+  text: 'A holds the lock and prints “Got the lock once.”',
 };
 
 export const lesson: Lesson = {
@@ -17,21 +17,20 @@ export const lesson: Lesson = {
   title: 'The same lock, twice',
   alsoCalled: ['RLock', 'recursive lock', 'non-reentrant lock'],
   theme: 'waiting',
-  question: 'A thread holds a lock and acquires it again. What happens?',
+  question: 'A thread tries to acquire a lock that it already holds. What happens?',
   source: { document: DECISION, where: 'Context' },
   text: [
-    prose`Thread A holds a lock and calls a function. The function needs the same lock, and acquires
-      it. Each piece of code is right by itself. But with Python’s \`Lock\`, **A now waits until A
-      releases the lock.** That will never happen, and it takes no other thread to get stuck like
-      this.`,
-    prose`An \`RLock\` (a reentrant lock) knows which thread owns it. A may acquire it again, and
-      the lock counts: it is free once A has released it as often as it acquired it. If some seldom
-      used branch forgets one release, A itself goes on, but all other threads wait for ever. \`with
-      lock:\` never forgets to release.`,
-    prose`A \`Lock\` has no owner: any thread may release it. An \`RLock\` refuses that with a
-      \`RuntimeError\`. Both work within one process only. That is why the authors of FlowKit, a
-      server for long database queries, needed something else when they went from threads to several
-      processes.`,
+    prose`Thread A holds a lock and calls a function that acquires the same lock. Each piece of code
+      is correct on its own. But with Python’s \`Lock\`, **A now waits for A to release the lock.**
+      A never does, so a single thread is enough for a deadlock.`,
+    prose`An \`RLock\` (reentrant lock) records which thread owns it. The owner may acquire it
+      again, and the lock keeps a count: the lock is free once every acquisition has been matched by
+      a release. If a rarely used branch misses one release, the owner continues, but all other
+      threads wait forever. Python’s \`with lock:\` statement always releases the lock.`,
+    prose`A \`Lock\` has no owner, so any thread may release it. An \`RLock\` raises a
+      \`RuntimeError\` if a thread other than its owner releases it. Both kinds of lock work only
+      within one process. The authors of FlowKit, a server for long database queries, therefore
+      needed something else when they moved from threads to multiple processes.`,
   ],
   advice: '“This restriction is relaxed with an `RLock`.”',
   challenge: prose`Why can’t a tool find the missing release by watching A alone?`,
@@ -44,7 +43,7 @@ export const lesson: Lesson = {
       { name: 'count', part: 'lock', path: ['holders', '0', 'times'] },
     ],
   },
-  claims: [WAITS_FOR_ITSELF, OTHERS_WAIT_FOR_EVER, GETS_THE_LOCK],
+  claims: [WAITS_FOR_ITSELF, OTHERS_WAIT_FOREVER, GETS_THE_LOCK],
   variants: [
     {
       id: 'lock',
@@ -59,19 +58,18 @@ export const lesson: Lesson = {
         once,
         {
           when: { violated: 'waits-for-itself' },
-          text: prose`A acquires the lock again, and waits for the thread that holds it. That is A
-            itself.`,
+          text: prose`A acquires the lock again and waits for its holder, which is A itself.`,
         },
         {
           when: { kind: 'fact', type: 'wants', data: { by: 'B' } },
-          text: 'B wants the lock too, and waits.',
+          text: 'B also requests the lock and blocks.',
         },
       ],
     },
     {
       id: 'rlock',
       title: 'RLock',
-      ends: 'goes on',
+      ends: 'continues',
       expect: { 'waits-for-itself': holds, 'others-wait-for-ever': holds, 'gets-the-lock': holds },
       story: [
         once,
@@ -82,20 +80,20 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'fact', type: 'holds', data: { by: 'B' } },
-          text: 'A has released the lock twice, so it is free. B gets it.',
+          text: 'A has released the lock twice, so the lock is free. B acquires it.',
         },
       ],
     },
     {
       id: 'released-once',
       title: 'RLock, released once instead of twice',
-      ends: 'the others wait for ever',
+      ends: 'the others wait forever',
       expect: { 'waits-for-itself': holds, 'others-wait-for-ever': breaks, 'gets-the-lock': holds },
       story: [
         once,
         {
           when: { violated: 'others-wait-for-ever' },
-          text: 'B wants the lock, and waits.',
+          text: 'B requests the lock and blocks.',
         },
         {
           when: { kind: 'step', node: 'process', part: 'A', enters: 'done' },

@@ -1,17 +1,19 @@
-/** Two that ask each other at about the same time; the variants differ in how they wait. */
+/**
+ * Scenario: two processes call each other at about the same time. Variants differ in how they wait.
+ */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import type { Part } from '../../../sim-core/kernel/part.ts';
-import { allAsk, deadlock, waitsForEver } from '../../../sim-core/protocols/maro/call-claims.ts';
+import { allAsk, deadlock, waitsForever } from '../../../sim-core/protocols/maro/call-claims.ts';
 import { component } from '../../../sim-core/protocols/maro/index.ts';
-import { asking, type Manner } from '../../../sim-core/protocols/maro/programs/asking.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
+import { asking, type WaitStrategy } from '../../../sim-core/protocols/maro/programs/asking.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { connecting } from '../orders.ts';
+import { connectionMessages } from '../reductions.ts';
 
-const WAYS: Readonly<Record<string, Manner>> = {
+const CONFIGS: Readonly<Record<string, WaitStrategy>> = {
   crossed: 'send',
   'until-quiet': 'serve until quiet',
   'serve-one': 'serve one',
@@ -20,31 +22,37 @@ const WAYS: Readonly<Record<string, Manner>> = {
 export const scenario: Scenario = {
   lesson,
   question,
-  build: (variant, { spread = 22 }) => built(variant, ms(spread)),
-  // To serve until it is quiet rests on time.
+  build: (variant, { spread = 22 }) => buildCluster(variant, ms(spread)),
+  // The variant that serves until idle depends on elapsed time, so it has no minimal model.
   smallest: (variant) =>
-    variant === 'until-quiet' ? null : { ...built(variant, 0), endless: [], prompt: PROMPT },
-  whyNoSmallest: 'It rests on time: each serves until it has been quiet for a while.',
+    variant === 'until-quiet'
+      ? null
+      : { ...buildCluster(variant, 0), disabled: [], eager: EAGER_MESSAGES },
+  whyNoSmallest:
+    'This claim depends on elapsed time: each process serves until it has been idle for a while.',
 };
 
-const PROMPT = connecting(['A'], 'B');
+const EAGER_MESSAGES = connectionMessages(['A'], 'B');
 
-/** @param spread each begins within this time */
-function built(variant: string, spread: number): Built {
-  const manner = lookUp(WAYS, variant);
-  const ask = (other: NodeId): readonly Part[] => [
+/** @param spread each process starts within this time */
+function buildCluster(variant: string, spread: number): Cluster {
+  const manner = lookUp(CONFIGS, variant);
+  const createParts = (other: NodeId): readonly Part[] => [
     asking({ other, manner, before: { low: ms(20), high: ms(20) + spread }, work: within(5, 10) }),
   ];
   const peer = (name: NodeId, other: NodeId) =>
     component(name, {
-      ...{ component_type: name, group: 'peers', runs: ask(other) },
-      ...{ expected_peers: { [other]: 1 }, knows: { [other]: [other] } },
+      component_type: name,
+      group: 'peers',
+      runs: createParts(other),
+      expected_peers: { [other]: 1 },
+      knows: { [other]: [other] },
     });
   return {
     nodes: [peer('A', 'B'), peer('B', 'A')],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [deadlock(), waitsForEver(), allAsk(['A', 'B'])]),
+    claims: selectClaims(lesson, variant, [deadlock(), waitsForever(), allAsk(['A', 'B'])]),
     ends: ms(1000),
   };
 }

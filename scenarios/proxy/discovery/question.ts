@@ -1,66 +1,76 @@
-/** One comes late, or is one too many: what does the master do? */
-import { apart, timeFrom } from '../../../sim-core/run/played.ts';
-import type { Played } from '../../../sim-core/run/played.ts';
+/** Question: the master's reaction to a late worker or an extra one. */
+import { formatGap, timeFrom } from '../../../sim-core/lesson/run-history.ts';
+import type { RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Answer, type Question } from '../../vocabulary.ts';
 
-const found = { kind: 'end', node: 'master', type: 'Proxy' } as const;
-const comes = { kind: 'begin', node: 'worker_2', type: 'Proxy' } as const;
-const asks = { kind: 'deliver', node: 'master', peer: 'worker_3', type: 'check_in' } as const;
+const discoveryEnds = { kind: 'end', node: 'master', type: 'Proxy' } as const;
+const lateStart = { kind: 'begin', node: 'worker_2', type: 'Proxy' } as const;
+const extraCheckIn = {
+  kind: 'deliver',
+  node: 'master',
+  peer: 'worker_3',
+  type: 'check_in',
+} as const;
 
 export const question: Question = {
-  // In the others all come in time.
+  // In the other variants, all workers start in time.
   variants: ['late', 'one-too-many'],
-  stop: (run) => run.first(run.variant === 'late' ? comes : asks),
+  stop: (run) => run.first(run.variant === 'late' ? lateStart : extraCheckIn),
 
   ask: ({ variant }) =>
     variant === 'late'
       ? {
-          text: prose`The master needs two workers, and gives up after 3.1 s. worker_1 is there, and
-            worker_2 is starting only now: what will the master do?`,
+          text: prose`The master needs two workers and gives up after 3.1 s. worker_1 has
+            registered, and worker_2 is only starting now. What will the master do?`,
           choices: [
-            { text: 'begin with both', because: 'There is some time left.' },
-            { text: 'begin with worker_1', because: 'One is better than none.' },
-            { text: 'give up', because: 'It does not look all the time.' },
+            { text: 'start with both', because: 'There is some time left.' },
+            { text: 'start with worker_1', because: 'One is better than none.' },
+            { text: 'give up', because: 'It does not check continuously.' },
           ],
         }
       : {
-          text: prose`The master needs two workers, and has found two. Now a third one sends it a
-            message: what will the master do?`,
+          text: prose`The master needs two workers and has found two. Now a third worker sends the
+            master a message. What will the master do?`,
           choices: [
-            { text: 'answer it', because: 'It is a worker like the others.' },
-            { text: 'ignore it', because: 'It has all the workers that it needs.' },
-            { text: 'end', because: 'It has no way to answer a stranger.' },
+            { text: 'reply', because: 'The sender is a worker like the others.' },
+            { text: 'ignore the message', because: 'It has all the workers that it needs.' },
+            { text: 'exit', because: 'It cannot reply to an unknown peer.' },
           ],
         },
 
-  tell: (run) => (run.variant === 'late' ? searched(run) : answered(run)),
+  tell: (run) => (run.variant === 'late' ? explainLateWorker(run) : explainExtraWorker(run)),
 };
 
-function searched(run: Played): Answer {
-  const ends = run.first(found);
-  const looks = run.all({ kind: 'timerFired', node: 'master', type: 'pause' });
-  const last = looks.filter(({ index }) => index < (ends?.index ?? 0)).at(-2) ?? null;
-  const late = run.first(comes);
+function explainLateWorker(run: RunHistory): Answer {
+  const ends = run.first(discoveryEnds);
+  const checks = run.all({ kind: 'timerFired', node: 'master', type: 'pause' });
+  const last = checks.filter(({ index }) => index < (ends?.index ?? 0)).at(-2) ?? null;
+  const late = run.first(lateStart);
   const hasBoth = ends?.why === 'ok';
   return {
-    ...{ right: hasBoth ? 0 : 2, decides: late, shows: ends, measure: timeFrom(last, late) },
-    label: hasBoth ? 'in time' : 'The master has looked for the last time',
-    happened: hasBoth ? 'The master began with both.' : 'The master gave up.',
+    right: hasBoth ? 0 : 2,
+    decides: late,
+    shows: ends,
+    measure: timeFrom(last, late),
+    label: hasBoth ? 'in time' : 'The master has made its last check',
+    happened: hasBoth ? 'The master started with both.' : 'The master gave up.',
     because: hasBoth
-      ? 'worker_2 was there when the master looked again.'
-      : prose`It had looked for the last time ${apart(last, late)} before worker_2 came. Then it
-          slept, and gave up without looking again.`,
+      ? 'worker_2 had registered when the master checked again.'
+      : prose`The master made its last check ${formatGap(last, late)} before worker_2 started. The
+        master then slept and gave up without checking again.`,
   };
 }
 
-function answered(run: Played): Answer {
+function explainExtraWorker(run: RunHistory): Answer {
   const ends = run.first({ kind: 'crash', node: 'master' });
   const answer = run.first({ kind: 'send', node: 'master', peer: 'worker_3', type: 'welcome' });
   return {
-    ...{ right: ends ? 2 : answer ? 0 : 1, decides: ends ?? answer, shows: ends ?? answer },
+    right: ends ? 2 : answer ? 0 : 1,
+    decides: ends ?? answer,
+    shows: ends ?? answer,
     label: 'no socket for worker_3',
-    happened: ends ? 'The master’s process ended.' : 'The master went on.',
-    because: prose`It wanted to answer, but it has connected only to the two workers that it had
-      found. In v0.3, a missing socket ends the process.`,
+    happened: ends ? 'The master’s process exited.' : 'The master continued.',
+    because: prose`The master tried to reply, but it is connected only to the two workers that it
+      found. In v0.3, a missing socket terminates the process.`,
   };
 }

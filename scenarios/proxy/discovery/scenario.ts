@@ -1,4 +1,4 @@
-/** How a master finds its workers; the variants differ in who is there, and when. */
+/** Scenario: peer discovery. Variants differ in which workers start, and when. */
 import type { Range } from '../../../sim-core/base/integers.ts';
 import { seconds } from '../../../sim-core/base/time.ts';
 import { makeProxy, reply, send } from '../../../sim-core/protocols/maro/calls.ts';
@@ -13,34 +13,39 @@ import { dispatching } from '../../../sim-core/protocols/maro/programs/dispatchi
 import { endsAfter } from '../../../sim-core/protocols/maro/programs/operator.ts';
 import { inOrder, rests, type Step } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/lesson/scenario.ts';
 import {
-  calmConnections,
-  claimsOf,
+  reliableNetwork,
+  selectClaims,
   drop,
-  inStates,
+  minimalModel,
   lookUp,
   prose,
   within,
 } from '../../vocabulary.ts';
-import { MASTER, namesOf } from '../cluster.ts';
+import { MASTER, nodeNames } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { ONLINE, orderly } from '../orders.ts';
-import { joining } from '../through-redis.ts';
+import { ONLINE, eagerConnections } from '../reductions.ts';
+import { createRedisCluster } from '../through-redis.ts';
 
-interface Way {
+interface VariantConfig {
   readonly version: Version;
   readonly workers: number;
-  /** When the last of them starts; left out: as the visitor says. */
+  /** Start time of the last worker. If omitted, the user's parameter sets it. */
   readonly last?: Range;
-  /** The last one is told to end so long after its process has begun. */
+  /** Time from the last worker's start until it is shut down. */
   readonly leaves?: Range;
 }
 
 const soon = within(0, 60);
 
-const WAYS: Readonly<Record<string, Way>> = {
+const CONFIGS: Readonly<Record<string, VariantConfig>> = {
   late: { version: 'v0.1', workers: 2 },
   'one-too-many': { version: 'v0.3', workers: 3, last: within(100, 160) },
   leaves: { version: 'v0.3', workers: 2, last: soon, leaves: within(100, 170) },
@@ -52,14 +57,14 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 1, change: drop('worker_3', MASTER, 'check_in') },
   build,
-  smallest,
+  smallest: buildMinimalModel,
   whyNoSmallest,
 };
 
-function build(variant: string, { late = 1700 }: Parameters): Built {
-  const way = lookUp(WAYS, variant);
-  const workers = namesOf(way.workers);
-  const last = way.last ?? within(late, late + 1200);
+function build(variant: string, { late = 1700 }: Parameters): Cluster {
+  const config = lookUp(CONFIGS, variant);
+  const workers = nodeNames(config.workers);
+  const last = config.last ?? within(late, late + 1200);
   const steps = (name: string): Readonly<Record<string, Step>> => {
     const { low, high } = name === workers.at(-1) ? last : soon;
     return {
@@ -69,7 +74,7 @@ function build(variant: string, { late = 1700 }: Parameters): Built {
     };
   };
   return {
-    nodes: joining({
+    nodes: createRedisCluster({
       workers,
       expected: 2,
       master: [
@@ -84,13 +89,13 @@ function build(variant: string, { late = 1700 }: Parameters): Built {
       ],
       worker: (name) => [
         inOrder(steps(name)),
-        ...(way.leaves && name === workers.at(-1) ? [endsAfter(way.leaves)] : []),
+        ...(config.leaves && name === workers.at(-1) ? [endsAfter(config.leaves)] : []),
       ],
-      options: { version: way.version },
+      options: { version: config.version },
     }),
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       givesUp(),
       masterExits(MASTER),
       startsWithFewer(MASTER, 2),
@@ -101,23 +106,23 @@ function build(variant: string, { late = 1700 }: Parameters): Built {
 }
 
 /**
- * Each looks into Redis twice at most, and hears its answer at once; sockets connect at once.
- * Whether one gives up is a matter of time.
+ * Minimal model. Each process polls Redis at most twice and gets the reply immediately. Sockets
+ * connect immediately. Giving up depends on elapsed time, so that claim is excluded.
  */
-function smallest(variant: string): Smallest | null {
+function buildMinimalModel(variant: string): MinimalModel | null {
   if (variant === 'one-too-many') return null;
-  const workers = namesOf(2);
-  const answers = [MASTER, ...workers].map((name) => `redis>${name}`);
-  const never = [
+  const workers = nodeNames(2);
+  const redisReplies = [MASTER, ...workers].map((name) => `redis>${name}`);
+  const disabledTimers = [
     'proxy/look',
     'proxy/lifetime',
     'proxy/silence',
     'unicast_sender/reconnect',
     'broadcast_receiver/reconnect',
   ];
-  return inStates(build(variant, {}), {
-    ...orderly(workers, ONLINE, 'program/work', ...answers),
-    endless: never,
+  return minimalModel(build(variant, {}), {
+    ...eagerConnections(workers, ONLINE, 'program/work', ...redisReplies),
+    disabled: disabledTimers,
     budgets: { timeouts: { 'proxy/pause': 1 } },
     but: variant === 'leaves' ? ['gives-up', 'master-exits'] : ['gives-up'],
   });
@@ -125,11 +130,14 @@ function smallest(variant: string): Smallest | null {
 
 function whyNoSmallest(variant: string, claim: string): string {
   if (variant === 'one-too-many') {
-    return 'Three workers that find their master through Redis have millions of states.';
+    return 'With three workers, discovery through Redis has millions of states.';
   }
   if (claim === 'master-exits') {
-    return prose`It rests on time: the worker leaves before it has slept and checked in, and not
-      just after.`;
+    return prose`This claim depends on elapsed time: the worker leaves before it has slept and
+      checked in, not just after.`;
   }
-  return 'It rests on time: a process gives up if its peers take longer than its tries.';
+  return (
+    'This claim depends on elapsed time: a process gives up if its peers take longer than its ' +
+    'retries.'
+  );
 }

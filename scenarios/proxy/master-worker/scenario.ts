@@ -1,4 +1,4 @@
-/** A master with a task for each of its workers; the variants differ in the calls that it makes. */
+/** Scenario: a master has a task for each worker. Variants differ in the calls that it uses. */
 import { assert } from '../../../sim-core/base/assert.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
@@ -17,38 +17,38 @@ import {
   type Step,
 } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, within } from '../../vocabulary.ts';
-import { clusterOf, MASTER, namesOf } from '../cluster.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { reliableNetwork, selectClaims, within } from '../../vocabulary.ts';
+import { createCluster, MASTER, nodeNames } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { ONLINE, orderly, tasksTo } from '../orders.ts';
+import { ONLINE, eagerConnections, tasksTo } from '../reductions.ts';
 
-const WORKERS = namesOf(3);
+const WORKERS = nodeNames(3);
 
 export const scenario: Scenario = {
   lesson,
   question,
   solution: { seed: 1, change: { do: 'fault', at: ms(60), fault: crash('worker_2') } },
-  build: (variant) => built(variant, WORKERS),
+  build: (variant) => buildCluster(variant, WORKERS),
   smallest: (variant) => ({
-    ...built(variant, WORKERS),
-    // Its own work is done at once.
-    ...orderly(WORKERS, ONLINE, 'program/working', ...tasksTo(WORKERS.slice(0, 2))),
+    ...buildCluster(variant, WORKERS),
+    // The master's own work finishes immediately.
+    ...eagerConnections(WORKERS, ONLINE, 'program/working', ...tasksTo(WORKERS.slice(0, 2))),
   }),
 };
 
-function built(variant: string, workers: readonly string[]): Built {
-  const isDeadly = variant === 'broadcast';
+function buildCluster(variant: string, workers: readonly string[]): Cluster {
+  const crashesWorker = variant === 'broadcast';
   return {
-    nodes: clusterOf({
+    nodes: createCluster({
       workers,
-      master: [inOrder({ resting: rests(ms(30)), ...stepsOf(variant, workers) })],
+      master: [inOrder({ resting: rests(ms(30)), ...createSteps(variant, workers) })],
       worker: () => [serving({ work: within(40, 90), answer: addUp })],
     }),
-    network: calmConnections,
-    script: isDeadly ? [at(ms(25), crash('worker_2'))] : [],
-    claims: claimsOf(lesson, variant, [
+    network: reliableNetwork,
+    script: crashesWorker ? [at(ms(25), crash('worker_2'))] : [],
+    claims: selectClaims(lesson, variant, [
       waitsForItsTurn(MASTER),
       waitsForTheDead(),
       workIsDone(workers),
@@ -58,7 +58,7 @@ function built(variant: string, workers: readonly string[]): Built {
   };
 }
 
-/** The document’s own task: to add up a list. */
+/** The task from the documentation: summing a list. */
 const SUM = 'sum';
 
 function threeFrom(first: number): readonly number[] {
@@ -70,41 +70,41 @@ function addUp({ payload }: calls.Message): calls.Reply {
   return { tag: 'done', payload: sum };
 }
 
-const own = works(within(20, 20), 'its own');
+const masterWork = works(within(20, 20), 'its own');
 
 type Steps = Readonly<Record<string, Step>>;
 
-function stepsOf(variant: string, workers: readonly string[]): Steps {
-  // 0, 1, 2; 3, 4, 5; 6, 7, 8
-  const tasks = workers.map((name, place) => [name, threeFrom(place * 3)] as const);
+function createSteps(variant: string, workers: readonly string[]): Steps {
+  // Each worker sums three numbers: 0, 1, 2 for the first, then 3, 4, 5 and 6, 7, 8.
+  const tasks = workers.map((name, index) => [name, threeFrom(index * 3)] as const);
   const all = { component_type: 'worker', tag: SUM, payload: threeFrom(0) };
-  const each = { tag: SUM, destination_payload_list: tasks };
+  const scatterArgs = { tag: SUM, destination_payload_list: tasks };
   switch (variant) {
     case 'send':
       return Object.fromEntries(
-        tasks.map(([destination, payload], place): [string, Step] => [
-          `sending${place + 1}`,
+        tasks.map(([destination, payload], index): [string, Step] => [
+          `sending${index + 1}`,
           () => calls.send({ tag: SUM, destination, payload }),
         ]),
       );
     case 'isend':
       return {
         ...Object.fromEntries(
-          tasks.map(([destination, payload], place): [string, Step] => [
-            `sending${place + 1}`,
+          tasks.map(([destination, payload], index): [string, Step] => [
+            `sending${index + 1}`,
             () => calls.isend({ tag: SUM, destination, payload }),
           ]),
         ),
-        working: own,
-        collecting: (known) =>
-          calls.receiveById(tasks.flatMap((_, n) => known[`sending${n + 1}`] as string)),
+        working: masterWork,
+        collecting: (results) =>
+          calls.receiveById(tasks.flatMap((_, n) => results[`sending${n + 1}`] as string)),
       };
     case 'scatter':
-      return { scattering: () => calls.scatter(each) };
+      return { scattering: () => calls.scatter(scatterArgs) };
     case 'iscatter':
       return {
-        scattering: () => calls.iscatter(each),
-        working: own,
+        scattering: () => calls.iscatter(scatterArgs),
+        working: masterWork,
         collecting: ({ scattering = null }) => calls.receiveById(scattering),
       };
     case 'broadcast':
@@ -112,10 +112,10 @@ function stepsOf(variant: string, workers: readonly string[]): Steps {
     case 'ibroadcast':
       return {
         broadcasting: () => calls.ibroadcast(all),
-        working: own,
+        working: masterWork,
         collecting: ({ broadcasting = null }) => calls.receiveById(broadcasting),
       };
     default:
-      assert(false, `a way to hand out work: ${variant}`);
+      assert(false, `unknown variant: ${variant}`);
   }
 }

@@ -1,6 +1,6 @@
-/** A master that acts when enough of its workers have answered; each answers once. */
+/** Scenario: a master acts when enough of its workers have replied. Each worker replies once. */
 import { ms } from '../../../sim-core/base/time.ts';
-import type { EventWritten } from '../../../sim-core/conditions/condition.ts';
+import type { EventExpression } from '../../../sim-core/conditions/condition.ts';
 import type { Rules } from '../../../sim-core/conditions/register-table.ts';
 import {
   firesTooEarly,
@@ -12,70 +12,72 @@ import { iscatter } from '../../../sim-core/protocols/maro/calls.ts';
 import { dispatching } from '../../../sim-core/protocols/maro/programs/dispatching.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
 import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
-import type { Built, Scenario, Texts } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
-import { clusterOf, namesOf, peersOf } from '../cluster.ts';
-import { askedIn, conditionIn } from '../condition.ts';
-import { ONLINE, orderly, tasksTo } from '../orders.ts';
+import type { Cluster, Scenario, Texts } from '../../../sim-core/lesson/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
+import { createCluster, nodeNames, groupPeers } from '../cluster.ts';
+import { getRequiredCount, getCondition } from '../condition.ts';
+import { ONLINE, eagerConnections, tasksTo } from '../reductions.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
-  readonly event: EventWritten;
+interface VariantConfig {
+  readonly event: EventExpression;
   readonly rounds: Rules['rounds'];
-  /** How many answers it takes to do what the condition says. */
-  readonly asks: (workers: number) => number;
-  /** Left out: as the visitor says. */
+  /** Number of replies that the condition requires, taken literally. */
+  readonly required: (workers: number) => number;
+  /** If omitted, the user's parameter sets it. */
   readonly workers?: number;
 }
 
 const sixty = (workers: number) => Math.ceil((workers * 60) / 100);
 
-const WAYS: Readonly<Record<string, Way>> = {
-  'rounded-down': { event: 'worker:update:60%', rounds: 'down', asks: sixty },
-  'one-worker': { event: 'worker:update:60%', rounds: 'down', asks: sixty, workers: 1 },
-  'rounded-up': { event: 'worker:update:60%', rounds: 'up', asks: sixty },
-  all: { event: 'worker:update:100%', rounds: 'down', asks: (workers) => workers },
+const CONFIGS: Readonly<Record<string, VariantConfig>> = {
+  'rounded-down': { event: 'worker:update:60%', rounds: 'down', required: sixty },
+  'one-worker': { event: 'worker:update:60%', rounds: 'down', required: sixty, workers: 1 },
+  'rounded-up': { event: 'worker:update:60%', rounds: 'up', required: sixty },
+  all: { event: 'worker:update:100%', rounds: 'down', required: (workers) => workers },
   'zero-first': {
     event: ['worker:alarm:10%', 'worker:update:100%', 'OR'],
     rounds: 'down',
-    asks: (workers) => workers,
+    required: (workers) => workers,
   },
-  'ten-of-two': { event: 'worker:update:10', rounds: 'down', asks: () => 10, workers: 2 },
+  'ten-of-two': { event: 'worker:update:10', rounds: 'down', required: () => 10, workers: 2 },
 };
 
 export const scenario: Scenario = {
   lesson,
   question,
-  build: (variant, { workers = 4 }, texts) => built(variant, workers, texts),
+  build: (variant, { workers = 4 }, texts) => buildCluster(variant, workers, texts),
   smallest: (variant) => ({
-    ...built(variant, 3, {}),
-    ...orderly(namesOf(3), ONLINE, ...tasksTo(namesOf(2))),
+    ...buildCluster(variant, 3, {}),
+    ...eagerConnections(nodeNames(3), ONLINE, ...tasksTo(nodeNames(2))),
   }),
 };
 
-function built(variant: string, count: number, texts: Texts): Built {
-  const way = lookUp(WAYS, variant);
-  const workers = namesOf(way.workers ?? count);
+function buildCluster(variant: string, count: number, texts: Texts): Cluster {
+  const config = lookUp(CONFIGS, variant);
+  const workers = nodeNames(config.workers ?? count);
   const tasks = workers.map((name) => [name, 'train'] as const);
   const first = iscatter({ tag: 'train', destination_payload_list: tasks });
   return {
-    nodes: clusterOf({
+    nodes: createCluster({
       workers,
       master: [
         dispatching({ work: within(5, 10), first: [first] }),
         registerTable({
-          events: { on_update: conditionIn(texts, way.event) },
-          peers: peersOf({ workers }),
-          rules: { rounds: way.rounds },
+          events: { on_update: getCondition(texts, config.event) },
+          peers: groupPeers({ workers }),
+          rules: { rounds: config.rounds },
         }),
       ],
       worker: () => [serving({ work: within(20, 80), answer: () => ({ tag: 'update' }) })],
     }),
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
-      firesTooEarly(askedIn(texts, peersOf({ workers }), way.asks(workers.length))),
+    claims: selectClaims(lesson, variant, [
+      firesTooEarly(
+        getRequiredCount(texts, groupPeers({ workers }), config.required(workers.length)),
+      ),
       neverFires(workers),
       hidesWhatStandsAfterIt(workers),
       workIsDone(workers),

@@ -1,51 +1,54 @@
-/** A master that broadcasts as soon as it takes its workers to be there. */
+/** Scenario: a master broadcasts as soon as it assumes that its workers are ready. */
 import { ms, seconds, type Micros } from '../../../sim-core/base/time.ts';
 import type { Part } from '../../../sim-core/kernel/part.ts';
-import { allAsk, waitsForEver } from '../../../sim-core/protocols/maro/call-claims.ts';
+import { allAsk, waitsForever } from '../../../sim-core/protocols/maro/call-claims.ts';
 import { broadcast, makeProxy, receiveById } from '../../../sim-core/protocols/maro/calls.ts';
 import { broadcastIsMissed } from '../../../sim-core/protocols/maro/process-claims.ts';
 import { greeting } from '../../../sim-core/protocols/maro/programs/greeting.ts';
 import { inOrder, rests } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
 import type { Claim } from '../../../sim-core/checkers/claim.ts';
-import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
-import { clusterOf, MASTER, namesOf } from '../cluster.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/lesson/scenario.ts';
+import { reliableNetwork, selectClaims, minimalModel, lookUp, within } from '../../vocabulary.ts';
+import { createCluster, MASTER, nodeNames } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { connecting, ONLINE } from '../orders.ts';
-import { joining } from '../through-redis.ts';
+import { connectionMessages, ONLINE } from '../reductions.ts';
+import { createRedisCluster } from '../through-redis.ts';
 
-interface Way {
-  /** How long all of them sleep when they have connected. */
+interface VariantConfig {
+  /** Time that every process sleeps after connecting. */
   readonly sleep: Micros;
   readonly greets: boolean;
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
+const CONFIGS: Readonly<Record<string, VariantConfig>> = {
   sleep: { sleep: seconds(3), greets: false },
   'sleep-longer': { sleep: seconds(10), greets: false },
   handshake: { sleep: seconds(3), greets: true },
 };
 
-const WORKERS = namesOf(2);
+const WORKERS = nodeNames(2);
 
 const news = { component_type: 'worker', tag: 'begin', payload: 'round 1' } as const;
 
 export const scenario: Scenario = {
   lesson,
   question,
-  build: (variant) => built(variant, ms(700)),
+  build: (variant) => buildCluster(variant, ms(700)),
   smallest: (variant) =>
-    variant === 'handshake' ? greetingOnly(variant) : inStates(greetingOnly(variant)),
+    variant === 'handshake' ? buildMinimalModel(variant) : minimalModel(buildMinimalModel(variant)),
 };
 
-/** The processes know each other, and none has read yet when the master begins. */
-function greetingOnly(variant: string): Smallest {
+/**
+ * Minimal model. The processes know each other. When the master starts, no worker has called
+ * `receive`, so none has subscribed.
+ */
+function buildMinimalModel(variant: string): MinimalModel {
   const workers = WORKERS;
   const work = within(1, 1);
   return {
-    nodes: clusterOf({
+    nodes: createCluster({
       workers,
       master: [
         variant === 'handshake'
@@ -54,31 +57,34 @@ function greetingOnly(variant: string): Smallest {
       ],
       worker: (name) => [
         serving({
-          // As if it slept: it is connected, and does not read.
-          ...{ work, first: { after: work, calls: () => receiveById([]) } },
+          // Stands in for the sleep: the worker is connected but not reading.
+          work,
+          first: { after: work, calls: () => receiveById([]) },
           answer: () => ({ tag: 'here', payload: name }),
         }),
       ],
     }),
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
     claims: claimsFor(variant, workers),
-    endless: [],
-    patient: ['proxy/silence'],
-    keepsPrompt: true,
-    prompt: [
-      ...[ONLINE, 'program/starts', 'program/work'],
-      // Whether a subscription is there when the master says hello is the race.
-      ...connecting(workers, MASTER).filter((link) => !/^worker.*subscribe$/.test(link)),
+    disabled: [],
+    whenIdle: ['proxy/silence'],
+    keepsEager: true,
+    eager: [
+      ONLINE,
+      'program/starts',
+      'program/work',
+      // The race is whether a subscription arrives before the master's hello.
+      ...connectionMessages(workers, MASTER).filter((link) => !/^worker.*subscribe$/.test(link)),
     ],
   };
 }
 
-/** @param spread all start within this time */
-function built(variant: string, spread: Micros): Built {
-  const way = lookUp(WAYS, variant);
+/** @param spread all processes start within this time */
+function buildCluster(variant: string, spread: Micros): Cluster {
+  const config = lookUp(CONFIGS, variant);
   const starts = { low: 0, high: spread };
-  const master: Part = way.greets
+  const master: Part = config.greets
     ? greeting({ starts, workers: WORKERS.length, tells: () => broadcast(news) })
     : inOrder({
         starting: rests(0, spread),
@@ -86,29 +92,30 @@ function built(variant: string, spread: Micros): Built {
         beginning: () => broadcast(news),
       });
   return {
-    nodes: joining({
+    nodes: createRedisCluster({
       workers: WORKERS,
       expected: WORKERS.length,
       master: [master],
       worker: (name) => [
         serving({
-          ...{ starts, work: within(10, 20) },
+          starts,
+          work: within(10, 20),
           answer: () => ({ tag: 'here', payload: name }),
         }),
       ],
-      options: { delay_for_slow_joiner: way.sleep },
+      options: { delay_for_slow_joiner: config.sleep },
     }),
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
     claims: claimsFor(variant, WORKERS),
-    ends: way.sleep + seconds(3),
+    ends: config.sleep + seconds(3),
   };
 }
 
 function claimsFor(variant: string, workers: readonly string[]): readonly Claim[] {
-  return claimsOf(lesson, variant, [
+  return selectClaims(lesson, variant, [
     broadcastIsMissed(workers, news.payload),
-    waitsForEver(),
+    waitsForever(),
     allAsk([MASTER]),
   ]);
 }

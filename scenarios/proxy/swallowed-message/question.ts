@@ -1,73 +1,79 @@
-/** A message comes while the master waits for another one. */
-import { timeFrom } from '../../../sim-core/run/played.ts';
+/** Question: a message arrives while the master waits for another one. */
+import { timeFrom } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const checksIn = { kind: 'deliver', node: 'master', type: 'check_in' } as const;
-const asks = { kind: 'send', node: 'master', type: 'question' } as const;
+const requestSent = { kind: 'send', node: 'master', type: 'question' } as const;
 const answer = { kind: 'deliver', node: 'master', type: 'answer' } as const;
 
 export const question: Question = {
-  // Before the master asks, and before worker_2 does.
+  // Stop before either the master or worker_2 has sent its request.
   stop: (run) =>
     run.events.find(({ kind, node, type }) => {
       return kind === 'send' && (type === 'check_in' || (node === 'worker_1' && type === 'update'));
     }) ?? null,
 
   ask: () => ({
-    text: prose`The master is going to ask worker_1 something, and worker_2 has a question for the
-      master at about that time. When will the master answer worker_2?`,
+    text: prose`The master is about to call worker_1, and worker_2 sends the master a request at
+      about the same time. When will the master reply to worker_2?`,
     choices: [
-      { text: 'after it has worker_1’s answer', because: 'It does one thing after the other.' },
-      { text: 'as soon as it reads the question', because: 'It has nothing else to do.' },
-      { text: 'never', because: 'It only looks for worker_1’s answer.' },
+      { text: 'after it has worker_1’s reply', because: 'It does one thing at a time.' },
+      { text: 'as soon as it reads the request', because: 'It has nothing else to do.' },
+      { text: 'never', because: 'It only looks for worker_1’s reply.' },
     ],
   }),
 
   tell(run) {
-    const comes = run.first(checksIn);
+    const checkIn = run.first(checksIn);
     const handled = run.first({ kind: 'begin', node: 'master', type: 'on_check_in' });
-    const [asked, answered] = [run.first(asks), run.first(answer)];
-    const isMeanwhile = isBetween(comes, asked, answered);
-    const measure = timeFrom(answered, comes);
+    const [requestEvent, replyEvent] = [run.first(requestSent), run.first(answer)];
+    const isMeanwhile = isBetween(checkIn, requestEvent, replyEvent);
+    const measure = timeFrom(replyEvent, checkIn);
     if (!handled) {
       return {
-        ...{ right: 2, decides: comes, label: 'put aside', shows: answered, measure },
-        happened: 'The master never answers worker_2.',
-        because: prose`The question came while the master was waiting in \`send\` for worker_1’s
-          answer. \`send\` reads all messages, and puts aside what is not that answer.`,
+        right: 2,
+        decides: checkIn,
+        label: 'cached',
+        shows: replyEvent,
+        measure,
+        happened: 'The master never replies to worker_2.',
+        because: prose`The request arrived while the master was blocked in \`send\`, waiting for
+          worker_1’s reply. \`send\` reads all messages and caches everything except that reply.`,
       };
     }
-    const hasWaited = isMeanwhile && handled.index > (answered?.index ?? 0);
+    const isEarly = (checkIn?.index ?? 0) < (requestEvent?.index ?? 0);
+    const hasWaited = isMeanwhile && handled.index > (replyEvent?.index ?? 0);
     return {
-      ...{ right: hasWaited ? 0 : 1, decides: comes, shows: handled, measure },
-      label: 'The master reads it at once',
-      happened: 'The master answered as soon as it had read the question.',
+      right: hasWaited ? 0 : 1,
+      decides: checkIn,
+      shows: handled,
+      measure,
+      label: 'The master reads it immediately',
+      happened: 'The master replied as soon as it read the request.',
       because:
         run.variant === 'one-loop'
-          ? 'One loop reads all messages here, and has a handler for each.'
-          : prose`The question came ${
-              (comes?.index ?? 0) < (asked?.index ?? 0)
-                ? 'before the master began to wait for worker_1'
-                : 'when the master already had worker_1’s answer'
-            }. Between the two it would have been put aside.`,
+          ? 'Here one loop reads all messages and has a handler for each.'
+          : prose`The request arrived
+            ${isEarly ? 'before the master started waiting for' : 'after the reply from'} worker_1.
+            If it had arrived during the wait, it would have been cached.`,
     };
   },
 
   often: (variant) =>
     variant === 'nested'
       ? {
-          ask: 'In how many of 100 runs does worker_2 wait for ever?',
+          ask: 'In how many of 100 runs does worker_2 wait forever?',
           counts: [2],
-          yes: 'waited for ever',
-          no: 'got an answer',
-          by: { title: 'When worker_2’s question came, from worker_1’s answer', unit: 'ms' },
+          yes: 'waited forever',
+          no: 'got a reply',
+          by: { title: 'Arrival of worker_2’s request, relative to worker_1’s reply', unit: 'ms' },
         }
       : null,
 };
 
-type Placed = { readonly index: number } | null;
+type IndexedEvent = { readonly index: number } | null;
 
-function isBetween(event: Placed, from: Placed, until: Placed): boolean {
+function isBetween(event: IndexedEvent, from: IndexedEvent, until: IndexedEvent): boolean {
   const index = event?.index ?? 0;
   return index > (from?.index ?? Infinity) && index < (until?.index ?? Infinity);
 }

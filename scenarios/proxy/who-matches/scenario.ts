@@ -1,4 +1,4 @@
-/** A table with rules for three types of peers, whose names have one word in common. */
+/** Scenario: a register table and three types of peer whose names have a word in common. */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Rules } from '../../../sim-core/conditions/register-table.ts';
 import { handlerIsCalled, strangerCounted } from '../../../sim-core/protocols/maro/batch-claims.ts';
@@ -7,11 +7,11 @@ import { component } from '../../../sim-core/protocols/maro/index.ts';
 import { dispatching } from '../../../sim-core/protocols/maro/programs/dispatching.ts';
 import { training } from '../../../sim-core/protocols/maro/programs/training.ts';
 import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
-import type { Built, Scenario, Texts } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
+import type { Cluster, Scenario, Texts } from '../../../sim-core/lesson/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
 import { MASTER } from '../cluster.ts';
-import { conditionIn } from '../condition.ts';
-import { ONLINE, orderly } from '../orders.ts';
+import { getCondition } from '../condition.ts';
+import { ONLINE, eagerConnections } from '../reductions.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -30,15 +30,15 @@ const PEERS = {
 export const scenario: Scenario = {
   lesson,
   question,
-  build: (variant, _parameters, texts) => built(variant, texts, 1),
+  build: (variant, _parameters, texts) => buildCluster(variant, texts, 1),
   smallest: (variant) => ({
-    ...built(variant, {}, 2),
-    ...orderly(Object.values(PEERS).flat(), ONLINE, 'program/work'),
+    ...buildCluster(variant, {}, 2),
+    ...eagerConnections(Object.values(PEERS).flat(), ONLINE, 'program/work'),
   }),
 };
 
-/** @param updates of each worker; the others send one */
-function built(variant: string, texts: Texts, updates: number): Built {
+/** @param updates the number that each worker sends; the other peers send one */
+function buildCluster(variant: string, texts: Texts, updates: number): Cluster {
   const sources = lookUp(SOURCES, variant);
   const names = Object.entries(PEERS).flatMap(([type, all]) =>
     all.map((name) => [type, name] as const),
@@ -47,12 +47,15 @@ function built(variant: string, texts: Texts, updates: number): Built {
   return {
     nodes: [
       component(MASTER, {
-        ...{ component_type: MASTER, group: 'master', expected_peers, knows: PEERS },
+        component_type: MASTER,
+        group: 'master',
+        expected_peers,
+        knows: PEERS,
         runs: [
           dispatching({ work: within(1, 3) }),
           registerTable({
             events: {
-              on_update: conditionIn(texts, 'worker:update:2'),
+              on_update: getCondition(texts, 'worker:update:2'),
               on_evaluation: 'worker_eval:update:1',
             },
             peers: PEERS,
@@ -62,20 +65,23 @@ function built(variant: string, texts: Texts, updates: number): Built {
       }),
       ...names.map(([component_type, name]) =>
         component(name, {
-          ...{ component_type, group: 'peers', knows: { [MASTER]: [MASTER] } },
-          ...{ expected_peers: { [MASTER]: 1 } },
+          component_type,
+          group: 'peers',
+          knows: { [MASTER]: [MASTER] },
+          expected_peers: { [MASTER]: 1 },
           runs: [
             training({
-              ...{ master: MASTER, work: within(20, 60) },
+              master: MASTER,
+              work: within(20, 60),
               updates: component_type === 'worker' ? updates : 1,
             }),
           ],
         }),
       ),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       strangerCounted('on_update', PEERS.worker),
       handlerIsCalled(),
       workIsDone(PEERS.worker),

@@ -1,4 +1,7 @@
-/** A subscriber that has more to do; the variants differ in where it blocks, and for how long. */
+/**
+ * Scenario: a subscriber that also has other work. The variants differ in which thread blocks, and
+ * for how long.
+ */
 import { ms } from '../../../sim-core/base/time.ts';
 import { lastIsHeard } from '../../../sim-core/protocols/pubsub/claims.ts';
 import {
@@ -11,12 +14,12 @@ import {
   publisher,
   type Listening,
 } from '../../../sim-core/protocols/pubsub/index.ts';
-import type { Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp, prose } from '../../vocabulary.ts';
+import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp, prose } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: Readonly<Record<string, Listening>> = {
+const VARIANTS: Readonly<Record<string, Listening>> = {
   'main-loop': { in: 'the main loop', timeout: null },
   thread: { in: 'a thread', ends: 'by a flag' },
   term: { in: 'a thread', ends: 'with the context' },
@@ -27,10 +30,10 @@ export const scenario: Scenario = {
   lesson,
   question,
   build(variant, parameters) {
-    const listening = lookUp(WAYS, variant);
+    const listening = lookUp(VARIANTS, variant);
     const handshake = { by: 'subscriptions' } as const;
     const news = parameters['news'] ?? 0;
-    // On a busy day it ends shortly before the last message.
+    // With many messages, M sends the stop request shortly before the last one.
     const shift = ms(Math.max(1000, 100 * news - 120));
     return {
       nodes: [
@@ -43,15 +46,15 @@ export const scenario: Scenario = {
           grace: ms(500),
         }),
       ],
-      network: calmConnections,
+      network: reliableNetwork,
       script: [],
-      claims: claimsOf(lesson, variant, [
+      claims: selectClaims(lesson, variant, [
         heartbeatNotSent('B'),
         shutdownHangs('B'),
         lastIsHeard(['B']),
       ]),
     };
   },
-  whyNoSmallest: prose`It rests on time: the subscriber has to end within the half second that its
-    monitor grants it.`,
+  whyNoSmallest: prose`The claim depends on elapsed time: the subscriber must stop within the half
+    second that its monitor allows.`,
 };

@@ -1,4 +1,7 @@
-/** A node that publishes, a fast subscriber and a slow one; the variants differ in what is full. */
+/**
+ * Scenario: a publisher, a fast subscriber and a slow one. The variants differ in how they handle a
+ * full queue.
+ */
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
 import { publisher, subscriber, type Handshake } from '../../../sim-core/protocols/pubsub/index.ts';
 import {
@@ -12,14 +15,14 @@ import {
   longestQueue,
   publishingTook,
 } from '../../../sim-core/protocols/pubsub/queue-claims.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-type Way = 'drops' | 'blocks' | 'on credit';
+type FlowControl = 'drops' | 'blocks' | 'on credit';
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, FlowControl>> = {
   drop: 'drops',
   burst: 'drops',
   block: 'blocks',
@@ -30,15 +33,15 @@ const NEWS = 20;
 
 const BOTH = ['A', 'B'];
 
-/** How long A takes for each number. */
+/** A's processing time per number. */
 const FAST = ms(1);
 
 interface Size {
   readonly subscribers: readonly string[];
-  /** Between two numbers. */
+  /** Time between two numbers. */
   readonly gap: Micros;
   readonly news: number;
-  /** Of each queue, at both ends; 0: no limit. */
+  /** High-water mark at both ends of each queue. 0 means no limit. */
   readonly mark: number;
   readonly work: Micros;
 }
@@ -47,32 +50,44 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant, parameters) =>
-    built(variant, {
-      ...{ subscribers: BOTH, news: NEWS, gap: variant === 'burst' ? 0 : ms(10) },
-      ...{ mark: parameters['mark'] ?? 0, work: ms(parameters['work'] ?? 0) },
+    buildCluster(variant, {
+      subscribers: BOTH,
+      news: NEWS,
+      gap: variant === 'burst' ? 0 : ms(10),
+      mark: parameters['mark'] ?? 0,
+      work: ms(parameters['work'] ?? 0),
     }),
-  // One number more than there is room for, all at once: then it takes no time to be slow.
+  // Publishes one more number than the queue holds, all at once, so the queue overflows without any
+  // time passing.
   smallest: (variant) => ({
-    ...built(variant, {
-      ...{ subscribers: variant === 'drop' ? ['B'] : BOTH, news: variant === 'credit' ? 2 : 3 },
-      ...{ gap: 0, mark: 1, work: 0 },
+    ...buildCluster(variant, {
+      subscribers: variant === 'drop' ? ['B'] : BOTH,
+      news: variant === 'credit' ? 2 : 3,
+      gap: 0,
+      mark: 1,
+      work: 0,
     }),
-    endless: [],
-    prompt: BOTH.map((name) => `P>${name}`),
+    disabled: [],
+    eager: BOTH.map((name) => `P>${name}`),
   }),
 };
 
-function built(variant: string, { subscribers, news, gap, mark, work }: Size): Built {
-  const sends = lookUp(WAYS, variant);
-  const onCredit = sends === 'on credit';
+function buildCluster(variant: string, { subscribers, news, gap, mark, work }: Size): Cluster {
+  const flowControl = lookUp(VARIANTS, variant);
+  const onCredit = flowControl === 'on credit';
   const queue = onCredit ? {} : { sndhwm: mark, rcvhwm: mark };
   const common = { publisher: 'P', reports: 'never', start: 0, socket: queue } as const;
-  // Without a limit, all there is.
+  // Without a limit, the credit covers all messages.
   const credit = onCredit ? mark || news : 0;
   const handshake: Handshake = onCredit ? { by: 'sleep', sleep: 0 } : { by: 'subscriptions' };
-  const publishes = publisher('P', {
-    ...{ handshake, subscribers: subscribers.length, start: 0, news, gap, onCredit },
-    socket: { ...queue, nodrop: sends === 'blocks' },
+  const publisherNode = publisher('P', {
+    handshake,
+    subscribers: subscribers.length,
+    start: 0,
+    news,
+    gap,
+    onCredit,
+    socket: { ...queue, nodrop: flowControl === 'blocks' },
   });
   const [b, a] = subscribers
     .map((name) =>
@@ -80,10 +95,10 @@ function built(variant: string, { subscribers, news, gap, mark, work }: Size): B
     )
     .toReversed();
   return {
-    nodes: [a, publishes, b].filter((node) => node !== undefined),
-    network: calmConnections,
+    nodes: [a, publisherNode, b].filter((node) => node !== undefined),
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       hasGaps(SLOW_READER_HAS_GAPS, 'B'),
       hasGaps(FAST_READER_HAS_GAPS, 'A'),
       allWaitForTheSlowest(),

@@ -1,4 +1,4 @@
-/** Where is it written that a table is being made? The variants try the database and Redis. */
+/** Scenario whose variants record a running query in the database, in Redis or nowhere. */
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
 import { crash } from '../../../sim-core/network/faults.ts';
@@ -15,23 +15,23 @@ import {
   type ClaimantsOptions,
 } from '../../../sim-core/protocols/flowkit/index.ts';
 import { postgres } from '../../../sim-core/protocols/postgres/index.ts';
-import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, lookUp, prose, within } from '../../vocabulary.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, minimalModel, lookUp, prose, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { DATABASE, forSeconds, REDIS, ROOM, smallest } from '../flowkit.ts';
+import { DATABASE, forSeconds, REDIS, LAN, searchSettings } from '../flowkit.ts';
 
-interface Way {
+interface VariantConfig {
   readonly by: ClaimantsOptions['by'];
-  readonly dies: boolean;
+  readonly ownerCrashes: boolean;
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
-  'look-for-the-table': { by: null, dies: false },
-  row: { by: 'a row', dies: false },
-  'row-owner-dies': { by: 'a row', dies: true },
-  redis: { by: 'a key', dies: false },
-  'redis-owner-dies': { by: 'a key', dies: true },
+const CONFIGS: Readonly<Record<string, VariantConfig>> = {
+  'look-for-the-table': { by: null, ownerCrashes: false },
+  row: { by: 'a row', ownerCrashes: false },
+  'row-owner-dies': { by: 'a row', ownerCrashes: true },
+  redis: { by: 'a key', ownerCrashes: false },
+  'redis-owner-dies': { by: 'a key', ownerCrashes: true },
 };
 
 export const scenario: Scenario = {
@@ -40,40 +40,47 @@ export const scenario: Scenario = {
   build,
   smallest: (variant) =>
     variant === 'redis'
-      ? { ...build(variant), ...smallest(['A', 'B'], ['analyst', 'colleague']) }
+      ? { ...build(variant), ...searchSettings(['A', 'B'], ['analyst', 'colleague']) }
       : variant === 'row'
-        ? { ...build(variant), endless: [], prompt: ['call A', 'call B', 'FlowDB>A', 'FlowDB>B'] }
-        : unsafe(variant),
-  whyNoSmallest: prose`It rests on a script: A dies while its query runs. Had the query just ended,
-    B would pay for it again.`,
+        ? { ...build(variant), disabled: [], eager: ['call A', 'call B', 'FlowDB>A', 'FlowDB>B'] }
+        : boundedModel(variant),
+  whyNoSmallest: prose`This claim depends on the fault script: A crashes while its query runs. If
+    the query had just finished, B would compute it again.`,
 };
 
-/** Each looks again twice. An owner may die at any moment: with a row, after it has paid. */
-function unsafe(variant: string): Smallest {
+/**
+ * Minimal model in which each user polls twice. The owner may crash at any time, even after
+ * computing the result. So `paid-twice` is not checked when a row's owner crashes.
+ */
+function boundedModel(variant: string): MinimalModel {
   const budgets = { timeouts: { 'analyst/poll': 2, 'colleague/poll': 2 } };
   const but =
     { 'row-owner-dies': ['paid-twice'], 'redis-owner-dies': ['waits-for-ever'] }[variant] ?? [];
-  return inStates(build(variant), { budgets, but });
+  return minimalModel(build(variant), { budgets, but });
 }
 
-function build(variant: string): Built {
-  const way = lookUp(WAYS, variant);
-  const { by, dies } = way;
+function build(variant: string): Cluster {
+  const config = lookUp(CONFIGS, variant);
+  const { by, ownerCrashes } = config;
   const isInRedis = by === 'a key';
-  const how = {
-    ...{ by, looksAgain: isInRedis, query: 'Q', takes: query(forSeconds(3, 4)).takes },
-    ...{ database: DATABASE, ...(isInRedis ? { redis: REDIS } : {}) },
+  const options = {
+    by,
+    looksAgain: isInRedis,
+    query: 'Q',
+    takes: query(forSeconds(3, 4)).takes,
+    database: DATABASE,
+    ...(isInRedis ? { redis: REDIS } : {}),
   };
   return {
     nodes: [
-      flowMachineOf2018('A', { ...how, users: { analyst: within(0, 100) } }),
+      flowMachineOf2018('A', { ...options, users: { analyst: within(0, 100) } }),
       ...(isInRedis ? [flowRedis(REDIS)] : []),
       postgres(DATABASE),
-      flowMachineOf2018('B', { ...how, users: { colleague: within(500, 1500) } }),
+      flowMachineOf2018('B', { ...options, users: { colleague: within(500, 1500) } }),
     ],
-    network: ROOM,
-    script: dies ? [at(ms(2000), crash('A'))] : [],
-    claims: claimsOf(lesson, variant, [
+    network: LAN,
+    script: ownerCrashes ? [at(ms(2000), crash('A'))] : [],
+    claims: selectClaims(lesson, variant, [
       paidTwice(),
       waitsForEver(),
       anotherAsks(),

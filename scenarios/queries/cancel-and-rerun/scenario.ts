@@ -1,4 +1,7 @@
-/** A run is cancelled and begun again elsewhere, while its first owner works on. */
+/**
+ * Scenario in which a query is cancelled and rerun in another process while its first owner keeps
+ * working.
+ */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { when } from '../../../sim-core/kernel/script.ts';
@@ -8,11 +11,11 @@ import {
   failedThoughThere,
   oldOwnerEndsNewRun,
 } from '../../../sim-core/protocols/flowkit/state-claims.ts';
-import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, lookUp } from '../../vocabulary.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, minimalModel, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { DATABASE, flowKit, forSeconds, LOOKS_ONCE, REDIS, ROOM, step } from '../flowkit.ts';
+import { DATABASE, flowKit, forSeconds, POLL_ONCE, REDIS, LAN, step } from '../flowkit.ts';
 
 const IS_NUMBERED: Readonly<Record<string, boolean>> = { 'as-built': false, numbered: true };
 
@@ -20,35 +23,37 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
-  whyNoSmallest: 'It rests on time: without it, a query could be cancelled before it is stored.',
+  smallest: buildMinimalModel,
+  whyNoSmallest:
+    'This claim depends on elapsed time: without it, a query could be cancelled before it is ' +
+    'stored.',
 };
 
-function build(variant: string): Built {
+function build(variant: string): Cluster {
   const isNumbered = lookUp(IS_NUMBERED, variant);
   const queries = { Q: query(forSeconds(2, 3)) };
-  const how = { queries, ifNotExists: isNumbered };
+  const options = { queries, ifNotExists: isNumbered };
   return {
     nodes: flowKit(
       {
-        A: { ...how, users: { analyst: [step('store', 'Q', 0, 100)] } },
+        A: { ...options, users: { analyst: [step('store', 'Q', 0, 100)] } },
         B: {
-          ...how,
+          ...options,
           users: { colleague: [step('cancel', 'Q', 1000, 3500), step('rerun', 'Q', 100, 300)] },
         },
       },
       flowRedis(REDIS, { isNumbered }),
     ),
-    network: ROOM,
+    network: LAN,
     script: [
-      // While B makes the table, A may lose its connection to the database.
+      // While B creates the table, A may lose its database connection.
       when(
         { kind: 'begin', node: 'B', type: 'rerun' },
         { type: 'reset', between: ['A', DATABASE] },
         { chance: ratio(1, 2), after: ms(500) },
       ),
     ],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       oldOwnerEndsNewRun(),
       failedThoughThere(),
       aResultIsThere(),
@@ -57,10 +62,13 @@ function build(variant: string): Built {
   };
 }
 
-/** No connection breaks: without time, a query could be cancelled before it is stored. */
-function smallest(variant: string): Smallest {
-  const timeouts = { ...LOOKS_ONCE, 'colleague/poll': 1 };
-  return inStates(build(variant), {
+/**
+ * Minimal model without broken connections. It omits `failed-though-there`, because without elapsed
+ * time a query could be cancelled before it is stored.
+ */
+function buildMinimalModel(variant: string): MinimalModel {
+  const timeouts = { ...POLL_ONCE, 'colleague/poll': 1 };
+  return minimalModel(build(variant), {
     script: [],
     budgets: { timeouts },
     but: ['failed-though-there'],

@@ -1,4 +1,7 @@
-/** Some who need a result, just when its query begins; the variants differ in how they look. */
+/**
+ * Scenario in which several users need a result just as its query starts. The variants differ in
+ * how they read the state.
+ */
 import { seconds } from '../../../sim-core/base/time.ts';
 import {
   aResultIsThere,
@@ -7,9 +10,17 @@ import {
   returnedWithoutResult,
 } from '../../../sim-core/protocols/flowkit/claims.ts';
 import { query } from '../../../sim-core/protocols/flowkit/index.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
-import { answersAtOnce, flowKit, forSeconds, looksOnce, ROOM, smallest, step } from '../flowkit.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
+import {
+  eagerRedisReplies,
+  flowKit,
+  forSeconds,
+  withSinglePoll,
+  LAN,
+  searchSettings,
+  step,
+} from '../flowkit.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -25,26 +36,29 @@ export const scenario: Scenario = {
   smallest(variant) {
     const config = {
       ...build(variant, ['T1']),
-      ...smallest(['A'], ['T1'], answersAtOnce(['A'])),
+      ...searchSettings(['A'], ['T1'], eagerRedisReplies(['A'])),
     };
-    return variant === 'one-read' ? config : looksOnce(config);
+    return variant === 'one-read' ? config : withSinglePoll(config);
   },
 };
 
-/** Each asks when D is about to begin: the pool’s only thread is busy for a second before. */
-function build(variant: string, askers: readonly string[]): Built {
+/**
+ * Each user asks when D is about to start. The pool's only thread is busy for one second before
+ * that.
+ */
+function build(variant: string, userNames: readonly string[]): Cluster {
   const reads = lookUp(READS, variant);
   const queries = { P: query(forSeconds(1)), D: query(forSeconds(2, 3)) };
-  const asking = askers.map((name) => [name, [step('get', 'D', 1000, 1040)]] as const);
+  const userSteps = userNames.map((name) => [name, [step('get', 'D', 1000, 1040)]] as const);
   const users = {
     analyst: [step('store', 'P', 0, 2), step('store', 'D', 5, 10)],
-    ...Object.fromEntries(asking),
+    ...Object.fromEntries(userSteps),
   };
   return {
     nodes: flowKit({ A: { queries, users, reads, threads: 1, isAlone: true } }),
-    network: ROOM,
+    network: LAN,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       returnedWithoutResult(),
       paidTwice(),
       isAccepted(),

@@ -1,4 +1,7 @@
-/** A dies while it executes Q, and comes back; B executes P, and somebody waits for Q. */
+/**
+ * Scenario in which A crashes while executing Q and then restarts. B executes P, and a user waits
+ * for Q.
+ */
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
 import { crash, pause, restart, resume } from '../../../sim-core/network/faults.ts';
@@ -9,48 +12,50 @@ import {
 } from '../../../sim-core/protocols/flowkit/claims.ts';
 import { flowRedis, query } from '../../../sim-core/protocols/flowkit/index.ts';
 import { oldOwnerEndsNewRun } from '../../../sim-core/protocols/flowkit/state-claims.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { flowKit, forSeconds, REDIS, ROOM, step } from '../flowkit.ts';
+import { flowKit, forSeconds, REDIS, LAN, step } from '../flowkit.ts';
 
-interface Way {
-  /** Whether a process that starts takes all that is underway for left behind. */
-  readonly tidies: boolean;
-  /** In milliseconds. */
+interface VariantConfig {
+  /**
+   * True if a process resets all unfinished queries at startup, assuming that they are orphaned.
+   */
+  readonly resetsAtStartup: boolean;
+  /** Lease duration in milliseconds. */
   readonly lease: number | null;
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
-  'as-built': { tidies: false, lease: null },
-  'reset-at-start': { tidies: true, lease: null },
-  lease: { tidies: false, lease: 1500 },
+const CONFIGS: Readonly<Record<string, VariantConfig>> = {
+  'as-built': { resetsAtStartup: false, lease: null },
+  'reset-at-start': { resetsAtStartup: true, lease: null },
+  lease: { resetsAtStartup: false, lease: 1500 },
 };
 
 export const scenario: Scenario = { lesson, question, build, whyNoSmallest };
 
-function build(variant: string): Built {
-  const way = lookUp(WAYS, variant);
-  const { tidies, lease } = way;
+function build(variant: string): Cluster {
+  const config = lookUp(CONFIGS, variant);
+  const { resetsAtStartup, lease } = config;
   const isNumbered = lease !== null;
   const queries = { Q: query(forSeconds(2, 3)), P: query(forSeconds(5, 6)) };
-  const how = { queries, lease, ifNotExists: isNumbered };
-  const tidy = tidies ? [step('tidy', '', 0, 10)] : [];
-  // B is slow as well: its lease on P ends while it stands still, and A makes P anew.
-  const slow = isNumbered ? [at(ms(2000), pause('B')), at(ms(4600), resume('B'))] : [];
-  const also = isNumbered ? [step('store', 'P', 1000, 1600)] : [];
+  const options = { queries, lease, ifNotExists: isNumbered };
+  const tidy = resetsAtStartup ? [step('tidy', '', 0, 10)] : [];
+  // In the lease variant, B is paused. Its lease on P expires meanwhile, and A computes P again.
+  const pauseOfB = isNumbered ? [at(ms(2000), pause('B')), at(ms(4600), resume('B'))] : [];
+  const storeP = isNumbered ? [step('store', 'P', 1000, 1600)] : [];
   return {
     nodes: flowKit(
       {
         A: {
-          ...how,
+          ...options,
           users: {
-            analyst: [...tidy, step('store', 'Q', 10, 50), ...also, step('get', 'P', 100, 3000)],
+            analyst: [...tidy, step('store', 'Q', 10, 50), ...storeP, step('get', 'P', 100, 3000)],
           },
         },
         B: {
-          ...how,
+          ...options,
           users: {
             colleague: [step('get', 'Q', 1500, 2500)],
             other: [step('store', 'P', 200, 600)],
@@ -59,9 +64,9 @@ function build(variant: string): Built {
       },
       flowRedis(REDIS, { isNumbered }),
     ),
-    network: ROOM,
-    script: [at(ms(1200), crash('A')), at(ms(2600), restart('A')), ...slow],
-    claims: claimsOf(lesson, variant, [
+    network: LAN,
+    script: [at(ms(1200), crash('A')), at(ms(2600), restart('A')), ...pauseOfB],
+    claims: selectClaims(lesson, variant, [
       waitsForEver(),
       paidTwice(),
       oldOwnerEndsNewRun(),
@@ -73,7 +78,7 @@ function build(variant: string): Built {
 
 function whyNoSmallest(variant: string): string {
   if (variant === 'lease') {
-    return 'It rests on time: a lease has to end when its owner is dead, and not before.';
+    return 'This claim depends on elapsed time: a lease must not expire before its owner crashes.';
   }
-  return 'It rests on a script: A dies while it executes Q, and comes back at a certain moment.';
+  return 'This claim depends on the fault script: A crashes during Q and restarts at a set time.';
 }

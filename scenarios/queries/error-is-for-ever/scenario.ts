@@ -1,4 +1,4 @@
-/** A process loses its connection to the database, once, while it runs the query. */
+/** Scenario in which a process loses its database connection once while it runs the query. */
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
 import { errorForAResult, isAccepted } from '../../../sim-core/protocols/flowkit/claims.ts';
@@ -6,11 +6,11 @@ import { clientHasTheResult } from '../../../sim-core/protocols/flowkit/http-cla
 import { flowApi, query } from '../../../sim-core/protocols/flowkit/index.ts';
 import { NEVER_RUN_AGAIN } from '../../../sim-core/protocols/flowkit/claim-words.ts';
 import { acceptedAndNeverRun } from '../../../sim-core/protocols/flowkit/state-claims.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp, prose, within } from '../../vocabulary.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, lookUp, prose, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { DATABASE, flowKit, forSeconds, ROOM } from '../flowkit.ts';
+import { DATABASE, flowKit, forSeconds, LAN } from '../flowkit.ts';
 import { API, client } from '../http.ts';
 
 const RETRIES_FAILED: Readonly<Record<string, boolean>> = {
@@ -22,11 +22,11 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  whyNoSmallest: prose`It rests on time: the connection to the database has to be back before the
-    client’s third try.`,
+  whyNoSmallest: prose`This claim depends on elapsed time: the database connection must be restored
+    before the client’s third attempt.`,
 };
 
-function build(variant: string): Built {
+function build(variant: string): Cluster {
   const retriesFailed = lookUp(RETRIES_FAILED, variant);
   const queries = { Q: query(forSeconds(2, 3)) };
   return {
@@ -35,9 +35,9 @@ function build(variant: string): Built {
       flowApi(API, { flowmachines: ['A'] }),
       ...flowKit({ A: { queries, users: {}, serves: true, retriesFailed } }),
     ],
-    network: ROOM,
+    network: LAN,
     script: [at(ms(1500), { type: 'reset', between: ['A', DATABASE] })],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       { ...acceptedAndNeverRun('run'), ...NEVER_RUN_AGAIN },
       errorForAResult(),
       isAccepted('run'),

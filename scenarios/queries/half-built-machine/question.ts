@@ -1,38 +1,42 @@
-/** Two processes and a new query, whose entry is not written in one go. */
-import type { Played } from '../../../sim-core/run/played.ts';
+/** Question: does a new query run if two processes race to write its entry non-atomically? */
+import type { RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Answer, type Question } from '../../vocabulary.ts';
-import { longApart } from '../long-apart.ts';
+import { formatLongGap } from '../format-gap.ts';
 
 export const question: Question = {
   stop: { kind: 'begin' },
 
   ask: () => ({
-    text: prose`A and B come across the same new query. To enter it in the list takes a dozen
-      commands, and either of them may do that: will the query run?`,
+    text: prose`A and B encounter the same new query. Registering the query takes a dozen commands,
+      and either process may do that. Will the query run?`,
     choices: [
-      { text: 'Yes, one enters it, and the other one finds it', because: 'They share the list.' },
-      { text: 'Yes, and both enter it', because: 'They write the same, so it does no harm.' },
-      { text: 'No, never', because: 'One may find an entry that is half written.' },
+      { text: 'Yes, one registers it and the other finds it', because: 'They share the registry.' },
+      {
+        text: 'Yes, and both register it',
+        because: 'They write the same data, so it does no harm.',
+      },
+      { text: 'No, never', because: 'One may find a half-written entry.' },
     ],
   }),
 
   tell(run) {
     const ran = run.first({ kind: 'fact', type: 'executed' });
-    if (!ran) return stuck(run);
+    if (!ran) return explainNeverRun(run);
     const writes = ['A', 'B'].flatMap(
       (node) => run.first({ kind: 'send', node, type: 'HSET' }) ?? [],
     );
-    const [one, other] = writes;
+    const [firstWrite, secondWrite] = writes;
     return {
-      right: other ? 1 : 0,
-      happened: other ? 'The query ran, and both had entered it.' : 'The query ran.',
-      because: other
-        ? prose`Each of them looked before there was anything in the list. So both wrote the whole
-          entry, and all of it was there when B needed it.`
-        : prose`${one?.node ?? ''} entered it, and the other one came when there was all that it
-          needed. A few milliseconds earlier there might have been only half of it.`,
-      decides: other ?? one ?? null,
-      label: other ? 'Both write the entry' : `${one?.node ?? ''} writes the entry`,
+      right: secondWrite ? 1 : 0,
+      happened: secondWrite ? 'The query ran, and both had registered it.' : 'The query ran.',
+      because: secondWrite
+        ? prose`Both checked before the registry had anything for the query. So both wrote the whole
+          entry, and it was complete when B needed it.`
+        : prose`${firstWrite?.node ?? ''} registered it, and everything that the other process
+          needed was written in time. A few milliseconds earlier, the entry might have been
+          incomplete.`,
+      decides: secondWrite ?? firstWrite ?? null,
+      label: secondWrite ? 'Both write the entry' : `${firstWrite?.node ?? ''} writes the entry`,
       shows: ran,
     };
   },
@@ -45,27 +49,30 @@ export const question: Question = {
   },
 };
 
-/** B finds a state and sends its events, of which one is not in the table yet. */
-function stuck(run: Played): Answer {
+/**
+ * Explains a run in which B finds a state and sends an event that is not in the transition table
+ * yet.
+ */
+function explainNeverRun(run: RunHistory): Answer {
   const events = ['queue', 'execute'].map((script) => ({
     script,
     sent: run.first({ kind: 'deliver', node: 'Redis', type: 'EVAL', data: { script } }),
     there: run.first({ kind: 'fact', type: 'committed', data: { key: `Q-state:${script}` } }),
   }));
-  const refused = events.find(({ sent, there }) => {
+  const rejected = events.find(({ sent, there }) => {
     return sent !== null && (there === null || sent.index < there.index);
   });
-  const { script = '', sent = null, there = null } = refused ?? {};
+  const { script = '', sent = null, there = null } = rejected ?? {};
   return {
     right: 2,
-    happened: 'The query was accepted, and will never run.',
+    happened: 'The query was accepted but will never run.',
     because: there
-      ? prose`B found that there was an entry, and sent the event \`${script}\`. But A wrote that
-        event into the list ${longApart(sent, there)} later, so it was refused.`
-      : prose`B found that there was an entry, and sent the event \`${script}\`. But A had died
-        before it could write that event into the list, so it was refused.`,
+      ? prose`B found an entry and sent the event \`${script}\`. But A wrote that transition
+        ${formatLongGap(sent, there)} later, so the event was rejected.`
+      : prose`B found an entry and sent the event \`${script}\`. But A had crashed before writing
+        that transition, so the event was rejected.`,
     decides: sent,
-    label: `${script} is refused`,
+    label: `${script} is rejected`,
     shows: sent,
   };
 }

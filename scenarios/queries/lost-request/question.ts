@@ -1,64 +1,64 @@
-/** A server restarts when it is asked. */
-import { earlierOf, type Played } from '../../../sim-core/run/played.ts';
+/** Question: does a client get a reply if the server restarts around the time of the request? */
+import { pickEarlier, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Answer, type Question } from '../../vocabulary.ts';
 
-const DIES = { kind: 'crash', node: 'A' } as const;
-const ASKS = { kind: 'begin', node: 'C', type: 'run' } as const;
+const CRASH = { kind: 'crash', node: 'A' } as const;
+const REQUEST = { kind: 'begin', node: 'C', type: 'run' } as const;
 
 export const question: Question = {
-  stop: (run) => earlierOf(run.first(ASKS), run.first(DIES)),
+  stop: (run) => pickEarlier(run.first(REQUEST), run.first(CRASH)),
 
   ask: () => ({
-    text: prose`FlowAPI passes C’s request on to A, which restarts at about that time. Will C get an
-      answer?`,
+    text: prose`FlowAPI forwards client C’s request to server A, which restarts at about the same
+      time. Will C get a reply?`,
     choices: [
-      { text: 'Yes, when A is back', because: 'The request waits for A.' },
-      { text: 'Yes, when A is asked a second time', because: 'The silence may be noticed.' },
+      { text: 'Yes, once A has restarted', because: 'The request is queued for A.' },
+      { text: 'Yes, after a retry', because: 'The missing reply may be noticed.' },
       { text: 'No, never', because: 'The request may be lost with A’s memory.' },
     ],
   }),
 
   tell(run) {
     const end = run.first({ kind: 'end', node: 'C', type: 'get', why: 'ok' });
-    const again = run.first({ kind: 'timerFired', type: 'patience' });
-    if (!end) return unanswered(run);
-    if (again) {
+    const retry = run.first({ kind: 'timerFired', type: 'patience' });
+    if (!end) return explainNoReply(run);
+    if (retry) {
       return {
         right: 1,
-        happened: 'C got its answer, because A was asked again.',
-        because: prose`${again.node === 'Broker' ? 'The broker' : again.node} still had the request.
-          When there was no answer for two seconds, it sent the request again.`,
-        decides: again,
-        label: `${again.node} asks again`,
+        happened: 'C got its reply, because the request was resent.',
+        because: prose`${retry.node === 'Broker' ? 'The broker' : retry.node} still had the request,
+          and resent it after two seconds without a reply.`,
+        decides: retry,
+        label: `${retry.node} retries`,
         shows: end,
       };
     }
     return {
       right: 0,
-      happened: 'C got its answer when A was back.',
-      because: prose`A went down when there was no request in its memory. The next one waited in
-        FlowAPI, and was sent when A was back.`,
-      decides: run.first(DIES),
-      label: 'A has no request in its memory',
+      happened: 'C got its reply after A restarted.',
+      because: prose`A had no request in memory when it crashed. The next request was queued in
+        FlowAPI and sent when A restarted.`,
+      decides: run.first(CRASH),
+      label: 'A has no request in memory',
       shows: end,
     };
   },
 
   often: {
-    ask: 'In how many of 100 runs does C never get an answer?',
+    ask: 'In how many of 100 runs does C never get a reply?',
     counts: [2],
-    yes: 'left C without an answer',
-    no: 'answered',
+    yes: 'left C without a reply',
+    no: 'gave C a reply',
   },
 };
 
-function unanswered(run: Played): Answer {
+function explainNoReply(run: RunHistory): Answer {
   return {
     right: 2,
-    happened: 'C will never get an answer.',
-    because: prose`A had received the request, and had not answered it yet. The restart lost it, and
-      FlowAPI waits for ever.`,
-    decides: run.first(DIES),
+    happened: 'C will never get a reply.',
+    because: prose`A had received the request but not yet replied. The restart lost the request, and
+      FlowAPI waits forever.`,
+    decides: run.first(CRASH),
     label: 'C’s request is lost',
     shows: null,
   };

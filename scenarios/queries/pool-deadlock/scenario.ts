@@ -1,4 +1,4 @@
-/** Queries that need one other, and a pool with few threads. */
+/** Scenario in which several queries depend on one query and share a small thread pool. */
 import { seconds } from '../../../sim-core/base/time.ts';
 import {
   aResultIsThere,
@@ -7,19 +7,19 @@ import {
   paidTwice,
 } from '../../../sim-core/protocols/flowkit/claims.ts';
 import { query, type Queries } from '../../../sim-core/protocols/flowkit/index.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
-import { flowKit, forSeconds, looksOnce, ROOM, smallest, step } from '../flowkit.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
+import { flowKit, forSeconds, withSinglePoll, LAN, searchSettings, step } from '../flowkit.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
-  /** Beyond the pool’s usual size, of threads and of queries. */
+interface VariantConfig {
+  /** Number of threads and of queries to add to the default. */
   readonly more: number;
   readonly stores: 'dependencies first' | 'the query alone';
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
+const CONFIGS: Readonly<Record<string, VariantConfig>> = {
   'any-order': { more: 0, stores: 'the query alone' },
   'one-more-thread': { more: 1, stores: 'the query alone' },
   'dependencies-first': { more: 0, stores: 'dependencies first' },
@@ -30,20 +30,20 @@ export const scenario: Scenario = {
   question,
   build: (variant, { threads = 2 }: Parameters) => build(variant, threads, ['Q1', 'Q2', 'Q3']),
   smallest(variant) {
-    // Its deadlock takes one more query.
+    // This variant's deadlock needs one more query than the minimal model has.
     if (variant === 'one-more-thread') return null;
-    const config = { ...build(variant, 1, ['Q1']), ...smallest(['A']) };
-    return variant === 'dependencies-first' ? config : looksOnce(config);
+    const config = { ...build(variant, 1, ['Q1']), ...searchSettings(['A']) };
+    return variant === 'dependencies-first' ? config : withSinglePoll(config);
   },
 };
 
-/** @param names of queries that need D; the last of them is for one more thread */
-function build(variant: string, threads: number, all: readonly string[]): Built {
-  const way = lookUp(WAYS, variant);
-  const { more, stores } = way;
-  const names = all.slice(0, 2 + more);
-  const needing = names.map((name) => [name, query(forSeconds(1, 2), 'D')] as const);
-  const queries: Queries = { D: query(forSeconds(1, 2)), ...Object.fromEntries(needing) };
+/** @param dependentNames the queries that need D. Only the extra-thread variant uses the last. */
+function build(variant: string, threads: number, dependentNames: readonly string[]): Cluster {
+  const variantConfig = lookUp(CONFIGS, variant);
+  const { more, stores } = variantConfig;
+  const names = dependentNames.slice(0, 2 + more);
+  const dependents = names.map((name) => [name, query(forSeconds(1, 2), 'D')] as const);
+  const queries: Queries = { D: query(forSeconds(1, 2)), ...Object.fromEntries(dependents) };
   const users = {
     ...Object.fromEntries(
       names.map((name) => [`analyst${name.slice(1)}`, [step('store', name, 0, 60)]]),
@@ -52,9 +52,14 @@ function build(variant: string, threads: number, all: readonly string[]): Built 
   };
   return {
     nodes: flowKit({ A: { queries, users, stores, threads: threads + more, isAlone: true } }),
-    network: ROOM,
+    network: LAN,
     script: [],
-    claims: claimsOf(lesson, variant, [deadlock(), paidTwice(), isAccepted(), aResultIsThere()]),
+    claims: selectClaims(lesson, variant, [
+      deadlock(),
+      paidTwice(),
+      isAccepted(),
+      aResultIsThere(),
+    ]),
     ends: seconds(15),
   };
 }

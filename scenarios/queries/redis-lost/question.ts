@@ -1,83 +1,88 @@
-/** The list of who does what is lost, and B wants what A is working on. */
-import { timeFrom } from '../../../sim-core/run/played.ts';
+/** Question: what does B do if it needs A's query after the registry is lost? */
+import { timeFrom } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { longApart } from '../long-apart.ts';
+import { formatLongGap } from '../format-gap.ts';
 
 const LOST = { kind: 'crash', node: 'Redis' } as const;
 const DONE = { kind: 'fact', type: 'executed', data: { request: 'Q' } } as const;
 
-const WHEN_B_ASKED = { title: 'When B asked, from when A was done', unit: 'ms' } as const;
+const WHEN_B_ASKED = { title: 'Time of B’s request, relative to A finishing', unit: 'ms' } as const;
 
-/** Why B cannot see that A is at work, where it is. */
+/** Reasons why B cannot see A's query, for the variants in which A is still running the query. */
 const NOT_LISTED: Readonly<Record<string, string>> = {
-  flushed: 'The list was empty when it came back',
-  'failed-over': 'The copy of the list that took over had never heard of Q',
-  'resync-too-early': 'Only finished queries had been entered in the list again',
+  flushed: 'The registry was empty after the restart',
+  'failed-over': 'The replica that took over had no record of Q',
+  'resync-too-early': 'Only finished queries had been registered again',
 };
 
 export const question: Question = {
   stop: (run) => run.events[(run.first(LOST)?.index ?? -2) + 1] ?? null,
 
   ask(run) {
-    const did = run.first(DONE) ? 'has worked out Q' : 'is working on Q';
+    const activity = run.first(DONE) ? 'has computed Q' : 'is running Q';
     return {
-      text: prose`A ${did}, and the list that says so has just been lost. B wants the result of Q,
-        too: what will it do?`,
+      text: prose`A ${activity}, and the registry that records this has just been lost. B also wants
+        the result of Q. What will B do?`,
       choices: [
-        { text: 'It will get A’s result', because: 'The list is lost, but not A’s work.' },
-        { text: 'It will work on Q itself', because: 'Nothing says that A does it.' },
-        { text: 'It will get an error', because: 'Nothing works without the list.' },
+        { text: 'It will get A’s result', because: 'The registry is lost, but A’s work is not.' },
+        { text: 'It will run Q itself', because: 'Nothing shows that A is running Q.' },
+        { text: 'It will get an error', because: 'Nothing works without the registry.' },
       ],
     };
   },
 
   tell(run) {
-    const asks = run.first({ kind: 'begin', node: 'B', data: { key: 'Q' } });
+    const request = run.first({ kind: 'begin', node: 'B', data: { key: 'Q' } });
     const done = run.first(DONE);
-    const moment = { decides: asks, measure: timeFrom(done, asks) };
+    const moment = { decides: request, measure: timeFrom(done, request) };
     const fails = run.first({ kind: 'end', node: 'B', why: 'fail' });
     if (fails) {
       return {
         right: 2,
-        happened: 'B got an error, although A was still at work.',
-        because: 'B looks at the list first, and there is none: Redis was not restarted.',
-        label: 'B finds no list',
-        ...{ shows: fails, ...moment },
+        happened: 'B got an error, although A was still working.',
+        because:
+          'B checks the registry first, and the registry is unavailable because Redis was not ' +
+          'restarted.',
+        label: 'B cannot reach the registry',
+        shows: fails,
+        ...moment,
       };
     }
-    const works =
+    const rerun =
       run.first({ kind: 'fact', type: 'wants', data: { by: 'B: Q' } }) ??
       run.first({ kind: 'begin', node: 'FlowDB', type: 'SELECT' });
-    const by = longApart(done, asks);
+    const gap = formatLongGap(done, request);
     const notListed = NOT_LISTED[run.variant];
-    if (works) {
+    if (rerun) {
       return {
         right: 1,
-        happened: 'B began to work on Q itself.',
+        happened: 'B started running Q itself.',
         because: notListed
-          ? `${notListed}, and B asked ${by} before A’s table was there.`
-          : 'Q’s table was there, but B asked the list, and the list was empty.',
-        label: 'B finds no Q on the list',
-        ...{ shows: works, ...moment },
+          ? `${notListed}, and B asked ${gap} before A’s table existed.`
+          : 'Q’s table existed, but B checked the registry, which was empty.',
+        label: 'B does not find Q in the registry',
+        shows: rerun,
+        ...moment,
       };
     }
     return {
       right: 0,
       happened: 'B got A’s result.',
       because: notListed
-        ? `A’s table was there ${by} before B asked. Had B asked earlier, both would have made it.`
-        : 'All queries whose tables are there had been entered in the list again.',
-      label: 'A’s table is there',
-      ...{ shows: run.last({ kind: 'end', node: 'B', type: 'get' }), ...moment },
+        ? `A’s table appeared ${gap} before B asked. If B had asked earlier, both would have run Q.`
+        : 'All queries whose tables exist had been registered again.',
+      label: 'A’s table exists',
+      shows: run.last({ kind: 'end', node: 'B', type: 'get' }),
+      ...moment,
     };
   },
 
   often: (variant) => ({
-    ask: 'In how many of 100 runs does B work on Q itself?',
+    ask: 'In how many of 100 runs does B run Q itself?',
     counts: [1],
-    yes: 'worked on it itself',
+    yes: 'ran it in B',
     no: 'got A’s result',
-    // Elsewhere it makes no difference when B asks.
+    // In the other variants, the time of B's request does not matter.
     ...(NOT_LISTED[variant] ? { by: WHEN_B_ASKED } : {}),
   }),
 };

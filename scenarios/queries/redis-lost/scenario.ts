@@ -1,4 +1,4 @@
-/** A works on Q when Redis loses what it had; B wants Q as well. */
+/** Scenario in which Redis loses its data while A runs Q, and B also wants Q. */
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
 import { at, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
@@ -10,17 +10,17 @@ import {
 } from '../../../sim-core/protocols/flowkit/claims.ts';
 import { flowRedis, query, type Step } from '../../../sim-core/protocols/flowkit/index.ts';
 import { twoOwners } from '../../../sim-core/protocols/flowkit/state-claims.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp, prose } from '../../vocabulary.ts';
-import { flowKit, forSeconds, REDIS, ROOM, step } from '../flowkit.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, lookUp, prose } from '../../vocabulary.ts';
+import { flowKit, forSeconds, REDIS, LAN, step } from '../flowkit.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
 const COPY = 'copy';
 
-interface Way {
+interface VariantConfig {
   readonly script: readonly ScriptedFault[];
-  /** How long Q takes, in seconds. */
+  /** Duration of Q, in seconds. */
   readonly takes: readonly [number, number];
   readonly colleague: readonly Step[];
   readonly operator?: readonly Step[];
@@ -29,27 +29,32 @@ interface Way {
 
 const LONG = [3, 4] as const;
 const EMPTIED = [at(ms(1500), crash(REDIS)), at(ms(1550), restart(REDIS))];
-/** B wants Q: it stores it, and waits for the result. */
+/** B stores Q and waits for the result. */
 const STORES = [step('store', 'Q', 1600, 5000), step('get', 'Q', 10, 50)];
 const GETS = [step('get', 'Q', 2000, 4000)];
 
-const WAYS: Readonly<Record<string, Way>> = {
+const CONFIGS: Readonly<Record<string, VariantConfig>> = {
   flushed: { script: EMPTIED, takes: LONG, colleague: STORES },
   'failed-over': {
-    // The copy hears of no write from the beginning on.
+    // The replica is partitioned from the start and receives no writes.
     script: [at(0, isolate(COPY)), at(ms(1500), crash(REDIS)), at(ms(1501), heal())],
-    ...{ takes: LONG, hasCopy: true },
-    // It has a connection from before: its client hears of the change.
+    takes: LONG,
+    hasCopy: true,
+    // An earlier query opens B's connection, so its Redis client notices the failover.
     colleague: [step('store', 'R', 100, 200), ...STORES],
   },
   down: { script: [at(ms(1500), crash(REDIS))], takes: LONG, colleague: GETS },
   forgotten: { script: EMPTIED, takes: [1, 1.2], colleague: GETS },
   resync: {
-    ...{ script: EMPTIED, takes: [1, 1.2], colleague: GETS },
+    script: EMPTIED,
+    takes: [1, 1.2],
+    colleague: GETS,
     operator: [step('resync', '', 1600, 1700)],
   },
   'resync-too-early': {
-    ...{ script: EMPTIED, takes: LONG, colleague: STORES },
+    script: EMPTIED,
+    takes: LONG,
+    colleague: STORES,
     operator: [step('resync', '', 1600, 1700)],
   },
 };
@@ -58,13 +63,13 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  whyNoSmallest: prose`It rests on a script: whether Redis fails while the query runs or after it is
-    what the variants differ in.`,
+  whyNoSmallest: prose`This claim depends on the fault script: the variants differ in whether Redis
+    fails during the query or after it.`,
 };
 
-function build(variant: string): Built {
-  const way = lookUp(WAYS, variant);
-  const { script, takes, colleague, operator, hasCopy = false } = way;
+function build(variant: string): Cluster {
+  const config = lookUp(CONFIGS, variant);
+  const { script, takes, colleague, operator, hasCopy = false } = config;
   const queries = { Q: query(forSeconds(...takes)), R: query(forSeconds(0.2)) };
   const servers = hasCopy ? { redisCopy: COPY } : {};
   // Released links depend on a replica that rejects every script.
@@ -82,9 +87,9 @@ function build(variant: string): Built {
       ),
       ...copy,
     ],
-    network: ROOM,
+    network: LAN,
     script,
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       twoOwners(),
       paidTwice(),
       errorForAResult(),

@@ -1,4 +1,6 @@
-/** A query over HTTP, from `run` to `get`, with one process behind FlowAPI or two. */
+/**
+ * Scenario with one query over HTTP, from `run` to `get`, and one or two processes behind FlowAPI.
+ */
 import { seconds } from '../../../sim-core/base/time.ts';
 import { isAccepted, paidTwice } from '../../../sim-core/protocols/flowkit/claims.ts';
 import {
@@ -7,33 +9,36 @@ import {
   twoJobs,
 } from '../../../sim-core/protocols/flowkit/http-claims.ts';
 import { flowApi, query } from '../../../sim-core/protocols/flowkit/index.ts';
-import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
-import { flowKit, forSeconds, LOOKS_ONCE, ROOM } from '../flowkit.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, minimalModel, lookUp, within } from '../../vocabulary.ts';
+import { flowKit, forSeconds, POLL_ONCE, LAN } from '../flowkit.ts';
 import { API, client } from '../http.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
+interface VariantConfig {
   readonly clients: readonly string[];
   readonly machines: readonly string[];
   readonly isKeptInProcess: boolean;
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
+const CONFIGS: Readonly<Record<string, VariantConfig>> = {
   'one-backend': { clients: ['C'], machines: ['A'], isKeptInProcess: false },
   'equal-requests': { clients: ['C', 'D'], machines: ['A'], isKeptInProcess: false },
   'in-the-process': { clients: ['C'], machines: ['A', 'B'], isKeptInProcess: true },
   'in-redis': { clients: ['C'], machines: ['A', 'B'], isKeptInProcess: false },
 };
 
-export const scenario: Scenario = { lesson, question, build, smallest };
+export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
 
-function build(variant: string): Built {
-  const way = lookUp(WAYS, variant);
-  const { clients, machines, isKeptInProcess } = way;
+function build(variant: string): Cluster {
+  const config = lookUp(CONFIGS, variant);
+  const { clients, machines, isKeptInProcess } = config;
   const machine = {
-    ...{ queries: { Q: query(forSeconds(2, 3)) }, users: {}, serves: true, isKeptInProcess },
+    queries: { Q: query(forSeconds(2, 3)) },
+    users: {},
+    serves: true,
+    isKeptInProcess,
   };
   return {
     nodes: [
@@ -41,9 +46,9 @@ function build(variant: string): Built {
       flowApi(API, { flowmachines: machines }),
       ...flowKit(Object.fromEntries(machines.map((name) => [name, machine]))),
     ],
-    network: ROOM,
+    network: LAN,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       unknownToTheOtherBackend(),
       twoJobs(),
       paidTwice(),
@@ -54,10 +59,13 @@ function build(variant: string): Built {
   };
 }
 
-/** As it is, but a client polls three times at most; of two clients, each polls once. */
-function smallest(variant: string): Smallest {
+/**
+ * The full scenario, except that a client polls at most three times. With two clients, each polls
+ * once.
+ */
+function buildMinimalModel(variant: string): MinimalModel {
   const polls = variant === 'equal-requests' ? 0 : 2;
-  return inStates(build(variant), {
-    budgets: { timeouts: { ...LOOKS_ONCE, 'program/poll': polls } },
+  return minimalModel(build(variant), {
+    budgets: { timeouts: { ...POLL_ONCE, 'program/poll': polls } },
   });
 }

@@ -1,6 +1,7 @@
 /**
- * S1 leads: its timers are the shortest. S3 loses touch with it, in one of four ways: by a wall
- * that falls again, or because an operator removes it. Nothing ever befalls the others.
+ * Disruptive server scenario. S1 has the shortest timeouts and becomes leader. S3 loses contact
+ * with S1, through a temporary partition or because an operator removes S3. Either way, S3's log
+ * may be up to date or behind, so there are four cases. The other servers suffer no faults.
  */
 import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
@@ -11,12 +12,17 @@ import { aCommandCommits } from '../../../sim-core/protocols/raft/claims/commit-
 import { healthyLeaderDeposed } from '../../../sim-core/protocols/raft/claims/disruption-claims.ts';
 import { raftClient, raftServer, register } from '../../../sim-core/protocols/raft/index.ts';
 import type { RaftOptions } from '../../../sim-core/protocols/raft/index.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, prose, within } from '../../vocabulary.ts';
-import { datagrams, FOR_EVER, serversNamed, USUAL_TIMES, writes } from '../cluster.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, prose, within } from '../../vocabulary.ts';
+import { datagrams, FOREVER, serverNames, DEFAULT_TIMES, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { smallCluster, SUCCESSION } from '../small-cluster.ts';
+import { smallCluster, SUCCESSION } from '../minimal-model.ts';
 
 const RULES: Readonly<Record<string, Pick<RaftOptions, 'refusesVotesWhileLed' | 'preVote'>>> = {
   plain: {},
@@ -26,68 +32,81 @@ const RULES: Readonly<Record<string, Pick<RaftOptions, 'refusesVotesWhileLed' | 
 };
 
 interface Story {
-  /** Else it is removed. */
-  readonly comesBack: boolean;
-  /** S3 has all that the others have. */
+  /** True if S3 is partitioned and rejoins, false if it is removed. */
+  readonly rejoins: boolean;
+  /** True if S3 has every entry that the others have. */
   readonly isUpToDate: boolean;
 }
 
-/** By the parameter `story`. */
+/** Indexed by the parameter `story`. */
 const STORIES: readonly Story[] = [
-  { comesBack: true, isUpToDate: true },
-  { comesBack: true, isUpToDate: false },
-  { comesBack: false, isUpToDate: true },
-  { comesBack: false, isUpToDate: false },
+  { rejoins: true, isUpToDate: true },
+  { rejoins: true, isUpToDate: false },
+  { rejoins: false, isUpToDate: true },
+  { rejoins: false, isUpToDate: false },
 ];
 
-/** A's first command is on all servers by then. */
-const LOST = ms(400);
+/** Time at which S3 loses contact. All servers have A's first command by then. */
+const CONTACT_LOST_AT = ms(400);
 
 export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
-  whyNoSmallest: prose`It rests on time: the others refuse S3 only as long as heartbeats reach them
-    within their time-out.`,
+  smallest: buildMinimalModel,
+  whyNoSmallest: prose`This claim depends on elapsed time: the others reject S3 only while
+    heartbeats reach them within their timeout.`,
 };
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const rules = RULES[variant];
   const story = STORIES[parameters['story'] ?? 0];
-  assert(rules !== undefined && story !== undefined, `a way to build ${variant}`);
-  const { comesBack, isUpToDate } = story;
-  const servers = serversNamed(comesBack ? 3 : 4);
+  assert(rules !== undefined && story !== undefined, `unknown variant ${variant}`);
+  const { rejoins, isUpToDate } = story;
+  const servers = serverNames(rejoins ? 3 : 4);
   const options: RaftOptions = {
-    ...{ ...USUAL_TIMES, servers, machine: register(), ...rules },
-    ...(comesBack ? {} : { changes: 'repaired', tellsRemoved: isUpToDate }),
+    ...DEFAULT_TIMES,
+    servers,
+    machine: register(),
+    ...rules,
+    ...(rejoins ? {} : { changes: 'repaired', tellsRemoved: isUpToDate }),
   };
-  const first = { ...options, electionTimeout: { low: ms(100), high: ms(110) } };
-  const returns = LOST + ms(parameters['away'] ?? 600);
-  // Its second command comes while S3 is away.
-  const commands = writes(comesBack && !isUpToDate ? ['1', '2'] : ['1']);
+  const s1Options = { ...options, electionTimeout: { low: ms(100), high: ms(110) } };
+  const healsAt = CONTACT_LOST_AT + ms(parameters['away'] ?? 600);
+  // A sends its second command while S3 is isolated.
+  const commands = writes(rejoins && !isUpToDate ? ['1', '2'] : ['1']);
   const client = { commands, think: within(200, 250), patience: ms(100) };
   const operator = {
     commands: [{ op: 'RemoveServer', oldServer: 'S3' }],
-    think: { low: LOST, high: LOST },
-    patience: FOR_EVER,
+    think: { low: CONTACT_LOST_AT, high: CONTACT_LOST_AT },
+    patience: FOREVER,
   };
-  const wall: readonly ScriptedFault[] = [at(LOST, isolate('S3')), at(returns, heal())];
+  const isolation: readonly ScriptedFault[] = [
+    at(CONTACT_LOST_AT, isolate('S3')),
+    at(healsAt, heal()),
+  ];
   return {
     nodes: [
       raftClient('A', { ...client, servers }),
-      ...servers.map((name) => raftServer(name, name === 'S1' ? first : options)),
-      ...(comesBack ? [] : [raftClient('O', { ...operator, servers })]),
+      ...servers.map((name) => raftServer(name, name === 'S1' ? s1Options : options)),
+      ...(rejoins ? [] : [raftClient('O', { ...operator, servers })]),
     ],
     network: datagrams(),
-    script: comesBack ? wall : [],
-    claims: claimsOf(lesson, variant, [healthyLeaderDeposed('S3'), aCommandCommits(), ...safety()]),
-    ends: returns + ms(800),
+    script: rejoins ? isolation : [],
+    claims: selectClaims(lesson, variant, [
+      healthyLeaderDeposed('S3'),
+      aCommandCommits(),
+      ...safety(),
+    ]),
+    ends: healsAt + ms(800),
   };
 }
 
-/** For the five properties. Each follower may miss its leader once, whenever that is. */
-function smallest(variant: string): Smallest {
+/**
+ * Minimal model for the five safety properties. Each follower's leader timeout may fire once, at
+ * any point.
+ */
+function buildMinimalModel(variant: string): MinimalModel {
   const timeouts = { 'raft/leaderTimeout': 1 };
   return smallCluster(build(variant, {}), {
     ...SUCCESSION,

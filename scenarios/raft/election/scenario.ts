@@ -1,4 +1,6 @@
-/** Servers and nothing else: how long it takes until one of them leads, if ever. */
+/**
+ * Election scenario. Servers without clients, to show how long it takes to elect a leader, if ever.
+ */
 import type { Range } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { electionSafety, safety } from '../../../sim-core/protocols/raft/claims/claims.ts';
@@ -9,20 +11,25 @@ import {
   splitVote,
 } from '../../../sim-core/protocols/raft/claims/election-claims.ts';
 import { raftServer, register } from '../../../sim-core/protocols/raft/index.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp, prose } from '../../vocabulary.ts';
-import { datagrams, serversNamed } from '../cluster.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, lookUp, prose } from '../../vocabulary.ts';
+import { datagrams, serverNames } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { smallCluster } from '../small-cluster.ts';
+import { smallCluster } from '../minimal-model.ts';
 
-interface Cluster {
+interface ClusterConfig {
   readonly servers: number;
   /** In milliseconds. */
   readonly timeouts: Range;
 }
 
-const CLUSTERS: Readonly<Record<string, Cluster>> = {
+const CLUSTERS: Readonly<Record<string, ClusterConfig>> = {
   'nearly-equal': { servers: 5, timeouts: { low: 150, high: 160 } },
   equal: { servers: 5, timeouts: { low: 150, high: 150 } },
   three: { servers: 3, timeouts: { low: 150, high: 300 } },
@@ -30,14 +37,20 @@ const CLUSTERS: Readonly<Record<string, Cluster>> = {
   five: { servers: 5, timeouts: { low: 150, high: 300 } },
 };
 
-export const scenario: Scenario = { lesson, question, build, smallest, whyNoSmallest };
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest: buildMinimalModel,
+  whyNoSmallest,
+};
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const cluster = lookUp(CLUSTERS, variant);
   const { travel = 20, spread = 0, longer = 0 } = parameters;
   const low = cluster.timeouts.low + longer;
   const high = cluster.timeouts.high + longer + spread;
-  const servers = serversNamed(cluster.servers);
+  const servers = serverNames(cluster.servers);
   const options = {
     servers,
     electionTimeout: { low: ms(low), high: ms(high) },
@@ -48,38 +61,41 @@ function build(variant: string, parameters: Parameters): Built {
     nodes: servers.map((name) => raftServer(name, options)),
     network: datagrams([], { low: ms(1), high: ms(travel) }),
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       splitVote(),
       oneLeader(),
       noLeader(),
       electionsAreHeld(),
       ...safety(),
     ]),
-    // Ten time-outs, however long they are.
+    // Leaves time for ten election timeouts of any length.
     ends: ms(1500 + 10 * longer),
   };
 }
 
 /**
- * Two candidates, once each. Of more than three servers only the votes: no entry arrives, so
- * nothing is asked of logs.
+ * Minimal model: two candidates, one election each. With more than three servers only the votes are
+ * modelled: no entry is delivered, so the claims about logs are not checked.
  */
-function smallest(variant: string): Smallest | null {
+function buildMinimalModel(variant: string): MinimalModel | null {
   if (variant === 'equal') return null;
-  const built = build(variant, {});
-  const names = built.nodes.map(({ name }) => name);
-  const little = { stands: { S1: 1, S2: 1 }, alike: [names.slice(0, 2), names.slice(2)] };
-  if (names.length === 3) return smallCluster(built, { ...little, but: ['split-vote'] });
+  const cluster = build(variant, {});
+  const names = cluster.nodes.map(({ name }) => name);
+  const limits = { stands: { S1: 1, S2: 1 }, symmetric: [names.slice(0, 2), names.slice(2)] };
+  if (names.length === 3) return smallCluster(cluster, { ...limits, but: ['split-vote'] });
   return {
-    ...smallCluster(built, { ...little, endless: ['>:AppendEntries'] }),
+    ...smallCluster(cluster, { ...limits, disabled: ['>:AppendEntries'] }),
     claims: [electionSafety()],
   };
 }
 
 function whyNoSmallest(variant: string): string {
   if (variant === 'equal') {
-    return 'It rests on time: none wins only because all time-outs run out at the same moment.';
+    return (
+      'This claim depends on elapsed time: no candidate wins only because all timers fire at ' +
+      'the same moment.'
+    );
   }
-  return prose`More than three servers have too many states once entries arrive: only their votes
-    are searched.`;
+  return prose`With more than three servers, replicating entries produces too many states, so only
+    the votes are model-checked.`;
 }

@@ -1,50 +1,56 @@
-/** A's command comes a second time, after a long silence. How often does it count? */
-import { apart, earlierOf, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
+/** Question: A retries its command after a long silence. How often is it executed? */
+import {
+  formatGap,
+  pickEarlier,
+  getField,
+  timeFrom,
+  type RunHistory,
+} from '../../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
-const CARRIED_OUT = { kind: 'fact', type: 'executed', data: { request: 'A#1' } } as const;
-const AGAIN = {
+const EXECUTED = { kind: 'fact', type: 'executed', data: { request: 'A#1' } } as const;
+const RETRY = {
   ...({ kind: 'deliver', peer: 'A', type: 'ClientRequest' } as const),
   after: { kind: 'heal' },
 } as const;
 
 export const question: Question = {
-  stop: AGAIN,
+  stop: RETRY,
 
   ask(run) {
-    const silent = apart(run.first(CARRIED_OUT), run.last({ kind: 'send', node: 'A' }));
+    const silent = formatGap(run.first(EXECUTED), run.last({ kind: 'send', node: 'A' }));
     return {
-      text: prose`*x* was 0, and A’s *add 1* has been carried out. A never got the answer, and asks
-        again, ${silent} later. What will *x* be on the three servers?`,
+      text: prose`*x* was 0, and A’s *add 1* has been executed. A never got the reply and retries
+        ${silent} later. What will *x* be on the three servers?`,
       choices: [
         { text: '1 on all', because: 'The same command counts only once.' },
         { text: '2 on all', because: 'They have forgotten A.' },
-        { text: '1 here, 2 there', because: 'Only some of them remember A.' },
+        { text: '1 on some, 2 on others', because: 'Only some of them remember A.' },
       ],
     };
   },
 
   tell(run) {
     const values = ['S1', 'S2', 'S3'].map((node) => {
-      return saidIn(run.last({ kind: 'fact', type: 'became', node }), 'state');
+      return getField(run.last({ kind: 'fact', type: 'became', node }), 'state');
     });
     const [first = '', ...others] = values;
     const isSame = others.every((value) => value === first);
     const right = isSame ? (first === '1' ? 0 : 1) : 2;
-    const isRefused = run.first({ kind: 'end', node: 'A', why: 'info' }) !== null;
-    const isForgotten = right > 0 || isRefused;
+    const isRejected = run.first({ kind: 'end', node: 'A', why: 'info' }) !== null;
+    const isForgotten = right > 0 || isRejected;
     return {
       right,
       happened: isSame ? `${first} on all.` : `${values.join(', ')}: they differ.`,
       because: isForgotten
-        ? whyForgotten(right)
-        : prose`A was still remembered: while it was away, no
-        other command came late enough to show that its session had run out.`,
-      decides: judgedAgain(run),
+        ? explainExpiry(right)
+        : prose`A’s session was still alive: while A was isolated, no other command arrived late
+          enough to expire the session.`,
+      decides: findRetryOutcome(run),
       label: isForgotten ? 'A has been forgotten' : 'A is remembered',
       shows: run.last({ kind: 'fact', type: 'became' }),
-      measure: timeFrom(run.first(CARRIED_OUT), lastBefore(run)),
+      measure: timeFrom(run.first(EXECUTED), findLastExecuted(run)),
     };
   },
 
@@ -52,39 +58,45 @@ export const question: Question = {
     variant === 'by-the-log'
       ? null
       : {
-          ask: 'In how many of 100 runs is A’s command carried out twice?',
+          ask: 'In how many of 100 runs is A’s command executed twice?',
           counts: [1, 2],
-          yes: 'carried it out twice',
-          no: 'carried it out once',
-          by: { title: 'When B’s last command before that came, after A’s', unit: 'ms' },
+          yes: 'executed it twice',
+          no: 'executed it once',
+          by: { title: 'Time from A’s command to B’s last command before A retries', unit: 'ms' },
         },
   next: {
-    ask: 'Whose promise is broken?',
-    answer: 'Raft’s: servers that carry out the same log are in the same state.',
+    ask: 'Which guarantee is violated?',
+    answer: 'Raft’s guarantee that servers that apply the same log reach the same state.',
   },
 };
 
-function whyForgotten(right: number): string {
+function explainExpiry(right: number): string {
   if (right === 2) {
-    return prose`Each server went by its own clock. Some had forgotten A, and carried its command
-      out again; for S3, which had restarted, A was there only a moment ago.`;
+    return prose`Each server used its own clock. Some had forgotten A and executed its command
+      again. S3 had restarted, so by its clock A was active a moment ago.`;
   }
   return right === 1
-    ? 'All servers had forgotten A by the same entry, and all took it for a new client.'
-    : 'All servers had forgotten A, and refused its command. A is told that its session expired.';
+    ? 'All servers had forgotten A at the same entry, and all treated A as a new client.'
+    : 'All servers had forgotten A and rejected its command. A learns that its session has ' +
+        'expired.';
 }
 
-/** Where a server carries the command out again, recalls it, or A is told that it is refused. */
-function judgedAgain(run: Played): TraceEvent | null {
-  const about = { kind: 'fact', data: { request: 'A#1' }, after: AGAIN } as const;
-  const [carried, recalled] = ['executed', 'recalled'].map((type) => run.first({ ...about, type }));
-  const refused = run.first({ kind: 'end', node: 'A', why: 'info', after: AGAIN });
-  return earlierOf(earlierOf(carried ?? null, recalled ?? null), refused);
+/** Returns the first outcome of the retry: executed again, served from the cache, or rejected. */
+function findRetryOutcome(run: RunHistory): TraceEvent | null {
+  const retryFact = { kind: 'fact', data: { request: 'A#1' }, after: RETRY } as const;
+  const [executed, recalled] = ['executed', 'recalled'].map((type) =>
+    run.first({ ...retryFact, type }),
+  );
+  const rejected = run.first({ kind: 'end', node: 'A', why: 'info', after: RETRY });
+  return pickEarlier(pickEarlier(executed ?? null, recalled ?? null), rejected);
 }
 
-/** What the leader carried out last before A was back: by that it knows how late it is. */
-function lastBefore(run: Played): TraceEvent | null {
-  const again = run.first(AGAIN);
-  const others = { kind: 'fact', type: 'executed', node: 'S1', after: CARRIED_OUT } as const;
+/**
+ * Returns the last command that the leader executed before A's retry. Its timestamp is the
+ * cluster's current time.
+ */
+function findLastExecuted(run: RunHistory): TraceEvent | null {
+  const again = run.first(RETRY);
+  const others = { kind: 'fact', type: 'executed', node: 'S1', after: EXECUTED } as const;
   return again && run.before(again).last(others);
 }

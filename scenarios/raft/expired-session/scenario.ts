@@ -1,7 +1,7 @@
 /**
- * A’s command is carried out, and its answer is lost: A is cut off, and asks again when it is back.
- * Meanwhile B’s reads go on, and with them the clock of the log. S3 restarts. The variants are how
- * long the servers remember A.
+ * Session expiry scenario. A’s command is executed, but A is partitioned before the reply arrives
+ * and retries when the partition heals. Meanwhile B’s reads advance the log's clock, and S3
+ * restarts. The variants differ in how the servers expire A's session.
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -17,12 +17,17 @@ import {
   type RaftOptions,
 } from '../../../sim-core/protocols/raft/index.ts';
 import { sameLogOtherState } from '../../../sim-core/protocols/raft/claims/state-claims.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp, within } from '../../vocabulary.ts';
-import { datagrams, serversNamed, USUAL_TIMES } from '../cluster.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, lookUp, within } from '../../vocabulary.ts';
+import { datagrams, serverNames, DEFAULT_TIMES } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { asksOnce, IN_A_ROW, smallCluster } from '../small-cluster.ts';
+import { submitsOnce, CHAIN, smallCluster } from '../minimal-model.ts';
 
 const MISTAKES: Readonly<Record<string, Pick<RaftOptions, 'mistake'>>> = {
   'own-clocks': { mistake: 'expires sessions by its own clock' },
@@ -30,42 +35,49 @@ const MISTAKES: Readonly<Record<string, Pick<RaftOptions, 'mistake'>>> = {
   'by-the-log': {},
 };
 
-const CARRIED_OUT: Pattern = { kind: 'fact', type: 'executed', data: { request: 'A#1' } };
+const EXECUTED: Pattern = { kind: 'fact', type: 'executed', data: { request: 'A#1' } };
 
 export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
-  whyNoSmallest: 'It rests on time: a session expires by a clock, and among states none moves.',
+  smallest: buildMinimalModel,
+  whyNoSmallest:
+    'This claim depends on elapsed time: sessions expire by a clock, and clocks do not ' +
+    'advance in model checking.',
 };
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const mistake = lookUp(MISTAKES, variant);
   const { away = 700, timeout = 500 } = parameters;
-  const servers = serversNamed(3);
+  const servers = serverNames(3);
   const options: RaftOptions = {
-    ...{ ...USUAL_TIMES, ...mistake, servers, machine: counter() },
+    ...DEFAULT_TIMES,
+    ...mistake,
+    servers,
+    machine: counter(),
     sessionTimeout: ms(timeout),
   };
-  const first = { ...options, electionTimeout: within(130, 140) };
+  const s1Options = { ...options, electionTimeout: within(130, 140) };
   const a = { commands: [{ op: 'add', by: 1 }], think: within(100, 200) };
   const b = { commands: [{ op: 'read' }], repeat: true, think: within(100, 700) };
   return {
     nodes: [
       raftClient('A', { ...a, servers, patience: ms(150), registers: true }),
-      ...servers.map((name) => raftServer(name, name === 'S1' ? first : options)),
+      ...servers.map((name) => raftServer(name, name === 'S1' ? s1Options : options)),
       raftClient('B', { ...b, servers, patience: ms(100), registers: true }),
     ],
     network: datagrams(),
     script: [
-      when(CARRIED_OUT, isolate('A')),
-      when(CARRIED_OUT, heal(), { after: ms(away) }),
-      when(CARRIED_OUT, crash('S3'), { after: ms(400) }),
-      when(CARRIED_OUT, restart('S3'), { after: ms(450) }),
+      when(EXECUTED, isolate('A')),
+      when(EXECUTED, heal(), { after: ms(away) }),
+      when(EXECUTED, crash('S3'), { after: ms(400) }),
+      when(EXECUTED, restart('S3'), { after: ms(450) }),
     ],
-    claims: claimsOf(lesson, variant, [
-      ...[sameLogOtherState(), appliedTwice(), aCommandCommits()],
+    claims: selectClaims(lesson, variant, [
+      sameLogOtherState(),
+      appliedTwice(),
+      aCommandCommits(),
       ...safety(),
     ]),
     ends: ms(1300 + away),
@@ -73,13 +85,14 @@ function build(variant: string, parameters: Parameters): Built {
 }
 
 /**
- * For the five properties: A registers and adds, and there is a second leader. No session expires.
+ * Minimal model for the five safety properties. A registers and adds, and a second leader is
+ * elected. No session expires.
  */
-function smallest(variant: string): Smallest {
+function buildMinimalModel(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), {
-    ...IN_A_ROW,
-    clients: [asksOnce('A', ['S1'], { op: 'add', by: 1 }, { registers: true })],
-    endless: [...IN_A_ROW.endless, 'A>S2'],
+    ...CHAIN,
+    clients: [submitsOnce('A', ['S1'], { op: 'add', by: 1 }, { registers: true })],
+    disabled: [...CHAIN.disabled, 'A>S2'],
     but: ['same-log-other-state', 'applied-twice'],
   });
 }

@@ -1,6 +1,6 @@
 /**
- * Five servers under a nemesis: each new leader reaches only some of the others, and dies. That is
- * what makes the leaders of Figure 8, one after the other, without a script that lists them.
+ * Figure 8 scenario. Five servers run under a nemesis: each new leader reaches only some of the
+ * others and then crashes. This produces the sequence of leaders in Figure 8 without scripting it.
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -17,12 +17,12 @@ import {
   register,
   type RaftOptions,
 } from '../../../sim-core/protocols/raft/index.ts';
-import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, drop, lookUp } from '../../vocabulary.ts';
-import { datagrams, serversNamed, USUAL_TIMES, writes } from '../cluster.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, drop, lookUp } from '../../vocabulary.ts';
+import { datagrams, serverNames, DEFAULT_TIMES, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { apart, smallCluster, threeServers, writesOnce } from '../small-cluster.ts';
+import { disconnected, smallCluster, threeServers, writesOnce } from '../minimal-model.ts';
 
 const RULES: Readonly<Record<string, Pick<RaftOptions, 'commitsOldTerms' | 'appendsNoOp'>>> = {
   'counts-old-terms': { commitsOldTerms: true, appendsNoOp: false },
@@ -30,10 +30,10 @@ const RULES: Readonly<Record<string, Pick<RaftOptions, 'commitsOldTerms' | 'appe
   'counts-old-terms-behind-a-no-op': { commitsOldTerms: true, appendsNoOp: true },
 };
 
-/** So many leaders die, and then no more. */
-const DEATHS = 12;
+/** Number of leaders that crash. */
+const CRASHES = 12;
 
-/** More than it can send before the run ends. */
+/** More commands than the client can send before the run ends. */
 const COMMANDS = 'abcdefghijklmnopqrstuvwxyz';
 
 export const scenario: Scenario = {
@@ -41,27 +41,27 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 930, change: drop('S2', 'S4', 'RequestVoteReply') },
   build,
-  smallest,
+  smallest: buildMinimalModel,
 };
 
-function build(variant: string): Built {
+function build(variant: string): Cluster {
   const rules = lookUp(RULES, variant);
-  const servers = serversNamed(5);
-  const options = { ...USUAL_TIMES, servers, machine: register(), ...rules };
+  const servers = serverNames(5);
+  const options = { ...DEFAULT_TIMES, servers, machine: register(), ...rules };
   const client = {
     servers,
     commands: writes([...COMMANDS]),
     think: { low: ms(0), high: ms(300) },
     patience: ms(30),
-    // Each server once. It sends another command to the next leader, so that entries can be told
-    // apart by what they write.
+    // The client tries each server once. The next leader then gets a different command, so entries
+    // can be distinguished by the value that they write.
     attempts: servers.length,
   };
   return {
     nodes: [raftClient('A', client), ...servers.map((name) => raftServer(name, options))],
     network: datagrams(),
     script: nemesis(servers),
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       committedEntryOverwritten(),
       aCommandCommits(),
       ...safety(),
@@ -71,30 +71,31 @@ function build(variant: string): Built {
 }
 
 /**
- * Three servers are enough: S1 and S3 lead in turn, by the vote of S2, and each has an entry of its
- * own at one index. They do not hear each other, so S3 stands in vain before it is ahead.
+ * Minimal model. Three servers are enough: S1 and S3 lead in turn with S2's vote, and each has its
+ * own entry at the same index. They cannot reach each other, so S3 loses elections until its term
+ * is ahead.
  */
-function smallest(variant: string): Smallest {
+function buildMinimalModel(variant: string): MinimalModel {
   return smallCluster(build(variant), {
     servers: threeServers(RULES[variant] ?? {}),
     clients: [writesOnce('A', 'S1'), writesOnce('B', 'S3')],
     stands: { S1: 2, S3: 3 },
-    // What clients are told is not asked.
-    endless: [...apart('S1', 'S3'), '>:ClientReply'],
+    // No claim here is about replies to clients.
+    disabled: [...disconnected('S1', 'S3'), '>:ClientReply'],
   });
 }
 
 function nemesis(servers: readonly string[]): readonly ScriptedFault[] {
   const wins: Pattern = { kind: 'fact', type: 'leads' };
-  const dies: Pattern = { kind: 'crash' };
-  const wall: Fault = {
+  const crashed: Pattern = { kind: 'crash' };
+  const partitionFault: Fault = {
     type: 'partition',
     wall: { type: 'drawn', shape: 'reaches', of: servers, node: THAT_NODE },
   };
   return [
-    when(wins, wall, { times: DEATHS }),
-    when(wins, crash(THAT_NODE), { after: ms(120), times: DEATHS }),
-    when(dies, heal(), { times: DEATHS }),
-    when(dies, restart(THAT_NODE), { after: ms(80), times: DEATHS }),
+    when(wins, partitionFault, { times: CRASHES }),
+    when(wins, crash(THAT_NODE), { after: ms(120), times: CRASHES }),
+    when(crashed, heal(), { times: CRASHES }),
+    when(crashed, restart(THAT_NODE), { after: ms(80), times: CRASHES }),
   ];
 }

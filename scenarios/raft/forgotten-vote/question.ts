@@ -1,5 +1,5 @@
-/** A server votes, dies, and is back at once. Does its vote still count? */
-import { saidIn } from '../../../sim-core/run/played.ts';
+/** Question: a server votes, crashes and restarts at once. Does its vote still count? */
+import { getField } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const VOTE = { kind: 'send', type: 'RequestVoteReply', data: { voteGranted: true } } as const;
@@ -8,25 +8,25 @@ export const question: Question = {
   stop: VOTE,
 
   ask(run) {
-    const asked = run.last({ kind: 'deliver', type: 'RequestVote' });
+    const request = run.last({ kind: 'deliver', type: 'RequestVote' });
     const down = String(run.parameters['down'] ?? 0);
     return {
-      text: prose`${asked?.node ?? ''} is about to vote for ${asked?.peer ?? ''}. Then it dies, and
-        is back after ${down} ms. How many servers will be elected in this term?`,
+      text: prose`${request?.node ?? ''} is about to vote for ${request?.peer ?? ''}. The voter then
+        crashes and restarts after ${down} ms. How many servers will be elected in this term?`,
       choices: [
         { text: 'one', because: 'Each server has only one vote.' },
-        { text: 'two', because: 'The voter may vote once more.' },
-        { text: 'none', because: 'The vote dies with the voter.' },
+        { text: 'two', because: 'The voter may vote again.' },
+        { text: 'none', because: 'The vote is lost in the crash.' },
       ],
     };
   },
 
   tell(run) {
     const vote = run.first(VOTE);
-    const term = Number(saidIn(vote, 'term'));
+    const term = Number(getField(vote, 'term'));
     const leaders = run.all({ kind: 'fact', type: 'leads', data: { term } });
     const votes = run.all({ ...VOTE, data: { term, voteGranted: true } });
-    const again = votes.find((one) => {
+    const secondVote = votes.find((one) => {
       return votes.some(({ node, peer, index }) => {
         return index < one.index && node === one.node && peer !== one.peer;
       });
@@ -38,15 +38,17 @@ export const question: Question = {
         leaders.length === 0 ? 'None.' : `${leaders.length === 1 ? 'One' : 'Two'}: ${names}.`,
       because:
         leaders.length > 1
-          ? prose`${again?.node ?? ''} did not remember its vote, and gave ${again?.peer ?? ''}
-            another. Each of the two has a majority.`
+          ? prose`${secondVote?.node ?? ''} forgot its vote and voted again, for
+            ${secondVote?.peer ?? ''}. Both candidates have a majority.`
           : run.variant === 'on-the-disk'
-            ? 'The vote was on the disk before it was sent. So the voter knew of it afterwards.'
-            : again
-              ? `${again.node} voted twice, but that was not enough for a second majority.`
-              : 'No other server asked the voter while it could still have voted again.',
-      decides: leaders.length > 1 ? (again ?? null) : vote,
-      label: leaders.length > 1 ? `${again?.node ?? ''} votes again` : `${vote?.node ?? ''} votes`,
+            ? 'The vote was on disk before it was sent, so the voter remembered it after the ' +
+              'restart.'
+            : secondVote
+              ? `${secondVote.node} voted twice, but that was not enough for a second majority.`
+              : 'No other candidate asked for a vote while the voter could still have voted again.',
+      decides: leaders.length > 1 ? (secondVote ?? null) : vote,
+      label:
+        leaders.length > 1 ? `${secondVote?.node ?? ''} votes again` : `${vote?.node ?? ''} votes`,
       shows: leaders.at(-1) ?? null,
     };
   },
@@ -55,10 +57,10 @@ export const question: Question = {
     ask: 'In how many of 100 runs does this term have two leaders?',
     counts: [1],
     yes: 'had two leaders',
-    no: 'had no two leaders',
+    no: 'had at most one leader',
   },
   next: {
-    ask: 'Whose promise is broken?',
-    answer: 'Raft’s: at most one leader in a term.',
+    ask: 'Which guarantee is violated?',
+    answer: 'Raft’s guarantee of at most one leader per term.',
   },
 };

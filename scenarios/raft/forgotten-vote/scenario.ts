@@ -1,4 +1,7 @@
-/** Three servers whose timers are close together. Each voter dies right after its vote is sent. */
+/**
+ * Forgotten vote scenario. Three servers have similar timeouts, and each voter crashes right after
+ * sending its vote.
+ */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import { when } from '../../../sim-core/kernel/script.ts';
@@ -10,22 +13,27 @@ import {
   twoLeadersInATerm,
 } from '../../../sim-core/protocols/raft/claims/election-claims.ts';
 import { raftClient, raftServer, register } from '../../../sim-core/protocols/raft/index.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
-import { datagrams, serversNamed, writes } from '../cluster.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
+import { datagrams, serverNames, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { smallCluster } from '../small-cluster.ts';
+import { smallCluster } from '../minimal-model.ts';
 
 const PERSISTS: Readonly<Record<string, boolean>> = { 'in-memory': false, 'on-the-disk': true };
 
-const DEATHS = 20;
+const CRASHES = 20;
 
-export const scenario: Scenario = { lesson, question, build, smallest };
+export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const persistsVotes = lookUp(PERSISTS, variant);
-  const servers = serversNamed(3);
+  const servers = serverNames(3);
   const electionTimeout = { low: ms(150), high: ms(160) };
   const options = {
     servers,
@@ -41,15 +49,15 @@ function build(variant: string, parameters: Parameters): Built {
     type: 'RequestVoteReply',
     data: { voteGranted: true },
   };
-  const comesBack = ms(parameters['down'] ?? 2);
+  const downtime = ms(parameters['down'] ?? 2);
   return {
     nodes: [raftClient('A', client), ...servers.map((name) => raftServer(name, options))],
     network: datagrams([], { low: ms(1), high: ms(20) }),
     script: [
-      when(granted, crash(THAT_NODE), { times: DEATHS }),
-      when({ kind: 'crash' }, restart(THAT_NODE), { after: comesBack, times: DEATHS }),
+      when(granted, crash(THAT_NODE), { times: CRASHES }),
+      when({ kind: 'crash' }, restart(THAT_NODE), { after: downtime, times: CRASHES }),
     ],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       twoLeadersInATerm(),
       oneLeader(),
       aCommandCommits(),
@@ -59,12 +67,15 @@ function build(variant: string, parameters: Parameters): Built {
   };
 }
 
-/** Two candidates, and a voter that may die once. No client: the logs have the leaders' no-ops. */
-function smallest(variant: string): Smallest {
+/**
+ * Minimal model: two candidates and a voter that may crash once. There is no client, so the logs
+ * hold only the leaders' no-ops.
+ */
+function buildMinimalModel(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), {
     stands: { S1: 1, S3: 1 },
     crashes: 1,
     mortal: ['S2'],
-    alike: [['S1', 'S3']],
+    symmetric: [['S1', 'S3']],
   });
 }

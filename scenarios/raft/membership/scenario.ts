@@ -1,6 +1,6 @@
 /**
- * Four servers, and two operators who each take one out: O tells S1 to remove S2, and P tells S2 to
- * remove S1. Two walls keep each of the two leaders from hearing of the other's change:
+ * Membership change scenario with four servers and two operators. O asks S1 to remove S2, and P
+ * asks S2 to remove S1. Two partitions keep each leader from learning of the other's change:
  *
  *     S1 | S2 S3 S4      S1 leads, and removes S2. S2 is elected, by S3 and S4.
  *     S1 S4 | S2 S3      S2 removes S1. S4 has not heard from S2 yet, and votes for S1.
@@ -22,12 +22,17 @@ import {
   type RaftOptions,
 } from '../../../sim-core/protocols/raft/index.ts';
 import { committedOnBothSides } from '../../../sim-core/protocols/raft/claims/membership-claims.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp, prose, within } from '../../vocabulary.ts';
-import { datagrams, serversNamed, writes } from '../cluster.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, lookUp, prose, within } from '../../vocabulary.ts';
+import { datagrams, serverNames, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { apart, asksOnce, smallCluster } from '../small-cluster.ts';
+import { disconnected, submitsOnce, smallCluster } from '../minimal-model.ts';
 
 const CHANGES: Readonly<Record<string, NonNullable<RaftOptions['changes']>>> = {
   'as-published': 'published',
@@ -35,49 +40,55 @@ const CHANGES: Readonly<Record<string, NonNullable<RaftOptions['changes']>>> = {
   'joint-consensus': 'joint',
 };
 
-/** S1 is the first leader, and S2 the next: their timers are the shortest. */
+/** S1 and S2 have the shortest timeouts, so S1 is the first leader and S2 the second. */
 const ELECTION_TIMEOUTS: Readonly<Record<string, Range>> = {
   S1: within(100, 110),
   S2: within(150, 160),
 };
-const OTHERS = within(250, 300);
+const DEFAULT_ELECTION_TIMEOUT = within(250, 300);
 
-export const scenario: Scenario = { lesson, question, build, smallest, whyNoSmallest };
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest: buildMinimalModel,
+  whyNoSmallest,
+};
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const changes = lookUp(CHANGES, variant);
-  const servers = serversNamed(4);
+  const servers = serverNames(4);
   const options = { servers, heartbeat: ms(50), machine: register(), changes };
-  const asked = { patience: ms(150) };
+  const client = { patience: ms(150) };
   const remove = (oldServer: string) => [{ op: 'RemoveServer', oldServer }];
   const elected: Pattern = { kind: 'fact', type: 'leads', node: 'S2' };
   const after = ms(parameters['wall'] ?? 5);
   return {
     nodes: [
       raftClient('O', {
-        ...asked,
+        ...client,
         servers: ['S1'],
         commands: remove('S2'),
         think: within(210, 230),
       }),
       raftClient('A', {
-        ...asked,
+        ...client,
         servers: ['S1', 'S4'],
         commands: writes(['1', '2', '3']),
         think: within(130, 140),
       }),
       ...servers.map((name) => {
-        const electionTimeout = ELECTION_TIMEOUTS[name] ?? OTHERS;
+        const electionTimeout = ELECTION_TIMEOUTS[name] ?? DEFAULT_ELECTION_TIMEOUT;
         return raftServer(name, { ...options, electionTimeout });
       }),
       raftClient('B', {
-        ...asked,
+        ...client,
         servers: ['S2', 'S3'],
         commands: writes(['4', '5']),
         think: within(450, 480),
       }),
       raftClient('P', {
-        ...asked,
+        ...client,
         servers: ['S2'],
         commands: remove('S1'),
         think: within(390, 410),
@@ -90,29 +101,30 @@ function build(variant: string, parameters: Parameters): Built {
       when(elected, partition(['O', 'A', 'S1', 'S4'], ['S2', 'S3', 'B', 'P']), { after }),
       at(ms(1000), heal()),
     ],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       committedOnBothSides(),
       committedEntryOverwritten(),
       aCommandCommits(),
       ...safety(),
     ]),
-    // Time for another election, and for an answer.
+    // Leaves time for another election and a reply.
     ends: ms(1800),
   };
 }
 
 /**
- * The two operators, no client and no wall. S1 leads, then S2, and S1 stands again. Left out: what
- * S1 and S3 tell each other, the entries of each leader for the other, and answers to operators.
+ * Minimal model: the two operators, no client and no partition. S1 leads, then S2, and then S1
+ * campaigns again. The model omits messages between S1 and S3, entries sent between S1 and S2, and
+ * replies to operators.
  */
-function smallest(variant: string): Smallest {
+function buildMinimalModel(variant: string): MinimalModel {
   const removes = (name: string, leader: string, oldServer: string) =>
-    asksOnce(name, [leader], { op: 'RemoveServer', oldServer });
+    submitsOnce(name, [leader], { op: 'RemoveServer', oldServer });
   return smallCluster(build(variant, {}), {
     clients: [removes('O', 'S1', 'S2'), removes('P', 'S2', 'S1')],
     stands: { S1: 2, S2: 1 },
-    endless: [
-      ...apart('S1', 'S3'),
+    disabled: [
+      ...disconnected('S1', 'S3'),
       'S2>S1:RequestVote',
       'S2>S1:AppendEntries',
       'S1>S2:AppendEntries',
@@ -124,8 +136,11 @@ function smallest(variant: string): Smallest {
 
 function whyNoSmallest(_variant: string, claim: string): string {
   if (claim === 'committed-on-both-sides') {
-    return 'It rests on a script: it is about the two sides of the lesson’s walls.';
+    return (
+      'This claim depends on the fault script: it is about the two sides of the lesson’s ' +
+      'partitions.'
+    );
   }
-  return prose`It takes four servers, three elections and entries between the leaders: over a
-    million states.`;
+  return prose`This claim needs four servers, three elections and entries between the leaders, which
+    is over a million states.`;
 }

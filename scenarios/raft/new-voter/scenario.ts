@@ -1,6 +1,7 @@
 /**
- * Three servers get a fourth, over a slow connection: it takes a while until it has the log. In the
- * middle of that one of the old servers dies. The variants differ in when the new one may vote.
+ * New voter scenario. A fourth server joins over a slow connection, so it needs a while to receive
+ * the log. Meanwhile one of the original servers crashes. The variants differ in when the new
+ * server may vote.
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -13,35 +14,45 @@ import {
 } from '../../../sim-core/protocols/raft/claims/commit-claims.ts';
 import { raftClient, raftServer, register } from '../../../sim-core/protocols/raft/index.ts';
 import { nothingCommitsMeanwhile } from '../../../sim-core/protocols/raft/claims/membership-claims.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp, within } from '../../vocabulary.ts';
-import { datagrams, serversNamed, writes } from '../cluster.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, lookUp, within } from '../../vocabulary.ts';
+import { datagrams, serverNames, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { asksOnce, smallCluster } from '../small-cluster.ts';
+import { submitsOnce, smallCluster } from '../minimal-model.ts';
 
 const CATCHES_UP: Readonly<Record<string, boolean>> = {
   'a-voter-at-once': false,
   'a-learner-first': true,
 };
 
-/** The way to S4. An entry is about a hundred bytes. */
+/** Bandwidth of the link to S4. An entry is about a hundred bytes. */
 const BYTES_PER_SECOND = 9000;
 
 export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
-  whyNoSmallest: 'It rests on time: on how long the log takes to reach the new server.',
+  smallest: buildMinimalModel,
+  whyNoSmallest:
+    'This claim depends on elapsed time: how long the log takes to reach the new server.',
 };
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const catchesUp = lookUp(CATCHES_UP, variant);
-  const members = serversNamed(3);
-  const servers = serversNamed(4);
+  const members = serverNames(3);
+  const servers = serverNames(4);
   const options = {
-    ...{ servers, members, catchesUp, changes: 'repaired' as const, machine: register() },
+    servers,
+    members,
+    catchesUp,
+    changes: 'repaired' as const,
+    machine: register(),
     heartbeat: ms(200),
   };
   const added: Pattern = { kind: 'deliver', node: 'S1', type: 'AddServer' };
@@ -49,12 +60,17 @@ function build(variant: string, parameters: Parameters): Built {
   return {
     nodes: [
       raftClient('O', {
-        ...{ servers: ['S1'], commands: [{ op: 'AddServer', newServer: 'S4' }] },
-        ...{ think: within(1600, 1650), patience: ms(5000) },
+        servers: ['S1'],
+        commands: [{ op: 'AddServer', newServer: 'S4' }],
+        think: within(1600, 1650),
+        patience: ms(5000),
       }),
       raftClient('A', {
-        ...{ servers: members, commands: writes([...'123456789']), repeat: true },
-        ...{ think: within(80, 110), patience: ms(500) },
+        servers: members,
+        commands: writes([...'123456789']),
+        repeat: true,
+        think: within(80, 110),
+        patience: ms(500),
       }),
       ...servers.map((name) => {
         const electionTimeout = name === 'S1' ? within(400, 410) : within(600, 900);
@@ -63,7 +79,7 @@ function build(variant: string, parameters: Parameters): Built {
     ],
     network: datagrams([{ type: 'bandwidth', to: 'S4', bytesPerSecond: BYTES_PER_SECOND }]),
     script: [when(nextWrite, crash('S3'), { after: ms(parameters['dies'] ?? 0) })],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       nothingCommitsMeanwhile(),
       stillAnswers(),
       aCommandCommits(),
@@ -73,12 +89,15 @@ function build(variant: string, parameters: Parameters): Built {
   };
 }
 
-/** For the five properties: S3 is dead from the start, S4 is added, and S2 may stand. */
-function smallest(variant: string): Smallest {
+/**
+ * Minimal model for the five safety properties. S3 is down from the start, S4 is added, and S2 may
+ * campaign.
+ */
+function buildMinimalModel(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), {
-    clients: [asksOnce('O', ['S1'], { op: 'AddServer', newServer: 'S4' })],
+    clients: [submitsOnce('O', ['S1'], { op: 'AddServer', newServer: 'S4' })],
     stands: { S1: 1, S2: 1 },
-    endless: ['S1>S3', 'S2>S3', 'S1>O'],
+    disabled: ['S1>S3', 'S2>S3', 'S1>O'],
     but: ['nothing-commits-meanwhile'],
   });
 }

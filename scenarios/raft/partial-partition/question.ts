@@ -1,15 +1,15 @@
-/** Connections between servers have broken, and one of them leads. How does it go on? */
-import { timeFrom, violationIn, type Played } from '../../../sim-core/run/played.ts';
-import { prose, type HowOften, type Question } from '../../vocabulary.ts';
+/** Question: links between servers have broken while one of them is leader. What happens next? */
+import { timeFrom, findViolation, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
+import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
 
 const BROKEN = { kind: 'partition' } as const;
 const LEADS = { kind: 'fact', type: 'leads' } as const;
 
-/** By the parameter `left`. */
-const LEFT = [
-  'S1 to S2, S2 to S3, and S3 to S4',
-  'S1 to S2, S2 to S3, S3 to S4, and S4 to S1',
-  'those of S2 with each of the others',
+/** The remaining links, indexed by the parameter `left`. */
+const REMAINING_LINKS = [
+  'S1-S2, S2-S3 and S3-S4',
+  'S1-S2, S2-S3, S3-S4 and S4-S1',
+  'S2-S1, S2-S3 and S2-S4',
 ];
 
 export const question: Question = {
@@ -18,88 +18,100 @@ export const question: Question = {
   ask(run) {
     const leader = run.last(LEADS)?.node ?? '';
     return {
-      text: prose`Some connections between the servers have broken. Left are
-        ${LEFT[run.parameters['left'] ?? 0] ?? ''}. ${leader} leads. What will happen?`,
+      text: prose`Some links between the servers have broken. Only
+        ${REMAINING_LINKS[run.parameters['left'] ?? 0] ?? ''} still work. ${leader} is leader. What
+        will happen?`,
       choices: [
-        { text: `${leader} leads on, and all is well`, because: 'Enough of them hear it.' },
-        { text: `${leader} leads on, and can commit nothing`, because: 'Too few of them hear it.' },
-        { text: 'There is a new leader, and then peace', because: 'They find one that fits.' },
-        { text: 'There are elections without end', because: 'Some server never hears the leader.' },
+        {
+          text: `${leader} stays leader, and all is well`,
+          because: 'Enough servers hear from it.',
+        },
+        {
+          text: `${leader} stays leader but cannot commit`,
+          because: 'Too few servers hear from it.',
+        },
+        {
+          text: 'A new leader is elected and stays',
+          because: 'The servers find one that reaches a majority.',
+        },
+        { text: 'Elections never end', because: 'Some server never hears from the leader.' },
       ],
     };
   },
 
   tell(run) {
-    const leader = leaderAtBreak(run);
+    const leader = findLeaderAtBreak(run);
     const elected = run.all({ ...LEADS, after: BROKEN });
-    const isStuck = violationIn(run, 'leads-for-ever-without-a-majority') !== null;
-    const right = !isQuiet(run) ? 3 : isStuck ? 1 : elected.length > 0 ? 2 : 0;
-    const resigns = run.first({ kind: 'fact', type: 'resigns', after: BROKEN });
+    const isStuck = findViolation(run, 'leads-for-ever-without-a-majority') !== null;
+    const right = !isStable(run) ? 3 : isStuck ? 1 : elected.length > 0 ? 2 : 0;
+    const stepDown = run.first({ kind: 'fact', type: 'resigns', after: BROKEN });
     const last = elected.at(-1)?.node ?? '';
     return {
       right,
       happened: [
-        `${leader} leads on, and all is well.`,
-        `${leader} leads on, and can commit nothing.`,
-        `${last} leads, and then there is peace.`,
+        `${leader} stays leader, and all is well.`,
+        `${leader} stays leader but cannot commit.`,
+        `${last} is elected and stays leader.`,
         elected.length > 0
           ? `${elected.length} new leaders in ten seconds.`
-          : 'Elections without end, and no leader.',
+          : 'Endless elections, and no leader.',
       ][right]!,
       because: [
-        prose`${leader} reaches two others, and they vote for no other server as long as they hear
-          it.`,
-        prose`${leader} reaches only one other server. That one hears it, and so it votes for no
-          other.`,
-        prose`${leader} stepped down, because no majority answered it. ${last} reaches enough of the
+        prose`${leader} reaches two others, and they vote for no other server while they hear from
+          ${leader}.`,
+        prose`${leader} reaches only one other server. That server hears from ${leader} and so votes
+          for no one else.`,
+        prose`${leader} stepped down because no majority replied. ${last} reaches enough of the
           others.`,
         elected.length > 0
-          ? prose`Whichever server leads, another one does not hear it, and begins a later term.
-            Then the leader has to resign.`
-          : prose`None gets three votes: a server does not vote for one whose log is behind its
-            own.`,
+          ? prose`Whichever server leads, another server cannot hear the leader and starts a higher
+            term. The leader must then step down.`
+          : prose`No candidate gets three votes: a server does not vote for one whose log is behind
+            its own.`,
       ][right]!,
-      decides: resigns,
-      label: resigns ? `${resigns.node} resigns` : '',
+      decides: stepDown,
+      label: stepDown ? `${stepDown.node} steps down` : '',
       shows: elected[0] ?? null,
     };
   },
 
-  often: (variant) => OFTEN[variant] ?? null,
+  often: (variant) => RATE_QUESTIONS[variant] ?? null,
   next: {
     ask: 'Which servers have crashed?',
-    answer: 'None. Each of them runs, and reaches at least one of the others.',
+    answer: 'None. Each is running and reaches at least one other server.',
   },
 };
 
-const OFTEN: Readonly<Record<string, HowOften>> = {
+const RATE_QUESTIONS: Readonly<Record<string, RateQuestion>> = {
   'votes-refused': {
-    ask: 'In how many of 100 runs can the leader commit nothing?',
+    ask: 'In how many of 100 runs is the leader unable to commit?',
     counts: [1],
     yes: 'had a leader that was stuck',
     no: 'had a leader with a majority',
   },
   'steps-down': {
-    ask: 'In how many of 100 runs does it take a new leader?',
+    ask: 'In how many of 100 runs is a new leader needed?',
     counts: [2],
     yes: 'had a new leader',
     no: 'kept the old one',
   },
 };
 
-function leaderAtBreak(run: Played): string {
+function findLeaderAtBreak(run: RunHistory): string {
   const broke = run.first(BROKEN);
   return (broke ? run.before(broke).last(LEADS)?.node : null) ?? '';
 }
 
-/** At the end one server has led for a while, and no election has changed that. */
-function isQuiet(run: Played): boolean {
+/** True if the same server has been leader for a while at the end of the run. */
+function isStable(run: RunHistory): boolean {
   const changes = run.events.filter(({ kind, type }) => {
     return kind === 'fact' && (type === 'leads' || type === 'resigns');
   });
   const last = changes.at(-1) ?? null;
-  return last?.type === 'leads' && (timeFrom(last, run.events.at(-1) ?? null) ?? 0) > A_WHILE;
+  return (
+    last?.type === 'leads' && (timeFrom(last, run.events.at(-1) ?? null) ?? 0) > MIN_STABLE_TIME
+  );
 }
 
 /** In microseconds. */
-const A_WHILE = 2_000_000;
+const MIN_STABLE_TIME = 2_000_000;

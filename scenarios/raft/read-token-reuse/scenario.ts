@@ -1,8 +1,8 @@
 /**
- * S1 leads, and has just answered A's read when a wall leaves it alone with A and B. One of the
- * others has confirmed it too late: over a connection, that answer is held back until the wall
- * falls. Meanwhile there is a new leader, C writes, B reads, and A asks again, because answers take
- * long to reach it.
+ * Request ID reuse scenario. Leader S1 has just replied to A's read when a partition leaves it
+ * alone with A and B. One follower's confirmation is still in flight, and the connection delays it
+ * until the partition heals. Meanwhile a new leader is elected, C writes, B reads, and A retries
+ * because its replies are slow.
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -18,12 +18,17 @@ import {
   type RaftOptions,
 } from '../../../sim-core/protocols/raft/index.ts';
 import { readOlderThanAcknowledged } from '../../../sim-core/protocols/raft/claims/read-claims.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
-import { serversNamed, writes } from '../cluster.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/lesson/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp, within } from '../../vocabulary.ts';
+import { serverNames, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { IN_A_ROW, readsOnce, smallCluster, writesOnce } from '../small-cluster.ts';
+import { CHAIN, readsOnce, smallCluster, writesOnce } from '../minimal-model.ts';
 
 const ROUNDS: Readonly<Record<string, Pick<RaftOptions, 'mistake'>>> = {
   'named-by-the-caller': { mistake: 'names rounds after reads' },
@@ -31,43 +36,49 @@ const ROUNDS: Readonly<Record<string, Pick<RaftOptions, 'mistake'>>> = {
 };
 
 const network: Network = {
-  ...calmConnections,
+  ...reliableNetwork,
   rules: [
     {
-      ...{ type: 'latency', from: 'S1', to: 'A' },
+      type: 'latency',
+      from: 'S1',
+      to: 'A',
       latency: { shape: 'uniform', ...within(360, 400) },
     },
-    ...calmConnections.rules,
+    ...reliableNetwork.rules,
   ],
 };
 
-const ANSWERS_A: Pattern = { kind: 'send', node: 'S1', peer: 'A', type: 'ClientReply' };
+const REPLY_TO_A: Pattern = { kind: 'send', node: 'S1', peer: 'A', type: 'ClientReply' };
 
-export const scenario: Scenario = { lesson, question, build, smallest };
+export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
 
-function build(variant: string, { patience = 320 }: Parameters): Built {
+function build(variant: string, { patience = 320 }: Parameters): Cluster {
   const rounds = lookUp(ROUNDS, variant);
-  const servers = serversNamed(3);
+  const servers = serverNames(3);
   const options: RaftOptions = {
-    ...{ servers, machine: register(), reads: 'readIndex', ...rounds },
-    ...{ electionTimeout: within(75, 150), heartbeat: ms(35) },
+    servers,
+    machine: register(),
+    reads: 'readIndex',
+    ...rounds,
+    electionTimeout: within(75, 150),
+    heartbeat: ms(35),
   };
-  const first = { ...options, electionTimeout: within(60, 65) };
+  const s1Options = { ...options, electionTimeout: within(60, 65) };
   const reader = { servers: ['S1'], commands: [{ op: 'read' }], queries: true };
   const c = { commands: writes(['1', '2']), think: within(200, 230), patience: ms(20) };
   return {
     nodes: [
       raftClient('A', { ...reader, think: within(270, 280), patience: ms(patience) }),
       raftClient('B', { ...reader, think: within(510, 590), patience: ms(300) }),
-      ...servers.map((name) => raftServer(name, name === 'S1' ? first : options)),
+      ...servers.map((name) => raftServer(name, name === 'S1' ? s1Options : options)),
       raftClient('C', { ...c, servers }),
     ],
     network,
     script: [
-      when(ANSWERS_A, partition(['A', 'B', 'S1'], ['S2', 'S3', 'C'])),
+      when(REPLY_TO_A, partition(['A', 'B', 'S1'], ['S2', 'S3', 'C'])),
       when({ kind: 'partition' }, heal(), { after: ms(340) }),
     ],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       readOlderThanAcknowledged(),
       aCommandCommits(),
       ...safety(),
@@ -78,14 +89,15 @@ function build(variant: string, { patience = 320 }: Parameters): Built {
 }
 
 /**
- * A and B read at the old leader, and C writes at the new one. A hears nothing and asks once more;
- * a heartbeat brings the second answer to its first round. No client follows a hint.
+ * Minimal model. A and B read at the old leader, and C writes at the new one. A gets no reply and
+ * retries once. A heartbeat makes a follower confirm the round of A's first attempt a second time.
+ * No client follows a leader hint.
  */
-function smallest(variant: string): Smallest {
+function buildMinimalModel(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), {
-    ...IN_A_ROW,
+    ...CHAIN,
     clients: [readsOnce('A', 'S1'), readsOnce('B', 'S1'), writesOnce('C', 'S2')],
     timeouts: { 'A/client/patience': 1, 'S1/raft/heartbeat': 1 },
-    endless: [...IN_A_ROW.endless, 'S1>A', 'B>S2', 'C>S1'],
+    disabled: [...CHAIN.disabled, 'S1>A', 'B>S2', 'C>S1'],
   });
 }

@@ -1,58 +1,61 @@
-/** Two leaders have each put another write at the same index. Who is told ok? */
-import { looksLike, type Pattern } from '../../../sim-core/kernel/pattern.ts';
-import type { Played } from '../../../sim-core/run/played.ts';
+/** Question: two leaders have put different writes at the same index. Which client gets the ack? */
+import { matchesFields, type Pattern } from '../../../sim-core/kernel/pattern.ts';
+import type { RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
-const OK_OF_S1: Pattern = {
-  ...{ kind: 'send', node: 'S1', type: 'ClientReply' },
+const ACK_FROM_S1: Pattern = {
+  kind: 'send',
+  node: 'S1',
+  type: 'ClientReply',
   data: { status: 'OK' },
 };
 
 export const question: Question = {
-  stop: (run) => replacementIn(run),
+  stop: (run) => findReplacement(run),
 
   ask: () => ({
-    text: prose`A’s write is entry 2 on S1 alone. On the others entry 2 is B’s write, and S1 is
-      about to take that over. Whom will S1 tell *ok*?`,
+    text: prose`On S1 alone, entry 2 is A’s write. On the others, entry 2 is B’s write, and S1 is
+      about to adopt their entry. To whom will S1 reply *ok*?`,
     choices: [
-      { text: 'neither', because: 'A’s write is gone, and B has never asked S1.' },
+      { text: 'neither', because: 'A’s write is gone, and B never contacted S1.' },
       { text: 'A', because: 'A is waiting for entry 2.' },
       { text: 'B', because: 'Entry 2 is B’s write.' },
     ],
   }),
 
   tell(run) {
-    const taken = replacementIn(run);
-    const after = run.events.slice(taken?.index ?? Infinity);
-    const ok = after.find((event) => looksLike(OK_OF_S1, event)) ?? null;
+    const replacement = findReplacement(run);
+    const after = run.events.slice(replacement?.index ?? Infinity);
+    const ok = after.find((event) => matchesFields(ACK_FROM_S1, event)) ?? null;
     const applied = after.find(({ node, type }) => node === 'S1' && type === 'applied') ?? null;
     return {
       right: ok ? (ok.peer === 'A' ? 1 : 2) : 0,
       happened: ok ? `${ok.peer}, whose write is gone.` : 'Neither.',
       because: ok
-        ? prose`S1 remembers that A waits for entry 2. It does not look whose write is there now.`
-        : prose`Entry 2 is of another term now, so it is not what A was waiting for.`,
+        ? prose`S1 remembers that A is waiting for entry 2. S1 does not check whose write is there
+          now.`
+        : prose`Entry 2 now has a different term, so it is not the entry that A was waiting for.`,
       decides: applied,
-      label: 'entry 2 is carried out',
+      label: 'entry 2 is applied',
       shows: ok ?? applied,
     };
   },
 
   next: {
-    ask: 'Which of Raft’s promises is broken?',
-    answer: 'None: all logs agree. The mistake is in who is told.',
+    ask: 'Which of Raft’s guarantees is violated?',
+    answer: 'None: all logs agree. The bug is in who gets the ack.',
   },
 };
 
-/** The message by which S1 gets B's write as entry 2. */
-function replacementIn(run: Played): TraceEvent | null {
+/** Returns the message in which S1 receives B's write as entry 2. */
+function findReplacement(run: RunHistory): TraceEvent | null {
   const arrived = run.all({ kind: 'deliver', node: 'S1', type: 'AppendEntries' });
-  return arrived.find((event) => writerOf(2, event) === 'B') ?? null;
+  return arrived.find((event) => getWriter(2, event) === 'B') ?? null;
 }
 
-/** The client whose command this message brings at an index. */
-function writerOf(index: number, { data }: TraceEvent): string | null {
+/** Returns the client whose command this message carries at the given index. */
+function getWriter(index: number, { data }: TraceEvent): string | null {
   const { prevLogIndex, entries } = data as unknown as AppendFields;
   return entries[index - prevLogIndex - 1]?.command?.clientId ?? null;
 }

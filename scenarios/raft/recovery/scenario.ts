@@ -1,6 +1,6 @@
 /**
- * S2 dies and comes back, with its disk or with another one, and then S1 dies, which leads. Much of
- * what S1 sends to S3 is lost: so an acknowledged write may be on S1 and S2 alone.
+ * Crash recovery scenario. S2 crashes and restarts with its own disk or another, and then leader S1
+ * crashes. The link from S1 to S3 is lossy, so an acknowledged write may be on S1 and S2 alone.
  */
 import { ratio, type Range } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
@@ -21,41 +21,46 @@ import {
 } from '../../../sim-core/protocols/raft/index.ts';
 import {
   appliedAgain,
-  untilTheLogIsBack,
+  logRecoveryTime,
 } from '../../../sim-core/protocols/raft/claims/recovery-measures.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp, prose, within } from '../../vocabulary.ts';
-import { datagrams, serversNamed, writes } from '../cluster.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, lookUp, prose, within } from '../../vocabulary.ts';
+import { datagrams, serverNames, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { apart, smallCluster, threeServers, writesOnce } from '../small-cluster.ts';
+import { disconnected, smallCluster, threeServers, writesOnce } from '../minimal-model.ts';
 
-interface Return {
-  /** Null: the old name never comes back. */
+interface VariantConfig {
+  /** The disk that S2 restarts with, or null if it never returns under its old name. */
   readonly disk: 'its own' | 'empty' | null;
   readonly options?: Partial<RaftOptions>;
 }
 
-const RETURNS: Readonly<Record<string, Return>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   'an-empty-disk': { disk: 'empty' },
   'its-log': { disk: 'its own' },
   'snapshot-and-log': { disk: 'its own', options: { snapshotAfter: 4 } },
   'as-a-new-member': { disk: null, options: { changes: 'joint' } },
 };
 
-const MEMBERS = serversNamed(3);
+const MEMBERS = serverNames(3);
 
-/** S1 is the first to lead. S3 is patient: not every heartbeat reaches it. */
+/** S1 is the first leader. S3 has a long timeout because it misses some heartbeats. */
 const ELECTION_TIMEOUTS: Readonly<Record<string, Range>> = {
   S1: within(130, 140),
   S3: within(300, 400),
 };
 
-/** When S2 dies and is back, after A’s tenth write is done. */
-const DIES = ms(1);
-const BACK = ms(11);
+/** Delays of S2's crash and restart after A’s tenth write is acknowledged. */
+const CRASH_DELAY = ms(1);
+const RESTART_DELAY = ms(11);
 
-/** The machine of S2 with a new disk and a new name: first a learner, then it takes S2’s place. */
+/** Changes that add S2's machine as the learner S4, with a new disk, and then swap it for S2. */
 const REPLACEMENT = [
   { op: 'AddLearner', newServer: 'S4' },
   {
@@ -71,33 +76,40 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
-  whyNoSmallest: prose`It rests on time: an empty disk has forgotten its vote, and a late candidate
-    of that term would get it again.`,
+  smallest: buildMinimalModel,
+  whyNoSmallest: prose`This claim depends on elapsed time: an empty disk also loses the vote, so a
+    late candidate of that term would get it again.`,
 };
 
-function build(variant: string, parameters: Parameters): Built {
-  const way = lookUp(RETURNS, variant);
-  const { disk } = way;
+function build(variant: string, parameters: Parameters): Cluster {
+  const config = lookUp(VARIANTS, variant);
+  const { disk } = config;
   const isReplaced = disk === null;
-  const servers = isReplaced ? serversNamed(4) : MEMBERS;
+  const servers = isReplaced ? serverNames(4) : MEMBERS;
   const options = {
-    ...{ servers, members: MEMBERS, heartbeat: ms(50), machine: register() },
-    ...way.options,
+    servers,
+    members: MEMBERS,
+    heartbeat: ms(50),
+    machine: register(),
+    ...config.options,
   };
-  const lives = ms(parameters['lives'] ?? 15);
-  const comesBack = restart('S2', disk === 'empty' ? disk : undefined);
+  const uptime = ms(parameters['lives'] ?? 15);
+  const restartFault = restart('S2', disk === 'empty' ? disk : undefined);
   const tenthOk: Pattern = { kind: 'send', type: 'ClientReply', data: { status: 'OK' }, nth: 10 };
   const operator = raftClient('O', {
-    ...{ servers: ['S1', 'S3'], commands: REPLACEMENT },
-    ...{ think: within(1250, 1300), patience: ms(100) },
+    servers: ['S1', 'S3'],
+    commands: REPLACEMENT,
+    think: within(1250, 1300),
+    patience: ms(100),
   });
   return {
     nodes: [
       ...(isReplaced ? [operator] : []),
       raftClient('A', {
-        ...{ servers: MEMBERS, commands: writes([...'abcdefghijklmnopqrstuvwxyz']) },
-        ...{ think: within(40, 60), patience: ms(100) },
+        servers: MEMBERS,
+        commands: writes([...'abcdefghijklmnopqrstuvwxyz']),
+        think: within(40, 60),
+        patience: ms(100),
       }),
       ...servers.map((name) => {
         const electionTimeout = ELECTION_TIMEOUTS[name] ?? within(150, 300);
@@ -106,33 +118,34 @@ function build(variant: string, parameters: Parameters): Built {
     ],
     network: datagrams([{ type: 'loss', from: 'S1', to: 'S3', chance: ratio(1, 3) }]),
     script: [
-      when(tenthOk, crash('S2'), { after: DIES }),
-      ...(isReplaced ? [] : [when(tenthOk, comesBack, { after: BACK })]),
-      when(tenthOk, crash('S1'), { after: BACK + lives }),
-      when(tenthOk, restart('S1'), { after: BACK + lives + ms(400) }),
+      when(tenthOk, crash('S2'), { after: CRASH_DELAY }),
+      ...(isReplaced ? [] : [when(tenthOk, restartFault, { after: RESTART_DELAY })]),
+      when(tenthOk, crash('S1'), { after: RESTART_DELAY + uptime }),
+      when(tenthOk, restart('S1'), { after: RESTART_DELAY + uptime + ms(400) }),
     ],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       committedEntryLost(),
       stillAnswers(),
       aCommandCommits(),
       ...safety(),
     ]),
-    measures: [untilTheLogIsBack('S2', ['S2', 'S4']), appliedAgain('S2', ['S2', 'S4'])],
-    // The change that replaces S2 comes last.
+    measures: [logRecoveryTime('S2', ['S2', 'S4']), appliedAgain('S2', ['S2', 'S4'])],
+    // Leaves time for the change that replaces S2.
     ends: isReplaced ? ms(3500) : ms(2800),
   };
 }
 
 /**
- * One write, on S1 and S2 alone. S2 dies at any moment and comes back, and S3 stands twice. An
- * empty disk has forgotten its vote as well: that no late request asks for it again rests on time.
+ * Minimal model. One write reaches only S1 and S2. S2 crashes at any point and restarts, and S3
+ * campaigns twice. With an empty disk, S2 also forgets its vote, and only timing prevents a second
+ * vote in that term. So that variant omits Election Safety and Log Matching.
  */
-function smallest(variant: string): Smallest {
-  const { disk = null, options = {} } = RETURNS[variant] ?? {};
-  const built = build(variant, {});
-  if (disk === null) return replaced(built);
+function buildMinimalModel(variant: string): MinimalModel {
+  const { disk = null, options = {} } = VARIANTS[variant] ?? {};
+  const cluster = build(variant, {});
+  if (disk === null) return replacementModel(cluster);
   const isEmpty = disk === 'empty';
-  return smallCluster(built, {
+  return smallCluster(cluster, {
     servers: threeServers(options.snapshotAfter ? { snapshotAfter: 1 } : {}),
     clients: [writesOnce('A', 'S1')],
     stands: { S1: 1, S3: 2 },
@@ -140,18 +153,18 @@ function smallest(variant: string): Smallest {
       at(0, crash('S2')),
       when({ kind: 'crash' }, restart('S2', isEmpty ? disk : undefined)),
     ],
-    endless: apart('S1', 'S3'),
+    disabled: disconnected('S1', 'S3'),
     but: isEmpty ? ['election-safety', 'log-matching'] : [],
   });
 }
 
-/** S2 is dead from the start. S4 takes its place, and may stand. */
-function replaced(built: Built): Smallest {
-  const operators = built.nodes.filter(({ name }) => name === 'O');
-  return smallCluster(built, {
+/** Minimal model in which S2 is down from the start. S4 replaces it and may campaign. */
+function replacementModel(cluster: Cluster): MinimalModel {
+  const operators = cluster.nodes.filter(({ name }) => name === 'O');
+  return smallCluster(cluster, {
     clients: operators,
     stands: { S1: 1, S4: 1 },
     timeouts: { 'client/think': REPLACEMENT.length },
-    endless: ['S1>S2', 'S4>S2', 'S4>S1:RequestVote', 'S4>S1:AppendEntries', 'O>S4'],
+    disabled: ['S1>S2', 'S4>S2', 'S4>S1:RequestVote', 'S4>S1:AppendEntries', 'O>S4'],
   });
 }

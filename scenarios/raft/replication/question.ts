@@ -1,44 +1,47 @@
-/** The leader has said ok, and dies. What does the next one have? */
-import { saidIn, type Played } from '../../../sim-core/run/played.ts';
+/** Question: the leader acknowledges a write and crashes. Does the next leader have it? */
+import { getField, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { logsIn, serversWriting } from '../logs.ts';
+import { replayLogs, serversWriting } from '../logs.ts';
 
 export const question: Question = {
   stop: { kind: 'crash' },
 
   ask(run) {
-    const value = lastOk(run);
+    const value = getLastAckedValue(run);
     return {
-      text: prose`The leader has just told A ok for *${value}*, and dies now. Will the next leader
-        have this value?`,
+      text: prose`The leader acknowledges A’s write of *${value}*, then crashes. Will the next
+        leader have this value?`,
       choices: [
-        { text: 'yes', because: 'A was told ok.' },
-        { text: 'no', because: 'It was on the dead server alone.' },
-        { text: 'not before the dead one is back', because: 'It is still on its disk.' },
+        { text: 'yes', because: 'The write was acknowledged.' },
+        { text: 'no', because: 'Only the crashed server had it.' },
+        {
+          text: 'not until the old leader restarts',
+          because: 'The value is still on the old leader’s disk.',
+        },
       ],
     };
   },
 
   tell(run) {
-    const death = run.first({ kind: 'crash' });
-    const value = death ? lastOk(run.before(death)) : '';
+    const crash = run.first({ kind: 'crash' });
+    const value = crash ? getLastAckedValue(run.before(crash)) : '';
     const next = run.first({ kind: 'fact', type: 'leads', after: { kind: 'crash' } });
-    const having = serversWriting(value, logsIn(next ? run.before(next) : run));
+    const holders = serversWriting(value, replayLogs(next ? run.before(next) : run));
     const name = next?.node ?? '';
-    const hasIt = having.includes(name);
-    const count = having.length;
+    const hasValue = holders.includes(name);
+    const count = holders.length;
     return {
-      right: hasIt ? 0 : 1,
-      happened: `${name} leads now, and ${hasIt ? 'has' : 'does not have'} *${value}*.`,
+      right: hasValue ? 0 : 1,
+      happened: `${name} is now leader and ${hasValue ? 'has' : 'does not have'} *${value}*.`,
       because:
         run.variant !== 'after-one'
-          ? prose`A was told ok only when enough servers had it. No server can be elected now that
-            does not.`
+          ? prose`The write was acknowledged only when enough servers had it. A server without the
+            write can no longer win an election.`
           : count === 1
-            ? 'Only the dead leader had it. It had not waited for the others.'
-            : hasIt
+            ? 'Only the crashed leader had the value. That leader had not waited for the others.'
+            : hasValue
               ? `${count} servers had it, and ${name} was one of them.`
-              : `${count} servers had it, but not ${name}. It was elected all the same.`,
+              : `${count} servers had it, but not ${name}, which was elected anyway.`,
       decides: next,
       label: `${name} is elected`,
       shows: next,
@@ -53,16 +56,18 @@ export const question: Question = {
           counts: [1],
           yes: 'lost the value',
           no: 'kept the value',
-          by: { title: 'How many servers had it, the dead leader included', unit: 'times' },
+          by: { title: 'Servers that had the value, including the crashed leader', unit: 'times' },
         }
       : null,
   next: {
-    ask: 'Whose promise is broken?',
-    answer: 'Raft’s: each leader has all that was acknowledged. This one had said ok too soon.',
+    ask: 'Which guarantee is violated?',
+    answer:
+      'Raft’s guarantee that every leader has everything that was acknowledged. This leader ' +
+      'acknowledged too early.',
   },
 };
 
-function lastOk(run: Played): string {
+function getLastAckedValue(run: RunHistory): string {
   const ok = run.last({ kind: 'send', type: 'ClientReply', data: { status: 'OK' } });
-  return saidIn(ok, 'response');
+  return getField(ok, 'response');
 }

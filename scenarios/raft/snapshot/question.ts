@@ -1,48 +1,51 @@
-/** S3 needs entries that are gone. What is it sent? */
-import { saidIn } from '../../../sim-core/run/played.ts';
+/** Question: S3 needs entries that have been discarded. What does it receive? */
+import { getField } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { logsIn } from '../logs.ts';
+import { replayLogs } from '../logs.ts';
 
-const AWAY = { kind: 'partition' } as const;
-const BACK = { kind: 'heal' } as const;
+const PARTITIONED = { kind: 'partition' } as const;
+const HEALED = { kind: 'heal' } as const;
 
 export const question: Question = {
-  /** S1 applies the entry with which its first snapshot is due, and S3 is away. */
+  /** Stops when S1 applies the entry that triggers its first snapshot, while S3 is isolated. */
   stop(run) {
     const index = run.parameters['after'] ?? 0;
     const due = run.first({
-      ...{ kind: 'fact', node: 'S1', type: 'applied' },
-      ...{ data: { index }, after: AWAY },
+      kind: 'fact',
+      node: 'S1',
+      type: 'applied',
+      data: { index },
+      after: PARTITIONED,
     });
-    return due && run.before(due).first(BACK) === null ? due : null;
+    return due && run.before(due).first(HEALED) === null ? due : null;
   },
 
   ask(run) {
-    const entries = [...(logsIn(run).get('S3')?.keys() ?? [])];
-    const can = run.variant === 'log-only' ? 'These servers send only what is in their logs.' : '';
+    const entries = [...(replayLogs(run).get('S3')?.keys() ?? [])];
+    const rule = run.variant === 'log-only' ? 'These servers send only what is in their logs.' : '';
     return {
-      text: prose`S3 is cut off, and has entries 1 to *${String(Math.max(0, ...entries))}*. To save
-        room, S1 and S2 now throw away entries 1 to *${String(run.parameters['after'])}*. ${can}
-        With what will S3 catch up when it is back?`,
+      text: prose`S3 is isolated and has entries 1 to *${String(Math.max(0, ...entries))}*. To save
+        space, S1 and S2 now discard entries 1 to *${String(run.parameters['after'])}*. ${rule} How
+        will S3 catch up when it rejoins?`,
       choices: [
-        { text: 'with nothing', because: 'What it needs is gone.' },
-        { text: 'with the entries that are left', because: 'The rest is history.' },
-        { text: 'with what the entries have led to', because: 'That is all it needs.' },
+        { text: 'it will not', because: 'What it needs is gone.' },
+        { text: 'from the remaining entries', because: 'The older ones no longer matter.' },
+        { text: 'from the state that the entries produced', because: 'That is all it needs.' },
       ],
     };
   },
 
   tell(run) {
-    const after = { after: BACK, kind: 'fact', node: 'S3' } as const;
+    const after = { after: HEALED, kind: 'fact', node: 'S3' } as const;
     const installed = run.first({ ...after, type: 'installed' });
     const appended = run.first({ ...after, type: 'appended' });
     const isInstalled = (installed?.index ?? Infinity) < (appended?.index ?? Infinity);
-    const upTo = saidIn(installed, 'index');
+    const upTo = getField(installed, 'index');
     if (isInstalled) {
       return {
         right: 2,
-        happened: `With what the first ${upTo} entries have led to.`,
-        because: 'The leader sends a snapshot. The entries that follow it come as usual.',
+        happened: `From the state after the first ${upTo} entries.`,
+        because: 'The leader sends a snapshot. The entries after it are replicated normally.',
         decides: installed,
         label: `a snapshot, up to entry ${upTo}`,
         shows: installed,
@@ -50,14 +53,18 @@ export const question: Question = {
     }
     return {
       right: appended ? 1 : 0,
-      happened: appended ? 'With the entries that are left.' : 'With nothing.',
+      happened: appended ? 'From the remaining entries.' : 'It does not.',
       because: appended
-        ? 'All that S3 needed was among them: it had not been away for long enough.'
-        : prose`It is sent the entries that are left, again and again. S3 has to refuse them: it
-          does not know what comes before them.`,
+        ? 'The remaining entries included everything that S3 needed, because S3 had not been ' +
+          'away for long.'
+        : prose`The leader sends the remaining entries again and again. S3 must reject them because
+          it lacks the earlier ones.`,
       decides: run.first({
-        ...{ kind: 'send', node: 'S3', type: 'AppendEntriesReply' },
-        ...{ data: { success: false }, after: BACK },
+        kind: 'send',
+        node: 'S3',
+        type: 'AppendEntriesReply',
+        data: { success: false },
+        after: HEALED,
       }),
       label: 'S3 needs older entries',
       shows: appended,
@@ -65,7 +72,7 @@ export const question: Question = {
   },
 
   next: {
-    ask: 'In the end two of three servers run. Why does no client get an answer?',
-    answer: 'Every command needs both of them, and S3 cannot follow.',
+    ask: 'At the end two of three servers are up. Why does no client get a reply?',
+    answer: 'Every command needs both servers, and S3 cannot catch up.',
   },
 };

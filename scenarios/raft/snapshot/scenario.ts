@@ -1,6 +1,6 @@
 /**
- * Three servers, of which one at a time is away: first S3, then S2, then S1, which leads and dies.
- * The variants differ in what brings S3 up to date.
+ * Snapshot scenario. One of three servers is unavailable at a time: first S3, then S2, and then
+ * leader S1, which crashes. The variants differ in how S3 catches up.
  *
  *     S1  ━━━━━━━━━━━━━━━━━━━━━━━━━✕
  *     S2  ━━━━━━━━━━━━━━━┈┈┈┈┈┈┈┈┈┈━━━━━━━
@@ -25,10 +25,15 @@ import {
   type RaftOptions,
 } from '../../../sim-core/protocols/raft/index.ts';
 import { sameLogOtherState } from '../../../sim-core/protocols/raft/claims/state-claims.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp, prose, within } from '../../vocabulary.ts';
-import { datagrams, serversNamed, USUAL_TIMES } from '../cluster.ts';
-import { smallCluster, SUCCESSION, threeServers } from '../small-cluster.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, lookUp, prose, within } from '../../vocabulary.ts';
+import { datagrams, serverNames, DEFAULT_TIMES } from '../cluster.ts';
+import { smallCluster, SUCCESSION, threeServers } from '../minimal-model.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -39,13 +44,13 @@ const MISTAKES: Readonly<Record<string, Pick<RaftOptions, 'mistake'>>> = {
   'state-and-sessions': {},
 };
 
-/** S3 leaves with three entries, and is back when S1 has eight, all of them in a snapshot. */
+/** S3 leaves with three entries and rejoins when S1 has eight, all of them in a snapshot. */
 const S3_LEAVES: Pattern = { kind: 'end', node: 'A', why: 'ok', nth: 2 };
 const S2_LEAVES: Pattern = { kind: 'fact', node: 'S1', type: 'applied', data: { index: 8 } };
-const S1_DIES = { after: ms(450) };
+const S1_CRASH = { after: ms(450) };
 
-/** Half of what S1 tells B is lost, and a snapshot to S3 may be overtaken by the next one. */
-const UNLUCKY: readonly Rule[] = [
+/** Half of S1's messages to B are lost, and a snapshot for S3 may be overtaken by the next one. */
+const NETWORK_FAULTS: readonly Rule[] = [
   { type: 'loss', from: 'S1', to: 'B', chance: ratio(1, 2) },
   { type: 'reordering', from: 'S1', to: 'S3', chance: ratio(1, 3), by: within(50, 250) },
 ];
@@ -54,37 +59,43 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
-  whyNoSmallest: prose`It takes a command that comes twice beside a late snapshot and a second
-    leader: millions of states.`,
+  smallest: buildMinimalModel,
+  whyNoSmallest: prose`This claim needs a retried command, a late snapshot and a second leader,
+    which is millions of states.`,
 };
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const mistake = lookUp(MISTAKES, variant);
-  const servers = serversNamed(3);
+  const servers = serverNames(3);
   const options: RaftOptions = {
-    ...{ ...USUAL_TIMES, ...mistake, servers, machine: counter() },
+    ...DEFAULT_TIMES,
+    ...mistake,
+    servers,
+    machine: counter(),
     snapshotAfter: parameters['after'] ?? 4,
-    // Else each server that comes back would first depose the leader.
+    // Without PreVote, each server that rejoins would first depose the leader.
     preVote: 'full',
   };
-  const first = { ...options, electionTimeout: within(130, 140) };
+  const s1Options = { ...options, electionTimeout: within(130, 140) };
   const busy = { commands: [{ op: 'add', by: 1 }], repeat: true, think: within(80, 200) };
   const b = { commands: [{ op: 'add', by: 100 }], think: within(550, 700) };
   return {
     nodes: [
       raftClient('A', { ...busy, servers, patience: ms(100), attempts: 6 }),
-      ...servers.map((name) => raftServer(name, name === 'S1' ? first : options)),
+      ...servers.map((name) => raftServer(name, name === 'S1' ? s1Options : options)),
       raftClient('B', { ...b, servers: ['S1', 'S3', 'S2'], patience: ms(1200) }),
     ],
-    network: datagrams(UNLUCKY),
+    network: datagrams(NETWORK_FAULTS),
     script: [
       when(S3_LEAVES, isolate('S3')),
       ...[heal(), isolate('S2')].map((fault) => when(S2_LEAVES, fault)),
-      ...[heal(), crash('S1')].map((fault) => when(S2_LEAVES, fault, S1_DIES)),
+      ...[heal(), crash('S1')].map((fault) => when(S2_LEAVES, fault, S1_CRASH)),
     ],
-    claims: claimsOf(lesson, variant, [
-      ...[stillAnswers(), committedEntryLost(), sameLogOtherState(), aCommandCommits()],
+    claims: selectClaims(lesson, variant, [
+      stillAnswers(),
+      committedEntryLost(),
+      sameLogOtherState(),
+      aCommandCommits(),
       ...safety(),
     ]),
     ends: ms(2600),
@@ -92,10 +103,11 @@ function build(variant: string, parameters: Parameters): Built {
 }
 
 /**
- * A snapshot after each entry, which a heartbeat sends to S3: it may come after the next entry. No
- * server comes back, so there is no PreVote; and no command comes twice, which sessions are for.
+ * Minimal model. The servers take a snapshot after each entry. A heartbeat sends the snapshot to
+ * S3, where it may arrive after the next entry. No server rejoins, so PreVote is off. No command is
+ * retried, so sessions are not checked.
  */
-function smallest(variant: string): Smallest {
+function buildMinimalModel(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), {
     ...SUCCESSION,
     servers: threeServers({ ...MISTAKES[variant], snapshotAfter: 1 }),

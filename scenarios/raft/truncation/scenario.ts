@@ -1,6 +1,7 @@
 /**
- * One client writes as fast as it is answered, over a network on which a message is late now and
- * then, and is overtaken. S1 leads first: its timers are the shortest. It dies in the middle of it.
+ * Log truncation scenario. One client writes as fast as it gets replies, over a network that
+ * sometimes reorders messages. S1 has the shortest timeouts and is the first leader. It crashes
+ * during the workload.
  */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
@@ -17,10 +18,15 @@ import {
   register,
   type RaftOptions,
 } from '../../../sim-core/protocols/raft/index.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, lookUp } from '../../vocabulary.ts';
-import { datagrams, serversNamed, USUAL_TIMES, writes } from '../cluster.ts';
-import { smallCluster, SUCCESSION } from '../small-cluster.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, lookUp } from '../../vocabulary.ts';
+import { datagrams, serverNames, DEFAULT_TIMES, writes } from '../cluster.ts';
+import { smallCluster, SUCCESSION } from '../minimal-model.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -29,10 +35,10 @@ const RULES: Readonly<Record<string, Pick<RaftOptions, 'mistake'>>> = {
   'on-conflict': {},
 };
 
-/** More than it can write before the run ends. */
+/** More commands than the client can write before the run ends. */
 const COMMANDS = 'abcdefghijklmnopqrstuvwxyz';
 
-/** An `AppendEntries` that is overtaken by the next one, which brings an entry more. */
+/** An `AppendEntries` that is overtaken by the next one, which carries one more entry. */
 const LATE = { do: 'drop', from: 'S1', to: 'S3', type: 'AppendEntries', n: 8, copy: 0 } as const;
 
 export const scenario: Scenario = {
@@ -40,14 +46,14 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 24, change: LATE },
   build,
-  smallest,
+  smallest: buildMinimalModel,
 };
 
-function build(variant: string, { late = 200 }: Parameters): Built {
+function build(variant: string, { late = 200 }: Parameters): Cluster {
   const rules = lookUp(RULES, variant);
-  const servers = serversNamed(3);
-  const options = { ...USUAL_TIMES, servers, machine: register(), ...rules };
-  const first = { ...options, electionTimeout: { low: ms(130), high: ms(140) } };
+  const servers = serverNames(3);
+  const options = { ...DEFAULT_TIMES, servers, machine: register(), ...rules };
+  const s1Options = { ...options, electionTimeout: { low: ms(130), high: ms(140) } };
   const client = {
     servers,
     commands: writes([...COMMANDS]),
@@ -58,16 +64,19 @@ function build(variant: string, { late = 200 }: Parameters): Built {
   return {
     nodes: [
       raftClient('A', client),
-      ...servers.map((name) => raftServer(name, name === 'S1' ? first : options)),
+      ...servers.map((name) => raftServer(name, name === 'S1' ? s1Options : options)),
     ],
     network: datagrams([{ type: 'reordering', chance: ratio(1, 5), by: overtaken }]),
     script: [when({ kind: 'fact', type: 'leads' }, crash(THAT_NODE), { after: ms(600) })],
-    claims: claimsOf(lesson, variant, [committedEntryLost(), aCommandCommits(), ...safety()]),
+    claims: selectClaims(lesson, variant, [committedEntryLost(), aCommandCommits(), ...safety()]),
     ends: ms(1400),
   };
 }
 
-/** One write, whose AppendEntries may overtake that of the leader's no-op, and a second leader. */
-function smallest(variant: string): Smallest {
+/**
+ * Minimal model: one write and a second leader. The AppendEntries for the write may overtake the
+ * one that carries the first leader's no-op.
+ */
+function buildMinimalModel(variant: string): MinimalModel {
   return smallCluster(build(variant, {}), SUCCESSION);
 }

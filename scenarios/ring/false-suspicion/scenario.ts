@@ -1,6 +1,6 @@
 /**
- * A wall between the Master and A, and none between A and its work. The variants differ in what a
- * member that was dropped may still do.
+ * Scenario: A is partitioned from the Master but can still work. The variants differ in what a
+ * dropped member may still do.
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
@@ -12,52 +12,60 @@ import {
 } from '../../../sim-core/protocols/ring/fault-claims.ts';
 import { MASTER, ring, type RingOptions } from '../../../sim-core/protocols/ring/index.ts';
 import { executedTwice, theRingResumes } from '../../../sim-core/protocols/ring/progress-claims.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, lookUp, prose, within } from '../../vocabulary.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, minimalModel, lookUp, prose, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS, dropsD } from '../four-members.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: Readonly<Record<string, RingOptions['repairs']>> = {
+const VARIANTS: Readonly<Record<string, RingOptions['repairs']>> = {
   drop: { refuses: false, lease: null },
   'refuse-results': { lease: null },
   lease: {},
 };
 
-/** More than in other lessons: A is to have enough to do behind the wall. */
+/** More jobs than in other lessons, to keep A busy during the partition. */
 const JOBS = 48;
 
 export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
-  whyNoSmallest: prose`It rests on time: a member that is dropped has to stop before the others go
-    on without it.`,
+  smallest: buildMinimalModel,
+  whyNoSmallest: prose`It depends on timing: a dropped member must stop before the others resume
+    without it.`,
 };
 
-function build(variant: string, parameters: Parameters): Built {
-  const repairs = lookUp(WAYS, variant);
-  const falls = 450 + (parameters['wall'] ?? 2500);
+function build(variant: string, parameters: Parameters): Cluster {
+  const repairs = lookUp(VARIANTS, variant);
+  const healsAt = 450 + (parameters['wall'] ?? 2500);
   return {
     nodes: ring({ ...D_JOINS, jobs: JOBS, repairs, resize: within(300, 700) }),
     network: CONNECTIONS,
-    script: [at(ms(450), partition([MASTER], ['A'])), at(ms(falls), heal())],
-    claims: claimsOf(lesson, variant, [
+    script: [at(ms(450), partition([MASTER], ['A'])), at(ms(healsAt), heal())],
+    claims: selectClaims(lesson, variant, [
       livingMemberDropped(),
       twoMemberListsAtWork(),
       resultRecordedTwice(null),
       executedTwice(),
       theRingResumes(JOBS),
     ]),
-    ends: ms(falls + 10_000),
+    ends: ms(healsAt + 10_000),
   };
 }
 
-/** For the record of results. When a member that was dropped stops working is a matter of time. */
-function smallest(variant: string): Smallest {
+/**
+ * Minimal model that checks only the recorded results, because the moment at which a dropped member
+ * stops depends on timing.
+ */
+function buildMinimalModel(variant: string): MinimalModel {
   return {
-    ...inStates(build(variant, {}), dropsD(WAYS[variant])),
+    ...minimalModel(build(variant, {}), dropsD(VARIANTS[variant])),
     claims: [resultRecordedTwice(null)],
   };
 }

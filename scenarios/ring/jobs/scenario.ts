@@ -1,6 +1,7 @@
 /**
- * D leaves the ring while there is work. The variants differ in where the Master cuts the jobs, in
- * how it takes new ones, and in what the record knows.
+ * Scenario: D leaves the ring while jobs remain. The variants differ in the last job that the old
+ * member list assigns (the cut), in how the Master accepts new jobs, and in how results are
+ * recorded.
  */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
@@ -9,11 +10,11 @@ import { at, when, type ScriptedFault } from '../../../sim-core/kernel/script.ts
 import { heal, isolate } from '../../../sim-core/network/faults.ts';
 import { TWELVE_HOURS } from '../../../sim-core/protocols/ring/clock.ts';
 import {
-  handedInOnceRunTwice,
+  submittedOnceRunTwice,
   resultRecordedTwice,
 } from '../../../sim-core/protocols/ring/fault-claims.ts';
 import {
-  handIn,
+  submitJobs,
   MASTER,
   ring,
   ringClient,
@@ -22,16 +23,16 @@ import {
 } from '../../../sim-core/protocols/ring/index.ts';
 import {
   executedTwice,
-  stoodStill,
+  stoppedTime,
   theRingResumes,
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
-import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, lookUp, prose, within } from '../../vocabulary.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, minimalModel, lookUp, prose, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS, D_JOINS_A, FOUR, JOBS, THREE } from '../four-members.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-/** Long jobs: a round takes longer than a client is patient. */
+/** Long jobs, so that a round outlasts the client's timeout. */
 const D_LEAVES: Omit<RingOptions, 'resize'> = {
   ...D_JOINS,
   members: FOUR,
@@ -41,22 +42,22 @@ const D_LEAVES: Omit<RingOptions, 'resize'> = {
 
 const RECORD = ['R1', 'R2', 'R3'];
 
-interface Way {
+interface VariantConfig {
   readonly options: Partial<RingOptions>;
   readonly clients?: readonly NodeSpec[];
   readonly script?: readonly ScriptedFault[];
 }
 
 const client = ringClient('Client', {
-  program: handIn({ jobs: 1, think: within(0, 4000), pause: within(400, 500) }),
+  program: submitJobs({ jobs: 1, think: within(0, 4000), pause: within(400, 500) }),
 });
 
-/** A has just run a job: its result is underway, and does not arrive. */
+/** Isolates A just after it runs a job, so that its result is lost in flight. */
 const cutOff = when({ kind: 'fact', node: 'A', type: 'executed', nth: 2 }, isolate('A'), {
   chance: ratio(1, 2),
 });
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   'at-the-least': { options: { cut: 'least' } },
   'at-the-most': { options: { cut: 'most' } },
   'handed-in-twice': { options: { hasOneThread: true, keys: false }, clients: [client] },
@@ -71,40 +72,40 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
-  whyNoSmallest: prose`A ring that drops a member beside three Raft servers has too many states;
-    ring/false-suspicion searches it with one.`,
+  smallest: buildMinimalModel,
+  whyNoSmallest: prose`Dropping a member with three Raft servers produces too many states.
+    ring/false-suspicion model-checks it with one server.`,
 };
 
-function build(variant: string): Built {
-  const way = lookUp(WAYS, variant);
-  const { options, clients = [], script = [] } = way;
+function build(variant: string): Cluster {
+  const config = lookUp(VARIANTS, variant);
+  const { options, clients = [], script = [] } = config;
   const clock = { ...TWELVE_HOURS, jobs: JOBS };
   const record = options.repairs ? ringRecord({ clock, members: FOUR, master: MASTER }) : null;
   return {
     nodes: [...clients, ...ring({ ...D_LEAVES, ...options, resize: within(600, 1400) })],
     network: CONNECTIONS,
     script,
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       executedTwice(),
-      handedInOnceRunTwice(),
+      submittedOnceRunTwice(),
       resultRecordedTwice(record),
       theRingResumes(JOBS),
     ]),
-    measures: [stoodStill()],
+    measures: [stoppedTime()],
     ends: ms(16_000),
   };
 }
 
 /**
- * D leaves A with three jobs; or with the one of a client that loses its patience once, and asks
- * once for its result.
+ * Minimal model: D leaves a ring of A and D that has three jobs. In the variants with a client, the
+ * client's job is the only job, and the client times out once and requests its result once.
  */
-function smallest(variant: string): Smallest | null {
-  const { options, clients } = WAYS[variant] ?? {};
+function buildMinimalModel(variant: string): MinimalModel | null {
+  const { options, clients } = VARIANTS[variant] ?? {};
   if (options?.repairs) return null;
   const leaves = { ...D_JOINS_A, members: ['A', 'D'], to: ['A'], jobs: clients ? 0 : 3 };
-  return inStates(build(variant), {
+  return minimalModel(build(variant), {
     nodes: [...(clients ?? []), ...ring({ ...leaves, ...options })],
     ...(clients ? { budgets: { timeouts: { 'client/patience': 1, 'program/pause': 0 } } } : {}),
   });

@@ -1,21 +1,24 @@
-/** The connection of the Master and A breaks under SYNC 3. The variants differ in who minds. */
+/**
+ * Scenario: the connection between the Master and A is reset while "resume" (SYNC 3) is in flight.
+ * The variants differ in how the Master handles the missing reply.
+ */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
 import { MASTER, ring, type RingOptions } from '../../../sim-core/protocols/ring/index.ts';
 import {
   masterBelievesAllIsWell,
-  memberStandsForEver,
+  memberStoppedForever,
   theResizeBegins,
   theRingResumes,
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
-import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, minimalModel, lookUp, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS, D_JOINS_A, JOBS, NO_SUSPICION, syncToA } from '../four-members.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: Readonly<Record<string, Partial<RingOptions>>> = {
+const VARIANTS: Readonly<Record<string, Partial<RingOptions>>> = {
   'as-written': {},
   'the-advice': { waitsIn: [1, 2] },
   repeated: { repairs: {} },
@@ -27,8 +30,8 @@ const breaks: ScriptedFault = when(
   { chance: ratio(1, 2) },
 );
 
-/** The second that is sent, whenever that is. */
-const loseItAgain = {
+/** Drops the second SYNC 3, whenever it is sent. */
+const dropResend = {
   do: 'when',
   when: { ...syncToA(3), nth: 2 },
   fault: { type: 'reset', between: [MASTER, 'A'] },
@@ -37,19 +40,19 @@ const loseItAgain = {
 export const scenario: Scenario = {
   lesson,
   question,
-  solution: { seed: 1, change: loseItAgain },
+  solution: { seed: 1, change: dropResend },
   build,
-  smallest,
+  smallest: buildMinimalModel,
 };
 
-function build(variant: string): Built {
-  const way = lookUp(WAYS, variant);
+function build(variant: string): Cluster {
+  const config = lookUp(VARIANTS, variant);
   return {
-    nodes: ring({ ...D_JOINS, ...way, resize: within(300, 700) }),
+    nodes: ring({ ...D_JOINS, ...config, resize: within(300, 700) }),
     network: CONNECTIONS,
     script: [breaks],
-    claims: claimsOf(lesson, variant, [
-      memberStandsForEver(),
+    claims: selectClaims(lesson, variant, [
+      memberStoppedForever(),
       masterBelievesAllIsWell(),
       theRingResumes(JOBS),
       theResizeBegins(),
@@ -59,13 +62,14 @@ function build(variant: string): Built {
 }
 
 /**
- * The connection breaks at any moment after SYNC 3, which is said again when nothing else happens.
+ * Minimal model: the connection is reset at any moment after SYNC 3. The Master resends SYNC 3 only
+ * when nothing else can happen.
  */
-function smallest(variant: string): Smallest {
-  return inStates(build(variant), {
-    nodes: ring({ ...D_JOINS_A, ...WAYS[variant] }),
+function buildMinimalModel(variant: string): MinimalModel {
+  return minimalModel(build(variant), {
+    nodes: ring({ ...D_JOINS_A, ...VARIANTS[variant] }),
     script: [when(syncToA(3), { type: 'reset', between: [MASTER, 'A'] })],
-    endless: NO_SUSPICION,
-    patient: ['master/again'],
+    disabled: NO_SUSPICION,
+    whenIdle: ['master/again'],
   });
 }

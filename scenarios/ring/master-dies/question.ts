@@ -1,97 +1,115 @@
-/** The Master is dead, or only not heard: who gives the orders now? */
-import { apart, type Played } from '../../../sim-core/run/played.ts';
-import { prose, type Answer, type Asked, type Question } from '../../vocabulary.ts';
-import { BEGINS } from '../moments.ts';
+/** Question: who commands the members when the Master has crashed or is partitioned? */
+import { formatGap, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
+import { prose, type Answer, type QuestionPrompt, type Question } from '../../vocabulary.ts';
+import { RESIZE_STARTS } from '../patterns.ts';
 
-const death = { kind: 'crash', node: 'Master' } as const;
-const wall = { kind: 'partition' } as const;
+const CRASH = { kind: 'crash', node: 'Master' } as const;
+const PARTITION = { kind: 'partition' } as const;
 const release = { kind: 'send', type: 'SYNC', data: { phase: 3 } } as const;
 
 export const question: Question = {
-  stop: (run) => run.first(isWalled(run) ? wall : BEGINS),
-  ask: (run) => (isWalled(run) ? WHO_COMMANDS : whoReleases(run)),
-  tell: (run) => (isWalled(run) ? commands(run) : releases(run)),
+  stop: (run) => run.first(isPartitioned(run) ? PARTITION : RESIZE_STARTS),
+  ask: (run) => (isPartitioned(run) ? WHO_COMMANDS : askWhoResumes(run)),
+  tell: (run) => (isPartitioned(run) ? explainCommand(run) : explainResume(run)),
   often: (variant) =>
     variant === 'as-written'
       ? {
-          ask: 'In how many of 100 runs does no one tell the members to go on?',
+          ask: 'In how many of 100 runs does no one tell the members to resume?',
           counts: [2],
-          yes: 'stood still for ever',
-          no: 'were told in time',
+          yes: 'stayed stopped forever',
+          no: 'resumed in time',
         }
       : null,
 };
 
-function isWalled({ variant }: Played): boolean {
+function isPartitioned({ variant }: RunHistory): boolean {
   return variant.endsWith('behind-a-wall');
 }
 
-function whoReleases({ variant }: Played): Asked {
+function askWhoResumes({ variant }: RunHistory): QuestionPrompt {
   return {
-    text: prose`The Master is telling all members to stop, and at 1.2 s it will die. Who will tell
-      them to go on?`,
+    text: prose`The Master is telling all members to stop, and it will crash at 1.2 s. Who will tell
+      them to resume?`,
     choices: [
-      { text: 'the Master, before it dies', because: 'It needs only a few messages.' },
+      { text: 'the Master, before it crashes', because: 'It needs only a few messages.' },
       variant === 'as-written'
-        ? { text: 'the members tell each other', because: 'All of them see that they stand still.' }
-        : { text: 'its deputy', because: 'That is what a deputy is for.' },
+        ? {
+            text: 'the members tell each other',
+            because: 'They can all see that they are stopped.',
+          }
+        : { text: 'its standby', because: 'That is what a standby is for.' },
       { text: 'no one', because: 'Only the Master could do it.' },
     ],
   };
 }
 
-function releases(run: Played): Answer {
-  const dead = run.first(death);
-  const told = run.first(release);
-  if (told?.node === 'Master') {
+function explainResume(run: RunHistory): Answer {
+  const crash = run.first(CRASH);
+  const resume = run.first(release);
+  if (resume?.node === 'Master') {
     return {
-      ...{ right: 0, decides: told, label: 'The Master says “go on”', shows: dead },
+      right: 0,
+      decides: resume,
+      label: 'The Master sends “resume”',
+      shows: crash,
       happened: 'The Master told them in time.',
-      because: `Its SYNC 3, “go on”, was sent ${apart(told, dead)} before it died.`,
+      because: `It sent SYNC 3 (resume) ${formatGap(resume, crash)} before it crashed.`,
     };
   }
   const leads = run.first({ kind: 'fact', type: 'leads', node: 'Deputy' });
-  return told
+  return resume
     ? {
-        ...{ right: 1, decides: leads, label: 'The deputy takes over', shows: told },
-        happened: 'The deputy told them.',
-        because: prose`It had heard nothing from the Master for a while, and took over
-          ${apart(dead, leads)} after the Master’s death.`,
+        right: 1,
+        decides: leads,
+        label: 'The standby takes over',
+        shows: resume,
+        happened: 'The standby told them.',
+        because: prose`The standby stopped hearing from the Master, and took over
+          ${formatGap(crash, leads)} after the crash.`,
       }
     : {
-        ...{ right: 2, decides: dead, label: 'The Master dies', shows: null },
-        happened: 'No one told them, and they stand still for ever.',
-        because: prose`The Master died before it had all answers. The members have stopped, and none
-          of them may decide for the others.`,
+        right: 2,
+        decides: crash,
+        label: 'The Master crashes',
+        shows: null,
+        happened: 'No one told them, so they stay stopped forever.',
+        because: prose`The Master crashed before it had all replies. The members have stopped, and
+          none of them may decide for the others.`,
       };
 }
 
-const WHO_COMMANDS: Asked = {
-  text: prose`The Master and its deputy no longer hear each other, but the members hear both. Who
+const WHO_COMMANDS: QuestionPrompt = {
+  text: prose`A partition separates the Master from its standby, but the members can reach both. Who
     will command the members?`,
   choices: [
-    { text: 'only the Master', because: 'It is alive, and has always done it.' },
-    { text: 'only the deputy', because: 'It takes over when it does not hear the Master.' },
+    { text: 'only the Master', because: 'It is alive and has always been in charge.' },
+    { text: 'only the standby', because: 'It takes over when the Master is silent.' },
     { text: 'both', because: 'Each thinks that it is in charge.' },
   ],
 };
 
-function commands(run: Played): Answer {
-  const deputy = run.first({ kind: 'send', node: 'Deputy', type: 'SYNC', after: wall });
-  const master = run.first({ kind: 'send', node: 'Master', type: 'SYNC', after: wall });
-  const asks = run.first({ kind: 'send', node: 'Deputy', type: 'ClientRequest', after: wall });
-  if (!deputy) {
+function explainCommand(run: RunHistory): Answer {
+  const standby = run.first({ kind: 'send', node: 'Deputy', type: 'SYNC', after: PARTITION });
+  const master = run.first({ kind: 'send', node: 'Master', type: 'SYNC', after: PARTITION });
+  const asks = run.first({ kind: 'send', node: 'Deputy', type: 'ClientRequest', after: PARTITION });
+  if (!standby) {
     return {
-      ...{ right: 0, decides: asks, label: 'The deputy may not take over', shows: asks },
+      right: 0,
+      decides: asks,
+      label: 'The standby may not take over',
+      shows: asks,
       happened: 'Only the Master commands them.',
-      because: prose`The deputy asked the record whether it may take over. The record still hears
-        the Master, and refused.`,
+      because: prose`The standby asked the Raft servers for permission to take over. They were still
+        in contact with the Master, so they rejected the request.`,
     };
   }
   return {
-    ...{ right: master ? 2 : 1, decides: deputy, label: 'The deputy takes over', shows: deputy },
-    happened: master ? 'Both of them command the members.' : 'Only the deputy commands them.',
-    because: prose`The deputy had heard nothing from the Master for 300 ms, and took it for dead.
-      The members obey both, because they cannot tell which of them counts.`,
+    right: master ? 2 : 1,
+    decides: standby,
+    label: 'The standby takes over',
+    shows: standby,
+    happened: master ? 'Both of them command the members.' : 'Only the standby commands them.',
+    because: prose`The standby heard nothing from the Master for 300 ms and assumed that the Master
+      had crashed. The members obey both, because they cannot tell which is legitimate.`,
   };
 }

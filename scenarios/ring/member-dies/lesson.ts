@@ -1,9 +1,9 @@
-/** The author's "glaring issue": a member that dies while the ring is resized. */
+/** Lesson: a member crashes during a resize, which the author calls a "glaring issue". */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import {
   FALSE_SUSPICIONS,
   LIVING_MEMBER_DROPPED,
-  RING_STOPPED_FOR_EVER,
+  RING_STOPPED_FOREVER,
   THE_RESIZE_BEGINS,
   THE_RING_RESUMES,
   TIME_TO_DETECT,
@@ -12,19 +12,19 @@ import {
 import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { masterServer } from '../document.ts';
 
-const death: Pattern = { kind: 'crash', node: 'A' };
+const CRASH: Pattern = { kind: 'crash', node: 'A' };
 
-const dies: Beat = { when: death, text: 'A dies. No other process is told.' };
+const crashes: Beat = { when: CRASH, text: 'A crashes. No other process is notified.' };
 
-const noticed: Pattern = { kind: 'fact', type: 'noticed', data: { value: 'A' }, after: death };
+const noticed: Pattern = { kind: 'fact', type: 'noticed', data: { value: 'A' }, after: CRASH };
 
-const givesUp: Beat = {
+const dropped: Beat = {
   when: noticed,
-  text: prose`A has not answered several health checks. The Master gives A up, and begins a new
-    round without it.`,
+  text: prose`A has missed several health checks. The Master drops A and starts a new round without
+    A.`,
 };
 
-const goesOn: Beat = {
+const resumes: Beat = {
   when: {
     kind: 'fact',
     node: 'B',
@@ -32,11 +32,11 @@ const goesOn: Beat = {
     data: { value: 'is at work' },
     after: noticed,
   },
-  text: prose`The others go on, and take over A’s jobs. Jobs that have a recorded result are not run
+  text: prose`The others resume and take over A’s jobs. Jobs with a recorded result are not run
     again.`,
 };
 
-const well = {
+const allHold = {
   'ring-stopped-for-ever': holds,
   'living-member-dropped': holds,
   'two-member-lists-at-work': holds,
@@ -46,46 +46,47 @@ const well = {
 
 export const lesson: Lesson = {
   id: 'ring/member-dies',
-  title: 'A member dies',
+  title: 'A member crashes',
   alsoCalled: ['failure detector', 'heartbeat', 'ping', 'health check'],
   theme: 'membership',
-  question: 'A member dies while the ring is resized. When does the Master notice?',
+  question: 'A member crashes while the ring is being resized. When does the Master notice?',
   source: masterServer('the last paragraph'),
   text: [
-    prose`A Master shares out jobs among the members A, B, C and D. To change the list of members,
-      it tells all to stop, and waits for an answer from each. A dead member does not answer, so one
-      death can stop the whole ring for ever. The author calls it “one glaring issue that I didnt
-      have time to engineer a solution to”. If A dies later, the others work on, and only A’s jobs
-      are never run.`,
-    prose`He suggests health checks, “a slow option”, or periodic pings. These are the same thing,
-      slow or fast, and fast has a price. A member has one thread, and answers only between two
-      jobs. If the Master waits for less time than a job takes, it gives up members that are only
-      working. They are dropped, join again, and are dropped again.`,
-    prose`So the Master has to wait at least for the longest job and one health check. And to notice
-      a death is the easier part. Then the Master has to begin a new round without A, and give A’s
-      jobs to others, but not those that have a result. And it has to make sure that A does not go
-      on if it is alive after all. *A living member is taken for dead* is about that.`,
+    prose`A Master assigns jobs to the members A, B, C and D. To change the member list, it tells
+      them all to stop and waits for a reply from each. A crashed member never replies, so one crash
+      can stop the whole ring forever. The author calls this “one glaring issue that I didnt have
+      time to engineer a solution to”. If A crashes after the resize, the others keep working,
+      and only A’s jobs are never run.`,
+    prose`The author suggests health checks, “a slow option”, or periodic pings. These are the same
+      mechanism at two speeds, and speed has a cost. A member has one thread and replies only
+      between jobs. If the Master’s timeout is shorter than a job, the Master drops members that are
+      merely busy. They rejoin and are dropped again.`,
+    prose`The timeout must therefore cover the longest job plus one health check. Detecting the
+      crash is the easier part. The Master must then start a new round without A and reassign those
+      of A’s jobs that have no result. The Master must also ensure that A does not continue if A is
+      alive after all. See the lesson *A live member is declared dead*.`,
   ],
-  footnote: prose`Even in the repaired ring, a job that a member was working on when it died may be
-    run twice, but it has only one result. All of this depends on timing, so it was checked with
-    many seeds, and not in every possible order of events.`,
-  advice: prose`We can use the health checks to prevent any deadlocks in this protocol. But this would
-    be a slow option. So, we can also send periodic pings to all clients to check their livelihood.`,
-  challenge: prose`With *repaired: waits longer than a job takes*, let B die as well. Are all jobs
-    still run, and by which members?`,
+  footnote: prose`Even in the repaired ring, a job may run twice if its member crashed while running
+    it, but the job has only one result. The claims in this lesson depend on timing, so they were
+    sampled over many seeds, not model-checked.`,
+  advice: prose`We can use the health checks to prevent any deadlocks in this protocol. But this
+    would be a slow option. So, we can also send periodic pings to all clients to check their
+    livelihood.`,
+  challenge: prose`In the variant *repaired: timeout longer than a job*, crash B as well. Are
+    all jobs still run, and by which members?`,
   goal: {
     variant: 'repaired',
     by: 'hand',
     shows: [{ kind: 'crash', node: 'B' }],
     keeps: ['the-ring-resumes'],
-    why: prose`C and D have run all jobs that were left. If a round is interrupted, the Master
-      begins another one with the members that answer.`,
+    why: prose`C and D ran all remaining jobs. If a round is interrupted, the Master starts another
+      with the members that reply.`,
   },
   seed: 4,
   parameters: [],
   picture: { messages: ['SYNC'] },
   claims: [
-    RING_STOPPED_FOR_EVER,
+    RING_STOPPED_FOREVER,
     LIVING_MEMBER_DROPPED,
     TWO_MEMBER_LISTS_AT_WORK,
     THE_RING_RESUMES,
@@ -95,7 +96,7 @@ export const lesson: Lesson = {
   pairs: [
     {
       name: 'pings-are-sooner',
-      sentence: 'Pings find a dead member sooner than slow health checks do.',
+      sentence: 'Pings detect a crashed member sooner than slow health checks do.',
       measure: 'time-to-detect',
       less: 'pings',
       than: 'health-checks',
@@ -105,58 +106,57 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'nothing',
-      title: 'nothing',
-      ends: 'stuck for ever',
+      title: 'no detection',
+      ends: 'stuck forever',
       expect: {
-        ...well,
+        ...allHold,
         'ring-stopped-for-ever': sometimes(41),
         'the-ring-resumes': breaks,
       },
       story: [
-        dies,
+        crashes,
         {
           when: { violated: 'ring-stopped-for-ever' },
-          text: prose`B, C and D stand still, and the Master waits for A’s answer. It will wait for
-            ever.`,
+          text: prose`B, C and D are stopped, and the Master will wait forever for A’s reply.`,
         },
       ],
-      otherwise: prose`A had given its last answer before it died, so the others work on. Only A’s
+      otherwise: prose`A sent its last reply before it crashed, so the others keep working. Only A’s
         jobs are never run.`,
     },
     {
       id: 'health-checks',
       title: 'a health check every second',
-      ends: 'noticed after seconds',
-      expect: well,
-      story: [dies, givesUp, goesOn],
+      ends: 'detected after seconds',
+      expect: allHold,
+      story: [crashes, dropped, resumes],
     },
     {
       id: 'pings',
       title: 'a ping every 100 ms',
-      ends: 'noticed soon, but with false alarms',
+      ends: 'detected quickly, with false alarms',
       expect: {
-        ...well,
+        ...allHold,
         'living-member-dropped': sometimes(72),
         'two-member-lists-at-work': sometimes(9),
       },
       story: [
         {
           when: { violated: 'living-member-dropped' },
-          text: prose`This member is alive. It is working on a long job, and would have answered
-            after that. The Master gives it up, stops all others, and gives them its jobs.`,
+          text: prose`This member is alive. It is running a long job and would have replied
+            afterwards. The Master drops it, stops all the others, and reassigns its jobs.`,
         },
-        dies,
-        givesUp,
-        goesOn,
+        crashes,
+        dropped,
+        resumes,
       ],
-      otherwise: 'No living member was taken for dead this time.',
+      otherwise: 'No live member was declared dead in this run.',
     },
     {
       id: 'repaired',
-      title: 'repaired: waits longer than a job takes',
-      ends: 'noticed after a second',
-      expect: well,
-      story: [dies, givesUp, goesOn],
+      title: 'repaired: timeout longer than a job',
+      ends: 'detected after a second',
+      expect: allHold,
+      story: [crashes, dropped, resumes],
     },
   ],
 };

@@ -1,6 +1,6 @@
 /**
- * A dies while D joins, in whatever phase that is. The variants differ in what the Master makes of
- * silence, and how soon.
+ * Scenario: A crashes while D joins, in any phase. The variants differ in how, and how quickly, the
+ * Master detects failures.
  */
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
@@ -13,20 +13,20 @@ import {
 } from '../../../sim-core/protocols/ring/fault-claims.ts';
 import { ring, type RingOptions } from '../../../sim-core/protocols/ring/index.ts';
 import {
-  ringStoppedForEver,
+  ringStoppedForever,
   theResizeBegins,
   theRingResumes,
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
-import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, minimalModel, lookUp, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS, D_JOINS_A, JOBS } from '../four-members.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: Readonly<Record<string, Partial<RingOptions>>> = {
+const VARIANTS: Readonly<Record<string, Partial<RingOptions>>> = {
   nothing: {},
   'health-checks': { repairs: { check: seconds(1), checks: 3, lease: ms(1500) } },
-  // Sooner than a member may take for a job: there is no lease that would end in time.
+  // The timeout is shorter than a job may take, so no lease could expire in time.
   pings: { repairs: { check: ms(100), checks: 5, lease: null } },
   repaired: { repairs: {} },
 };
@@ -36,22 +36,23 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 1, change: { do: 'fault', at: ms(2500), fault: crash('B') } },
   build,
-  smallest,
+  smallest: buildMinimalModel,
   whyNoSmallest:
-    'It rests on time: health checks tell the dead from the slow by how long they are silent.',
+    'It depends on timing: health checks distinguish crashed from slow members by how long ' +
+    'they are silent.',
 };
 
-/** Some jobs take B longer than others. */
+/** B's jobs vary in length. */
 const work = { ...D_JOINS.work, B: within(250, 450) };
 
-function build(variant: string): Built {
-  const way = lookUp(WAYS, variant);
+function build(variant: string): Cluster {
+  const config = lookUp(VARIANTS, variant);
   return {
-    nodes: ring({ ...D_JOINS, ...way, work, resize: within(400, 900) }),
+    nodes: ring({ ...D_JOINS, ...config, work, resize: within(400, 900) }),
     network: CONNECTIONS,
     script: [at(ms(900), crash('A'))],
-    claims: claimsOf(lesson, variant, [
-      ringStoppedForEver(),
+    claims: selectClaims(lesson, variant, [
+      ringStoppedForever(),
       livingMemberDropped(),
       twoMemberListsAtWork(),
       theRingResumes(JOBS),
@@ -62,8 +63,11 @@ function build(variant: string): Built {
   };
 }
 
-/** A dies at any moment. Only where the Master makes nothing of silence: that is time. */
-function smallest(variant: string): Smallest | null {
+/**
+ * Minimal model: A crashes at any moment. Failure detection depends on time, so only the variant
+ * without detection has a model.
+ */
+function buildMinimalModel(variant: string): MinimalModel | null {
   if (variant !== 'nothing') return null;
-  return inStates(build(variant), { nodes: ring(D_JOINS_A) });
+  return minimalModel(build(variant), { nodes: ring(D_JOINS_A) });
 }

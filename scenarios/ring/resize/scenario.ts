@@ -1,6 +1,6 @@
 /**
- * D joins A, B and C. The variants differ in the phases in which the Master waits for all answers,
- * or in who has to stand still; and in whether a connection breaks under a SYNC.
+ * Scenario: D joins A, B and C. The variants differ in the phases in which the Master waits for all
+ * replies, in which members stop, and in whether a connection reset drops a SYNC.
  */
 import { assert } from '../../../sim-core/base/assert.ts';
 import { ratio } from '../../../sim-core/base/integers.ts';
@@ -16,20 +16,20 @@ import {
   executedTwice,
   jobNeverRun,
   masterBelievesAllIsWell,
-  memberStandsForEver,
-  stoodStill,
+  memberStoppedForever,
+  stoppedTime,
   theResizeBegins,
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
-import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, within } from '../../vocabulary.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, minimalModel, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS, D_JOINS_A, NO_SUSPICION, syncToA } from '../four-members.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: Readonly<Record<string, Partial<RingOptions>>> = {
+const VARIANTS: Readonly<Record<string, Partial<RingOptions>>> = {
   'as-written': { waitsIn: [1, 2, 3] },
   'the-advice': { waitsIn: [1, 2] },
-  // It does not wait for answers: it gives the members some time.
+  // The Master waits for a set time instead of waiting for replies.
   'first-only': { waitsIn: [1], pause: within(50, 550) },
   'what-moves': { stops: 'those concerned' },
   repaired: { repairs: {} },
@@ -37,57 +37,60 @@ const WAYS: Readonly<Record<string, Partial<RingOptions>>> = {
 
 const LOSSY = '-lossy';
 
-/** In each phase, when the Master sends A its SYNC: whether it is lost is luck. */
+/** In each phase, the Master's SYNC to A may be lost at random. */
 const breaks = ([1, 2, 3] as const).map((phase) =>
   when(syncToA(phase), { type: 'reset', between: [MASTER, 'A'] }, { chance: ratio(1, 4) }),
 );
 
-/** The same without luck: each strikes. */
-const BREAKS = breaks.map(({ chance: _, ...always }) => always);
+/** The same faults, each with probability 1. */
+const CERTAIN_BREAKS = breaks.map(({ chance: _, ...always }) => always);
 
-/** SYNC 2: A's connection breaks with it, and stands again before SYNC 3. */
-const loseTheList = { do: 'drop', from: MASTER, to: 'A', type: 'SYNC', n: 1, copy: 0 } as const;
+/** Drops SYNC 2. This resets A's connection, which reconnects before SYNC 3. */
+const dropNewList = { do: 'drop', from: MASTER, to: 'A', type: 'SYNC', n: 1, copy: 0 } as const;
 
 export const scenario: Scenario = {
   lesson,
   question,
-  solution: { seed: 1, change: loseTheList },
+  solution: { seed: 1, change: dropNewList },
   build: (variant) => build(variant, { ...D_JOINS, resize: within(300, 700) }),
-  /** The repaired Master says things again, when nothing else happens: its orders have no end. */
+  /**
+   * The repaired Master resends when nothing else can happen, so it has infinitely many
+   * interleavings.
+   */
   smallest: (variant) =>
     variant.startsWith('repaired')
-      ? inStates(build(variant, D_JOINS_A), {
-          endless: NO_SUSPICION,
-          patient: ['master/again'],
-          ...(variant.endsWith(LOSSY) ? { script: BREAKS } : {}),
+      ? minimalModel(build(variant, D_JOINS_A), {
+          disabled: NO_SUSPICION,
+          whenIdle: ['master/again'],
+          ...(variant.endsWith(LOSSY) ? { script: CERTAIN_BREAKS } : {}),
         })
       : {
           ...build(variant, { ...D_JOINS_A, jobs: variant.endsWith(LOSSY) ? 2 : 3 }),
-          endless: [],
-          // No fault strikes D, and what it says changes nothing for A.
-          prompt: ['Master>D', 'D>Master'],
+          disabled: [],
+          // No fault affects D, and its messages do not affect A.
+          eager: ['Master>D', 'D>Master'],
         },
 };
 
-function build(variant: string, options: RingOptions): Built {
+function build(variant: string, options: RingOptions): Cluster {
   const isLossy = variant.endsWith(LOSSY);
-  const way = WAYS[isLossy ? variant.slice(0, -LOSSY.length) : variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const config = VARIANTS[isLossy ? variant.slice(0, -LOSSY.length) : variant];
+  assert(config !== undefined, `the variant ${variant} exists`);
   return {
-    nodes: ring({ ...options, ...way }),
+    nodes: ring({ ...options, ...config }),
     network: CONNECTIONS,
     script: isLossy ? breaks : [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       stoppedBeforePhase2(),
       resumedMeetsUnsynchronised(),
       twoMemberListsAtWork(),
-      memberStandsForEver(),
+      memberStoppedForever(),
       masterBelievesAllIsWell(),
       jobNeverRun(options.jobs),
       executedTwice(),
       theResizeBegins(),
     ]),
-    measures: [stoodStill()],
+    measures: [stoppedTime()],
     ends: ms(6000),
   };
 }

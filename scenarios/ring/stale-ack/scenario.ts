@@ -1,6 +1,6 @@
 /**
- * What A answers may come late, or twice. The variants differ in how the Master tells an answer of
- * this round from an old one.
+ * Scenario: A's replies may be delayed or duplicated. The variants differ in how the Master
+ * distinguishes a current reply from a stale one.
  */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
@@ -19,30 +19,30 @@ import {
   theResizeBegins,
   theRingResumes,
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
-import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, lookUp, prose, within } from '../../vocabulary.ts';
-import { SECOND_ROUND_JOBS, secondRound, smallestSecondRound } from './second-round.ts';
+import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, minimalModel, lookUp, prose, within } from '../../vocabulary.ts';
+import { SECOND_ROUND_JOBS, secondRound, minimalSecondRound } from './second-round.ts';
 import { CONNECTIONS, D_JOINS, D_JOINS_A, JOBS, NO_SUSPICION, syncToA } from '../four-members.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
 const givesUp = { after: ms(1000), again: ms(200) };
 
-const WAYS: Readonly<Record<string, Partial<RingOptions>>> = {
+const VARIANTS: Readonly<Record<string, Partial<RingOptions>>> = {
   'no-number': { givesUp },
   'any-answer': { counts: 'anything' },
   'number-alone': { givesUp, numbersRounds: true },
   epoch: { repairs: {} },
 };
 
-/** SYNC 2 may be lost on its way to A. A Master that never gives up would wait for ever then. */
-const WALL: readonly ScriptedFault[] = [
+/** SYNC 2 to A may be lost. A Master without a timeout would then wait forever. */
+const PARTITION: readonly ScriptedFault[] = [
   when(syncToA(2), oneWay([MASTER], ['A']), { chance: ratio(1, 4) }),
   when({ kind: 'partition' }, heal(), { after: ms(20) }),
 ];
 
-/** Each answer takes a way of its own: an old one may come after a new one, and one twice. */
-const ANSWERS: Network = {
+/** Replies travel independently, so they can be reordered and duplicated. */
+const UNORDERED_REPLIES: Network = {
   links: 'unordered',
   rules: [
     { type: 'latency', latency: { shape: 'uniform', ...within(1, 10) } },
@@ -57,16 +57,16 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
-  whyNoSmallest: prose`It rests on time: only A’s answers come twice, and every other message
-    arrives within 10 ms.`,
+  smallest: buildMinimalModel,
+  whyNoSmallest: prose`It depends on timing: only A’s replies are duplicated, and every other
+    message arrives within 10 ms.`,
 };
 
-function build(variant: string): Built {
+function build(variant: string): Cluster {
   const hasTwoRounds = variant === 'two-rounds';
   return {
-    ...(hasTwoRounds ? secondRound() : oneResize(lookUp(WAYS, variant))),
-    claims: claimsOf(lesson, variant, [
+    ...(hasTwoRounds ? secondRound() : oneResize(lookUp(VARIANTS, variant))),
+    claims: selectClaims(lesson, variant, [
       stoppedBeforePhase2(),
       syncToBelowDone(),
       resumedMeetsUnsynchronised(),
@@ -79,26 +79,27 @@ function build(variant: string): Built {
   };
 }
 
-function oneResize(way: Partial<RingOptions>): Pick<Built, 'nodes' | 'network' | 'script'> {
+function oneResize(config: Partial<RingOptions>): Pick<Cluster, 'nodes' | 'network' | 'script'> {
   return {
-    nodes: ring({ ...D_JOINS, ...way, resize: within(300, 700) }),
-    network: ANSWERS,
-    script: way.counts === 'anything' ? [] : WALL,
+    nodes: ring({ ...D_JOINS, ...config, resize: within(300, 700) }),
+    network: UNORDERED_REPLIES,
+    script: config.counts === 'anything' ? [] : PARTITION,
   };
 }
 
 /**
- * The Master gives up once, at any moment, and A's connection may break with SYNC 2. Over
- * connections an answer comes late, but not twice: the mistake of `any-answer` would not show.
+ * Minimal model: the Master times out once, at any moment, and a connection reset may drop SYNC 2
+ * to A. `any-answer` has no model, because its bug needs a duplicated reply and connections only
+ * delay replies.
  */
-function smallest(variant: string): Smallest | null {
+function buildMinimalModel(variant: string): MinimalModel | null {
   if (variant === 'any-answer') return null;
-  if (variant === 'two-rounds') return smallestSecondRound(build(variant));
-  return inStates(build(variant), {
-    nodes: ring({ ...D_JOINS_A, ...WAYS[variant] }),
+  if (variant === 'two-rounds') return minimalSecondRound(build(variant));
+  return minimalModel(build(variant), {
+    nodes: ring({ ...D_JOINS_A, ...VARIANTS[variant] }),
     network: CONNECTIONS,
     script: [when(syncToA(2), { type: 'reset', between: [MASTER, 'A'] })],
-    endless: NO_SUSPICION,
+    disabled: NO_SUSPICION,
     budgets: { timeouts: { 'master/patience': 1, 'master/again': 1 } },
   });
 }

@@ -1,4 +1,7 @@
-/** C asks a server that dies once; D asks when it is back. The variants are how C waits. */
+/**
+ * Scenario: C calls a server that crashes once, and D calls it after the restart. The variants
+ * differ in how C waits.
+ */
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at, when } from '../../../sim-core/kernel/script.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
@@ -6,7 +9,7 @@ import {
   anotherIsServed,
   answeredOrGivenUp,
   threeSendsAtMost,
-  waitsForEver,
+  waitsForever,
 } from '../../../sim-core/protocols/rpc/claims.ts';
 import {
   BACKOFF,
@@ -15,13 +18,13 @@ import {
   rpcServer,
   type ClientOptions,
 } from '../../../sim-core/protocols/rpc/index.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
-import { connectAtOnce } from '../orders.ts';
+import { connectAtOnce } from '../reductions.ts';
 
-const WAYS: Readonly<Record<string, Pick<ClientOptions, 'patience' | 'speaks'>>> = {
+const VARIANTS: Readonly<Record<string, Pick<ClientOptions, 'patience' | 'speaks'>>> = {
   'no-time-out': { patience: [] },
   'missing-frame': { patience: [], speaks: 'DEALER' },
   'lazy-pirate': { patience: LAZY_PIRATE },
@@ -32,42 +35,42 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant, parameters) => build(variant, parameters),
-  /** The server may die at any moment, and is back at any later one. */
+  /** The server may crash at any point, and restart at any later point. */
   smallest: (variant) => {
-    const dies = [at(0, crash('S')), when({ kind: 'crash' }, restart('S'))];
+    const crashAndRestart = [at(0, crash('S')), when({ kind: 'crash' }, restart('S'))];
     return {
       ...build(variant, { away: 300 }, LAZY_PIRATE),
-      script: variant === 'missing-frame' ? [] : dies,
-      endless: [],
-      patient: ['client/patience'],
-      prompt: [...connectAtOnce('C', 'S'), ...connectAtOnce('D', 'S'), 'D>S', 'S>D'],
+      script: variant === 'missing-frame' ? [] : crashAndRestart,
+      disabled: [],
+      whenIdle: ['client/patience'],
+      eager: [...connectAtOnce('C', 'S'), ...connectAtOnce('D', 'S'), 'D>S', 'S>D'],
     };
   },
 };
 
-/** @param patience D's; left out: it waits as long as it takes */
+/** @param timeouts D's timeouts. If omitted, D waits indefinitely. */
 function build(
   variant: string,
   parameters: Parameters,
-  patience: ClientOptions['patience'] = [],
-): Built {
-  const way = lookUp(WAYS, variant);
-  const away = ms(parameters['away'] ?? 300);
+  timeouts: ClientOptions['patience'] = [],
+): Cluster {
+  const config = lookUp(VARIANTS, variant);
+  const downtime = ms(parameters['away'] ?? 300);
   const servers = ['S'];
   return {
     nodes: [
-      rpcClient('C', { servers, think: { low: 0, high: ms(200) }, ...way }),
+      rpcClient('C', { servers, think: { low: 0, high: ms(200) }, ...config }),
       rpcServer('S', { work: { takes: [{ low: ms(50), high: ms(100) }] } }),
-      rpcClient('D', { servers, think: { low: ms(350), high: ms(450) }, patience }),
+      rpcClient('D', { servers, think: { low: ms(350), high: ms(450) }, patience: timeouts }),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script:
       variant === 'missing-frame'
         ? []
-        : [at(ms(120), crash('S')), when({ kind: 'crash' }, restart('S'), { after: away })],
-    claims: claimsOf(lesson, variant, [
-      waitsForEver(),
-      // The longest of the two: 2.5, 5 and 10 s, and a quarter more.
+        : [at(ms(120), crash('S')), when({ kind: 'crash' }, restart('S'), { after: downtime })],
+    claims: selectClaims(lesson, variant, [
+      waitsForever(),
+      // The longer of the two retry schedules: 2.5, 5 and 10 s, plus up to 25% jitter.
       answeredOrGivenUp(seconds(22)),
       anotherIsServed('D'),
       threeSendsAtMost(),

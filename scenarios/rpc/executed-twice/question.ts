@@ -1,8 +1,8 @@
-/** How many times will the server do a job? */
-import { saidIn, violationIn, type Played } from '../../../sim-core/run/played.ts';
+/** Question: how many times does the server execute a job? */
+import { getField, findViolation, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { prose, type HowOften, type Question } from '../../vocabulary.ts';
-import { DONE } from '../moments.ts';
+import { prose, type RateQuestion, type Question } from '../../vocabulary.ts';
+import { EXECUTED } from '../events.ts';
 
 const REQUESTS = ['C#1', 'C#2', 'C#3'];
 
@@ -10,38 +10,46 @@ export const question: Question = {
   stop: { kind: 'begin', node: 'C' },
 
   ask: () => ({
-    text: prose`C has three jobs for the server, one after the other. If it hears nothing for 2.5
-      s, it asks again. How many times will the server do a job, all in all?`,
+    text: prose`Client C sends the server three jobs, one after the other. If C gets no reply for
+      2.5 s, it retries. How many times will the server execute a job in total?`,
     choices: [
-      { text: 'three times', because: 'C asks again only if it got no answer.' },
-      { text: 'more often', because: 'It may do a job that it did before.' },
-      { text: 'less often', because: 'A job may get lost on its way.' },
+      { text: 'three times', because: 'C retries only if it got no reply.' },
+      { text: 'more than three times', because: 'The server may repeat a job.' },
+      { text: 'fewer than three times', because: 'A job may be lost in transit.' },
     ],
   }),
 
   tell(run) {
-    const again = violationIn(run, 'executed-twice');
-    const missing = REQUESTS.find((request) => !run.first({ ...DONE, data: { request } }));
-    const name = saidIn(again, 'request').replace('C#', 'Job ');
-    if (again) {
+    const duplicate = findViolation(run, 'executed-twice');
+    const missing = REQUESTS.find((request) => !run.first({ ...EXECUTED, data: { request } }));
+    const name = getField(duplicate, 'request').replace('C#', 'Job ');
+    if (duplicate) {
       return {
-        ...{ right: 1, happened: `${name} was done again.` },
-        because: whyAgain(run, again),
-        ...{ decides: firstOf(run, again), label: `${name} is done`, shows: again },
+        right: 1,
+        happened: `${name} was executed again.`,
+        because: explainDuplicate(run, duplicate),
+        decides: findFirstExecution(run, duplicate),
+        label: `${name} is executed`,
+        shows: duplicate,
       };
     }
     if (missing) {
       return {
-        ...{ right: 2, happened: `${missing.replace('C#', 'Job ')} was never done.` },
-        because: prose`The server had written down that it would do it, and died before it did.
-          When C asked again, the job looked done.`,
-        ...{ decides: run.last({ kind: 'crash' }), label: 'written down, and not done' },
+        right: 2,
+        happened: `${missing.replace('C#', 'Job ')} was never executed.`,
+        because: prose`The server recorded the job’s key, and crashed before it did the work. When C
+          retried, the job looked executed.`,
+        decides: run.last({ kind: 'crash' }),
+        label: 'recorded but not executed',
         shows: null,
       };
     }
     return {
-      ...{ right: 0, happened: 'Each job was done once.', because: ONCE[run.variant] ?? '' },
-      ...{ decides: run.last(DONE), shows: run.last({ kind: 'end', node: 'C' }) },
+      right: 0,
+      happened: 'Each job was executed once.',
+      because: ONCE[run.variant] ?? '',
+      decides: run.last(EXECUTED),
+      shows: run.last({ kind: 'end', node: 'C' }),
     };
   },
 
@@ -49,44 +57,46 @@ export const question: Question = {
     variant === 'key-with-the-effect' ? null : variant === 'at-most-once' ? NEVER : AGAIN,
 };
 
-const AGAIN: HowOften = {
-  ask: 'In how many of 100 runs is a job done again?',
+const AGAIN: RateQuestion = {
+  ask: 'In how many of 100 runs is a job executed again?',
   counts: [1],
-  yes: 'did a job again',
-  no: 'did each once',
+  yes: 'repeated a job',
+  no: 'executed each once',
 };
 
-const NEVER: HowOften = {
-  ask: 'In how many of 100 runs is a job never done?',
+const NEVER: RateQuestion = {
+  ask: 'In how many of 100 runs is a job never executed?',
   counts: [2],
-  yes: 'never did a job',
-  no: 'did each once',
+  yes: 'skipped a job',
+  no: 'executed each once',
 };
 
 const ONCE: Readonly<Record<string, string>> = {
-  'at-least-once': 'Whenever C had to ask again, the job had not been done yet. That was luck.',
-  'key-in-memory': 'The server did not die between a job and its answer. That was luck.',
+  'at-least-once': 'By chance, whenever C had to retry, the job had not been executed yet.',
+  'key-in-memory': 'By chance, the server did not crash between a job and its reply.',
   'key-with-the-effect':
-    'The server writes down each job with its result, so it knows what it has done.',
-  'at-most-once': 'The server did not die in the middle of a job. That was luck.',
-  'two-at-a-time': 'No job came again while a thread was still at it. That was luck.',
+    'The server records each job together with its result, so it knows what it has executed.',
+  'at-most-once': 'By chance, the server did not crash in the middle of a job.',
+  'two-at-a-time': 'By chance, no retry arrived while a thread was still working on that job.',
 };
 
-function whyAgain(run: Played, again: TraceEvent): string {
-  const before = firstOf(run, again)?.index ?? 0;
-  const died = run
+function explainDuplicate(run: RunHistory, duplicate: TraceEvent): string {
+  const before = findFirstExecution(run, duplicate)?.index ?? 0;
+  const hasCrashed = run
     .all({ kind: 'crash' })
-    .some((one) => one.index > before && one.index < again.index);
+    .some((one) => one.index > before && one.index < duplicate.index);
   if (run.variant === 'two-at-a-time') {
-    return prose`One thread was still at it when C asked again. There was no result yet, so another
-      thread began it, too.`;
+    return prose`One thread was still working on the job when C retried. There was no result yet, so
+      a second thread started the job too.`;
   }
-  if (!died) return 'The server was only slow. C had asked again before the answer came.';
+  if (!hasCrashed) return 'The server was just slow. C retried before the reply arrived.';
   return run.variant === 'key-in-memory'
-    ? 'The server died before C was answered, and forgot: what it had done was in its memory only.'
-    : 'The server had done it, and died before C was answered. To C, that looks like “not done”.';
+    ? 'The server crashed before C got a reply, and forgot the job because the key was only in ' +
+        'memory.'
+    : 'The server executed the job, and crashed before C got a reply. To C, that looks like ' +
+        '“not executed”.';
 }
 
-function firstOf(run: Played, again: TraceEvent): TraceEvent | null {
-  return run.first({ ...DONE, data: { request: saidIn(again, 'request') } });
+function findFirstExecution(run: RunHistory, duplicate: TraceEvent): TraceEvent | null {
+  return run.first({ ...EXECUTED, data: { request: getField(duplicate, 'request') } });
 }

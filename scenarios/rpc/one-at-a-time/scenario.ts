@@ -1,11 +1,14 @@
-/** A asks for something long, B for something short; the variants are how they are served. */
+/**
+ * Scenario: A makes a long request and B makes short ones. The variants differ in the server's
+ * architecture.
+ */
 import type { Range } from '../../../sim-core/base/integers.ts';
 import { ms, seconds, type Micros } from '../../../sim-core/base/time.ts';
 import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
 import { pirateQueue, pirateWorker } from '../../../sim-core/protocols/pirate/index.ts';
 import {
-  answerForAnother,
-  longestWaitOf,
+  replyForAnother,
+  longestClientWait,
   shortRequestsWait,
 } from '../../../sim-core/protocols/rpc/busy-claims.ts';
 import { answeredOrGivenUp, threeSendsAtMost } from '../../../sim-core/protocols/rpc/claims.ts';
@@ -16,21 +19,21 @@ import {
   type Work,
 } from '../../../sim-core/protocols/rpc/index.ts';
 import { proxy } from '../../../sim-core/protocols/zeromq/proxy.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, lookUp } from '../../vocabulary.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { reliableNetwork, selectClaims, minimalModel, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
-  /** The socket of S that clients ask. */
+interface VariantConfig {
+  /** The socket of S that clients connect to. */
   readonly at: string;
-  /** S, and its workers if it has some. */
+  /** Creates S and its workers, if any. */
   readonly server: (work: Work, workers: readonly string[]) => readonly NodeSpec[];
 }
 
 const SIMPLE = { pattern: 'simple' } as const;
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   rep: { at: 'S/rep', server: (work) => [rpcServer('S', { work })] },
   'round-robin': {
     at: 'S/frontend',
@@ -60,53 +63,53 @@ export const scenario: Scenario = {
   question,
   build,
   /**
-   * Only for what can go wrong in an order of events: threads that mix their answers. The rest is
-   * about how long some wait, and where orders are tried no time passes.
+   * Model checking covers only the ordering bug, in which threads mix up their replies. The other
+   * claims are about waiting times, and model checking ignores time.
    */
   smallest: (variant) => {
-    if (wayOf(variant).at !== 'S/router')
-      return inStates(built(variant, USUAL, 1), {
-        endless: ['queue/poll', 'socket/rcvtimeo'],
-        patient: ORDERS.patient,
+    if (getConfig(variant).at !== 'S/router')
+      return minimalModel(buildCluster(variant, DEFAULTS, 1), {
+        disabled: ['queue/poll', 'socket/rcvtimeo'],
+        whenIdle: ORDERS.whenIdle,
       });
-    return { ...built(variant, USUAL, 1), endless: [], ...ORDERS };
+    return { ...buildCluster(variant, DEFAULTS, 1), disabled: [], ...ORDERS };
   },
 };
 
-const ORDERS = { patient: ['client/patience'], prompt: ['S>A', 'S>B'] };
+const ORDERS = { whenIdle: ['client/patience'], eager: ['S>A', 'S>B'] };
 
-const USUAL = { work: 1000, workers: 2 };
+const DEFAULTS = { work: 1000, workers: 2 };
 
-function build(variant: string, parameters: Parameters): Built {
-  return built(variant, { ...USUAL, ...parameters }, 4);
+function build(variant: string, parameters: Parameters): Cluster {
+  return buildCluster(variant, { ...DEFAULTS, ...parameters }, 4);
 }
 
-function wayOf(variant: string): Way {
-  const way = lookUp(WAYS, variant);
-  return way;
+function getConfig(variant: string): VariantConfig {
+  const config = lookUp(VARIANTS, variant);
+  return config;
 }
 
 /** @param requests how many B makes */
-function built(variant: string, parameters: typeof USUAL, requests: number): Built {
-  const { at, server } = wayOf(variant);
+function buildCluster(variant: string, parameters: typeof DEFAULTS, requests: number): Cluster {
+  const { at, server } = getConfig(variant);
   const work = { takes: [SHORT], for: { A: exactly(ms(parameters.work)) } };
-  const workers = Array.from({ length: parameters.workers }, (_, place) => `W${place + 1}`);
+  const workers = Array.from({ length: parameters.workers }, (_, index) => `W${index + 1}`);
   return {
     nodes: [
       rpcClient('A', { servers: [at], think: { low: 0, high: ms(1800) } }),
       rpcClient('B', { servers: [at], requests, think: { low: 0, high: ms(400) } }),
       ...server(work, workers),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       shortRequestsWait('B', ms(150)),
-      answerForAnother(),
+      replyForAnother(),
       threeSendsAtMost(),
-      // Three sends, and after each as long again if a wrong answer came.
+      // The limit covers three attempts. A wrong reply can double the duration of an attempt.
       answeredOrGivenUp(seconds(15)),
     ]),
-    measures: [longestWaitOf('B')],
+    measures: [longestClientWait('B')],
   };
 }
 

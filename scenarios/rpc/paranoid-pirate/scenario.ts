@@ -1,6 +1,6 @@
 /**
- * Clients, a queue and two workers. What befalls them depends on the story: the queue restarts, a
- * worker is slow, or nothing does.
+ * Scenario: clients, a queue and two workers. Depending on the variant, the queue restarts, a
+ * worker is slow, or there is no fault.
  */
 import { ratio, type Range } from '../../../sim-core/base/integers.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
@@ -10,8 +10,8 @@ import { crash, restart } from '../../../sim-core/network/faults.ts';
 import {
   executedTwice,
   jobGivenToABusyWorker,
-  jobGivenToAGhost,
-  workersWaitForEver,
+  jobGivenToADeadWorker,
+  workersWaitForever,
 } from '../../../sim-core/protocols/pirate/claims.ts';
 import {
   pirateQueue,
@@ -21,67 +21,81 @@ import {
 } from '../../../sim-core/protocols/pirate/index.ts';
 import { answeredOrGivenUp } from '../../../sim-core/protocols/rpc/claims.ts';
 import { rpcClient, type ClientOptions, type Work } from '../../../sim-core/protocols/rpc/index.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp, prose } from '../../vocabulary.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/lesson/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp, prose } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
-  /** What happens, whatever is done about it. */
-  readonly mishap: 'none' | 'the queue restarts' | 'a worker is slow';
+interface VariantConfig {
+  /**
+   * The injected fault. The `queue` and `worker` options choose the countermeasure independently.
+   */
+  readonly fault: 'none' | 'the queue restarts' | 'a worker is slow';
   readonly queue?: QueueOptions;
   readonly worker?: Pick<WorkerOptions, 'pattern' | 'afterSilence'>;
 }
 
 const SIMPLE = { pattern: 'simple' } as const;
 
-/** Where heartbeats list no worker, a busy one gets no second job, and the story is another. */
+/**
+ * Heartbeats only renew a worker's entry in the ready list, so a busy worker gets no second job.
+ * This lets the other bugs be shown on their own.
+ */
 const RENEW = { heartbeatsList: false };
 
-const WAYS: Readonly<Record<string, Way>> = {
-  simple: { mishap: 'the queue restarts', queue: SIMPLE, worker: SIMPLE },
-  ghost: { mishap: 'the queue restarts' },
-  'next-worker': { mishap: 'the queue restarts', queue: { mandatory: true } },
-  'same-socket': { mishap: 'the queue restarts', worker: { afterSilence: 'same socket' } },
-  'heartbeats-list': { mishap: 'none' },
-  'heartbeats-renew': { mishap: 'none', queue: RENEW },
-  slow: { mishap: 'a worker is slow', queue: RENEW },
-  keys: { mishap: 'a worker is slow', queue: { ...RENEW, keys: true } },
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
+  simple: { fault: 'the queue restarts', queue: SIMPLE, worker: SIMPLE },
+  ghost: { fault: 'the queue restarts' },
+  'next-worker': { fault: 'the queue restarts', queue: { mandatory: true } },
+  'same-socket': { fault: 'the queue restarts', worker: { afterSilence: 'same socket' } },
+  'heartbeats-list': { fault: 'none' },
+  'heartbeats-renew': { fault: 'none', queue: RENEW },
+  slow: { fault: 'a worker is slow', queue: RENEW },
+  keys: { fault: 'a worker is slow', queue: { ...RENEW, keys: true } },
 };
 
 export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
-  whyNoSmallest: prose`It rests on time: a worker gives the queue up after a silence, and their
-    heartbeats never end.`,
+  smallest: buildMinimalModel,
+  whyNoSmallest: prose`The claim depends on elapsed time: a worker gives up on the queue after a
+    period of silence, and the heartbeats never stop.`,
 };
 
-function build(variant: string, parameters: Parameters): Built {
-  const way = wayOf(variant);
-  const isRestarted = way.mishap === 'the queue restarts';
-  const away = ms(parameters['away'] ?? 3500);
+function build(variant: string, parameters: Parameters): Cluster {
+  const config = getConfig(variant);
+  const isRestarted = config.fault === 'the queue restarts';
+  const downtime = ms(parameters['away'] ?? 3500);
   return {
-    nodes: [...(isRestarted ? BEFORE_AND_AFTER : BUSY), ...poolOf(way, POOL.workers)],
-    network: calmConnections,
-    script: isRestarted ? restartAfterA(away) : [],
-    claims: claimsFor(variant),
-    ends: way.mishap === 'none' ? seconds(8) : seconds(19),
+    nodes: [...(isRestarted ? RESTART_CLIENTS : BUSY_CLIENTS), ...createPool(config, POOL.workers)],
+    network: reliableNetwork,
+    script: isRestarted ? restartAfterA(downtime) : [],
+    claims: createClaims(variant),
+    ends: config.fault === 'none' ? seconds(8) : seconds(19),
   };
 }
 
-function wayOf(variant: string): Way {
-  const way = lookUp(WAYS, variant);
-  return way;
+function getConfig(variant: string): VariantConfig {
+  const config = lookUp(VARIANTS, variant);
+  return config;
 }
 
 const POOL = { queue: 'Q', workers: ['W1', 'W2'] };
 
-const BUSY = ['A', 'B', 'C'].map((name) => client(name, { requests: 4, think: upTo(1000) }));
+const BUSY_CLIENTS = ['A', 'B', 'C'].map((name) =>
+  client(name, { requests: 4, think: upTo(1000) }),
+);
 
-/** The queue dies when A has been served. It is back, or soon will be, when B asks. */
-const BEFORE_AND_AFTER = [
+/**
+ * The queue crashes after A has been served. When B calls, the queue has restarted or is about to.
+ */
+const RESTART_CLIENTS = [
   client('A', { think: upTo(1000) }),
   client('B', { think: { low: ms(4000), high: ms(11_000) } }),
 ];
@@ -90,33 +104,36 @@ function client(name: string, options: Omit<ClientOptions, 'servers'>): NodeSpec
   return rpcClient(name, { servers: ['Q/frontend'], ...options });
 }
 
-function restartAfterA(away: number) {
+function restartAfterA(downtime: number) {
   return [
     when({ kind: 'end', node: 'A' }, crash('Q')),
-    when({ kind: 'crash' }, restart('Q'), { after: away }),
+    when({ kind: 'crash' }, restart('Q'), { after: downtime }),
   ];
 }
 
 const WORK = { takes: [{ low: ms(200), high: ms(400) }] };
 
-/** `ppworker.py` calls it a CPU overload. */
+/** Work that is occasionally slow, which `ppworker.py` calls a CPU overload. */
 const SLOW: Work = {
   ...WORK,
   slow: { chance: ratio(1, 30), takes: { low: seconds(3), high: seconds(3) } },
 };
 
-function poolOf({ mishap, queue, worker }: Way, workers: readonly string[]): readonly NodeSpec[] {
-  const work = mishap === 'a worker is slow' ? SLOW : WORK;
+function createPool(
+  { fault, queue, worker }: VariantConfig,
+  workers: readonly string[],
+): readonly NodeSpec[] {
+  const work = fault === 'a worker is slow' ? SLOW : WORK;
   return [
     pirateQueue('Q', queue),
     ...workers.map((name) => pirateWorker(name, { queue: 'Q', work, ...worker })),
   ];
 }
 
-function claimsFor(variant: string) {
-  return claimsOf(lesson, variant, [
-    workersWaitForEver(POOL),
-    jobGivenToAGhost(POOL),
+function createClaims(variant: string) {
+  return selectClaims(lesson, variant, [
+    workersWaitForever(POOL),
+    jobGivenToADeadWorker(POOL),
     jobGivenToABusyWorker(POOL),
     executedTwice(),
     answeredOrGivenUp(ms(7500)),
@@ -128,56 +145,60 @@ function upTo(millis: number): Range {
 }
 
 /**
- * Null where a worker has to give the queue up: only time can make it, and where orders are tried
- * none passes. So no side is silent for too long there, either.
+ * Returns null for variants in which a worker has to give up on the queue. That takes elapsed time,
+ * which model checking ignores. For the same reason, the other variants' models disable the
+ * heartbeat timeouts of both queue and worker.
  */
-function smallest(variant: string): Smallest | null {
-  const way = wayOf(variant);
-  const usual = {
-    network: calmConnections,
-    claims: claimsFor(variant),
-    endless: ['socket/rcvtimeo', 'queue/poll'],
+function buildMinimalModel(variant: string): MinimalModel | null {
+  const config = getConfig(variant);
+  const common = {
+    network: reliableNetwork,
+    claims: createClaims(variant),
+    disabled: ['socket/rcvtimeo', 'queue/poll'],
   };
-  if (way.queue === SIMPLE) return { ...usual, ...oneAsksLater(way) };
-  if (way.mishap === 'the queue restarts') return null;
-  return { ...usual, ...(way.mishap === 'none' ? threeJobs(way) : oneJobAskedTwice(way)) };
+  if (config.queue === SIMPLE) return { ...common, ...callAfterRestart(config) };
+  if (config.fault === 'the queue restarts') return null;
+  return { ...common, ...(config.fault === 'none' ? threeJobs(config) : oneJobRetried(config)) };
 }
 
-type Small = Omit<Smallest, 'network' | 'claims' | 'endless'>;
+type ModelSetup = Omit<MinimalModel, 'network' | 'claims' | 'disabled'>;
 
-/** The queue restarts when one client has been served, and then the other one asks. */
-function oneAsksLater(way: Way): Small {
+/** The queue restarts after one client has been served, and then the other client calls. */
+function callAfterRestart(config: VariantConfig): ModelSetup {
   const clients = ['A', 'B'].map((name) => client(name, { think: upTo(100) }));
   return {
-    nodes: [...clients, ...poolOf(way, ['W1'])],
+    nodes: [...clients, ...createPool(config, ['W1'])],
     script: [when({ kind: 'end' }, crash('Q')), when({ kind: 'crash' }, restart('Q'))],
-    patient: ['client/patience', 'client/think'],
-    prompt: ['Q>A', 'Q>B', 'A>Q', 'B>Q'],
+    whenIdle: ['client/patience', 'client/think'],
+    eager: ['Q>A', 'Q>B', 'A>Q', 'B>Q'],
   };
 }
 
-/** One worker, whose heartbeat is due when it has done the first of them. */
-function threeJobs(way: Way): Small {
+/** Three jobs and one worker, whose heartbeat is due when it finishes the first job. */
+function threeJobs(config: VariantConfig): ModelSetup {
   const heartbeatIsDue = { type: 'clockStep', node: 'W1', by: seconds(1) } as const;
   return {
     nodes: [
       client('A', { requests: 2, think: upTo(100) }),
       client('B', { think: upTo(100) }),
-      ...poolOf(way, ['W1']),
+      ...createPool(config, ['W1']),
     ],
     script: [when({ kind: 'step', node: 'W1', enters: 'busy' }, heartbeatIsDue)],
-    patient: ['client/patience'],
-    prompt: ['Q>A', 'Q>B', 'A>Q', 'B>Q', 'Q>W1'],
+    whenIdle: ['client/patience'],
+    eager: ['Q>A', 'Q>B', 'A>Q', 'B>Q', 'Q>W1'],
   };
 }
 
-/** A may lose its patience at any moment, and once. */
-function oneJobAskedTwice(way: Way): Small {
-  const patience = [upTo(100), upTo(100)];
+/** A may time out once, at any point. */
+function oneJobRetried(config: VariantConfig): ModelSetup {
+  const timeout = [upTo(100), upTo(100)];
   return {
-    nodes: [client('A', { think: upTo(100), patience }), ...poolOf(way, POOL.workers)],
+    nodes: [
+      client('A', { think: upTo(100), patience: timeout }),
+      ...createPool(config, POOL.workers),
+    ],
     script: [],
-    patient: ['client/think'],
-    prompt: ['Q>A', 'A>Q'],
+    whenIdle: ['client/think'],
+    eager: ['Q>A', 'A>Q'],
   };
 }

@@ -1,36 +1,40 @@
-/** Which answer does a client get to its next question, after one that it gave up? */
-import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
+/** Question: after a client abandons a request, which reply does it get to the next one? */
+import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { numberOf } from '../moments.ts';
+import { getRequestNumber } from '../events.ts';
 
 export const question: Question = {
-  // It is not down for long enough in every run.
-  stop: (run) => (momentsOf(run).next ? run.first({ kind: 'crash', node: 'S' }) : null),
+  // In some runs the server is not down for long enough, and there is nothing to ask.
+  stop: (run) => (findKeyEvents(run).next ? run.first({ kind: 'crash', node: 'S' }) : null),
 
   ask: ({ parameters }) => ({
-    text: prose`The server will be down for ${String((parameters['away'] ?? 0) / 1000)} s.
-      Meanwhile C gives up a question, and asks the next one. Which answer will it get to that?`,
+    text: prose`The server will be down for ${String((parameters['away'] ?? 0) / 1000)} s. Meanwhile
+      client C abandons a request and sends the next one. Which reply will C get?`,
     choices: [
-      { text: 'the right one', because: 'C asks, and the server answers.' },
-      { text: 'the one to the question before', because: 'That question may still be on its way.' },
-      { text: 'none', because: 'The connection that C had is gone.' },
+      { text: 'the right one', because: 'Each request gets its own reply.' },
+      {
+        text: 'the reply to the previous request',
+        because: 'That request may still be in flight.',
+      },
+      { text: 'none', because: 'C’s old connection is gone.' },
     ],
   }),
 
   tell(run) {
-    const { gaveUp, next, late, end } = momentsOf(run);
-    const [before, asked] = [numberOf(gaveUp), numberOf(next)];
-    const got = numberOf(end);
-    const isWrong = got === before;
+    const { gaveUp, next, late, end } = findKeyEvents(run);
+    const [previous, current] = [getRequestNumber(gaveUp), getRequestNumber(next)];
+    const received = getRequestNumber(end);
+    const isWrong = received === previous;
     return {
-      right: isWrong ? 1 : got === asked ? 0 : 2,
-      happened: `To question ${asked}, C got ${got === '' ? 'no answer' : `answer ${got}`}.`,
+      right: isWrong ? 1 : received === current ? 0 : 2,
+      happened:
+        `For request ${current}, C got ` + `${received === '' ? 'no reply' : `reply ${received}`}.`,
       because: isWrong
-        ? prose`Answer ${before} came ${apart(next, late)} after C had asked question ${asked}. C’s
-            socket takes the next answer, whichever it is.`
-        : whyRight(run),
+        ? prose`Reply ${previous} arrived ${formatGap(next, late)} after C had made request
+          ${current}. C’s socket accepts whichever reply arrives next.`
+        : explainOutcome(run),
       decides: isWrong ? late : next,
-      ...(isWrong ? { label: `answer ${before}, to question ${asked}` } : {}),
+      ...(isWrong ? { label: `reply ${previous}, for request ${current}` } : {}),
       shows: end,
       measure: timeFrom(next, late),
     };
@@ -39,41 +43,41 @@ export const question: Question = {
   often: (variant) =>
     variant === 'relaxed'
       ? {
-          ask: 'In how many of 100 runs does C get an answer to the question before?',
+          ask: 'In how many of 100 runs does C get the reply to the previous request?',
           counts: [1],
-          yes: 'got the wrong answer',
+          yes: 'got the wrong reply',
           no: 'got the right one',
-          by: { title: 'When the late answer came, from the next question', unit: 'ms' },
+          by: { title: 'Arrival of the late reply, relative to the next request', unit: 'ms' },
         }
       : null,
 };
 
 const DROPPED: Readonly<Record<string, string>> = {
-  correlated: 'but its number was wrong, and C’s socket dropped it',
-  'fresh-socket': 'but to a socket that C had closed',
-  'fresh-and-lingering': 'but to a socket that C had closed',
+  correlated: 'but it had the wrong number, so C’s socket dropped it',
+  'fresh-socket': 'but it was addressed to a socket that C had closed',
+  'fresh-and-lingering': 'but it was addressed to a socket that C had closed',
 };
 
-function whyRight(run: Played): string {
-  const { gaveUp, next, late, end } = momentsOf(run);
-  if (end?.why !== 'ok') return 'The server was still down when C gave up that question, too.';
-  const before = numberOf(gaveUp);
-  if (!late) return `No answer ${before} came in between: that question was lost with the server.`;
+function explainOutcome(run: RunHistory): string {
+  const { gaveUp, next, late, end } = findKeyEvents(run);
+  if (end?.why !== 'ok') return 'The server was still down when C abandoned that request too.';
+  const previous = getRequestNumber(gaveUp);
+  if (!late) return `Reply ${previous} never arrived, because that request was lost in the crash.`;
   return (timeFrom(next, late) ?? 0) < 0
-    ? prose`Answer ${before} came, too, but ${apart(next, late)} before C asked its next question.
-      So it was dropped.`
-    : `Answer ${before} came first, ${DROPPED[run.variant] ?? ''}.`;
+    ? prose`Reply ${previous} also arrived, but ${formatGap(next, late)} before C made its next
+      request. So it was dropped.`
+    : `Reply ${previous} arrived first, ${DROPPED[run.variant] ?? ''}.`;
 }
 
-/** The question that C gave up, the one after it, and the late answer to the first. */
-function momentsOf(run: Played) {
+/** Finds the request that C abandoned, the request after it, and the late reply to the first. */
+function findKeyEvents(run: RunHistory) {
   const failed = run.first({ kind: 'end', node: 'C', data: { error: 'no answer' } });
   const calls = run.all({ kind: 'begin', node: 'C' });
-  const gaveUp = calls.findLast(({ index }) => index < (failed?.index ?? 0)) ?? null;
+  const abandoned = calls.findLast(({ index }) => index < (failed?.index ?? 0)) ?? null;
   const next = calls.find(({ index }) => index > (failed?.index ?? Infinity)) ?? null;
   const end = run.all({ kind: 'end', node: 'C' }).find(({ index }) => index > (next?.index ?? 0));
   const late = run.all({ kind: 'deliver', node: 'C', type: 'reply' }).find((reply) => {
-    return numberOf(reply) === numberOf(gaveUp);
+    return getRequestNumber(reply) === getRequestNumber(abandoned);
   });
-  return { gaveUp, next, end: end ?? null, late: late ?? null };
+  return { gaveUp: abandoned, next, end: end ?? null, late: late ?? null };
 }

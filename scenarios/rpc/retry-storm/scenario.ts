@@ -1,16 +1,19 @@
-/** Many clients ask a slow server at once, and ask again. The variants are how long they wait. */
+/**
+ * Scenario: many clients call a slow server at once, and retry. The variants differ in their
+ * timeouts.
+ */
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import {
   clientGivesUp,
   someAreAnswered,
-  waitsForEver,
+  waitsForever,
 } from '../../../sim-core/protocols/rpc/claims.ts';
 import {
   BACKOFF,
   LAZY_PIRATE,
   rpcClient,
   rpcServer,
-  DOUBLED,
+  DOUBLING_BACKOFF,
 } from '../../../sim-core/protocols/rpc/index.ts';
 import type { ClientOptions } from '../../../sim-core/protocols/rpc/index.ts';
 import { longestCall, timesWorked } from '../../../sim-core/protocols/rpc/measures.ts';
@@ -18,14 +21,19 @@ import {
   doneTooLate,
   executedIfAcknowledged,
 } from '../../../sim-core/protocols/rpc/retry-claims.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, lookUp, prose } from '../../vocabulary.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/lesson/scenario.ts';
+import { reliableNetwork, selectClaims, minimalModel, lookUp, prose } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: Readonly<Record<string, Pick<ClientOptions, 'patience' | 'saysUntil'>>> = {
+const VARIANTS: Readonly<Record<string, Pick<ClientOptions, 'patience' | 'saysUntil'>>> = {
   fixed: { patience: LAZY_PIRATE },
-  backoff: { patience: DOUBLED },
+  backoff: { patience: DOUBLING_BACKOFF },
   jitter: { patience: BACKOFF },
   deadline: { patience: LAZY_PIRATE, saysUntil: true },
 };
@@ -34,28 +42,28 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
-  whyNoSmallest: prose`It rests on time: on how long clients wait, compared with how long the server
-    works for all of them.`,
+  smallest: buildMinimalModel,
+  whyNoSmallest: prose`The claim depends on elapsed time: the clients’ timeouts, compared with the
+    time that the server needs for all of them.`,
 };
 
-function build(variant: string, parameters: Parameters): Built {
-  const way = lookUp(WAYS, variant);
+function build(variant: string, parameters: Parameters): Cluster {
+  const config = lookUp(VARIANTS, variant);
   const clients = Array.from({ length: parameters['clients'] ?? 6 }, (_, n) => `C${n + 1}`);
   return {
     nodes: [
       rpcServer('S', { work: { takes: [{ low: ms(910), high: ms(950) }] } }),
       ...clients.map((name) =>
-        rpcClient(name, { servers: ['S'], think: { low: 0, high: ms(50) }, ...way }),
+        rpcClient(name, { servers: ['S'], think: { low: 0, high: ms(50) }, ...config }),
       ),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       clientGivesUp(),
       doneTooLate(),
       executedIfAcknowledged(),
-      waitsForEver(),
+      waitsForever(),
       someAreAnswered(),
     ]),
     measures: [timesWorked(), longestCall()],
@@ -64,9 +72,11 @@ function build(variant: string, parameters: Parameters): Built {
 }
 
 /**
- * One client, which loses its patience at any moment. Whether it has to is a matter of
- * time.
+ * Minimal model: one client, which may time out at any point. The claims about giving up depend on
+ * elapsed time, so they are omitted.
  */
-function smallest(variant: string): Smallest {
-  return inStates(build(variant, { clients: 1 }), { but: ['client-gives-up', 'done-too-late'] });
+function buildMinimalModel(variant: string): MinimalModel {
+  return minimalModel(build(variant, { clients: 1 }), {
+    but: ['client-gives-up', 'done-too-late'],
+  });
 }

@@ -1,17 +1,17 @@
-/** A looks at a car and buys it later; meanwhile B takes it away, and C brings another one. */
+/** ABA scenario. A reads a car and buys it later. Meanwhile B takes it and C adds another. */
 import { ms } from '../../../sim-core/base/time.ts';
 import { conflictRefused, storeIsLinearizable } from '../../../sim-core/protocols/store/claims.ts';
 import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
-import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
+import { scriptedCalls } from '../../../sim-core/protocols/store/programs/scripted-calls.ts';
 import { lookAndTake } from '../../../sim-core/protocols/store/programs/look-and-take.ts';
 import { everybodyIsAnswered } from '../../../sim-core/protocols/store/reply-claims.ts';
-import { fooled } from '../../../sim-core/protocols/store/taking-claims.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
+import { fooled } from '../../../sim-core/protocols/store/check-then-act-claims.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-/** What the entry holds: at first, after B’s swap, after C’s. */
+/** The entry's value initially, after B's swap and after C's swap. */
 const CARS: Readonly<Record<string, readonly [string, string, string]>> = {
   'value-only': ['roadster', 'sedan', 'roadster'],
   versioned: ['roadster 1', 'sedan 2', 'roadster 3'],
@@ -23,12 +23,12 @@ export const scenario: Scenario = {
   build,
   smallest: (variant) => ({
     ...build(variant, { think: 0 }),
-    endless: ['store/timeout'],
-    prompt: ['server>A', 'server>B', 'server>C'],
+    disabled: ['store/timeout'],
+    eager: ['server>A', 'server>B', 'server>C'],
   }),
 };
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const cars = lookUp(CARS, variant);
   const [first, second, third] = cars;
   const contents = { car: first };
@@ -41,7 +41,7 @@ function build(variant: string, parameters: Parameters): Built {
   const think = ms(parameters['think'] ?? 0);
   const swap = (comparand: string, content: string) => {
     const request = { type: 'compare_and_swap', alias: 'car', content, comparand } as const;
-    return errands([{ after: { low: 0, high: ms(60) }, request }]);
+    return scriptedCalls([{ after: { low: 0, high: ms(60) }, request }]);
   };
   return {
     nodes: [
@@ -50,9 +50,9 @@ function build(variant: string, parameters: Parameters): Built {
       storeClient('B', 'server', [swap(first, second)]),
       storeClient('C', 'server', [swap(second, third)]),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       fooled(),
       conflictRefused(),
       everybodyIsAnswered(['A', 'B', 'C']),

@@ -1,4 +1,4 @@
-/** A client writes three prices, one after the other, and looks at what is there. */
+/** Request order scenario. A client writes three prices in a row and then reads the entry. */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Network } from '../../../sim-core/network/rules.ts';
 import {
@@ -7,73 +7,89 @@ import {
 } from '../../../sim-core/protocols/store/claims.ts';
 import { storeServer, tickingClient } from '../../../sim-core/protocols/store/index.ts';
 import {
-  everybodyLooks,
+  everybodyReads,
   overtaken,
   programOrder,
   untilAllWritten,
 } from '../../../sim-core/protocols/store/order-claims.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/lesson/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
+interface VariantConfig {
   readonly waits: boolean;
   readonly network: Network;
-  /** How many prices each client writes; and how many where every order is tried. */
+  /** Number of prices that each client writes. `fewest` is the number in the minimal model. */
   readonly prices: Prices;
   readonly fewest: Prices;
 }
 
 type Prices = { readonly [client: string]: number };
 
-/** What is sent on one connection does not wait for another one's messages: it may pass them. */
-const manyConnections: Network = { ...calmConnections, links: 'unordered' };
+/** Messages on different connections can overtake each other. */
+const manyConnections: Network = { ...reliableNetwork, links: 'unordered' };
 
-const alone = { A: 3 };
-const inTurn = { waits: true, network: calmConnections, fewest: { A: 2, B: 1 } };
+const singleClient = { A: 3 };
+const synchronous = { waits: true, network: reliableNetwork, fewest: { A: 2, B: 1 } };
 
-const WAYS: Readonly<Record<string, Way>> = {
-  pipelined: { waits: false, network: manyConnections, prices: alone, fewest: alone },
-  'one-connection': { waits: false, network: calmConnections, prices: alone, fewest: { A: 4 } },
-  sequential: { ...inTurn, prices: alone },
-  concurrent: { ...inTurn, prices: { A: 3, B: 3 } },
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
+  pipelined: { waits: false, network: manyConnections, prices: singleClient, fewest: singleClient },
+  'one-connection': {
+    waits: false,
+    network: reliableNetwork,
+    prices: singleClient,
+    fewest: { A: 4 },
+  },
+  sequential: { ...synchronous, prices: singleClient },
+  concurrent: { ...synchronous, prices: { A: 3, B: 3 } },
 };
 
-/** A writes 501, 502 and so on, B 601. */
-const FIRST: { readonly [client: string]: number } = { A: 501, B: 601 };
+/** Each client's first price. A writes 501, 502 and so on. B starts at 601. */
+const FIRST_PRICE: { readonly [client: string]: number } = { A: 501, B: 601 };
 
-/** More calls than a client makes. */
+/** Handle numbers. There are more of them than any client makes calls. */
 const HANDLES = [1, 2, 3, 4, 5];
 
-export const scenario: Scenario = { lesson, question, build, smallest };
+export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
 
-function build(variant: string, parameters: Parameters): Built {
-  return built(variant, wayOf(variant).prices, parameters);
+function build(variant: string, parameters: Parameters): Cluster {
+  return buildCluster(variant, getConfig(variant).prices, parameters);
 }
 
-function smallest(variant: string): Smallest {
+function buildMinimalModel(variant: string): MinimalModel {
   return {
-    ...built(variant, wayOf(variant).fewest, {}),
-    endless: ['store/timeout', ...HANDLES.map((key) => `handle#${key}/timeout`)],
+    ...buildCluster(variant, getConfig(variant).fewest, {}),
+    disabled: ['store/timeout', ...HANDLES.map((key) => `handle#${key}/timeout`)],
   };
 }
 
-function built(variant: string, prices: Prices, { think = 0, gap = 0 }: Parameters): Built {
-  const { waits, network } = wayOf(variant);
-  const pace = { waits, think: ms(think), gap: ms(gap) };
-  const ticking = Object.entries(prices).map(([name, count]) => {
-    const own = Array.from({ length: count }, (_, n) => String((FIRST[name] ?? 0) + n));
-    return tickingClient(name, 'server', { alias: 'stock3', prices: own, ...pace });
+function buildCluster(
+  variant: string,
+  prices: Prices,
+  { think = 0, gap = 0 }: Parameters,
+): Cluster {
+  const { waits, network } = getConfig(variant);
+  const timing = { waits, think: ms(think), gap: ms(gap) };
+  const clients = Object.entries(prices).map(([name, count]) => {
+    const clientPrices = Array.from({ length: count }, (_, n) =>
+      String((FIRST_PRICE[name] ?? 0) + n),
+    );
+    return tickingClient(name, 'server', { alias: 'stock3', prices: clientPrices, ...timing });
   });
   return {
-    nodes: [...ticking.slice(0, 1), storeServer('server', {}), ...ticking.slice(1)],
+    nodes: [...clients.slice(0, 1), storeServer('server', {}), ...clients.slice(1)],
     network,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       overtaken(),
       programOrder(),
-      everybodyLooks(prices),
+      everybodyReads(prices),
       storeIsLinearizable({}),
       callsAreExactlyOnce(),
     ]),
@@ -81,7 +97,7 @@ function built(variant: string, prices: Prices, { think = 0, gap = 0 }: Paramete
   };
 }
 
-function wayOf(variant: string): Way {
-  const way = lookUp(WAYS, variant);
-  return way;
+function getConfig(variant: string): VariantConfig {
+  const config = lookUp(VARIANTS, variant);
+  return config;
 }

@@ -1,8 +1,8 @@
-/** Ten, one more, and one more: is that twelve? */
+/** Question: do two increments take the counter from 10 to 12? */
 import { ms } from '../../../sim-core/base/time.ts';
-import { beforeOrAfter, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
+import { beforeOrAfter, getField, timeFrom } from '../../../sim-core/lesson/run-history.ts';
 import { drop, prose, type Question } from '../../vocabulary.ts';
-import { arrival, otherOf } from '../arrivals.ts';
+import { firstArrival, otherClient } from '../arrivals.ts';
 
 const WRITES = ['update', 'get_update', 'compare_and_swap'];
 
@@ -10,39 +10,44 @@ export const question: Question = {
   stop: { kind: 'deliver', node: 'server' },
 
   ask: () => ({
-    text: 'The counter holds 10, and A and B each add one. What will it hold in the end?',
+    text:
+      'The counter holds 10, and clients A and B each add one. What is the counter’s final ' +
+      'value?',
     choices: [
-      { text: '*12*', because: 'Ten, one more, and one more.' },
+      { text: '*12*', because: 'Ten plus one plus one.' },
       { text: '*11*', because: 'Both may start from 10.' },
-      { text: '*10*', because: 'Two changes at once undo each other.' },
+      { text: '*10*', because: 'Two concurrent changes undo each other.' },
     ],
   }),
 
   tell(run) {
     const write = run.first({ kind: 'fact', type: 'committed' });
-    const writer = arrival(run, 'A', ...WRITES)?.at === write?.at ? 'A' : 'B';
-    const later = otherOf(writer);
-    const look = arrival(run, later, 'get');
-    const looked = beforeOrAfter(look, write);
+    const writer = firstArrival(run, 'A', ...WRITES)?.at === write?.at ? 'A' : 'B';
+    const later = otherClient(writer);
+    const read = firstArrival(run, later, 'get');
+    const readTiming = beforeOrAfter(read, write);
     const last = run.last({ kind: 'fact', type: 'committed' });
-    const refused = run.first({ kind: 'end', node: later, why: 'fail' });
-    const right = ['12', '11', '10'].indexOf(saidIn(last, 'value'));
-    const told = run.first({ kind: 'fact', type: 'noticed' })
-      ? 'The answer said that it had replaced 11, and not 10.'
-      : 'Each call was atomic, but not the two together.';
-    const both = prose`${later} had read the counter ${looked} ${writer}’s 11 arrived, and
-      wrote 11 as well. ${told}`;
-    const refusal = prose`${later} had also read 10, and its 11 was refused. So it added its one
-      to the 11 that was there.`;
-    const inTurn = `${later} read the counter ${looked} ${writer}’s 11 had arrived.`;
+    const rejected = run.first({ kind: 'end', node: later, why: 'fail' });
+    const right = ['12', '11', '10'].indexOf(getField(last, 'value'));
+    const detail = run.first({ kind: 'fact', type: 'noticed' })
+      ? 'The reply said that the write had replaced 11, not 10.'
+      : 'Each call was atomic, but the read and write together were not.';
+    const whyLost = prose`${later} read the counter ${readTiming} ${writer}’s 11 arrived, and also
+      wrote 11. ${detail}`;
+    const whyRejected = prose`${later} also read 10, but its write of 11 was rejected. ${later} then
+      added one to the stored 11.`;
+    const whySequential = `${later} read the counter ${readTiming} ${writer}’s 11 arrived.`;
     return {
       right,
-      happened: right === 0 ? 'It holds *12*.' : 'It holds *11*: one of the two is missing.',
-      because: right > 0 ? both : refused ? refusal : inTurn,
-      decides: refused ?? look,
-      label: refused ? `${later} is refused` : `${looked} the other’s 11`,
+      happened:
+        right === 0
+          ? 'The counter holds *12*.'
+          : 'The counter holds *11*, so one increment was lost.',
+      because: right > 0 ? whyLost : rejected ? whyRejected : whySequential,
+      decides: rejected ?? read,
+      label: rejected ? `${later}’s swap is rejected` : `${readTiming} the first write`,
       shows: last,
-      measure: timeFrom(write, look),
+      measure: timeFrom(write, read),
     };
   },
 
@@ -51,11 +56,11 @@ export const question: Question = {
     counts: [1],
     yes: 'ended at 11',
     no: 'ended at 12',
-    by: { title: 'When the second `get` reached the server, from the first write', unit: 'ms' },
+    by: { title: 'Arrival of the second `get`, relative to the first write', unit: 'ms' },
   },
   next: {
-    ask: 'Which one message, moved, would make it 12?',
-    answer: 'A’s `get`, 10 ms later. Then it finds B’s 11.',
+    ask: 'Which single message could you delay so that the counter ends at 12?',
+    answer: 'A’s `get`, by 10 ms. It then returns B’s 11.',
     change: { ...drop('A', 'server', 'get'), do: 'delay', by: ms(10) },
   },
 };

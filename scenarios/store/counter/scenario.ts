@@ -1,9 +1,9 @@
-/** Two clients, one counter that holds 10; the variants differ in how it is written back. */
+/** Counter scenario. Two clients increment a counter from 10. Variants differ in how they write. */
 import { ms } from '../../../sim-core/base/time.ts';
 import {
   callsAreExactlyOnce,
   conflictRefused,
-  sessionsAreKept,
+  sessionGuaranteesHold,
   storeIsLinearizable,
 } from '../../../sim-core/protocols/store/claims.ts';
 import {
@@ -19,12 +19,12 @@ import {
   lostSilently,
   updateLost,
 } from '../../../sim-core/protocols/store/update-claims.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-const WAYS: Readonly<Record<string, Increment>> = {
+const VARIANTS: Readonly<Record<string, Increment>> = {
   'get-and-update': 'update',
   'get-update': 'get_update',
   'compare-and-swap': 'compare_and_swap',
@@ -37,11 +37,11 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: (variant) => ({ ...build(variant, { think: 0 }), endless: ['store/timeout'] }),
+  smallest: (variant) => ({ ...build(variant, { think: 0 }), disabled: ['store/timeout'] }),
 };
 
-function build(variant: string, parameters: Parameters): Built {
-  const how = lookUp(WAYS, variant);
+function build(variant: string, parameters: Parameters): Cluster {
+  const how = lookUp(VARIANTS, variant);
   const client = { think: ms(parameters['think'] ?? 0), alias: 'counter', how };
   return {
     nodes: [
@@ -49,9 +49,9 @@ function build(variant: string, parameters: Parameters): Built {
       storeServer('server', contents),
       countingClient('B', 'server', client),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       updateLost(),
       lostSilently(),
       everyLossIsNoticed(),
@@ -59,7 +59,7 @@ function build(variant: string, parameters: Parameters): Built {
       casLoopEnds(clients),
       everybodyCounts(clients),
       storeIsLinearizable(contents),
-      sessionsAreKept(),
+      sessionGuaranteesHold(),
       callsAreExactlyOnce(),
     ]),
     measures: [attempts()],

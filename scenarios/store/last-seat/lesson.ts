@@ -1,78 +1,79 @@
-/** One seat is left, and two want it. */
+/** Check-then-act. Two clients try to book the last seat. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import {
   CONFLICT_REFUSED,
   STORE_IS_LINEARIZABLE,
 } from '../../../sim-core/protocols/store/claim-words.ts';
-import { EVERYBODY_HEARS } from '../../../sim-core/protocols/store/reply-claim-words.ts';
+import { EVERYBODY_IS_ANSWERED } from '../../../sim-core/protocols/store/reply-claim-words.ts';
 import {
   BOOKED_TWICE,
   REFUSED_BY_OWN_BOOKING,
-} from '../../../sim-core/protocols/store/taking-claim-words.ts';
+} from '../../../sim-core/protocols/store/check-then-act-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { UNMATCHED_CONTENT } from '../later-manuals.ts';
-import { ofEach } from '../two-clients.ts';
+import { forEachClient } from '../two-clients.ts';
 
 const always = { 'everybody-is-answered': holds, 'store-is-linearizable': holds };
 
-/** @param free what a client is told that looks at a free seat */
-function looks(free: Pick<Pattern, 'why' | 'data'>): readonly Beat[] {
+/** @param free the result of reading a free seat */
+function readBeats(free: Pick<Pattern, 'why' | 'data'>): readonly Beat[] {
   return [
-    ...ofEach((client) => ({
+    ...forEachClient((client) => ({
       when: { kind: 'end', node: client, type: 'get', ...free },
-      text: `${client} looks, and sees that the seat is free. It thinks about it.`,
+      text: `${client} reads the seat, sees that it is free, and starts thinking.`,
     })),
-    ...ofEach((client, other) => ({
+    ...forEachClient((client, other) => ({
       when: { kind: 'end', node: client, type: 'get', data: { value: other } },
-      text: `${client} looks, and sees that ${other} has the seat.`,
+      text: `${client} reads the seat and sees that ${other} has it.`,
     })),
   ];
 }
 
-const seesFree = looks({ data: { value: 'free' } });
-const seesNoEntry = looks({ why: 'fail' });
+const seesFree = readBeats({ data: { value: 'free' } });
+const seesNoEntry = readBeats({ why: 'fail' });
 
 function hasSeat(client: string): Pattern {
   return { kind: 'fact', node: client, type: 'holds' };
 }
 
-const booked = ofEach((client, other) => ({
+const booked = forEachClient((client, other) => ({
   when: hasSeat(client),
   unless: hasSeat(other),
-  text: `${client} books, and is told ok.`,
+  text: `${client} books the seat and gets ok.`,
 }));
 
 const ONE_SAW =
-  'One client had booked before the other looked, and the other saw that the seat was taken.';
+  'One client booked before the other read the seat, so the other saw that it was taken.';
 
 export const lesson: Lesson = {
   id: 'store/last-seat',
   title: 'The last seat',
   alsoCalled: ['check-then-act', 'TOCTOU', 'time of check to time of use', 'double booking'],
   theme: 'conflicts',
-  question: 'One seat is left, and two clients are looking at it. Who gets it?',
+  question: 'One seat is left, and two clients both see that it is free. Who gets the seat?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Things to consider, L121' },
   text: [
-    prose`Seat 14c is the last one. A and B look, see that it is *free*, think about it, and book.
-      It was free when they looked. Both are told ok, and both turn up at the gate.`,
-    prose`The seat may be taken while a client thinks, so the booking itself has to check. If only
-      booked seats have entries, \`put\` fails for the second client. If free seats have entries,
-      too, \`compare_and_swap\` fails, because the seat is no longer *free*.`,
-    prose`A refusal can be wrong, too. If the answer to a booking is lost and the client books
-      again, it is refused because of its own first booking. Then both clients may be told that
-      the seat is taken, and it stays empty.`,
+    prose`Seat 14c is the last one. Clients A and B each see that it is *free*, think for a while,
+      and book it. Both bookings succeed, and both passengers turn up at the gate.`,
+    prose`The seat can be taken while a client is thinking, so the booking itself has to check that
+      the seat is free. If a seat has no entry until it is booked, the second client’s \`put\`
+      fails. If free seats also have entries, the second client’s \`compare_and_swap\` fails because
+      the seat is no longer *free*.`,
+    prose`A rejection can also mislead. If the reply to a booking is lost and the client retries,
+      the retry is rejected because of the client’s own first booking. Both clients may then
+      conclude that the seat is taken, and the seat stays empty.`,
   ],
   footnote: UNMATCHED_CONTENT,
   advice: prose`There is always an update delay, whatever system you’re using. The question is, what
     delay can your business case tolerate?`,
   challenge: prose`Let the clients think for 10 ms, as in a test, and then for a whole second, as
-    people do. How often do both book?`,
+    people do. How often do both book the seat?`,
   goal: {
     variant: 'look-think-update',
     by: { think: [1000, 1000] },
     shows: [{ violated: 'booked-twice' }],
-    why: prose`Both have booked, as in nearly every run in which clients think for so long. With
-      10 ms it is about one run in five.`,
+    why: prose`Both clients booked the seat, as they do in nearly every run with this much thinking
+      time. With 10 ms, both book it in about one run in five.`,
   },
   seed: 2,
   parameters: [
@@ -83,7 +84,7 @@ export const lesson: Lesson = {
     BOOKED_TWICE,
     REFUSED_BY_OWN_BOOKING,
     CONFLICT_REFUSED,
-    EVERYBODY_HEARS,
+    EVERYBODY_IS_ANSWERED,
     STORE_IS_LINEARIZABLE,
   ],
   variants: [
@@ -95,10 +96,10 @@ export const lesson: Lesson = {
       story: [
         ...seesFree,
         ...booked,
-        ...ofEach((client, other) => ({
+        ...forEachClient((client, other) => ({
           when: { ...hasSeat(client), after: hasSeat(other) },
-          text: prose`${client} books as well, relying on what it saw before. It is told ok, too:
-            \`update\` always succeeds. The seat is booked twice, and ${other} is not told.`,
+          text: prose`${client} also books, relying on its earlier read. It gets ok too, because
+            \`update\` always succeeds. The seat is booked twice, and ${other} is not notified.`,
         })),
       ],
       otherwise: ONE_SAW,
@@ -106,14 +107,14 @@ export const lesson: Lesson = {
     {
       id: 'put-per-seat',
       title: 'an entry for each booked seat',
-      ends: 'refused',
+      ends: 'rejected',
       expect: { ...always, 'booked-twice': holds, 'conflict-refused': sometimes(55) },
       story: [
         ...seesNoEntry,
         ...booked,
-        ...ofEach((client) => ({
+        ...forEachClient((client) => ({
           when: { kind: 'end', node: client, type: 'put', why: 'fail' },
-          text: `\`alias_already_exists\`: ${client} is too late, and is told so.`,
+          text: `${client} is too late, and its \`put\` fails with \`alias_already_exists\`.`,
         })),
       ],
       otherwise: ONE_SAW,
@@ -121,41 +122,43 @@ export const lesson: Lesson = {
     {
       id: 'compare-and-swap',
       title: 'compare_and_swap',
-      ends: 'refused',
+      ends: 'rejected',
       expect: { ...always, 'booked-twice': holds, 'conflict-refused': sometimes(54) },
       story: [
         ...seesFree,
         ...booked,
-        ...ofEach((client) => ({
+        ...forEachClient((client) => ({
           when: { kind: 'end', node: client, type: 'compare_and_swap', why: 'fail' },
-          text: prose`\`unmatched_content\`: ${client} is refused, because the seat is no longer
-            free. The answer says whose it is.`,
+          text: prose`${client}’s swap is rejected with \`unmatched_content\` because the seat is no
+            longer free. The reply says who has the seat.`,
         })),
       ],
       otherwise: ONE_SAW,
     },
     {
       id: 'put-answer-lost',
-      title: 'an answer is lost',
-      ends: 'refused by itself',
+      title: 'a reply is lost',
+      ends: 'rejected by its own put',
       expect: { ...always, 'booked-twice': holds, 'refused-by-own-booking': sometimes(20) },
       story: [
         ...seesNoEntry,
-        ...ofEach((client) => ({
+        ...forEachClient((client) => ({
           when: {
-            ...{ kind: 'lose', node: client, type: 'reply' },
+            kind: 'lose',
+            node: client,
+            type: 'reply',
             after: { kind: 'fact', type: 'committed', data: { value: client } },
           },
           unless: hasSeat(client),
-          text: `${client} has booked the seat, and the answer that says so is lost.`,
+          text: `${client} has booked the seat, but the reply is lost.`,
         })),
         {
           when: { violated: 'refused-by-own-booking' },
-          text: prose`The client that had booked the seat books again, and is told that it is
-            taken. If the other one was told so, too, the seat stays empty.`,
+          text: prose`The client that booked the seat retries, and the store replies that the seat
+            is taken. If the other client got the same reply, the seat stays empty.`,
         },
       ],
-      otherwise: 'The client that booked the seat was told so this time.',
+      otherwise: 'In this run the client that booked the seat got its reply.',
     },
   ],
 };

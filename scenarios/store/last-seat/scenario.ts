@@ -1,4 +1,4 @@
-/** One seat is left, and two want it; the variants are how they take it. */
+/** Last seat scenario. Two clients want one seat. Variants differ in how they book it. */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -14,17 +14,17 @@ import { everybodyIsAnswered } from '../../../sim-core/protocols/store/reply-cla
 import {
   bookedTwice,
   refusedByOwnBooking,
-} from '../../../sim-core/protocols/store/taking-claims.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
+} from '../../../sim-core/protocols/store/check-then-act-claims.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { connectionBreaks } from '../broken-connections.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
 const SEAT = 'seat 14c';
 
-/** Where a seat is put, there is no entry for a free one. */
-const WAYS: Readonly<Record<string, Pick<LookAndTake, 'how' | 'wanted'>>> = {
+/** In the `put` variants a free seat has no entry. */
+const VARIANTS: Readonly<Record<string, Pick<LookAndTake, 'how' | 'wanted'>>> = {
   'look-think-update': { how: 'update', wanted: 'free' },
   'put-per-seat': { how: 'put', wanted: null },
   'compare-and-swap': { how: 'compare_and_swap', wanted: 'free' },
@@ -35,37 +35,39 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  /** Where answers are lost, that to A’s first booking is, or it arrives just before. */
+  /**
+   * In the lossy variant, the reply to A's first booking is lost or arrives just before the reset.
+   */
   smallest: (variant) => ({
     ...build(variant, { think: 0 }),
-    script: isLossy(variant) ? [when(SECOND_ANSWER, RESET)] : [],
-    endless: isLossy(variant) ? [] : ['store/timeout'],
-    patient: ['store/timeout'],
-    prompt: isLossy(variant) ? ['server>B'] : [],
+    script: isLossy(variant) ? [when(SECOND_REPLY, RESET)] : [],
+    disabled: isLossy(variant) ? [] : ['store/timeout'],
+    whenIdle: ['store/timeout'],
+    eager: isLossy(variant) ? ['server>B'] : [],
   }),
 };
 
-const SECOND_ANSWER: Pattern = { kind: 'send', node: 'server', peer: 'A', nth: 2 };
+const SECOND_REPLY: Pattern = { kind: 'send', node: 'server', peer: 'A', nth: 2 };
 const RESET: Fault = { type: 'reset', between: ['A', 'server'] };
 
 function isLossy(variant: string): boolean {
   return variant === 'put-answer-lost';
 }
 
-function build(variant: string, parameters: Parameters): Built {
-  const way = lookUp(WAYS, variant);
-  const contents = way.wanted === null ? {} : { [SEAT]: way.wanted };
+function build(variant: string, parameters: Parameters): Cluster {
+  const config = lookUp(VARIANTS, variant);
+  const contents = config.wanted === null ? {} : { [SEAT]: config.wanted };
   const times = { start: ms(200), think: ms(parameters['think'] ?? 0) };
   const client = (name: string) => {
-    const program = lookAndTake({ ...way, alias: SEAT, content: name }, times);
+    const program = lookAndTake({ ...config, alias: SEAT, content: name }, times);
     return storeClient(name, 'server', [program], ms(100));
   };
-  const often = { answers: ratio(1, 5) };
+  const resetRates = { answers: ratio(1, 5) };
   return {
     nodes: [client('A'), storeServer('server', contents), client('B')],
-    network: calmConnections,
-    script: isLossy(variant) ? ['A', 'B'].flatMap((who) => connectionBreaks(who, often)) : [],
-    claims: claimsOf(lesson, variant, [
+    network: reliableNetwork,
+    script: isLossy(variant) ? ['A', 'B'].flatMap((who) => connectionBreaks(who, resetRates)) : [],
+    claims: selectClaims(lesson, variant, [
       bookedTwice(),
       refusedByOwnBooking(),
       conflictRefused(),

@@ -1,6 +1,7 @@
 /**
- * A node joins a hive while A updates one of the entries that it is to have, and B puts it. The
- * variants differ in what the newcomer does first: join, or get its entries.
+ * Migration scenario. A node joins a hive (a wrpme cluster) and takes over an entry, while A
+ * updates that entry and B puts it. Variants differ in whether the new node first joins or first
+ * fetches its entries.
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import { crash } from '../../../sim-core/network/faults.ts';
@@ -11,10 +12,15 @@ import {
   presentEntryNotFound,
 } from '../../../sim-core/protocols/store/hive-claims.ts';
 import { hiveClient, hiveNode, type Migration } from '../../../sim-core/protocols/store/index.ts';
-import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, lookUp } from '../../vocabulary.ts';
-import { CHECKS, NO_SUSPICION, RESTS_ONCE, within } from '../hive.ts';
+import { scriptedCalls } from '../../../sim-core/protocols/store/programs/scripted-calls.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/lesson/scenario.ts';
+import { reliableNetwork, selectClaims, minimalModel, lookUp } from '../../vocabulary.ts';
+import { CHECK_INTERVAL, NO_SUSPICION, ONE_BACKOFF, within } from '../hive.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -25,10 +31,10 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   'try-again': 'join, refuse, pull',
 };
 
-/** In the order in which they move. */
+/** Listed in migration order. */
 const contents = { bike: 'tandem', boat: 'canoe', bus: 'coach', car: 'roadster' };
 
-/** All entries are N1's, until N3 joins. */
+/** N1 owns all entries until N3 joins. */
 const ids = { N1: 5_000, N2: 15_000, N3: 65_000 };
 
 export const scenario: Scenario = {
@@ -36,28 +42,28 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 1, change: { do: 'fault', at: 66_000, fault: crash('N1') } },
   build,
-  smallest,
+  smallest: buildMinimalModel,
 };
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const migration = lookUp(MIGRATIONS, variant);
-  const hive = { founders: ['N1', 'N2'], ids, contents, stabilization: CHECKS, migration };
+  const hive = { founders: ['N1', 'N2'], ids, contents, stabilization: CHECK_INTERVAL, migration };
   const think = within(0, parameters['think'] ?? 100);
   const get = { after: within(0, 30), request: { type: 'get', alias: 'car' } } as const;
   const update = { type: 'update', alias: 'car', content: 'sedan' } as const;
   const put = { type: 'put', alias: 'car', content: 'coupe' } as const;
-  // No client should fail because it gave up too soon: that is another lesson.
+  // Many attempts, so that no client fails by giving up early. Another lesson covers that.
   const client = { nodes: ['N2'], attempts: 20, backoff: within(5, 10) };
   return {
     nodes: [
-      hiveClient('A', errands([{ after: think, request: update }, get]), client),
+      hiveClient('A', scriptedCalls([{ after: think, request: update }, get]), client),
       ...hive.founders.map((name) => hiveNode(name, hive)),
       hiveNode('N3', hive, { contact: 'N2', joins: within(20, 20) }),
-      hiveClient('B', errands([{ after: think, request: put }, get]), client),
+      hiveClient('B', scriptedCalls([{ after: think, request: put }, get]), client),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       presentEntryNotFound(contents),
       acknowledgedUpdateLost(contents),
       neverTwoSuccessfulPuts(contents),
@@ -67,7 +73,7 @@ function build(variant: string, parameters: Parameters): Built {
   };
 }
 
-/** As it is, without the nodes' checks of each other. */
-function smallest(variant: string): Smallest {
-  return inStates(build(variant, {}), { endless: NO_SUSPICION, budgets: RESTS_ONCE });
+/** The same cluster, without neighbour checks. */
+function buildMinimalModel(variant: string): MinimalModel {
+  return minimalModel(build(variant, {}), { disabled: NO_SUSPICION, budgets: ONE_BACKOFF });
 }

@@ -1,7 +1,7 @@
 /**
- * A updates an entry. Then its node dies, and a little later the next one: where a replica would be
- * if there is one. The variants differ in how many nodes have the entry; in the last one only the
- * node with the replica dies, just before the update.
+ * Replication scenario. A updates an entry. The node that owns the entry then crashes, followed by
+ * the next node in the ring, which holds the first replica if there are replicas. Variants differ
+ * in the number of copies. In the last variant only the replica crashes, just before the update.
  */
 import type { Range } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
@@ -14,82 +14,85 @@ import {
   writesDoNotWait,
 } from '../../../sim-core/protocols/store/hive-claims.ts';
 import { hiveClient, hiveNode } from '../../../sim-core/protocols/store/index.ts';
-import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp, prose } from '../../vocabulary.ts';
+import { scriptedCalls } from '../../../sim-core/protocols/store/programs/scripted-calls.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp, prose } from '../../vocabulary.ts';
 import { within } from '../hive.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
+interface VariantConfig {
   readonly replication: number;
-  /** When A updates, and how long after the answer it reads. */
+  /** Delay before A's update. `reads` is the delay between the reply and A's read. */
   readonly writes: Range;
   readonly reads: (gap: number) => Range;
-  readonly deaths: (gap: number) => readonly ScriptedFault[];
-  /** From the first death to the end, in milliseconds. */
-  readonly lasts: (gap: number) => number;
+  readonly crashes: (gap: number) => readonly ScriptedFault[];
+  /** Time from the first crash to the end of the run, in milliseconds. */
+  readonly duration: (gap: number) => number;
 }
 
-const FIRST = 100;
+const FIRST_CRASH_MS = 100;
 
-const bothDie: Omit<Way, 'replication'> = {
+const bothCrash: Omit<VariantConfig, 'replication'> = {
   writes: within(0, 30),
   reads: (gap) => within(gap + 400, gap + 400),
-  deaths: (gap) => [at(ms(FIRST), crash('N1')), at(ms(FIRST + gap), crash('N2'))],
-  lasts: (gap) => gap + 500,
+  crashes: (gap) => [
+    at(ms(FIRST_CRASH_MS), crash('N1')),
+    at(ms(FIRST_CRASH_MS + gap), crash('N2')),
+  ],
+  duration: (gap) => gap + 500,
 };
 
-const WAYS: Readonly<Record<string, Way>> = {
-  'two-copies': { replication: 2, ...bothDie },
-  'one-copy': { replication: 1, ...bothDie },
-  'four-copies': { replication: 4, ...bothDie },
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
+  'two-copies': { replication: 2, ...bothCrash },
+  'one-copy': { replication: 1, ...bothCrash },
+  'four-copies': { replication: 4, ...bothCrash },
   'replica-down': {
     replication: 2,
-    writes: within(FIRST + 5, FIRST + 15),
+    writes: within(FIRST_CRASH_MS + 5, FIRST_CRASH_MS + 15),
     reads: () => within(20, 20),
-    deaths: () => [at(ms(FIRST), crash('N2'))],
-    lasts: () => 400,
+    crashes: () => [at(ms(FIRST_CRASH_MS), crash('N2'))],
+    duration: () => 400,
   },
 };
 
 const contents = { car: 'roadster' };
 
-/** `car` is at 63 993, and so N1’s; its replicas are on N2, on N3, on N4. */
+/** `car` has id 63,993, so N1 owns it. Its replicas go to N2, N3 and N4, in that order. */
 const ids = { N1: 10_000, N2: 25_000, N3: 40_000, N4: 55_000 };
 
 export const scenario: Scenario = {
   lesson,
   question,
   build,
-  whyNoSmallest: prose`It rests on a script and on time: two nodes die, and the others’ checks
-    notice the first before the second.`,
+  whyNoSmallest: prose`It depends on a fault script and on timing: two nodes crash, and the others
+    detect the first crash before the second.`,
 };
 
-function build(variant: string, parameters: Parameters): Built {
-  const way = lookUp(WAYS, variant);
+function build(variant: string, parameters: Parameters): Cluster {
+  const config = lookUp(VARIANTS, variant);
   const gap = parameters['gap'] ?? 200;
   const stabilization = { least: ms(50), most: ms(50) };
-  const { replication } = way;
+  const { replication } = config;
   const hive = { founders: ['N1', 'N2', 'N3', 'N4'], ids, contents, stabilization, replication };
-  const program = errands([
-    { after: way.writes, request: { type: 'update', alias: 'car', content: 'sedan' } },
-    { after: way.reads(gap), request: { type: 'get', alias: 'car' } },
+  const program = scriptedCalls([
+    { after: config.writes, request: { type: 'update', alias: 'car', content: 'sedan' } },
+    { after: config.reads(gap), request: { type: 'get', alias: 'car' } },
   ]);
-  const patience = { timeout: ms(500), attempts: 20, backoff: within(20, 40) };
+  const retries = { timeout: ms(500), attempts: 20, backoff: within(20, 40) };
   return {
     nodes: [
-      hiveClient('A', program, { nodes: ['N4', 'N3'], ...patience }),
+      hiveClient('A', program, { nodes: ['N4', 'N3'], ...retries }),
       ...hive.founders.map((name) => hiveNode(name, hive)),
     ],
-    network: calmConnections,
-    script: way.deaths(gap),
-    claims: claimsOf(lesson, variant, [
+    network: reliableNetwork,
+    script: config.crashes(gap),
+    claims: selectClaims(lesson, variant, [
       presentEntryNotFound(contents),
       acknowledgedUpdateLost(contents),
       writesDoNotWait(),
       everyoneIsAnswered({ A: 2 }),
     ]),
-    ends: ms(FIRST + way.lasts(gap)),
+    ends: ms(FIRST_CRASH_MS + config.duration(gap)),
   };
 }

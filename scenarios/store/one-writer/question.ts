@@ -1,10 +1,10 @@
-/** Each client changes a price of its own. Do both changes survive? */
+/** Question: each client changes a different price. Do both changes survive? */
 import { ms } from '../../../sim-core/base/time.ts';
-import { beforeOrAfter, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
-import { drop, prose, type HowOften, type Question } from '../../vocabulary.ts';
-import { arrival, otherOf } from '../arrivals.ts';
+import { beforeOrAfter, getField, timeFrom } from '../../../sim-core/lesson/run-history.ts';
+import { drop, prose, type RateQuestion, type Question } from '../../vocabulary.ts';
+import { firstArrival, otherClient } from '../arrivals.ts';
 
-const often: HowOften = {
+const often: RateQuestion = {
   ask: 'In how many of 100 runs is one of the new prices missing?',
   counts: [1, 2],
   yes: 'lost a new price',
@@ -15,41 +15,41 @@ export const question: Question = {
   stop: { kind: 'deliver', node: 'server' },
 
   ask: () => ({
-    text: prose`A changes the price of tea, and B changes the price of milk. The till reads both a
-      little later. How many new prices will it find?`,
+    text: prose`Client A changes the price of tea, and B changes the price of milk. The shop’s till
+      fetches both prices a little later. How many new prices will the till find?`,
     choices: [
       { text: 'both', because: 'They change different things.' },
-      { text: 'one', because: 'One may write over what the other wrote.' },
-      { text: 'none', because: 'Two changes at once are refused.' },
+      { text: 'one', because: 'One client may overwrite the other’s change.' },
+      { text: 'none', because: 'Concurrent changes are rejected.' },
     ],
   }),
 
   tell(run) {
     const read = run.all({ kind: 'end', node: 'till' });
-    const found = read.map((event) => saidIn(event, 'value')).join(', ');
+    const found = read.map((event) => getField(event, 'value')).join(', ');
     const prices = ['tea 3', 'milk 2'].filter((price) => found.includes(price));
     const first = run.first({ kind: 'fact', type: 'committed' });
-    const writer = arrival(run, 'A', 'update')?.at === first?.at ? 'A' : 'B';
-    const other = otherOf(writer);
-    const look = arrival(run, other, 'get');
-    const looked = beforeOrAfter(look, first);
-    const isOwn = run.variant !== 'everybody';
+    const writer = firstArrival(run, 'A', 'update')?.at === first?.at ? 'A' : 'B';
+    const other = otherClient(writer);
+    const otherRead = firstArrival(run, other, 'get');
+    const readTiming = beforeOrAfter(otherRead, first);
+    const hasSeparateEntries = run.variant !== 'everybody';
     return {
       right: 2 - prices.length,
       happened:
         prices.length === 2
-          ? 'It found both new prices.'
-          : `It found only one: *${prices.join('')}*.`,
-      because: isOwn
-        ? 'Each price has an entry of its own, and only one client writes it.'
+          ? 'The till found both new prices.'
+          : `The till found only one new price: *${prices.join('')}*.`,
+      because: hasSeparateEntries
+        ? 'Each price has its own entry, and only one client writes it.'
         : prices.length === 2
-          ? `${other} read the list ${looked} ${writer}’s new one had arrived.`
-          : prose`${other} had read the list ${looked} ${writer}’s arrived, and wrote the old
-            price of ${writer === 'A' ? 'tea' : 'milk'} back.`,
-      decides: look ?? first,
-      label: isOwn ? 'an entry of its own' : `${other} reads the list`,
+          ? `${other} read the list ${readTiming} ${writer}’s new list arrived.`
+          : prose`${other} read the list ${readTiming} ${writer}’s new list arrived, and wrote back
+            the old price of ${writer === 'A' ? 'tea' : 'milk'}.`,
+      decides: otherRead ?? first,
+      label: hasSeparateEntries ? 'a separate entry' : `${other} reads the list`,
       shows: read.at(-1) ?? null,
-      measure: timeFrom(first, look),
+      measure: timeFrom(first, otherRead),
     };
   },
 
@@ -57,12 +57,12 @@ export const question: Question = {
     variant === 'everybody'
       ? {
           ...often,
-          by: { title: 'When the second client read the list, from the first write', unit: 'ms' },
+          by: { title: 'The second client’s read, relative to the first write', unit: 'ms' },
         }
       : often,
   next: {
-    ask: 'Which one message, moved, would save both prices?',
-    answer: 'A’s `get`, 10 ms later. Then it finds B’s new price in the list.',
+    ask: 'Which single message could you delay to keep both prices?',
+    answer: 'A’s `get`, by 10 ms. A then sees B’s new price in the list.',
     change: { ...drop('A', 'server', 'get'), do: 'delay', by: ms(10) },
   },
 };

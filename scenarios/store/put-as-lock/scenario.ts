@@ -1,4 +1,4 @@
-/** Two clients, and an entry that is their lock; the variants are what befalls them. */
+/** Lock scenario. Two clients use an entry as a lock. Variants differ in the faults injected. */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -11,125 +11,143 @@ import {
   removedAnothersLock,
   twoHolders,
 } from '../../../sim-core/protocols/store/lock-claims.ts';
-import { lock, type Locking } from '../../../sim-core/protocols/store/programs/lock.ts';
+import { lock, type LockOptions } from '../../../sim-core/protocols/store/programs/lock.ts';
 import { everybodyIsAnswered } from '../../../sim-core/protocols/store/reply-claims.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/lesson/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { connectionBreaks } from '../broken-connections.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way extends Pick<Locking, 'release' | 'onSilence'> {
-  /** What befalls them: the first who has the lock may die, or connections break. */
+interface VariantConfig extends Pick<LockOptions, 'release' | 'onSilence'> {
+  /** The injected fault: the first lock holder may crash, or connections may break. */
   readonly trouble: 'none' | 'a death' | 'breaks';
   readonly expires: boolean;
 }
 
-const plain: Way = { release: 'remove', onSilence: 'put again', trouble: 'none', expires: false };
+const baseConfig: VariantConfig = {
+  release: 'remove',
+  onSilence: 'put again',
+  trouble: 'none',
+  expires: false,
+};
 
-const WAYS: Readonly<Record<string, Way>> = {
-  'owner-dies': { ...plain, trouble: 'a death' },
-  'put-and-remove': plain,
-  'expiry-and-remove': { ...plain, trouble: 'a death', expires: true },
-  'expiry-and-remove-if': { ...plain, trouble: 'a death', expires: true, release: 'remove_if' },
-  'put-again': { ...plain, trouble: 'breaks' },
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
+  'owner-dies': { ...baseConfig, trouble: 'a death' },
+  'put-and-remove': baseConfig,
+  'expiry-and-remove': { ...baseConfig, trouble: 'a death', expires: true },
+  'expiry-and-remove-if': {
+    ...baseConfig,
+    trouble: 'a death',
+    expires: true,
+    release: 'remove_if',
+  },
+  'put-again': { ...baseConfig, trouble: 'breaks' },
   'look-and-remove-if': {
-    ...{ release: 'remove_if', onSilence: 'look' },
-    ...{ trouble: 'breaks', expires: false },
+    release: 'remove_if',
+    onSilence: 'look',
+    trouble: 'breaks',
+    expires: false,
   },
 };
 
-/** How often each takes the lock, how often it asks in vain, and what befalls them. */
-interface Course extends Pick<Locking, 'turns' | 'tries'> {
+/** Acquisitions per client, the limit on failed attempts, and the fault script. */
+interface Workload extends Pick<LockOptions, 'turns' | 'tries'> {
   readonly script: readonly ScriptedFault[];
 }
 
 export const scenario: Scenario = {
   lesson,
   question,
-  build: (variant, parameters) => build(variant, parameters, usual),
+  build: (variant, parameters) => build(variant, parameters, defaultWorkload),
   smallest: (variant) => ({
-    ...build(variant, { work: 80, expiry: 50 }, smallest),
-    endless: [],
-    ...leastChoice(variant),
+    ...build(variant, { work: 80, expiry: 50 }, minimalWorkload),
+    disabled: [],
+    ...getRestrictions(variant),
   }),
 };
 
-const hasIt: Pattern = { kind: 'fact', type: 'holds' };
+const holdsLock: Pattern = { kind: 'fact', type: 'holds' };
 
-function usual({ trouble, expires }: Way, expiry: number): Course {
+function defaultWorkload({ trouble, expires }: VariantConfig, expiry: number): Workload {
   switch (trouble) {
     case 'none':
       return { turns: 1, tries: 8, script: [] };
     case 'a death': {
-      const dies = when(hasIt, crash(THAT_NODE), { chance: ratio(1, 3), after: ms(2) });
+      const ownerCrash = when(holdsLock, crash(THAT_NODE), { chance: ratio(1, 3), after: ms(2) });
       const tries = expires ? Math.max(8, triesUntil(expiry)) : 8;
-      return { turns: 1, tries, script: [dies] };
+      return { turns: 1, tries, script: [ownerCrash] };
     }
     case 'breaks': {
-      const often = { answers: ratio(1, 10) };
-      const script = ['A', 'B'].flatMap((client) => connectionBreaks(client, often));
+      const resetRates = { answers: ratio(1, 10) };
+      const script = ['A', 'B'].flatMap((client) => connectionBreaks(client, resetRates));
       return { turns: 2, tries: 12, script };
     }
   }
 }
 
 /**
- * A may die at any moment while it has the lock; up to two answers to A are lost. Where the lock
- * expires no client dies: it is enough that work may take longer than the lock lasts.
+ * In the minimal model, A may crash at any point while it holds the lock, or up to two replies to A
+ * are lost. The expiry variants need no crash, because slow work alone can outlast the lock.
  */
-function smallest({ trouble, expires }: Way): Course {
+function minimalWorkload({ trouble, expires }: VariantConfig): Workload {
   if (expires) return { turns: 1, tries: 2, script: [] };
   if (trouble === 'none') return { turns: 2, tries: 4, script: [] };
   if (trouble === 'a death') {
-    return { turns: 1, tries: 2, script: [when({ ...hasIt, node: 'A' }, crash('A'))] };
+    return { turns: 1, tries: 2, script: [when({ ...holdsLock, node: 'A' }, crash('A'))] };
   }
-  const answer: Pattern = { kind: 'send', node: 'server', peer: 'A' };
+  const reply: Pattern = { kind: 'send', node: 'server', peer: 'A' };
   const breaks: Fault = { type: 'reset', between: ['A', 'server'] };
-  return { turns: 2, tries: 2, script: [when(answer, breaks, { times: 2 })] };
+  return { turns: 2, tries: 2, script: [when(reply, breaks, { times: 2 })] };
 }
 
-/** What keeps the orders few; answers are prompt where it makes no difference to anybody else. */
-function leastChoice(variant: string): Pick<Smallest, 'patient' | 'prompt'> {
-  const { trouble, expires } = WAYS[variant] ?? plain;
-  const patient = ['program/again', 'store/timeout'];
-  if (expires || trouble === 'none') return { patient, prompt: ['server>A', 'server>B'] };
-  if (trouble === 'a death') return { patient, prompt: ['server>B'] };
-  // Work may last longer than anybody waits for an answer.
-  return { patient: [...patient, 'program/work'], prompt: ['server>B'] };
+/** Reduces the state space. Replies are delivered eagerly where no other node is affected. */
+function getRestrictions(variant: string): Pick<MinimalModel, 'whenIdle' | 'eager'> {
+  const { trouble, expires } = VARIANTS[variant] ?? baseConfig;
+  const idleTimers = ['program/again', 'store/timeout'];
+  if (expires || trouble === 'none')
+    return { whenIdle: idleTimers, eager: ['server>A', 'server>B'] };
+  if (trouble === 'a death') return { whenIdle: idleTimers, eager: ['server>B'] };
+  // The work may take longer than any client's timeout.
+  return { whenIdle: [...idleTimers, 'program/work'], eager: ['server>B'] };
 }
 
-/** @param expiry how long a lock lasts that expires, in milliseconds */
-type CourseOf = (way: Way, expiry: number) => Course;
+/** @param expiry lifetime of an expiring lock, in milliseconds */
+type WorkloadFactory = (config: VariantConfig, expiry: number) => Workload;
 
-/** A client that was refused asks again after at least so many milliseconds. */
-const SOONEST = 20;
+/** Minimum delay before a rejected client retries, in milliseconds. */
+const MIN_RETRY_MS = 20;
 
-/** So many that a client is still asking when a lock of so many milliseconds has expired. */
+/** Returns enough attempts for a client to outlast a lock that expires after `expiry` ms. */
 function triesUntil(expiry: number): number {
-  return Math.ceil(expiry / SOONEST) + 2;
+  return Math.ceil(expiry / MIN_RETRY_MS) + 2;
 }
 
-function build(variant: string, parameters: Parameters, courseOf: CourseOf): Built {
-  const way = lookUp(WAYS, variant);
-  const { release, onSilence, expires } = way;
+function build(variant: string, parameters: Parameters, createWorkload: WorkloadFactory): Cluster {
+  const config = lookUp(VARIANTS, variant);
+  const { release, onSilence, expires } = config;
   const expiry = parameters['expiry'] ?? 50;
-  const { turns, tries, script } = courseOf(way, expiry);
+  const { turns, tries, script } = createWorkload(config, expiry);
   const lasts = expires ? { expires: ms(expiry) } : {};
-  const pace = {
+  const timing = {
     rest: { low: 0, high: ms(40) },
     work: { low: 0, high: ms(parameters['work'] ?? 120) },
-    again: { low: ms(SOONEST), high: ms(40) },
+    again: { low: ms(MIN_RETRY_MS), high: ms(40) },
   };
   const client = (name: string) => {
     const locking = { alias: 'lock', token: name, release, onSilence, turns, tries, ...lasts };
-    return storeClient(name, 'server', [lock(locking, pace)], ms(50));
+    return storeClient(name, 'server', [lock(locking, timing)], ms(50));
   };
   return {
     nodes: [client('A'), storeServer('server', {}, { expiry: expires }), client('B')],
-    network: calmConnections,
+    network: reliableNetwork,
     script,
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       twoHolders(),
       removedAnothersLock(),
       lockNeverFree(),

@@ -1,62 +1,62 @@
-/** A node comes back with an old copy. What does a client read? */
+/** Question: a node restarts with a stale copy. What does a client read? */
 import { ms } from '../../../sim-core/base/time.ts';
-import { apart, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
+import { formatGap, getField, timeFrom } from '../../../sim-core/lesson/run-history.ts';
 import { drop, prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {
   stop: { kind: 'restart', node: 'N2' },
 
   ask: () => ({
-    text: prose`While N2 was away, A changed *roadster* to *sedan*, and was told ok. Now N2 is back
+    text: prose`While N2 was down, A successfully changed *roadster* to *sedan*. Now N2 restarts
       with its old copy, and B reads three times. What will B see?`,
     choices: [
       { text: 'always *sedan*', because: 'The change was made long ago.' },
       { text: '*roadster*, and later *sedan*', because: 'N2 has to catch up first.' },
-      { text: '*sedan*, and later *roadster*', because: 'Another node may answer each time.' },
+      { text: '*sedan*, and later *roadster*', because: 'A different node may serve each read.' },
     ],
   }),
 
   tell(run) {
     const reads = run.all({ kind: 'end', node: 'B', type: 'get' });
-    const values = reads.map((read) => saidIn(read, 'value'));
+    const values = reads.map((read) => getField(read, 'value'));
     const old = values.indexOf('roadster');
     const right = old < 0 ? 0 : values.slice(0, old).includes('sedan') ? 2 : 1;
-    const back = { kind: 'restart', node: 'N2' } as const;
-    const told =
+    const restart = { kind: 'restart', node: 'N2' } as const;
+    const catchUp =
       run
-        .all({ kind: 'deliver', node: 'N2', type: 'replicate', after: back })
-        .find((event) => saidIn(event, 'entries').includes('sedan')) ?? null;
-    const asked = run.first({ kind: 'deliver', node: 'N2', peer: 'B', type: 'get' });
-    const isLate = (asked?.index ?? Infinity) > (told?.index ?? Infinity);
-    const by = apart(asked, told);
+        .all({ kind: 'deliver', node: 'N2', type: 'replicate', after: restart })
+        .find((event) => getField(event, 'entries').includes('sedan')) ?? null;
+    const request = run.first({ kind: 'deliver', node: 'N2', peer: 'B', type: 'get' });
+    const isLate = (request?.index ?? Infinity) > (catchUp?.index ?? Infinity);
+    const by = formatGap(request, catchUp);
     return {
       right,
       happened: `B read *${values.join('*, *')}*.`,
       because:
         right > 0
-          ? `B asked N2 ${by} before the change reached it.`
-          : asked && !isLate
-            ? 'N2 said that it was the wrong node, as long as it was not up to date.'
-            : asked
-              ? `B asked N2 only ${by} after the change had reached it.`
-              : 'B never asked N2: the other nodes answered.',
-      decides: asked ?? told,
-      label: asked ? `${by} ${isLate ? 'after' : 'before'} the change` : 'N2 is up to date',
+          ? `B asked N2 ${by} before the change reached N2.`
+          : request && !isLate
+            ? 'Until N2 was up to date, it replied “wrong node”.'
+            : request
+              ? `B did not ask N2 until ${by} after the change had reached N2.`
+              : 'B never asked N2. The other nodes served B’s reads.',
+      decides: request ?? catchUp,
+      label: request ? `${by} ${isLate ? 'after' : 'before'} the change` : 'N2 is up to date',
       shows: right > 0 ? (reads[old] ?? null) : (reads.at(-1) ?? null),
-      measure: timeFrom(told, asked),
+      measure: timeFrom(catchUp, request),
     };
   },
 
   often: {
-    ask: 'In how many of 100 runs does B read the old one?',
+    ask: 'In how many of 100 runs does B read the stale value?',
     counts: [1, 2],
-    yes: 'showed B the old one',
-    no: 'showed B nothing old',
-    by: { title: 'When B first asked N2, from the arrival of the change there', unit: 'ms' },
+    yes: 'gave B the stale value',
+    no: 'gave B no stale value',
+    by: { title: 'B’s first request to N2, relative to the arrival of the change', unit: 'ms' },
   },
   next: {
-    ask: 'Which one message, moved, would show B nothing old?',
-    answer: 'Its last `get`, 10 ms later. By then N2 has the change.',
+    ask: 'Which single message could you delay so that B reads nothing stale?',
+    answer: 'B’s last `get`, by 10 ms. By then N2 has the change.',
     change: { ...drop('B', 'N2', 'get'), do: 'delay', by: ms(10) },
   },
 };

@@ -1,7 +1,7 @@
 /**
- * The node with the replica of an entry was away while A updated it. It comes back with what its
- * disk had, and B reads, from either node in turn. The variants differ in when a replica may be
- * read.
+ * Stale replica scenario. A updates an entry while its replica is down. The replica restarts with
+ * the value on its disk, and B reads from the two nodes in turn. Variants differ in when a replica
+ * may be read.
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
@@ -13,9 +13,9 @@ import {
   hiveNode,
   type ReadsReplicas,
 } from '../../../sim-core/protocols/store/index.ts';
-import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, drop, lookUp, prose } from '../../vocabulary.ts';
+import { scriptedCalls } from '../../../sim-core/protocols/store/programs/scripted-calls.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { reliableNetwork, selectClaims, drop, lookUp, prose } from '../../vocabulary.ts';
 import { within } from '../hive.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -27,11 +27,11 @@ const READS: Readonly<Record<string, ReadsReplicas>> = {
 
 const contents = { car: 'roadster' };
 
-/** `car` is at 63 993, and so N1’s; its replica is on N2. */
+/** `car` has id 63,993, so N1 owns it. Its replica is on N2. */
 const ids = { N1: 10_000, N2: 30_000, N3: 50_000 };
 
-const AWAY = ms(10);
-const BACK = ms(260);
+const CRASH_AT = ms(10);
+const RESTART_AT = ms(260);
 
 export const scenario: Scenario = {
   lesson,
@@ -41,15 +41,19 @@ export const scenario: Scenario = {
     change: { ...drop('B', 'N1', 'find_successor'), do: 'deliver', at: 280_308 },
   },
   build,
-  whyNoSmallest: prose`It rests on a script: a node is away until the others have given it up,
-    misses an update, and comes back.`,
+  whyNoSmallest: prose`It depends on a fault script: a node is down until the others give up on it,
+    misses an update, and restarts.`,
 };
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const readsReplicas = lookUp(READS, variant);
   const pause = parameters['pause'] ?? 60;
   const hive = {
-    ...{ founders: ['N1', 'N2', 'N3'], ids, contents, replication: 2, readsReplicas },
+    founders: ['N1', 'N2', 'N3'],
+    ids,
+    contents,
+    replication: 2,
+    readsReplicas,
     stabilization: { least: ms(50), most: ms(50) },
   };
   const update = { type: 'update', alias: 'car', content: 'sedan' } as const;
@@ -59,18 +63,18 @@ function build(variant: string, parameters: Parameters): Built {
   const first = { after: within(250, 350), request: get };
   return {
     nodes: [
-      hiveClient('A', errands([{ after: within(150, 160), request: update }]), client),
+      hiveClient('A', scriptedCalls([{ after: within(150, 160), request: update }]), client),
       ...hive.founders.map((name) => hiveNode(name, hive)),
-      hiveClient('B', errands([first, again, again]), { ...client, replicas: 2 }),
+      hiveClient('B', scriptedCalls([first, again, again]), { ...client, replicas: 2 }),
     ],
-    network: calmConnections,
-    script: [at(AWAY, crash('N2')), at(BACK, restart('N2'))],
-    claims: claimsOf(lesson, variant, [
+    network: reliableNetwork,
+    script: [at(CRASH_AT, crash('N2')), at(RESTART_AT, restart('N2'))],
+    claims: selectClaims(lesson, variant, [
       readsTheNewest(),
       found(['B']),
       everyoneIsAnswered({ A: 1, B: 3 }),
     ]),
-    // B's last read may begin two pauses after its first, and is to be answered.
+    // B's last read may start two pauses after its first, and needs time for its reply.
     ends: ms(Math.max(650, 530 + 2 * pause)),
   };
 }

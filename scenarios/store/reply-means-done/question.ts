@@ -1,29 +1,30 @@
-/** The store has said ok, and then it fails. What was the ok worth? */
-import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
+/** Question: the store acknowledges a write and then fails. Does the write survive? */
+import { formatGap, timeFrom, type RunHistory } from '../../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { arrival } from '../arrivals.ts';
+import { firstArrival } from '../arrivals.ts';
 
 const CLIENTS = ['A', 'B'];
 
-/** Why every entry is there that was answered with ok, whenever the power fails. */
+/** Explanations for the variants in which every acknowledged entry survives. */
 const SAFE: Readonly<Record<string, string>> = {
-  sync: 'An answer waits for the disk. What it says ok to is there.',
-  'process-dies': 'The operating system was not hit, and wrote what it had been handed.',
-  'no-memory': 'An answer waits for the disk, and a `car` that is too large is refused at once.',
-  evicted: 'An answer waits for the disk, and what is not in memory is read from there.',
+  sync: 'The reply waits for the disk, so every acknowledged write is durable.',
+  'process-dies': 'The operating system kept running and wrote the buffered data.',
+  'no-memory':
+    'The reply waits for the disk, and a `car` that is too large is rejected immediately.',
+  evicted: 'The reply waits for the disk, and evicted entries are reloaded from disk.',
 };
 
 export const question: Question = {
-  // Without a disk nothing has to fail.
+  // Omits the variant without a disk, which loses data without any failure.
   variants: ['write-cache', 'sync', 'process-dies', 'no-memory', 'evicted'],
-  // In some runs the power fails before an entry has come.
+  // In some runs the power fails before any entry arrives.
   stop: (run) => run.events.find(({ kind }) => kind === 'deliver' || kind === 'crash') ?? null,
 
   ask: ({ variant }) => ({
-    text: prose`A and B each store an entry. Soon ${
-      variant === 'process-dies' ? 'the server’s process dies' : 'the power fails'
-    }, and is back in a moment. Will each client that is told ok find its entry afterwards?`,
+    text: prose`A and B each store an entry. Soon
+      ${variant === 'process-dies' ? 'the server’s process crashes' : 'the power fails'}, and the
+      server restarts. Will every client that got ok find its entry afterwards?`,
     choices: [
       { text: 'yes', because: 'Ok means that it is stored.' },
       { text: 'A will not', because: 'Its entry may be too new.' },
@@ -34,63 +35,66 @@ export const question: Question = {
 
   tell(run) {
     const losers = CLIENTS.filter((client) => hasLost(run, client));
-    const fails = run.first({ kind: 'crash' });
-    const last = lastAnswered(run, fails);
-    const before = apart(last, fails);
+    const failure = run.first({ kind: 'crash' });
+    const last = findLastAcknowledged(run, failure);
+    const before = formatGap(last, failure);
     const isCached = run.variant === 'write-cache';
     const disk = `the disk needs ${run.parameters['sync'] ?? 0} ms`;
     return {
       right: losers.length === 2 ? 3 : 1 + CLIENTS.indexOf(losers[0] ?? ''),
       happened:
         losers.length === 0
-          ? 'Yes, each of them did.'
-          : `No: ${losers.length === 2 ? 'neither of them did' : `${losers[0] ?? ''} did not`}.`,
+          ? 'Yes, each such client found its entry.'
+          : `No: ${losers.length === 2 ? 'both entries are' : `${losers[0] ?? ''}’s entry is`} ` +
+            'gone.',
       because: !isCached
         ? (SAFE[run.variant] ?? '')
         : losers.length > 0
-          ? prose`The last entry had come only ${before} before the failure, and ${disk}. The answer
-            had not waited for it.`
+          ? prose`The last entry arrived only ${before} before the failure, and ${disk}. The reply
+            did not wait for the disk.`
           : last
-            ? `The last entry had come ${before} before the failure, and ${disk}.`
-            : 'This time no client had been told ok when the power failed.',
-      decides: last ?? fails,
-      label: last ? `${before} before the failure` : 'no answer yet',
+            ? `The last entry arrived ${before} before the failure, and ${disk}.`
+            : 'In this run no write had been acknowledged when the power failed.',
+      decides: last ?? failure,
+      label: last ? `${before} before the failure` : 'no reply yet',
       shows: run.last({ kind: 'end', type: 'get', ...(losers[0] ? { node: losers[0] } : {}) }),
-      measure: timeFrom(last, fails),
+      measure: timeFrom(last, failure),
     };
   },
 
   often: (variant) =>
     variant === 'write-cache'
       ? {
-          ask: 'In how many of 100 runs is an entry gone that was answered with ok?',
+          ask: 'In how many of 100 runs is an acknowledged entry lost?',
           counts: [1, 2, 3],
           yes: 'lost an entry',
           no: 'lost no entry',
-          by: { title: 'How long before the failure the last such entry came', unit: 'ms' },
+          by: { title: 'Time from the last acknowledged entry to the failure', unit: 'ms' },
         }
       : null,
   next: {
-    ask: 'Whose claim is broken this time?',
-    answer: 'The store’s own: it said that the entry is stored, and it is not.',
+    ask: 'Who turns out to be wrong?',
+    answer: 'The store. It said that the entry was stored, but the entry was lost.',
   },
 };
 
-function hasLost(run: Played, client: string): boolean {
-  const told = run.first({ kind: 'end', node: client, type: 'put', why: 'ok' });
+function hasLost(run: RunHistory, client: string): boolean {
+  const acknowledged = run.first({ kind: 'end', node: client, type: 'put', why: 'ok' });
   const found = run.last({ kind: 'end', node: client, type: 'get' });
-  return told !== null && found?.why === 'fail';
+  return acknowledged !== null && found?.why === 'fail';
 }
 
-/** The last entry that came before the failure, of those that were answered with ok. */
-function lastAnswered(run: Played, fails: TraceEvent | null): TraceEvent | null {
-  const told = CLIENTS.filter((client) => {
+/** Returns the last acknowledged put that arrived before the failure. */
+function findLastAcknowledged(run: RunHistory, failure: TraceEvent | null): TraceEvent | null {
+  const acknowledged = CLIENTS.filter((client) => {
     return run.first({ kind: 'end', node: client, type: 'put', why: 'ok' }) !== null;
   });
-  const puts = told.map((client) => arrival(run, client, 'put')).filter((put) => put !== null);
+  const puts = acknowledged
+    .map((client) => firstArrival(run, client, 'put'))
+    .filter((put) => put !== null);
   return (
     puts
-      .filter(({ index }) => index < (fails?.index ?? 0))
+      .filter(({ index }) => index < (failure?.index ?? 0))
       .toSorted((one, other) => other.index - one.index)[0] ?? null
   );
 }

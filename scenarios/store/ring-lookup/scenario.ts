@@ -1,73 +1,81 @@
 /**
- * A client reads an entry of a hive while nodes join it. Each newcomer stands between the entry and
- * the node that had it: every join is about this entry. The variants differ in how many there are,
- * and in the client's patience.
+ * Ring lookup scenario. A client reads an entry while nodes join the hive. Each new node is
+ * positioned between the entry and its current owner, so every join moves the entry. Variants
+ * differ in the number of new nodes and in the client's retry policy.
  */
 import {
   everyoneIsAnswered,
   found,
   rightNodeOrError,
-  threeStrikes,
+  getGivesUp,
 } from '../../../sim-core/protocols/store/hive-claims.ts';
 import { hiveClient, hiveNode } from '../../../sim-core/protocols/store/index.ts';
-import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
+import { scriptedCalls } from '../../../sim-core/protocols/store/programs/scripted-calls.ts';
 import { ms } from '../../../sim-core/base/time.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, lookUp, prose } from '../../vocabulary.ts';
-import { around, CHECKS, NO_SUSPICION, RESTS_ONCE, within } from '../hive.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/lesson/scenario.ts';
+import { selectClaims, minimalModel, lookUp, prose } from '../../vocabulary.ts';
+import { hiveNetwork, CHECK_INTERVAL, NO_SUSPICION, ONE_BACKOFF, within } from '../hive.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
+interface VariantConfig {
   readonly newcomers: readonly string[];
-  readonly isPatient: boolean;
+  readonly hasBackoff: boolean;
 }
 
 const NEWCOMERS = ['N3', 'N4', 'N5'];
 
-const WAYS: Readonly<Record<string, Way>> = {
-  'joins-in-a-row': { newcomers: NEWCOMERS, isPatient: false },
-  'retry-with-backoff': { newcomers: NEWCOMERS, isPatient: true },
-  'one-join': { newcomers: ['N3'], isPatient: false },
-  stable: { newcomers: [], isPatient: false },
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
+  'joins-in-a-row': { newcomers: NEWCOMERS, hasBackoff: false },
+  'retry-with-backoff': { newcomers: NEWCOMERS, hasBackoff: true },
+  'one-join': { newcomers: ['N3'], hasBackoff: false },
+  stable: { newcomers: [], hasBackoff: false },
 };
 
 const contents = { car: 'roadster' };
 
-/** `car` is at 63 993: first it belongs to N1, then to N3, to N4, to N5. */
+/** `car` has id 63,993. Its owner is N1 at first, then N3, N4 and N5. */
 const ids = { N1: 20_000, N2: 42_000, N3: 13_000, N4: 6_000, N5: 65_000 };
 
 export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest,
-  whyNoSmallest: prose`It rests on time: the ring has to settle while the client rests, or between
-    two of its tries.`,
+  smallest: buildMinimalModel,
+  whyNoSmallest: prose`It depends on timing: the ring has to stabilise during the client’s backoff
+    or between two attempts.`,
 };
 
-function build(variant: string, parameters: Parameters): Built {
-  const way = lookUp(WAYS, variant);
+function build(variant: string, parameters: Parameters): Cluster {
+  const config = lookUp(VARIANTS, variant);
   const gap = parameters['gap'] ?? 20;
   const hive = {
-    ...{ founders: ['N1', 'N2'], ids, contents, stabilization: CHECKS },
+    founders: ['N1', 'N2'],
+    ids,
+    contents,
+    stabilization: CHECK_INTERVAL,
     migration: 'join, refuse, pull',
   } as const;
   const get = { after: within(0, 40), request: { type: 'get', alias: 'car' } } as const;
-  const patience = way.isPatient ? { attempts: 20, backoff: within(10, 30) } : {};
+  const retries = config.hasBackoff ? { attempts: 20, backoff: within(10, 30) } : {};
   return {
     nodes: [
-      hiveClient('A', errands([get, get, get]), { nodes: ['N2'], ...patience }),
+      hiveClient('A', scriptedCalls([get, get, get]), { nodes: ['N2'], ...retries }),
       ...hive.founders.map((name) => hiveNode(name, hive)),
-      ...way.newcomers.map((name, place) => {
-        const joins = within(20 + gap * place, 30 + gap * place);
+      ...config.newcomers.map((name, index) => {
+        const joins = within(20 + gap * index, 30 + gap * index);
         return hiveNode(name, hive, { contact: 'N1', joins });
       }),
     ],
-    network: around(['A']),
+    network: hiveNetwork(['A']),
     script: [],
-    claims: claimsOf(lesson, variant, [
-      threeStrikes(contents),
+    claims: selectClaims(lesson, variant, [
+      getGivesUp(contents),
       rightNodeOrError(contents),
       found(['A']),
       everyoneIsAnswered({ A: 3 }),
@@ -76,9 +84,9 @@ function build(variant: string, parameters: Parameters): Built {
   };
 }
 
-/** One read, two newcomers at most, and no checks. How often a newcomer is in its way is time. */
-function smallest(variant: string): Smallest {
-  const timeouts = { ...RESTS_ONCE.timeouts, 'program/pause': 1, 'N5/ring/join': 0 };
+/** One read, at most two new nodes and no neighbour checks. `getGivesUp` depends on timing. */
+function buildMinimalModel(variant: string): MinimalModel {
+  const timeouts = { ...ONE_BACKOFF.timeouts, 'program/pause': 1, 'N5/ring/join': 0 };
   const but = variant === 'stable' ? [] : ['three-strikes'];
-  return inStates(build(variant, {}), { endless: NO_SUSPICION, budgets: { timeouts }, but });
+  return minimalModel(build(variant, {}), { disabled: NO_SUSPICION, budgets: { timeouts }, but });
 }

@@ -1,11 +1,14 @@
-/** "stock3": the same run as *both update*, read with another claim. */
+/**
+ * A shared value, "stock3". Repeats the run of *both update* from “Put versus update”, and checks
+ * it against a different claim.
+ */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import {
   BOTH_READ_BACK,
   READS_THE_NEWEST,
   SILENT_CONFLICT,
   STORE_IS_LINEARIZABLE,
-  SESSIONS_ARE_KEPT,
+  SESSION_GUARANTEES_HOLD,
   EXACTLY_ONCE,
 } from '../../../sim-core/protocols/store/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
@@ -13,26 +16,26 @@ import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabular
 const story: readonly Beat[] = [
   {
     when: { kind: 'end', type: 'update', why: 'ok' },
-    text: 'A client has written the price of `stock3` that it knows, and is told ok.',
+    text: 'A client writes its price for `stock3`, and the write succeeds.',
   },
   {
-    when: { ...lands('504.5'), after: lands('503.5') },
-    text: 'B overwrites it: 504.5 replaces 503.5. `update` always succeeds.',
+    when: { ...committed('504.5'), after: committed('503.5') },
+    text: 'B overwrites A’s price: 504.5 replaces 503.5. `update` always succeeds.',
   },
   {
-    when: { ...lands('503.5'), after: lands('504.5') },
-    text: 'A overwrites it: 503.5 replaces 504.5. `update` always succeeds.',
+    when: { ...committed('503.5'), after: committed('504.5') },
+    text: 'A overwrites B’s price: 503.5 replaces 504.5. `update` always succeeds.',
   },
 ];
 
-function lands(value: string): Pattern {
+function committed(value: string): Pattern {
   return { kind: 'fact', type: 'committed', data: { value } };
 }
 
-/** A client reads what the other wrote, after its own write was answered. */
+/** Matches a client reading the other's value after its own write was acknowledged. */
 function readsOther(node: string, value: string): Pattern {
-  const own: Pattern = { kind: 'end', node, type: 'update', why: 'ok' };
-  return { kind: 'end', node, type: 'get', data: { value }, after: own };
+  const ownWrite: Pattern = { kind: 'end', node, type: 'update', why: 'ok' };
+  return { kind: 'end', node, type: 'get', data: { value }, after: ownWrite };
 }
 
 export const lesson: Lesson = {
@@ -40,14 +43,15 @@ export const lesson: Lesson = {
   title: 'A shared value',
   alsoCalled: ['last write wins', 'race condition'],
   theme: 'conflicts',
-  question: 'The same run again. Is it a conflict?',
+  question: 'Two clients overwrite a price that they share. Is that a conflict?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Conflicts resolution, L80–86' },
   text: [
-    prose`A and B both \`update\` the price of \`stock3\`, and each reads it later. With the same
-      seed, every message is the same as in *both update* of “Put versus update”.`,
-    prose`The run alone does not say whether this is a conflict. A client that expects its *own*
-      price back gets the wrong one. A client that wants the *newest* price always gets the right
-      one. **It is a conflict only if a client expects its own price.**`,
+    prose`Clients A and B both \`update\` the price of \`stock3\`, and each reads the price later.
+      With the same seed, every message is the same as in the variant *both update* of the lesson
+      *Put versus update*.`,
+    prose`The run alone does not show whether the two writes conflict. A client that expects its
+      *own* price back gets the wrong one. A client that wants the *newest* price always gets the
+      right one. **The writes conflict only if a client expects its own price.**`,
   ],
   advice:
     'As you can see, what was previously considered a conflict is now the expected behaviour.',
@@ -69,14 +73,14 @@ export const lesson: Lesson = {
     SILENT_CONFLICT,
     READS_THE_NEWEST,
     STORE_IS_LINEARIZABLE,
-    SESSIONS_ARE_KEPT,
+    SESSION_GUARANTEES_HOLD,
     EXACTLY_ONCE,
     BOTH_READ_BACK,
   ],
   variants: [
     {
       id: 'mine',
-      title: 'read as “mine”',
+      title: 'expects its own price',
       ends: 'silent conflict',
       expect: {
         'silent-conflict': sometimes(81),
@@ -89,20 +93,20 @@ export const lesson: Lesson = {
         ...story,
         {
           when: readsOther('A', '504.5'),
-          text: prose`A reads 504.5, though it was told ok for 503.5. If it expected its own
+          text: prose`A reads 504.5, although its write of 503.5 succeeded. If A expected its own
             price, this is a conflict.`,
         },
         {
           when: readsOther('B', '503.5'),
-          text: prose`B reads 503.5, though it was told ok for 504.5. If it expected its own
+          text: prose`B reads 503.5, although its write of 504.5 succeeded. If B expected its own
             price, this is a conflict.`,
         },
       ],
-      otherwise: 'No client that was told ok read another’s price this time.',
+      otherwise: 'In this run no client read the other’s price after a successful write.',
     },
     {
       id: 'newest',
-      title: 'read as “the newest”',
+      title: 'expects the newest price',
       ends: 'as expected',
       expect: {
         'reads-the-newest': holds,
@@ -115,7 +119,7 @@ export const lesson: Lesson = {
         ...story,
         {
           when: { kind: 'end', type: 'get', why: 'ok' },
-          text: 'A client reads the newest price, its own or the other’s. That is what it wanted.',
+          text: 'A client reads the newest price, whichever client wrote it. That is what it wanted.',
         },
       ],
     },

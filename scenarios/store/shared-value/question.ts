@@ -1,42 +1,47 @@
-/** The run of “Put versus update” again. Which client gets what it did not want? */
-import { apart, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
+/** Question: in the run of “Put versus update”, which client gets a value that it did not want? */
+import {
+  formatGap,
+  getField,
+  timeFrom,
+  type RunHistory,
+} from '../../../sim-core/lesson/run-history.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { drop, prose, type Question } from '../../vocabulary.ts';
-import { arrival, laterOf, otherOf } from '../arrivals.ts';
+import { firstArrival, laterEvent, otherClient } from '../arrivals.ts';
 
-const SET: Readonly<Record<string, string>> = { A: '503.5', B: '504.5' };
+const PRICES: Readonly<Record<string, string>> = { A: '503.5', B: '504.5' };
 
 export const question: Question = {
   stop: { kind: 'deliver', node: 'server', nth: 2 },
 
   ask(run) {
-    const { first, other } = writersIn(run);
-    const wanted = run.variant === 'mine' ? 'the price that it set itself' : 'the newest price';
+    const { first, other } = findWriters(run);
+    const wanted = run.variant === 'mine' ? 'its own price' : 'the newest price';
     return {
-      text: prose`A and B each set a price, and look at it later. Each wants to find ${wanted}.
-        Which of them will be disappointed?`,
+      text: prose`A and B each set a price and read it later. Each wants to get ${wanted}. Which of
+        them will be disappointed?`,
       choices: [
-        { text: 'neither', because: 'The store does what both of them say.' },
-        { text: `${first}, the first to write`, because: 'Its price may be replaced.' },
-        { text: `${other}, the last to write`, because: 'Its price may come too late.' },
-        { text: 'both', because: 'There are two prices, and only one entry.' },
+        { text: 'neither', because: 'The store executes both writes.' },
+        { text: `${first}, the first writer`, because: 'Its price may be overwritten.' },
+        { text: `${other}, the last writer`, because: 'Its price may arrive too late.' },
+        { text: 'both', because: 'There are two prices and only one entry.' },
       ],
     };
   },
 
   tell(run) {
-    const { first, other } = writersIn(run);
-    const write = arrival(run, other, 'update');
-    const look = arrival(run, first, 'get');
-    const answer = run.last({ kind: 'end', node: first, type: 'get' });
-    const by = apart(write, look);
-    const isReplaced = saidIn(answer, 'value') !== SET[first];
+    const { first, other } = findWriters(run);
+    const write = firstArrival(run, other, 'update');
+    const read = firstArrival(run, first, 'get');
+    const reply = run.last({ kind: 'end', node: first, type: 'get' });
+    const by = formatGap(write, read);
+    const isReplaced = getField(reply, 'value') !== PRICES[first];
     const lost = [first, other].map((client) => isDisappointed(run, client));
     const right = lost[0] ? (lost[1] ? 3 : 1) : lost[1] ? 2 : 0;
     const moral =
       right > 0
-        ? `That is a conflict only because ${first} wanted its own.`
-        : 'That is no conflict.';
+        ? `This is a conflict only because ${first} wanted its own price.`
+        : 'This is not a conflict.';
     return {
       right,
       happened: [
@@ -46,13 +51,13 @@ export const question: Question = {
         'Both were disappointed.',
       ][right]!,
       because: isReplaced
-        ? prose`${other}’s \`update\` had come ${by} before ${first}’s \`get\`. So ${first} found
-          the newest price, *${saidIn(answer, 'value')}*. ${moral}`
-        : `${first} looked ${by} before ${other}’s price replaced its own.`,
+        ? prose`${other}’s \`update\` arrived ${by} before ${first}’s \`get\`, so ${first} read the
+          newest price, *${getField(reply, 'value')}*. ${moral}`
+        : `${first} read the entry ${by} before ${other}’s price overwrote ${first}’s.`,
       decides: write,
       label: `${isReplaced ? other : first} was first, by ${by}`,
-      shows: laterOf(answer, write),
-      measure: timeFrom(write, look),
+      shows: laterEvent(reply, write),
+      measure: timeFrom(write, read),
     };
   },
 
@@ -62,26 +67,26 @@ export const question: Question = {
     yes: 'disappointed a client',
     no: 'disappointed neither',
     by: {
-      title: 'When the first one’s `get` reached the server, from the other’s write',
+      title: 'Arrival of the first writer’s `get`, relative to the other write',
       unit: 'ms',
     },
   },
   next: {
-    ask: 'Which one message, moved, would leave neither disappointed?',
-    answer: 'B’s `update`, 3 ms later. Then A finds its own price.',
+    ask: 'Which single message could you delay so that neither is disappointed?',
+    answer: 'B’s `update`, by 3 ms. A then reads its own price.',
     change: { ...drop('B', 'server', 'update'), do: 'delay', by: ms(3) },
   },
 };
 
-/** Whose price reached the server first. */
-function writersIn(run: Played) {
+/** Returns the clients in the order their writes reached the server. */
+function findWriters(run: RunHistory) {
   const first = run.first({ kind: 'deliver', node: 'server' })?.peer ?? '';
-  return { first, other: otherOf(first) };
+  return { first, other: otherClient(first) };
 }
 
-function isDisappointed(run: Played, client: string): boolean {
-  const look = arrival(run, client, 'get');
-  const found = saidIn(run.last({ kind: 'end', node: client, type: 'get' }), 'value');
-  if (run.variant === 'mine' || !look) return found !== SET[client];
-  return found !== saidIn(run.before(look).last({ kind: 'fact', type: 'committed' }), 'value');
+function isDisappointed(run: RunHistory, client: string): boolean {
+  const read = firstArrival(run, client, 'get');
+  const found = getField(run.last({ kind: 'end', node: client, type: 'get' }), 'value');
+  if (run.variant === 'mine' || !read) return found !== PRICES[client];
+  return found !== getField(run.before(read).last({ kind: 'fact', type: 'committed' }), 'value');
 }

@@ -1,4 +1,4 @@
-/** The run of *both update*, with prices: both variants are one run, judged by different claims. */
+/** Shared value scenario: *both update* with prices. The variants differ only in their claims. */
 import { ms } from '../../../sim-core/base/time.ts';
 import {
   bothClientsReadBack,
@@ -6,11 +6,11 @@ import {
   silentConflict,
   storeIsLinearizable,
   callsAreExactlyOnce,
-  sessionsAreKept,
+  sessionGuaranteesHold,
 } from '../../../sim-core/protocols/store/claims.ts';
 import { storeServer, writingClient, type Write } from '../../../sim-core/protocols/store/index.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { reliableNetwork, selectClaims } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -20,26 +20,26 @@ export const scenario: Scenario = {
   build,
   smallest: (variant) => ({
     ...build(variant, { think: 0, pause: 0 }),
-    endless: ['store/timeout'],
+    disabled: ['store/timeout'],
   }),
 };
 
-function build(variant: string, parameters: Parameters): Built {
-  const pace = { think: ms(parameters['think'] ?? 0), pause: ms(parameters['pause'] ?? 0) };
+function build(variant: string, parameters: Parameters): Cluster {
+  const timing = { think: ms(parameters['think'] ?? 0), pause: ms(parameters['pause'] ?? 0) };
   const write: Write = { type: 'update' };
   return {
     nodes: [
-      writingClient('A', 'server', { ...pace, alias: 'stock3', content: '503.5', write }),
+      writingClient('A', 'server', { ...timing, alias: 'stock3', content: '503.5', write }),
       storeServer('server', {}),
-      writingClient('B', 'server', { ...pace, alias: 'stock3', content: '504.5', write }),
+      writingClient('B', 'server', { ...timing, alias: 'stock3', content: '504.5', write }),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       silentConflict(),
       readsTheNewest(),
       storeIsLinearizable({}),
-      sessionsAreKept(),
+      sessionGuaranteesHold(),
       callsAreExactlyOnce(),
       bothClientsReadBack(['A', 'B']),
     ]),

@@ -1,6 +1,7 @@
 /**
- * A wall leaves a hive in two halves, with a client in each, and both clients put one lock. Then it
- * falls. The variants differ in how many nodes must have a write.
+ * Split ring scenario. A partition splits a hive in two, with one client on each side. Both clients
+ * put the same lock, and then the partition heals. Variants differ in how many nodes must have a
+ * write.
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
@@ -15,53 +16,62 @@ import {
   aPutSucceeds,
 } from '../../../sim-core/protocols/store/hive-claims.ts';
 import { hiveClient, hiveNode } from '../../../sim-core/protocols/store/index.ts';
-import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, lookUp, prose } from '../../vocabulary.ts';
+import { scriptedCalls } from '../../../sim-core/protocols/store/programs/scripted-calls.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/lesson/scenario.ts';
+import { reliableNetwork, selectClaims, minimalModel, lookUp, prose } from '../../vocabulary.ts';
 import { within } from '../hive.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
 const BY_MAJORITY: Readonly<Record<string, boolean>> = { rejoin: false, quorum: true };
 
-/** `lock` is at 57 400: N3 has it, and in a ring without N3 it would be N1. */
+/** `lock` has id 57,400, so N3 owns it. In a ring without N3, N1 would own it. */
 const ids = { N1: 10_000, N2: 30_000, N3: 60_000 };
 
-const WALL = ms(100);
+const PARTITION_AT = ms(100);
 
-/** How long it usually stands, in milliseconds. */
-const USUAL = 400;
+/** Default duration of the partition, in milliseconds. */
+const DEFAULT_DURATION = 400;
 
 export const scenario: Scenario = {
   lesson,
   question,
   solution: { seed: 1, change: { do: 'fault', at: 0, fault: partition(['N1'], ['N2'], ['N3']) } },
   build,
-  smallest,
-  whyNoSmallest: prose`It takes a wall that falls again and two rings that become one: that has too
-    many states.`,
+  smallest: buildMinimalModel,
+  whyNoSmallest: prose`It needs a partition that heals and two rings that merge, which has too many
+    states.`,
 };
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const byMajority = lookUp(BY_MAJORITY, variant);
-  const stands = parameters['wall'] ?? USUAL;
-  const falls = WALL + ms(stands);
-  // A put that the wall has caught is answered once it has fallen, so clients wait longer, too.
-  const longer = Math.max(0, stands - USUAL);
+  const duration = parameters['wall'] ?? DEFAULT_DURATION;
+  const healsAt = PARTITION_AT + ms(duration);
+  // A put that the partition blocks gets its reply only after the partition heals, so the timeouts
+  // grow with the partition's duration.
+  const extraMs = Math.max(0, duration - DEFAULT_DURATION);
   const hive = {
-    ...{ founders: ['N1', 'N2', 'N3'], ids, contents: {}, byMajority },
+    founders: ['N1', 'N2', 'N3'],
+    ids,
+    contents: {},
+    byMajority,
     stabilization: { least: ms(50), most: ms(100) },
   };
   const client = (name: string, node: string) => {
     const put = { type: 'put', alias: 'lock', content: name } as const;
     const get = { type: 'get', alias: 'lock' } as const;
-    const program = errands([
+    const program = scriptedCalls([
       { after: within(0, 500), request: put },
       { after: within(400, 400), request: get },
     ]);
-    // It waits until the wall has fallen, if need be, and asks as often.
-    const patience = { timeout: ms(1000 + longer), attempts: 30, backoff: within(20, 40) };
-    return hiveClient(name, program, { nodes: [node], ...patience });
+    // Enough time and attempts to outlast the partition.
+    const retries = { timeout: ms(1000 + extraMs), attempts: 30, backoff: within(20, 40) };
+    return hiveClient(name, program, { nodes: [node], ...retries });
   };
   return {
     nodes: [
@@ -69,27 +79,25 @@ function build(variant: string, parameters: Parameters): Built {
       ...hive.founders.map((name) => hiveNode(name, hive)),
       client('B', 'N3'),
     ],
-    network: calmConnections,
-    script: [at(WALL, partition(['A', 'N1', 'N2'], ['N3', 'B'])), at(falls, heal())],
-    claims: claimsOf(lesson, variant, [
+    network: reliableNetwork,
+    script: [at(PARTITION_AT, partition(['A', 'N1', 'N2'], ['N3', 'B'])), at(healsAt, heal())],
+    claims: selectClaims(lesson, variant, [
       oneSuccessfulPutPerAlias(),
       acknowledgedPutOverwritten(),
       conflictRefused(),
       aPutSucceeds(),
     ]),
     measures: [waitForPut()],
-    ends: Math.max(falls, ms(500)) + ms(700 + longer),
+    ends: Math.max(healsAt, ms(500)) + ms(700 + extraMs),
   };
 }
 
-/**
- * The wall stands from the start and never falls. Each node checks twice; each client puts once.
- */
-function smallest(variant: string): Smallest {
-  const wall = ['N1', 'N2'].flatMap((name) => [`${name}>N3`, `N3>${name}`]);
-  return inStates(build(variant, {}), {
+/** A permanent partition from the start. Each node checks twice, and each client puts once. */
+function buildMinimalModel(variant: string): MinimalModel {
+  const cutLinks = ['N1', 'N2'].flatMap((name) => [`${name}>N3`, `N3>${name}`]);
+  return minimalModel(build(variant, {}), {
     script: [],
-    endless: [...wall, 'ring/search', 'store/timeout'],
+    disabled: [...cutLinks, 'ring/search', 'store/timeout'],
     budgets: { timeouts: { 'ring/check': 2, 'store/backoff': 0, 'program/pause': 1 } },
     but: ['acknowledged-put-overwritten'],
   });

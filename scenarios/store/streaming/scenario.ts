@@ -1,8 +1,8 @@
-/** A player streams a film; while it does, another client may replace it with another cut. */
+/** Streaming scenario. One client streams a film while another replaces it with a different cut. */
 import { ms } from '../../../sim-core/base/time.ts';
 import {
   callsAreExactlyOnce,
-  sessionsAreKept,
+  sessionGuaranteesHold,
   storeIsLinearizable,
 } from '../../../sim-core/protocols/store/claims.ts';
 import {
@@ -11,7 +11,7 @@ import {
   storeServer,
   type AfterConflict,
 } from '../../../sim-core/protocols/store/index.ts';
-import { invoke } from '../../../sim-core/protocols/store/programs/asking.ts';
+import { invoke } from '../../../sim-core/protocols/store/programs/calls.ts';
 import { oneByOne } from '../../../sim-core/protocols/store/programs/one-by-one.ts';
 import {
   conflictIsReported,
@@ -20,8 +20,8 @@ import {
   reopenCompletes,
   streamEnds,
 } from '../../../sim-core/protocols/store/stream-claims.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -31,7 +31,7 @@ const PLAYERS: Readonly<Record<string, AfterConflict>> = {
   'starts-over': 'starts over',
 };
 
-/** Three scenes of eleven characters each; a call brings one. */
+/** Three scenes of eleven characters each. Each call returns one scene. */
 const film = 'They meet. They kiss. They stay. ';
 const otherCut = 'They hide. They flee. They weep. ';
 const SCENE = 11;
@@ -40,10 +40,10 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: (variant) => ({ ...build(variant, {}), endless: ['store/timeout'] }),
+  smallest: (variant) => ({ ...build(variant, {}), disabled: ['store/timeout'] }),
 };
 
-function build(variant: string, parameters: Parameters): Built {
+function build(variant: string, parameters: Parameters): Cluster {
   const afterConflict = lookUp(PLAYERS, variant);
   const show = ms(parameters['scene'] ?? 0);
   const player = { alias: 'film', afterConflict, think: ms(10), show, bufferSize: SCENE };
@@ -56,16 +56,16 @@ function build(variant: string, parameters: Parameters): Built {
         oneByOne([update], { think: ms(parameters['cut'] ?? 0), onSilence: 'go on' }),
       ]),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script: [],
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       mixedContentAccepted({ film }),
       mixedContentWouldBeSeen(),
       conflictIsReported(),
       reopenCompletes(),
       streamEnds(),
       storeIsLinearizable({ film }),
-      sessionsAreKept(),
+      sessionGuaranteesHold(),
       callsAreExactlyOnce(),
     ]),
   };

@@ -1,4 +1,4 @@
-/** A empties its mailbox while B and C write; the variants are how it does that. */
+/** Mailbox scenario. A empties its mailbox while B and C write. Variants differ in A's calls. */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -10,20 +10,24 @@ import {
   everyLetterArrives,
   letterLost,
 } from '../../../sim-core/protocols/store/mailbox-claims.ts';
-import { empty, post, type Emptying } from '../../../sim-core/protocols/store/programs/mailbox.ts';
-import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, drop, lookUp } from '../../vocabulary.ts';
+import {
+  empty,
+  post,
+  type EmptyStrategy,
+} from '../../../sim-core/protocols/store/programs/mailbox.ts';
+import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { reliableNetwork, selectClaims, drop, lookUp } from '../../vocabulary.ts';
 import { connectionBreaks } from '../broken-connections.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
-  readonly how: Emptying;
-  /** Whether answers to A are lost now and then. */
+interface VariantConfig {
+  readonly how: EmptyStrategy;
+  /** True if some replies to A are lost. */
   readonly lossy?: boolean;
 }
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   'get-and-update': { how: 'get, update' },
   'get-update': { how: 'get_update' },
   'get-remove': { how: 'get_remove' },
@@ -31,8 +35,8 @@ const WAYS: Readonly<Record<string, Way>> = {
   'get-and-remove-if': { how: 'get, remove_if', lossy: true },
 };
 
-/** In the smallest configuration the first answer to A is lost, or arrives just before. */
-const FIRST_ANSWER: Pattern = { kind: 'send', node: 'server', peer: 'A' };
+/** In the minimal model, the first reply to A is lost or arrives just before the reset. */
+const FIRST_REPLY: Pattern = { kind: 'send', node: 'server', peer: 'A' };
 const RESET: Fault = { type: 'reset', between: ['A', 'server'] };
 
 export const scenario: Scenario = {
@@ -42,40 +46,46 @@ export const scenario: Scenario = {
   build: (variant, parameters) => build(variant, parameters, ['B', 'C']),
   smallest: (variant) => ({
     ...build(variant, { read: 0 }, isOneCall(variant) ? ['B', 'C'] : ['B']),
-    script: WAYS[variant]?.lossy ? [when(FIRST_ANSWER, RESET)] : [],
-    endless: [],
-    patient: ['store/timeout'],
-    prompt: leastChoice(variant),
+    script: VARIANTS[variant]?.lossy ? [when(FIRST_REPLY, RESET)] : [],
+    disabled: [],
+    whenIdle: ['store/timeout'],
+    eager: getEagerLinks(variant),
   }),
 };
 
-/** Where A makes one call only, two others write: else there would be hardly an order to choose. */
+/**
+ * True if A empties the box with one call. The minimal model then has two writers, because one
+ * writer would give too few interleavings.
+ */
 function isOneCall(variant: string): boolean {
   return variant === 'get-update' || variant === 'get-remove';
 }
 
-/** Whose answers are prompt: it makes no difference to anybody else, and the orders are few. */
-function leastChoice(variant: string): readonly string[] {
+/**
+ * Returns the links to deliver eagerly, which shrinks the search. Their messages affect only the
+ * receiver.
+ */
+function getEagerLinks(variant: string): readonly string[] {
   if (isOneCall(variant)) return ['server>A', 'server>B', 'server>C'];
   return variant === 'get-and-remove-if' ? ['server>B'] : [];
 }
 
-function build(variant: string, parameters: Parameters, writers: readonly string[]): Built {
-  const way = lookUp(WAYS, variant);
+function build(variant: string, parameters: Parameters, writers: readonly string[]): Cluster {
+  const config = lookUp(VARIANTS, variant);
   const contents = { mailbox: 'from D' };
-  const owner = empty('mailbox', way.how, { start: ms(60), read: ms(parameters['read'] ?? 0) });
-  const patience = ms(100);
+  const owner = empty('mailbox', config.how, { start: ms(60), read: ms(parameters['read'] ?? 0) });
+  const timeout = ms(100);
   return {
     nodes: [
-      storeClient('A', 'server', [owner], patience),
+      storeClient('A', 'server', [owner], timeout),
       storeServer('server', contents),
       ...writers.map((writer) =>
-        storeClient(writer, 'server', [post('mailbox', `from ${writer}`, ms(100))], patience),
+        storeClient(writer, 'server', [post('mailbox', `from ${writer}`, ms(100))], timeout),
       ),
     ],
-    network: calmConnections,
-    script: way.lossy ? connectionBreaks('A', { answers: ratio(1, 5) }) : [],
-    claims: claimsOf(lesson, variant, [
+    network: reliableNetwork,
+    script: config.lossy ? connectionBreaks('A', { answers: ratio(1, 5) }) : [],
+    claims: selectClaims(lesson, variant, [
       letterLost('A', ['from D']),
       everyLetterArrives(writers),
       storeIsLinearizable(contents),

@@ -1,6 +1,6 @@
 /**
- * A changes several entries by one call, while B looks at the first and the last of them in turn.
- * The variants differ in the call.
+ * Multi-entry scenario. A changes several entries with one call while B alternately reads the first
+ * and the last of them. Variants differ in the call.
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import { at, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
@@ -11,30 +11,39 @@ import {
   okAndNotDone,
 } from '../../../sim-core/protocols/store/hive-claims.ts';
 import { hiveClient, hiveNode } from '../../../sim-core/protocols/store/index.ts';
-import { errands, type Errand } from '../../../sim-core/protocols/store/programs/errands.ts';
-import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, lookUp } from '../../vocabulary.ts';
-import { CHECKS, NO_SUSPICION, RESTS_ONCE, within } from '../hive.ts';
+import {
+  scriptedCalls,
+  type ScriptedCall,
+} from '../../../sim-core/protocols/store/programs/scripted-calls.ts';
+import type {
+  Cluster,
+  Parameters,
+  Scenario,
+  MinimalModel,
+} from '../../../sim-core/lesson/scenario.ts';
+import { reliableNetwork, selectClaims, minimalModel, lookUp } from '../../vocabulary.ts';
+import { CHECK_INTERVAL, NO_SUSPICION, ONE_BACKOFF, within } from '../hive.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-interface Way {
-  readonly call: Errand['request'];
+interface VariantConfig {
+  readonly call: ScriptedCall['request'];
   readonly contents: Readonly<Record<string, string>>;
-  readonly looksAt: readonly string[];
+  readonly reads: readonly string[];
   readonly script: readonly ScriptedFault[];
 }
 
-/** `car` is N1’s, at 63 993, and `bike` N3’s, at 36 202. */
+/** N1 owns `car` (id 63,993), and N3 owns `bike` (id 36,202). */
 const ids = { N1: 10_000, N2: 30_000, N3: 50_000 };
 const fleet = { car: 'red', bus: 'red', boat: 'red', bike: 'red' };
-const ends = ['car', 'bike'];
+const firstAndLast = ['car', 'bike'];
 
-const WAYS: Readonly<Record<string, Way>> = {
+const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   'remove-all': {
     call: { type: 'remove_all' },
-    ...{ contents: fleet, looksAt: ends },
-    // A node is started anew while all entries are removed.
+    contents: fleet,
+    reads: firstAndLast,
+    // N3 restarts while the entries are being removed.
     script: [at(ms(40), crash('N3')), at(ms(80), restart('N3'))],
   },
   batch: {
@@ -42,35 +51,39 @@ const WAYS: Readonly<Record<string, Way>> = {
       type: 'run_batch',
       operations: Object.keys(fleet).map((alias) => ({ type: 'update', alias, content: 'blue' })),
     },
-    ...{ contents: fleet, looksAt: ends, script: [] },
+    contents: fleet,
+    reads: firstAndLast,
+    script: [],
   },
   'one-entry': {
     call: { type: 'compare_and_swap', alias: 'fleet', comparand: 'all red', content: 'all blue' },
-    ...{ contents: { fleet: 'all red' }, looksAt: ['fleet'], script: [] },
+    contents: { fleet: 'all red' },
+    reads: ['fleet'],
+    script: [],
   },
 };
 
-export const scenario: Scenario = { lesson, question, build, smallest };
+export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
 
-function build(variant: string, parameters: Parameters): Built {
-  const way = lookUp(WAYS, variant);
-  const { call, contents, looksAt, script } = way;
-  const hive = { founders: ['N1', 'N2', 'N3'], ids, contents, stabilization: CHECKS };
+function build(variant: string, parameters: Parameters): Cluster {
+  const config = lookUp(VARIANTS, variant);
+  const { call, contents, reads, script } = config;
+  const hive = { founders: ['N1', 'N2', 'N3'], ids, contents, stabilization: CHECK_INTERVAL };
   const client = { nodes: ['N1', 'N2'], timeout: ms(100), attempts: 20, backoff: within(5, 10) };
   const think = within(0, parameters['think'] ?? 100);
-  const looks = [0, 1, 2, 3].map((n): Errand => {
-    const alias = looksAt[n % looksAt.length] ?? '';
+  const gets = [0, 1, 2, 3].map((n): ScriptedCall => {
+    const alias = reads[n % reads.length] ?? '';
     return { after: n === 0 ? think : within(0, 5), request: { type: 'get', alias } };
   });
   return {
     nodes: [
-      hiveClient('A', errands([{ after: think, request: call }]), client),
+      hiveClient('A', scriptedCalls([{ after: think, request: call }]), client),
       ...hive.founders.map((name) => hiveNode(name, hive)),
-      hiveClient('B', errands(looks), client),
+      hiveClient('B', scriptedCalls(gets), client),
     ],
-    network: calmConnections,
+    network: reliableNetwork,
     script,
-    claims: claimsOf(lesson, variant, [
+    claims: selectClaims(lesson, variant, [
       halfDone(contents),
       okAndNotDone(contents, call.type),
       everyoneIsAnswered({ A: 1 }),
@@ -79,9 +92,9 @@ function build(variant: string, parameters: Parameters): Built {
   };
 }
 
-/** B looks twice, and the nodes do not check each other: so none may die, as in `remove-all`. */
-function smallest(variant: string): Smallest | null {
+/** B reads twice. Neighbour checks are off, so `remove-all` with its crash has no minimal model. */
+function buildMinimalModel(variant: string): MinimalModel | null {
   if (variant === 'remove-all') return null;
-  const budgets = { timeouts: { ...RESTS_ONCE.timeouts, 'B/program/pause': 2 } };
-  return inStates(build(variant, {}), { endless: NO_SUSPICION, budgets });
+  const budgets = { timeouts: { ...ONE_BACKOFF.timeouts, 'B/program/pause': 2 } };
+  return minimalModel(build(variant, {}), { disabled: NO_SUSPICION, budgets });
 }

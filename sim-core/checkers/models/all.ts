@@ -1,4 +1,4 @@
-/** Every model, by its name. */
+/** Registry of the sequential models. */
 import type { Json } from '../../base/json.ts';
 import { counter } from './counter.ts';
 import { entryStore } from './entry-store.ts';
@@ -9,33 +9,39 @@ import { queue } from './queue.ts';
 import { casRegister, register } from './register.ts';
 import { set } from './set.ts';
 
-/** In the order in which they are listed. */
+/** In display order. */
 export const MODELS: readonly AnyModel[] = [
-  anyModel(register),
-  anyModel(casRegister),
-  anyModel(entryStore),
-  anyModel(keyValue),
-  anyModel(set),
-  anyModel(queue),
-  anyModel(mutex),
-  anyModel(counter),
+  toAnyModel(register),
+  toAnyModel(casRegister),
+  toAnyModel(entryStore),
+  toAnyModel(keyValue),
+  toAnyModel(set),
+  toAnyModel(queue),
+  toAnyModel(mutex),
+  toAnyModel(counter),
 ];
 
 /** A model whose states are opaque to other code. */
 export type AnyModel = Model;
 
-/** It is given no states but its own: `holds` has looked at what a history begins with. */
-export function anyModel<State extends Json>(model: Model<State>): AnyModel {
+/**
+ * Erases the model's state type. The casts are safe because a model receives only its own states,
+ * and `holds` validates the initial states.
+ */
+export function toAnyModel<State extends Json>(model: Model<State>): AnyModel {
   return {
     ...model,
     apply: (state, call) => model.apply(state as State, call),
     supply: (state) => model.supply(state as State),
-    alike(calls) {
-      const alike = model.alike?.(calls);
-      return alike ? (state) => alike(state as State) : null;
+    mergeStates(calls) {
+      const reduce = model.mergeStates?.(calls);
+      return reduce ? (state) => reduce(state as State) : null;
     },
     ...(model.normal ? { normal: (state) => model.normal?.(state as State) ?? state } : {}),
     words: (state, about) => model.words(state as State, about),
     holds: (value): value is Json => model.holds(value),
   };
 }
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { toAnyModel as anyModel };

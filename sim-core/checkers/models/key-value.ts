@@ -1,77 +1,80 @@
 /**
- * A text under a key: `put` replaces it, `append` adds to its end, `get` returns it. A key that was
- * never put holds the empty text.
+ * Key-value model with string values. `put` replaces the value, `append` extends it and `get`
+ * returns it. A key that was never written holds the empty string.
  */
 import { compareNames } from '../../base/names.ts';
-import { argument, becomes, isA, returning } from './model.ts';
+import { getArgument, becomes, hasKind, expectResult } from './model.ts';
 import type { Model, ModelCall, OperationModel } from './model.ts';
-import { visible } from './shown.ts';
+import { escapeInvisible } from './format-value.ts';
 import type { Supply } from './supply.ts';
 
-const MOST_SHOWN = 24;
+const MAX_LENGTH = 24;
 
 export const keyValue: Model<string> = {
   name: 'key-value',
+  noun: 'key',
   source: 'MIT 6.5840 (6.824), lab 4: Put, Append and Get',
   operations: {
-    put: writing('put'),
-    append: writing('appended'),
+    put: writeOperation('put'),
+    append: writeOperation('appended'),
     get: {
       takes: {},
       returns: 'text',
       reads: true,
       past: 'got',
-      object: ({ value }) => quoted(String(value)),
+      object: ({ value }) => quoteTail(String(value)),
     },
   },
   initial: '',
   apply(text, call) {
-    if (call.name === 'get') return returning(call, text, text);
-    const value = String(argument(call, 'value'));
+    if (call.name === 'get') return expectResult(call, text, text);
+    const value = String(getArgument(call, 'value'));
     return becomes(call.name === 'put' ? value : text + value);
   },
-  words: (text) => `holds ${quoted(text)}`,
+  words: (text) => `holds ${quoteTail(text)}`,
   plain(call) {
-    if (call.name === 'put') return { is: 'write', value: argument(call, 'value') };
+    if (call.name === 'put') return { is: 'write', value: getArgument(call, 'value') };
     return call.name === 'get' ? { is: 'read', value: call.value } : null;
   },
-  supply: supplyOf,
-  alike: untilSeen,
-  holds: (value): value is string => isA('text', value),
+  supply: createSupply,
+  mergeStates: mergeUnobserved,
+  holds: (value): value is string => hasKind('text', value),
 };
 
-/** Comparisons of texts after which it says no more: long histories of long texts have too many. */
-const MOST_TRIED = 1_000_000;
+/**
+ * After this many comparisons, the supply allows every result. This bounds long histories' cost.
+ */
+const MAX_COMPARISONS = 1_000_000;
 
-/** A text that was got is what was there, or what was put, and after that pieces appended. */
-function supplyOf(text: string): Supply {
-  const begins = new Texts();
-  const pieces = new Texts();
-  begins.add(text);
+/** A result must be the initial value or a put value, followed by appended pieces. */
+function createSupply(text: string): Supply {
+  const prefixes = new StringSet();
+  const pieces = new StringSet();
+  prefixes.add(text);
   let tried = 0;
   return {
     add(call) {
-      if (call.name === 'put') begins.add(String(argument(call, 'value')));
-      if (call.name === 'append') pieces.add(String(argument(call, 'value')));
+      if (call.name === 'put') prefixes.add(String(getArgument(call, 'value')));
+      if (call.name === 'append') pieces.add(String(getArgument(call, 'value')));
     },
     allows({ name, outcome, value }) {
       if (name !== 'get' || outcome !== 'ok') return true;
       const got = String(value);
-      const reached = new Set(begins.endsIn(got, 0));
-      // What is reached on the way is gone through as well.
-      for (const place of reached) {
-        if (place === got.length) return true;
+      const reached = new Set(prefixes.matchEnds(got, 0));
+      // The loop also visits the positions that it adds to the set.
+      for (const position of reached) {
+        if (position === got.length) return true;
         tried += pieces.lengths.size;
-        if (tried > MOST_TRIED) return true;
-        for (const end of pieces.endsIn(got, place)) reached.add(end);
+        if (tried > MAX_COMPARISONS) return true;
+        for (const end of pieces.matchEnds(got, position)) reached.add(end);
       }
       return false;
     },
   };
 }
 
-/** Texts that are looked for within another. */
-class Texts {
+/** A set of strings to match inside another string. */
+class StringSet {
   readonly lengths = new Set<number>();
   private readonly texts = new Set<string>();
 
@@ -80,23 +83,23 @@ class Texts {
     this.lengths.add(text.length);
   }
 
-  /** Where those end that stand at this place. */
-  endsIn(whole: string, place: number): number[] {
-    const ends = [...this.lengths].map((length) => place + length);
-    return ends.filter((end) => end <= whole.length && this.texts.has(whole.slice(place, end)));
+  /** Returns the end position of each string that occurs at this position. */
+  matchEnds(whole: string, position: number): number[] {
+    const ends = [...this.lengths].map((length) => position + length);
+    return ends.filter((end) => end <= whole.length && this.texts.has(whole.slice(position, end)));
   }
 }
 
-/** Texts with which none that was got begins are one: they are gone before anybody looks. */
-function untilSeen(calls: readonly ModelCall[]): (text: string) => string {
+/** Merges all states that are not a prefix of any result, because no `get` can observe them. */
+function mergeUnobserved(calls: readonly ModelCall[]): (text: string) => string {
   const got = calls.filter(({ name, outcome }) => name === 'get' && outcome === 'ok');
   const seen = [...new Set(got.map(({ value }) => String(value)))].sort(compareNames);
   let other: string | null = null;
-  return (text) => (isBeginning(text, seen) ? text : (other ??= text));
+  return (text) => (isPrefixOfAny(text, seen) ? text : (other ??= text));
 }
 
-/** By halving: the first that is not before it begins with it, if one does. */
-function isBeginning(text: string, sorted: readonly string[]): boolean {
+/** True if any string has this prefix. Only the first string not smaller than it needs checking. */
+function isPrefixOfAny(text: string, sorted: readonly string[]): boolean {
   let [low, high] = [0, sorted.length];
   while (low < high) {
     const middle = (low + high) >>> 1;
@@ -106,13 +109,13 @@ function isBeginning(text: string, sorted: readonly string[]): boolean {
   return sorted[low]?.startsWith(text) ?? false;
 }
 
-function writing(past: string): OperationModel {
-  const object = (call: ModelCall): string => quoted(String(argument(call, 'value')));
+function writeOperation(past: string): OperationModel {
+  const object = (call: ModelCall): string => quoteTail(String(getArgument(call, 'value')));
   return { takes: { value: 'text' }, past, object };
 }
 
-/** Of a long text the end: that is where it changes. */
-function quoted(text: string): string {
-  const end = visible(text.slice(-MOST_SHOWN));
-  return text.length > MOST_SHOWN ? `“…${end}”` : `“${end}”`;
+/** Shows only the end of a long string, because appends change the end. */
+function quoteTail(text: string): string {
+  const end = escapeInvisible(text.slice(-MAX_LENGTH));
+  return text.length > MAX_LENGTH ? `“…${end}”` : `“${end}”`;
 }

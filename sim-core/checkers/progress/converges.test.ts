@@ -5,45 +5,45 @@ import type { ScriptedFault, TimedFault } from '../../kernel/script.ts';
 import type { Rule } from '../../network/rules.ts';
 import { gossips, anyGossip } from '../../testing/gossip.ts';
 import { pingPong } from '../../testing/ping-pong.ts';
-import { begins, caused, crashes, ends, executes } from '../../testing/posted.ts';
-import { watch, type Tiny } from '../../testing/tiny.ts';
-import { event, judged, type Said } from '../../testing/told.ts';
-import { judge, type ClaimWords, type Verdict } from '../claim.ts';
-import { converges, type Convergence, type Settled } from './converges.ts';
+import { begins, caused, crashes, ends, executes } from '../../testing/request-events.ts';
+import { runTiny, type TinyWorld } from '../../testing/tiny.ts';
+import { event, judgeEvents, type EventBuilder } from '../../testing/event-builder.ts';
+import { createMonitors, type ClaimInfo, type Verdict } from '../claim.ts';
+import { converges, type ConvergenceOptions, type SettledCondition } from './converges.ts';
 
-const WORDS: ClaimWords = {
+const WORDS: ClaimInfo = {
   name: 'converges',
   kind: 'eventually',
-  sentence: 'Once a core is healed, its clients are answered.',
+  sentence: 'After a core is healed, its clients get responses.',
   source: 'TigerBeetle, VOPR: liveness mode',
 };
 
 const healed = event('liveness', { data: { core: ['A', 'S'] } });
 
-function verdict(story: readonly Said[], convergence?: Convergence, cut = false) {
-  return judged(converges(WORDS, convergence), story, cut);
+function verdict(story: readonly EventBuilder[], convergence?: ConvergenceOptions, cut = false) {
+  return judgeEvents(converges(WORDS, convergence), story, cut);
 }
 
-describe('a healed core converges', () => {
-  it('if what its clients had asked and what they ask from then on is answered', () => {
+describe('convergence of a healed core', () => {
+  it('holds if operations from before and after the healing complete', () => {
     const before = [begins('A', 'A#1'), healed, ends('A', 'A#1')];
     expect(verdict([...before, begins('A', 'A#2'), ends('A', 'A#2', 'fail')])).toEqual({
       outcome: 'holds',
-      sentence: '2 operations of the core answered after the healing.',
+      sentence: 'The core completed 2 operations after it was healed.',
       witness: [1],
       premises: 2,
     });
   });
 
-  it('not if an operation is open at the end: then it says what each node waits for', () => {
+  it('is violated by an open operation, and lists what each node waits for', () => {
     const timer = event('timerSet', { node: 'S', type: 'heartbeat' });
     const story = [crashes('T'), healed, timer, begins('A', 'A#1')];
     const each = [
-      'A waited for an answer to its put of car (begun at 0.003 ms)',
+      'A waited for a response to its put of car (begun at 0.003 ms)',
       'S waited for its timer heartbeat (for 0.001 ms)',
-      'T was down from 0 ms on.',
+      'T had been down since 0 ms.',
     ];
-    const what = "A's put of car, begun at 0.003 ms, was not answered";
+    const what = "A's put of car, begun at 0.003 ms, got no response";
     const sentence = `${what}: ${each.join('; ')}`;
     expect(verdict(story)).toEqual({ outcome: 'violated', sentence, witness: [1, 3], premises: 1 });
     const closed = caused(ends('A', 'A#1', 'info'), 3);
@@ -51,22 +51,22 @@ describe('a healed core converges', () => {
     expect(verdict(story, {}, true)).toMatchObject({ outcome: 'unknown', sentence });
   });
 
-  it('not if a client gives up what it asked after the healing', () => {
+  it('is violated if a client gives up an operation begun after the healing', () => {
     const story = [healed, begins('A', 'A#1'), ends('A', 'A#1', 'info')];
     const { outcome, sentence, witness } = verdict(story);
     expect({ outcome, witness }).toEqual({ outcome: 'violated', witness: [0, 1, 2] });
-    expect(sentence).toContain('was not answered, and it gave up at 0.002 ms: A waited for');
+    expect(sentence).toContain('got no response, and the client gave up at 0.002 ms: A waited for');
     expect(verdict([begins('A', 'A#1'), healed, ends('A', 'A#1', 'info')]).outcome).toBe('holds');
-    // Where the run was cut off, only what may still come is unknown.
+    // In a truncated run, only an operation that may still complete is unknown.
     expect(verdict(story, {}, true)).toEqual(verdict(story));
   });
 
-  it('whatever becomes of others, and of what died with its client before', () => {
+  it('ignores other nodes, and operations of a client that crashed earlier', () => {
     expect(verdict([healed, begins('B', 'B#1')]).outcome).toBe('holds');
     expect(verdict([begins('A', 'A#1'), crashes('A'), healed]).outcome).toBe('holds');
   });
 
-  it('within the time that an answer may take', () => {
+  it('allows the given time for a response', () => {
     const story = [begins('A', 'A#1'), healed, event('note', {}), event('note', {})];
     expect(verdict(story, { within: 2 }).outcome).toBe('violated');
     expect(verdict(story, { within: 3 }).outcome).toBe('holds');
@@ -75,12 +75,11 @@ describe('a healed core converges', () => {
     );
   });
 
-  it('if what is to be settled is', () => {
+  it('requires the settled condition', () => {
     const convergence = { settled: hits(1) };
     expect(verdict([healed, executes('S', 'r')], convergence)).toMatchObject({
       outcome: 'holds',
-      sentence:
-        '0 operations of the core answered after the healing, and what is to be settled is.',
+      sentence: 'The core completed 0 operations after it was healed, and it converged.',
       premises: 1,
     });
     expect(verdict([healed], convergence)).toMatchObject({
@@ -90,42 +89,42 @@ describe('a healed core converges', () => {
     });
   });
 
-  it('says so if nothing was healed', () => {
+  it('holds vacuously if nothing was healed', () => {
     expect(verdict([begins('A', 'A#1')])).toMatchObject({ outcome: 'holds', premises: 0 });
   });
 });
 
 describe('tiny worlds', () => {
-  it('converge: the nodes left of a gossip are answered, whatever happened before', () => {
+  it('converge in gossip once all nodes are healed, whatever happened before', () => {
     fc.assert(
       fc.property(anyGossip(6), (tiny) => {
         const names = tiny.nodes.map(({ name }) => name);
         const heal: TimedFault = { at: ms(20), fault: { type: 'liveness', core: names } };
-        const troubles = tiny.network?.rules.filter(({ type }) => type !== 'latency') ?? [];
-        const rules: Rule[] = [...troubles, { type: 'latency', latency: FIXED }];
+        const faultRules = tiny.network?.rules.filter(({ type }) => type !== 'latency') ?? [];
+        const rules: Rule[] = [...faultRules, { type: 'latency', latency: FIXED }];
         const script = [...(tiny.script ?? []).filter(isBefore(ms(20))), heal];
-        const [said] = run({ ...tiny, script, network: { links: 'unordered', rules } });
-        expect(said).toMatchObject({ outcome: 'holds' });
+        const [result] = run({ ...tiny, script, network: { links: 'unordered', rules } });
+        expect(result).toMatchObject({ outcome: 'holds' });
       }),
       { numRuns: 40 },
     );
   });
 
-  it('cannot where a node outside the core is down, and is asked', () => {
+  it('do not converge if the core calls a crashed node outside it', () => {
     const script: TimedFault[] = [
       { at: 100, fault: { type: 'crash', node: 'B' } },
       { at: 200, fault: { type: 'liveness', core: ['A'] } },
     ];
-    const [said] = run({ nodes: gossips(['A', 'B'], 2), script });
-    expect(said).toMatchObject({ outcome: 'violated' });
-    expect(said?.sentence).toMatch(/^A's ask of news, begun at .* ms, was not answered/);
-    expect(said?.sentence).toContain('B was down from 0.1 ms on.');
+    const [result] = run({ nodes: gossips(['A', 'B'], 2), script });
+    expect(result).toMatchObject({ outcome: 'violated' });
+    expect(result?.sentence).toMatch(/^A's ask of news, begun at .* ms, got no response/);
+    expect(result?.sentence).toContain('B had been down since 0.1 ms.');
   });
 
-  it('hit the ball as often as they are to, if it was not lost before', () => {
+  it('converge in ping-pong unless the ball was lost before the healing', () => {
     const game = pingPong(5, { talks: true });
     const heal: TimedFault = { at: 100, fault: { type: 'liveness', core: ['A', 'B'] } };
-    const wall: TimedFault = {
+    const partition: TimedFault = {
       at: 0,
       fault: { type: 'partition', wall: { type: 'groups', groups: [['A'], ['B']] } },
     };
@@ -134,7 +133,7 @@ describe('tiny worlds', () => {
       premises: 1,
     });
     const late = { ...heal, at: ms(10) };
-    expect(run({ ...game, script: [wall, late] }, { settled: hits(10) })[0]).toMatchObject({
+    expect(run({ ...game, script: [partition, late] }, { settled: hits(10) })[0]).toMatchObject({
       outcome: 'violated',
       sentence: 'The ball was hit too seldom: A waited for nothing; B waited for nothing.',
     });
@@ -147,7 +146,7 @@ function isBefore(moment: number) {
   return (one: ScriptedFault): boolean => 'at' in one && one.at < moment;
 }
 
-function hits(times: number): Settled {
+function hits(times: number): SettledCondition {
   return {
     otherwise: 'The ball was hit too seldom',
     watch() {
@@ -162,9 +161,9 @@ function hits(times: number): Settled {
   };
 }
 
-function run(tiny: Tiny, convergence?: Convergence): Verdict[] {
-  const { outcome, events } = watch(tiny);
-  const court = judge([converges(WORDS, convergence)]);
-  for (const one of events) court.see(one);
-  return court.verdicts({ events: events.length, cut: outcome.bound >= 0 });
+function run(tiny: TinyWorld, convergence?: ConvergenceOptions): Verdict[] {
+  const { outcome, events } = runTiny(tiny);
+  const monitors = createMonitors([converges(WORDS, convergence)]);
+  for (const one of events) monitors.see(one);
+  return monitors.verdicts({ events: events.length, cut: outcome.bound >= 0 });
 }

@@ -1,46 +1,50 @@
 /**
- * Convergence: a core of nodes is healed, all other faults stay for good, and from then on the core
- * has to make progress. What its clients have asked for is answered by the end of the run, and what
- * the protocol calls settled holds. If not, the verdict says what each node waited for.
+ * Convergence in liveness mode. A core of nodes is healed while all other faults become permanent,
+ * and the core must then make progress. Its clients' operations must complete by the end of the
+ * run, and the protocol's `settled` condition must hold. On a violation, the verdict lists what
+ * each node was waiting for.
  *
  *     faults, faults, faults │ the core is healed
  *     ───────────────────────┼──────────────────────────────────────────────┤ end
  *         A  |-----get-------│--ok                |---put---ok       |-put--│
- *                            │ to be answered         to be answered   too young to be judged
+ *                            │ must complete          must complete    too recent to check
  */
 import { compareNames, type NodeId } from '../../base/names.ts';
-import { timeWords, type Instant, type Micros } from '../../base/time.ts';
+import { formatTime, type Instant, type Micros } from '../../base/time.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
   holds,
   unknown,
   violated,
   type Claim,
-  type ClaimWords,
+  type ClaimInfo,
   type Judgement,
   type Monitor,
   type RunEnd,
 } from '../claim.ts';
-import { count } from '../../base/numbers-in-words.ts';
-import { inOrder } from '../stated.ts';
+import { count } from '../../base/format.ts';
+import { toWitness } from '../stated.ts';
 import { NodeWaits, type OpenWait } from './node-waits.ts';
 
-export interface Convergence {
-  /** How long an answer may take: what was begun, or healed, later before the end is not judged. */
+export interface ConvergenceOptions {
+  /**
+   * Time allowed for a response. An operation or healing within this time of the end is not
+   * checked.
+   */
   readonly within?: Micros;
-  readonly settled?: Settled;
+  readonly settled?: SettledCondition;
 }
 
-/** What a protocol calls settled, by what its nodes state. */
-export interface Settled {
-  /** "No leader was known". */
+/** A protocol's condition for having converged, based on the facts that its nodes report. */
+export interface SettledCondition {
+  /** The verdict if the condition is false: "No leader was known". */
   readonly otherwise: string;
-  /** A fresh monitor of a run: it sees all events, and is asked at the end. */
+  /** Creates a monitor for one run. It sees all events and is queried at the end. */
   watch(): { see(event: TraceEvent): void; holds(core: readonly NodeId[]): boolean };
 }
 
-export function converges(words: ClaimWords, convergence: Convergence = {}): Claim {
-  return { ...words, monitor: () => new Converges(convergence) };
+export function converges(words: ClaimInfo, convergence: ConvergenceOptions = {}): Claim {
+  return { ...words, monitor: () => new ConvergenceMonitor(convergence) };
 }
 
 interface Healing {
@@ -49,15 +53,15 @@ interface Healing {
   readonly core: readonly NodeId[];
 }
 
-class Converges implements Monitor {
+class ConvergenceMonitor implements Monitor {
   private readonly waits = new NodeWaits();
-  private readonly settled: ReturnType<Settled['watch']> | null;
+  private readonly settled: ReturnType<SettledCondition['watch']> | null;
   private healing: Healing | null = null;
-  private answered = 0;
+  private completed = 0;
   private now: Instant | 0 = 0;
-  private broken: Judgement | null = null;
+  private violation: Judgement | null = null;
 
-  constructor(private readonly convergence: Convergence) {
+  constructor(private readonly convergence: ConvergenceOptions) {
     this.settled = convergence.settled?.watch() ?? null;
   }
 
@@ -72,62 +76,64 @@ class Converges implements Monitor {
   }
 
   verdict(run: RunEnd): Judgement {
-    const { healing, answered, settled, broken } = this;
+    const { healing, completed, settled, violation } = this;
     if (healing === null)
-      return holds('No core of nodes was healed: there is nothing to judge.', 0);
-    const premises = answered + (settled ? 1 : 0);
-    // A client that gave up is not answered any more, however the run ends.
-    if (broken) return { ...broken, premises: premises + 1 };
-    const due = this.openAtTheEnd(healing) ?? this.unsettled(healing);
+      return holds('No core of nodes was healed, so there is nothing to check.', 0);
+    const premises = completed + (settled ? 1 : 0);
+    // A client that gave up never gets a response, however the run ends.
+    if (violation) return { ...violation, premises: premises + 1 };
+    const due = this.checkOpen(healing) ?? this.checkSettled(healing);
     if (due) {
       const { sentence, witness } = due;
       return run.cut ? unknown(sentence, witness) : { ...due, premises: premises + 1 };
     }
-    const answers = `${count(answered, 'operation')} of the core answered after the healing`;
-    const rest = settled ? ', and what is to be settled is' : '';
-    return holds(`${answers}${rest}.`, premises, [healing.event]);
+    const summary = `The core completed ${count(completed, 'operation')} after it was healed`;
+    const rest = settled ? ', and it converged' : '';
+    return holds(`${summary}${rest}.`, premises, [healing.event]);
   }
 
   /**
-   * A client that gives up was not answered. What it had asked before the healing is not counted:
-   * faults may have taken its last message, and it need not send another.
+   * Counts a completed operation, or records a violation if the client gave up. Giving up is
+   * allowed for an operation from before the healing, because a fault may have dropped its last
+   * message and the client need not resend it.
    */
   private end(event: TraceEvent): void {
     const { healing } = this;
-    const operation = this.waits.operationOf(event);
+    const operation = this.waits.findOperation(event);
     if (!healing || !operation || !healing.core.includes(event.node)) return;
-    if (event.why !== 'info') this.answered++;
+    if (event.why !== 'info') this.completed++;
     else if (event.cause !== operation.event && healing.event < operation.event) {
-      const gaveUp = `and it gave up at ${timeWords(event.at)}`;
+      const gaveUp = `and the client gave up at ${formatTime(event.at)}`;
       const witness = [healing.event, operation.event, event.index];
-      this.broken ??= violated(this.sentence(unanswered(operation), gaveUp), witness);
+      this.violation ??= violated(this.sentence(describeIncomplete(operation), gaveUp), witness);
     }
   }
 
-  private openAtTheEnd(healing: Healing): Judgement | null {
+  private checkOpen(healing: Healing): Judgement | null {
     const { within = 0 } = this.convergence;
     if (this.now - healing.at < within) return null;
     const open = healing.core.flatMap((node) => this.waits.openOperations(node));
     const old = open.find(({ at }) => this.now - at >= within);
     if (!old) return null;
-    const witness = inOrder([healing.event, old.event]);
-    return violated(this.sentence(unanswered(old), ''), witness);
+    const witness = toWitness([healing.event, old.event]);
+    return violated(this.sentence(describeIncomplete(old), ''), witness);
   }
 
-  private unsettled({ core, event }: Healing): Judgement | null {
+  private checkSettled({ core, event }: Healing): Judgement | null {
     const { settled } = this.convergence;
     if (!settled || this.settled?.holds(core)) return null;
     return violated(this.sentence(settled.otherwise, ''), [event]);
   }
 
-  private sentence(what: string, more: string): string {
+  private sentence(problem: string, more: string): string {
     const nodes = new Set([...this.waits.nodes, ...(this.healing?.core ?? [])]);
-    const each = [...nodes].sort(compareNames).map((node) => this.waits.words(node));
-    return `${[what, more].filter((words) => words !== '').join(', ')}: ${each.join('; ')}.`;
+    const nodeWaits = [...nodes].sort(compareNames).map((node) => this.waits.text(node));
+    const summary = [problem, more].filter((words) => words !== '').join(', ');
+    return `${summary}: ${nodeWaits.join('; ')}.`;
   }
 }
 
-/** "B's put of car, begun at 12 ms, was not answered" */
-function unanswered({ node, at, words }: OpenWait): string {
-  return `${node}'s ${words}, begun at ${timeWords(at)}, was not answered`;
+/** Describes an incomplete operation: "B's put of car, begun at 12 ms, got no response". */
+function describeIncomplete({ node, at, words }: OpenWait): string {
+  return `${node}'s ${words}, begun at ${formatTime(at)}, got no response`;
 }

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { begins, ends, executes } from '../../testing/posted.ts';
-import { judged } from '../../testing/told.ts';
-import { holds, type ClaimWords } from '../claim.ts';
-import { eachEventually, eventually, notYet, onOperationEnd } from './eventually.ts';
+import { begins, ends, executes } from '../../testing/request-events.ts';
+import { judgeEvents } from '../../testing/event-builder.ts';
+import { holds, type ClaimInfo } from '../claim.ts';
+import { eachEventually, eventually, judgeMissingEvent, onOperationEnd } from './eventually.ts';
 
-const WORDS: ClaimWords = { name: 'it-happens', kind: 'eventually', sentence: '', source: '' };
+const WORDS: ClaimInfo = { name: 'it-happens', kind: 'eventually', sentence: '', source: '' };
 
-describe('what is to happen eventually', () => {
+describe('an eventually claim', () => {
   const claim = eventually(
     WORDS,
     () =>
@@ -15,19 +15,19 @@ describe('what is to happen eventually', () => {
     'It did not happen.',
   );
 
-  it('holds from the first time on', () => {
+  it('holds from the first occurrence', () => {
     const story = [begins('A', 'A#1'), executes('S1', 'A#1'), executes('S2', 'A#1')];
-    expect(judged(claim, story)).toEqual(holds('S1 did it.', 1, [1]));
+    expect(judgeEvents(claim, story)).toEqual(holds('S1 did it.', 1, [1]));
   });
 
-  it('is violated if it never does, and unknown if the run was cut off', () => {
+  it('is violated if nothing happens, and unknown if the run was truncated', () => {
     const sentence = 'It did not happen.';
     const never = { outcome: 'violated', sentence, witness: [1], premises: 1 };
-    expect(judged(claim, [begins('A', 'A#1'), ends('A', 'A#1')])).toEqual(never);
-    expect(judged(claim, [], true)).toMatchObject({ outcome: 'unknown', witness: [] });
+    expect(judgeEvents(claim, [begins('A', 'A#1'), ends('A', 'A#1')])).toEqual(never);
+    expect(judgeEvents(claim, [], true)).toMatchObject({ outcome: 'unknown', witness: [] });
   });
 
-  it('may be said of operations, which are looked at when they end', () => {
+  it('can check operations when they end', () => {
     const ok = onOperationEnd(({ outcome, ended }) =>
       outcome === 'ok' ? holds('', 1, [ended]) : null,
     );
@@ -37,10 +37,10 @@ describe('what is to happen eventually', () => {
       begins('A', 'A#2'),
       ends('A', 'A#2'),
     ];
-    expect(judged(eventually(WORDS, ok, ''), story).witness).toEqual([3]);
+    expect(judgeEvents(eventually(WORDS, ok, ''), story).witness).toEqual([3]);
   });
 
-  it('looks at every run afresh', () => {
+  it('creates a new observer for every run', () => {
     const second = eventually(
       WORDS,
       () => {
@@ -49,12 +49,12 @@ describe('what is to happen eventually', () => {
       },
       'Once at most.',
     );
-    expect(judged(second, [executes('S', 'r')]).outcome).toBe('violated');
-    expect(judged(second, [executes('S', 'r')]).outcome).toBe('violated');
+    expect(judgeEvents(second, [executes('S', 'r')]).outcome).toBe('violated');
+    expect(judgeEvents(second, [executes('S', 'r')]).outcome).toBe('violated');
   });
 });
 
-describe('what each client is to see', () => {
+describe('an eventually claim for each client', () => {
   const claim = eachEventually(WORDS, ['A', 'B'], () => {
     let ended = 0;
     return {
@@ -66,22 +66,27 @@ describe('what each client is to see', () => {
   const [a, b] = ['A', 'B'].map((node) => [begins(node, node), ends(node, node)]);
   const fails = [begins('B', 'B#0'), ends('B', 'B#0', 'fail')];
 
-  it('holds when the last of them has, and shows the last time of each', () => {
-    expect(judged(claim, [...b!, ...a!, ...fails, ...b!])).toEqual(holds('Both, of 4.', 2, [3, 7]));
+  it('holds once all clients pass, with each one’s last pass as the witness', () => {
+    expect(judgeEvents(claim, [...b!, ...a!, ...fails, ...b!])).toEqual(
+      holds('Both, of 4.', 2, [3, 7]),
+    );
   });
 
-  it('is not there while one of them has not', () => {
+  it('does not hold while a client has not passed', () => {
     const story = [...a!, ...fails];
-    expect(judged(claim, story)).toMatchObject({ outcome: 'violated', sentence: 'B did not.' });
-    expect(judged(claim, story, true)).toMatchObject({ outcome: 'unknown', witness: [1] });
-    expect(judged(claim, []).sentence).toBe('A and B did not.');
+    expect(judgeEvents(claim, story)).toMatchObject({
+      outcome: 'violated',
+      sentence: 'B did not.',
+    });
+    expect(judgeEvents(claim, story, true)).toMatchObject({ outcome: 'unknown', witness: [1] });
+    expect(judgeEvents(claim, []).sentence).toBe('A and B did not.');
   });
 });
 
-it('what did not happen shows what there was of it', () => {
+it('a missing event is reported with the witness of partial progress', () => {
   const partly = { witness: [3], premises: 1 };
-  expect(notYet('B did not.', { events: 9, cut: false }, partly)).toMatchObject(partly);
-  expect(notYet('B did not.', { events: 9, cut: true }, partly)).toMatchObject({
+  expect(judgeMissingEvent('B did not.', { events: 9, cut: false }, partly)).toMatchObject(partly);
+  expect(judgeMissingEvent('B did not.', { events: 9, cut: true }, partly)).toMatchObject({
     outcome: 'unknown',
     witness: [3],
   });

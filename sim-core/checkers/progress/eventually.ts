@@ -1,101 +1,113 @@
-/** Claims that something happens: at some moment of the run, or by its end. */
+/** Liveness claims: something must happen at some point in the run, or by its end. */
 import type { NodeId } from '../../base/names.ts';
 import {
   holds,
   unknown,
   violated,
   type Claim,
-  type ClaimWords,
+  type ClaimInfo,
   type Judgement,
   type RunEnd,
 } from '../claim.ts';
-import { gatherHistory, type HistoryOperation } from '../history.ts';
-import { asData, keysOf, type Keepable } from '../kept.ts';
-import { beginLook, memoryOf, type Look, type Looking } from '../look.ts';
-import { inOrder } from '../stated.ts';
+import { findStateMethod } from '../deprecated-fields.ts';
+import { createHistoryRecorder, type HistoryOperation } from '../history.ts';
+import { serializeState, toKeySet, type MonitorState } from '../monitor-state.ts';
+import {
+  startObserver,
+  getObserverMemory,
+  type Observer,
+  type ObserverFactory,
+} from '../observer.ts';
+import { toWitness } from '../stated.ts';
 
 /**
- * @param shown makes a judge for a run; the first judgement that it gives stands
- * @param otherwise the judgement if it gives none
+ * @param test creates the observer for one run, whose first judgement is final
+ * @param otherwise the verdict's sentence if the observer gives no judgement
  * @public
  */
 export function eventually(
-  words: ClaimWords,
-  shown: Looking<Judgement | null>,
+  info: ClaimInfo,
+  test: ObserverFactory<Judgement | null>,
   otherwise: string,
 ): Claim {
   return {
-    ...words,
-    ...memoryOf(shown),
+    ...info,
+    ...getObserverMemory(test),
     monitor() {
       let found: Judgement | null = null;
-      const look = beginLook(shown, () => found);
+      const observer = startObserver(test, () => found);
       return {
-        ...look,
+        ...observer,
         see(event) {
-          found ??= look.see(event);
+          found ??= observer.see(event);
         },
-        verdict: (run) => found ?? notYet(otherwise, run),
+        verdict: (run) => found ?? judgeMissingEvent(otherwise, run),
       };
     },
   };
 }
 
-/** For claims about operations: each is looked at by itself, when it ends. */
-export function onOperationEnd<Found>(
-  shown: (ended: HistoryOperation) => Found | null,
-): () => Look<Found | null> {
+/** Creates an observer that checks each operation separately when it ends. */
+export function onOperationEnd<Result>(
+  test: (ended: HistoryOperation) => Result | null,
+): () => Observer<Result | null> {
   return () => {
-    const history = gatherHistory();
+    const history = createHistoryRecorder();
     return {
-      looksAt: ['begin', 'end'],
-      kept: () => history,
+      eventKinds: ['begin', 'end'],
+      state: () => history,
       see(event) {
         const ended = history.see(event);
-        return ended === null ? null : shown(ended);
+        return ended === null ? null : test(ended);
       },
     };
   };
 }
 
-/** Looks at the operations of one run as they end. */
+/** A test that is applied to each operation of a run when it ends. */
 export interface OperationTest {
-  /** Whether this one shows it, for its client. */
+  /** True if the operation satisfies the claim for its client. */
   shows(ended: HistoryOperation): boolean;
-  /** What it has to remember for that; left out: nothing. */
-  kept?(): Keepable;
+  /** Returns the state that the test needs. Omitted if the test is stateless. */
+  state?(): MonitorState;
   fine(): string;
-  /** @param who "A and B", whose operations did not show it */
-  otherwise(who: string): string;
+  /** @param clientNames the clients with no passing operation, such as "A and B" */
+  otherwise(clientNames: string): string;
 }
 
-/** Every one of these clients has an operation that shows it; its last one is the witness. */
+/**
+ * Claims that every client has an operation that passes the test. The witness is each client's last
+ * passing operation.
+ */
 export function eachEventually(
-  words: ClaimWords,
+  info: ClaimInfo,
   clients: readonly NodeId[],
-  shown: () => OperationTest,
+  test: () => OperationTest,
 ): Claim {
   return {
-    ...words,
-    memory: { looksAt: ['begin', 'end'] },
+    ...info,
+    memory: { eventKinds: ['begin', 'end'] },
     monitor() {
-      const look = shown();
-      const history = gatherHistory();
+      const observer = test();
+      const history = createHistoryRecorder();
       const done = new Map<NodeId, number>();
       return {
         see(event) {
           const ended = history.see(event);
-          if (ended && look.shows(ended)) done.set(ended.node, event.index);
+          if (ended && observer.shows(ended)) done.set(ended.node, event.index);
         },
-        kept: () =>
+        state: () =>
           clients.every((client) => done.has(client))
             ? 'holds'
-            : asData([history, keysOf(done), look.kept?.()]),
+            : serializeState([history, toKeySet(done), findStateMethod(observer)?.()]),
         verdict(run) {
-          const witness = inOrder(done.values());
+          const witness = toWitness(done.values());
           const others = clients.filter((client) => !done.has(client));
-          if (others.length === 0) return holds(look.fine(), clients.length, witness);
-          return notYet(look.otherwise(others.join(' and ')), run, { witness, premises: 1 });
+          if (others.length === 0) return holds(observer.fine(), clients.length, witness);
+          return judgeMissingEvent(observer.otherwise(others.join(' and ')), run, {
+            witness,
+            premises: 1,
+          });
         },
       };
     },
@@ -103,10 +115,10 @@ export function eachEventually(
 }
 
 /**
- * It did not happen; in a run that was cut off it still might have.
- * @param shown what there was of it; where nothing was, it is seen at the end of the run
+ * Judges a required event that did not happen: violated, or unknown if the run was truncated. The
+ * witness shows any partial progress, and defaults to the last event of the run.
  */
-export function notYet(
+export function judgeMissingEvent(
   sentence: string,
   { cut, events }: RunEnd,
   { witness = [], premises = 1 }: Partial<Pick<Judgement, 'witness' | 'premises'>> = {},
@@ -114,3 +126,6 @@ export function notYet(
   const seen = witness.length > 0 || events === 0 ? witness : [events - 1];
   return cut ? unknown(sentence, seen) : violated(sentence, seen, Math.max(1, premises));
 }
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { judgeMissingEvent as notYet };

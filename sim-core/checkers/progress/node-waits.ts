@@ -1,48 +1,52 @@
 /**
- * What each node waits for, at any moment of a run: whether it is down or paused, what it asked for
- * and has not got, what is on its way to it, which of its timers run. Fed by events alone, for the
- * sentence of a verdict that says that there is no progress.
+ * Per-node wait tracking, for verdicts about a lack of progress. Using only events, it tracks
+ * whether each node is down or paused, its outstanding requests, the messages in flight to it and
+ * its running timers.
  */
 import { canonical, type Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
-import { allOf } from '../../base/numbers-in-words.ts';
-import { timeWords, type Instant } from '../../base/time.ts';
+import { formatList } from '../../base/format.ts';
+import { formatTime, type Instant } from '../../base/time.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { stated } from '../stated.ts';
-import { nodeOf } from '../waiting/wait-for.ts';
+import { readFact } from '../stated.ts';
+import { getPartyNode } from '../waiting/wait-for.ts';
 
-/** Something that a node waits for, with the event at which it began. */
+/** Something that a node waits for, with the event at which the wait began. */
 export interface OpenWait {
   readonly node: NodeId;
   readonly part: string;
   readonly event: number;
   readonly at: Instant;
-  /** "put of car", "patience" */
+  /** A description, such as "put of car" or a timer's name. */
   readonly words: string;
 }
 
-/** The lists that a node's line is made of, in the order in which they are told, and how. */
+/** The kinds of wait in display order, with the wording for each. */
 const LISTS = {
-  calls: { before: 'an answer to its ', since: 'begun at', rest: 'calls' },
-  awaits: { before: '', since: 'for', rest: 'answers' },
+  calls: { before: 'a response to its ', since: 'begun at', rest: 'calls' },
+  awaits: { before: '', since: 'for', rest: 'replies' },
   wants: { before: '', since: 'for', rest: 'resources' },
   held: { before: '', since: 'for', rest: 'states' },
-  work: { before: 'the end of its work on ', since: 'begun at', rest: 'pieces of work' },
+  work: { before: 'the end of its work on ', since: 'begun at', rest: 'tasks' },
   timers: { before: 'its timer ', since: 'for', rest: 'timers' },
   underway: { before: '', since: 'for', rest: 'messages' },
 } as const;
 type List = keyof typeof LISTS;
-const ORDER = Object.keys(LISTS) as List[]; // The table's own fields.
+// The cast is safe because these are the table's own keys.
+const ORDER = Object.keys(LISTS) as List[];
 
 export class NodeWaits {
-  /** "was down", "was paused". */
-  private readonly out = new Map<NodeId, { readonly words: string; readonly at: Instant }>();
+  /** Nodes that are down or paused. */
+  private readonly unavailable = new Map<
+    NodeId,
+    { readonly words: string; readonly at: Instant }
+  >();
   private readonly lists = new Map<NodeId, Record<List, Map<string, OpenWait>>>();
   private now: Instant | 0 = 0;
 
   see(event: TraceEvent): void {
     this.now = event.at;
-    if (event.node !== '') this.listsOf(event.node);
+    if (event.node !== '') this.ensureLists(event.node);
     this.seeNode(event);
     this.seeMessage(event);
     this.seeWork(event);
@@ -54,8 +58,8 @@ export class NodeWaits {
     return [...this.lists.keys()];
   }
 
-  /** The operation that this event ends, if it is still open. */
-  operationOf({ node, n }: Pick<TraceEvent, 'node' | 'n'>): OpenWait | undefined {
+  /** Returns the operation that this event ends, if it is still open. */
+  findOperation({ node, n }: Pick<TraceEvent, 'node' | 'n'>): OpenWait | undefined {
     return this.list(node, 'calls').get(String(n));
   }
 
@@ -63,57 +67,57 @@ export class NodeWaits {
     return [...this.list(node, 'calls').values()];
   }
 
-  /** "S1 was down from 3 ms on", "B waited for its timer patience (for 4 ms)". */
-  words(node: NodeId): string {
-    const out = this.out.get(node);
-    if (out) return `${node} was ${out.words} from ${timeWords(out.at)} on`;
-    const all = ORDER.flatMap((name) => this.listWords(node, name));
-    return `${node} waited for ${allOf(all.length === 0 ? ['nothing'] : all)}`;
+  /** Describes a node: "S1 had been down since 3 ms", "B waited for its timer retry (for 4 ms)". */
+  text(node: NodeId): string {
+    const out = this.unavailable.get(node);
+    if (out) return `${node} had been ${out.words} since ${formatTime(out.at)}`;
+    const waits = ORDER.flatMap((name) => this.describeList(node, name));
+    return `${node} waited for ${formatList(waits.length === 0 ? ['nothing'] : waits)}`;
   }
 
-  private listWords(node: NodeId, name: List): string[] {
+  private describeList(node: NodeId, name: List): string[] {
     const { before, since, rest } = LISTS[name];
-    const all = [...this.list(node, name).values()];
-    const told = all.slice(0, MOST).map(({ words, at }) => {
-      const time = timeWords(since === 'for' ? this.now - at : at);
+    const waits = [...this.list(node, name).values()];
+    const texts = waits.slice(0, MAX_LISTED).map(({ words, at }) => {
+      const time = formatTime(since === 'for' ? this.now - at : at);
       return `${before}${words} (${since} ${time})`;
     });
-    const more = all.length - MOST;
-    return more > 0 ? [...told, `${more} more ${rest}`] : told;
+    const more = waits.length - MAX_LISTED;
+    return more > 0 ? [...texts, `${more} more ${rest}`] : texts;
   }
 
   private list(node: NodeId, name: List): Map<string, OpenWait> {
     return (this.lists.get(node) ?? emptyLists())[name];
   }
 
-  private listsOf(node: NodeId): Record<List, Map<string, OpenWait>> {
+  private ensureLists(node: NodeId): Record<List, Map<string, OpenWait>> {
     const known = this.lists.get(node) ?? emptyLists();
     this.lists.set(node, known);
     return known;
   }
 
-  // What happens to a node.
+  // Handles node lifecycle events.
 
   private seeNode(event: TraceEvent): void {
     const { kind, node, at, peerPart } = event;
     switch (kind) {
       case 'crash':
-        this.out.set(node, { words: 'down', at });
+        this.unavailable.set(node, { words: 'down', at });
         for (const name of ORDER) {
           if (name !== 'underway') this.list(node, name).clear();
         }
         return;
       case 'pause':
-        return void this.out.set(node, { words: 'paused', at });
+        return void this.unavailable.set(node, { words: 'paused', at });
       case 'restart':
       case 'resume':
-        return void this.out.delete(node);
+        return void this.unavailable.delete(node);
       case 'close':
         return this.close(node, peerPart);
     }
   }
 
-  /** An instance is gone, and with it what it waited for. */
+  /** Removes the waits of an instance that has closed. */
   private close(node: NodeId, part: string): void {
     for (const name of ORDER) {
       const list = this.list(node, name);
@@ -121,42 +125,42 @@ export class NodeWaits {
     }
   }
 
-  // Messages. What happens to one is on its receiver's line, and caused by its sending.
+  // Handles message events. Events after the send are on the receiver's lane, caused by the send.
 
   private seeMessage(event: TraceEvent): void {
     const { kind, node, peer, index, cause, copy } = event;
     switch (kind) {
       case 'send':
-        return this.setOut(event, { to: peer, from: node, id: `${index} 0` });
+        return this.addInFlight(event, { to: peer, from: node, id: `${index} 0` });
       case 'duplicate':
-        return this.setOut(event, { to: node, from: peer, id: `${cause} ${copy}` });
+        return this.addInFlight(event, { to: node, from: peer, id: `${cause} ${copy}` });
       case 'delay':
-        return this.keepBack(event);
+        return this.markHeld(event);
       case 'deliver':
       case 'lose':
         this.list(node, 'underway').delete(`${cause} ${copy}`);
     }
   }
 
-  private setOut(
+  private addInFlight(
     { type, index, at }: TraceEvent,
     { to, from, id }: { readonly to: NodeId; readonly from: NodeId; readonly id: string },
   ): void {
-    const words = `${type} from ${from}`;
-    const message = { node: to, part: '', event: index, at, words };
-    this.listsOf(to).underway.set(id, message);
+    const text = `${type} from ${from}`;
+    const message = { node: to, part: '', event: index, at, words: text };
+    this.ensureLists(to).underway.set(id, message);
   }
 
-  /** Without a time it is held until what stops it is gone. */
-  private keepBack({ node, cause, copy, type, peer, why, data }: TraceEvent): void {
+  /** A delay without a duration holds the message until the obstacle is removed. */
+  private markHeld({ node, cause, copy, type, peer, why, data }: TraceEvent): void {
     const id = `${cause} ${copy}`;
     const message = this.list(node, 'underway').get(id);
     if (!message || (data as { readonly by: number | null }).by !== null) return;
-    const words = `${type} from ${peer}, held back by a ${why}`;
-    this.list(node, 'underway').set(id, { ...message, words });
+    const text = `${type} from ${peer}, held back by a ${why}`;
+    this.list(node, 'underway').set(id, { ...message, words: text });
   }
 
-  // What a node does, and has begun.
+  // Handles operations, timers, processing and blocking.
 
   private seeWork(event: TraceEvent): void {
     const { kind, node, part, type, peerPart } = event;
@@ -167,16 +171,16 @@ export class NodeWaits {
       case 'end':
         return this.end(event);
       case 'timerSet':
-        return this.put('timers', timer, lasting(event, type));
+        return this.put('timers', timer, createWait(event, type));
       case 'timerFired':
       case 'timerCancelled':
         return void this.list(node, 'timers').delete(timer);
       case 'take':
-        return this.put('work', part, lasting(event, type));
+        return this.put('work', part, createWait(event, type));
       case 'step':
         return void this.list(node, 'work').delete(part);
       case 'blocked':
-        return this.put('held', `${part} ${event.why}`, lasting(event, heldWords(event)));
+        return this.put('held', `${part} ${event.why}`, createWait(event, describeBlocked(event)));
       case 'unblocked':
         return void this.list(node, 'held').delete(`${part} ${event.why}`);
     }
@@ -184,11 +188,14 @@ export class NodeWaits {
 
   private begin(event: TraceEvent): void {
     const { key } = event.data as { readonly key: string };
-    const what = `${event.type}${key === '' ? '' : ` of ${key}`}`;
-    this.put('calls', String(event.n), lasting(event, what));
+    const description = `${event.type}${key === '' ? '' : ` of ${key}`}`;
+    this.put('calls', String(event.n), createWait(event, description));
   }
 
-  /** What the end of the run closes is not over: the kernel says so by the cause. */
+  /**
+   * An operation that the end of the run closes still counts as open. In that case, the cause of
+   * its `end` event is its `begin` event.
+   */
   private end({ node, n, cause }: TraceEvent): void {
     const calls = this.list(node, 'calls');
     if (calls.get(String(n))?.event !== cause) calls.delete(String(n));
@@ -198,29 +205,30 @@ export class NodeWaits {
     this.list(one.node, name).set(key, one);
   }
 
-  // What it says about itself.
+  // Handles the facts that a node reports.
 
   private seeFact(event: TraceEvent): void {
     const { node } = event;
-    const awaits = stated(event, 'awaits');
+    const awaits = readFact(event, 'awaits');
     if (awaits) {
-      const words = `${awaits.of}'s answer to ${awaits.request}`;
-      this.put('awaits', `${awaits.by} ${awaits.request}`, lasting(event, words));
+      const text = `${awaits.of}'s reply to ${awaits.request}`;
+      this.put('awaits', `${awaits.by} ${awaits.request}`, createWait(event, text));
     }
-    const resumes = stated(event, 'resumes');
+    const resumes = readFact(event, 'resumes');
     if (resumes) this.list(node, 'awaits').delete(`${resumes.by} ${resumes.request}`);
-    const wants = stated(event, 'wants');
-    // What a lock server says of its clients is not what it waits for itself.
-    if (wants && nodeOf(wants.by ?? node) === node) {
-      this.put('wants', `${wants.by} ${wants.resource}`, lasting(event, wants.resource));
+    const wants = readFact(event, 'wants');
+    // A lock server also reports its clients' waits. Those do not count as waits of the server.
+    if (wants && getPartyNode(wants.by ?? node) === node) {
+      this.put('wants', `${wants.by} ${wants.resource}`, createWait(event, wants.resource));
     }
-    const had = stated(event, 'holds') ?? stated(event, 'releases');
-    if (had) this.list(node, 'wants').delete(`${had.by} ${had.resource}`);
+    const acquiredOrReleased = readFact(event, 'holds') ?? readFact(event, 'releases');
+    if (acquiredOrReleased)
+      this.list(node, 'wants').delete(`${acquiredOrReleased.by} ${acquiredOrReleased.resource}`);
   }
 }
 
-/** So many of a kind are named. */
-const MOST = 3;
+/** Maximum number of waits of one kind to list. */
+const MAX_LISTED = 3;
 
 function emptyLists(): Record<List, Map<string, OpenWait>> {
   const list = (): Map<string, OpenWait> => new Map();
@@ -235,12 +243,12 @@ function emptyLists(): Record<List, Map<string, OpenWait>> {
   };
 }
 
-function lasting({ node, part, index, at }: TraceEvent, words: string): OpenWait {
-  return { node, part, event: index, at, words };
+function createWait({ node, part, index, at }: TraceEvent, text: string): OpenWait {
+  return { node, part, event: index, at, words: text };
 }
 
-function heldWords({ why, peer, data }: TraceEvent): string {
-  if (why === 'full') return `room on its link to ${peer}`;
+function describeBlocked({ why, peer, data }: TraceEvent): string {
+  if (why === 'full') return `space on its link to ${peer}`;
   const { state } = data as { readonly state: Json };
-  return `what ends its state ${typeof state === 'string' ? state : canonical(state)}`;
+  return `an input in state ${typeof state === 'string' ? state : canonical(state)}`;
 }

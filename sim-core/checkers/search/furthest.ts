@@ -1,85 +1,86 @@
 /**
- * What a search keeps of how far it got. Where there is no order, this shows why: the operation
- * that was due next, and the orders after which it cannot come.
+ * Record of how far a search got. If no order exists, the record explains why. It holds the
+ * operation that was due next, and the partial orders that this operation cannot follow.
  */
 
-/** An order as far as it got, and the state it leads to. */
+/** A partial order and its resulting state. */
 export interface ReachedOrder {
   readonly order: readonly number[];
   readonly state: number;
 }
 
-/** Of the orders that get furthest, so many are kept. */
-const MOST_KEPT = 4;
+/** Maximum number of furthest orders to keep. */
+const MAX_ORDERS = 4;
 
-/** The best that was reached: how far, what was due there, in which states, and by which orders. */
+/** The furthest point reached, the operation due there, and the states and orders that reach it. */
 export class Furthest {
   due = -1;
-  private far = -1;
+  private progress = -1;
   private now = -1;
-  /** By state: the last time that it was met at what was furthest then. */
-  private readonly met: number[] = [];
+  /** For each state, the value of `time` when the state was last seen at the furthest point. */
+  private readonly lastSeen: number[] = [];
   private time = 0;
   private at: number[] = [];
-  private readonly orders: Kept[] = [];
+  private readonly orders: StoredOrder[] = [];
   private count = 0;
 
   get states(): readonly number[] {
     return this.at;
   }
 
-  /** The longest first. */
-  get kept(): readonly ReachedOrder[] {
-    const kept = this.orders.slice(0, this.count);
-    return kept.sort((a, b) => b.order.length - a.order.length);
+  /** The stored orders, longest first. */
+  get longest(): readonly ReachedOrder[] {
+    const stored = this.orders.slice(0, this.count);
+    return stored.sort((a, b) => b.order.length - a.order.length);
   }
 
-  reach(far: number, due: number, state: number): void {
-    this.now = far;
-    if (far < this.far) return;
-    if (far > this.far) {
-      this.far = far;
+  reach(progress: number, due: number, state: number): void {
+    this.now = progress;
+    if (progress < this.progress) return;
+    if (progress > this.progress) {
+      this.progress = progress;
       this.due = due;
       this.time++;
       this.at = [];
       this.count = 0;
     }
-    if (this.met[state] === this.time) return;
-    this.met[state] = this.time;
+    if (this.lastSeen[state] === this.time) return;
+    this.lastSeen[state] = this.time;
     this.at.push(state);
   }
 
-  /** Nothing can come after this. */
+  /** Records an order that cannot be extended. */
   end(path: Int32Array, placed: number, state: number): void {
-    if (this.now < this.far) return;
-    const kept = this.place(placed);
-    if (!kept) return;
-    kept.order.length = kept.same;
-    for (let i = kept.same; i < placed; i++) kept.order.push(path[i] ?? 0);
-    kept.same = placed;
-    kept.state = state;
+    if (this.now < this.progress) return;
+    const stored = this.findSlot(placed);
+    if (!stored) return;
+    stored.order.length = stored.sharedPrefix;
+    for (let i = stored.sharedPrefix; i < placed; i++) stored.order.push(path[i] ?? 0);
+    stored.sharedPrefix = placed;
+    stored.state = state;
   }
 
-  /** The path is no longer than this now: what was kept of it is the same up to here at most. */
+  /** Notes that the path has shrunk to this length, so stored orders share at most this prefix. */
   forget(length: number): void {
-    for (const kept of this.orders) if (kept.same > length) kept.same = length;
+    for (const stored of this.orders)
+      if (stored.sharedPrefix > length) stored.sharedPrefix = length;
   }
 
-  /** A free place, or that of a shorter order. */
-  private place(length: number): Kept | null {
-    if (this.count < MOST_KEPT) {
-      const kept = (this.orders[this.count] ??= { order: [], state: 0, same: 0 });
+  /** Returns a free slot, or the slot of a shorter order. */
+  private findSlot(length: number): StoredOrder | null {
+    if (this.count < MAX_ORDERS) {
+      const stored = (this.orders[this.count] ??= { order: [], state: 0, sharedPrefix: 0 });
       this.count++;
-      return kept;
+      return stored;
     }
     const shortest = this.orders.reduce((a, b) => (b.order.length < a.order.length ? b : a));
     return shortest.order.length < length ? shortest : null;
   }
 }
 
-/** An order that was kept, and how much of it is still the path: only the rest is written anew. */
-interface Kept {
+/** A stored order. Its first `sharedPrefix` entries match the path, so they need no copying. */
+interface StoredOrder {
   readonly order: number[];
   state: number;
-  same: number;
+  sharedPrefix: number;
 }

@@ -1,22 +1,23 @@
-/** A history, ready to be searched. */
+/** Search problems: histories converted to the form that the search uses. */
 import type { Json } from '../../base/json.ts';
 import type { HistoryOperation } from '../history.ts';
 import type { AnyModel } from '../models/all.ts';
 import type { Chains } from './chains.ts';
 import type { Problem } from './search.ts';
-import { States, type Apply } from './states.ts';
+import { StateTable, type Apply } from './states.ts';
 
 /**
- * Steps of search: looks at operations that might come next, and what it takes to tell states
- * apart. About a quarter of a second's worth, and the same answer on every machine.
+ * Default budget in search steps. A step is one check of a candidate operation, and comparing
+ * states also costs steps. The default takes about a quarter of a second. Counting steps instead of
+ * time gives the same result on every machine.
  */
-export const USUAL_BUDGET = 20_000_000;
+export const DEFAULT_BUDGET = 20_000_000;
 
 /**
- * The operations from which something can be learned: no failure that says nothing, no read of
+ * Drops the operations that carry no information: failures other than rejections, and reads with an
  * unknown outcome.
  */
-export function tellingOperations(
+export function filterInformative(
   model: AnyModel,
   history: readonly HistoryOperation[],
 ): HistoryOperation[] {
@@ -27,22 +28,22 @@ export function tellingOperations(
   });
 }
 
-/** What is to be searched: telling operations, in the order in which they began. */
+/** Input to a search. The operations are informative, and in order of invocation. */
 export interface SearchInput {
   readonly model: AnyModel;
   readonly operations: readonly HistoryOperation[];
   readonly initial: Json;
-  /** By operation: those of one kind do the same; left out, each is of its own. */
+  /** For each operation, its kind. Equal kinds have equal effects. By default, all kinds differ. */
   readonly kinds?: Int32Array;
 }
 
-/** @param apply what operations do, if not what the model says */
-export function problemOf(
+/** @param apply the transition function, if it differs from the model's */
+export function createProblem(
   { model, operations, initial, kinds }: SearchInput,
   chains: Chains,
   apply: Apply = model.apply,
 ): Problem {
-  const states = new States(apply, operations);
+  const states = new StateTable(apply, operations);
   const { length } = operations;
   const [begun, ended] = [new Float64Array(length), new Float64Array(length)];
   const pure = new Uint8Array(length);
@@ -52,7 +53,7 @@ export function problemOf(
     const reads = operation.outcome === 'fail' || model.operations[operation.name]?.reads;
     pure[number] = reads ? 1 : 0;
   });
-  const first = states.numberOf(initial);
+  const first = states.intern(initial);
   const each = kinds ?? Int32Array.from(begun.keys());
   return { chains, states, initial: first, begun, ended, pure, kinds: each };
 }

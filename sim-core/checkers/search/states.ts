@@ -1,32 +1,34 @@
-/** States of a sequential object as small numbers. */
+/** State interning. The search represents the states of an object as small integers. */
 import { canonical, type Json } from '../../base/json.ts';
 import type { HistoryOperation } from '../history.ts';
-import type { Next } from '../models/model.ts';
+import type { NextState } from '../models/model.ts';
 
-export type Apply = (state: Json, operation: HistoryOperation) => Next<Json>;
+export type Apply = (state: Json, operation: HistoryOperation) => NextState<Json>;
 
-/** What it costs to try an operation in a new state, in steps of search. */
-const TRYING = 8;
+/** Cost of applying an operation to a new state, in search steps. */
+const APPLY_COST = 8;
 
-/** What it costs to write a state down, for each character. */
-const WRITING = 4;
+/** Cost of serializing a state, per character. */
+const SERIALIZE_COST = 4;
 
-/** Bytes that states may take, estimated: a fixed number, so that every machine gives up alike. */
-const MOST_BYTES = 128_000_000;
+/**
+ * Limit on the estimated bytes of all states. It is fixed, so all machines stop at the same point.
+ */
+const MAX_BYTES = 128_000_000;
 
-/** What a state takes besides what is in it, with its places in maps and lists. */
-const EACH = 100;
+/** Overhead per state in bytes, including its entries in maps and lists. */
+const STATE_OVERHEAD = 100;
 
-export class States {
-  /** What all that was worth, in steps of search. */
+export class StateTable {
+  /** Total cost so far, in search steps. */
   cost = 0;
   private bytes = 0;
   private readonly states: Json[] = [];
-  /** Plain values have one number each. Lists and objects may have several: see `identity`. */
+  /** A primitive value has one number. A list or object may have several (see `identity`). */
   private readonly plain = new Map<Json, number>();
   private readonly composed = new Map<string, number>();
   private readonly identities: number[] = [];
-  /** By operation: the state it was last tried in, and what came of it. */
+  /** For each operation, the last state that it was applied to, and the result. */
   private readonly tried: Int32Array;
   private readonly found: Int32Array;
 
@@ -39,59 +41,59 @@ export class States {
   }
 
   get isFull(): boolean {
-    return this.bytes > MOST_BYTES;
+    return this.bytes > MAX_BYTES;
   }
 
-  /** The state after this operation, or -1 if it cannot end as it did in this state. */
+  /** Returns the state after the operation, or -1 if its result is impossible in this state. */
   after(state: number, operation: number): number {
     if (this.tried[operation] === state) return this.found[operation] ?? -1;
     const call = this.operations[operation];
-    const before = this.of(state);
+    const before = this.get(state);
     const next = call ? this.apply(before, call) : null;
-    const found = next === null ? -1 : next.state === before ? state : this.numberOf(next.state);
-    this.cost += TRYING;
+    const found = next === null ? -1 : next.state === before ? state : this.intern(next.state);
+    this.cost += APPLY_COST;
     this.tried[operation] = state;
     this.found[operation] = found;
     return found;
   }
 
-  of(number: number): Json {
+  get(number: number): Json {
     return this.states[number] ?? null;
   }
 
-  numberOf(state: Json): number {
-    const known = isPlain(state) ? this.plain.get(state) : undefined;
+  intern(state: Json): number {
+    const known = isPrimitive(state) ? this.plain.get(state) : undefined;
     if (known !== undefined) return known;
     const number = this.states.push(state) - 1;
     const size = this.sizeOf(number);
-    if (isPlain(state)) {
+    if (isPrimitive(state)) {
       this.plain.set(state, number);
-      this.bytes += EACH + size;
+      this.bytes += STATE_OVERHEAD + size;
     } else {
       this.cost += size;
-      this.bytes += EACH + 8 * size;
+      this.bytes += STATE_OVERHEAD + 8 * size;
     }
     return number;
   }
 
-  /** Letters of a text, items of a list. */
+  /** Returns the length of a string or list. */
   sizeOf(number: number): number {
-    const state = this.of(number);
+    const state = this.get(number);
     return typeof state === 'string' || Array.isArray(state) ? state.length : 0;
   }
 
   /**
-   * Equal states have the same. It is asked only where orders may meet: to write down a long list
-   * after every operation is what would take the time.
+   * Returns a number that is the same for equal states. The search calls this only where orders may
+   * meet, because serializing a long list after every operation would dominate the run time.
    */
   identity(number: number): number {
-    const state = this.of(number);
-    if (isPlain(state)) return number;
+    const state = this.get(number);
+    if (isPrimitive(state)) return number;
     const known = this.identities[number];
     if (known !== undefined) return known;
     const text = canonical(state);
-    this.cost += WRITING * text.length;
-    this.bytes += EACH + text.length;
+    this.cost += SERIALIZE_COST * text.length;
+    this.bytes += STATE_OVERHEAD + text.length;
     const identity = this.composed.get(text) ?? number;
     this.composed.set(text, identity);
     this.identities[number] = identity;
@@ -99,6 +101,6 @@ export class States {
   }
 }
 
-function isPlain(state: Json): boolean {
+function isPrimitive(state: Json): boolean {
   return typeof state !== 'object' || state === null;
 }

@@ -1,51 +1,58 @@
-/** What clients did in a run, and in which versions: operations, and what stores state of them. */
+/** Session recording: the clients' operations, and the versions that stores report for them. */
 import type { Json } from '../../base/json.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { gatherHistory, type HistoryOperation } from '../history.ts';
-import { asData, byKey, keysOf, type Keepable } from '../kept.ts';
-import { groupsBy } from '../linearizability-parts.ts';
-import { stated } from '../stated.ts';
+import { createHistoryRecorder, type HistoryOperation } from '../history.ts';
+import { serializeState, projectMap, toKeySet, type MonitorState } from '../monitor-state.ts';
+import { groupBy } from '../linearizability-parts.ts';
+import { readFact } from '../stated.ts';
 
 /**
- * An operation of a session. A session is what one client does: it goes on after a call of unknown
- * outcome, and it ends when the client's node crashes. After a restart the client remembers nothing
- * that a store could contradict: Terry's sessions are those of one execution of a program (section
- * 2). A request that no client waits for is an operation as well: from its sending to the first
- * answer.
+ * An operation in a session. A session belongs to one client. The session continues after a call
+ * with an unknown outcome, and ends when the client's node crashes. It ends there because a
+ * restarted client remembers nothing that a store could contradict, and Terry's sessions span one
+ * execution of a program (section 2).
+ *
+ * A request outside any client operation also counts as an operation, from its send to its first
+ * reply.
  */
 export interface SessionOperation {
-  readonly operation: Called;
-  /** Equal for the operations of one session. */
+  readonly operation: SessionCall;
+  /** Identifies the session. */
   readonly session: string;
   /**
-   * The versions that it was answered out of, by key: stated of its request while it was open. What
-   * a late copy reads does not reach the client.
+   * Versions that the store read while the request was open, by key. Reads for a late copy of the
+   * request do not reach the client.
    */
   readonly read: ReadonlyMap<string, VersionRange>;
-  /** The versions that it made, by key: whenever, for a write may happen after its answer. */
+  /**
+   * Versions that the request wrote at any time, by key. A write may take effect after its reply.
+   */
   readonly wrote: ReadonlyMap<string, VersionRange>;
 }
 
-type Called = Pick<HistoryOperation, 'node' | 'name' | 'request' | 'begun' | 'ended' | 'outcome'>;
+type SessionCall = Pick<
+  HistoryOperation,
+  'node' | 'name' | 'request' | 'begun' | 'ended' | 'outcome'
+>;
 
-/** From the lowest to the highest: of a key, a request that was carried out twice has two. */
+/** The lowest and highest version of a key. They differ if the request was executed twice. */
 export interface VersionRange {
-  readonly low: Stamp;
-  readonly high: Stamp;
+  readonly low: VersionStamp;
+  readonly high: VersionStamp;
 }
 
-export interface Stamp {
+export interface VersionStamp {
   readonly version: number;
-  /** The number of the event that states it. */
+  /** Index of the event that reports the version. */
   readonly event: number;
 }
 
-interface Open extends SessionOperation {
+interface MutableOperation extends SessionOperation {
   readonly read: Map<string, VersionRange>;
   readonly wrote: Map<string, VersionRange>;
 }
 
-/** What tells of sessions. */
+/** Events that are relevant to sessions. */
 export const SESSION_EVENTS = [
   'begin',
   'end',
@@ -56,71 +63,79 @@ export const SESSION_EVENTS = [
   'read',
 ] as const;
 
-export function gatherSessions() {
-  const history = gatherHistory();
-  const operations: Open[] = [];
-  const byRequest = new Map<string, Open>();
-  /** By request: those that no client waits for, until they are answered. */
-  const unawaited = new Map<string, Called>();
+export function createSessionRecorder() {
+  const history = createHistoryRecorder();
+  const operations: MutableOperation[] = [];
+  const byRequest = new Map<string, MutableOperation>();
+  /** Requests outside any client operation that have no reply yet, by request id. */
+  const unawaited = new Map<string, SessionCall>();
   const crashes = new Map<string, number>();
 
-  function begin(operation: Called | undefined): void {
+  function begin(operation: SessionCall | undefined): void {
     if (!operation) return;
     const { node, request } = operation;
     const session = `${node} ${crashes.get(node) ?? 0}`;
-    const open: Open = { operation, session, read: new Map(), wrote: new Map() };
+    const open: MutableOperation = { operation, session, read: new Map(), wrote: new Map() };
     operations.push(open);
     if (request !== '') byRequest.set(request, open);
   }
-  function ask({ node, type: name, request, index: begun }: TraceEvent): void {
+  function onSend({ node, type: name, request, index: begun }: TraceEvent): void {
     if (request === '' || byRequest.has(request)) return;
-    const operation: Called = { node, name, request, begun, ended: Infinity, outcome: 'info' };
+    const operation: SessionCall = { node, name, request, begun, ended: Infinity, outcome: 'info' };
     unawaited.set(request, operation);
     begin(operation);
   }
-  function hear({ node, request, index: ended }: TraceEvent): void {
+  function onDeliver({ node, request, index: ended }: TraceEvent): void {
     const operation = unawaited.get(request);
     if (operation?.node !== node) return;
     Object.assign(operation, { ended, outcome: 'ok' });
     unawaited.delete(request);
   }
-  function learn(event: TraceEvent): void {
-    const asked = byRequest.get(event.request);
-    if (!asked) return;
-    const committed = stated(event, 'committed');
-    if (committed) widen(asked.wrote, committed, event.index);
-    const read = event.index < asked.operation.ended ? stated(event, 'read') : null;
-    if (read) widen(asked.read, read, event.index);
+  function onFact(event: TraceEvent): void {
+    const target = byRequest.get(event.request);
+    if (!target) return;
+    const committed = readFact(event, 'committed');
+    if (committed) widen(target.wrote, committed, event.index);
+    const read = event.index < target.operation.ended ? readFact(event, 'read') : null;
+    if (read) widen(target.read, read, event.index);
   }
   return {
-    /** In the order in which they began. */
+    /** In order of invocation. */
     operations: operations as readonly SessionOperation[],
-    kept: (): Json =>
-      asData([history, crashes, keysOf(unawaited), bySession(operations, byRequest)]),
+    state: (): Json =>
+      serializeState([
+        history,
+        crashes,
+        toKeySet(unawaited),
+        groupBySession(operations, byRequest),
+      ]),
     see(event: TraceEvent): void {
       const { kind, node } = event;
       history.see(event);
       if (kind === 'begin') begin(history.operations.at(-1));
-      if (kind === 'send') ask(event);
-      if (kind === 'deliver') hear(event);
-      if (kind === 'fact') learn(event);
+      if (kind === 'send') onSend(event);
+      if (kind === 'deliver') onDeliver(event);
+      if (kind === 'fact') onFact(event);
       if (kind === 'crash') crashes.set(node, (crashes.get(node) ?? 0) + 1);
     },
   };
 }
 
-/** Sessions are judged each by itself: in which order those of different ones came is not kept. */
-function bySession(operations: readonly Open[], byRequest: ReadonlyMap<string, Open>): Keepable {
+/** Sessions are checked separately, so the state omits the order between sessions. */
+function groupBySession(
+  operations: readonly MutableOperation[],
+  byRequest: ReadonlyMap<string, MutableOperation>,
+): MonitorState {
   const versions = ({ low, high }: VersionRange) => [low.version, high.version];
-  return byKey(
-    groupsBy(operations, ({ session }) => session),
-    (own) =>
-      own.map((one) => {
+  return projectMap(
+    groupBy(operations, ({ session }) => session),
+    (sessionOperations) =>
+      sessionOperations.map((one) => {
         const { request, outcome, begun } = one.operation;
-        const after = own.flatMap(({ operation }, place) =>
-          operation.ended < begun ? [place] : [],
+        const after = sessionOperations.flatMap(({ operation }, index) =>
+          operation.ended < begun ? [index] : [],
         );
-        const [read, wrote] = [byKey(one.read, versions), byKey(one.wrote, versions)];
+        const [read, wrote] = [projectMap(one.read, versions), projectMap(one.wrote, versions)];
         return {
           request: byRequest.get(request) === one ? request : '',
           outcome,
@@ -142,3 +157,6 @@ function widen(spans: Map<string, VersionRange>, { key, version }: Versioned, ev
     high: high.version < version ? stamp : high,
   });
 }
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { createSessionRecorder as gatherSessions };

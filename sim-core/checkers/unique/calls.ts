@@ -1,8 +1,8 @@
 /**
- * Operations in the terms of a register or a queue. Where every value was written once only, an
- * answer tells whose value it is, and no search is needed.
+ * Operations viewed as register or queue calls. If every value is written only once, each result
+ * identifies its write, and no search is needed.
  */
-import { ByValue } from '../by-value.ts';
+import { JsonMap } from '../json-map.ts';
 import type { HistoryOperation } from '../history.ts';
 import type { AnyModel } from '../models/all.ts';
 import type { PlainOperation } from '../models/model.ts';
@@ -11,33 +11,38 @@ export interface PlainCall extends PlainOperation {
   readonly operation: HistoryOperation;
 }
 
-/** What the quick way found: an order that explains everything, or that there is none. */
-export type QuickAnswer =
+/** Result of a search-free method: a linearization, or a conflict that rules one out. */
+export type QuickResult =
   | { readonly order: readonly HistoryOperation[] }
-  | { readonly order: null; readonly clash: Clash };
+  | { readonly order: null; readonly clash: Conflict };
 
-/** An operation that cannot be explained, and what it clashes with, if it is one operation. */
-export interface Clash {
+/** An operation that cannot be linearized, and the single operation it conflicts with, if any. */
+export interface Conflict {
   readonly culprit: HistoryOperation;
   readonly against: HistoryOperation | null;
 }
 
 export interface PlainCalls {
   readonly calls: readonly PlainCall[];
-  /** By call: the first that brought the same value in; of others, their own number. */
+  /**
+   * For each write, the index of the first write of the same value. Other calls get their own
+   * index.
+   */
   readonly kinds: Int32Array;
-  /** Whether each value was written, or put in, once only. */
+  /** True if every value was written or enqueued only once. */
   readonly isUnique: boolean;
 }
 
-/** All of them as plain calls of these kinds, of which the first brings values in. */
-export function plainCalls(
+/**
+ * Converts the operations, or returns null if one is not of these kinds. `kinds[0]` is the write.
+ */
+export function toPlainCalls(
   model: AnyModel,
   operations: readonly HistoryOperation[],
   kinds: readonly PlainOperation['is'][],
 ): PlainCalls | null {
   const calls: PlainCall[] = [];
-  const firsts = new ByValue<number>();
+  const firsts = new JsonMap<number>();
   const same = new Int32Array(operations.length);
   let isUnique = true;
   for (const operation of operations) {

@@ -1,46 +1,51 @@
 /**
- * Queues in O(n log n), where it is clear which of equal values was taken out. A value has two
- * intervals: when it was put in, and when it was taken out. One value is before another if its
- * first interval is before the other's first, or its second before the other's second.
+ * Queue linearizability in O(n log n), when it is clear which of several equal values was dequeued.
+ * Each value has two intervals, its enqueue and its dequeue. One value precedes another if its
+ * enqueue precedes the other's enqueue, or its dequeue precedes the other's dequeue.
  *
- *     A  |- e1 -|         |-- d1 --|       1 is before 2 by what was put in, and after it by
- *     B           |- e2 -||- d2 -|         what was taken out, if d2 ends before d1 begins
+ *     A  |- e1 -|         |-- d1 --|       1 precedes 2 by their enqueues, and follows it by
+ *     B           |- e2 -||- d2 -|         their dequeues if d2 ends before d1 begins
  *
- * Henzinger, Sezgin and Vafeiadis, "Aspect-Oriented Linearizability Proofs" (2013): a history is
- * explained unless a value is taken out that was not put in, or twice, or before it was put in, or
- * two values are each before the other, or the queue was found empty while some value or other must
- * have been in it all the time. That is enough: both relations are interval orders, in which every
- * longer circle has a shorter one in it.
+ * By Henzinger, Sezgin and Vafeiadis, "Aspect-Oriented Linearizability Proofs" (2013), a history is
+ * linearizable unless:
+ * - a value is dequeued twice, without being enqueued, or before it is enqueued;
+ * - two values each precede the other; or
+ * - a dequeue finds the queue empty although some value must have been in it throughout.
  *
- * Of equal values the first that is put in is the first that is taken out. Which that is may depend
- * on the order if one of their calls lies within another: then an order that is found is right, and
- * none found says nothing.
+ * Checking pairs is enough because both relations are interval orders, in which every longer cycle
+ * contains a shorter one.
+ *
+ * Among equal values, the first enqueued is the first dequeued. If one of their calls lies within
+ * another, the pairing may depend on the order. An order that is found is then still valid, but
+ * failing to find one proves nothing.
  */
 import { assert } from '../../base/assert.ts';
 import type { Json } from '../../base/json.ts';
 import type { HistoryOperation } from '../history.ts';
-import { ByValue } from '../by-value.ts';
-import type { Clash, PlainCall, QuickAnswer } from './calls.ts';
-import { windowAt, type TimeWindow } from './within.ts';
+import { JsonMap } from '../json-map.ts';
+import type { Conflict, PlainCall, QuickResult } from './calls.ts';
+import { findWindow, type TimeWindow } from './time-window.ts';
 
 interface Item {
   readonly put: HistoryOperation;
   readonly taken: HistoryOperation | null;
-  /** When it was put in at the latest, and taken out at the earliest: the other half says so. */
+  /**
+   * The latest time at which the enqueue can take effect, and the earliest for the dequeue. Each is
+   * also limited by the other call, because the enqueue must come first.
+   */
   readonly putBy: number;
   readonly takenFrom: number;
 }
 
 /**
- * The answer, or null if a dequeued value is unknown, or if it is not clear which of equal values
- * were taken out.
- * @param calls in the order in which they began
+ * Returns null if a dequeue has an unknown outcome, or the pairing of equal values is ambiguous.
+ * @param calls in order of invocation
  */
-export function explainQueue(
+export function checkQueue(
   calls: readonly PlainCall[],
   initial: readonly Json[],
-): QuickAnswer | null {
-  const quick = explainEmptyQueue([...puttingIn(initial), ...calls]);
+): QuickResult | null {
+  const quick = checkFromEmpty([...toInitialEnqueues(initial), ...calls]);
   if (!quick) return null;
   if (quick.order === null) {
     const { culprit, against } = quick.clash;
@@ -52,28 +57,38 @@ export function explainQueue(
   return { order: quick.order.filter(({ begun }) => begun >= 0) };
 }
 
-/** One after the other, before everything. */
-function puttingIn(values: readonly Json[]): PlainCall[] {
-  return values.map((value, place) => {
-    const at = place - values.length;
-    return { is: 'enqueue', value, operation: { ...NOBODYS, begun: at, ended: at } };
+/** Represents the initial values as sequential enqueues before the history. */
+function toInitialEnqueues(values: readonly Json[]): PlainCall[] {
+  return values.map((value, index) => {
+    const at = index - values.length;
+    return { is: 'enqueue', value, operation: { ...INITIAL_ENQUEUE, begun: at, ended: at } };
   });
 }
 
-const NOBODYS: HistoryOperation = {
-  ...{ node: '', process: 0, name: 'enqueue', key: '', args: {}, request: '', point: -1 },
-  ...{ begun: -1, ended: -1, outcome: 'ok', value: null, error: '' },
+const INITIAL_ENQUEUE: HistoryOperation = {
+  node: '',
+  process: 0,
+  name: 'enqueue',
+  key: '',
+  args: {},
+  request: '',
+  point: -1,
+  begun: -1,
+  ended: -1,
+  outcome: 'ok',
+  value: null,
+  error: '',
 };
 
-function explainEmptyQueue(calls: readonly PlainCall[]): QuickAnswer | null {
+function checkFromEmpty(calls: readonly PlainCall[]): QuickResult | null {
   const of = (kind: PlainCall['is']) => calls.filter(({ is }) => is === kind);
   const dequeues = of('dequeue');
   if (dequeues.some(({ operation }) => operation.ended === Infinity)) return null;
   const empties = of('empty').map(({ operation }) => operation);
   for (const first of [byBeginning, byEnd]) {
-    const [puts, takes] = [byValue(of('enqueue'), first), byValue(dequeues, first)];
+    const [puts, takes] = [groupByValue(of('enqueue'), first), groupByValue(dequeues, first)];
     const isCertain = [...puts.values(), ...takes.values()].every(isInBothOrders);
-    const answer = explainPairs(pairsOf(puts, takes), empties);
+    const answer = checkPairs(pairCalls(puts, takes), empties);
     if (answer.order || answer.isCertain || isCertain) return answer;
   }
   return null;
@@ -86,11 +101,14 @@ function byBeginning(a: HistoryOperation, b: HistoryOperation): number {
 }
 
 function byEnd(a: HistoryOperation, b: HistoryOperation): number {
-  return inOrder(a.ended, b.ended);
+  return compareNumbers(a.ended, b.ended);
 }
 
-function byValue(calls: readonly PlainCall[], order: typeof byEnd): ByValue<HistoryOperation[]> {
-  const found = new ByValue<HistoryOperation[]>();
+function groupByValue(
+  calls: readonly PlainCall[],
+  order: typeof byEnd,
+): JsonMap<HistoryOperation[]> {
+  const found = new JsonMap<HistoryOperation[]>();
   for (const { value, operation } of calls) {
     const equal = found.get(value);
     if (equal) equal.push(operation);
@@ -101,39 +119,39 @@ function byValue(calls: readonly PlainCall[], order: typeof byEnd): ByValue<Hist
 }
 
 /**
- * Calls with equal values, of which none lies within another: then the first to begin may as well
- * be the first to happen, and so on.
+ * True if none of these calls with equal values is nested in time within another. They can then be
+ * assumed to take effect in order of invocation.
  */
 function isInBothOrders(equal: Operations): boolean {
-  return equal.every(({ begun, ended }, place) => {
-    const before = equal[place - 1];
+  return equal.every(({ begun, ended }, index) => {
+    const before = equal[index - 1];
     return !before || (before.begun < begun && before.ended <= ended);
   });
 }
 
 interface Pairs {
   readonly items: readonly Item[];
-  /** Taken out, and not put in, or only later: the first of these. */
-  readonly clash: Certain<Clash> | null;
+  /** The first value that is dequeued without being enqueued, or before it is enqueued. */
+  readonly clash: Certain<Conflict> | null;
 }
 
-/** `isCertain` if it is so whichever of equal values was taken out. */
+/** `isCertain` is true if the result holds however equal values are paired. */
 type Certain<T> = T & { readonly isCertain: boolean };
 
-/** Of equal values the first that was put in is the first that was taken out. */
-function pairsOf(puts: ByValue<HistoryOperation[]>, takes: ByValue<HistoryOperation[]>): Pairs {
+/** Pairs enqueues with dequeues. Among equal values, the first enqueued is the first dequeued. */
+function pairCalls(puts: JsonMap<HistoryOperation[]>, takes: JsonMap<HistoryOperation[]>): Pairs {
   const items: Item[] = [];
-  const clashes: Certain<Clash>[] = [];
+  const clashes: Certain<Conflict>[] = [];
   for (const [value, put] of puts.entries()) {
     const taken = takes.get(value) ?? [];
-    put.forEach((one, place) => items.push(itemOf(one, taken[place] ?? null)));
+    put.forEach((one, index) => items.push(createItem(one, taken[index] ?? null)));
   }
   for (const [value, taken] of takes.entries()) {
     const put = puts.get(value) ?? [];
-    taken.forEach((culprit, place) => {
-      const own = put[place];
-      if (own && own.begun < culprit.ended) return;
-      clashes.push({ culprit, against: own ?? taken[place - 1] ?? null, isCertain: !own });
+    taken.forEach((culprit, index) => {
+      const enqueue = put[index];
+      if (enqueue && enqueue.begun < culprit.ended) return;
+      clashes.push({ culprit, against: enqueue ?? taken[index - 1] ?? null, isCertain: !enqueue });
     });
   }
   clashes.sort((a, b) => {
@@ -142,26 +160,26 @@ function pairsOf(puts: ByValue<HistoryOperation[]>, takes: ByValue<HistoryOperat
   return { items, clash: clashes[0] ?? null };
 }
 
-function itemOf(put: HistoryOperation, taken: HistoryOperation | null): Item {
+function createItem(put: HistoryOperation, taken: HistoryOperation | null): Item {
   if (!taken) return { put, taken, putBy: put.ended, takenFrom: Infinity };
   const putBy = Math.min(put.ended, taken.ended);
   return { put, taken, putBy, takenFrom: Math.max(taken.begun, put.begun) };
 }
 
-function explainPairs({ items, clash }: Pairs, empties: Operations): Certain<QuickAnswer> {
+function checkPairs({ items, clash }: Pairs, empties: Operations): Certain<QuickResult> {
   if (clash) return { order: null, clash, isCertain: clash.isCertain };
   const certain = items.filter(({ putBy }) => putBy !== Infinity);
-  return { ...(clashIn(certain) ?? withEmpties(certain, empties)), isCertain: false };
+  return { ...(findConflict(certain) ?? placeEmpties(certain, empties)), isCertain: false };
 }
 
-/** Two values that are each before the other. */
-function clashIn(items: readonly Item[]): QuickAnswer | null {
-  const byPutting = items.toSorted((a, b) => a.putBy - b.putBy);
+/** Finds two values that each precede the other. */
+function findConflict(items: readonly Item[]): QuickResult | null {
+  const byEnqueue = items.toSorted((a, b) => a.putBy - b.putBy);
   let next = 0;
   let latest: Item | null = null;
   for (const item of items.toSorted((a, b) => a.put.begun - b.put.begun)) {
-    for (; next < byPutting.length; next++) {
-      const earlier = byPutting[next];
+    for (; next < byEnqueue.length; next++) {
+      const earlier = byEnqueue[next];
       if (!earlier || earlier.putBy > item.put.begun) break;
       if (latest === null || earlier.takenFrom > latest.takenFrom) latest = earlier;
     }
@@ -172,12 +190,12 @@ function clashIn(items: readonly Item[]): QuickAnswer | null {
   return null;
 }
 
-/** A time at which nothing must be in the queue, for each that found it empty. */
-function withEmpties(items: readonly Item[], empties: readonly HistoryOperation[]): QuickAnswer {
-  const full = fullTimes(items);
+/** Finds, for each empty dequeue, a time at which the queue can be empty. */
+function placeEmpties(items: readonly Item[], empties: readonly HistoryOperation[]): QuickResult {
+  const full = findNonEmptyWindows(items);
   const found: Moment[] = [];
   for (const operation of empties) {
-    const at = windowAt(full, operation.begun);
+    const at = findWindow(full, operation.begun);
     const moment = at?.until ?? operation.begun;
     if (operation.ended < moment) {
       return { order: null, clash: { culprit: operation, against: at?.since.put ?? null } };
@@ -185,16 +203,16 @@ function withEmpties(items: readonly Item[], empties: readonly HistoryOperation[
     found.push({ at: moment, operation });
   }
   return {
-    order: orderOf(
+    order: buildOrder(
       items,
       found.sort((a, b) => a.at - b.at),
     ),
   };
 }
 
-/** When some value or other must be in the queue: from the end of its putting in on. */
-function fullTimes(items: readonly Item[]): Full[] {
-  const times: Full[] = [];
+/** Returns the windows in which the queue must hold some value, from the end of its enqueue on. */
+function findNonEmptyWindows(items: readonly Item[]): NonEmptyWindow[] {
+  const times: NonEmptyWindow[] = [];
   for (const item of items.toSorted((a, b) => a.putBy - b.putBy)) {
     if (item.takenFrom <= item.putBy) continue;
     const last = times.at(-1);
@@ -205,41 +223,43 @@ function fullTimes(items: readonly Item[]): Full[] {
   return times;
 }
 
-interface Full extends TimeWindow {
+interface NonEmptyWindow extends TimeWindow {
   readonly since: Item;
 }
 
-/** A call that found it empty, and when; or any call, and when it happens. */
+/** A call and the time at which it takes effect. */
 interface Moment {
   readonly at: number;
   readonly operation: HistoryOperation;
 }
 
 /**
- * Between two moments at which it is empty, the values that must be put in by then, in an order
- * that both relations allow; and each call as soon as it may be.
+ * Builds the order. The moments when the queue is empty divide time into periods. The values that
+ * must be enqueued in a period are sorted to respect both their enqueue order and their dequeue
+ * order. Each call takes effect as early as possible.
  */
-function orderOf(items: readonly Item[], empties: readonly Moment[]): HistoryOperation[] {
+function buildOrder(items: readonly Item[], empties: readonly Moment[]): HistoryOperation[] {
   const moments = [...new Set(empties.map(({ at }) => at)), Infinity];
-  const left = items.toSorted((a, b) => a.putBy - b.putBy);
+  const sortedItems = items.toSorted((a, b) => a.putBy - b.putBy);
   const placed: Moment[] = [];
   let [next, nextEmpty, since] = [0, 0, -Infinity];
   for (const moment of moments) {
     const from = next;
-    while (next < left.length && (left[next]?.putBy ?? 0) < moment) next++;
-    // One by one: a list of a hundred thousand is too long for arguments.
-    for (const one of inTime(inBothOrders(left.slice(from, next)), since)) placed.push(one);
+    while (next < sortedItems.length && (sortedItems[next]?.putBy ?? 0) < moment) next++;
+    // Push one at a time, because 100,000 items are too many for an argument list.
+    for (const one of assignTimes(sortByBothOrders(sortedItems.slice(from, next)), since))
+      placed.push(one);
     for (let empty = empties[nextEmpty]; empty?.at === moment; empty = empties[++nextEmpty]) {
       placed.push(empty);
     }
     since = moment;
   }
-  // Sorting keeps what is equal as it was: each value goes in before it comes out.
+  // The sort is stable, so each enqueue stays before its dequeue.
   return placed.sort((a, b) => a.at - b.at).map(({ operation }) => operation);
 }
 
-/** @param since before this nothing of it happens */
-function inTime(items: readonly Item[], since: number): Moment[] {
+/** @param since the earliest time for any of the calls */
+function assignTimes(items: readonly Item[], since: number): Moment[] {
   const placed: Moment[] = [];
   let [put, taken] = [since, since];
   for (const item of items) {
@@ -252,15 +272,15 @@ function inTime(items: readonly Item[], since: number): Moment[] {
   return placed;
 }
 
-/** Again and again one that nothing left is before. */
-function inBothOrders(items: readonly Item[]): Item[] {
+/** Topological sort: repeatedly takes an item that no remaining item precedes. */
+function sortByBothOrders(items: readonly Item[]): Item[] {
   const takenBy = ({ taken }: Item): number => taken?.ended ?? Infinity;
-  const puts = new Front(
+  const puts = new Frontier(
     items,
     ({ put }) => put.begun,
     ({ putBy }) => putBy,
   );
-  const takes = new Front(items, ({ takenFrom }) => takenFrom, takenBy);
+  const takes = new Frontier(items, ({ takenFrom }) => takenFrom, takenBy);
   const ready: Item[] = [];
   const free = new Map<Item, number>();
   for (let next = 0; next < items.length; next++) {
@@ -270,15 +290,15 @@ function inBothOrders(items: readonly Item[]): Item[] {
       if (count === 2) ready.push(item);
     }
     const item = ready[next];
-    assert(item !== undefined, 'two interval orders agree, or clash in a pair');
+    assert(item !== undefined, 'two interval orders must agree or conflict in a pair');
     puts.remove(item);
     takes.remove(item);
   }
   return ready;
 }
 
-/** Of intervals: those before which nothing is left. */
-class Front {
+/** Tracks the minimal intervals, which no remaining interval precedes. */
+class Frontier {
   private readonly byBeginning: readonly Item[];
   private readonly byEnd: readonly Item[];
   private readonly gone = new Set<Item>();
@@ -290,15 +310,15 @@ class Front {
     private readonly begins: (item: Item) => number,
     private readonly ends: (item: Item) => number,
   ) {
-    this.byBeginning = items.toSorted((a, b) => inOrder(begins(a), begins(b)));
-    this.byEnd = items.toSorted((a, b) => inOrder(ends(a), ends(b)));
+    this.byBeginning = items.toSorted((a, b) => compareNumbers(begins(a), begins(b)));
+    this.byEnd = items.toSorted((a, b) => compareNumbers(ends(a), ends(b)));
   }
 
   remove(item: Item): void {
     this.gone.add(item);
   }
 
-  /** Those that have become free since it was asked last. */
+  /** Yields the items that have become minimal since the last call. */
   *freed(): Generator<Item> {
     while (this.gone.has(this.byEnd[this.nextEnd] as Item)) this.nextEnd++;
     const firstEnd = this.byEnd[this.nextEnd];
@@ -311,7 +331,7 @@ class Front {
   }
 }
 
-/** Infinities are equal, where their difference is not a number. */
-function inOrder(a: number, b: number): number {
+/** Compares numbers. Subtracting equal infinities would give NaN. */
+function compareNumbers(a: number, b: number): number {
   return a === b ? 0 : a - b;
 }

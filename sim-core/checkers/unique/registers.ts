@@ -1,46 +1,45 @@
 /**
- * Registers whose every write has a value of its own, in O(n log n): Gibbons and Korach, "Testing
- * Shared Memories" (1997), theorem 4.1. A write and the reads of its value are a cluster, and a
- * cluster has a zone: from its first end to its last beginning.
+ * Register linearizability in O(n log n), when every write has a unique value (Gibbons and Korach,
+ * "Testing Shared Memories", 1997, Theorem 4.1). A write and the reads of its value form a cluster.
+ * The cluster's zone spans from its earliest return to its latest invocation.
  *
  *     A  |- w1 -|                      zone of 1: from A's end to B's beginning, where the register
  *     B              |- r1 -|          must hold 1 (forward)
- *     C  |------- w2 -------|          zone of 2: all of C; it must hold 2 somewhere in it, as all
- *     D       |-- r2 --|               that overlap can agree on (backward)
+ *     C  |------- w2 -------|          zone of 2: all of C; the register must hold 2 at some
+ *     D       |-- r2 --|               moment that the overlapping calls share (backward)
  *
- * The history can be explained unless two forward zones overlap, a backward one lies within a
- * forward one, or something is read before its writing began, or that was never written.
+ * The history is linearizable unless two forward zones overlap, a backward zone lies within a
+ * forward one, or a read returns a value that was never written or whose write began later.
  */
 import { assert } from '../../base/assert.ts';
 import type { Json } from '../../base/json.ts';
 import type { HistoryOperation } from '../history.ts';
-import { ByValue } from '../by-value.ts';
-import type { PlainCall, QuickAnswer } from './calls.ts';
-import { windowAt } from './within.ts';
+import { JsonMap } from '../json-map.ts';
+import type { PlainCall, QuickResult } from './calls.ts';
+import { findWindow } from './time-window.ts';
 
 interface Cluster {
-  /** Null for what the register held at the beginning. */
+  /** Null for the initial value. */
   readonly write: HistoryOperation | null;
   readonly reads: HistoryOperation[];
-  /** The first end and the last beginning, and whose they are. */
+  /** The earliest return and the latest invocation, and their operations. */
   firstEnd: number;
   lastBegun: number;
-  ender: HistoryOperation | null;
-  beginner: HistoryOperation | null;
+  firstToEnd: HistoryOperation | null;
+  lastToBegin: HistoryOperation | null;
 }
 
 /**
- * The answer, or null if what the register held at first was written again: then nothing can be
- * told by values.
- * @param calls in the order in which they began, every value written once
+ * Returns null if the initial value is written again, because values are then not unique.
+ * @param calls in order of invocation, with every value written once
  */
-export function explainRegister(calls: readonly PlainCall[], initial: Json): QuickAnswer | null {
-  const clusters = new ByValue<Cluster>();
-  clusters.set(initial, clusterOf(null));
+export function checkRegister(calls: readonly PlainCall[], initial: Json): QuickResult | null {
+  const clusters = new JsonMap<Cluster>();
+  clusters.set(initial, createCluster(null));
   for (const { is, value, operation } of calls) {
     if (is !== 'write') continue;
     if (clusters.get(value)) return null;
-    clusters.set(value, clusterOf(operation));
+    clusters.set(value, createCluster(operation));
   }
   for (const { is, value, operation } of calls) {
     if (is !== 'read') continue;
@@ -51,29 +50,36 @@ export function explainRegister(calls: readonly PlainCall[], initial: Json): Qui
       return { order: null, clash: { culprit: operation, against: write } };
     }
     cluster.reads.push(operation);
-    takeIn(cluster, operation);
+    extendZone(cluster, operation);
   }
-  return explainClusters([...clusters.values()].filter(isCertain));
+  return checkClusters([...clusters.values()].filter(isCertain));
 }
 
-/** Before everything, at the place -1, stands what the register held at the beginning. */
-function clusterOf(write: HistoryOperation | null): Cluster {
+/** The initial value has the time -1, before all operations. */
+function createCluster(write: HistoryOperation | null): Cluster {
   const { ended = -1, begun = -1 } = write ?? {};
-  return { write, reads: [], firstEnd: ended, lastBegun: begun, ender: write, beginner: write };
+  return {
+    write,
+    reads: [],
+    firstEnd: ended,
+    lastBegun: begun,
+    firstToEnd: write,
+    lastToBegin: write,
+  };
 }
 
-function takeIn(cluster: Cluster, read: HistoryOperation): void {
+function extendZone(cluster: Cluster, read: HistoryOperation): void {
   if (read.ended < cluster.firstEnd) {
     cluster.firstEnd = read.ended;
-    cluster.ender = read;
+    cluster.firstToEnd = read;
   }
   if (read.begun > cluster.lastBegun) {
     cluster.lastBegun = read.begun;
-    cluster.beginner = read;
+    cluster.lastToBegin = read;
   }
 }
 
-/** A write of unknown outcome whose value was never read need not have happened. */
+/** A write with an unknown outcome whose value was never read need not have taken effect. */
 function isCertain({ write, reads }: Cluster): boolean {
   return write === null || write.ended !== Infinity || reads.length > 0;
 }
@@ -82,14 +88,14 @@ function isForward({ firstEnd, lastBegun }: Cluster): boolean {
   return firstEnd < lastBegun;
 }
 
-function explainClusters(clusters: readonly Cluster[]): QuickAnswer {
+function checkClusters(clusters: readonly Cluster[]): QuickResult {
   const forward = clusters
     .filter(isForward)
     .map((cluster) => ({ from: cluster.firstEnd, until: cluster.lastBegun, cluster }))
     .sort((a, b) => a.from - b.from);
-  for (const [place, { from, cluster }] of forward.entries()) {
-    const before = forward[place - 1];
-    if (before && from < before.until) return clashOf(before.cluster, cluster);
+  for (const [index, { from, cluster }] of forward.entries()) {
+    const before = forward[index - 1];
+    if (before && from < before.until) return createConflict(before.cluster, cluster);
   }
   const placed: { at: number; cluster: Cluster }[] = [];
   for (const cluster of clusters) {
@@ -97,9 +103,9 @@ function explainClusters(clusters: readonly Cluster[]): QuickAnswer {
       placed.push({ at: cluster.firstEnd, cluster });
       continue;
     }
-    // Where it must hold something else, it holds this from there on.
-    const around = windowAt(forward, cluster.lastBegun);
-    if (around && cluster.firstEnd < around.until) return clashOf(around.cluster, cluster);
+    // If the zone starts within a forward zone, place the cluster at the end of that zone.
+    const around = findWindow(forward, cluster.lastBegun);
+    if (around && cluster.firstEnd < around.until) return createConflict(around.cluster, cluster);
     placed.push({ at: around?.until ?? cluster.lastBegun, cluster });
   }
   placed.sort((a, b) => a.at - b.at || a.cluster.lastBegun - b.cluster.lastBegun);
@@ -108,9 +114,12 @@ function explainClusters(clusters: readonly Cluster[]): QuickAnswer {
   };
 }
 
-/** The last call to begin still saw the one value, after a call with the other had ended. */
-function clashOf(one: Cluster, other: Cluster): QuickAnswer {
+/**
+ * Builds the conflict between two clusters. The culprit is the last call to begin, which saw its
+ * value after a call with the other value had ended.
+ */
+function createConflict(one: Cluster, other: Cluster): QuickResult {
   const [last, first] = one.lastBegun < other.lastBegun ? [other, one] : [one, other];
-  assert(last.beginner !== null, 'what was there at first began before everything');
-  return { order: null, clash: { culprit: last.beginner, against: first.ender } };
+  assert(last.lastToBegin !== null, 'the initial value precedes all operations');
+  return { order: null, clash: { culprit: last.lastToBegin, against: first.firstToEnd } };
 }

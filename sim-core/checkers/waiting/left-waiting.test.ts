@@ -1,42 +1,51 @@
 import { expect, it } from 'vitest';
-import { states } from '../../testing/posted.ts';
-import { judged, type Said } from '../../testing/told.ts';
+import { reports } from '../../testing/request-events.ts';
+import { judgeEvents, type EventBuilder } from '../../testing/event-builder.ts';
 import { has, releases, uses, wants } from '../../testing/waiting.ts';
-import type { ClaimWords } from '../claim.ts';
+import type { ClaimInfo } from '../claim.ts';
 import { leftWaiting } from './left-waiting.ts';
 
-const WORDS: ClaimWords = {
+const WORDS: ClaimInfo = {
   name: 'waits-for-ever',
   kind: 'never',
-  sentence: 'One waits for ever.',
+  sentence: 'A client waits forever.',
   source: 'Holt, Some Deadlock Properties of Computer Systems, 1972',
 };
 
-function wantsAgain(by: string, resource: string): Said {
-  return states(by, { fact: 'wants', resource, mode: 'exclusive', again: true });
+function wantsAgain(by: string, resource: string): EventBuilder {
+  return reports(by, { fact: 'wants', resource, mode: 'exclusive', again: true });
 }
 
-const verdict = (story: readonly Said[], cut = false) => judged(leftWaiting(WORDS), story, cut);
+const verdict = (story: readonly EventBuilder[], cut = false) =>
+  judgeEvents(leftWaiting(WORDS), story, cut);
 
-it.each<[string, Said[], string]>([
+it.each<[string, EventBuilder[], string]>([
   [
-    'a lock that is never given back',
+    'a lock that is never released',
     [has('A', 'x'), wants('B', 'x')],
-    'B has wanted x since 0.001 ms, and A never gives it back.',
+    'B has waited for x since 0.001 ms, and A never releases it.',
   ],
-  ['a lock of its own', [has('A', 'x'), wantsAgain('A', 'x')], 'and holds it itself.'],
-  ['what no one has', [wants('A', 'x')], 'A has wanted x since 0 ms, and nothing gives it to A.'],
-])('is left waiting by %s', (_, story, sentence) => {
+  ['a lock that it holds itself', [has('A', 'x'), wantsAgain('A', 'x')], 'but already holds it.'],
+  [
+    'a free lock that is never granted',
+    [wants('A', 'x')],
+    'A has waited for x since 0 ms, and it is never granted.',
+  ],
+])('a client is left waiting for %s', (_, story, sentence) => {
   expect(verdict(story)).toMatchObject({ outcome: 'violated', premises: 1 });
   expect(verdict(story).sentence).toContain(sentence);
-  // A run that was cut off might have gone on.
+  // A truncated run might have continued.
   expect(verdict(story, true).outcome).toBe('unknown');
 });
 
-it.each<[string, Said[], number]>([
-  ['none that asks', [], 0],
-  ['those who take turns', [...uses('A', 'x'), ...uses('B', 'x')], 2],
-  ['one that waited', [has('A', 'x'), wants('B', 'x'), releases('A', 'x'), has('B', 'x')], 1],
+it.each<[string, EventBuilder[], number]>([
+  ['a run without requests', [], 0],
+  ['clients that take turns', [...uses('A', 'x'), ...uses('B', 'x')], 2],
+  [
+    'a client that waited and got the lock',
+    [has('A', 'x'), wants('B', 'x'), releases('A', 'x'), has('B', 'x')],
+    1,
+  ],
 ])('holds for %s', (_, story, premises) => {
   expect(verdict(story)).toMatchObject({ outcome: 'holds', premises });
 });

@@ -1,33 +1,39 @@
-/** Requests for a resource that are still open when all else is over. */
-import { timeWords } from '../../base/time.ts';
-import { holds, unknown, violated, type Claim, type ClaimWords } from '../claim.ts';
-import { SHARING, WaitFor, type ResourceRequest, type WaitForOptions } from './wait-for.ts';
+/** Detection of resource requests that are still pending at the end of a run. */
+import { formatTime } from '../../base/time.ts';
+import { holds, unknown, violated, type Claim, type ClaimInfo } from '../claim.ts';
+import {
+  RESOURCE_EVENTS,
+  WaitForGraph,
+  type ResourceRequest,
+  type WaitForOptions,
+} from './wait-for.ts';
 
 /**
- * For runs that go on for longer than anything that could still be released is held. A party that
- * only waits for itself, or in a circle, is left waiting as well.
+ * Violated if a party still waits for a resource at the end of the run. The run must therefore last
+ * longer than any hold that is eventually released. A party that waits for itself or in a cycle
+ * also counts as left waiting.
  */
-export function leftWaiting(words: ClaimWords, options: WaitForOptions = {}): Claim {
+export function leftWaiting(info: ClaimInfo, options: WaitForOptions = {}): Claim {
   return {
-    ...words,
-    memory: { looksAt: SHARING, isAboutTheEnd: true },
+    ...info,
+    memory: { eventKinds: RESOURCE_EVENTS, isAboutTheEnd: true },
     monitor() {
-      const graph = new WaitFor(options);
+      const graph = new WaitForGraph(options);
       let requests = 0;
       return {
         see(event) {
           if (graph.see(event)?.type === 'waits') requests++;
         },
-        kept: () => graph.kept(),
+        state: () => graph.state(),
         verdict({ cut }) {
           const [waiting] = graph.pendingRequests;
           if (!waiting) {
-            const many = `${requests} requests had to wait, none for ever.`;
-            const sentence = requests === 1 ? 'A request had to wait, but not for ever.' : many;
+            const many = `${requests} requests had to wait, but none forever.`;
+            const sentence = requests === 1 ? 'One request had to wait, but not forever.' : many;
             return holds(requests === 0 ? 'No request had to wait.' : sentence, requests);
           }
-          const witness = [waiting.event, ...graph.holdersOf(waiting.resource).map(eventOf)];
-          const sentence = waitingWords(graph, waiting);
+          const witness = [waiting.event, ...graph.holdersOf(waiting.resource).map(getEvent)];
+          const sentence = describeWait(graph, waiting);
           witness.sort((a, b) => a - b);
           return cut ? unknown(sentence, witness) : violated(sentence, witness, requests);
         },
@@ -36,15 +42,15 @@ export function leftWaiting(words: ClaimWords, options: WaitForOptions = {}): Cl
   };
 }
 
-function eventOf({ event }: ResourceRequest): number {
+function getEvent({ event }: ResourceRequest): number {
   return event;
 }
 
-/** "B has wanted lock since 12 ms, and A never gives it back." */
-function waitingWords(graph: WaitFor, { by, resource, at }: ResourceRequest): string {
+/** Describes the wait: "B has waited for lock since 12 ms, and A never releases it." */
+function describeWait(graph: WaitForGraph, { by, resource, at }: ResourceRequest): string {
   const [holder] = graph.holdersOf(resource);
-  const since = `${by} has wanted ${resource} since ${timeWords(at)}`;
-  if (!holder) return `${since}, and nothing gives it to ${by}.`;
-  if (holder.by === by) return `${since}, and holds it itself.`;
-  return `${since}, and ${holder.by} never gives it back.`;
+  const since = `${by} has waited for ${resource} since ${formatTime(at)}`;
+  if (!holder) return `${since}, and it is never granted.`;
+  if (holder.by === by) return `${since}, but already holds it.`;
+  return `${since}, and ${holder.by} never releases it.`;
 }

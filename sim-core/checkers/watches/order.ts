@@ -1,28 +1,28 @@
-/** How changes came: ordered, unique, atomic. */
-import { breach, named, type WatchBreach } from './breach.ts';
-import { firstAfter, type FollowedWatch, type SeenChange } from './follow.ts';
-import { firstFrom, type StoreChange } from './changes.ts';
+/** Watch guarantees about the order of events: ordered, unique and atomic. */
+import { createViolation, formatVersion, type WatchViolation } from './violation.ts';
+import { firstAfter, type AlignedWatch, type ReceivedChange } from './align.ts';
+import { lowerBound, type StoreChange } from './changes.ts';
 
 /**
- * Ordered: a watch that was told of a version is never told of a lower one. It says nothing of keys
- * within a version, nor of bookmarks: a low bookmark is late, and true (etcd's robustness tests let
- * it pass too). A watch that resumes begins afresh.
+ * Ordered: after a watch receives a version, it never receives a lower one. The guarantee does not
+ * cover keys within a version, or bookmarks. A bookmark with a lower version is late but correct,
+ * and etcd's robustness tests also allow it. A resumed watch is checked as a new watch.
  */
-export function ordered({ seen }: FollowedWatch): WatchBreach[] {
-  let highest: SeenChange | undefined;
+export function checkOrdered({ seen }: AlignedWatch): WatchViolation[] {
+  let highest: ReceivedChange | undefined;
   return seen.flatMap((one) => {
     if (!highest || highest.version <= one.version) {
       highest = one;
       return [];
     }
-    const words = `${one.watcher} was told of ${named(one)} after ${named(highest)}`;
-    return [breach('ordered', { about: one, by: one, with: [highest.event] }, words)];
+    const text = `${one.watcher} received ${formatVersion(one)} after ${formatVersion(highest)}`;
+    return [createViolation('ordered', { about: one, by: one, with: [highest.event] }, text)];
   });
 }
 
-/** Unique: a watch is told of a change once. A watch that resumes may be told again. */
-export function unique({ seen }: FollowedWatch): WatchBreach[] {
-  const first = new Map<string, SeenChange>();
+/** Unique: a watch receives each change at most once. A resumed watch may receive it again. */
+export function checkUnique({ seen }: AlignedWatch): WatchViolation[] {
+  const first = new Map<string, ReceivedChange>();
   return seen.flatMap((one) => {
     const id = `${one.version} ${one.key}`;
     const before = first.get(id);
@@ -30,58 +30,60 @@ export function unique({ seen }: FollowedWatch): WatchBreach[] {
       first.set(id, one);
       return [];
     }
-    const words = `${one.watcher} was told twice of ${named(one)}`;
-    return [breach('unique', { about: one, by: one, with: [before.event] }, words)];
+    const text = `${one.watcher} received ${formatVersion(one)} twice`;
+    return [createViolation('unique', { about: one, by: one, with: [before.event] }, text)];
   });
 }
 
 /**
- * Atomic: a watch that is told of a version is told in that response of all its changes that it
- * asked for. So a response neither shares a version with another nor leaves out a part of it. A
- * change told again later breaks *unique*, not this.
+ * Atomic: a response that contains a version contains all of that version's matching changes. A
+ * version is therefore neither split across responses nor incomplete. A change that is repeated
+ * later violates only *unique*.
  */
-export function atomic(followed: FollowedWatch): WatchBreach[] {
-  const versions = new Map<number, SeenChange[]>();
+export function checkAtomic(watch: AlignedWatch): WatchViolation[] {
+  const versions = new Map<number, ReceivedChange[]>();
   const known = new Set<number>();
-  for (const one of followed.seen) {
-    if (one.place < 0 || known.has(one.place)) continue;
-    known.add(one.place);
+  for (const one of watch.seen) {
+    if (one.index < 0 || known.has(one.index)) continue;
+    known.add(one.index);
     const parts = versions.get(one.version);
     if (parts) parts.push(one);
     else versions.set(one.version, [one]);
   }
-  return [...versions.values()].flatMap((parts) => split(parts) ?? partial(followed, parts) ?? []);
+  return [...versions.values()].flatMap(
+    (parts) => findSplit(parts) ?? findPartial(watch, parts) ?? [],
+  );
 }
 
-function split([first, ...others]: readonly SeenChange[]): WatchBreach | null {
+function findSplit([first, ...others]: readonly ReceivedChange[]): WatchViolation | null {
   const later = others.find(({ response }) => response !== first?.response);
   if (!first || !later) return null;
   const parts = `${first.key} in one and ${later.key} in another`;
-  const words = `${later.watcher} was told of version ${later.version} in two responses, ${parts}`;
-  return breach('atomic', { about: later, by: later, with: [first.event] }, words);
+  const text = `${later.watcher} received version ${later.version} in two responses, ${parts}`;
+  return createViolation('atomic', { about: later, by: later, with: [first.event] }, text);
 }
 
-function partial(followed: FollowedWatch, parts: readonly SeenChange[]): WatchBreach | null {
+function findPartial(watch: AlignedWatch, parts: readonly ReceivedChange[]): WatchViolation | null {
   const last = parts.at(-1);
   if (!last) return null;
-  const missing = firstMissing(followed, parts, last.version);
+  const missing = firstMissing(watch, parts, last.version);
   if (!missing) return null;
-  const half = `${named(last)} without ${missing.key}, which changed with it`;
-  return breach(
+  const half = `${formatVersion(last)} without ${missing.key}, which changed with it`;
+  return createViolation(
     'atomic',
     { about: missing, by: last, with: [missing.event] },
-    `${last.watcher} was told of ${half}`,
+    `${last.watcher} received ${half}`,
   );
 }
 
 function firstMissing(
-  followed: FollowedWatch,
-  parts: readonly SeenChange[],
+  watch: AlignedWatch,
+  parts: readonly ReceivedChange[],
   version: number,
 ): StoreChange | undefined {
-  const { asked } = followed;
-  const [from, end] = [firstFrom(asked, version), firstAfter(followed, version)];
+  const { matching } = watch;
+  const [from, end] = [lowerBound(matching, version), firstAfter(watch, version)];
   if (end - from === parts.length) return undefined;
-  const places = new Set(parts.map(({ place }) => place));
-  return asked.slice(from, end).find((_, index) => !places.has(from + index));
+  const indexes = new Set(parts.map(({ index }) => index));
+  return matching.slice(from, end).find((_, index) => !indexes.has(from + index));
 }

@@ -1,28 +1,32 @@
-/** One event of a recording's file, with everything that the file leaves to be understood. */
+/** Conversion of a recording's event to a trace event, with omitted fields filled in. */
 import { canonical, type Json } from '../../base/json.ts';
 import type { Instant } from '../../base/time.ts';
 import type { EventKind, TraceEvent } from '../../trace/event.ts';
 import type { Fields } from '../../base/fields.ts';
-import type { Defaults, Inherited } from './defaults.ts';
+import type { Defaults, InheritedFields } from './defaults.ts';
 
-/** Where it is in the order of events. */
-export interface Placed {
+/** An event's position in the ordered trace. */
+export interface EventPosition {
   readonly index: number;
   readonly at: Instant;
-  /** The number of the event that caused it, or -1. */
+  /** Index of the event that caused this one, or -1. */
   readonly cause: number;
-  /** That event, if it is a sending or a call. */
+  /** The causing event, if it is a `send` or a `begin`. */
   readonly source: TraceEvent | undefined;
 }
 
-export function completeEvent(fields: Fields, placed: Placed, defaults: Defaults): TraceEvent {
-  const { index, at, cause } = placed;
+export function completeEvent(
+  fields: Fields,
+  position: EventPosition,
+  defaults: Defaults,
+): TraceEvent {
+  const { index, at, cause } = position;
   const kind = fields['kind'] as EventKind;
   const node = textOr(fields['node'], '');
-  const place = { kind, node, part: textOr(fields['part'], '') };
-  const source = defaults.sourceOf(place, placed.source);
+  const origin = { kind, node, part: textOr(fields['part'], '') };
+  const source = defaults.findSource(origin, position.source);
   const inherited = defaults.inherited(kind, source);
-  const where = {
+  const route = {
     kind,
     node,
     part: textOr(fields['part'], inherited.part),
@@ -33,32 +37,32 @@ export function completeEvent(fields: Fields, placed: Placed, defaults: Defaults
   const event = {
     index,
     at,
-    ...where,
+    ...route,
     cause,
-    n: numberOr(fields['n'], defaults.numberOf(where, source)),
+    n: numberOr(fields['n'], defaults.getSequenceNumber(route, source)),
     copy: numberOr(fields['copy'], 0),
     request: textOr(fields['request'], inherited.request),
     why: textOr(fields[kind === 'end' ? 'outcome' : 'why'], ''),
-    ...saidIn(fields, { kind, node, inherited }, defaults),
+    ...readPayload(fields, { kind, node, inherited }, defaults),
   };
-  defaults.see(event, source);
+  defaults.record(event, source);
   return event;
 }
 
-interface Said {
+interface PayloadContext {
   readonly kind: EventKind;
   readonly node: string;
-  readonly inherited: Inherited;
+  readonly inherited: InheritedFields;
 }
 
-function saidIn(
+function readPayload(
   fields: Fields,
-  { kind, node, inherited }: Said,
+  { kind, node, inherited }: PayloadContext,
   defaults: Defaults,
 ): Pick<TraceEvent, 'data' | 'text'> {
   const { key = '', args = {}, value, error, data } = fields;
   if (kind === 'begin') {
-    return withText({ process: numberOr(fields['process'], defaults.processOf(node)), key, args });
+    return withText({ process: numberOr(fields['process'], defaults.getProcess(node)), key, args });
   }
   if (kind === 'end') {
     return withText({ ...(value === undefined ? {} : { value }), ...(error ? { error } : {}) });
@@ -71,10 +75,10 @@ function withText(data: Json): Pick<TraceEvent, 'data' | 'text'> {
   return { data, text: canonical(data) };
 }
 
-function textOr(value: Json | undefined, usual: string): string {
-  return typeof value === 'string' ? value : usual;
+function textOr(value: Json | undefined, fallback: string): string {
+  return typeof value === 'string' ? value : fallback;
 }
 
-function numberOr(value: Json | undefined, usual: number): number {
-  return typeof value === 'number' ? value : usual;
+function numberOr(value: Json | undefined, fallback: number): number {
+  return typeof value === 'number' ? value : fallback;
 }

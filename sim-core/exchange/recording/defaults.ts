@@ -1,17 +1,17 @@
 /**
- * The values of fields that an event of a recording leaves out. Writer and reader both ask here,
- * event by event, so that what the one leaves out the other fills in.
+ * Defaults for the fields that an event of a recording omits. The writer and the reader both use
+ * this module, event by event, so the reader fills in exactly what the writer omits.
  */
 import { isInTransit, type EventKind, type TraceEvent } from '../../trace/event.ts';
-import { formatPlace } from '../../trace/places.ts';
+import { formatLocation } from '../../trace/locations.ts';
 
-/** What the end of a message takes from its sending, and that of an operation from its call. */
-export type Inherited = Pick<
+/** Fields that a message event inherits from its `send`, and an `end` from its `begin`. */
+export type InheritedFields = Pick<
   TraceEvent,
   'part' | 'peer' | 'peerPart' | 'type' | 'request' | 'data' | 'text'
 >;
 
-const NOTHING: Inherited = {
+const EMPTY: InheritedFields = {
   part: '',
   peer: '',
   peerPart: '',
@@ -21,49 +21,49 @@ const NOTHING: Inherited = {
   text: '',
 };
 
-/** Kinds of what happens to a message after it was sent. */
-export function isCarried(kind: EventKind): boolean {
+/** True for the kinds of event that happen to a message after it is sent. */
+export function isMessageEvent(kind: EventKind): boolean {
   return kind === 'deliver' || isInTransit(kind);
 }
 
 export class Defaults {
-  /** By node and part: its operations up to the last that has not ended. */
+  /** `begin` events by node and part, up to the last operation that has not ended. */
   private readonly begun = new Map<string, TraceEvent[]>();
   private readonly ended = new Set<number>();
-  /** How many there were of what is counted, by what it is. */
+  /** Next sequence number, by counter key. */
   private readonly counts = new Map<string, number>();
-  /** By node: operations that ended without a known outcome. */
+  /** Number of operations that ended with an unknown outcome, by node. */
   private readonly unknown = new Map<string, number>();
 
-  /** The event that this one ends: the sending of its message, the call of its operation. */
-  sourceOf(
+  /** Returns the `send` of a message event, or the `begin` of an `end`. */
+  findSource(
     { kind, node, part }: Pick<TraceEvent, 'kind' | 'node' | 'part'>,
     cause: TraceEvent | undefined,
   ): TraceEvent | null {
-    if (isCarried(kind)) return cause?.kind === 'send' ? cause : null;
+    if (isMessageEvent(kind)) return cause?.kind === 'send' ? cause : null;
     if (kind !== 'end') return null;
     if (cause?.kind === 'begin') return cause;
-    const begun = this.begun.get(formatPlace(node, part)) ?? [];
+    const begun = this.begun.get(formatLocation(node, part)) ?? [];
     while (this.ended.has(begun.at(-1)?.index ?? -1)) begun.pop();
     return begun.at(-1) ?? null;
   }
 
-  inherited(kind: EventKind, source: TraceEvent | null): Inherited {
-    if (!source) return NOTHING;
+  inherited(kind: EventKind, source: TraceEvent | null): InheritedFields {
+    if (!source) return EMPTY;
     const { type, request } = source;
-    if (kind === 'end') return { ...NOTHING, type, request };
+    if (kind === 'end') return { ...EMPTY, type, request };
     const { node: peer, part: peerPart, peerPart: part } = source;
-    const said = kind === 'delay' ? NOTHING : source;
-    return { part, peer, peerPart, type, request, data: said.data, text: said.text };
+    const payload = kind === 'delay' ? EMPTY : source;
+    return { part, peer, peerPart, type, request, data: payload.data, text: payload.text };
   }
 
-  /** Its number among those of its kind, from 0. */
-  numberOf(event: Counted, source: TraceEvent | null): number {
-    return source?.n ?? this.counts.get(countedAs(event)) ?? 0;
+  /** Returns the event's sequence number among events with the same counter key, from 0. */
+  getSequenceNumber(event: CountedFields, source: TraceEvent | null): number {
+    return source?.n ?? this.counts.get(getCounterKey(event)) ?? 0;
   }
 
-  /** A client goes on as a new process after an operation without a known outcome. */
-  processOf(node: string): number {
+  /** Returns the process number, which increases after each operation with an unknown outcome. */
+  getProcess(node: string): number {
     return this.unknown.get(node) ?? 0;
   }
 
@@ -73,37 +73,37 @@ export class Defaults {
     return begun.filter(({ index }) => !this.ended.has(index)).sort((a, b) => a.index - b.index);
   }
 
-  /** Takes an event in, once it is complete. */
-  see(event: TraceEvent, source: TraceEvent | null): void {
+  /** Records a completed event. */
+  record(event: TraceEvent, source: TraceEvent | null): void {
     const { kind, node, why, n } = event;
-    const counted = countedAs(event);
-    if (counted !== '') this.counts.set(counted, n + 1);
+    const counterKey = getCounterKey(event);
+    if (counterKey !== '') this.counts.set(counterKey, n + 1);
     if (kind === 'begin') this.begin(event);
     if (kind !== 'end') return;
-    if (why === 'info') this.unknown.set(node, this.processOf(node) + 1);
+    if (why === 'info') this.unknown.set(node, this.getProcess(node) + 1);
     if (source) this.ended.add(source.index);
   }
 
   private begin(event: TraceEvent): void {
-    const place = formatPlace(event.node, event.part);
-    const begun = this.begun.get(place);
+    const key = formatLocation(event.node, event.part);
+    const begun = this.begun.get(key);
     if (begun) begun.push(event);
-    else this.begun.set(place, [event]);
+    else this.begun.set(key, [event]);
   }
 }
 
-type Counted = Pick<TraceEvent, 'kind' | 'node' | 'part' | 'peer' | 'peerPart' | 'type'>;
+type CountedFields = Pick<TraceEvent, 'kind' | 'node' | 'part' | 'peer' | 'peerPart' | 'type'>;
 
-/** Events with the same key are numbered one by one; '' for those that are not numbered. */
-function countedAs({ kind, node, part, peer, peerPart, type }: Counted): string {
+/** Returns the key of the counter that numbers this event, or '' if the event is not numbered. */
+function getCounterKey({ kind, node, part, peer, peerPart, type }: CountedFields): string {
   switch (kind) {
     case 'send':
-      return `send ${formatPlace(node, formatPlace(peer, type))}`;
+      return `send ${formatLocation(node, formatLocation(peer, type))}`;
     case 'begin':
       return `begin ${node}`;
     case 'timerSet':
     case 'take':
-      return `${kind} ${formatPlace(node, part)}/${peerPart}/${type}`;
+      return `${kind} ${formatLocation(node, part)}/${peerPart}/${type}`;
     default:
       return '';
   }

@@ -1,23 +1,23 @@
-/** A run of a lesson as a recording: what is left of the lesson is what a viewer needs of it. */
+/** Conversion of a lesson's run to a recording. Only the lesson data needed for display is kept. */
 import type { Verdict } from '../../checkers/claim.ts';
-import type { Measured } from '../../checkers/measure.ts';
-import type { Lesson } from '../../run/lesson.ts';
-import { isObservation } from '../../run/observation.ts';
-import type { LinkKind } from '../../run/spec.ts';
+import type { Measurement } from '../../checkers/measure.ts';
+import type { Lesson } from '../../lesson/lesson.ts';
+import { isObservation } from '../../lesson/observation.ts';
+import type { LinkKind } from '../../spec/spec.ts';
 import type { TraceData } from '../../trace/columns.ts';
 import type { RecordedVerdict, Recording } from './recording.ts';
 
-/** A run that was recorded, with its lesson. */
+/** A recorded run, with its lesson. */
 export interface LessonRun {
   readonly lesson: Pick<Lesson, 'title' | 'claims' | 'variants'>;
   readonly spec: { readonly variant: string };
   readonly links: LinkKind;
   readonly trace: TraceData;
   readonly verdicts: readonly Verdict[];
-  readonly measured: readonly Measured[];
+  readonly measured: readonly Measurement[];
 }
 
-export function recordingOfRun(run: LessonRun): Recording {
+export function toRecording(run: LessonRun): Recording {
   const { lesson, spec, links, trace, verdicts, measured } = run;
   const variant = lesson.variants.find(({ id }) => id === spec.variant);
   return {
@@ -25,22 +25,24 @@ export function recordingOfRun(run: LessonRun): Recording {
     links,
     begins: 0,
     trace,
-    verdicts: verdicts.map((verdict) => recorded(verdict, run)),
+    verdicts: verdicts.map((verdict) => toRecordedVerdict(verdict, run)),
     measured,
     notices: [],
   };
 }
 
-function recorded(verdict: Verdict, { lesson, spec }: LessonRun): RecordedVerdict {
+function toRecordedVerdict(verdict: Verdict, { lesson, spec }: LessonRun): RecordedVerdict {
   const { claim, kind, outcome, premises } = verdict;
-  const known = lesson.claims.find(({ name }) => name === claim);
-  const sign = known?.conflict;
+  const definition = lesson.claims.find(({ name }) => name === claim);
+  const conflictRule = definition?.conflict;
   const expected = lesson.variants.find(({ id }) => id === spec.variant)?.expect[claim];
-  const isHoped = kind === 'eventually' && expected?.is !== 'holds';
+  const isOptional = kind === 'eventually' && expected?.is !== 'holds';
   return {
     ...verdict,
-    ...(known ? { promise: known.sentence, source: known.source } : {}),
-    ...(sign && sign.when === outcome && premises > 0 ? { conflict: sign.is } : {}),
-    ...(isHoped || isObservation(lesson, spec.variant, claim) ? { hoped: true as const } : {}),
+    ...(definition ? { promise: definition.sentence, source: definition.source } : {}),
+    ...(conflictRule && conflictRule.when === outcome && premises > 0
+      ? { conflict: conflictRule.is }
+      : {}),
+    ...(isOptional || isObservation(lesson, spec.variant, claim) ? { hoped: true as const } : {}),
   };
 }

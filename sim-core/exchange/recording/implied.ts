@@ -1,74 +1,74 @@
 /**
- * What a log leaves to be understood. Who logs what is sent and received seldom logs what is not:
+ * Implied events. Logs record sends and receipts, but rarely losses or duplicates.
  *
- *     m1 is sent, and nothing more is said of it      it was lost, when it would have been due
- *     m1 is received twice                            the network made a copy
+ *     m1 is sent and never mentioned again            it was lost, at the time it was due
+ *     m1 is received twice                            the network duplicated it
  */
-import { count } from '../../base/numbers-in-words.ts';
+import { count } from '../../base/format.ts';
 import type { Micros } from '../../base/time.ts';
 import type { Fields } from '../../base/fields.ts';
 import { compareEvents, type Log } from './log.ts';
 import type { Notices } from './notices.ts';
 
-/** @param ends when the log does: what was sent shortly before may still be underway */
+/** @param ends end time of the log; messages sent shortly before may still be in flight */
 export function addImplied(log: Log, ends: Micros, notices: Notices): void {
   const { times } = log;
-  const receipts = receiptsOf(log);
-  const due = usualLatency(times, receipts);
+  const receipts = collectReceipts(log);
+  const due = medianLatency(times, receipts);
   let lost = 0;
   receipts.first.forEach((received, sent) => {
     if (received !== NONE || times[sent]! + due > ends) return;
     add(log, { kind: 'lose', at: times[sent]! + due }, sent);
     lost++;
   });
-  for (const [sent, received] of receipts.again) addCopies(log, sent, received);
+  for (const [sent, received] of receipts.repeats) addCopies(log, sent, received);
   if (lost === 0) return;
   const messages = `${count(lost, 'message')} ${lost === 1 ? 'was' : 'were'}`;
-  notices.add(`${messages} sent and never received: shown as lost.`);
+  notices.add(`${messages} sent but never received, and shown as lost.`);
 }
 
-/** By sending, the events at which the message arrived or was lost. */
+/** Delivery and loss events, indexed by `send` event. */
 interface Receipts {
-  /** `NONE`, or the first in the file; `NO_MESSAGE` for other events. */
+  /** The first receipt in the file, or `NONE`. `NO_MESSAGE` for events other than sends. */
   readonly first: Int32Array;
-  /** All, where there are several. */
-  readonly again: ReadonlyMap<number, readonly number[]>;
+  /** All receipts of the messages that have more than one. */
+  readonly repeats: ReadonlyMap<number, readonly number[]>;
 }
 
 const NONE = -1;
-/** Or one of which the log tells by itself that it has no end. */
+/** Also marks a message that the log declares to be still in flight. */
 const NO_MESSAGE = -2;
 
-function receiptsOf({ events, causes }: Log): Receipts {
-  const again = new Map<number, number[]>();
-  const first = Int32Array.from(events, ({ kind, underway }) => {
-    return kind === 'send' && underway !== true ? NONE : NO_MESSAGE;
+function collectReceipts({ events, causes }: Log): Receipts {
+  const repeats = new Map<number, number[]>();
+  const first = Int32Array.from(events, ({ kind, underway: inFlight }) => {
+    return kind === 'send' && inFlight !== true ? NONE : NO_MESSAGE;
   });
   events.forEach(({ kind, copy = 0 }, event) => {
     if ((kind !== 'deliver' && kind !== 'lose') || copy !== 0) return;
     const sent = causes[event] ?? -1;
     const before = first[sent] ?? NO_MESSAGE;
-    const others = again.get(sent);
+    const others = repeats.get(sent);
     if (before === NONE) first[sent] = event;
     else if (others) others.push(event);
-    else if (before !== NO_MESSAGE) again.set(sent, [before, event]);
+    else if (before !== NO_MESSAGE) repeats.set(sent, [before, event]);
   });
-  return { first, again };
+  return { first, repeats };
 }
 
-/** Half of the messages that arrived took no longer. */
-function usualLatency(times: readonly Micros[], { first }: Receipts): Micros {
-  const took = new Float64Array(first.length);
+/** Returns the median latency of the messages that arrived. */
+function medianLatency(times: readonly Micros[], { first }: Receipts): Micros {
+  const latencies = new Float64Array(first.length);
   let arrived = 0;
   first.forEach((received, sent) => {
-    if (received >= 0) took[arrived++] = times[received]! - times[sent]!;
+    if (received >= 0) latencies[arrived++] = times[received]! - times[sent]!;
   });
-  return Math.max(0, took.subarray(0, arrived).sort()[arrived >> 1] ?? 0);
+  return Math.max(0, latencies.subarray(0, arrived).sort()[arrived >> 1] ?? 0);
 }
 
 function addCopies(log: Log, sent: number, received: readonly number[]): void {
-  const [first = -1, ...again] = received.toSorted((a, b) => compareEvents(log, a, b));
-  again.forEach((event, number) => {
+  const [first = -1, ...repeats] = received.toSorted((a, b) => compareEvents(log, a, b));
+  repeats.forEach((event, number) => {
     const copy = number + 1;
     const copied = add(log, { kind: 'duplicate', at: log.times[first]!, copy }, sent);
     log.after.set(copied, first);
@@ -77,7 +77,7 @@ function addCopies(log: Log, sent: number, received: readonly number[]): void {
   });
 }
 
-/** An event at the receiver's. */
+/** Appends an event on the receiving node. */
 function add(log: Log, event: Fields & { readonly at: Micros }, sent: number): number {
   log.causes.push(sent);
   log.times.push(event.at);

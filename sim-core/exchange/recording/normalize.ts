@@ -2,12 +2,12 @@
  * Alternative spellings in a recording, converted before validation: null for an absent field, a
  * number as text, and an integer where a name is expected. Values such as `data` stay unchanged.
  */
-import { asWhole, isObject, type Fields } from '../../base/fields.ts';
+import { coerceInteger, isObject, type Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import type { EventKind } from '../../trace/event.ts';
 import { normalizeFault } from './faults.ts';
 import type { Kind } from './kinds.ts';
-import { EVENTS, FACTS, HEAD, PART_STATE, type Shape } from './shapes.ts';
+import { EVENTS, FACTS, HEADER, PART_STATE, type Shape } from './shapes.ts';
 
 /** Returns the value itself if it needs no change, or is not an object. */
 export function normalize({ fields: kinds }: Pick<Shape, 'fields'>, value: Json): Json {
@@ -24,9 +24,9 @@ export function normalize({ fields: kinds }: Pick<Shape, 'fields'>, value: Json)
   return normal ?? value;
 }
 
-export function normalizeHead(head: Json): Json {
+export function normalizeHeader(head: Json): Json {
   return isObject(head) && head['version'] !== undefined
-    ? normalize(HEAD, { ...head, version: asWhole(head['version']) })
+    ? normalize(HEADER, { ...head, version: coerceInteger(head['version']) })
     : head;
 }
 
@@ -45,8 +45,9 @@ function findShape(event: Json): Shape | undefined {
 }
 
 /**
- * Null has a meaning in `data`, `state` and `disk`: it clears them. But a program that writes null
- * where it has no meaning writes it for every absent field, and so for these three too.
+ * True if the event has null in a field where null has no meaning. Such a file pads absent fields
+ * with null. Null in `data`, `state` and `disk` then also means absent, although it normally clears
+ * the value.
  */
 function hasNullPadding(event: Json): boolean {
   const kinds = findShape(event)?.fields;
@@ -59,7 +60,7 @@ function hasNullPadding(event: Json): boolean {
   return event['node'] === undefined && (event['state'] === null || event['disk'] === null);
 }
 
-/** The `value` of an `end` stays: an operation can return null. */
+/** Drops null fields. The `value` of a successful `end` stays, because null is a valid result. */
 function omitNulls(event: Fields): Fields {
   const isPresent = ([field, value]: readonly [string, Json]): boolean =>
     value !== null || (field === 'value' && event['outcome'] === 'ok');
@@ -79,10 +80,10 @@ function normalizeData({ kind, type }: Fields, data: Fields): Json {
   if (kind !== 'fact') return normalizeFault(kind as EventKind, data);
   const fields = FACT_FIELDS.get(String(type));
   if (!fields) return data;
-  // A fact may have fields of its own, and they are shown as they are.
-  const own = Object.entries(data).filter(([field]) => !Object.hasOwn(fields, field));
+  // A fact may have custom fields, which are shown unchanged.
+  const customFields = Object.entries(data).filter(([field]) => !Object.hasOwn(fields, field));
   const normal = normalize({ fields }, data);
-  return normal === data ? data : { ...(normal as Fields), ...Object.fromEntries(own) };
+  return normal === data ? data : { ...(normal as Fields), ...Object.fromEntries(customFields) };
 }
 
 /** `FACTS` without the question marks of optional fields. */

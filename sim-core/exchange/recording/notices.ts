@@ -1,8 +1,5 @@
-/**
- * What was ignored in a file, and what was mended, in sentences for its author. Each thing is said
- * once, however often it occurs.
- */
-import { count } from '../../base/numbers-in-words.ts';
+/** Notices about input that was ignored or repaired. Repeated notices are reported once. */
+import { count } from '../../base/format.ts';
 
 export class Notices {
   private readonly ignored = new Map<string, { readonly where: string; times: number }>();
@@ -12,14 +9,14 @@ export class Notices {
   ignore(where: string, field: string): void {
     const known = this.ignored.get(field);
     if (known) known.times++;
-    else if (this.ignored.size < MOST) this.ignored.set(field, { where, times: 1 });
+    else if (this.ignored.size < MAX_IGNORED_FIELDS) this.ignored.set(field, { where, times: 1 });
   }
 
-  add(sentence: string): void {
-    this.others.push(sentence);
+  add(message: string): void {
+    this.others.push(message);
   }
 
-  sentences(): readonly string[] {
+  messages(): readonly string[] {
     const fields = [...this.ignored].map(([field, { where, times }]) => {
       const others = times === 1 ? '' : `, here and in ${count(times - 1, 'other place')}`;
       return `${where}: ${field}${/[.?]$/.test(field) ? '' : '.'} It is ignored${others}.`;
@@ -28,5 +25,5 @@ export class Notices {
   }
 }
 
-/** Enough to see what is wrong. */
-const MOST = 8;
+/** Maximum number of distinct ignored fields to report. */
+const MAX_IGNORED_FIELDS = 8;

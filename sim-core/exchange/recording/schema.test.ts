@@ -1,7 +1,7 @@
 /**
- * `docs/recording-format.md` and `docs/recording.schema.json` say what the reader does. The schema
- * is its own expectation: `vitest -u` writes it anew, out of the reader's shapes and of what the
- * page says of each field.
+ * Checks `docs/recording-format.md` and `docs/recording.schema.json` against the reader. The schema
+ * is a file snapshot: `vitest -u` regenerates it from the reader's shapes and the field
+ * descriptions in the manual.
  */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -10,22 +10,31 @@ import { format } from 'oxfmt';
 import { describe, expect, it, test } from 'vitest';
 import { fromJSONSchema } from 'zod';
 import type { Json } from '../../base/json.ts';
-import { timeWords } from '../../base/time.ts';
-import { fileOf, opened } from '../../testing/recording-file.ts';
+import { formatTime } from '../../base/time.ts';
+import { buildRecordingFile, openRecording } from '../../testing/recording-file.ts';
 import { openTrace } from '../../trace/trace.ts';
 import type { EventKind } from '../../trace/event.ts';
-import { DEEPEST } from '../../base/json-text.ts';
+import { MAX_DEPTH } from '../../base/json-text.ts';
 import type { Kind } from './kinds.ts';
 import { readRecording } from './read.ts';
 import {
-  LARGEST_RECORDING,
-  LONGEST,
-  MOST_EVENTS,
-  MOST_NODES,
-  MOST_PARTS,
-  MOST_VARIABLES,
+  MAX_RECORDING_BYTES,
+  MAX_DURATION,
+  MAX_EVENTS,
+  MAX_NODES,
+  MAX_PARTS,
+  MAX_VARIABLES,
 } from './recording.ts';
-import { EVENTS, FACTS, HEAD, LANE, MEASURED, PART_STATE, VERDICT, type Shape } from './shapes.ts';
+import {
+  EVENTS,
+  FACTS,
+  HEADER,
+  LANE,
+  MEASURED,
+  PART_STATE,
+  VERDICT,
+  type Shape,
+} from './shapes.ts';
 import { writeRecording } from './write.ts';
 
 type Schema = { readonly [keyword: string]: Json };
@@ -33,87 +42,88 @@ type Schema = { readonly [keyword: string]: Json };
 const docs = (name: string) => new URL(`../../../docs/${name}`, import.meta.url);
 const page = readFileSync(docs('recording-format.md'), 'utf8');
 const [inFile = [], inNode = [], inEvent = [], ofCall = [], ofState = [], inVerdict = []] =
-  tablesUnder('field');
+  findTables('field');
 
-describe('the page', () => {
-  it('begins with a recording that opens', () => {
+describe('the manual', () => {
+  it('starts with a valid recording', () => {
     const example = /```json\n([\s\S]*?)```/.exec(page)?.[1] ?? '';
-    const { trace, notices } = opened(example);
+    const { trace, notices } = openRecording(example);
     expect(notices).toEqual([]);
     expect(openTrace(trace).event(1)).toMatchObject({ kind: 'deliver', peer: 'client', at: 850 });
   });
 
   it.each([
-    ['a recording', inFile, HEAD.fields],
+    ['a recording', inFile, HEADER.fields],
     ['a node', inNode, LANE.fields],
     ['an event', [...inEvent, ...ofCall, ...ofState], eventFields()],
     ['a verdict', inVerdict, VERDICT.fields],
-  ])('has every field of %s', (_, rows, fields) => {
+  ])('lists every field of %s', (_, rows, fields) => {
     expect(rows.map(([field]) => field).sort()).toEqual(Object.keys(fields).map(code).sort());
   });
 
-  it('says what events of each kind need', () => {
-    const rows = tablesUnder('kind').flat();
+  it('lists the required fields of each event kind', () => {
+    const rows = findTables('kind').flat();
     expect(rows.map(([kind]) => kind).sort()).toEqual([...EVENTS.keys()].map(code).sort());
-    for (const [kind, { needs }] of EVENTS) {
+    for (const [kind, { required }] of EVENTS) {
       const needed = rows.find(([name]) => name === code(kind))?.at(-1) ?? '';
-      const own = needs.filter((field) => !['at', 'kind', 'node'].includes(field));
-      const hasNode = needs.includes('node');
+      const kindFields = required.filter((field) => !['at', 'kind', 'node'].includes(field));
+      const hasNode = required.includes('node');
       expect([kind, needed.includes('no `node`') || needed === 'the same']).toEqual([
         kind,
         !hasNode || needed === 'the same',
       ]);
-      if (needed !== 'the same') for (const field of own) expect(needed).toContain(code(field));
+      if (needed !== 'the same')
+        for (const field of kindFields) expect(needed).toContain(code(field));
     }
   });
 
-  it('has the facts that are known', () => {
-    const rows = tablesUnder('type').flat();
+  it('lists the known facts', () => {
+    const rows = findTables('type').flat();
     const known = Object.entries(FACTS).map(([name, fields]) => {
-      const said = Object.entries<Kind>(fields).map(
-        ([field, kind]) => `${code(field)}: ${inAWord(kind)}`,
+      const described = Object.entries<Kind>(fields).map(
+        ([field, kind]) => `${code(field)}: ${describeKind(kind)}`,
       );
-      return [code(name), said.join(', ')];
+      return [code(name), described.join(', ')];
     });
     expect(rows.map((row) => row.slice(0, 2))).toEqual(known);
   });
 
-  it('has the limits that hold', () => {
+  it('states the current limits', () => {
     const limits = new Map(
-      tablesUnder('of')
+      findTables('quantity')
         .flat()
         .map(([of = '', limit = '']) => [of, limit]),
     );
-    const grouped = (number: number) => String(number).replace(/\B(?=(\d{3})+$)/g, ' ');
-    expect(limits.get('a file')).toBe(`${grouped(LARGEST_RECORDING)} bytes`);
-    expect(limits.get('events')).toBe(grouped(MOST_EVENTS));
-    expect(limits.get('nodes')).toContain(`${MOST_NODES}, `);
-    expect(limits.get('parts of a node')).toBe(
-      `${grouped(MOST_PARTS)} at a time, each with up to ${MOST_VARIABLES} ${code('variables')}`,
+    const grouped = (number: number) => String(number).replace(/\B(?=(\d{3})+$)/g, ',');
+    expect(limits.get('file size')).toBe(`${grouped(MAX_RECORDING_BYTES)} bytes`);
+    expect(limits.get('events')).toBe(grouped(MAX_EVENTS));
+    expect(limits.get('nodes')).toContain(`${MAX_NODES}, `);
+    expect(limits.get('parts per node')).toBe(
+      `${grouped(MAX_PARTS)} at a time, each with up to ${MAX_VARIABLES} ${code('variables')}`,
     );
-    expect(timeWords(LONGEST)).toBe('4294.967295 s');
-    expect(limits.get('time from beginning to end')).toBe('4294 s, or 1 h 11 min');
-    expect(limits.get('lists and objects within each other')).toBe(String(DEEPEST));
+    expect(formatTime(MAX_DURATION)).toBe('4294.967295 s');
+    expect(limits.get('duration')).toBe('4294 s, or 1 h 11 min');
+    expect(limits.get('nesting depth of lists and objects')).toBe(String(MAX_DEPTH));
   });
 });
 
-test('the schema is that of the reader', async () => {
-  const written = JSON.stringify(wholeSchema());
+test('the schema matches the reader', async () => {
+  const written = JSON.stringify(buildSchema());
   const { code } = await format('schema.json', written, { printWidth: 100 });
   await expect(code).toMatchFileSnapshot(fileURLToPath(docs('recording.schema.json')));
 });
 
 describe('the schema accepts', () => {
-  const schema = fromJSONSchema(wholeSchema());
+  const schema = fromJSONSchema(buildSchema());
   const accepts = (text: string) => schema.safeParse(JSON.parse(text)).success;
   const example = readFileSync(docs('recording-etcd.json'), 'utf8');
 
-  it('the example, and what is written of it', () => {
-    const text = writeRecording(opened(example));
+  it('the example, before and after a round trip', () => {
+    const text = writeRecording(openRecording(example));
     expect([accepts(example), text.ok && accepts(text.value)]).toEqual([true, true]);
   });
 
-  it('all that the reader does, a value changed or left out', () => {
+  it('everything that the reader accepts when a value is changed or omitted', () => {
     const whole = JSON.parse(example) as { readonly events: readonly object[] };
     const values = fc.constantFrom<Json | undefined>(
       undefined,
@@ -126,7 +136,7 @@ describe('the schema accepts', () => {
       {},
       [],
     );
-    let refused = 0;
+    let rejected = 0;
     fc.assert(
       fc.property(fc.nat(), fc.nat(), values, (event, field, value) => {
         const { events } = whole;
@@ -137,44 +147,44 @@ describe('the schema accepts', () => {
         const text = JSON.stringify({ ...whole, events: others });
         const isAccepted = accepts(text);
         if (readRecording(text).ok) expect([changed, isAccepted]).toEqual([changed, true]);
-        if (!isAccepted) refused++;
+        if (!isAccepted) rejected++;
       }),
       { numRuns: 300 },
     );
-    expect(refused).toBeGreaterThan(50);
+    expect(rejected).toBeGreaterThan(50);
   });
 
-  it('no event without its time, or of a kind that there is not', () => {
+  it('no event without a time or with an unknown kind', () => {
     const bad = [{ kind: 'heal' }, { at: 1, kind: 'heel' }, { at: 1, kind: 'note' }, 7];
-    expect(bad.map((event) => accepts(fileOf([event])))).toEqual(bad.map(() => false));
+    expect(bad.map((event) => accepts(buildRecordingFile([event])))).toEqual(bad.map(() => false));
   });
 });
 
-// The schema, out of shapes and tables.
+// Generates the schema from the shapes and the manual's tables.
 
-function wholeSchema(): Schema {
-  const { nodes, verdicts, measured, events, ...head } = propertiesOf(HEAD, inFile);
+function buildSchema(): Schema {
+  const { nodes, verdicts, measured, events, ...head } = propertySchemas(HEADER, inFile);
   const lane = {
-    anyOf: [LANE.fields['name']!.schema, { type: 'integer' }, objectOf(LANE, inNode)],
+    anyOf: [LANE.fields['name']!.schema, { type: 'integer' }, objectSchema(LANE, inNode)],
   };
   return {
     $schema: 'https://json-schema.org/draft/2020-12/schema',
     title: 'Lightcone recording, version 1',
     type: 'object',
-    required: HEAD.needs,
+    required: HEADER.required,
     properties: {
       ...head,
       nodes: { ...nodes, items: lane },
-      verdicts: { ...verdicts, items: objectOf(VERDICT, inVerdict) },
-      measured: { ...measured, items: objectOf(MEASURED, []) },
+      verdicts: { ...verdicts, items: objectSchema(VERDICT, inVerdict) },
+      measured: { ...measured, items: objectSchema(MEASURED, []) },
       events: { ...events, items: { $ref: '#/$defs/event' } },
     },
-    $defs: { event: eventSchema(), part: objectOf(PART_STATE, ofState), wall: WALL },
+    $defs: { event: eventSchema(), part: objectSchema(PART_STATE, ofState), wall: PARTITION },
   };
 }
 
 function eventSchema(): Schema {
-  const properties = propertiesOf({ fields: eventFields(), needs: ['at', 'kind'] }, [
+  const properties = propertySchemas({ fields: eventFields(), required: ['at', 'kind'] }, [
     ...inEvent,
     ...ofCall,
     ...ofState,
@@ -184,10 +194,10 @@ function eventSchema(): Schema {
     type: 'object',
     required: ['at', 'kind'],
     properties: { ...properties, states: { ...properties['states'], additionalProperties: part } },
-    anyOf: [...kindsByNeed()].map(([need, kinds]) => {
+    anyOf: [...groupKinds()].map(([need, kinds]) => {
       const required = need.split(' ').slice(2);
-      const data = WALLED[kinds[0] ?? 'note'];
-      // Some validators ask only for those that are properties, too.
+      const data = PARTITION_DATA[kinds[0] ?? 'note'];
+      // Some validators enforce `required` only for fields that are also listed in `properties`.
       const needed = Object.fromEntries(required.map((field) => [field, true]));
       return {
         type: 'object',
@@ -198,12 +208,12 @@ function eventSchema(): Schema {
   };
 }
 
-/** Kinds that need the same stand together. */
-function kindsByNeed(): ReadonlyMap<string, readonly EventKind[]> {
+/** Groups the event kinds that have the same required fields. */
+function groupKinds(): ReadonlyMap<string, readonly EventKind[]> {
   const groups = new Map<string, readonly EventKind[]>();
-  for (const [kind, { needs }] of EVENTS) {
-    // Those with data of their own stand alone.
-    const need = `${kind in WALLED ? kind : 'any'} ${needs.slice(1).join(' ')}`;
+  for (const [kind, { required }] of EVENTS) {
+    // A kind with its own data schema forms its own group.
+    const need = `${kind in PARTITION_DATA ? kind : 'any'} ${required.slice(1).join(' ')}`;
     groups.set(need, [...(groups.get(need) ?? []), kind]);
   }
   return groups;
@@ -213,7 +223,7 @@ const NAME = { type: ['string', 'integer'] };
 const NAMES = { type: 'array', items: NAME };
 const GROUPS = { type: 'array', items: NAMES, minItems: 2 };
 
-const WALL: Schema = {
+const PARTITION: Schema = {
   anyOf: Object.entries<Schema>({
     groups: { groups: GROUPS },
     isolate: { node: NAME },
@@ -227,17 +237,23 @@ const WALL: Schema = {
   })),
 };
 
-const WALLED: { readonly [Kind in EventKind]?: Schema } = {
+const PARTITION_DATA: { readonly [Kind in EventKind]?: Schema } = {
   partition: { $ref: '#/$defs/wall' },
   heal: { anyOf: [{ $ref: '#/$defs/wall' }, { type: 'null' }] },
 };
 
-function objectOf({ fields, needs }: Shape, rows: readonly Row[]): Schema {
+function objectSchema({ fields, required: needs }: Shape, rows: readonly Row[]): Schema {
   const required = needs.length === 0 ? {} : { required: needs };
-  return { type: 'object', ...required, properties: propertiesOf({ fields, needs }, rows) };
+  return {
+    type: 'object',
+    ...required,
+    properties: propertySchemas({ fields, required: needs }, rows),
+  };
 }
 
-/** The schema of a kind, with its alternative spelling, and with null if the field is optional. */
+/**
+ * Returns the schema of a kind, plus its alternative spelling, plus null if the field is optional.
+ */
 function widen({ schema, alternative, is }: Kind, isNeeded: boolean): Schema {
   const others = [
     ...(alternative ? [alternative.schema] : []),
@@ -249,29 +265,29 @@ function widen({ schema, alternative, is }: Kind, isNeeded: boolean): Schema {
   return isSimple ? { ...schema, type: types } : { anyOf: [schema, ...others] };
 }
 
-function propertiesOf(
-  { fields, needs }: Omit<Shape, 'what'>,
+function propertySchemas(
+  { fields, required }: Omit<Shape, 'what'>,
   rows: readonly Row[],
 ): Record<string, Schema> {
   const entries = Object.entries(fields).map(([field, kind]) => {
-    const schema = widen(kind, needs.includes(field));
+    const schema = widen(kind, required.includes(field));
     const words = rows.find(([name]) => name === code(field))?.at(-1);
-    return [field, words === undefined ? schema : { description: plain(words), ...schema }];
+    return [field, words === undefined ? schema : { description: stripMarkdown(words), ...schema }];
   });
   return Object.fromEntries(entries) as Record<string, Schema>;
 }
 
-/** Of all kinds together. */
+/** Returns the fields of all event kinds. */
 function eventFields(): Shape['fields'] {
   return Object.assign({}, ...[...EVENTS.values()].map(({ fields }) => fields)) as Shape['fields'];
 }
 
-// The page.
+// A row of a table in the manual.
 
 type Row = readonly string[];
 
-/** The rows of the tables whose first column is headed so. */
-function tablesUnder(heading: string): readonly (readonly Row[])[] {
+/** Returns the rows of each table whose first column has this heading. */
+function findTables(heading: string): readonly (readonly Row[])[] {
   const tables = page.split('\n\n').filter((paragraph) => paragraph.startsWith('|'));
   const cells = (row: string) =>
     row
@@ -286,11 +302,11 @@ function code(text: string): string {
   return `\`${text}\``;
 }
 
-function plain(text: string): string {
+function stripMarkdown(text: string): string {
   return text.replaceAll('`', '').replace(/\[([^\]]*)\]\([^)]*\)/g, '$1');
 }
 
-function inAWord({ schema }: Kind): string {
+function describeKind({ schema }: Kind): string {
   if (Array.isArray(schema['enum']))
     return schema['enum'].map((one) => code(`"${one}"`)).join(' or ');
   const words = { string: 'text', integer: 'integer', boolean: 'boolean', object: 'object' };

@@ -1,38 +1,38 @@
-/** What the objects of a recording consist of: their fields, and which of them have to be there. */
-import type { Stated } from '../../checkers/stated.ts';
+/** Shapes of the objects in a recording: their fields, and which fields are required. */
+import type { FactFields } from '../../checkers/stated.ts';
 import { EVENT_KINDS, type EventKind, type FactName } from '../../trace/event.ts';
 import {
   ANYTHING,
   COUNT,
   ID,
   listOf,
-  MOMENT,
+  TIMESTAMP,
   NAME,
   NODE,
-  NUMBER_OR_NOTHING,
+  NUMBER_OR_NULL,
   OBJECT,
-  OBJECT_OR_NOTHING,
+  OBJECT_OR_NULL,
   oneOf,
   PART,
   STATE,
-  SWITCH,
+  BOOLEAN,
   TEXT,
   type Kind,
 } from './kinds.ts';
-import { FORMAT, MOST_EVENTS, MOST_NODES, TIME_UNITS, VERSION } from './recording.ts';
+import { FORMAT, MAX_EVENTS, MAX_NODES, TIME_UNITS, VERSION } from './recording.ts';
 
 export interface Shape {
-  /** "a node", as in “a node has no field …”. */
+  /** Name for error messages: "a node", as in “a node has no field …”. */
   readonly what: string;
   readonly fields: { readonly [field: string]: Kind };
-  readonly needs: readonly string[];
+  readonly required: readonly string[];
 }
 
-const TEXTS = listOf(TEXT, 'a list of texts');
-const IDS = listOf(ID, 'a list of the ids of events');
+const TEXTS = listOf(TEXT, 'a list of strings');
+const IDS = listOf(ID, 'a list of event ids');
 const OBJECTS = listOf(OBJECT, 'a list of objects');
 
-export const HEAD: Shape = {
+export const HEADER: Shape = {
   what: 'a recording',
   fields: {
     $schema: TEXT,
@@ -45,21 +45,21 @@ export const HEAD: Shape = {
     title: NAME,
     links: oneOf(['ordered', 'unordered']),
     unit: oneOf(TIME_UNITS),
-    begins: MOMENT,
-    ends: MOMENT,
-    nodes: listOf(ANYTHING, 'a list of nodes', MOST_NODES),
+    begins: TIMESTAMP,
+    ends: TIMESTAMP,
+    nodes: listOf(ANYTHING, 'a list of nodes', MAX_NODES),
     verdicts: OBJECTS,
     measured: OBJECTS,
-    events: listOf(ANYTHING, 'a list of events', MOST_EVENTS),
+    events: listOf(ANYTHING, 'a list of events', MAX_EVENTS),
   },
-  needs: ['format', 'version', 'events'],
+  required: ['format', 'version', 'events'],
 };
 
-/** One that has nothing but a name may be just that. */
+/** A node that has only a name may also be written as that name. */
 export const LANE: Shape = {
   what: 'a node',
   fields: { name: NODE, group: NAME, parts: TEXTS, threads: TEXTS },
-  needs: ['name'],
+  required: ['name'],
 };
 
 export const VERDICT: Shape = {
@@ -74,53 +74,53 @@ export const VERDICT: Shape = {
     witness: IDS,
     premises: COUNT,
     conflict: oneOf(['silent', 'noticed', 'refused']),
-    hoped: SWITCH,
+    hoped: BOOLEAN,
     evidence: OBJECT,
   },
-  needs: ['claim', 'outcome', 'sentence'],
+  required: ['claim', 'outcome', 'sentence'],
 };
 
-/** What a picture can draw of a verdict: orders of operations, each named by its `begin`. */
+/** Evidence that the diagram can draw: orders of operations, each identified by its `begin`. */
 export const EVIDENCE: Shape = {
   what: 'the “evidence”',
   fields: { kind: oneOf(['orders']), key: TEXT, orders: OBJECTS },
-  needs: ['orders'],
+  required: ['orders'],
 };
 
 export const ORDER: Shape = {
   what: 'an order',
-  fields: { steps: OBJECTS, stuck: OBJECT_OR_NOTHING },
-  needs: ['steps'],
+  fields: { steps: OBJECTS, stuck: OBJECT_OR_NULL },
+  required: ['steps'],
 };
 
 export const ORDER_STEP: Shape = {
   what: 'a step of an order',
   fields: { begun: ID, words: TEXT, leaves: TEXT, point: ID },
-  needs: ['begun', 'words', 'leaves'],
+  required: ['begun', 'words', 'leaves'],
 };
 
-/** What cannot come next. */
+/** The operation that cannot come next in an order. */
 export const STUCK: Shape = {
-  what: 'what an order is “stuck” at',
+  what: 'the “stuck” of an order',
   fields: { begun: ID, words: TEXT, because: TEXT },
-  needs: ['begun', 'words', 'because'],
+  required: ['begun', 'words', 'because'],
 };
 
 export const MEASURED: Shape = {
   what: 'a measure',
-  fields: { name: NAME, title: NAME, unit: NAME, value: NUMBER_OR_NOTHING, otherwise: NAME },
-  needs: ['name', 'title', 'unit', 'value'],
+  fields: { name: NAME, title: NAME, unit: NAME, value: NUMBER_OR_NULL, otherwise: NAME },
+  required: ['name', 'title', 'unit', 'value'],
 };
 
-/** What can be said of a part of a node. */
+/** State fields of one part of a node. */
 export const PART_STATE: Shape = {
   what: 'the state of a part',
   fields: { state: STATE, variables: OBJECT, gone: TEXTS, disk: ANYTHING },
-  needs: [],
+  required: [],
 };
 
-const EVERY = {
-  at: MOMENT,
+const COMMON_FIELDS = {
+  at: TIMESTAMP,
   kind: oneOf(EVENT_KINDS),
   node: NODE,
   id: ID,
@@ -137,12 +137,12 @@ const EVERY = {
   timers: TEXTS,
 };
 
-const SAID = { data: ANYTHING, why: NAME };
-const CALLED = { key: TEXT, args: OBJECT, process: COUNT };
-const RETURNED = { outcome: oneOf(['ok', 'fail', 'info']), value: ANYTHING, error: TEXT };
+const PAYLOAD_FIELDS = { data: ANYTHING, why: NAME };
+const BEGIN_FIELDS = { key: TEXT, args: OBJECT, process: COUNT };
+const END_FIELDS = { outcome: oneOf(['ok', 'fail', 'info']), value: ANYTHING, error: TEXT };
 
-/** Beside `at` and `kind`. */
-const NEEDS: { readonly [Kind in EventKind]: readonly string[] } = {
+/** Required fields besides `at` and `kind`. */
+const REQUIRED_FIELDS: { readonly [Kind in EventKind]: readonly string[] } = {
   start: ['node'],
   crash: ['node'],
   restart: ['node'],
@@ -183,29 +183,39 @@ const NEEDS: { readonly [Kind in EventKind]: readonly string[] } = {
 };
 
 export const EVENTS: ReadonlyMap<EventKind, Shape> = new Map(
-  EVENT_KINDS.map((kind) => [kind, shapeOf(kind)]),
+  EVENT_KINDS.map((kind) => [kind, createShape(kind)]),
 );
 
-function shapeOf(kind: EventKind): Shape {
-  const own = { begin: CALLED, end: RETURNED, send: { ...SAID, underway: SWITCH } };
-  const fields = { ...EVERY, ...(kind in own ? own[kind as keyof typeof own] : SAID) };
-  return { what: `“${kind}”`, fields, needs: ['at', 'kind', ...NEEDS[kind]] };
+function createShape(kind: EventKind): Shape {
+  const fieldsByKind = {
+    begin: BEGIN_FIELDS,
+    end: END_FIELDS,
+    send: { ...PAYLOAD_FIELDS, underway: BOOLEAN },
+  };
+  const fields = {
+    ...COMMON_FIELDS,
+    ...(kind in fieldsByKind ? fieldsByKind[kind as keyof typeof fieldsByKind] : PAYLOAD_FIELDS),
+  };
+  return { what: `“${kind}”`, fields, required: ['at', 'kind', ...REQUIRED_FIELDS[kind]] };
 }
 
-type FactFields = {
+type FactShapes = {
   readonly [Name in FactName]: {
-    readonly [Field in keyof Stated<Name> & string as `${Field}` | `${Field}?`]?: Kind;
+    readonly [Field in keyof FactFields<Name> & string as `${Field}` | `${Field}?`]?: Kind;
   };
 };
 
-const SHARE = {
-  ...{ resource: TEXT, mode: oneOf(['shared', 'exclusive']), 'by?': TEXT, 'in?': TEXT },
+const LOCK_FIELDS = {
+  resource: TEXT,
+  mode: oneOf(['shared', 'exclusive']),
+  'by?': TEXT,
+  'in?': TEXT,
 };
 const DROPS = ['full', 'no peer', 'no subscriber', 'peer left', 'no condition', 'no call'] as const;
 const ENTRY = { index: COUNT, term: COUNT, command: ANYTHING, 'configuration?': OBJECT };
 
-/** The data of known facts. A field whose name ends in a question mark may be left out. */
-export const FACTS: FactFields = {
+/** Data fields of known facts. A field whose name ends in a question mark is optional. */
+export const FACTS: FactShapes = {
   committed: { store: TEXT, key: TEXT, version: COUNT, value: ANYTHING },
   read: { key: TEXT, version: COUNT, 'store?': TEXT },
   adopted: { store: TEXT, version: COUNT },
@@ -221,11 +231,13 @@ export const FACTS: FactFields = {
   became: { index: COUNT, state: ANYTHING },
   dropped: { to: TEXT, why: oneOf(DROPS) },
   wants: {
-    ...SHARE,
-    ...{ 'again?': SWITCH, 'behind?': oneOf(['writers', 'earlier requests']), 'pool?': SWITCH },
+    ...LOCK_FIELDS,
+    'again?': BOOLEAN,
+    'behind?': oneOf(['writers', 'earlier requests']),
+    'pool?': BOOLEAN,
   },
-  holds: SHARE,
-  releases: { ...SHARE, 'again?': SWITCH },
+  holds: LOCK_FIELDS,
+  releases: { ...LOCK_FIELDS, 'again?': BOOLEAN },
   awaits: { request: TEXT, of: TEXT, 'by?': TEXT },
   resumes: { request: TEXT, 'by?': TEXT },
   watches: {
@@ -234,7 +246,7 @@ export const FACTS: FactFields = {
     keys: OBJECT,
     after: COUNT,
     'without?': oneOf(['puts', 'removals']),
-    'pieces?': SWITCH,
+    'pieces?': BOOLEAN,
   },
   observed: {
     watcher: TEXT,
@@ -243,7 +255,7 @@ export const FACTS: FactFields = {
     value: ANYTHING,
     response: COUNT,
     'previous?': ANYTHING,
-    'creates?': SWITCH,
+    'creates?': BOOLEAN,
   },
   bookmarked: { watcher: TEXT, version: COUNT },
   believes: { about: TEXT, value: ANYTHING },

@@ -1,15 +1,15 @@
 /**
- * The times of a recording, converted to the whole microseconds of a trace. The remainder of each
- * rounding orders events within one microsecond, so rounding never changes their order.
+ * Conversion of a recording's times to the whole microseconds of a trace. The rounding remainder
+ * orders events within one microsecond, so rounding never changes their order.
  */
 import type { Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { quoted } from '../../base/quoted.ts';
-import { ok, wrong, type Result } from '../../base/result.ts';
+import { ok, err, type Result } from '../../base/result.ts';
 import type { Micros } from '../../base/time.ts';
 import { parseTimestamp, TICKS_PER_UNIT, type Timestamp } from '../timestamp.ts';
 import type { Notices } from './notices.ts';
-import type { PlaceOf } from './read-events.ts';
+import type { DescribePosition } from './read-events.ts';
 import type { TimeUnit } from './recording.ts';
 
 /** The fields of a recording's header that concern time. */
@@ -20,9 +20,9 @@ export interface TimeFields {
 }
 
 export interface Times {
-  /** By event. */
+  /** Time of each event. */
   readonly times: Micros[];
-  /** By event: the exact time minus the rounded one. Empty if nothing was rounded. */
+  /** The exact time minus the rounded time, by event. Empty if nothing was rounded. */
   readonly remainders: readonly number[];
   readonly begins: Micros | undefined;
   readonly ends: Micros | undefined;
@@ -30,13 +30,13 @@ export interface Times {
 
 /** @param events validated events, each with a timestamp in `at` */
 export function readTimes(
-  head: TimeFields,
+  header: TimeFields,
   events: readonly Fields[],
-  placeOf: PlaceOf,
+  describePosition: DescribePosition,
   notices: Notices,
 ): Result<Times> {
-  const written = [...events.map(({ at }) => at), head.begins, head.ends];
-  const unit = head.unit ?? inferUnit(written, notices);
+  const written = [...events.map(({ at }) => at), header.begins, header.ends];
+  const unit = header.unit ?? inferUnit(written, notices);
   const times: (Micros | undefined)[] = [];
   const remainders: number[] = [];
   for (const [index, time] of written.entries()) {
@@ -46,8 +46,8 @@ export function readTimes(
     }
     const [micros, remainder] = roundToMicros(parseTimestamp(time)!, unit);
     if (!Number.isSafeInteger(micros)) {
-      const place = index < events.length ? placeOf(index) : 'In the recording';
-      return wrong(`${place}: the time ${quoted(time)} is too large for the unit “${unit}”.`);
+      const position = index < events.length ? describePosition(index) : 'In the recording';
+      return err(`${position}: the time ${quoted(time)} is too large for the unit “${unit}”.`);
     }
     times.push(micros);
     while (remainders.length < index) remainders.push(0);
@@ -83,7 +83,7 @@ function roundToMicros({ ticks, isDate }: Timestamp, unit: TimeUnit): [Micros, n
   return [Number((shifted - rest) / MICROSECOND), Number(rest - MICROSECOND / 2n)];
 }
 
-/** Seconds since 1970 of the years 2001 to 2096. */
+/** The years 2001 to 2096, in seconds since 1970. */
 const [EARLIEST, LATEST] = [1e9, 4e9];
 
 const EPOCH_UNITS = [
@@ -92,25 +92,25 @@ const EPOCH_UNITS = [
 ] as const;
 
 /**
- * Safe integers are always microseconds, the format's default. Other numbers show their unit by
- * their size. Every inference and every doubt is reported.
+ * Infers the time unit. Safe integers are always microseconds, the format's default. The unit of
+ * other numbers follows from their magnitude. Every inferred or doubtful unit is reported.
  */
 function inferUnit(written: readonly (Json | undefined)[], notices: Notices): TimeUnit {
-  let [least, greatest, hasFraction] = [Infinity, -Infinity, false];
+  let [min, max, hasFraction] = [Infinity, -Infinity, false];
   for (const time of written) {
     // A date gives NaN, as does an absent field.
     const number = Number(time);
     if (Number.isNaN(number)) continue;
-    least = Math.min(least, number);
-    greatest = Math.max(greatest, number);
+    min = Math.min(min, number);
+    max = Math.max(max, number);
     hasFraction ||= !Number.isInteger(number);
   }
-  if (greatest > Number.MAX_SAFE_INTEGER) {
+  if (max > Number.MAX_SAFE_INTEGER) {
     notices.add('The times were read as nanoseconds, and are shown to the nearest microsecond.');
     return 'ns';
   }
   const epoch = EPOCH_UNITS.find(
-    ({ perSecond }) => least >= EARLIEST * perSecond && least < LATEST * perSecond,
+    ({ perSecond }) => min >= EARLIEST * perSecond && min < LATEST * perSecond,
   );
   if (epoch && hasFraction) {
     notices.add(`The times were read as ${epoch.name} since 1970. If they are not, set “unit”.`);

@@ -1,92 +1,100 @@
 /**
- * Shrinks a run whose claim is about its end, or about how long something takes. Leaving out steps
- * would prove nothing here: in any protocol an answer that is never delivered does not come, and
- * one that is kept back is slow. So the run keeps to the clock and comes to its own end, and only
- * what went wrong in it is left out, one fault, loss or delay after the other.
+ * Fault removal, for claims about the end of a run or about elapsed time. Removing steps would
+ * prove nothing for such claims, because any protocol violates them if a reply is withheld or
+ * delayed. The run therefore follows the clock to its natural end, and only its faults, losses and
+ * delays are removed, one by one.
  *
- * What the long run mends is mended in the short one too: that nothing goes on behind a wall which
- * never falls is not the failure that was found.
+ * A fault that the original run repairs is also repaired in the short run. A lack of progress
+ * behind a partition that never heals would be a different failure.
  */
-import { calmed } from '../../kernel/by-steps.ts';
+import { withoutRandomFaults } from '../../kernel/follow-steps.ts';
 import type { RunResult } from '../../run/run.ts';
-import type { Intervention } from '../../run/spec.ts';
-import { stepsIn } from '../../run/steps-in.ts';
+import type { Intervention } from '../../spec/spec.ts';
+import { extractSteps } from '../../run/extract-steps.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { Trace } from '../../trace/trace.ts';
-import { isTrouble } from './reading.ts';
-import { traceOf, type Failure, type Piece, type Trials, type Work } from './trials.ts';
+import { isPerturbed } from './readability.ts';
+import { getTrace, type Failure, type TracedStep, type Trials, type Work } from './trials.ts';
 
-export class FewerFaults {
-  /** Nothing is late, so no other variant is asked. */
+export class FaultShrinker {
+  /**
+   * Always empty. Removing faults delays no step, so there is no need to compare with the safe
+   * variants.
+   */
   readonly spared: readonly string[] = [];
 
   /**
-   * @param long the run that `best` was made of, recorded
-   * @param best at every moment the shortest so far
+   * @param original the recorded run that `best` was derived from
+   * @param best the shortest failure so far
    */
   constructor(
     private readonly trials: Trials,
-    private readonly long: RunResult,
+    private readonly original: RunResult,
     public best: Failure,
   ) {}
 
   *shrink(): Work {
-    const trace = traceOf(this.long);
-    const broken = leftBroken(trace);
-    let troubles = troublesIn(trace);
-    for (let before = Infinity; troubles.length < before;) {
-      before = troubles.length;
+    const trace = getTrace(this.original);
+    const unrepaired = findUnrepaired(trace);
+    let faults = listFaults(trace);
+    for (let before = Infinity; faults.length < before;) {
+      before = faults.length;
       for (let size = before; size >= 1; size = size > 2 ? Math.max(2, size >> 1) : size - 1) {
-        // What is small may begin anywhere: a fault and its end stand side by side.
+        // Small ranges may start anywhere, because a fault and its repair are often adjacent.
         const stride = size > 2 ? size : 1;
-        for (
-          let end = troubles.length;
-          end >= size;
-          end = Math.min(end - stride, troubles.length)
-        ) {
-          const rest = troubles.toSpliced(end - size, size);
-          if (this.attempt(rest, broken)) troubles = rest;
+        for (let end = faults.length; end >= size; end = Math.min(end - stride, faults.length)) {
+          const rest = faults.toSpliced(end - size, size);
+          if (this.attempt(rest, unrepaired)) faults = rest;
           yield;
         }
       }
     }
   }
 
-  /** Nothing of such a run can be moved. */
+  /** Does nothing, because the steps of a timed run cannot be moved. */
   *polish(): Work {}
 
-  private attempt(troubles: readonly Intervention[], broken: ReadonlySet<string>): boolean {
-    const { trials, long } = this;
-    const { interventions, ...calm } = calmed({ ...trials.whole, ...long.spec });
-    const built = { ...trials.whole, network: calm.network, script: calm.script };
-    const spec = { ...long.spec, interventions: [...interventions, ...troubles] };
-    const result = trials.run(spec, { record: true }, built);
-    if (result === null || (long.ended === 'quiet' && result.ended !== 'quiet')) return false;
-    if (![...leftBroken(traceOf(result))].every((one) => broken.has(one))) return false;
-    const failure = toItsEnd(trials, result, this.best.pieces);
+  private attempt(faults: readonly Intervention[], unrepaired: ReadonlySet<string>): boolean {
+    const { trials, original } = this;
+    const { interventions, ...faultFree } = withoutRandomFaults({
+      ...trials.whole,
+      ...original.spec,
+    });
+    const cluster = { ...trials.whole, network: faultFree.network, script: faultFree.script };
+    const spec = { ...original.spec, interventions: [...interventions, ...faults] };
+    const result = trials.run(spec, { record: true }, cluster);
+    if (result === null || (original.ended === 'quiet' && result.ended !== 'quiet')) return false;
+    if (![...findUnrepaired(getTrace(result))].every((one) => unrepaired.has(one))) return false;
+    const failure = followToEnd(trials, result, this.best.pieces);
     if (failure) this.best = failure;
     return failure !== null;
   }
 }
 
 /**
- * The run's steps as far as they are needed: to its witness if that settles it, else to a quiet
- * end, else past its witness and all that goes wrong, from where it goes on by itself.
- * @param known steps that have their origins
+ * Returns the prefix of the run's steps that the failure needs. The prefix ends at the witness if
+ * that settles the claim, or else where the run is quiescent. Failing both, it ends after the
+ * witness and all faults, and the run continues normally from there.
+ * @param known steps whose origins are known
  */
-export function toItsEnd(trials: Trials, run: RunResult, known?: readonly Piece[]): Failure | null {
-  const trace = traceOf(run);
-  const found = stepsIn(trace);
-  const origins = new Map(known?.map(({ step, origin }) => [textOf(step), origin]));
+export function followToEnd(
+  trials: Trials,
+  run: RunResult,
+  known?: readonly TracedStep[],
+): Failure | null {
+  const trace = getTrace(run);
+  const found = extractSteps(trace);
+  const origins = new Map(known?.map(({ step, origin }) => [getStepKey(step), origin]));
   const last = Math.max(...(run.verdicts[0]?.witness ?? []));
   const pieces = found.map(({ step, event }) => {
-    return { step, origin: known ? (origins.get(textOf(step)) ?? -1) : event };
+    return { step, origin: known ? (origins.get(getStepKey(step)) ?? -1) : event };
   });
-  const shown = found.filter(({ event }) => event <= last).length;
-  const troubled = pieces.findLastIndex(({ step }) => isTrouble(step)) + 1;
-  // What has not happened is seen at the very end: that is no reason to list all before it.
-  const needed = Math.max(troubled, shown < pieces.length ? shown : 0);
-  const stopped = trials.needsTime ? trials.follow(run.spec, pieces.slice(0, shown)) : null;
+  const witnessed = found.filter(({ event }) => event <= last).length;
+  const throughLastFault = pieces.findLastIndex(({ step }) => isPerturbed(step)) + 1;
+  // If the violation is that an event never occurs, the witness is the run's last event. The steps
+  // before it then need not all be listed.
+  const needed = Math.max(throughLastFault, witnessed < pieces.length ? witnessed : 0);
+  const stopped = trials.needsTime ? trials.follow(run.spec, pieces.slice(0, witnessed)) : null;
   if (stopped && trials.follow(run.spec, stopped.pieces, 'goes on')) return stopped;
   return (
     (run.ended === 'quiet' ? trials.follow(run.spec, pieces, 'quiet') : null) ??
@@ -94,60 +102,83 @@ export function toItsEnd(trials: Trials, run: RunResult, known?: readonly Piece[
   );
 }
 
-function textOf(step: Piece['step']): string {
+function getStepKey(step: TracedStep['step']): string {
   return 'take' in step ? step.take : `${step.fault.type} ${step.at}`;
 }
 
-/** All that went wrong in a run, by script, chance or hand, each as an intervention. */
-function troublesIn(trace: Trace): Intervention[] {
-  const faults = new Map(stepsIn(trace).map(({ step, event }) => [event, step]));
+/**
+ * Returns every fault, loss, duplicate and delay of a run (scripted, random or manual) as an
+ * intervention.
+ */
+function listFaults(trace: Trace): Intervention[] {
+  const faults = new Map(extractSteps(trace).map(({ step, event }) => [event, step]));
   return Array.from({ length: trace.length }, (_, index): Intervention[] => {
     const event = trace.event(index);
     const step = faults.get(index);
-    if (!step || !('fault' in step)) return onMessage(event);
-    // Of one instant the faults come first, and this one answers to something of its instant.
-    const isAnswer = event.cause >= 0 && trace.at(event.cause) === event.at;
-    return [{ do: 'fault', at: event.at + (isAnswer ? 1 : 0), fault: step.fault }];
+    if (!step || !('fault' in step)) return toMessageFault(event);
+    // Faults run first within an instant. A fault that reacts to an event of the same instant is
+    // therefore scheduled 1 µs later.
+    const isReaction = event.cause >= 0 && trace.at(event.cause) === event.at;
+    return [{ do: 'fault', at: event.at + (isReaction ? 1 : 0), fault: step.fault }];
   }).flat();
 }
 
-function onMessage({ kind, why, peer, node, type, n, copy, data }: TraceEvent): Intervention[] {
+function toMessageFault({
+  kind,
+  why,
+  peer,
+  node,
+  type,
+  n,
+  copy,
+  data,
+}: TraceEvent): Intervention[] {
   const message = { from: peer, to: node, type, n, copy };
   if (kind === 'lose' && (why === 'loss' || why === 'you')) return [{ do: 'drop', ...message }];
   if (kind === 'duplicate') return [{ do: 'duplicate', ...message, copy: copy - 1 }];
-  // The kernel tells of a delay with its length, or with null.
+  // The kernel reports a delay with its length, or with null.
   const by = kind === 'delay' ? (data as { readonly by: number | null }).by : null;
   return by === null ? [] : [{ do: 'delay', by, ...message }];
 }
 
-/** What is not as it should be when the run is over: `S1 down`, `wall`. */
-function leftBroken(trace: Trace): ReadonlySet<string> {
-  const broken = new Set<string>();
-  const set = (what: string, is: boolean) => (is ? broken.add(what) : broken.delete(what));
+/** Returns the faults that are still in effect at the end of the run, such as `S1 down`. */
+function findUnrepaired(trace: Trace): ReadonlySet<string> {
+  const unrepaired = new Set<string>();
+  const set = (fault: string, isActive: boolean) =>
+    isActive ? unrepaired.add(fault) : unrepaired.delete(fault);
   for (let index = 0; index < trace.length; index++) {
     const kind = trace.kind(index);
-    if (!LASTING.has(kind)) continue;
+    if (!LASTING_KINDS.has(kind)) continue;
     const { node, text } = trace.event(index);
     if (kind === 'crash' || kind === 'restart') set(`${node} down`, kind === 'crash');
     if (kind === 'crash' || kind === 'pause' || kind === 'resume')
       set(`${node} paused`, kind === 'pause');
     if (kind === 'partition' || kind === 'clog') set(`${kind} ${text}`, true);
     if (kind === 'unclog') set(`clog ${text}`, false);
-    if (kind === 'heal') forget(broken, 'partition ');
-    if (kind === 'unclog' && text === '{}') forget(broken, 'clog ');
+    if (kind === 'heal') deleteByPrefix(unrepaired, 'partition ');
+    if (kind === 'unclog' && text === '{}') deleteByPrefix(unrepaired, 'clog ');
     if (kind !== 'weather' && kind !== 'slowSync' && !text.includes('"ppm"')) continue;
-    // The last change counts.
-    forget(broken, `${kind} ${node} `);
+    // Only the last change counts.
+    deleteByPrefix(unrepaired, `${kind} ${node} `);
     set(`${kind} ${node} ${text}`, true);
   }
-  return broken;
+  return unrepaired;
 }
 
-const LASTING: ReadonlySet<string> = new Set([
-  ...['crash', 'restart', 'pause', 'resume', 'partition', 'heal', 'clog', 'unclog'],
-  ...['weather', 'slowSync', 'clock'],
+const LASTING_KINDS: ReadonlySet<string> = new Set([
+  'crash',
+  'restart',
+  'pause',
+  'resume',
+  'partition',
+  'heal',
+  'clog',
+  'unclog',
+  'weather',
+  'slowSync',
+  'clock',
 ]);
 
-function forget(broken: Set<string>, beginning: string): void {
-  for (const one of broken) if (one.startsWith(beginning)) broken.delete(one);
+function deleteByPrefix(unrepaired: Set<string>, prefix: string): void {
+  for (const one of unrepaired) if (one.startsWith(prefix)) unrepaired.delete(one);
 }

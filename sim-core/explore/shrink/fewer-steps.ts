@@ -1,95 +1,104 @@
 /**
- * Shrinks a run in which something happens that never should. Whatever is left out is merely late,
- * so any steps that still violate the claim are a true run that does.
+ * Step removal, for safety violations. An omitted step is merely late, so any subset of the steps
+ * that still violates the claim is a valid counterexample.
  *
- *     cut off behind the witness
- *     leave out    all of one node, all of one kind, halves, quarters ... single steps, pairs
- *     do without   times and fates
- *     and again, until nothing goes any more; then put each node's steps together
+ *     truncate after the witness
+ *     remove       all of one node, all of one kind, halves, quarters ... single steps, pairs
+ *     drop         explicit times and delivery outcomes
+ *     repeat until nothing more can be removed, then group each node's steps
  *
- * Leaving out ever smaller stretches is delta debugging (Zeller and Hildebrandt, 2002); following
- * the rest by kind is as in DEMi (Scott et al., NSDI 2016).
+ * Removing ever smaller ranges is delta debugging (Zeller and Hildebrandt, 2002). The remaining
+ * steps are matched by kind, as in DEMi (Scott et al., NSDI 2016).
  */
-import { kindOf } from '../../kernel/by-steps.ts';
+import { getActionKind } from '../../kernel/follow-steps.ts';
 import type { Step } from '../../kernel/interventions.ts';
-import { changesOfNode, nodeOf } from './reading.ts';
-import type { Failure, Piece, Trials, Work } from './trials.ts';
+import { countNodeSwitches, getStepNode } from './readability.ts';
+import type { Failure, TracedStep, Trials, Work } from './trials.ts';
 
-/** Pairs are as many as the square of the steps: they are tried in runs no longer than this. */
-const LONGEST_FOR_PAIRS = 24;
+/** The number of pairs is quadratic, so pairs are tried only in runs of at most this many steps. */
+const MAX_STEPS_FOR_PAIRS = 24;
 
-export class FewerSteps {
-  /** The mended variants that bear the best steps: fewer steps have to spare them too. */
+export class StepShrinker {
+  /**
+   * Safe variants in which the best steps do not violate the claim. A shorter candidate must not
+   * violate it in these variants either.
+   */
   spared: readonly string[];
 
-  /** @param best at every moment the shortest so far */
+  /** @param best the shortest failure so far */
   constructor(
     private readonly trials: Trials,
     public best: Failure,
   ) {
-    this.spared = trials.sparedBy(best);
+    this.spared = trials.findPassingVariants(best);
   }
 
   *shrink(): Work {
-    yield* this.cutOff();
-    yield* this.attempt(this.pieces.map(untimed));
+    yield* this.truncate();
+    yield* this.attempt(this.pieces.map(withoutTime));
     for (let before = Infinity; this.pieces.length < before;) {
       before = this.pieces.length;
-      yield* this.leaveOutAlike(nodeOf);
-      yield* this.leaveOutAlike(kindOfStep);
-      yield* this.leaveOutStretches();
+      yield* this.removeGroups(getStepNode);
+      yield* this.removeGroups(getStepKind);
+      yield* this.removeRanges();
       yield* this.simplify();
     }
   }
 
-  /** What costs more, and is worth it only for the best of several. */
+  /** Runs the expensive passes, which are worthwhile only for the best of several seeds. */
   *polish(): Work {
-    while (this.pieces.length <= LONGEST_FOR_PAIRS && (yield* this.leaveOutPair())) {
+    while (this.pieces.length <= MAX_STEPS_FOR_PAIRS && (yield* this.removePair())) {
       yield* this.shrink();
     }
-    while (yield* this.gather());
+    while (yield* this.groupByNode());
   }
 
-  private get pieces(): readonly Piece[] {
+  private get pieces(): readonly TracedStep[] {
     return this.best.pieces;
   }
 
-  /** Whether these fail in the same way: then they are the best. */
-  private *attempt(pieces: readonly Piece[]): Work<boolean> {
+  /**
+   * If these steps fail in the same way as the best steps, keeps them as the new best and returns
+   * true.
+   */
+  private *attempt(pieces: readonly TracedStep[]): Work<boolean> {
     const failure = this.trials.follow(this.best.spec, pieces);
-    const spared = failure ? this.trials.sparedBy(failure) : [];
-    const isTheSame = failure !== null && this.spared.every((one) => spared.includes(one));
-    if (isTheSame) [this.best, this.spared] = [failure, spared];
+    const spared = failure ? this.trials.findPassingVariants(failure) : [];
+    const isSameFailure = failure !== null && this.spared.every((one) => spared.includes(one));
+    if (isSameFailure) [this.best, this.spared] = [failure, spared];
     yield;
-    return isTheSame;
+    return isSameFailure;
   }
 
-  private *cutOff(): Work {
+  private *truncate(): Work {
     const { verdict, taken } = this.best;
     const last = Math.max(...verdict.witness);
     const needed = taken.filter(({ event }) => event <= last).length;
     if (needed < taken.length) yield* this.attempt(this.pieces.slice(0, needed));
   }
 
-  private *leaveOutAlike(groupOf: (step: Step) => string): Work {
-    for (const group of new Set(this.pieces.map(({ step }) => groupOf(step)).reverse())) {
-      const rest = this.pieces.filter(({ step }) => groupOf(step) !== group);
+  private *removeGroups(getGroup: (step: Step) => string): Work {
+    for (const group of new Set(this.pieces.map(({ step }) => getGroup(step)).reverse())) {
+      const rest = this.pieces.filter(({ step }) => getGroup(step) !== group);
       if (rest.length + 1 < this.pieces.length) yield* this.attempt(rest);
     }
   }
 
-  /** From the end: what comes late depends on more, and less depends on it. */
-  private *leaveOutStretches(): Work {
+  /** Works backwards, because late steps have more dependencies and fewer dependants. */
+  private *removeRanges(): Work {
     for (let size = this.pieces.length >> 1; size >= 1; size >>= 1) {
       for (let end = this.pieces.length; end > 0; end = Math.min(end - size, this.pieces.length)) {
         const from = Math.max(0, end - size);
-        if (yield* this.attempt(this.pieces.toSpliced(from, end - from))) yield* this.cutOff();
+        if (yield* this.attempt(this.pieces.toSpliced(from, end - from))) yield* this.truncate();
       }
     }
   }
 
-  /** A crash and its restart, a time-out and what makes up for it: neither can go alone. */
-  private *leaveOutPair(): Work<boolean> {
+  /**
+   * Tries to remove two steps at once. Some steps can only be removed together, such as a crash and
+   * its restart, or a timeout and its recovery.
+   */
+  private *removePair(): Work<boolean> {
     for (let second = this.pieces.length - 1; second > 0; second--) {
       for (let first = second - 1; first >= 0; first--) {
         if (yield* this.attempt(this.pieces.toSpliced(second, 1).toSpliced(first, 1))) return true;
@@ -99,48 +108,56 @@ export class FewerSteps {
   }
 
   private *simplify(): Work {
-    if (this.pieces.some(({ step }) => 'at' in step)) yield* this.attempt(this.pieces.map(untimed));
-    for (const plainer of [untimed, unfated]) {
-      for (let place = 0; place < this.pieces.length; place++) {
-        const piece = this.pieces[place];
-        if (!piece || plainer(piece) === piece) continue;
-        yield* this.attempt(this.pieces.with(place, plainer(piece)));
+    if (this.pieces.some(({ step }) => 'at' in step))
+      yield* this.attempt(this.pieces.map(withoutTime));
+    for (const simplifyStep of [withoutTime, withoutOutcome]) {
+      for (let index = 0; index < this.pieces.length; index++) {
+        const piece = this.pieces[index];
+        if (!piece || simplifyStep(piece) === piece) continue;
+        yield* this.attempt(this.pieces.with(index, simplifyStep(piece)));
       }
     }
   }
 
-  /** Moves one step to where the reader's eye changes lanes less often. False if none can be. */
-  private *gather(): Work<boolean> {
+  /**
+   * Moves one step so that the run switches between nodes less often. Returns false if no move
+   * helps.
+   */
+  private *groupByNode(): Work<boolean> {
     const { pieces } = this;
-    const changes = changesOfNode(pieces);
+    const changes = countNodeSwitches(pieces);
     for (const [from, piece] of pieces.entries()) {
       const others = pieces.toSpliced(from, 1);
-      for (const to of placesBeside(others, from, nodeOf(piece.step))) {
+      for (const to of findAdjacentPositions(others, from, getStepNode(piece.step))) {
         const moved = others.toSpliced(to, 0, piece);
-        if (changesOfNode(moved) < changes && (yield* this.attempt(moved))) return true;
+        if (countNodeSwitches(moved) < changes && (yield* this.attempt(moved))) return true;
       }
     }
     return false;
   }
 }
 
-/** Just after the node's step before this place, and just before its next one. */
-function placesBeside(pieces: readonly Piece[], place: number, node: string): number[] {
-  const before = pieces.findLastIndex(({ step }, at) => at < place && nodeOf(step) === node);
-  const after = pieces.findIndex(({ step }, at) => at >= place && nodeOf(step) === node);
+/** Returns the positions just after the node's previous step and just before its next step. */
+function findAdjacentPositions(
+  pieces: readonly TracedStep[],
+  index: number,
+  node: string,
+): number[] {
+  const before = pieces.findLastIndex(({ step }, at) => at < index && getStepNode(step) === node);
+  const after = pieces.findIndex(({ step }, at) => at >= index && getStepNode(step) === node);
   return [...(before < 0 ? [] : [before + 1]), ...(after < 0 ? [] : [after])];
 }
 
-function kindOfStep(step: Step): string {
-  return 'fault' in step ? 'fault' : kindOf(step.take);
+function getStepKind(step: Step): string {
+  return 'fault' in step ? 'fault' : getActionKind(step.take);
 }
 
-function untimed(piece: Piece): Piece {
+function withoutTime(piece: TracedStep): TracedStep {
   const { at, ...step } = piece.step;
   return at === undefined ? piece : { ...piece, step };
 }
 
-function unfated(piece: Piece): Piece {
+function withoutOutcome(piece: TracedStep): TracedStep {
   if (!('fate' in piece.step)) return piece;
   const { fate: _, ...step } = piece.step;
   return { ...piece, step };

@@ -1,14 +1,16 @@
-/** How much of its budgets a run has spent: one more piece of a state. */
-import type { Budgets } from '../../run/budgets.ts';
-import { ByValue, type Values } from './values.ts';
+/** Budget accounting. The amount of each budget that a run has spent is one piece of its state. */
+import type { Budgets } from '../../lesson/budgets.ts';
+import { ValueMap, type Values } from './values.ts';
 
-/** Of a move that costs nothing; and in the place of what is spent, where a budget is used up. */
+/** `FREE` is the account of a move that costs nothing. `USED_UP` marks an exhausted budget. */
 export const FREE = -1;
 export const USED_UP = -1;
 
-type Counts = { readonly [what: string]: number };
+type Counts = { readonly [key: string]: number };
 
-/** What moves of one kind do to the counts; null: they cannot be made. */
+/**
+ * A budget for one kind of move. `pay` returns the new counts, or null if the move is not allowed.
+ */
 interface Account {
   readonly name: string;
   readonly pay: (counts: Counts) => Counts | null;
@@ -16,14 +18,14 @@ interface Account {
 
 interface Spending {
   readonly counts: Counts;
-  /** By account: what is spent after one more. */
+  /** Indexed by account: the value number of the spending after one more move. */
   readonly after: number[];
 }
 
 export class Accounts {
   readonly nothing: number;
   private readonly accounts: Account[] = [];
-  private readonly known = new ByValue<Spending>();
+  private readonly known = new ValueMap<Spending>();
 
   constructor(
     private readonly values: Values,
@@ -32,18 +34,21 @@ export class Accounts {
     this.nothing = this.valueOf({});
   }
 
-  /** The account that a fault of this kind is paid from. */
+  /** Returns the account for this kind of fault. */
   of(faults: 'losses' | 'duplicates'): number {
-    return this.account(faults, (counts) => oneMore(counts, faults, this.budgets[faults]));
+    return this.account(faults, (counts) => increment(counts, faults, this.budgets[faults]));
   }
 
   ofCrash(node: string): number {
     return this.account(`crash ${node}`, (counts) => {
-      return oneMore({ ...counts, [`down ${node}`]: 1 }, 'crashes', this.budgets.crashes);
+      return increment({ ...counts, [`down ${node}`]: 1 }, 'crashes', this.budgets.crashes);
     });
   }
 
-  /** Only what a budget has killed starts again by it: the script's dead may stay so. */
+  /**
+   * Returns the account for a restart. It allows restarting only a node that was crashed from the
+   * crash budget, because a scripted crash may be permanent.
+   */
   ofRestart(node: string): number {
     return this.account(`restart ${node}`, ({ [`down ${node}`]: isDown, ...others }) => {
       return isDown ? others : null;
@@ -52,9 +57,9 @@ export class Accounts {
 
   /** @param timer `part/timer` */
   ofTimer(node: string, timer: string): number {
-    const [name, most] = [`${node}/${timer}`, mostTimeouts(this.budgets, node, timer)];
-    if (most === Infinity) return FREE;
-    return this.account(`${name} ${most}`, (counts) => oneMore(counts, name, most));
+    const [name, max] = [`${node}/${timer}`, getMaxTimeouts(this.budgets, node, timer)];
+    if (max === Infinity) return FREE;
+    return this.account(`${name} ${max}`, (counts) => increment(counts, name, max));
   }
 
   /** An account's name, which includes a timer's budget. */
@@ -62,7 +67,7 @@ export class Accounts {
     return this.accounts[account]?.name ?? 'free';
   }
 
-  /** What is spent after one more from this account, or `USED_UP`. */
+  /** Returns the spending after one more move from this account, or `USED_UP`. */
   after(spent: number, account: number): number {
     const { counts, after } = this.known.get(spent);
     const known = after[account];
@@ -83,12 +88,12 @@ export class Accounts {
   }
 }
 
-/** How often a timer, `part/timer`, may run out on a node. */
-export function mostTimeouts({ timeouts }: Budgets, node: string, timer: string): number {
+/** Returns how often a timer (`part/timer`) may fire on a node. */
+export function getMaxTimeouts({ timeouts }: Budgets, node: string, timer: string): number {
   return timeouts[`${node}/${timer}`] ?? timeouts[timer] ?? timeouts['*'] ?? Infinity;
 }
 
-function oneMore(counts: Counts, what: string, most: number): Counts | null {
-  const count = (counts[what] ?? 0) + 1;
-  return count > most ? null : { ...counts, [what]: count };
+function increment(counts: Counts, key: string, max: number): Counts | null {
+  const count = (counts[key] ?? 0) + 1;
+  return count > max ? null : { ...counts, [key]: count };
 }

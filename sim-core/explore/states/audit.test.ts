@@ -1,24 +1,24 @@
-/** A search is green only for a claim that it exercised, with a memory that hides nothing. */
+/** A search passes a claim only if it exercised the claim and the claim's memory hides nothing. */
 import { describe, expect, it } from 'vitest';
 import { holds, violated } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
-import { chartOf, fact, send } from '../../kernel/chart.ts';
+import { defineMachine, fact, send } from '../../kernel/machine.ts';
 import { defineNode, definePart } from '../../kernel/part.ts';
 import { auditSearch } from './audit.ts';
-import { mergedReport, partOf } from './parts.ts';
+import { mergeShards, toShardResult } from './shards.ts';
 import { searchAll, searchStates } from './search.ts';
 
-const chart = chartOf()();
-const WORDS = { name: 'in-order', kind: 'always', sentence: '', source: '' };
+const machineSetup = defineMachine()();
+const CLAIM_INFO = { name: 'in-order', kind: 'always', sentence: '', source: '' };
 
-/** A sender sends 0, 1, 2 … as datagrams. The receiver states two facts about each. */
+/** A sender sends 0, 1, 2 … as datagrams. The receiver emits two facts for each. */
 function model(claim, count = 3) {
   const sends = Array.from({ length: count }, (_, n) =>
     send(() => ({ to: 'R/part', type: 'n', payload: { n } })),
   );
   const state = (name) => fact((_, { n }) => ({ fact: name, value: n }));
   const node = (name, config) => {
-    const machine = chart.createMachine({ context: {}, ...config });
+    const machine = machineSetup.createMachine({ context: {}, ...config });
     return defineNode(name, '', [definePart({ name: 'part', machine, timers: {}, durable: [] })]);
   };
   return {
@@ -29,13 +29,13 @@ function model(claim, count = 3) {
     network: { links: 'unordered', rules: [] },
     script: [],
     claims: [claim],
-    endless: [],
+    disabled: [],
   };
 }
 
-/** Numbers are applied in ascending order, which datagrams do not promise. */
-function inOrder({ looksAt = ['applied'], reads = 'applied', premise = reads } = {}) {
-  return firstBreach(WORDS, 'In order', () => {
+/** Claims that numbers are applied in ascending order, which datagrams do not guarantee. */
+function inOrder({ eventKinds = ['applied'], reads = 'applied', premise = reads } = {}) {
+  return firstBreach(CLAIM_INFO, 'In order', () => {
     let last = -1;
     const see = ({ type, data }) => {
       if (type !== reads) return type === premise ? 'fine' : null;
@@ -43,14 +43,14 @@ function inOrder({ looksAt = ['applied'], reads = 'applied', premise = reads } =
       last = data.value;
       return isLate ? violated('Out of order.', []) : 'fine';
     };
-    return { looksAt, kept: () => last, see };
+    return { eventKinds, state: () => last, see };
   });
 }
 
-const findingOf = (claim) => auditSearch(model(claim), searchAll(model(claim))).findings[0];
+const getFinding = (claim) => auditSearch(model(claim), searchAll(model(claim))).findings[0];
 
-it('a correct claim is violated by the search itself', () => {
-  expect(findingOf(inOrder())).toEqual({
+it('the search itself finds the violation of a correctly declared claim', () => {
+  expect(getFinding(inOrder())).toEqual({
     claim: 'in-order',
     outcome: 'violated',
     steps: [expect.anything(), expect.anything()],
@@ -59,16 +59,26 @@ it('a correct claim is violated by the search itself', () => {
 
 describe('a claim is not exercised', () => {
   it.each([
-    ['its looksAt is misspelt', { looksAt: ['aplied'] }, 'no event', 'Did you mean “applied”?'],
-    ['its looksAt names another fact', { looksAt: ['received'] }, 'no premise', 'Add “applied”'],
+    [
+      'its eventKinds has a misspelt name',
+      { eventKinds: ['aplied'] },
+      'no event',
+      'Did you mean “applied”?',
+    ],
+    [
+      'its eventKinds names another fact',
+      { eventKinds: ['received'] },
+      'no premise',
+      'Add “applied”',
+    ],
     [
       'one of two names is misspelt',
-      { looksAt: ['received', 'applie'], premise: 'received' },
+      { eventKinds: ['received', 'applie'], premise: 'received' },
       'hidden events',
       'Did you mean “applied”?',
     ],
   ])('if %s', (_, mistake, vacuity, hint) => {
-    expect(findingOf(inOrder(mistake))).toEqual({
+    expect(getFinding(inOrder(mistake))).toEqual({
       claim: 'in-order',
       outcome: 'holds',
       vacuity,
@@ -77,49 +87,49 @@ describe('a claim is not exercised', () => {
   });
 
   it('if its monitor reads a misspelt name', () => {
-    expect(findingOf(inOrder({ reads: 'aplied' }))).toMatchObject({ vacuity: 'no premise' });
+    expect(getFinding(inOrder({ reads: 'aplied' }))).toMatchObject({ vacuity: 'no premise' });
   });
 
   it('if it saw no event, even where its monitor reports a premise', () => {
     const monitor = () => ({ see() {}, verdict: () => holds('', 1) });
-    const claim = { ...WORDS, monitor, memory: { looksAt: ['crash'] } };
-    expect(findingOf(claim)).toMatchObject({ outcome: 'holds', vacuity: 'no event' });
+    const claim = { ...CLAIM_INFO, monitor, memory: { eventKinds: ['crash'] } };
+    expect(getFinding(claim)).toMatchObject({ outcome: 'holds', vacuity: 'no event' });
   });
 
   it('if it has no memory, and no complete run meets its premise', () => {
     const claimWith = (premises) => ({
-      ...WORDS,
+      ...CLAIM_INFO,
       monitor: () => ({ see() {}, verdict: () => holds('', premises) }),
     });
-    expect(findingOf(claimWith(0)).vacuity).toBe('no premise');
-    expect(findingOf(claimWith(1))).toEqual({ claim: 'in-order', outcome: 'holds', atRest: true });
+    expect(getFinding(claimWith(0)).vacuity).toBe('no premise');
+    expect(getFinding(claimWith(1))).toEqual({ claim: 'in-order', outcome: 'holds', atRest: true });
   });
 });
 
-it('a walk finds the violation that a forgetful kept() hides', () => {
-  const forgetful = firstBreach(WORDS, 'In order', () => {
+it('a walk finds the violation that an incomplete state() hides', () => {
+  const forgetful = firstBreach(CLAIM_INFO, 'In order', () => {
     const applied = [];
     const see = ({ type, data }) => {
       if (type !== 'applied') return null;
       applied.push(data.value);
       return applied.join() === '2,1,0' ? violated('Reversed.', []) : 'fine';
     };
-    return { looksAt: ['applied'], kept: () => applied.length, see };
+    return { eventKinds: ['applied'], state: () => applied.length, see };
   });
   expect(searchAll(model(forgetful)).findings[0].outcome).toBe('holds');
-  expect(findingOf(forgetful)).toMatchObject({ outcome: 'violated', missedBySearch: true });
+  expect(getFinding(forgetful)).toMatchObject({ outcome: 'violated', missedBySearch: true });
 });
 
 it('the second search finds a violation that an omitted fact hides, and walks miss', () => {
-  // Only one order of seven datagrams violates it, and it does so after four of them.
-  const rare = firstBreach(WORDS, 'In order', () => {
+  // Only one order of the seven datagrams violates the claim, after four of them.
+  const rare = firstBreach(CLAIM_INFO, 'In order', () => {
     const applied = [];
     const see = ({ type, data }) => {
       if (type !== 'applied') return type === 'received' ? 'fine' : null;
       applied.push(data.value);
       return applied.join() === '6,5,4,3' ? violated('Reversed.', []) : 'fine';
     };
-    return { looksAt: ['received'], kept: () => applied, see };
+    return { eventKinds: ['received'], state: () => applied, see };
   });
   const config = model(rare, 7);
   const [finding] = auditSearch(config, searchAll(config)).findings;
@@ -127,13 +137,16 @@ it('the second search finds a violation that an omitted fact hides, and walks mi
   expect(finding.steps).toHaveLength(4);
 });
 
-describe('a model that no compiler has checked is rejected', () => {
-  const returnsFalse = firstBreach(WORDS, '', () => ({ looksAt: ['applied'], see: () => false }));
+describe('an invalid model from untyped code is rejected', () => {
+  const returnsFalse = firstBreach(CLAIM_INFO, '', () => ({
+    eventKinds: ['applied'],
+    see: () => false,
+  }));
   it.each([
     [{ budgets: { crash: 1 } }, 'there is no budget "crash"'],
     [{ budgets: { mortal: ['Receiver'] } }, 'mortal names "Receiver"'],
-    [{ alike: [['R', 'T']] }, 'alike names "T"'],
-    [{ claims: [inOrder({ looksAt: 'applied' })] }, 'should be a list of names'],
+    [{ symmetric: [['R', 'T']] }, 'symmetric names "T"'],
+    [{ claims: [inOrder({ eventKinds: 'applied' })] }, 'must be a list of names'],
     [{ claims: [returnsFalse] }, "in-order should return 'fine'"],
   ])('for %j', (mistake, message) => {
     expect(() => searchAll({ ...model(inOrder()), ...mistake })).toThrow(message);
@@ -142,11 +155,11 @@ describe('a model that no compiler has checked is rejected', () => {
 
 it('a claim is exercised if any shard exercised it', () => {
   const config = model(inOrder());
-  const partTo = (depth) => {
+  const searchToDepth = (depth) => {
     const search = searchStates(config, { depth });
     search.advance(Infinity);
-    return partOf(search);
+    return toShardResult(search);
   };
-  expect(mergedReport([partTo(0)]).findings[0].vacuity).toBe('no event');
-  expect(mergedReport([partTo(0), partTo(1)]).findings[0].vacuity).toBeUndefined();
+  expect(mergeShards([searchToDepth(0)]).findings[0].vacuity).toBe('no event');
+  expect(mergeShards([searchToDepth(0), searchToDepth(1)]).findings[0].vacuity).toBeUndefined();
 });

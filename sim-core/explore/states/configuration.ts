@@ -1,24 +1,24 @@
-/** What is searched of a lesson. */
-import { builtOf } from '../../run/run.ts';
-import type { Scenario, Smallest } from '../../run/scenario.ts';
-import type { RunSpec } from '../../run/spec.ts';
+/** Selection of the configuration to search for a lesson. */
+import { buildCluster } from '../../run/run.ts';
+import type { Scenario, MinimalModel } from '../../lesson/scenario.ts';
+import type { RunSpec } from '../../spec/spec.ts';
 
 export interface Configuration {
-  readonly config: Smallest;
-  /** False: the variant has no smallest configuration, and its states hardly come to an end. */
-  readonly isSmallest: boolean;
+  readonly config: MinimalModel;
+  /** False if the variant has no minimal model. Its state space is then unlikely to be finite. */
+  readonly isMinimalModel: boolean;
 }
 
 /**
- * The variant's smallest configuration, or else the lesson as it is. A fault of its script may then
- * strike at any moment after what it waits for.
+ * Returns the variant's minimal model, or else the lesson's own cluster. A scripted fault may then
+ * occur at any time after its trigger.
  */
-export function configurationOf(
+export function getConfiguration(
   scenario: Scenario,
   { variant, parameters }: Pick<RunSpec, 'variant' | 'parameters'>,
 ): Configuration {
-  const smallest = scenario.smallest?.(variant);
-  if (smallest) return { config: smallest, isSmallest: true };
-  const config = { ...builtOf(scenario, { variant, parameters }), endless: [] };
-  return { config, isSmallest: false };
+  const model = scenario.smallest?.(variant);
+  if (model) return { config: model, isMinimalModel: true };
+  const config = { ...buildCluster(scenario, { variant, parameters }), disabled: [] };
+  return { config, isMinimalModel: false };
 }

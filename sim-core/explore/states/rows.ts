@@ -1,65 +1,71 @@
 /**
- * The states that were met, each once, in the order of meeting: so they are the queue of a search,
- * too. Rows are compared in full, and a hash only says where to look. All are in blocks of whole
- * numbers, one behind the other, and a state is known by where it is:
+ * Set of visited states. States are stored in discovery order, so the set is also the search queue.
+ * Rows are compared in full, and the hash only selects a slot. Rows lie back to back in blocks of
+ * integers, and a state is identified by its offset:
  *
- *     length and move | parent | the row that is compared | the row to go on from, if another
+ *     length and move | parent | the row that is compared | the row to expand, if different
  */
-import { mixed, type Hash } from './values.ts';
+import { mix32, type Hash } from './values.ts';
 
-/** A state: the numbers of its pieces. */
+/** A state, as the value numbers of its pieces. */
 export interface Row {
   readonly values: Int32Array;
   length: number;
 }
 
-const LONGEST_ROW = 2000;
+const MAX_ROW_LENGTH = 2000;
 
 export function newRow(): Row {
-  return { values: new Int32Array(LONGEST_ROW), length: 0 };
+  return { values: new Int32Array(MAX_ROW_LENGTH), length: 0 };
 }
 
-/** Of the first state. */
+/** The parent of the initial state. */
 export const NO_PARENT = -1;
 
 const SHIFT = 16;
 const BLOCK = 1 << SHIFT;
-const HEAD = 2;
+const HEADER_WORDS = 2;
 
-export class Rows {
+export class StateSet {
   count = 0;
   private block = new Int32Array(BLOCK);
   private readonly blocks = [this.block];
   private used = 0;
-  /** Open addressing. Two numbers a slot: where a state is, plus one, and its hash. */
+  /**
+   * Hash table with open addressing. Each slot has two numbers: the state's offset plus one, and
+   * its hash.
+   */
   private table = new Int32Array(BLOCK);
 
-  /** @param copies 2 where the row to go on from is another than the one that is compared */
+  /** @param copies 2 if the row to expand differs from the row that is compared */
   constructor(private readonly copies: 1 | 2) {}
 
   get bytes(): number {
     return 4 * (this.blocks.length * BLOCK + this.table.length);
   }
 
-  /** Makes room for some thousand more. False if that takes more than so many bytes in all. */
-  makeRoom(mostBytes: number): boolean {
+  /**
+   * Makes room for a few thousand more states. Returns false if the total would exceed the memory
+   * limit.
+   */
+  makeRoom(maxBytes: number): boolean {
     const isFull = 4 * this.count > this.table.length;
-    if (this.bytes + (isFull ? 2 * this.table.byteLength : 0) > mostBytes) return false;
+    if (this.bytes + (isFull ? 2 * this.table.byteLength : 0) > maxBytes) return false;
     if (isFull) this.grow();
     return true;
   }
 
   /**
-   * Where a new state is from now on; -1 if it was met before.
-   * @param move which of its parent's moves leads to it
+   * Adds a state and returns its offset, or -1 if it was already visited.
+   * @param move index of the parent's move that leads to the state
    */
   add(key: Row, row: Row, parent: number, move: number): number {
-    const hash = hashOf(key);
-    const slot = this.slotOf(key, hash);
+    const hash = hashRow(key);
+    const slot = this.findSlot(key, hash);
     if (this.table[slot] !== 0) return -1;
     const { length } = key;
-    // A block ends in a zero, which no state begins with.
-    if (this.used + HEAD + this.copies * length >= BLOCK) {
+    // A block ends with a zero, and no state starts with one.
+    if (this.used + HEADER_WORDS + this.copies * length >= BLOCK) {
       this.blocks.push((this.block = new Int32Array(BLOCK)));
       this.used = 0;
     }
@@ -77,36 +83,38 @@ export class Rows {
     return state;
   }
 
-  /** Where the state with this row is; -1 if it was not met. */
+  /** Returns the offset of the state with this row, or -1. */
   find(key: Row): number {
-    return (this.table[this.slotOf(key, hashOf(key))] ?? 0) - 1;
+    return (this.table[this.findSlot(key, hashRow(key))] ?? 0) - 1;
   }
 
-  /** Reads the row to go on from. */
+  /** Reads the row to expand. */
   read(state: number, into: Row): void {
-    const block = this.blockOf(state);
+    const block = this.getBlock(state);
     const length = (into.length = this.word(state) & (BLOCK - 1));
-    const from = (state & (BLOCK - 1)) + HEAD + (this.copies - 1) * length;
+    const from = (state & (BLOCK - 1)) + HEADER_WORDS + (this.copies - 1) * length;
     for (let i = 0; i < length; i++) into.values[i] = block[from + i] ?? 0;
   }
 
-  /** The state that was met next. The first is at 0. Only to be asked if there is one. */
+  /**
+   * Returns the next state in discovery order, which must exist. The first state is at offset 0.
+   */
   after(state: number): number {
-    const next = state + HEAD + this.copies * (this.word(state) & (BLOCK - 1));
+    const next = state + HEADER_WORDS + this.copies * (this.word(state) & (BLOCK - 1));
     return this.word(next) === 0 ? ((state >> SHIFT) + 1) << SHIFT : next;
   }
 
-  /** Shows every state's row, in the order of meeting. */
-  forEach(see: (row: Row, n: number) => void): void {
+  /** Visits every state's row in discovery order. */
+  forEach(visit: (row: Row, n: number) => void): void {
     const row = newRow();
     for (let n = 0, state = 0; n < this.count; n++) {
       if (n > 0) state = this.after(state);
       this.read(state, row);
-      see(row, n);
+      visit(row, n);
     }
   }
 
-  /** The moves that lead to a state, from the first state on. */
+  /** Returns the moves that lead from the initial state to this state. */
   movesTo(state: number): number[] {
     const moves: number[] = [];
     for (let at = state; this.word(at + 1) !== NO_PARENT; at = this.word(at + 1)) {
@@ -115,15 +123,15 @@ export class Rows {
     return moves.reverse();
   }
 
-  private slotOf({ values, length }: Row, hash: number): number {
+  private findSlot({ values, length }: Row, hash: number): number {
     const { table } = this;
     const mask = table.length - 2;
     for (let slot = (hash << 1) & mask; ; slot = (slot + 2) & mask) {
       const state = (table[slot] ?? 0) - 1;
       if (state < 0) return slot;
       if (table[slot + 1] !== hash || (this.word(state) & (BLOCK - 1)) !== length) continue;
-      const block = this.blockOf(state);
-      const from = (state & (BLOCK - 1)) + HEAD;
+      const block = this.getBlock(state);
+      const from = (state & (BLOCK - 1)) + HEADER_WORDS;
       let same = 0;
       while (same < length && block[from + same] === values[same]) same++;
       if (same === length) return slot;
@@ -144,27 +152,27 @@ export class Rows {
     }
   }
 
-  private blockOf(at: number): Int32Array {
+  private getBlock(at: number): Int32Array {
     return this.blocks[at >> SHIFT] ?? this.block;
   }
 
   private word(at: number): number {
-    return this.blockOf(at)[at & (BLOCK - 1)] ?? 0;
+    return this.getBlock(at)[at & (BLOCK - 1)] ?? 0;
   }
 }
 
-/** States that are known by their hashes alone: for counting, where they cannot be compared. */
-export class Hashes {
-  private readonly rows = new Rows(1);
+/** A set of states identified only by hash, for counting states that cannot be compared. */
+export class HashSet {
+  private readonly rows = new StateSet(1);
   private readonly row: Row = { values: new Int32Array(2), length: 2 };
 
   get count(): number {
     return this.rows.count;
   }
 
-  /** False if there is no room for it within so many bytes. */
-  add(hash: Hash, mostBytes = Infinity): boolean {
-    if (!this.rows.makeRoom(mostBytes)) return false;
+  /** Returns false if the memory limit leaves no room for the hash. */
+  add(hash: Hash, maxBytes = Infinity): boolean {
+    if (!this.rows.makeRoom(maxBytes)) return false;
     this.row.values.set(hash);
     this.rows.add(this.row, this.row, NO_PARENT, 0);
     return true;
@@ -176,10 +184,10 @@ export class Hashes {
   }
 }
 
-function hashOf({ values, length }: Row): number {
+function hashRow({ values, length }: Row): number {
   let hash = length;
   for (let i = 0; i < length; i++) {
     hash = Math.imul((hash ^ (hash >>> 15)) + (values[i] ?? 0), 0x9e3779b1);
   }
-  return mixed(hash);
+  return mix32(hash);
 }

@@ -1,21 +1,24 @@
 import { describe, expect, it } from 'vitest';
 import { holds, violated } from '../../checkers/claim.ts';
 import { NEEDS_TIME } from '../../checkers/memory.ts';
-import { chartOf, fact, persist, send, update } from '../../kernel/chart.ts';
+import { defineMachine, fact, persist, send, update } from '../../kernel/machine.ts';
 import { defineNode, definePart } from '../../kernel/part.ts';
 import { replayOrder } from '../../testing/replay-order.ts';
-import { runBuilt } from '../../run/run.ts';
-import { stepsRun } from '../../run/steps.ts';
-import { countOrders, countPaths, walksBesideRuns } from '../../testing/paths.ts';
-import { coverageOfSmallest } from './coverage.ts';
-import { expectedStates } from './estimate.ts';
-import { mergedReport, partOf } from './parts.ts';
+import { runCluster } from '../../run/run.ts';
+import { withSteps } from '../../run/steps.ts';
+import { countOrders, countPaths, compareWalksWithRuns } from '../../testing/paths.ts';
+import { measureModelCoverage } from './coverage.ts';
+import { estimateStates } from './estimate.ts';
+import { mergeShards, toShardResult } from './shards.ts';
 import { searchAll, searchStates } from './search.ts';
 import { searchShorter } from './shorter.ts';
 
-const chart = chartOf()('tick');
+const machineSetup = defineMachine()('tick');
 
-/** Each sender sends its letters at once. The counter writes down how many came, and says so. */
+/**
+ * Each sender sends all its letters at once. The counter persists how many arrived and emits a
+ * fact.
+ */
 function letters(senders, each, more = {}) {
   const names = Array.from({ length: senders }, (_, n) => `S${n + 1}`);
   const all = Array.from({ length: each }, (_, n) => {
@@ -23,7 +26,7 @@ function letters(senders, each, more = {}) {
   });
   const sender = definePart({
     name: 'sender',
-    machine: chart.createMachine({ context: {}, entry: all }),
+    machine: machineSetup.createMachine({ context: {}, entry: all }),
     timers: {},
     durable: [],
   });
@@ -32,7 +35,7 @@ function letters(senders, each, more = {}) {
     persist(),
     fact(({ count }, { n }) => ({ fact: 'believes', about: String(n), value: count })),
   ];
-  const machine = chart.createMachine({
+  const machine = machineSetup.createMachine({
     context: ({ input }) => ({ count: input.restored?.count ?? 0 }),
     on: { letter: { actions: counts } },
   });
@@ -42,18 +45,18 @@ function letters(senders, each, more = {}) {
     network: { links: 'ordered', rules: [] },
     script: [],
     claims: [],
-    endless: [],
-    alike: [names],
+    disabled: [],
+    symmetric: [names],
     ...more,
   };
 }
 
 const DATAGRAMS = { network: { links: 'unordered', rules: [] } };
 
-/** A node that counts its timer's runs, for ever. */
+/** A node that counts its timer's ticks forever. */
 function ticking(more = {}) {
   const tick = { target: 'on', reenter: true, actions: update(({ n }) => ({ n: n + 1 })) };
-  const machine = chart.createMachine({
+  const machine = machineSetup.createMachine({
     context: { n: 0, same: 0 },
     initial: 'on',
     states: { on: { after: { tick } } },
@@ -62,16 +65,16 @@ function ticking(more = {}) {
   const nodes = [
     defineNode('T', '', [definePart({ name: 'clock', machine, timers, durable: [] })]),
   ];
-  return { ...letters(0, 0), nodes, alike: [], ...more };
+  return { ...letters(0, 0), nodes, symmetric: [], ...more };
 }
 
-/** @param keeps whether it remembers only how many letters have come */
+/** @param keeps true if the claim remembers only the number of letters that arrived */
 function claim(name, kind, isWrong, { keeps, ...more } = { keeps: true }) {
   const monitor = () => {
     const seen = [];
     return {
       see: (event) => void (event.type === 'believes' && seen.push(event.data)),
-      ...(keeps ? { kept: () => seen.length } : {}),
+      ...(keeps ? { state: () => seen.length } : {}),
       verdict: ({ cut }) => (isWrong(seen, cut) ? violated('', []) : holds('', 1)),
     };
   };
@@ -81,26 +84,26 @@ function claim(name, kind, isWrong, { keeps, ...more } = { keeps: true }) {
     sentence: '',
     source: '',
     monitor,
-    memory: { looksAt: ['believes'] },
+    memory: { eventKinds: ['believes'] },
     ...more,
   };
 }
 
-const atMost = (most) => claim('at-most', 'always', (seen) => seen.some((s) => s.value > most));
+const atMost = (max) => claim('at-most', 'always', (seen) => seen.some((s) => s.value > max));
 const firstIsFirst = (more = {}) =>
   claim('first', 'always', ([one]) => one && one.about !== '0', more);
 const allCome = (all) => claim('all', 'eventually', (seen, cut) => !cut && seen.length < all);
 
 const SPEC = { scenario: '', variant: '', parameters: {}, seed: 0, interventions: [] };
 
-function verdictAlong(config, steps, name) {
+function replayVerdict(config, steps, name) {
   const starts = config.nodes.map((node) => ({ take: `start ${node.name}` }));
-  const { verdicts } = runBuilt(config, SPEC, { order: replayOrder([...starts, ...steps]) });
+  const { verdicts } = runCluster(config, SPEC, { order: replayOrder([...starts, ...steps]) });
   return verdicts.find((verdict) => verdict.claim === name).outcome;
 }
 
-describe('the states of', () => {
-  it('connections are how far each has come', () => {
+describe('the number of states', () => {
+  it('on ordered links follows from each link’s progress', () => {
     expect(searchAll(letters(3, 2))).toMatchObject({
       reach: 'all',
       states: 27,
@@ -110,20 +113,20 @@ describe('the states of', () => {
     });
   });
 
-  it('datagrams are the sets of those that have come', () => {
+  it('with datagrams follows from the sets that have arrived', () => {
     expect(searchAll(letters(2, 3, DATAGRAMS)).states).toBe(64);
   });
 
-  it('senders that are alike do not say which has come how far', () => {
+  it('shrinks if senders are symmetric', () => {
     const report = searchAll(letters(3, 2), { symmetry: true });
     expect(report).toMatchObject({ states: 10, isSymmetric: true });
-    // Of each sender one of 4 sets: 4 × 5 × 6 / 3!.
+    // Each sender has one of 4 sets: 4 × 5 × 6 / 3!.
     expect(searchAll(letters(3, 2, DATAGRAMS), { symmetry: true }).states).toBe(20);
   });
 
-  it('nodes with other budgets are not alike', () => {
+  it('treats nodes with different budgets as asymmetric', () => {
     const [node] = ticking().nodes;
-    const two = ticking({ nodes: [node, { ...node, name: 'U' }], alike: [['T', 'U']] });
+    const two = ticking({ nodes: [node, { ...node, name: 'U' }], symmetric: [['T', 'U']] });
     const statesWith = (timeouts) =>
       searchAll(two, { symmetry: true, budgets: { timeouts } }).states;
     expect(statesWith({ '*': 2 })).toBe(6);
@@ -131,34 +134,34 @@ describe('the states of', () => {
     expect(statesWith({ '*': 3, 'U/clock/tick': 1 })).toBe(4 * 2);
   });
 
-  it('messages that never arrive are none', () => {
-    expect(searchAll(letters(2, 2, { ...DATAGRAMS, endless: ['S1>C:letter'] })).states).toBe(4);
-    expect(searchAll(letters(2, 2, { ...DATAGRAMS, endless: ['>:letter'] })).states).toBe(1);
+  it('ignores messages that never arrive', () => {
+    expect(searchAll(letters(2, 2, { ...DATAGRAMS, disabled: ['S1>C:letter'] })).states).toBe(4);
+    expect(searchAll(letters(2, 2, { ...DATAGRAMS, disabled: ['>:letter'] })).states).toBe(1);
   });
 
-  it('a timer are as many as its budget allows', () => {
+  it('of a timer is bounded by its budget', () => {
     expect(searchAll(ticking(), { budgets: { timeouts: { 'clock/tick': 3 } } }).states).toBe(4);
     expect(searchAll(ticking({ budgets: { timeouts: { '*': 5 } } })).states).toBe(6);
   });
 });
 
-describe('paths are as many as orders', () => {
+describe('the number of paths equals the number of interleavings', () => {
   const disks = { low: 1, high: 2 };
   const room = (whenFull) => ({
     network: { links: 'ordered', rules: [{ type: 'capacity', messages: 1, whenFull }] },
   });
-  const wall = { type: 'partition', wall: { type: 'isolate', node: 'S1' } };
+  const partition = { type: 'partition', wall: { type: 'isolate', node: 'S1' } };
   const script = [
-    { at: 0, fault: wall },
+    { at: 0, fault: partition },
     { when: { kind: 'partition' }, fault: { type: 'heal' } },
   ];
   it.each([
     ['with a loss and a duplicate', 2, 1, { ...DATAGRAMS, budgets: { losses: 1, duplicates: 1 } }],
     ['with a crash while the disk syncs', 1, 2, { disks, budgets: { crashes: 1, mortal: ['C'] } }],
-    ['with a crash of any end of a connection', 2, 1, { budgets: { crashes: 1 } }],
+    ['with a crash at either end of a connection', 2, 1, { budgets: { crashes: 1 } }],
     ['with a connection that breaks', 2, 2, { budgets: { losses: 1 } }],
-    ['with a wall that holds messages back', 2, 2, { script }],
-    ['with a wall that takes datagrams', 2, 1, { ...DATAGRAMS, script }],
+    ['with a partition that delays messages', 2, 2, { script }],
+    ['with a partition that drops datagrams', 2, 1, { ...DATAGRAMS, script }],
     ['with senders that wait for room', 2, 3, room('block sender')],
   ])('%s', (_, senders, each, more) => {
     const claims = [atMost(senders * each), allCome(senders * each), firstIsFirst()];
@@ -166,22 +169,23 @@ describe('paths are as many as orders', () => {
     const paths = countPaths(config);
     expect(paths.runs).toBeGreaterThan(10);
     expect(countOrders(config, 3000)).toEqual(paths);
-    for (const { searched, real } of walksBesideRuns(config, 20, 12))
+    for (const { searched, real } of compareWalksWithRuns(config, 20, 12))
       expect(searched).toEqual(real);
   });
 });
 
-it('a loss breaks the connection of a node to itself, with all that is on it', () => {
+it('a loss breaks a node’s connection to itself and drops all its messages', () => {
   const [counter, sender] = letters(1, 3).nodes;
   const nodes = [{ ...counter, parts: [...counter.parts, ...sender.parts] }];
   const config = letters(0, 0, { nodes, budgets: { losses: 1 } });
   expect(countOrders(config, 100)).toEqual(countPaths(config));
-  for (const { searched, real } of walksBesideRuns(config, 20, 4)) expect(searched).toEqual(real);
+  for (const { searched, real } of compareWalksWithRuns(config, 20, 4))
+    expect(searched).toEqual(real);
 });
 
-describe('a step that looks at links is not remembered:', () => {
+describe('a step that reads links is not memoized:', () => {
   const letter = send(() => ({ to: 'C/counter', type: 'letter', payload: { n: 0 } }));
-  const machine = chart.createMachine({
+  const machine = machineSetup.createMachine({
     context: {},
     initial: 'on',
     states: { on: { after: { tick: { target: 'on', reenter: true, actions: letter } } } },
@@ -190,22 +194,26 @@ describe('a step that looks at links is not remembered:', () => {
   const slow = defineNode('S1', '', [definePart({ name: 'sender', machine, timers, durable: [] })]);
   const rules = [{ type: 'capacity', messages: 1, whenFull: 'block sender' }];
   it.each([
-    ['a crash, before and after there is a connection', 1, { crashes: 1, mortal: ['C'] }, []],
-    ['a sending, with room and without', 3, {}, rules],
-  ])('%s', (_, ticks, faults, own) => {
+    ['a crash, before and after a connection exists', 1, { crashes: 1, mortal: ['C'] }, []],
+    ['a send, on a full link and on a free one', 3, {}, rules],
+  ])('%s', (_, ticks, faults, linkRules) => {
     const config = letters(0, 0, {
       nodes: [...letters(0, 0).nodes, slow],
-      network: { links: 'ordered', rules: own },
+      network: { links: 'ordered', rules: linkRules },
       budgets: { ...faults, timeouts: { '*': ticks } },
     });
     expect(countPaths(config)).toEqual(countOrders(config, 1000));
-    for (const { searched, real } of walksBesideRuns(config, 40, 6)) expect(searched).toEqual(real);
+    for (const { searched, real } of compareWalksWithRuns(config, 40, 6))
+      expect(searched).toEqual(real);
   });
 });
 
-it('a claim that does not say what it keeps remembers all that it has looked at', () => {
-  const isAlike = (seen) => seen.length === 4 && seen[0].about === seen[3].about;
-  const config = letters(2, 2, { ...DATAGRAMS, claims: [claim('ends', 'never', isAlike, {})] });
+it('a claim without state() remembers every event that it observed', () => {
+  const hasEqualEnds = (seen) => seen.length === 4 && seen[0].about === seen[3].about;
+  const config = letters(2, 2, {
+    ...DATAGRAMS,
+    claims: [claim('ends', 'never', hasEqualEnds, {})],
+  });
   expect(countPaths(config)).toEqual({ runs: 24, violated: { ends: 8 } });
 });
 
@@ -214,19 +222,19 @@ describe('a violation', () => {
     ['a duplicate', { ...DATAGRAMS, budgets: { duplicates: 1 } }, atMost(4), 5],
     ['a message that is kept', { ...DATAGRAMS, messages: 'kept' }, atMost(4), 5],
     ['overtaking', DATAGRAMS, firstIsFirst(), 1],
-    // The loss takes both letters of its connection, which then stands again.
+    // The loss drops both letters on the connection, which then reconnects.
     ['a loss, once the run is over', { budgets: { losses: 1 } }, allCome(4), 4],
-  ])('by %s has its shortest run, which the kernel follows', (_, more, one, length) => {
+  ])('by %s has a shortest run that the kernel can replay', (_, more, one, length) => {
     const config = letters(2, 2, { claims: [one], ...more });
     for (const symmetry of [false, true]) {
       const { findings, reach } = searchAll(config, { endsAtViolation: true, symmetry });
       expect(reach).toBe('violation');
       expect(findings[0].steps).toHaveLength(length);
-      expect(verdictAlong(config, findings[0].steps, one.name)).toBe('violated');
+      expect(replayVerdict(config, findings[0].steps, one.name)).toBe('violated');
     }
   });
 
-  it('by a node that the script kills for good is found with a budget of crashes as well', () => {
+  it('by a permanent scripted crash is also found with a crash budget', () => {
     const script = [{ at: 0, fault: { type: 'crash', node: 'C' } }];
     const config = letters(1, 1, { script, claims: [allCome(1)] });
     const lengthWith = (crashes) =>
@@ -234,13 +242,13 @@ describe('a violation', () => {
     expect([lengthWith(0), lengthWith(1)]).toEqual([1, 1]);
   });
 
-  it('after a restart that no crash among the steps has led to is looked for with one', () => {
+  it('with a restart but no crash step is searched with that restart', () => {
     const script = [{ crashAfter: { node: 'S1', part: 'sender', effect: 'message', n: 0 } }];
-    const built = letters(1, 2, { ...DATAGRAMS, script, claims: [atMost(1)] });
-    const scenario = { lesson: { parameters: [] }, build: () => built };
+    const cluster = letters(1, 2, { ...DATAGRAMS, script, claims: [atMost(1)] });
+    const scenario = { lesson: { parameters: [] }, build: () => cluster };
     const letter = (n) => ({ take: `S1>C:letter#${n}~0` });
     const steps = [{ fault: { type: 'restart', node: 'S1' } }, letter(0), letter(1), letter(2)];
-    const search = searchShorter(scenario, stepsRun(SPEC, steps), 'at-most');
+    const search = searchShorter(scenario, withSteps(SPEC, steps), 'at-most');
     search.advance(Infinity);
     expect(search.report().findings[0].steps).toHaveLength(3);
   });
@@ -256,21 +264,21 @@ describe('a violation', () => {
     ]);
   });
 
-  it('of a claim that does not say what it remembers is found where a run is over', () => {
+  it('of a claim without a memory is found at the end of a run', () => {
     const config = letters(1, 3, { ...DATAGRAMS, claims: [firstIsFirst({ memory: undefined })] });
     const [{ steps }] = searchAll(config).findings;
     expect(steps).toHaveLength(3);
-    expect(verdictAlong(config, steps, 'first')).toBe('violated');
+    expect(replayVerdict(config, steps, 'first')).toBe('violated');
   });
 });
 
-describe('a search says what it does not know:', () => {
-  it('of a claim about time', () => {
+describe('a search reports its limits', () => {
+  it('for a claim that depends on time', () => {
     const config = letters(1, 2, { ...DATAGRAMS, claims: [firstIsFirst({ memory: NEEDS_TIME })] });
     expect(searchAll(config).findings[0]).toMatchObject({ outcome: 'not judged' });
   });
 
-  it('of the end of runs that only use up their time-outs', () => {
+  it('for runs that end only by exhausting their timeout budget', () => {
     const config = ticking({ claims: [allCome(1)], budgets: { timeouts: { '*': 2 } } });
     expect(searchAll(config)).toMatchObject({
       reach: 'all',
@@ -286,7 +294,7 @@ describe('a search says what it does not know:', () => {
     expect(searchAll(config, { depth: 9 }).reach).toBe('all');
   });
 
-  it('when its memory is used up, and which field has used it', () => {
+  it('when it runs out of memory, naming the field that varies most', () => {
     const report = searchAll(ticking(), { mostBytes: 2_000_000 });
     expect(report).toMatchObject({
       reach: 'memory',
@@ -297,7 +305,7 @@ describe('a search says what it does not know:', () => {
     expect(report.bytes).toBeLessThan(2_100_000);
   });
 
-  it('while it is under way', () => {
+  it('while it is in progress', () => {
     const search = searchStates(letters(3, 2));
     expect(search.advance(2)).toBe(true);
     expect(search.report()).toMatchObject({ reach: 'under way', depth: 1, widths: [1, 3] });
@@ -306,37 +314,37 @@ describe('a search says what it does not know:', () => {
   });
 });
 
-describe('the parts of a search, put together, are the answer of one machine', () => {
+describe('merged shards give the result of a single machine', () => {
   const config = letters(4, 3, { ...DATAGRAMS, claims: [atMost(4), allCome(13)] });
-  const partsOf = (of, options) =>
+  const searchShards = (of, options) =>
     Array.from({ length: of }, (_, n) => {
       const search = searchStates(config, { ...options, shard: { part: n + 1, of } });
       search.advance(Infinity);
-      return JSON.parse(JSON.stringify(partOf(search)));
+      return JSON.parse(JSON.stringify(toShardResult(search)));
     });
 
   it.each([1, 4, 6, 20])('to depth %i', (depth) => {
-    const parts = partsOf(3, { depth });
+    const parts = searchShards(3, { depth });
     const whole = searchAll(config, { depth });
-    expect(whole).toMatchObject(mergedReport(parts));
-    expect(mergedReport(parts.toReversed())).toEqual(mergedReport(parts));
-    // Beyond the first depths, no part has done it all.
-    expect(mergedReport(parts.slice(1)).states < whole.states).toBe(depth >= 4);
+    expect(whole).toMatchObject(mergeShards(parts));
+    expect(mergeShards(parts.toReversed())).toEqual(mergeShards(parts));
+    // Beyond the first depths, no shard covers every state.
+    expect(mergeShards(parts.slice(1)).states < whole.states).toBe(depth >= 4);
   });
 
-  it('as deep as the part with the least memory has come', () => {
-    const [full] = partsOf(2, { depth: 20, mostBytes: 600_000 });
-    const merged = mergedReport([full, partsOf(2, { depth: 20 })[1]]);
+  it('to the depth that the shard with the least memory reached', () => {
+    const [full] = searchShards(2, { depth: 20, mostBytes: 600_000 });
+    const merged = mergeShards([full, searchShards(2, { depth: 20 })[1]]);
     expect(merged.reach).toBe('memory');
     expect(searchAll(config, { depth: merged.depth })).toMatchObject({ ...merged, reach: 'depth' });
   });
 });
 
 describe('the estimate', () => {
-  it('is near once the widest depth is in sight, and there is none of what only doubles', () => {
+  it('is close near the widest depth, and absent for pure doubling', () => {
     const { widths, states } = searchAll(letters(7, 2, DATAGRAMS));
-    expect(Math.abs(expectedStates(widths.slice(0, 8)) / states - 1)).toBeLessThan(0.3);
-    expect(expectedStates([1, 2, 4, 8, 16, 32, 64, 128, 256])).toBeNull();
+    expect(Math.abs(estimateStates(widths.slice(0, 8)) / states - 1)).toBeLessThan(0.3);
+    expect(estimateStates([1, 2, 4, 8, 16, 32, 64, 128, 256])).toBeNull();
   });
 });
 
@@ -348,16 +356,16 @@ describe('seeds', () => {
     },
   });
 
-  it('see all states where luck can bring about every order', () => {
-    const coverage = coverageOfSmallest(letters(1, 2, latency(1, 1000)));
+  it('visit all states if random latency can produce every order', () => {
+    const coverage = measureModelCoverage(letters(1, 2, latency(1, 1000)));
     coverage.advance(1);
     expect(coverage.report()).toMatchObject({ seeds: 1, states: 3, known: { states: 4 } });
     coverage.advance(1001);
     expect(coverage.report()).toMatchObject({ fresh: [4, 0], known: { seen: [4, 4] } });
   });
 
-  it('never see the others where it cannot', () => {
-    const coverage = coverageOfSmallest(letters(2, 2, latency(5, 5)));
+  it('miss states if it cannot', () => {
+    const coverage = measureModelCoverage(letters(2, 2, latency(5, 5)));
     coverage.advance(50);
     expect(coverage.report()).toMatchObject({ states: 5, known: { states: 16 } });
   });

@@ -1,55 +1,56 @@
 /**
- * All states of a small configuration, breadth first. So the first state that violates a claim has
- * a shortest run, and a search that is stopped has still judged every run up to some length.
+ * Model checker: a breadth-first search of all states of a small configuration. The first state
+ * that violates a claim therefore has a shortest run, and a search that is stopped has still
+ * checked every run up to some length.
  *
- *     for each state, in the order of meeting
+ *     for each state, in discovery order
  *       for each message that can arrive, each timer that is set, each fault within its budget
- *         the state after it: if it is new, keep it with its parent, and judge it
+ *         if the successor is new, store it with its parent and check the claims
  *
- * A search with symmetry checks it at every step, and starts again without it if the check fails.
+ * A search with symmetry verifies it at every step, and restarts without it if the check fails.
  *
- * Everything is counted and nothing is timed: the answer is the same on every machine.
+ * All limits are counts and not times, so the result is the same on every machine.
  */
 import { assert } from '../../base/assert.ts';
 import type { Claim } from '../../checkers/claim.ts';
-import { remembered } from '../../kernel/remembered.ts';
+import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
-import { NO_FAULTS, type Budgets } from '../../run/budgets.ts';
-import type { Smallest } from '../../run/scenario.ts';
-import { limitsOf } from '../limits.ts';
-import { expectedStates } from './estimate.ts';
-import { findingOf, Findings, isJudged, type Paths } from './findings.ts';
-import { runAlong } from './along.ts';
+import { NO_FAULTS, type Budgets } from '../../lesson/budgets.ts';
+import type { MinimalModel } from '../../lesson/scenario.ts';
+import { getLimits } from '../limits.ts';
+import { estimateStates } from './estimate.ts';
+import { toFinding, Findings, isModelCheckable, type PathResolver } from './findings.ts';
+import { replayPath } from './replay-path.ts';
 import type { Move } from './moves.ts';
-import { MOST_BYTES, type Reach, type Search } from './report.ts';
+import { MAX_BYTES, type Reach, type Search } from './report.ts';
 import type { SearchOptions, SearchReport } from './report.ts';
-import { newRow, NO_PARENT, Rows, type Row } from './rows.ts';
-import { newPossible, Space } from './space.ts';
+import { newRow, NO_PARENT, StateSet, type Row } from './rows.ts';
+import { createMoveList, StateSpace } from './space.ts';
 import { SymmetryCheck } from './symmetry-check.ts';
-import { alikeWithin, Symmetry } from './symmetry.ts';
+import { findSymmetricGroups, Symmetry } from './symmetry.ts';
 import { validateModel } from './validate-model.ts';
-import { mostVarying } from './varying.ts';
+import { findMostVarying } from './varying.ts';
 
-/** Throws where a claim is named that the configuration does not have. */
-export function searchStates(config: Smallest, options: SearchOptions = {}): StateSearch {
+/** Throws if the options name a claim that the configuration does not have. */
+export function searchStates(config: MinimalModel, options: SearchOptions = {}): StateSearch {
   return new StateSearch(config, options);
 }
 
-/** The same, to its end. */
-export function searchAll(config: Smallest, options: SearchOptions = {}): SearchReport {
+/** Runs the work to completion. */
+export function searchAll(config: MinimalModel, options: SearchOptions = {}): SearchReport {
   const search = searchStates(config, options);
   search.advance(Infinity);
   return search.report();
 }
 
-/** Machines share out the states of the first depth that has so many for each. */
-const STATES_A_SHARD = 32;
+/** The states are split among the shards at the first depth that has this many states per shard. */
+const STATES_PER_SHARD = 32;
 
 export class StateSearch implements Search {
-  readonly space: Space;
-  rows: Rows;
+  readonly space: StateSpace;
+  rows: StateSet;
   findings: Findings;
-  /** By depth, the states that are first met there; the last may not be complete. */
+  /** Number of states first reached at each depth. The last entry may be incomplete. */
   widths: number[] = [1];
   private readonly budgets: Budgets;
   private readonly claims: readonly Claim[];
@@ -59,44 +60,52 @@ export class StateSearch implements Search {
   private asymmetry: string | null = null;
   private reach: Reach = 'under way';
   private steps = 0;
-  /** The state that was gone on from last, how many there were of its depth, and that depth. */
+  /** The last expanded state, the number of states expanded at its depth, and that depth. */
   private state = NO_PARENT;
   private done = 0;
   private depth = 0;
-  private sharedAt: number | null = null;
+  private splitDepth: number | null = null;
   private varying: SearchReport['varying'] = null;
   private readonly row = newRow();
   private readonly next = newRow();
   private readonly key = newRow();
-  private readonly possible = newPossible();
+  private readonly possible = createMoveList();
 
   constructor(
-    private readonly config: Smallest,
+    private readonly config: MinimalModel,
     private readonly options: SearchOptions,
   ) {
     validateModel(config);
     const { claims: names, seed = 0, symmetry = false, shard, depth } = options;
     const claims = config.claims.filter(({ name }) => names?.includes(name) ?? true);
-    assert(claims.length === (names ?? claims).length, 'a claim that is asked for is there');
-    assert(!shard || (depth !== undefined && !symmetry), 'a shard has a depth, and no symmetry');
+    assert(claims.length === (names ?? claims).length, 'every requested claim must exist');
+    assert(
+      !shard || (depth !== undefined && !symmetry),
+      'a shard needs a depth limit and cannot use symmetry',
+    );
     const budgets = (this.budgets = { ...NO_FAULTS, ...config.budgets, ...options.budgets });
-    const limits = limitsOf(config.keepsPrompt ? config : { ...config, prompt: [] });
-    this.space = new Space(config, { budgets, limits, claims: claims.filter(isJudged), seed });
-    const alike = symmetry ? alikeWithin(config, budgets) : [];
-    this.symmetry = alike.length > 0 ? new Symmetry(this.space, config, alike) : null;
+    const limits = getLimits(config.keepsEager ? config : { ...config, eager: [] });
+    this.space = new StateSpace(config, {
+      budgets,
+      limits,
+      claims: claims.filter(isModelCheckable),
+      seed,
+    });
+    const groups = symmetry ? findSymmetricGroups(config, budgets) : [];
+    this.symmetry = groups.length > 0 ? new Symmetry(this.space, config, groups) : null;
     this.check = this.symmetry && new SymmetryCheck(this.space, this.symmetry, claims);
     this.claims = claims;
-    this.rows = new Rows(this.symmetry ? 2 : 1);
+    this.rows = new StateSet(this.symmetry ? 2 : 1);
     this.findings = new Findings(claims, this.space, this.paths(seed));
     this.begin();
   }
 
   advance(states: number): boolean {
     const { rows, space, options } = this;
-    const { mostBytes = MOST_BYTES } = options;
-    for (let left = states; left > 0 && this.reach === 'under way'; left--) {
+    const { mostBytes = MAX_BYTES } = options;
+    for (let remaining = states; remaining > 0 && this.reach === 'under way'; remaining--) {
       if (options.endsAtViolation && this.findings.areAllViolated) this.end('violation');
-      else if (!rows.makeRoom(mostBytes - space.bytes) || !this.goOn()) this.end('memory');
+      else if (!rows.makeRoom(mostBytes - space.bytes) || !this.expandNext()) this.end('memory');
       else if (this.check?.asymmetry) this.restartWithoutSymmetry(this.check.asymmetry);
       else if (++this.done === this.widths[this.depth]) {
         this.depth++;
@@ -109,7 +118,7 @@ export class StateSearch implements Search {
   report(): SearchReport {
     const { reach, budgets, steps, rows, space, options, varying } = this;
     const widths = this.widths.slice(0, this.depth + 1).filter((width) => width > 0);
-    const guess = reach === 'all' ? rows.count : expectedStates(widths);
+    const estimate = reach === 'all' ? rows.count : estimateStates(widths);
     return {
       reach,
       budgets,
@@ -120,13 +129,13 @@ export class StateSearch implements Search {
       steps,
       depth: widths.length - 1,
       widths,
-      expected: guess !== null && guess >= rows.count ? guess : null,
+      expected: estimate !== null && estimate >= rows.count ? estimate : null,
       bytes: rows.bytes + space.bytes,
-      mostBytes: options.mostBytes ?? MOST_BYTES,
+      mostBytes: options.mostBytes ?? MAX_BYTES,
       varying,
       hasReadings: space.stage.hasReadings,
-      hasPrompt: this.config.keepsPrompt === true && (this.config.prompt ?? []).length > 0,
-      findings: this.findings.known.map(findingOf),
+      hasPrompt: this.config.keepsEager === true && (this.config.eager ?? []).length > 0,
+      findings: this.findings.known.map(toFinding),
     };
   }
 
@@ -134,16 +143,18 @@ export class StateSearch implements Search {
     const { check, next } = this;
     this.space.first(next);
     check?.checkFirst(next);
-    if (!check?.asymmetry) this.meet(NO_PARENT, 0);
+    if (!check?.asymmetry) this.visit(NO_PARENT, 0);
     if (check?.asymmetry) this.restartWithoutSymmetry(check.asymmetry);
     else this.beginDepth();
   }
 
-  /** Only the space's memoized steps survive, since they do not depend on symmetry. */
+  /**
+   * Restarts the search. Only the memoized steps are kept, since they do not depend on symmetry.
+   */
   private restartWithoutSymmetry(asymmetry: string): void {
     this.asymmetry = asymmetry;
     this.symmetry = this.check = null;
-    this.rows = new Rows(1);
+    this.rows = new StateSet(1);
     this.findings = new Findings(this.claims, this.space, this.paths(this.options.seed ?? 0));
     this.widths = [1];
     this.state = NO_PARENT;
@@ -151,83 +162,92 @@ export class StateSearch implements Search {
     this.begin();
   }
 
-  /** All states of this depth have been met. */
+  /** Called once all states of this depth have been discovered. */
   private beginDepth(): void {
     const { widths, depth, options } = this;
     const width = widths[depth] ?? 0;
     if (width === 0) return this.end('all');
     if (depth === options.depth) return this.end('depth');
-    if (options.shard && width >= STATES_A_SHARD * options.shard.of) this.sharedAt ??= depth;
+    if (options.shard && width >= STATES_PER_SHARD * options.shard.of) this.splitDepth ??= depth;
     this.done = 0;
     widths.push(0);
   }
 
   private end(reach: Reach): void {
     this.reach = reach;
-    if (reach === 'memory' || reach === 'depth') this.varying = mostVarying(this.space);
+    if (reach === 'memory' || reach === 'depth') this.varying = findMostVarying(this.space);
   }
 
-  /** Takes every move of the next state. False if one leads to more messages than a row holds. */
-  private goOn(): boolean {
+  /**
+   * Takes every move of the next state. Returns false if a successor has too many messages for a
+   * row.
+   */
+  private expandNext(): boolean {
     const { rows, space, row, next, possible, depth, widths, check } = this;
     const state = (this.state = this.state === NO_PARENT ? 0 : rows.after(this.state));
     const { shard } = this.options;
-    if (shard && depth === this.sharedAt && this.done % shard.of !== shard.part - 1) return true;
+    if (shard && depth === this.splitDepth && this.done % shard.of !== shard.part - 1) return true;
     rows.read(state, row);
-    space.movesOf(row, possible);
+    space.listMoves(row, possible);
     const before = rows.count;
     for (let i = 0; i < possible.count; i++) {
       const move = possible.moves[i];
       if (!move) break;
-      const place = possible.places[i] ?? 0;
-      const step = space.take(row, move, place, next);
-      check?.checkStep(row, move, place, step);
+      const position = possible.positions[i] ?? 0;
+      const step = space.take(row, move, position, next);
+      check?.checkStep(row, move, position, step);
       if (check?.asymmetry) return true;
       if (next.length < 0) return false;
-      this.meet(state, i);
+      this.visit(state, i);
     }
     this.steps += possible.count;
     widths[depth + 1] = (widths[depth + 1] ?? 0) + rows.count - before;
     return true;
   }
 
-  private meet(parent: number, move: number): void {
+  private visit(parent: number, move: number): void {
     const { symmetry, next, key } = this;
-    symmetry?.least(next, key);
+    symmetry?.canonicalize(next, key);
     const state = this.rows.add(symmetry ? key : next, next, parent, move);
     if (state < 0) return;
     this.findings.see(state, next);
     this.check?.checkVerdicts(next);
   }
 
-  private paths(seed: number): Paths {
+  private paths(seed: number): PathResolver {
     const { config, rows, space } = this;
-    const stepper = remembered(standardStepper());
+    const stepper = memoizeStepper(standardStepper());
     return {
       depthOf: (state) => rows.movesTo(state).length,
       violationAt(state) {
         const moves = rows.movesTo(state);
-        return { moves, steps: runAlong(config, pathOf(space, moves), { seed, stepper }).steps };
+        return {
+          moves,
+          steps: replayPath(config, resolvePath(space, moves), { seed, stepper }).steps,
+        };
       },
       outcomeAt(state, claim) {
-        const path = pathOf(space, rows.movesTo(state));
-        const { verdicts } = runAlong(config, path, { seed, stepper, claims: [claim] });
+        const path = resolvePath(space, rows.movesTo(state));
+        const { verdicts } = replayPath(config, path, { seed, stepper, claims: [claim] });
         return verdicts()[0] ?? { outcome: 'unknown', premises: 0 };
       },
     };
   }
 }
 
-/** @param chosen which of each state's moves, from the first state on */
-function pathOf(space: Space, chosen: readonly number[]): Move[] {
-  const possible = newPossible();
+/** @param chosen index of the move taken in each state, starting at the initial state */
+function resolvePath(space: StateSpace, chosen: readonly number[]): Move[] {
+  const enabledMoves = createMoveList();
   let [row, next]: [Row, Row] = [newRow(), newRow()];
   space.first(row);
   return chosen.map((i) => {
-    space.movesOf(row, possible);
-    const move = possible.moves[i];
-    assert(move !== undefined && i < possible.count, 'a state has the moves that it had');
-    space.take(row, move, possible.places[i] ?? 0, next);
+    space.listMoves(row, enabledMoves);
+    const move = enabledMoves.moves[i];
+    assert(
+      move !== undefined && i < enabledMoves.count,
+      'a replayed state must have the same moves',
+    );
+    space.take(row, move, enabledMoves.positions[i] ?? 0, next);
     [row, next] = [next, row];
     return move;
   });

@@ -1,23 +1,24 @@
 /**
- * A second, bounded search that trusts no claim's memory: it shows each claim every fact, and it
- * merges two runs only if their facts came in the same order. It finds the shallow violations that
- * a wrong `looksAt` or `kept()` hides from the first search.
+ * Second, bounded search that trusts no claim's memory. It shows each claim every fact, and merges
+ * two runs only if their facts came in the same order. It finds shallow violations that a wrong
+ * `eventKinds` or `state()` hides from the first search.
  */
 import type { Claim } from '../../checkers/claim.ts';
-import type { ScheduledChoice } from '../../kernel/order.ts';
-import { runBuilt } from '../../run/run.ts';
-import type { Smallest } from '../../run/scenario.ts';
-import { stepsRun } from '../../run/steps.ts';
-import type { SearchAnswer } from './report.ts';
+import { getEventKinds } from '../../checkers/deprecated-fields.ts';
+import type { ScheduledChoice } from '../../kernel/scheduler.ts';
+import { runCluster } from '../../run/run.ts';
+import type { MinimalModel } from '../../lesson/scenario.ts';
+import { withSteps } from '../../run/steps.ts';
+import type { SearchResult } from './report.ts';
 import { searchStates } from './search.ts';
 
 /** The number of states that the second search expands. */
-const MOST_STATES = 3000;
+const MAX_STATES = 3000;
 
 /** Returns the steps of each violation, by claim. A real run has confirmed every one. */
 export function searchWithoutMemories(
-  config: Smallest,
-  { budgets, seed, reach, depth }: SearchAnswer,
+  config: MinimalModel,
+  { budgets, seed, reach, depth }: SearchResult,
   claims: readonly Claim[],
 ): ReadonlyMap<string, readonly ScheduledChoice[]> {
   const violations = new Map<string, readonly ScheduledChoice[]>();
@@ -25,24 +26,29 @@ export function searchWithoutMemories(
   if (widened.length === 0) return violations;
   const options = { budgets, seed, endsAtViolation: true, ...(reach === 'all' ? {} : { depth }) };
   const search = searchStates({ ...config, claims: widened }, options);
-  search.advance(MOST_STATES);
+  search.advance(MAX_STATES);
   const spec = { scenario: '', variant: '', parameters: {}, seed, interventions: [] };
   for (const finding of search.report().findings) {
     if (finding.outcome !== 'violated') continue;
-    const { verdicts } = runBuilt(config, stepsRun(spec, finding.steps));
+    const { verdicts } = runCluster(config, withSteps(spec, finding.steps));
     const verdict = verdicts.find(({ claim }) => claim === finding.claim);
     if (verdict?.outcome === 'violated') violations.set(finding.claim, finding.steps);
   }
   return violations;
 }
 
-/** A claim with a separate monitor for the search is omitted: its own one needs more than facts. */
+/**
+ * Returns the claim with a memory of every fact. Returns nothing for a claim that has a search-only
+ * monitor, because its normal monitor needs more than facts.
+ */
 function widenMemory(claim: Claim): Claim[] {
   const { memory } = claim;
   if (typeof memory !== 'object' || memory.monitor) return [];
   const monitor = (): ReturnType<Claim['monitor']> => {
-    const own = claim.monitor();
-    return { see: (event) => own.see(event), verdict: (run) => own.verdict(run) };
+    const inner = claim.monitor();
+    return { see: (event) => inner.see(event), verdict: (run) => inner.verdict(run) };
   };
-  return [{ ...claim, memory: { ...memory, looksAt: [...memory.looksAt, 'fact'], monitor } }];
+  return [
+    { ...claim, memory: { ...memory, eventKinds: [...getEventKinds(memory), 'fact'], monitor } },
+  ];
 }

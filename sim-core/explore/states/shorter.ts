@@ -1,21 +1,21 @@
 /**
- * Is there a shorter run than this one? Shrinking only leaves steps out; a search to one step less
- * tries all others. Its budgets are what the run itself needs, and are to be said with its answer:
- * with one more time-out or crash, a shorter run may well exist.
+ * Search for a shorter counterexample. Shrinking only removes steps from one run, whereas this
+ * search tries every run with fewer steps. Its budgets are those that the given run needs. They
+ * must be reported with the result, because a shorter run may exist with one more timeout or crash.
  */
 import { assert } from '../../base/assert.ts';
 import type { Step } from '../../kernel/interventions.ts';
-import type { Budgets } from '../../run/budgets.ts';
-import { builtOf } from '../../run/run.ts';
-import type { Scenario, Smallest } from '../../run/scenario.ts';
-import type { Fault, RunSpec } from '../../run/spec.ts';
-import { stepsOf } from '../../run/steps.ts';
+import type { Budgets } from '../../lesson/budgets.ts';
+import { buildCluster } from '../../run/run.ts';
+import type { Scenario, MinimalModel } from '../../lesson/scenario.ts';
+import type { Fault, RunSpec } from '../../spec/spec.ts';
+import { findSteps } from '../../run/steps.ts';
 import type { Search, SearchOptions } from './report.ts';
 import { searchStates } from './search.ts';
 
 /**
- * *holds*, once the reach is `depth` or `all`: no shorter run within the budgets violates it.
- * @param spec of a run that goes by steps; throws on any other
+ * If the claim holds and the reach is `depth` or `all`, no shorter run within the budgets exists.
+ * @param spec a step-driven run; any other throws
  */
 export function searchShorter(
   scenario: Scenario,
@@ -23,42 +23,43 @@ export function searchShorter(
   claim: string,
   { mostBytes }: Pick<SearchOptions, 'mostBytes'> = {},
 ): Search {
-  const own = stepsOf(spec);
-  assert(own !== null, 'a run goes by steps');
-  const { steps, goesOn } = own;
+  const intervention = findSteps(spec);
+  assert(intervention !== null, 'the run must be step-driven');
+  const { steps, goesOn } = intervention;
   const faults = steps.flatMap((step) => ('fault' in step ? [step.fault] : []));
-  const built = builtOf(scenario, spec);
-  const config: Smallest = {
-    ...built,
-    // Its other faults may each strike once, at any moment.
+  const cluster = buildCluster(scenario, spec);
+  const config: MinimalModel = {
+    ...cluster,
+    // Each of the run's other faults may occur once, at any time.
     script: [
-      ...built.script.filter((one) => 'crashAfter' in one),
+      ...cluster.script.filter((one) => 'crashAfter' in one),
       ...spec.interventions.filter((one) => one.do === 'crashAfter'),
-      ...beyondBudgets(faults).map((fault) => ({ at: 0, fault })),
+      ...findUnbudgetedFaults(faults).map((fault) => ({ at: 0, fault })),
     ],
-    endless: [],
-    patient: [],
-    prompt: [],
+    disabled: [],
+    whenIdle: [],
+    eager: [],
   };
   const search = searchStates(config, {
     claims: [claim],
-    budgets: budgetsOf(steps, faults),
+    budgets: deriveBudgets(steps, faults),
     depth: goesOn ? 0 : Math.max(0, steps.length - 1),
     endsAtViolation: true,
     seed: spec.seed,
     ...(mostBytes === undefined ? {} : { mostBytes }),
   });
   if (!goesOn) return search;
-  const why = 'The run goes on by itself after its steps, and a search cannot let time pass.';
+  const why = 'The run continues after its last step, and model checking ignores time.';
   const findings = [{ claim, outcome: 'not judged', why }] as const;
   return { advance: () => false, report: () => ({ ...search.report(), findings }) };
 }
 
 /**
- * A budget of crashes stands for a crash that tears no write, and for the restart after it. Not for
- * one after a process has ended itself, or died in the middle of a step.
+ * Returns the faults that the crash budget does not cover. The budget covers an ordinary crash (no
+ * torn write) and the following restart. It does not cover a restart after a process exits or
+ * crashes mid-step.
  */
-export function beyondBudgets(faults: readonly Fault[]): Fault[] {
+export function findUnbudgetedFaults(faults: readonly Fault[]): Fault[] {
   const down = new Set<string>();
   return faults.filter((fault) => {
     if (fault.type === 'restart') return !down.delete(fault.node) || fault.disk !== undefined;
@@ -68,8 +69,11 @@ export function beyondBudgets(faults: readonly Fault[]): Fault[] {
   });
 }
 
-/** Any node may do what one has done; a timer that has not run out may do so once. */
-function budgetsOf(steps: readonly Step[], faults: readonly Fault[]): Budgets {
+/**
+ * Derives budgets from a run. Every node gets the largest budget that any node used, and a timer
+ * that never fired may fire once.
+ */
+function deriveBudgets(steps: readonly Step[], faults: readonly Fault[]): Budgets {
   const takes = steps.flatMap((step) => ('take' in step ? [step] : []));
   const timeouts: Record<string, number> = { '*': 1 };
   const counts = new Map<string, number>();
@@ -90,5 +94,5 @@ function budgetsOf(steps: readonly Step[], faults: readonly Fault[]): Budgets {
   };
 }
 
-/** `S1/raft/electionTimeout@follower 3`, `A/watcher#7/retry@ 0` */
+/** Matches `S1/raft/electionTimeout@follower 3` and `A/watcher#7/retry@ 0`. */
 const TIMER = /^([^/>]+)\/([^/#]+)[^@]*\/([^/@]+)@/;

@@ -1,83 +1,86 @@
 /**
- * The states of a configuration, and the moves between them. A state is a row of numbers:
+ * State space of a configuration. A state is a row of numbers: one for each node, for the
+ * environment (partitions, broken connections and the script), for the budgets spent, for the
+ * claims' memory, and for each message in flight.
  *
- *     node, node ... | surroundings | budgets spent | the claims' memory | message, message ...
+ *     node, node ... | environment | budgets spent | the claims' memory | message, message ...
  *
- * Most steps change one node. Such a step is taken once, by the real kernel (`stage.ts`), and what
- * came of it is kept: from then on it is a matter of putting numbers into a row.
+ * Most steps change only one node. The real kernel takes such a step once (`stage.ts`), and the
+ * result is memoized. After that, the step only writes numbers into a row and runs no state
+ * machine.
  */
 import type { Claim } from '../../checkers/claim.ts';
-import type { Budgets } from '../../run/budgets.ts';
-import type { Smallest } from '../../run/scenario.ts';
+import type { Budgets } from '../../lesson/budgets.ts';
+import type { MinimalModel } from '../../lesson/scenario.ts';
 import type { Limits } from '../limits.ts';
 import { Accounts, FREE, USED_UP } from './accounts.ts';
 import { Memories } from './memories.ts';
-import { Moves, TURN, type LocalStep, type Move } from './moves.ts';
+import { Moves, PRIORITY, type LocalStep, type Move } from './moves.ts';
 import type { Row } from './rows.ts';
-import { Stage, type Pieces, type Taken } from './stage.ts';
+import { Stage, type Pieces, type StepResult } from './stage.ts';
 import { ENTRY_BYTES, Values } from './values.ts';
 
 export interface SpaceOptions {
   readonly budgets: Budgets;
   readonly limits: Limits;
-  /** None of which needs time. */
+  /** Claims that do not depend on time. */
   readonly claims: readonly Claim[];
   readonly seed: number;
 }
 
-/** The moves that a state has, each with the place in its row of the piece that it is of. */
-export interface Possible {
+/** The enabled moves of a state, each with the row position of its piece. */
+export interface MoveList {
   readonly moves: Move[];
-  readonly places: number[];
+  readonly positions: number[];
   count: number;
 }
 
-/** A step that may read or change any piece. It has all pieces of the next state. */
-interface WideStep extends Pieces, Pick<LocalStep, 'isTakenBack' | 'told'> {
+/** A step that may read or change any piece. It holds all pieces of the next state. */
+interface GlobalStep extends Pieces, Pick<LocalStep, 'isTakenBack' | 'told'> {
   readonly isLocal: false;
 }
 
-export type Step = LocalStep | WideStep;
+export type Step = LocalStep | GlobalStep;
 
-export function newPossible(): Possible {
-  return { moves: [], places: [], count: 0 };
+export function createMoveList(): MoveList {
+  return { moves: [], positions: [], count: 0 };
 }
 
-/** With the surroundings, it makes one number of a node's state. */
+/** Multiplier that combines a node's state and the environment into one key. */
 const NODE_VALUES = 1 << 24;
 
-export class Space {
+export class StateSpace {
   readonly values = new Values();
   readonly stage: Stage;
   readonly memories: Memories;
   readonly accounts: Accounts;
   readonly isOrdered: boolean;
-  /** Places in a row. The nodes are before the surroundings, in order of name. */
+  /** Positions in a row. The nodes come before the environment, sorted by name. */
   readonly surroundings: number;
   readonly memory: number;
   readonly messages: number;
   private readonly spentAt: number;
   private readonly keepsMessages: boolean;
-  private readonly takesBack: NonNullable<Smallest['takesBack']>;
-  private stepsKept = 0;
+  private readonly stateConstraint: NonNullable<MinimalModel['stateConstraint']>;
+  private memoizedSteps = 0;
 
-  constructor(config: Smallest, { budgets, limits, claims, seed }: SpaceOptions) {
+  constructor(config: MinimalModel, { budgets, limits, claims, seed }: SpaceOptions) {
     const { values } = this;
     this.accounts = new Accounts(values, budgets);
     this.stage = new Stage(config, seed, values, new Moves(limits, budgets, this.accounts));
     this.memories = new Memories(claims, values);
     this.isOrdered = config.network.links === 'ordered';
     this.keepsMessages = config.messages === 'kept';
-    this.takesBack = config.takesBack ?? (() => false);
+    this.stateConstraint = config.stateConstraint ?? (() => false);
     this.surroundings = config.nodes.length;
     this.spentAt = this.surroundings + 1;
     this.memory = this.surroundings + 2;
     this.messages = this.surroundings + 3;
   }
 
-  /** About how much memory the pieces take, and the steps that are kept. */
+  /** Approximate memory use of the pieces and the memoized steps. */
   get bytes(): number {
-    const steps = 4 * ENTRY_BYTES * this.stepsKept;
+    const steps = 4 * ENTRY_BYTES * this.memoizedSteps;
     return this.values.bytes + this.stage.bytes + this.memories.bytes + steps;
   }
 
@@ -85,61 +88,71 @@ export class Space {
   first(into: Row): void {
     into.values[this.spentAt] = this.accounts.nothing;
     const { stage, memories } = this;
-    this.write({ ...stage.first, told: memories.tell(stage.first.events) }, memories.first, into);
+    this.write(
+      { ...stage.first, told: memories.internEvents(stage.first.events) },
+      memories.first,
+      into,
+    );
   }
 
-  /** Finds the moves of a state, in an order that depends on the state alone. */
-  movesOf(row: Row, into: Possible): void {
-    const soonest = this.gather(row, into);
+  /** Lists the enabled moves of a state, in an order that depends only on the state. */
+  listMoves(row: Row, into: MoveList): void {
+    const topPriority = this.collectMoves(row, into);
     let count = 0;
     for (let i = 0; i < into.count; i++) {
       const move = into.moves[i];
       if (!move) break;
       const isDue =
-        move.turn === soonest || (move.turn === TURN.badLuck && soonest !== TURN.prompt);
+        move.priority === topPriority ||
+        (move.priority === PRIORITY.fault && topPriority !== PRIORITY.eager);
       if (!isDue || !this.isWithinBudget(row, move)) continue;
       into.moves[count] = move;
-      into.places[count++] = into.places[i] ?? 0;
-      if (move.turn === TURN.prompt) break;
+      into.positions[count++] = into.positions[i] ?? 0;
+      if (move.priority === PRIORITY.eager) break;
     }
     into.count = count;
   }
 
-  /** Whether a run is over here: only bad luck could still come, and no timer is held back. */
-  isAtRest(row: Row, scratch: Possible): boolean {
+  /**
+   * True if a run ends here: only faults could still occur, and no budget is holding back a timer.
+   */
+  isAtRest(row: Row, scratch: MoveList): boolean {
     const last = row.length > this.messages ? row.values[row.length - 1] : undefined;
     const mayArrive = last !== undefined && this.stage.messages.get(last).moves.length > 0;
     if (mayArrive && !this.isOrdered) return false;
-    this.gather(row, scratch);
+    this.collectMoves(row, scratch);
     for (let i = 0; i < scratch.count; i++) {
       const move = scratch.moves[i];
-      if (!move || move.turn === TURN.badLuck) continue;
+      if (!move || move.priority === PRIORITY.fault) continue;
       if (!('fault' in move.does) || this.isWithinBudget(row, move)) return false;
     }
     return true;
   }
 
-  /** What the claims remember once the operations that are still open have ended. */
+  /** Returns the claims' memory after all open operations have been ended. */
   closed({ values }: Row): number {
     const { memories, stage } = this;
     let memory = values[this.memory] ?? 0;
-    for (let place = 0; place < this.surroundings; place++) {
-      memory = memories.after(memory, memories.tell(stage.nodes.get(values[place] ?? 0).closing));
+    for (let position = 0; position < this.surroundings; position++) {
+      memory = memories.after(
+        memory,
+        memories.internEvents(stage.nodes.get(values[position] ?? 0).closing),
+      );
     }
     return memory;
   }
 
   /**
-   * Writes the state after a move, and returns the step that led there. A row that has no room for
-   * its messages gets the length -1.
+   * Writes the successor state and returns the step. If the messages do not fit, the row's length
+   * is set to -1.
    */
-  take(row: Row, move: Move, place: number, into: Row): Step {
-    const step = this.findStep(row, move, place);
+  take(row: Row, move: Move, position: number, into: Row): Step {
+    const step = this.findStep(row, move, position);
     if (step.isTakenBack) {
       copy(row, into);
       return step;
     }
-    if (step.isLocal) this.apply(row, step, { move, place }, into);
+    if (step.isLocal) this.apply(row, step, { move, place: position }, into);
     else this.write(step, row.values[this.memory] ?? 0, into);
     const spent = row.values[this.spentAt] ?? 0;
     into.values[this.spentAt] =
@@ -147,19 +160,22 @@ export class Space {
     return step;
   }
 
-  /** The result of a move: memoized if the step is local, and otherwise computed by the kernel. */
-  findStep(row: Row, move: Move, place: number): Step {
+  /**
+   * Returns the result of a move: memoized if the step is local, and otherwise computed by the
+   * kernel.
+   */
+  findStep(row: Row, move: Move, position: number): Step {
     const { values } = row;
     const { n } = this.stage.surroundings.get(values[this.surroundings] ?? 0);
     const key = (values[Math.max(0, move.node)] ?? 0) + n * NODE_VALUES;
-    return move.steps.get(key) ?? this.computeStep(row, move, place, key);
+    return move.steps.get(key) ?? this.computeStep(row, move, position, key);
   }
 
-  /** The moves of the piece with this value, at this place of a row. */
-  movesAt(place: number, value: number): readonly Move[] {
+  /** Returns the moves of the piece with this value at this row position. */
+  movesAt(position: number, value: number): readonly Move[] {
     const { nodes, surroundings, messages } = this.stage;
-    if (place < this.surroundings) return nodes.get(value).moves;
-    return (place < this.messages ? surroundings : messages).get(value).moves;
+    if (position < this.surroundings) return nodes.get(value).moves;
+    return (position < this.messages ? surroundings : messages).get(value).moves;
   }
 
   /** A datagram that never arrives is not part of any state. */
@@ -168,93 +184,101 @@ export class Space {
     return !this.isOrdered && moves.length === 0 && !saved.held;
   }
 
-  private computeStep(row: Row, move: Move, place: number, key: number): Step {
-    const taken = this.stage.take(this.piecesOf(row), move, place - this.messages);
+  private computeStep(row: Row, move: Move, position: number, key: number): Step {
+    const taken = this.stage.take(this.readPieces(row), move, position - this.messages);
     const { nodes, surroundings, sent, events, isLocal } = taken;
-    const isTakenBack = events.some(this.takesBack);
-    const told = this.memories.tell(isTakenBack ? [] : events);
+    const isTakenBack = events.some(this.stateConstraint);
+    const eventsValue = this.memories.internEvents(isTakenBack ? [] : events);
     if (!isLocal) {
-      const { messages } = this.withKept(taken, row, place);
-      return { isLocal, isTakenBack, nodes, surroundings, messages, told };
+      const { messages } = this.withKept(taken, row, position);
+      return { isLocal, isTakenBack, nodes, surroundings, messages, told: eventsValue };
     }
-    const step = { isLocal, isTakenBack, node: nodes[move.node] ?? 0, surroundings, sent, told };
+    const step = {
+      isLocal,
+      isTakenBack,
+      node: nodes[move.node] ?? 0,
+      surroundings,
+      sent,
+      told: eventsValue,
+    };
     move.steps.set(key, step);
-    this.stepsKept++;
+    this.memoizedSteps++;
     return step;
   }
 
-  /** Puts a message among those of a row: behind those of its link, or where its hash belongs. */
+  /** Inserts a message into a row: after the others on its ordered link, or else sorted by hash. */
   private insert(message: number, row: Row): void {
     const { values } = row;
     if (row.length < 0 || row.length === values.length) return void (row.length = -1);
     if (this.isDropped(message)) return;
     if (this.keepsMessages && values.subarray(this.messages, row.length).includes(message)) return;
-    const rank = this.rankOf(message);
-    let place = row.length++;
-    for (; place > this.messages && this.rankOf(values[place - 1] ?? 0) > rank; place--) {
-      values[place] = values[place - 1] ?? 0;
+    const rank = this.getRank(message);
+    let position = row.length++;
+    for (; position > this.messages && this.getRank(values[position - 1] ?? 0) > rank; position--) {
+      values[position] = values[position - 1] ?? 0;
     }
-    values[place] = message;
+    values[position] = message;
   }
 
-  private rankOf(message: number): number {
+  private getRank(message: number): number {
     if (!this.isOrdered) return this.values.high[message] ?? 0;
     const { from, to } = this.stage.messages.get(message);
     return from * this.surroundings + to;
   }
 
-  /** All moves of a state's pieces. Gives the soonest turn of those that a budget allows. */
-  private gather(row: Row, into: Possible): number {
+  /** Collects the moves of all pieces. Returns the highest priority among those within budget. */
+  private collectMoves(row: Row, into: MoveList): number {
     const { values, length } = row;
-    let soonest: number = TURN.badLuck;
+    let topPriority: number = PRIORITY.fault;
     into.count = 0;
-    for (let place = 0; place < length; place++) {
-      if (place === this.spentAt || place === this.memory) continue;
-      const value = values[place] ?? 0;
-      const isBehind = this.isOrdered && place > this.messages;
-      if (isBehind && this.rankOf(value) === this.rankOf(values[place - 1] ?? 0)) continue;
-      for (const move of this.movesAt(place, value)) {
+    for (let position = 0; position < length; position++) {
+      if (position === this.spentAt || position === this.memory) continue;
+      const value = values[position] ?? 0;
+      const isBehind = this.isOrdered && position > this.messages;
+      if (isBehind && this.getRank(value) === this.getRank(values[position - 1] ?? 0)) continue;
+      for (const move of this.movesAt(position, value)) {
         into.moves[into.count] = move;
-        into.places[into.count++] = place;
-        if (move.turn < soonest && this.isWithinBudget(row, move)) soonest = move.turn;
+        into.positions[into.count++] = position;
+        if (move.priority < topPriority && this.isWithinBudget(row, move))
+          topPriority = move.priority;
       }
     }
-    return soonest;
+    return topPriority;
   }
 
   private isWithinBudget({ values }: Row, { account }: Move): boolean {
     return account === FREE || this.accounts.after(values[this.spentAt] ?? 0, account) !== USED_UP;
   }
 
-  private apply(row: Row, step: LocalStep, made: { move: Move; place: number }, into: Row): void {
+  private apply(row: Row, step: LocalStep, chosen: { move: Move; place: number }, into: Row): void {
     const [from, to] = [row.values, into.values];
-    const gone = made.place >= this.messages && !this.keepsMessages ? made.place : -1;
+    const removed = chosen.place >= this.messages && !this.keepsMessages ? chosen.place : -1;
     let length = 0;
-    for (let place = 0; place < row.length; place++) {
-      if (place !== gone) to[length++] = from[place] ?? 0;
+    for (let position = 0; position < row.length; position++) {
+      if (position !== removed) to[length++] = from[position] ?? 0;
     }
     into.length = length;
-    to[made.move.node] = step.node;
+    to[chosen.move.node] = step.node;
     to[this.surroundings] = step.surroundings;
     to[this.memory] = this.memories.after(from[this.memory] ?? 0, step.told);
     for (const message of step.sent) this.insert(message, into);
   }
 
-  private withKept(taken: Taken, { values }: Row, place: number): Taken {
-    if (!this.keepsMessages || place < this.messages) return taken;
-    return { ...taken, messages: [...taken.messages, values[place] ?? 0] };
+  private withKept(taken: StepResult, { values }: Row, position: number): StepResult {
+    if (!this.keepsMessages || position < this.messages) return taken;
+    return { ...taken, messages: [...taken.messages, values[position] ?? 0] };
   }
 
   private write(step: Pieces & { readonly told: number }, memory: number, into: Row): void {
-    const { nodes, surroundings, messages, told } = step;
+    const { nodes, surroundings, messages, told: eventsValue } = step;
     into.values.set(nodes);
     into.values[this.surroundings] = surroundings;
-    into.values[this.memory] = this.memories.after(memory, told);
+    into.values[this.memory] = this.memories.after(memory, eventsValue);
     into.length = this.messages;
     for (const message of messages) this.insert(message, into);
   }
 
-  private piecesOf({ values, length }: Row): Pieces {
+  private readPieces({ values, length }: Row): Pieces {
     return {
       nodes: [...values.subarray(0, this.surroundings)],
       surroundings: values[this.surroundings] ?? 0,

@@ -1,65 +1,69 @@
 /**
- * Where steps are taken: one world of the real kernel, which is put back to a state, makes one
- * move, and is read. The pieces of states are kept here, each with what can happen to it next.
+ * Step execution for the model checker. The real kernel takes every step: one world is restored to
+ * a state (`kernel/saved/`), makes one move, and is read back. This module stores the pieces of
+ * states, each with its possible moves.
+ *
+ * A step that reads only one node is memoized (`space.ts`). A step that reads connections or
+ * partitions, or that is a scripted fault, is executed every time and costs 50 times as much.
  */
 import { assert } from '../../base/assert.ts';
 import { closeAsUnknown, exceededBound } from '../../kernel/emit.ts';
 import type { EventKind, TraceEvent } from '../../kernel/event.ts';
-import { everyLink, underwayOn, type Flight } from '../../kernel/links.ts';
+import { listLinks, listInFlight, type Flight } from '../../kernel/links.ts';
 import type { PendingAction } from '../../kernel/perform.ts';
-import { remembered } from '../../kernel/remembered.ts';
+import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
 import { describeNode } from '../../kernel/saved/describe-node.ts';
 import {
   describeMessage,
-  emptyLinks,
+  clearLinks,
   loadMessage,
   saveMessage,
 } from '../../kernel/saved/message.ts';
 import {
   loadConnections,
   loadNode,
-  ownerOf,
+  getOwner,
   saveNode,
   type Entry,
   type SavedNode,
 } from '../../kernel/saved/node.ts';
 import {
-  describeSurroundings,
-  isOfSurroundings,
-  loadSurroundings,
-  saveSurroundings,
-  type SavedSurroundings,
-} from '../../kernel/saved/surroundings.ts';
+  describeEnvironment,
+  isEnvironmentAction,
+  loadEnvironment,
+  saveEnvironment,
+  type SavedEnvironment,
+} from '../../kernel/saved/environment.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
 import { BOUNDS, type NodeState, type World } from '../../kernel/world.ts';
-import type { Built } from '../../run/scenario.ts';
+import type { Cluster } from '../../lesson/scenario.ts';
 import type { Move, Moves } from './moves.ts';
-import { asEntry, happen, isOfAccount, timelessWorld } from './timeless-world.ts';
-import { ByValue, type Values } from './values.ts';
+import { toAction, executeAction, affectsBehaviour, createUntimedWorld } from './untimed-world.ts';
+import { ValueMap, type Values } from './values.ts';
 
 export interface NodePiece {
   readonly saved: SavedNode;
   readonly moves: readonly Move[];
-  /** The ends that its open operations get when a run is over. */
+  /** The `end` events that the node's open operations get when a run ends. */
   readonly closing: readonly TraceEvent[];
 }
 
 export interface MessagePiece {
   readonly saved: Flight;
   readonly moves: readonly Move[];
-  /** The places of its ends. */
+  /** Indices of the sender and the receiver. */
   readonly from: number;
   readonly to: number;
 }
 
-export interface SurroundingsPiece {
-  readonly saved: SavedSurroundings;
+export interface EnvironmentPiece {
+  readonly saved: SavedEnvironment;
   readonly moves: readonly Move[];
-  /** Among all surroundings, from 0. */
+  /** Index among all environments, from 0. */
   readonly n: number;
 }
 
-/** A world by the numbers of its pieces; the messages of a link in the order of sending. */
+/** A world as the value numbers of its pieces. The messages of a link are in sending order. */
 export interface Pieces {
   readonly nodes: readonly number[];
   readonly surroundings: number;
@@ -67,69 +71,71 @@ export interface Pieces {
 }
 
 /** The world after a step. */
-export interface Taken extends Pieces {
+export interface StepResult extends Pieces {
   readonly events: readonly TraceEvent[];
-  /** Those of its messages that are new. */
+  /** The messages that the step sent. */
   readonly sent: readonly number[];
-  /** Whether the same comes of this move wherever its node and its surroundings are the same. */
+  /** True if the move has this result in every state with the same node and environment. */
   readonly isLocal: boolean;
 }
 
-/** More events in one step are parts that call each other in a circle. */
-const LONGEST_STEP = 100_000;
+/** A step with more events than this means that parts are calling each other in a cycle. */
+const MAX_STEP_EVENTS = 100_000;
 
-/** Of a node that is saved, with its charts' states, beside its text; of any other piece. */
+/**
+ * Estimated size of a saved node (its state machines, excluding its text), and of any other piece.
+ */
 const [NODE_BYTES, PIECE_BYTES] = [5000, 1500];
 
 export class Stage {
-  readonly nodes = new ByValue<NodePiece>();
-  readonly messages = new ByValue<MessagePiece>();
-  readonly surroundings = new ByValue<SurroundingsPiece>();
-  /** The numbers of all nodes' states, in the order of meeting. */
-  readonly nodesMet: number[] = [];
-  readonly first: Taken;
+  readonly nodes = new ValueMap<NodePiece>();
+  readonly messages = new ValueMap<MessagePiece>();
+  readonly surroundings = new ValueMap<EnvironmentPiece>();
+  /** Value numbers of all node states, in discovery order. */
+  readonly nodeValues: number[] = [];
+  readonly first: StepResult;
   bytes = 0;
   hasReadings = false;
   private readonly world: World;
   private readonly bounds = { ...BOUNDS };
   private events: TraceEvent[] = [];
-  private surroundingsMet = 0;
-  /** By place: the state that a node is in now, if known, and its entries. */
+  private environmentCount = 0;
+  /** For each node index, the loaded state (if known) and its entries. */
   private readonly loaded: { value: number; entries: Entry[] }[];
 
   constructor(
-    built: Built,
+    cluster: Cluster,
     seed: number,
     private readonly values: Values,
     private readonly moves: Moves,
   ) {
     const recorder = {
       event: (event: TraceEvent) => void this.events.push(event),
-      draw: (domain: string) => void (this.hasReadings ||= isOfAccount(domain)),
+      draw: (domain: string) => void (this.hasReadings ||= affectsBehaviour(domain)),
     };
-    const stepper = remembered(standardStepper());
-    this.world = timelessWorld(built, { seed, stepper, recorder, bounds: this.bounds });
+    const stepper = memoizeStepper(standardStepper());
+    this.world = createUntimedWorld(cluster, { seed, stepper, recorder, bounds: this.bounds });
     this.loaded = this.world.nodes.map(() => ({ value: -1, entries: [] }));
     this.first = { ...this.read(new Set(this.world.nodes), [], []), isLocal: false };
   }
 
-  /** @param message for a move of a message: which of those in the state it is */
-  take(before: Pieces, move: Move, message: number): Taken {
+  /** @param message for a message's move, the message's index in the state */
+  take(before: Pieces, move: Move, message: number): StepResult {
     const { world } = this;
     const { flights, planned } = this.load(before);
     const { does } = move;
     if ('fate' in does) {
       const flight = flights[message];
-      assert(flight !== undefined, 'a message that arrives is underway');
-      happen(world, flight, does.fate);
-    } else if ('fault' in does) happen(world, asEntry(does.fault));
+      assert(flight !== undefined, 'a delivered message must be in flight');
+      executeAction(world, flight, does.fate);
+    } else if ('fault' in does) executeAction(world, toAction(does.fault));
     else {
       const entry = (this.loaded[move.node]?.entries ?? planned)[does.entry];
-      assert(entry !== undefined, 'what happens was planned');
+      assert(entry !== undefined, 'an executed entry must have been scheduled');
       entry.cancelled = true;
-      happen(world, entry.what);
+      executeAction(world, entry.action);
     }
-    assert(exceededBound(world) === null, 'a step comes to an end');
+    assert(exceededBound(world) === null, 'a step must terminate');
     const touched = this.touchedBy(move);
     const isLocal = move.node >= 0 && touched.size === 1 && !this.dependsOnOthers(move);
     return { ...this.read(touched, planned, flights), isLocal };
@@ -137,67 +143,70 @@ export class Stage {
 
   private load({ nodes, surroundings, messages }: Pieces) {
     const { world } = this;
-    world.agenda.clear();
-    emptyLinks(world);
-    // Events go on being counted: a step that waits is known by its event's number.
-    this.bounds.events = world.events + LONGEST_STEP;
+    world.queue.clear();
+    clearLinks(world);
+    // The event counter is not reset, because a waiting step is identified by its event index.
+    this.bounds.events = world.events + MAX_STEP_EVENTS;
     world.bytes = world.instances = 0;
     this.events = [];
-    this.loaded.forEach((loaded, place) => {
-      const value = nodes[place] ?? -1;
+    this.loaded.forEach((loaded, index) => {
+      const value = nodes[index] ?? -1;
       const { saved } = this.nodes.get(value);
       if (loaded.value !== value) Object.assign(loaded, { value, entries: loadNode(saved) });
       loadConnections(world, saved);
     });
-    const planned = loadSurroundings(world, this.surroundings.get(surroundings).saved);
+    const planned = loadEnvironment(world, this.surroundings.get(surroundings).saved);
     const flights = messages.map((value) => loadMessage(world, this.messages.get(value).saved));
     return { flights, planned };
   }
 
-  /** A fault of the script may change any node without an event on its line. */
+  /**
+   * Returns the nodes that the move may have changed. A scripted fault may change any node without
+   * an event on that node's lane.
+   */
   private touchedBy(move: Move): Set<NodeState> {
     const { nodes } = this.world;
-    const isTouched = ({ name, place }: NodeState) =>
-      move.node < 0 || move.node === place || this.events.some(({ node }) => node === name);
+    const isTouched = ({ name, index }: NodeState) =>
+      move.node < 0 || move.node === index || this.events.some(({ node }) => node === name);
     return new Set(nodes.filter(isTouched));
   }
 
-  /** Whether the step has looked at links, and so at what others have sent. */
+  /** True if the step read the links, and so depends on what other nodes have sent. */
   private dependsOnOthers({ does }: Move): boolean {
     const { rules, spec } = this.world;
     const isOrdered = spec.network.links === 'ordered';
-    // No event tells that a node's connection to itself breaks.
+    // No event reports that a node's connection to itself has broken.
     if (isOrdered && 'fate' in does && does.fate === 'lose') return true;
-    const kinds = isOrdered ? OF_CONNECTIONS : OF_DATAGRAMS;
+    const kinds = isOrdered ? CONNECTION_LINK_EVENTS : DATAGRAM_LINK_EVENTS;
     const hasCapacity = rules.some(({ type }) => type === 'capacity');
     return hasCapacity || this.events.some(({ kind }) => kinds.has(kind));
   }
 
   /**
-   * @param planned the entries that the surroundings had before
-   * @param before the messages that were underway
+   * @param planned the environment's entries before the step
+   * @param before the messages that were in flight before the step
    */
   private read(touched: Set<NodeState>, planned: readonly Entry[], before: readonly Flight[]) {
     const { world, events } = this;
     this.hasReadings ||= events.some(({ kind, data }) => kind === 'step' && data !== null);
-    const fresh = world.agenda.pending();
-    const entriesOf = (old: readonly Entry[], isOwn: (what: PendingAction) => boolean) => [
+    const fresh = world.queue.pending();
+    const mergeEntries = (old: readonly Entry[], isOwn: (action: PendingAction) => boolean) => [
       ...old.filter(({ cancelled }) => !cancelled),
-      ...fresh.filter(({ what }) => isOwn(what)),
+      ...fresh.filter(({ action }) => isOwn(action)),
     ];
-    const surroundings = this.readSurroundings(entriesOf(planned, isOfSurroundings));
+    const surroundings = this.readSurroundings(mergeEntries(planned, isEnvironmentAction));
     const messages: number[] = [];
     const sent: number[] = [];
-    for (const flight of everyLink(world).flatMap(underwayOn)) {
+    for (const flight of listLinks(world).flatMap(listInFlight)) {
       const value = this.readMessage(flight);
       messages.push(value);
       if (!before.includes(flight)) sent.push(value);
     }
-    const nodes = this.loaded.map((loaded, place) => {
-      const node = world.nodes[place];
+    const nodes = this.loaded.map((loaded, index) => {
+      const node = world.nodes[index];
       if (!node || !touched.has(node)) return loaded.value;
       loaded.value = -1;
-      const entries = entriesOf(loaded.entries, (what) => ownerOf(what) === node);
+      const entries = mergeEntries(loaded.entries, (action) => getOwner(action) === node);
       return this.readNode(node, entries);
     });
     return { nodes, surroundings, messages, sent, events };
@@ -210,10 +219,10 @@ export class Stage {
     const saved = saveNode(world, node, entries);
     const closing = (this.events = []);
     for (const part of node.parts) closeAsUnknown(world, part, 'still open at the end of the run');
-    // No fault of the script answers to the end of a run.
-    world.steering.due.length = 0;
+    // No scripted fault reacts to the end of a run.
+    world.faultSchedule.due.length = 0;
     this.nodes.set(value, { saved, moves: this.moves.ofNode(node, entries), closing });
-    this.nodesMet.push(value);
+    this.nodeValues.push(value);
     this.bytes += NODE_BYTES + 2 * values.textOf(value).length;
     return value;
   }
@@ -221,7 +230,7 @@ export class Stage {
   private readMessage(flight: Flight): number {
     const value = this.values.of(describeMessage(flight));
     if (this.messages.has(value)) return value;
-    const [from, to] = [flight.link.from.place, flight.link.to.place];
+    const [from, to] = [flight.link.from.index, flight.link.to.index];
     const moves = this.moves.ofMessage(flight);
     this.messages.set(value, { saved: saveMessage(flight), moves, from, to });
     this.bytes += PIECE_BYTES;
@@ -229,15 +238,20 @@ export class Stage {
   }
 
   private readSurroundings(entries: readonly Entry[]): number {
-    const value = this.values.of(describeSurroundings(this.world, entries));
+    const value = this.values.of(describeEnvironment(this.world, entries));
     if (this.surroundings.has(value)) return value;
-    const saved = saveSurroundings(this.world, entries);
+    const saved = saveEnvironment(this.world, entries);
     const moves = this.moves.ofEntries(entries, -1);
-    this.surroundings.set(value, { saved, moves, n: this.surroundingsMet++ });
+    this.surroundings.set(value, { saved, moves, n: this.environmentCount++ });
     this.bytes += PIECE_BYTES;
     return value;
   }
 }
 
-const OF_DATAGRAMS: ReadonlySet<EventKind> = new Set(['delay']);
-const OF_CONNECTIONS: ReadonlySet<EventKind> = new Set(['delay', 'linkDown', 'crash', 'restart']);
+const DATAGRAM_LINK_EVENTS: ReadonlySet<EventKind> = new Set(['delay']);
+const CONNECTION_LINK_EVENTS: ReadonlySet<EventKind> = new Set([
+  'delay',
+  'linkDown',
+  'crash',
+  'restart',
+]);

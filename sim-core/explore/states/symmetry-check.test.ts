@@ -1,17 +1,17 @@
-/** A declaration of `alike` is checked, and a wrong one changes no answer. */
+/** A `symmetric` declaration is verified, and a wrong one does not change the result. */
 import { expect, test } from 'vitest';
 import { holds, violated } from '../../checkers/claim.ts';
-import { chartOf, fact, reply, send, update, when } from '../../kernel/chart.ts';
+import { defineMachine, fact, reply, send, update, when } from '../../kernel/machine.ts';
 import { defineNode, definePart } from '../../kernel/part.ts';
 import { searchAll } from './search.ts';
 
 const NAMES = ['S1', 'S2', 'S3'];
-const chart = chartOf()('ask');
+const machineSetup = defineMachine()('ask');
 
 /** Three senders ask a server for a lock, and the first to arrive gets it. */
 function locking({ grants = (_c, _from) => true, sender = (_name) => ({}), ...more } = {}) {
   const isGranted = (context, { from }) => context.owner === null && grants(context, from);
-  const server = chart.createMachine({
+  const server = machineSetup.createMachine({
     context: { owner: null, ...more.server },
     on: {
       ask: [
@@ -26,7 +26,7 @@ function locking({ grants = (_c, _from) => true, sender = (_name) => ({}), ...mo
   });
   const senders = NAMES.map((name) => {
     const { context = {}, value = 1 } = sender(name);
-    const machine = chart.createMachine({
+    const machine = machineSetup.createMachine({
       context,
       initial: 'idle',
       states: {
@@ -42,8 +42,8 @@ function locking({ grants = (_c, _from) => true, sender = (_name) => ({}), ...mo
     network: { links: 'unordered', rules: [] },
     script: [],
     claims: [claim((owners) => Object.keys(owners).length > 1)],
-    endless: [],
-    alike: [NAMES],
+    disabled: [],
+    symmetric: [NAMES],
     ...more.config,
   };
 }
@@ -53,12 +53,12 @@ function node(name, machine) {
   return defineNode(name, '', [definePart({ name: 'p', machine, timers, durable: [] })]);
 }
 
-function claim(isWrong, memory = { looksAt: ['believes'] }) {
+function claim(isWrong, memory = { eventKinds: ['believes'] }) {
   const monitor = () => {
     const owners = {};
     return {
       see: ({ type, node, data }) => void (type === 'believes' && (owners[node] = data.value)),
-      kept: () => owners,
+      state: () => owners,
       verdict: () => (isWrong(owners) ? violated('', []) : holds('', 1)),
     };
   };
@@ -67,7 +67,7 @@ function claim(isWrong, memory = { looksAt: ['believes'] }) {
 
 const ORDERED = { network: { links: 'ordered', rules: [] } };
 const CRASH = { ...ORDERED, budgets: { crashes: 1, timeouts: { '*': 1 } } };
-const AT_THE_END = { looksAt: ['believes'], isAboutTheEnd: true };
+const AT_THE_END = { eventKinds: ['believes'], isAboutTheEnd: true };
 const crash = (name) => ({ type: 'crash', node: name });
 
 test.each([
@@ -88,7 +88,8 @@ test.each([
     'the result of the delivery of ask from S',
   ],
   [
-    // The search itself never lets S3 ask first, and no swap of S1 and S2 leads there.
+    // The search itself never lets S3 ask first, and swapping S1 and S2 does not produce such a
+    // state either.
     'a rule for one pair of nodes',
     { answer: ({ owner }, from) => (owner === 'S3' && from === 'S2' ? 'yes' : 'no') },
     'differs from that of the delivery of ask from S2/p to C/p',
@@ -99,9 +100,9 @@ test.each([
     'the result of the delivery of ask',
   ],
   [
-    'another initial state',
+    'a different initial state',
     { sender: (name) => ({ context: { isBig: name === 'S3' } }) },
-    'S2 and S3 are declared alike, but the initial states of S2 and S3 differ.',
+    'S2 and S3 are declared symmetric, but the initial states of S2 and S3 differ.',
   ],
   ['a third party that knows one node', { server: { friend: 'S2' } }, 'initial state of C'],
   [
@@ -113,11 +114,11 @@ test.each([
   [
     'a claim about the end that names a node',
     { config: { claims: [claim(({ S3 }) => S3, AT_THE_END)] } },
-    'the claim safe judges them differently',
+    'the claim safe gives them different verdicts',
   ],
   [
     'a claim without a memory',
-    { config: { claims: [{ ...claim(({ S3 }) => S3), memory: undefined }], endless: ['>:no'] } },
+    { config: { claims: [{ ...claim(({ S3 }) => S3), memory: undefined }], disabled: ['>:no'] } },
     'the claim safe declares no memory',
   ],
   [
@@ -125,30 +126,30 @@ test.each([
     { config: { script: [{ at: 0, fault: crash('S3') }] } },
     'the script or the network',
   ],
-  ['a link that is left out', { config: { endless: ['C>S3'] } }, 'the delivery of ask'],
+  ['a disabled link', { config: { disabled: ['C>S3'] } }, 'the delivery of ask'],
   [
-    'an ordered link that is left out',
-    { config: { ...ORDERED, endless: ['C>S3'] } },
+    'a disabled ordered link',
+    { config: { ...ORDERED, disabled: ['C>S3'] } },
     'has no renamed counterpart',
   ],
   [
-    'a step that is taken back for one node',
-    { config: { takesBack: ({ kind, node }) => kind === 'fact' && node === 'S3' } },
+    'a state constraint on one node',
+    { config: { stateConstraint: ({ kind, node }) => kind === 'fact' && node === 'S3' } },
     'the result of the delivery of yes',
   ],
   [
     'a step that is not memoized',
     {
-      config: { ...CRASH, endless: ['>:no'] },
+      config: { ...CRASH, disabled: ['>:no'] },
       onDown: (_, peer) => (peer === 'S3' ? { owner: null } : {}),
     },
     'the result of the fault',
   ],
-])('symmetry is discarded for %s', (_, options, words) => {
+])('symmetry is discarded for %s', (_, options, message) => {
   const config = locking(options);
   const depth = config.budgets ? 4 : undefined;
   const { asymmetry, bytes: _bytes, ...report } = searchAll(config, { symmetry: true, depth });
-  expect(asymmetry).toContain(words);
+  expect(asymmetry).toContain(message);
   const { reach, states, steps, widths, findings } = searchAll(config, { depth });
   expect(report).toMatchObject({ isSymmetric: false, reach, states, steps, widths, findings });
 });

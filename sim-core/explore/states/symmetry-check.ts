@@ -7,9 +7,10 @@
  *     step(p(s), p(move)) = p(step(s, move)), including the claims' memory
  *     verdicts of p(s) = verdicts of s
  *
- * By induction every reachable state is then a renaming of one that was judged, and the stage has
- * the renamed pieces that the next check needs. Generators of the group would not be enough: the
- * search expands one state of each class, so a generator leads only to that state's neighbours.
+ * By induction, every reachable state is then a renaming of a checked state, and `Stage` has the
+ * renamed pieces that the next check needs. Checking only the group's generators would not be
+ * enough. The search expands one state of each class, so a generator leads only to that state's
+ * neighbours.
  *
  * Each piece, memoized step and memory transition is checked once. A step that is not memoized is
  * checked each time, and so costs as much as it does without symmetry.
@@ -17,28 +18,28 @@
 import { assert } from '../../base/assert.ts';
 import type { Json } from '../../base/json.ts';
 import type { Claim } from '../../checkers/claim.ts';
-import { describeAsymmetry, describeMove } from './asymmetry-words.ts';
-import { isJudged } from './findings.ts';
+import { describeAsymmetry, describeMove } from './describe-asymmetry.ts';
+import { isModelCheckable } from './findings.ts';
 import type { Move } from './moves.ts';
 import { newRow, type Row } from './rows.ts';
-import { newPossible, type Space, type Step } from './space.ts';
+import { createMoveList, type StateSpace, type Step } from './space.ts';
 import type { Renaming, Symmetry } from './symmetry.ts';
 import { ENTRY_BYTES } from './values.ts';
 
-/** The events that claims see of one step, under each renaming. */
+/** The observed events of one step, under each renaming. */
 interface RenamedEvents {
   readonly told: readonly number[];
   readonly checkedMemories: Set<number>;
 }
 
-/** A move, with the place in a row of the piece that it belongs to. */
-interface PlacedMove {
+/** A move, with the row position of its piece. */
+interface PositionedMove {
   readonly move: Move;
   readonly place: number;
 }
 
 export class SymmetryCheck {
-  /** A sentence about the first difference that was found. */
+  /** A description of the first difference found. */
   asymmetry: string | null = null;
   private readonly claims: readonly Claim[];
   private readonly identity: Renaming;
@@ -47,23 +48,23 @@ export class SymmetryCheck {
   private readonly events = new Map<string, RenamedEvents>();
   private readonly signatures = new Map<Move, number>();
   private readonly twinRow = newRow();
-  private readonly scratch = newPossible();
+  private readonly scratch = createMoveList();
 
   constructor(
-    private readonly space: Space,
+    private readonly space: StateSpace,
     private readonly symmetry: Symmetry,
     claims: readonly Claim[],
   ) {
     const [identity] = symmetry.renamings;
-    assert(identity !== undefined, 'a group has an identity');
+    assert(identity !== undefined, 'a permutation group must contain the identity');
     this.identity = identity;
-    this.claims = claims.filter(isJudged);
+    this.claims = claims.filter(isModelCheckable);
   }
 
   checkFirst(row: Row): void {
     const { space, symmetry, identity } = this;
     const opaque = this.claims.find(({ memory }) => memory === undefined);
-    // Only a whole run can judge such a claim, so its verdicts cannot be compared by state.
+    // Only a whole run can decide such a claim, so its verdicts cannot be compared by state.
     if (opaque) return this.fail(null, `the claim ${opaque.name} declares no memory to compare`);
     const { first } = space.stage;
     const step: Step = { ...first, isLocal: false, isTakenBack: false, told: -1 };
@@ -93,57 +94,69 @@ export class SymmetryCheck {
       return twin !== symmetry.renamed(after, renaming);
     });
     if (!different) return;
-    const words = describeMove(move);
-    this.fail(different, `the claims treat ${words} differently from ${different.rename(words)}`);
+    const description = describeMove(move);
+    this.fail(
+      different,
+      `the claims treat ${description} differently from ${different.rename(description)}`,
+    );
   }
 
-  /** Compares the verdicts of a state in which a run is over. Other verdicts are in the memory. */
+  /**
+   * If a run ends in this state, compares its final verdicts under every renaming. Earlier verdicts
+   * are part of the claims' memory, which `checkStep` compares.
+   */
   checkVerdicts(row: Row): void {
     const { space, symmetry, twinRow, claims } = this;
     if (claims.length === 0 || !space.isAtRest(row, this.scratch)) return;
-    const own = space.closed(row);
+    const original = space.closed(row);
     for (const renaming of symmetry.renamings) {
       symmetry.write(row, renaming, twinRow);
       const twin = space.closed(twinRow);
       const claim = claims.find((_, place) => {
-        return space.memories.atRest(own, place) !== space.memories.atRest(twin, place);
+        return space.memories.atRest(original, place) !== space.memories.atRest(twin, place);
       });
-      if (claim) return this.fail(renaming, `the claim ${claim.name} judges them differently`);
+      if (claim)
+        return this.fail(renaming, `the claim ${claim.name} gives them different verdicts`);
     }
   }
 
   /** Takes the step under every renaming. Returns null if a result differs. */
-  private checkNewStep(row: Row, own: PlacedMove, step: Step): RenamedEvents | null {
+  private checkNewStep(row: Row, original: PositionedMove, step: Step): RenamedEvents | null {
     const { space, symmetry, identity, twinRow } = this;
-    const told = [step.told];
+    const eventValues = [step.told];
     for (const renaming of symmetry.renamings.slice(1)) {
       symmetry.write(row, renaming, twinRow);
-      const { move, place } = this.findTwinMove(row, own, renaming);
+      const { move, place } = this.findTwinMove(row, original, renaming);
       const twin = space.findStep(twinRow, move, place);
       if (this.describeResult(step, renaming) !== this.describeResult(twin, identity)) {
-        const [one, other] = [own.move, move].map(describeMove);
+        const [one, other] = [original.move, move].map(describeMove);
         const where = one === other ? 'depends on their names' : `differs from that of ${other}`;
         this.fail(renaming, `the result of ${one} ${where}`);
         return null;
       }
-      told.push(twin.told);
+      eventValues.push(twin.told);
     }
     if (!step.isTakenBack) this.checkPieces(step);
-    const key = told.join();
-    const events = this.events.get(key) ?? { told, checkedMemories: new Set<number>() };
+    const key = eventValues.join();
+    const events = this.events.get(key) ?? {
+      told: eventValues,
+      checkedMemories: new Set<number>(),
+    };
     this.events.set(key, events);
     if (step.isLocal) this.checkedSteps.set(step, events);
     return events;
   }
 
-  /** The renamed move in `twinRow`. It exists, because `checkPieces` has compared the moves. */
-  private findTwinMove(row: Row, own: PlacedMove, renaming: Renaming): PlacedMove {
+  /**
+   * Returns the renamed move in `twinRow`. It exists, because `checkPieces` has compared the moves.
+   */
+  private findTwinMove(row: Row, original: PositionedMove, renaming: Renaming): PositionedMove {
     const { space, symmetry } = this;
-    const piece = symmetry.renamed(row.values[own.place] ?? 0, renaming);
+    const piece = symmetry.renamed(row.values[original.place] ?? 0, renaming);
     const place = this.twinRow.values.indexOf(piece);
-    const signature = symmetry.renamed(this.signatureOf(own.move), renaming);
-    const move = space.movesAt(place, piece).find((one) => this.signatureOf(one) === signature);
-    assert(move !== undefined, 'a renamed piece has the renamed moves');
+    const signature = symmetry.renamed(this.getSignature(original.move), renaming);
+    const move = space.movesAt(place, piece).find((one) => this.getSignature(one) === signature);
+    assert(move !== undefined, 'a renamed piece must have the renamed moves');
     return { move, place };
   }
 
@@ -155,39 +168,42 @@ export class SymmetryCheck {
     for (const message of messages) this.checkMoves(space.messages, message);
   }
 
-  /** @param place any place in a row for a piece of this kind */
+  /** @param place any row position that holds a piece of this kind */
   private checkMoves(place: number, piece: number): void {
     const { space, symmetry, identity } = this;
     if (this.checkedPieces.has(piece)) return;
     this.checkedPieces.add(piece);
-    const own = space.movesAt(place, piece);
+    const original = space.movesAt(place, piece);
     const findUnmatched = (moves: readonly Move[], by: Renaming, others: Set<number>) =>
-      moves.find((move) => !others.has(symmetry.renamed(this.signatureOf(move), by)));
+      moves.find((move) => !others.has(symmetry.renamed(this.getSignature(move), by)));
     const signatures = (moves: readonly Move[], by: Renaming) =>
-      new Set(moves.map((move) => symmetry.renamed(this.signatureOf(move), by)));
+      new Set(moves.map((move) => symmetry.renamed(this.getSignature(move), by)));
     for (const renaming of symmetry.renamings) {
       const twins = space.movesAt(place, symmetry.renamed(piece, renaming));
       const move =
-        findUnmatched(own, renaming, signatures(twins, identity)) ??
-        findUnmatched(twins, identity, signatures(own, renaming));
+        findUnmatched(original, renaming, signatures(twins, identity)) ??
+        findUnmatched(twins, identity, signatures(original, renaming));
       if (move) return this.fail(renaming, `${describeMove(move)} has no renamed counterpart`);
     }
   }
 
-  /** A value that identifies a move within its piece, with its priority and its budget. */
-  private signatureOf(move: Move): number {
+  /** Returns a value that identifies a move within its piece, including its priority and budget. */
+  private getSignature(move: Move): number {
     const known = this.signatures.get(move);
     if (known !== undefined) return known;
-    const { does, text, turn, account } = move;
+    const { does, text, priority, account } = move;
     const subject = text === '' ? null : (JSON.parse(text) as Json);
     const fate = 'fate' in does ? does.fate : null;
     const { values, accounts } = this.space;
-    const signature = values.of({ move: [subject, fate, turn, accounts.describe(account)] });
+    const signature = values.of({ move: [subject, fate, priority, accounts.describe(account)] });
     this.signatures.set(move, signature);
     return signature;
   }
 
-  /** The renamed result of a step, as text. Messages keep their order only on an ordered link. */
+  /**
+   * Returns the renamed result of a step as text. Messages keep their order only on an ordered
+   * link.
+   */
   private describeResult(step: Step, renaming: Renaming): string {
     if (step.isTakenBack) return `taken back ${step.isLocal}`;
     const { symmetry } = this;
@@ -222,12 +238,12 @@ export class SymmetryCheck {
     if (node !== undefined) {
       const { name } = space.stage.nodes.get(node).saved.node.of;
       const other = renaming.rename(name);
-      if (other === name) return `the initial state of ${name} tells them apart`;
+      if (other === name) return `the initial state of ${name} distinguishes them`;
       return `the initial states of ${name} and ${other} differ`;
     }
     return symmetry.renamed(surroundings, renaming) === surroundings
-      ? 'the messages that are sent at the start tell them apart'
-      : 'the script or the network tells them apart';
+      ? 'the initial messages distinguish them'
+      : 'the script or the network distinguishes them';
   }
 
   private fail(renaming: Renaming | null, difference: string): void {

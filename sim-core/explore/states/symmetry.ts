@@ -1,31 +1,32 @@
 /**
- * States that differ only in the names of nodes that are alike count as one (Ip and Dill, "Better
- * verification through symmetry", 1996). Of all renamings of a state, the one whose pieces' hashes
- * have the least sum stands for them all. It is only compared: a search goes on from the state as
- * it met it, so every path is a run. `symmetry-check.ts` verifies that the nodes really are alike.
+ * Symmetry reduction. States that differ only in the names of symmetric nodes count as one (Ip and
+ * Dill, "Better verification through symmetry", 1996). The canonical representative is the renaming
+ * whose piece hashes have the smallest sum. It is used only for comparison. The search expands the
+ * state as it was reached, so every path is a real run. `symmetry-check.ts` verifies that the nodes
+ * really are symmetric.
  */
 import { assert } from '../../base/assert.ts';
 import { compareNames, type NodeId } from '../../base/names.ts';
-import type { Budgets } from '../../run/budgets.ts';
-import type { Smallest } from '../../run/scenario.ts';
-import { mostTimeouts } from './accounts.ts';
+import type { Budgets } from '../../lesson/budgets.ts';
+import type { MinimalModel } from '../../lesson/scenario.ts';
+import { getMaxTimeouts } from './accounts.ts';
 import type { Row } from './rows.ts';
-import type { Space } from './space.ts';
-import { mixed, type Rename } from './values.ts';
+import type { StateSpace } from './space.ts';
+import { mix32, type Rename } from './values.ts';
 
 export interface Renaming {
-  /** The new name of each node that is declared alike. */
+  /** The new name of each node that is declared symmetric. */
   readonly names: ReadonlyMap<NodeId, NodeId>;
   readonly rename: Rename;
-  /** By a node's place, the place of the one whose name it gets. */
+  /** For each node index, the index of the node whose name it gets. */
   readonly places: readonly number[];
   readonly done: Map<number, number>;
-  /** The same as a list, for speed: -1 where it is not known yet. */
+  /** The entries of `done` as an array, for speed. -1 means not yet computed. */
   values: Int32Array;
 }
 
-/** Each state is looked at under all of them: six nodes that are alike have so many. */
-const MOST_RENAMINGS = 720;
+/** Every state is examined under every renaming. Six symmetric nodes have 720. */
+const MAX_RENAMINGS = 720;
 
 export class Symmetry {
   /** The whole permutation group. The first is the identity. */
@@ -33,17 +34,20 @@ export class Symmetry {
   private readonly ranks: number[] = [];
 
   constructor(
-    private readonly space: Space,
-    { nodes }: Smallest,
-    alike: readonly (readonly NodeId[])[],
+    private readonly space: StateSpace,
+    { nodes }: MinimalModel,
+    symmetric: readonly (readonly NodeId[])[],
   ) {
     const names = nodes.map(({ name }) => name).sort(compareNames);
-    const named = alike.flat();
+    const named = symmetric.flat();
     const areNodes = named.every((name) => names.includes(name));
-    assert(areNodes && new Set(named).size === named.length, 'a node is in one group at most');
-    const words = named.map((name) => name.replace(/\W/g, '\\$&')).join('|');
-    const pattern = new RegExp(`(?<![A-Za-z0-9])(${words})(?![A-Za-z0-9])`, 'g');
-    this.renamings = renamingsOf(alike).map((other) => ({
+    assert(
+      areNodes && new Set(named).size === named.length,
+      'a symmetric node must exist and be in only one group',
+    );
+    const alternatives = named.map((name) => name.replace(/\W/g, '\\$&')).join('|');
+    const pattern = new RegExp(`(?<![A-Za-z0-9])(${alternatives})(?![A-Za-z0-9])`, 'g');
+    this.renamings = listRenamings(symmetric).map((other) => ({
       names: other,
       rename: (text) => text.replace(pattern, (name) => other.get(name) ?? name),
       places: names.map((name) => names.indexOf(other.get(name) ?? name)),
@@ -52,12 +56,12 @@ export class Symmetry {
     }));
   }
 
-  /** Writes the row that stands for this one. */
-  least(row: Row, into: Row): void {
+  /** Writes the canonical representative of a row. */
+  canonicalize(row: Row, into: Row): void {
     let [best] = this.renamings;
     let least = Infinity;
     for (const renaming of this.renamings) {
-      const sum = this.sumOf(row, renaming);
+      const sum = this.sumHashes(row, renaming);
       if (sum >= least) continue;
       least = sum;
       best = renaming;
@@ -65,19 +69,19 @@ export class Symmetry {
     if (best) this.write(row, best, into);
   }
 
-  private sumOf({ values, length }: Row, renaming: Renaming): number {
+  private sumHashes({ values, length }: Row, renaming: Renaming): number {
     const { messages, isOrdered, stage } = this.space;
     const { high } = this.space.values;
     let sum = 0;
     let behind = 0;
-    for (let place = 0; place < length; place++) {
-      const value = values[place] ?? 0;
-      if (isOrdered && place > messages) {
-        const [a, b] = [stage.messages.get(values[place - 1] ?? 0), stage.messages.get(value)];
+    for (let position = 0; position < length; position++) {
+      const value = values[position] ?? 0;
+      if (isOrdered && position > messages) {
+        const [a, b] = [stage.messages.get(values[position - 1] ?? 0), stage.messages.get(value)];
         behind = a.from === b.from && a.to === b.to ? behind + 1 : 0;
       }
       const hash = high[this.renamed(value, renaming)] ?? 0;
-      sum = (sum + (behind === 0 ? hash : mixed(hash + behind))) | 0;
+      sum = (sum + (behind === 0 ? hash : mix32(hash + behind))) | 0;
     }
     return sum;
   }
@@ -88,15 +92,15 @@ export class Symmetry {
     const { places } = renaming;
     const { ranks } = this;
     into.length = length;
-    for (let place = 0; place < length; place++) {
-      const value = this.renamed(values[place] ?? 0, renaming);
-      if (place < messages) {
-        into.values[place < surroundings ? (places[place] ?? 0) : place] = value;
+    for (let position = 0; position < length; position++) {
+      const value = this.renamed(values[position] ?? 0, renaming);
+      if (position < messages) {
+        into.values[position < surroundings ? (places[position] ?? 0) : position] = value;
         continue;
       }
-      const { from, to } = stage.messages.get(values[place] ?? 0);
+      const { from, to } = stage.messages.get(values[position] ?? 0);
       const rank = isOrdered ? (places[from] ?? 0) * surroundings + (places[to] ?? 0) : value;
-      let at = place - messages;
+      let at = position - messages;
       for (; at > 0 && (ranks[at - 1] ?? 0) > rank; at--) {
         ranks[at] = ranks[at - 1] ?? 0;
         into.values[messages + at] = into.values[messages + at - 1] ?? 0;
@@ -121,41 +125,46 @@ export class Symmetry {
 }
 
 /**
- * The groups of nodes that are alike and have the same budgets. None where there are too many ways
- * to rename them.
+ * Splits the symmetric nodes into groups with equal budgets. Returns no groups if there would be
+ * too many renamings.
  */
-export function alikeWithin({ nodes, alike = [] }: Smallest, budgets: Budgets): NodeId[][] {
-  const budgetsOf = (node: NodeId): string => {
+export function findSymmetricGroups(
+  { nodes, symmetric = [] }: MinimalModel,
+  budgets: Budgets,
+): NodeId[][] {
+  const getBudgetKey = (node: NodeId): string => {
     const parts = nodes.find(({ name }) => name === node)?.parts ?? [];
-    const timers = parts.flatMap(({ name, timers: own }) => {
-      return Object.keys(own).map((timer) => mostTimeouts(budgets, node, `${name}/${timer}`));
+    const timers = parts.flatMap(({ name, timers: partTimers }) => {
+      return Object.keys(partTimers).map((timer) =>
+        getMaxTimeouts(budgets, node, `${name}/${timer}`),
+      );
     });
     return [budgets.crashes > 0 && (budgets.mortal?.includes(node) ?? true), ...timers].join();
   };
-  const groups = alike
+  const groups = symmetric
     .flatMap((group) => {
-      const kinds = [...new Set(group.map(budgetsOf))];
-      return kinds.map((kind) => group.filter((node) => budgetsOf(node) === kind));
+      const kinds = [...new Set(group.map(getBudgetKey))];
+      return kinds.map((kind) => group.filter((node) => getBudgetKey(node) === kind));
     })
     .filter((group) => group.length > 1);
-  let ways = 1;
-  for (const group of groups) for (let n = 2; n <= group.length; n++) ways *= n;
-  return ways <= MOST_RENAMINGS ? groups : [];
+  let renamings = 1;
+  for (const group of groups) for (let n = 2; n <= group.length; n++) renamings *= n;
+  return renamings <= MAX_RENAMINGS ? groups : [];
 }
 
-function renamingsOf(groups: readonly (readonly NodeId[])[]): Map<NodeId, NodeId>[] {
+function listRenamings(groups: readonly (readonly NodeId[])[]): Map<NodeId, NodeId>[] {
   const [group, ...others] = groups;
   if (!group) return [new Map()];
-  return renamingsOf(others).flatMap((rest) =>
-    ordersOf(group).map((order) => {
+  return listRenamings(others).flatMap((rest) =>
+    permutations(group).map((order) => {
       return new Map([...rest, ...order.map((name, i) => [group[i] ?? name, name] as const)]);
     }),
   );
 }
 
-function ordersOf(names: readonly NodeId[]): NodeId[][] {
+function permutations(names: readonly NodeId[]): NodeId[][] {
   if (names.length === 0) return [[]];
   return names.flatMap((name) => {
-    return ordersOf(names.filter((other) => other !== name)).map((rest) => [name, ...rest]);
+    return permutations(names.filter((other) => other !== name)).map((rest) => [name, ...rest]);
   });
 }

@@ -1,71 +1,76 @@
 /**
- * Every piece of a state gets a number, and equal pieces one: then a state is a row of numbers. A
- * value is plain data, known by its canonical text, or a pair of values.
+ * Value interning. Each distinct piece of a state gets a number, so a state is a row of numbers. A
+ * value is either plain data, identified by its canonical text, or a pair of values.
  *
- * Numbers depend on what was met first. Hashes depend on the value alone, so they are what two
- * machines can compare, and what decides any order.
+ * Numbers depend on discovery order, but hashes depend only on the value. Hashes are therefore used
+ * for all ordering and for comparisons between machines.
  */
-import { canonical, type Loose } from '../../base/json.ts';
+import { canonical, type LooseJson } from '../../base/json.ts';
 
-/** Gives the text of a value with other names of nodes in it. */
+/** Replaces the node names in a value's text. */
 export type Rename = (text: string) => string;
 
 export class Values {
-  /** 64 bits of each value, by its number. */
+  /** The 64-bit hash of each value, in two halves, by value number. */
   readonly high: number[] = [];
   readonly low: number[] = [];
-  /** About how much memory they take. */
+  /** Approximate memory use. */
   bytes = 0;
-  private readonly made: (string | readonly [number, number])[] = [];
+  private readonly contents: (string | readonly [number, number])[] = [];
   private readonly known = new Map<string | number, number>();
 
-  of(data: Loose): number {
+  of(data: LooseJson): number {
     const text = canonical(data);
     const known = this.known.get(text);
     if (known !== undefined) return known;
     this.bytes += text.length;
-    return this.add(text, text, ...hashOf(text));
+    return this.add(text, text, ...hash64(text));
   }
 
   pair(first: number, second: number): number {
-    const key = first * MOST + second;
+    const key = first * MAX_VALUES + second;
     const known = this.known.get(key);
     if (known !== undefined) return known;
-    const both = (half: number[]) => mixed(mixed(half[first] ?? 0) + (half[second] ?? 0));
+    const both = (half: number[]) => mix32(mix32(half[first] ?? 0) + (half[second] ?? 0));
     return this.add(key, [first, second], both(this.high), both(this.low));
   }
 
-  hashOf(value: number): Hash {
+  hash64(value: number): Hash {
     return [this.high[value] ?? 0, this.low[value] ?? 0];
   }
 
-  /** Of one that is no pair. */
+  /** Returns the text of a value, or '' for a pair. */
   textOf(value: number): string {
-    const made = this.made[value];
-    return typeof made === 'string' ? made : '';
+    const content = this.contents[value];
+    return typeof content === 'string' ? content : '';
   }
 
   /**
-   * The same under other names.
-   * @param done by number, what has been renamed so before
+   * Returns the value with its node names replaced.
+   * @param done cache of this renaming, by value number
    */
   renamed(value: number, rename: Rename, done: Map<number, number>): number {
     const known = done.get(value);
     if (known !== undefined) return known;
-    const made = this.made[value] ?? 'null';
+    const content = this.contents[value] ?? 'null';
     const other =
-      typeof made === 'string'
-        ? this.of(JSON.parse(rename(made)) as Loose)
-        : this.pair(this.renamed(made[0], rename, done), this.renamed(made[1], rename, done));
+      typeof content === 'string'
+        ? this.of(JSON.parse(rename(content)) as LooseJson)
+        : this.pair(this.renamed(content[0], rename, done), this.renamed(content[1], rename, done));
     done.set(value, other);
     this.bytes += ENTRY_BYTES;
     return other;
   }
 
-  private add(key: string | number, made: Values['made'][number], high: number, low: number) {
-    const value = this.made.length;
+  private add(
+    key: string | number,
+    content: Values['contents'][number],
+    high: number,
+    low: number,
+  ) {
+    const value = this.contents.length;
     this.known.set(key, value);
-    this.made.push(made);
+    this.contents.push(content);
     this.high.push(high);
     this.low.push(low);
     this.bytes += 4 * ENTRY_BYTES;
@@ -73,59 +78,59 @@ export class Values {
   }
 }
 
-/** More values than any memory holds, and few enough that two numbers fit into one. */
-const MOST = 1 << 26;
+/** More values than fit in memory, but few enough that two value numbers fit in one key. */
+const MAX_VALUES = 1 << 26;
 
-/** Of one entry in a map. */
+/** Estimated size of one map entry. */
 export const ENTRY_BYTES = 48;
 
 export type Hash = readonly [high: number, low: number];
 
-/** Each half by a way of its own. */
-export function hashOf(text: string): Hash {
+/** Hashes a text. Each half uses a different function. */
+export function hash64(text: string): Hash {
   let [high, low] = [0x811c9dc5, text.length];
   for (let i = 0; i < text.length; i++) {
     const unit = text.charCodeAt(i);
     high = Math.imul(high ^ unit, 0x01000193);
     low = Math.imul((low ^ (low >>> 15)) + unit, 0x2c1b3c6d);
   }
-  return [mixed(high), mixed(low)];
+  return [mix32(high), mix32(low)];
 }
 
-/** Of some pieces in their order. */
-export function hashOfAll(pieces: readonly Hash[]): Hash {
+/** Hashes a sequence of hashes. The order matters. */
+export function combineHashes(pieces: readonly Hash[]): Hash {
   let [high, low] = [pieces.length, pieces.length];
   for (const piece of pieces) {
-    high = mixed(high + piece[0]);
-    low = mixed(low + piece[1]);
+    high = mix32(high + piece[0]);
+    low = mix32(low + piece[1]);
   }
   return [high, low];
 }
 
-/** MurmurHash3's last step: every bit of the result depends on every bit of the word. */
-export function mixed(word: number): number {
+/** MurmurHash3's finaliser. Every bit of the result depends on every bit of the input. */
+export function mix32(word: number): number {
   const once = Math.imul(word ^ (word >>> 16), 0x85ebca6b);
   const twice = Math.imul(once ^ (once >>> 13), 0xc2b2ae35);
   return twice ^ (twice >>> 16);
 }
 
-/** What is known of values, by their numbers: a list without holes, since it is read so often. */
-export class ByValue<Thing> {
-  private readonly things: (Thing | undefined)[] = [];
+/** A map from value numbers to data. It is a dense array, because it is read very often. */
+export class ValueMap<Item> {
+  private readonly items: (Item | undefined)[] = [];
 
   has(value: number): boolean {
-    return value < this.things.length && this.things[value] !== undefined;
+    return value < this.items.length && this.items[value] !== undefined;
   }
 
-  /** Throws if nothing is known of it. */
-  get(value: number): Thing {
-    const thing = this.things[value];
-    if (thing === undefined) throw new Error('a state is made of pieces that were met');
-    return thing;
+  /** Throws if the value has no entry. */
+  get(value: number): Item {
+    const item = this.items[value];
+    if (item === undefined) throw new Error('every piece of a state must have been stored');
+    return item;
   }
 
-  set(value: number, thing: Thing): void {
-    while (this.things.length <= value) this.things.push(undefined);
-    this.things[value] = thing;
+  set(value: number, item: Item): void {
+    while (this.items.length <= value) this.items.push(undefined);
+    this.items[value] = item;
   }
 }

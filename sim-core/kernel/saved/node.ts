@@ -1,48 +1,47 @@
 /**
- * A node as it is at one moment, kept so that the same world can be put back to it. Whatever the
- * kernel changes in place is copied, field by field and whatever its fields are; charts, images and
- * mail never change, and are shared.
+ * Node snapshots that can be restored into the same world. All mutable kernel objects are copied
+ * generically, field by field. Machine states, disk images and mail are immutable and are shared.
  */
-import type { AgendaEntry } from '../agenda.ts';
-import { putConnection } from '../connections.ts';
-import { everyLink, linkBetween } from '../links.ts';
+import type { QueueEntry } from '../event-queue.ts';
+import { restoreConnection } from '../connections.ts';
+import { listLinks, getLink } from '../links.ts';
 import type { PendingAction } from '../perform.ts';
 import { armedTimers, type TimerSlot } from '../timers.ts';
 import type { NodeState, PartState, ThreadState, World } from '../world.ts';
 
-export type Entry = AgendaEntry<PendingAction>;
+export type Entry = QueueEntry<PendingAction>;
 
 export interface SavedNode {
   readonly node: Copy<NodeState>;
   readonly threads: readonly Copy<ThreadState>[];
-  /** With the instances that are closed. */
+  /** Includes closed instances. */
   readonly parts: readonly Copy<PartState>[];
   readonly timers: readonly Copy<TimerSlot>[];
-  /** What is to happen to it by itself. */
+  /** The node's own pending actions. */
   readonly entries: readonly Entry[];
   readonly connected: readonly NodeState[];
 }
 
-/** An object of the world, and what its fields held. */
-interface Copy<Thing> {
-  readonly of: Thing;
-  readonly fields: Thing;
+/** A mutable object and a snapshot of its fields. */
+interface Copy<T> {
+  readonly of: T;
+  readonly fields: T;
 }
 
-/** @param entries those of the agenda that are its own (`ownerOf`) */
+/** @param entries the node's entries in the event queue (see `getOwner`) */
 export function saveNode(world: World, node: NodeState, entries: readonly Entry[]): SavedNode {
-  const parts = partsOf(node);
+  const parts = listAllParts(node);
   return {
-    node: copyOf(node),
-    threads: node.threads.map(copyOf),
-    parts: parts.map(copyOf),
-    timers: parts.flatMap(armedTimers).map(copyOf),
+    node: snapshot(node),
+    threads: node.threads.map(snapshot),
+    parts: parts.map(snapshot),
+    timers: parts.flatMap(armedTimers).map(snapshot),
     entries,
-    connected: connectedBy(world, node),
+    connected: listConnectedPeers(world, node),
   };
 }
 
-/** Puts a node back. Gives its entries, in their order; they are not put on the agenda. */
+/** Restores a node. Returns its entries in order without adding them to the event queue. */
 export function loadNode({ node, threads, parts, timers, entries }: SavedNode): Entry[] {
   for (const copy of [node, ...threads, ...parts, ...timers]) restore<object>(copy);
   for (const { of: part } of parts) part.timers.clear();
@@ -52,65 +51,68 @@ export function loadNode({ node, threads, parts, timers, entries }: SavedNode): 
   }
   return entries.map((saved) => {
     const entry = { ...saved, cancelled: false };
-    if (entry.what.happens === 'timer') entry.what.entry = entry;
+    if (entry.action.happens === 'timer') entry.action.entry = entry;
     return entry;
   });
 }
 
-/** The connections that it has made stand. Those that are broken are not the node's to know. */
+/** Restores the node's connections as up. Broken connections are saved with the environment. */
 export function loadConnections(world: World, { node, connected }: SavedNode): void {
   for (const peer of connected) {
-    linkBetween(world, node.of, peer).sent = 1;
-    putConnection(world, node.of, peer);
+    getLink(world, node.of, peer).sent = 1;
+    restoreConnection(world, node.of, peer);
   }
 }
 
-/** The node that an entry belongs to; null for a message, and for what is of no one node. */
-export function ownerOf(what: PendingAction): NodeState | null {
-  switch (what.happens) {
+/** Returns the node that an action belongs to, or null for messages and global actions. */
+export function getOwner(action: PendingAction): NodeState | null {
+  switch (action.happens) {
     case 'start':
     case 'respawn':
-      return what.node;
+      return action.node;
     case 'timer':
     case 'synced':
-      return what.part.node;
+      return action.part.node;
     case 'served':
-      return what.thread.node;
+      return action.thread.node;
     case 'threadCall':
-      return what.mail.part.node;
+      return action.mail.part.node;
     default:
       return null;
   }
 }
 
-/** Those to which it has sent over an ordered link: they are told if it dies, and it of them. */
-export function connectedBy(world: World, node: NodeState): NodeState[] {
+/**
+ * Returns the nodes that this one has sent to over an ordered link. Each end is notified if the
+ * other crashes.
+ */
+export function listConnectedPeers(world: World, node: NodeState): NodeState[] {
   if (world.spec.network.links !== 'ordered') return [];
-  return everyLink(world)
+  return listLinks(world)
     .filter(({ from, sent }) => from === node && sent > 0)
     .map(({ to }) => to);
 }
 
-export function partsOf({ parts, opened }: NodeState): PartState[] {
+export function listAllParts({ parts, opened }: NodeState): PartState[] {
   return [...new Set([...parts, ...opened.values()])];
 }
 
-function copyOf<Thing extends object>(thing: Thing): Copy<Thing> {
-  return { of: thing, fields: withOwnLists(thing) };
+function snapshot<T extends object>(source: T): Copy<T> {
+  return { of: source, fields: cloneFields(source) };
 }
 
-function restore<Thing extends object>({ of, fields }: Copy<Thing>): void {
-  Object.assign(of, withOwnLists(fields));
+function restore<T extends object>({ of, fields }: Copy<T>): void {
+  Object.assign(of, cloneFields(fields));
 }
 
-/** The same fields, where no list or map is shared with the original. */
-function withOwnLists<Thing extends object>(thing: Thing): Thing {
-  const copy = { ...thing } as Record<string, unknown>;
+/** Returns a shallow copy whose arrays and maps are also copied. */
+function cloneFields<T extends object>(source: T): T {
+  const copy = { ...source } as Record<string, unknown>;
   for (const field in copy) {
     const value = copy[field];
     if (Array.isArray(value)) copy[field] = value.slice();
     else if (value instanceof Map) copy[field] = new Map(value);
   }
-  // It has every field of the thing, each of the type that it had.
-  return copy as Thing;
+  // The copy has the same fields and field types as the original.
+  return copy as T;
 }

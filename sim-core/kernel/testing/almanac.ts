@@ -1,27 +1,31 @@
 /**
- * An almanac is told the time when it is asked, the steady clock when it measures, a number when it
- * tosses, and nothing when read.
+ * Test node for `reads`. It gets the wall clock on `ask`, the monotonic clock on `measure`, a
+ * random number on `toss`, and nothing on `read`.
  */
-import { chartOf, update } from '../chart.ts';
-import { defineNode, definePart, type NodeSpec } from '../part.ts';
+import { defineMachine, update } from '../machine.ts';
+import { RANDOM, defineNode, definePart, type NodeSpec } from '../part.ts';
 
-type Page = { readonly clock: number; readonly steady: number; readonly luck: number };
+type AlmanacContext = { readonly clock: number; readonly steady: number; readonly random: number };
 
-interface Question {
+interface AlmanacInput {
   readonly type: 'ask' | 'measure' | 'toss' | 'both' | 'read';
   readonly clock?: number;
   readonly steady?: number;
-  readonly luck?: number;
+  readonly [RANDOM]?: number;
 }
 
-const machine = chartOf<Page, Question>()().createMachine({
-  context: ({ input: { clock = -1, steady = -1, luck = -1 } }) => ({ clock, steady, luck }),
+const machine = defineMachine<AlmanacContext, AlmanacInput>()().createMachine({
+  context: ({ input: { clock = -1, steady = -1, [RANDOM]: random = -1 } }) => ({
+    clock,
+    steady,
+    random,
+  }),
   on: {
-    ask: { actions: update(told) },
-    measure: { actions: update(told) },
-    toss: { actions: update(told) },
-    both: { actions: update(told) },
-    read: { actions: update(told) },
+    ask: { actions: update(storeReadings) },
+    measure: { actions: update(storeReadings) },
+    toss: { actions: update(storeReadings) },
+    both: { actions: update(storeReadings) },
+    read: { actions: update(storeReadings) },
   },
 });
 
@@ -30,15 +34,18 @@ export function almanac(name: string): NodeSpec {
     start: ['clock', 'steady'],
     ask: ['clock'],
     measure: ['steady'],
-    toss: ['luck'],
-    both: ['clock', 'luck'],
+    toss: [RANDOM],
+    both: ['clock', RANDOM],
   } as const;
   return defineNode(name, 'almanacs', [
     definePart({ name: 'page', machine, timers: {}, durable: [], reads }),
   ]);
 }
 
-/** What it was not told is -1. */
-function told(_: Page, { clock = -1, steady = -1, luck = -1 }: Question) {
-  return { clock, steady, luck };
+/** Missing readings are stored as -1. */
+function storeReadings(
+  _: AlmanacContext,
+  { clock = -1, steady = -1, [RANDOM]: random = -1 }: AlmanacInput,
+) {
+  return { clock, steady, random };
 }

@@ -1,6 +1,6 @@
 /**
- * A busybody does everything that a chart can ask for: it asks and is asked, reads clock and luck,
- * takes its time, blocks while it waits, keeps a diary on another thread and receives visitors.
+ * Test node that uses nearly every kernel feature: requests and replies, clocks and random numbers,
+ * service times, blocking states, a second thread (`diary`) and instances (`visitor`).
  *
  *              tick / ask, begin           echo / end (ok)
  *   talking --------------------> asking -----------------> talking
@@ -11,7 +11,7 @@ import {
   begin,
   broadcast,
   call,
-  chartOf,
+  defineMachine,
   clearTimer,
   close,
   end,
@@ -23,9 +23,9 @@ import {
   setTimer,
   update,
   when,
-} from '../chart.ts';
+} from '../machine.ts';
 import type { Payload } from '../effects.ts';
-import { defineNode, definePart, type NodeSpec, type PartInput } from '../part.ts';
+import { RANDOM, defineNode, definePart, type NodeSpec, type PartInput } from '../part.ts';
 import type { Input } from '../stepper.ts';
 
 type Mouth = {
@@ -37,20 +37,20 @@ type Mouth = {
   readonly told: number;
 };
 
-interface Word {
+interface MouthInput {
   readonly type: 'ask' | 'echo' | 'rumour' | 'noted' | 'remember';
   readonly from: string;
   readonly request: string;
   readonly hops: number;
   readonly clock: number;
   readonly steady: number;
-  readonly luck: number;
+  readonly [RANDOM]: number;
   readonly key: string;
 }
 
-const mouthOf = chartOf<Mouth, Word>()('tick', 'patience');
+const mouthSetup = defineMachine<Mouth, MouthInput>()('tick', 'patience');
 
-const mouth = mouthOf.createMachine({
+const mouth = mouthSetup.createMachine({
   id: 'mouth',
   context: ({ input }) => initialMouth(input),
   initial: 'talking',
@@ -61,10 +61,10 @@ const mouth = mouthOf.createMachine({
     asking: {
       tags: 'blocking',
       meta: { awaits },
-      entry: [update(counted), persist(), begin(question), send(ask)],
+      entry: [update(countRequest), persist(), begin(question), send(ask)],
       after: { patience: { target: 'talking', actions: end(unknownOutcome) } },
       on: {
-        echo: { guard: when(isAwaited), target: 'talking', actions: [end(answered), write()] },
+        echo: { guard: when(isAwaited), target: 'talking', actions: [end(okOutcome), write()] },
       },
     },
   },
@@ -72,13 +72,16 @@ const mouth = mouthOf.createMachine({
     ask: {
       actions: [update(heard), fact(executed), reply(echo), persist(), setTimer(reminder), visit()],
     },
-    rumour: { actions: [update(heard), send(passOn), clearTimer(reminder)] },
+    rumour: { actions: [update(heard), send(forwardRumour), clearTimer(reminder)] },
     noted: { actions: [persist(), broadcast(rumour)] },
     remember: { actions: [update(({ told }) => ({ told: told + 1 })), write()] },
   },
 });
 
-const diary = chartOf<{ readonly lines: number }, { readonly type: 'write' }>()().createMachine({
+const diary = defineMachine<
+  { readonly lines: number },
+  { readonly type: 'write' }
+>()().createMachine({
   context: ({ input: { restored } }) => ({ lines: Number(restored?.['lines'] ?? 0) }),
   on: {
     write: {
@@ -91,15 +94,17 @@ const diary = chartOf<{ readonly lines: number }, { readonly type: 'write' }>()(
   },
 });
 
-type Visitor = { readonly key: string };
+type InstanceContext = { readonly key: string };
 
-const visitor = chartOf<Visitor, { readonly type: 'nap' }>()('nap').createMachine({
+const instanceMachine = defineMachine<InstanceContext, { readonly type: 'nap' }>()(
+  'nap',
+).createMachine({
   id: 'visitor',
   context: ({ input: { key } }) => ({ key }),
   initial: 'asleep',
   states: {
     asleep: { entry: persist(), after: { nap: 'gone' } },
-    gone: { entry: [write(), close(({ key }: Visitor) => ({ part: 'visitor', key }))] },
+    gone: { entry: [write(), close(({ key }: InstanceContext) => ({ part: 'visitor', key }))] },
   },
 });
 
@@ -114,7 +119,7 @@ export function busybody(name: string): NodeSpec {
         remember: { low: 0, high: 9_000 },
       },
       durable: ['asked', 'heard', 'last'],
-      reads: { ask: ['clock', 'steady', 'luck'], start: ['luck', 'steady'] },
+      reads: { ask: ['clock', 'steady', RANDOM], start: [RANDOM, 'steady'] },
       service: { ask: { low: 0, high: 2_000 }, remember: { low: 100, high: 100 } },
     }),
     definePart({
@@ -127,7 +132,7 @@ export function busybody(name: string): NodeSpec {
     }),
     definePart({
       name: 'visitor',
-      machine: visitor,
+      machine: instanceMachine,
       timers: { nap: { low: 0, high: 8_000 } },
       durable: ['key'],
       instances: true,
@@ -135,21 +140,27 @@ export function busybody(name: string): NodeSpec {
   ]);
 }
 
-function initialMouth({ self, peers, restored, luck = 0, steady = 0 }: PartInput): Mouth {
+function initialMouth({
+  self,
+  peers,
+  restored,
+  [RANDOM]: random = 0,
+  steady = 0,
+}: PartInput): Mouth {
   const { asked = 0, heard: before = 0, last = '' } = (restored ?? {}) as Partial<Mouth>;
   const others = peers.filter((peer) => peer !== self.node);
-  return { self: self.node, others, asked, heard: before, last, told: (luck + steady) & 7 };
+  return { self: self.node, others, asked, heard: before, last, told: (random + steady) & 7 };
 }
 
 function awaits({ self, asked }: Payload, { type, request }: Input): boolean {
   return type === 'patience' || request === `${String(self)}#${String(asked)}`;
 }
 
-function isAwaited({ self, asked }: Mouth, { request }: Word): boolean {
+function isAwaited({ self, asked }: Mouth, { request }: MouthInput): boolean {
   return request === `${self}#${asked}`;
 }
 
-function counted({ asked }: Mouth) {
+function countRequest({ asked }: Mouth) {
   return { asked: asked + 1 };
 }
 
@@ -162,7 +173,7 @@ function ask({ self, others, asked }: Mouth) {
   return { to: `${to}/mouth`, type: 'ask', request: `${self}#${asked}` };
 }
 
-function answered(_: Mouth, { from }: Word) {
+function okOutcome(_: Mouth, { from }: MouthInput) {
   return { outcome: 'ok', value: from } as const;
 }
 
@@ -170,11 +181,14 @@ function unknownOutcome() {
   return { outcome: 'info', error: 'patience' } as const;
 }
 
-function heard({ heard: before, told }: Mouth, { from, clock = 0, steady = 0, luck = 0 }: Word) {
-  return { heard: before + 1, last: from, told: told + ((clock + 2 * steady + luck) % 5) };
+function heard(
+  { heard: before, told }: Mouth,
+  { from, clock = 0, steady = 0, [RANDOM]: random = 0 }: MouthInput,
+) {
+  return { heard: before + 1, last: from, told: told + ((clock + 2 * steady + random) % 5) };
 }
 
-function executed(_: Mouth, { request }: Word) {
+function executed(_: Mouth, { request }: MouthInput) {
   return { fact: 'executed', request } as const;
 }
 
@@ -200,7 +214,7 @@ function rumour({ others }: Mouth) {
   return { to: others.map((other) => `${other}/mouth`), type: 'rumour', payload: { hops: 2 } };
 }
 
-function passOn({ others, heard: before }: Mouth, { hops }: Word) {
+function forwardRumour({ others, heard: before }: Mouth, { hops }: MouthInput) {
   const to = others[before % others.length];
   if (hops === 0 || to === undefined) return [];
   return { to: `${to}/mouth`, type: 'rumour', payload: { hops: hops - 1 } };

@@ -1,47 +1,47 @@
 /**
- * A client library that lets nothing through while it waits, the program above it, and the server
- * that keeps a request until it is released.
+ * Test nodes for blocking states: a client library that blocks while it waits, the program that
+ * calls it, and a server that parks requests until it is asked to release them.
  *
  *            get / ask                   answer, patience
  *     idle --------------> waiting  --------------------------> idle
- *                          (blocking: awaits its answer and its patience)
+ *                          (blocking: awaits its reply or its timeout)
  */
-import { call, chartOf, reply, send, update } from '../chart.ts';
+import { call, defineMachine, reply, send, update } from '../machine.ts';
 import type { Payload } from '../effects.ts';
 import { defineNode, definePart, type NodeSpec } from '../part.ts';
 import type { Input } from '../stepper.ts';
 
 type Library = { readonly asked: number };
 
-interface Word {
+interface LibraryInput {
   readonly type: 'get' | 'answer';
 }
 
-const library = chartOf<Library, Word>()('patience').createMachine({
+const library = defineMachine<Library, LibraryInput>()('patience').createMachine({
   id: 'library',
   context: { asked: 0 },
   initial: 'idle',
   states: {
-    idle: { on: { get: { target: 'waiting', actions: update(counted) } } },
+    idle: { on: { get: { target: 'waiting', actions: update(countRequest) } } },
     waiting: {
       tags: 'blocking',
       meta: { awaits },
-      entry: send(asking),
-      on: { answer: { target: 'idle', actions: call(got('answer')) } },
-      after: { patience: { target: 'idle', actions: call(got('nothing')) } },
+      entry: send(askShelf),
+      on: { answer: { target: 'idle', actions: call(reportResult('answer')) } },
+      after: { patience: { target: 'idle', actions: call(reportResult('nothing')) } },
     },
   },
 });
 
 type Program = { readonly diary: string };
 
-interface Told {
+interface ProgramInput {
   readonly type: 'go' | 'both' | 'got' | 'nudge';
   readonly what: string;
   readonly library: string;
 }
 
-const program = chartOf<Program, Told>()('tick').createMachine({
+const program = defineMachine<Program, ProgramInput>()('tick').createMachine({
   id: 'program',
   context: { diary: '' },
   initial: 'on',
@@ -49,32 +49,35 @@ const program = chartOf<Program, Told>()('tick').createMachine({
     on: { after: { tick: { actions: update(({ diary }) => ({ diary: `${diary} tick` })) } } },
   },
   on: {
-    go: { actions: call((_, { library: part }: Told) => ({ part, type: 'get' })) },
-    both: { actions: [call(asks('left')), call(asks('right'))] },
+    go: { actions: call((_, { library: part }: ProgramInput) => ({ part, type: 'get' })) },
+    both: { actions: [call(callGet('left')), call(callGet('right'))] },
     got: { actions: update(({ diary }, { what }) => ({ diary: `${diary} ${what}` })) },
     nudge: { actions: update(({ diary }) => ({ diary: `${diary} nudge` })) },
   },
 });
 
-/** The client's program and its two libraries, on one thread. */
+/** The client: a program and two libraries on one thread. */
 export function reader(name: string): NodeSpec {
-  const patience = { low: 20_000, high: 20_000 };
+  const timeout = { low: 20_000, high: 20_000 };
   const tick = { low: 3000, high: 3000 };
   return defineNode(name, 'readers', [
     definePart({ name: 'program', machine: program, timers: { tick }, durable: [] }),
     ...['left', 'right'].map((part) =>
-      definePart({ name: part, machine: library, timers: { patience }, durable: [] }),
+      definePart({ name: part, machine: library, timers: { patience: timeout }, durable: [] }),
     ),
   ]);
 }
 
-type Parked = { readonly replyTo: string; readonly request: string };
+type ParkedRequest = { readonly replyTo: string; readonly request: string };
 
-interface Asked extends Parked {
+interface ShelfInput extends ParkedRequest {
   readonly type: 'ask' | 'release' | 'swap';
 }
 
-const shelf = chartOf<{ readonly parked: readonly Parked[] }, Asked>()().createMachine({
+const shelf = defineMachine<
+  { readonly parked: readonly ParkedRequest[] },
+  ShelfInput
+>()().createMachine({
   context: { parked: [] },
   on: {
     ask: {
@@ -96,30 +99,30 @@ const shelf = chartOf<{ readonly parked: readonly Parked[] }, Asked>()().createM
   },
 });
 
-/** The server: when told to, it answers the first that asked. */
+/** The server. On `release` it replies to the first parked request. */
 export function bookshelf(name: string): NodeSpec {
   return defineNode(name, 'shelves', [
     definePart({ name: 'shelf', machine: shelf, timers: {}, durable: [] }),
   ]);
 }
 
-/** Its own answer, or that its patience is over. */
+/** Accepts only the matching reply or the timeout. */
 function awaits({ asked }: Payload, { type, request }: Input): boolean {
   return type === 'patience' || (type === 'answer' && request === String(asked));
 }
 
-function counted({ asked }: Library) {
+function countRequest({ asked }: Library) {
   return { asked: asked + 1 };
 }
 
-function asking({ asked }: Library) {
+function askShelf({ asked }: Library) {
   return { to: 'S/shelf', type: 'ask', request: String(asked) };
 }
 
-function asks(part: string) {
+function callGet(part: string) {
   return () => ({ part, type: 'get' });
 }
 
-function got(what: string) {
+function reportResult(what: string) {
   return () => ({ part: 'program', type: 'got', payload: { what } });
 }

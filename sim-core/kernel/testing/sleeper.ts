@@ -1,24 +1,24 @@
 /**
- * A sleeper dozes until its time is over or it is shaken, and sets alarms under keys.
+ * Test node for timers. It sleeps until `doze` fires or it gets `shake`, and it sets keyed alarms.
  *
  *             doze, shake
  *     asleep -------------> awake
  *        ^      sing          |
- *        +--------------------+        sing starts the doze anew, in either state
+ *        +--------------------+        sing restarts the doze timer, in either state
  */
-import { chartOf, clearTimer, note, setTimer, update } from '../chart.ts';
+import { defineMachine, clearTimer, note, setTimer, update } from '../machine.ts';
 import { defineNode, definePart, type NodeSpec, type TimerRange } from '../part.ts';
 
-type Night = { readonly rung: string };
+type SleeperContext = { readonly rung: string };
 
-interface Sound {
+interface SleeperInput {
   readonly type: 'shake' | 'sing' | 'watch' | 'unwatch' | 'alarm';
   readonly key: string;
 }
 
-const chart = chartOf<Night, Sound>()('doze');
+const machineSetup = defineMachine<SleeperContext, SleeperInput>()('doze');
 
-const machine = chart.createMachine({
+const machine = machineSetup.createMachine({
   id: 'bed',
   context: { rung: '' },
   initial: 'asleep',
@@ -32,21 +32,21 @@ const machine = chart.createMachine({
   },
 });
 
-/** A node with a sleeper, whose doze and alarms are so long. */
+/** Creates the node with these timer ranges. */
 export function sleeper(name: string, doze: TimerRange, alarm: TimerRange = doze): NodeSpec {
   return defineNode(name, 'sleepers', [
     definePart({ name: 'bed', machine, timers: { doze, alarm }, durable: [] }),
   ]);
 }
 
-function alarm(_: Night, { key }: Sound) {
+function alarm(_: SleeperContext, { key }: SleeperInput) {
   return { name: 'alarm', key };
 }
 
-function heard({ rung }: Night, { key }: Sound) {
+function heard({ rung }: SleeperContext, { key }: SleeperInput) {
   return { rung: rung + key };
 }
 
-function rang(_: Night, { key }: Sound): string {
+function rang(_: SleeperContext, { key }: SleeperInput): string {
   return `the alarm of ${key}`;
 }

@@ -1,16 +1,17 @@
-/** Claims about queries and their cache. They read facts and operations alone. */
-import { eachOf } from '../../base/numbers-in-words.ts';
-import { timeWords } from '../../base/time.ts';
+/** Claims about queries and their cache. The monitors read only facts and operations. */
+import { formatEach } from '../../base/format.ts';
+import { formatTime } from '../../base/time.ts';
 import { holds, unknown, violated, type Claim, type Judgement } from '../../checkers/claim.ts';
-import { firstBreach, type Breach } from '../../checkers/first-breach.ts';
-import { asData, byKey, keysOf } from '../../checkers/kept.ts';
-import { atEach, type Look } from '../../checkers/look.ts';
+import { firstBreach, type EventCheck } from '../../checkers/first-breach.ts';
+import { serializeState, projectMap, toKeySet } from '../../checkers/monitor-state.ts';
+import { statelessObserver, type Observer } from '../../checkers/observer.ts';
 import type { Measure } from '../../checkers/measure.ts';
 import { eventually } from '../../checkers/progress/eventually.ts';
-import { stated } from '../../checkers/stated.ts';
+import { readFact } from '../../checkers/stated.ts';
 import { deadlockFree } from '../../checkers/waiting/deadlock.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
+  COMPUTED,
   ANOTHER_ASKS,
   AN_ERROR_FOR_A_RESULT,
   A_RESULT_IS_THERE,
@@ -26,46 +27,49 @@ export function deadlock(): Claim {
   return deadlockFree(DEADLOCK);
 }
 
-function onceEach(times: number): string {
-  return `${eachOf(times, 'query', 'worked out once')}.`;
+function describeComputedOnce(times: number): string {
+  return `${formatEach(times, 'query', 'computed once')}.`;
 }
 
-/** Of what the database says that it has worked out. */
+/** Detects a query that is computed twice, from the database's `executed` facts. */
 export function paidTwice(): Claim {
-  return firstBreach(PAID_TWICE, onceEach, () => {
+  return firstBreach(PAID_TWICE, describeComputedOnce, () => {
     const done = new Map<string, number>();
     return {
-      looksAt: ['executed'],
-      kept: () => keysOf(done),
+      eventKinds: ['executed'],
+      state: () => toKeySet(done),
       see(event) {
-        const request = stated(event, 'executed')?.request;
+        const request = readFact(event, 'executed')?.request;
         if (request === undefined) return null;
         const before = done.get(request);
         done.set(request, event.index);
         if (before === undefined) return 'fine';
-        return violated(`${request} was worked out again.`, [before, event.index]);
+        return violated(`${request} was computed again.`, [before, event.index]);
       },
     };
   });
 }
 
-/** "C", "T1", "The colleague": a client that is a node of its own is called by that. */
-function userOf({ node, part }: TraceEvent): string {
+/**
+ * Returns a user's display name: "C", "T1" or "The colleague". A client with its own node uses the
+ * node's name.
+ */
+function getUserName({ node, part }: TraceEvent): string {
   const name = part === 'program' ? node : part;
   return /^[a-z]+$/.test(name) ? `The ${name}` : name;
 }
 
-/** What the kernel says of an operation that is open when the run ends. */
+/** The kernel's error for an operation that is still open when the run ends. */
 const LEFT_OPEN = 'still open at the end of the run';
 
-/** And of one whose process died. */
-const DIED = 'crashed';
+/** The kernel's error for an operation whose process crashed. */
+const CRASHED = 'crashed';
 
-/** @param operations whose end is looked for; a run goes on for long enough */
+/** @param operations the operations that must complete. The run must last long enough for them. */
 export function waitsForEver(operations: readonly string[] = ['get']): Claim {
   return {
     ...WAITS_FOR_EVER,
-    memory: { looksAt: ['begin', 'end'], isAboutTheEnd: true },
+    memory: { eventKinds: ['begin', 'end'], isAboutTheEnd: true },
     monitor() {
       let asked = 0;
       let open: TraceEvent | null = null;
@@ -80,14 +84,15 @@ export function waitsForEver(operations: readonly string[] = ['get']): Claim {
           if (event.kind !== 'end') return;
           const { error = '' } = event.data as { readonly error?: string };
           if (error === LEFT_OPEN) open ??= begun.get(id) ?? null;
-          // A user that died waits no more.
-          if (error === DIED && begun.has(id)) asked--;
+          // A user whose process crashed is no longer waiting.
+          if (error === CRASHED && begun.has(id)) asked--;
         },
-        kept: () => (open ? 'left open' : asData(keysOf(begun))),
+        state: () => (open ? 'left open' : serializeState(toKeySet(begun))),
         verdict({ cut }) {
-          const all = `${eachOf(asked, 'request', 'answered')}.`;
-          if (!open) return holds(asked === 0 ? 'There was no request.' : all, asked);
-          const sentence = `${userOf(open)} has waited for an answer since ${timeWords(open.at)}.`;
+          const completedText = `${formatEach(asked, 'request', 'completed')}.`;
+          if (!open) return holds(asked === 0 ? 'There was no request.' : completedText, asked);
+          const sentence =
+            `${getUserName(open)} has waited for a reply ` + `since ${formatTime(open.at)}.`;
           return cut ? unknown(sentence, [open.index]) : violated(sentence, [open.index], asked);
         },
       };
@@ -95,20 +100,20 @@ export function waitsForEver(operations: readonly string[] = ['get']): Claim {
   };
 }
 
-/** A user’s `get` that ended with SQL of its own, while the table was being made. */
+/** Violated if a `get` runs the query's SQL itself although the query was already submitted. */
 export function returnedWithoutResult(): Claim {
   return firstBreach(RETURNED_WITHOUT_RESULT, 'A user got the result', () => {
-    const promised = new Map<string, TraceEvent>();
+    const submitted = new Map<string, TraceEvent>();
     const asked = new Map<string, TraceEvent>();
     const storeBefore = (began: TraceEvent) => {
-      const store = promised.get(keyOf(began));
+      const store = submitted.get(getKey(began));
       return store && store.index < began.index ? store : undefined;
     };
     return {
-      looksAt: ['begin', 'end'],
-      kept: () => [
-        keysOf(promised),
-        byKey(asked, (began) => [keyOf(began), storeBefore(began) !== undefined]),
+      eventKinds: ['begin', 'end'],
+      state: () => [
+        toKeySet(submitted),
+        projectMap(asked, (began) => [getKey(began), storeBefore(began) !== undefined]),
       ],
       see(event) {
         const { kind, type, node, n, data } = event;
@@ -117,70 +122,70 @@ export function returnedWithoutResult(): Claim {
           readonly value?: string;
         };
         const id = `${node} ${n}`;
-        if (kind === 'begin' && type === 'store') promised.set(key, event);
+        if (kind === 'begin' && type === 'store') submitted.set(key, event);
         if (kind === 'begin' && type === 'get') asked.set(id, event);
         const began = asked.get(id);
         if (kind !== 'end' || !began) return null;
         asked.delete(id);
-        const [query, store] = [keyOf(began), storeBefore(began)];
-        if (value !== 'worked out' || !store) return 'fine';
-        const asking = `${userOf(began)} had ${query} worked out`;
-        const sentence = `${asking}, though it was handed in already.`;
+        const [query, store] = [getKey(began), storeBefore(began)];
+        if (value !== COMPUTED || !store) return 'fine';
+        const action = `${getUserName(began)} computed ${query}`;
+        const sentence = `${action}, although it had already been submitted.`;
         return violated(sentence, [store.index, began.index, event.index]);
       },
     };
   });
 }
 
-function keyOf(begin: TraceEvent): string {
+function getKey(begin: TraceEvent): string {
   return (begin.data as { readonly key: string }).key;
 }
 
 export function aResultIsThere(): Claim {
-  const shown = atEach(['executed'], (event) => {
-    const request = stated(event, 'executed')?.request;
-    return request === undefined ? null : holds(`${request} was worked out.`, 1, [event.index]);
+  const observer = statelessObserver(['executed'], (event) => {
+    const request = readFact(event, 'executed')?.request;
+    return request === undefined ? null : holds(`${request} was computed.`, 1, [event.index]);
   });
-  return eventually(A_RESULT_IS_THERE, shown, 'No query was worked out.');
+  return eventually(A_RESULT_IS_THERE, observer, 'No query was computed.');
 }
 
 export function errorForAResult(): Claim {
-  const look = atEach<Breach>(['end'], (event) => {
+  const observer = statelessObserver<EventCheck>(['end'], (event) => {
     const { kind, type, why, index, data } = event;
     if (kind !== 'end' || type !== 'get') return null;
     if (why !== 'fail') return 'fine';
     const { error = '' } = data as { readonly error?: string };
-    return violated(`${userOf(event)} got the error “${error.replace(/\.$/, '')}”.`, [index]);
+    return violated(`${getUserName(event)} got the error “${error.replace(/\.$/, '')}”.`, [index]);
   });
-  return firstBreach(AN_ERROR_FOR_A_RESULT, 'A user got the result', look);
+  return firstBreach(AN_ERROR_FOR_A_RESULT, 'A user got the result', observer);
 }
 
 export function anotherAsks(): Claim {
-  const shown = (): Look<Judgement | null> => {
+  const observer = (): Observer<Judgement | null> => {
     const asked: number[] = [];
     return {
-      looksAt: ['begin'],
-      kept: () => asked.length,
+      eventKinds: ['begin'],
+      state: () => asked.length,
       see(event) {
         if (event.kind !== 'begin' || event.type !== 'get') return null;
         asked.push(event.index);
-        return asked.length < 2 ? null : holds(`${userOf(event)} asked for it, too.`, 1, asked);
+        return asked.length < 2 ? null : holds(`${getUserName(event)} asked for it too.`, 1, asked);
       },
     };
   };
-  return eventually(ANOTHER_ASKS, shown, 'Only one user asked.');
+  return eventually(ANOTHER_ASKS, observer, 'Only one user asked.');
 }
 
-/** @param operation with which a query is handed in */
+/** @param operation the operation that submits a query */
 export function isAccepted(operation = 'store'): Claim {
-  const shown = atEach(['end'], (event) => {
+  const observer = statelessObserver(['end'], (event) => {
     if (event.kind !== 'end' || event.type !== operation || event.why !== 'ok') return null;
-    return holds(`${userOf(event)}’s query was accepted.`, 1, [event.index]);
+    return holds(`${getUserName(event)}’s query was accepted.`, 1, [event.index]);
   });
-  return eventually(IS_ACCEPTED, shown, 'No query was accepted.');
+  return eventually(IS_ACCEPTED, observer, 'No query was accepted.');
 }
 
-/** How long the database has worked on queries, all of them together. @param node the database */
+/** Measures the total time that the database spends on queries. @param node the database */
 export function databaseSeconds(node: string): Measure {
   return {
     ...DATABASE_SECONDS,

@@ -1,32 +1,32 @@
-/** Claims about what FlowAPI tells its clients. */
-import { eachOf } from '../../base/numbers-in-words.ts';
+/** Claims about the responses that FlowAPI sends to its clients. */
+import { formatEach } from '../../base/format.ts';
 import { holds, violated, type Claim } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
-import { keysOf } from '../../checkers/kept.ts';
-import { atEach } from '../../checkers/look.ts';
+import { toKeySet } from '../../checkers/monitor-state.ts';
+import { statelessObserver } from '../../checkers/observer.ts';
 import { eventually } from '../../checkers/progress/eventually.ts';
-import { stated } from '../../checkers/stated.ts';
+import { readFact } from '../../checkers/stated.ts';
 import {
   CLIENT_HAS_THE_RESULT,
   UNKNOWN_TO_THE_OTHER_BACKEND,
   TWO_JOBS,
 } from './http-claim-words.ts';
 
-/** The client’s program ends `get` with what it was told. */
+/** Holds once a client gets its result, which ends the client's `get` operation with `ok`. */
 export function clientHasTheResult(): Claim {
-  const shown = atEach(['end'], ({ kind, type, why, node, index }) => {
+  const observer = statelessObserver(['end'], ({ kind, type, why, node, index }) => {
     if (kind !== 'end' || type !== 'get' || why !== 'ok') return null;
     return holds(`${node} got the result.`, 1, [index]);
   });
-  return eventually(CLIENT_HAS_THE_RESULT, shown, 'No client got a result.');
+  return eventually(CLIENT_HAS_THE_RESULT, observer, 'No client got a result.');
 }
 
 export function unknownToTheOtherBackend(): Claim {
   return firstBreach(UNKNOWN_TO_THE_OTHER_BACKEND, 'An accepted query was found later', () => {
     const accepted = new Map<string, number>();
     return {
-      looksAt: ['end'],
-      kept: () => keysOf(accepted),
+      eventKinds: ['end'],
+      state: () => toKeySet(accepted),
       see({ kind, type, why, node, index, data }) {
         if (kind !== 'end') return null;
         if (type === 'run' && why === 'ok') accepted.set(node, index);
@@ -34,33 +34,33 @@ export function unknownToTheOtherBackend(): Claim {
         if (type !== 'get' || before === undefined) return null;
         const { error = '' } = data as { readonly error?: string };
         if (!error.startsWith('404')) return 'fine';
-        return violated(`${node} is told that its query does not exist.`, [before, index]);
+        return violated(`${node} got a reply that its query does not exist.`, [before, index]);
       },
     };
   });
 }
 
-function threadWords(times: number): string {
-  return `${eachOf(times, 'query', 'with one thread')}.`;
+function describeOneThreadEach(times: number): string {
+  return `${formatEach(times, 'query', 'on one thread')}.`;
 }
 
-/** The second job takes a thread, and finds that the query has an owner. */
+/** Detects a second job that takes a thread for a query that already has an owner. */
 export function twoJobs(): Claim {
-  return firstBreach(TWO_JOBS, threadWords, () => {
+  return firstBreach(TWO_JOBS, describeOneThreadEach, () => {
     const threads = new Map<string, number>();
     return {
-      looksAt: ['holds', 'releases'],
-      kept: () => keysOf(threads),
+      eventKinds: ['holds', 'releases'],
+      state: () => toKeySet(threads),
       see(event) {
-        const given = stated(event, 'releases');
-        if (given) threads.delete(given.by ?? '');
-        const share = stated(event, 'holds');
-        if (!share?.resource.startsWith('a thread of ')) return null;
-        const { by = '' } = share;
+        const released = readFact(event, 'releases');
+        if (released) threads.delete(released.by ?? '');
+        const acquired = readFact(event, 'holds');
+        if (!acquired?.resource.startsWith('a thread of ')) return null;
+        const { by = '' } = acquired;
         const before = threads.get(by);
         threads.set(by, event.index);
         if (before === undefined) return 'fine';
-        return violated(`${by} takes two threads, and one of them only waits.`, [
+        return violated(`${by} occupies two threads, and one of them only waits.`, [
           before,
           event.index,
         ]);

@@ -1,21 +1,21 @@
 /**
- * What FlowAPI answers over HTTP, by the state that it is told of (`query_endpoints.py`). *awol* is
- * no state: the query’s id is not in the look-up.
+ * FlowAPI's HTTP status codes by query state (`query_endpoints.py`). `awol` is not a state. It
+ * means that the query's id is not in the lookup table.
  */
 import type { QueryState } from './query-state.ts';
 
-export type Known = QueryState | 'awol';
+export type ReportedState = QueryState | 'awol';
 
-/** `POST /run`: always accepted. Whether anything is done about it is another question. */
-export const RUN_ANSWER = 202;
+/** `POST /run` always returns 202 Accepted, even if it starts nothing. */
+export const RUN_STATUS = 202;
 
-/** FlowMachine puts the query to work (again), or answers with its id and starts nothing. */
-export function startsWork(state: Known): boolean {
+/** True if FlowMachine starts or restarts the query. Otherwise it only returns the id. */
+export function startsWork(state: ReportedState): boolean {
   return state === 'awol' || state === 'known' || state === 'cancelled';
 }
 
 /** `GET /poll/id` */
-export function pollAnswer(state: Known): number {
+export function pollStatus(state: ReportedState): number {
   switch (state) {
     case 'queued':
     case 'executing':
@@ -31,7 +31,7 @@ export function pollAnswer(state: Known): number {
 }
 
 /** `GET /get/id` */
-export function getAnswer(state: Known): number {
+export function getStatus(state: ReportedState): number {
   switch (state) {
     case 'completed':
       return 200;

@@ -1,6 +1,6 @@
 /**
- * FlowKit (Flowminder): queries on a database that take minutes, and a cache of their results that
- * several processes share. Who makes which table is agreed on in Redis.
+ * FlowKit (Flowminder): database queries that take minutes, and a result cache that several
+ * processes share. The processes use Redis to agree on who creates each table.
  */
 import { assert } from '../../base/assert.ts';
 import type { Range } from '../../base/integers.ts';
@@ -11,66 +11,75 @@ import { lock } from '../locks/index.ts';
 import { connections } from '../postgres/index.ts';
 import { inProcess, redisClient, redisServer, type RedisOptions } from '../redis/index.ts';
 import { simplifiedSocket } from '../zeromq/index.ts';
-import { apiChart } from './api.machine.ts';
-import { httpChart } from './http.machine.ts';
-import { keeperChart } from './keeper.machine.ts';
-import { poolChart } from './pool.machine.ts';
+import { apiMachine } from './api.machine.ts';
+import { httpMachine } from './http.machine.ts';
+import { keeperMachine } from './keeper.machine.ts';
+import { poolMachine } from './pool.machine.ts';
 import { action } from './programs/action.ts';
 import { apiRequest } from './programs/api-request.ts';
 import { broker } from './programs/broker.ts';
-import { claimant, QUERY_LOCK, type Claiming } from './programs/claimant.ts';
-import { flowclient, type Asking, type AskingPace } from './programs/flowclient.ts';
-import { job, type Working } from './programs/job.ts';
-import { maker, type Making } from './programs/maker.ts';
-import { user, type Step, type Using } from './programs/user.ts';
-import { circleIn, type Queries } from './queries.ts';
-import { serverChart } from './server.machine.ts';
+import { claimant, QUERY_LOCK, type ClaimantOptions } from './programs/claimant.ts';
+import {
+  flowclient,
+  type FlowClientOptions,
+  type FlowClientTiming,
+} from './programs/flowclient.ts';
+import { job, type JobOptions } from './programs/job.ts';
+import { maker, type MakerOptions } from './programs/maker.ts';
+import { user, type Step, type UserOptions } from './programs/user.ts';
+import { findCycle, type Queries } from './queries.ts';
+import { serverMachine } from './server.machine.ts';
 import { queryScripts, type MachineOptions } from './scripts.ts';
 
-export type { Piece } from './programs/maker.ts';
+export type { MachinePiece } from './programs/maker.ts';
 export type { Step } from './programs/user.ts';
 export { query, type Queries } from './queries.ts';
 
-/** As FlowKit has it: five threads, one connection more, a look each second. `builds` is ours. */
+/**
+ * FlowKit's defaults: five threads, six connections and one poll per second. `builds` is our own
+ * value.
+ */
 const DEFAULTS = {
   threads: 5,
   connections: 6,
-  /** Python’s: as many as the machine has cores, and four. */
+  /** Python's default: the number of cores plus four. */
   serverThreads: 8,
   poll: { low: ms(1000), high: ms(1000) },
   builds: { low: ms(20), high: ms(80) },
 };
 
-export interface FlowMachineOptions extends Partial<Omit<Working & Using, 'queries' | 'steps'>> {
+export interface FlowMachineOptions extends Partial<
+  Omit<JobOptions & UserOptions, 'queries' | 'steps'>
+> {
   readonly redis: NodeId;
-  /** Where it connects when that one is gone. */
+  /** The replica to connect to if `redis` fails. */
   readonly redisCopy?: NodeId;
   readonly database: NodeId;
   readonly queries: Queries;
-  /** What those do who use it, each by name. */
+  /** The steps of each user, by name. */
   readonly users: Readonly<Record<string, readonly Step[]>>;
-  /** Whether it takes requests of FlowAPI, on its ROUTER. */
+  /** True if the process accepts FlowAPI's requests on a ROUTER socket. */
   readonly serves?: boolean;
-  /** Whether a failed query is begun again when it is asked for. FlowKit: no. */
+  /** True if a failed query is rerun when it is requested again. False in FlowKit. */
   readonly retriesFailed?: boolean;
-  /** Whether what it knows of queries is in the process alone. FlowKit: no, in Redis. */
+  /** True if query states are stored only in the process. FlowKit stores them in Redis. */
   readonly isKeptInProcess?: boolean;
-  /** Those who look at a new query, or store it. */
-  readonly makers?: Readonly<Record<string, Making & { readonly rest: Range }>>;
-  /** Whether it is the only process that makes tables. Usual: no. */
+  /** Users that register a new query, and may also store it. */
+  readonly makers?: Readonly<Record<string, MakerOptions & { readonly rest: Range }>>;
+  /** True if no other process creates tables. Defaults to false. */
   readonly isAlone?: boolean;
-  /** Of the query pool. */
+  /** Size of the query pool. */
   readonly threads?: number;
-  /** Of the server pool: they hand queries in. */
+  /** Size of the server pool, whose threads submit queries. */
   readonly serverThreads?: number;
   readonly connections?: number;
   readonly poll?: Range;
-  /** How long it takes to make the text of a query’s SQL, if it needs others. */
+  /** Time to build the SQL text of a query that has dependencies. */
   readonly builds?: Range;
 }
 
-/** What is usual: each mistake that a lesson is about is asked for. */
-const USUAL = {
+/** Default behaviour. A lesson must opt in to each bug that it demonstrates. */
+const DEFAULT_BEHAVIOUR = {
   queues: 'caller',
   reads: 'once',
   stores: 'dependencies first',
@@ -80,7 +89,7 @@ const USUAL = {
   lease: null,
 } as const;
 
-/** A process with FlowMachine in it. */
+/** Creates a FlowMachine process. */
 export function flowMachine(name: NodeId, options: FlowMachineOptions): NodeSpec {
   const { redis, database, users, poll = DEFAULTS.poll, builds = DEFAULTS.builds } = options;
   const {
@@ -88,24 +97,27 @@ export function flowMachine(name: NodeId, options: FlowMachineOptions): NodeSpec
     threads = DEFAULTS.threads,
     connections: size = DEFAULTS.connections,
   } = options;
-  const how = { ...USUAL, ...options };
-  const circle = circleIn(options.queries);
-  const needs = circle?.map((one, place) => `${one} needs ${circle[place + 1] ?? circle[0]}`);
-  assert(circle === null, `no query needs itself, but ${needs?.join(', and ')}`);
-  assert(threads > 0 && size > 0, `${name} has a thread and a connection`);
-  assert(how.lease === null || how.lease > 0, `the lease of ${name} lasts for a while`);
+  const config = { ...DEFAULT_BEHAVIOUR, ...options };
+  const cycle = findCycle(options.queries);
+  const needs = cycle?.map((one, index) => `${one} needs ${cycle[index + 1] ?? cycle[0]}`);
+  assert(cycle === null, `queries have no dependency cycle, but ${needs?.join(', and ')}`);
+  assert(threads > 0 && size > 0, `${name} has at least one thread and one connection`);
+  assert(config.lease === null || config.lease > 0, `the lease of ${name} is positive`);
   return defineNode(name, 'flowmachines', [
-    ...Object.entries(users).map(([who, steps]) => user(who, { ...how, steps }, poll)),
-    ...Object.entries(options.makers ?? {}).map(([who, { rest, ...making }]) =>
-      maker(who, making, rest),
+    ...Object.entries(users).map(([userName, steps]) => user(userName, { ...config, steps }, poll)),
+    ...Object.entries(options.makers ?? {}).map(([userName, { rest, ...makerOptions }]) =>
+      maker(userName, makerOptions, rest),
     ),
     definePart({
-      ...{ name: 'pool', machine: poolChart, timers: {}, durable: [] },
+      name: 'pool',
+      machine: poolMachine,
+      timers: {},
+      durable: [],
       options: { threads, isAlone },
     }),
-    ...(how.lease === null ? [] : [keeper(how.lease)]),
-    job(how, { poll, builds }),
-    ...(options.serves ? serving(options) : []),
+    ...(config.lease === null ? [] : [keeper(config.lease)]),
+    job(config, { poll, builds }),
+    ...(options.serves ? serverParts(options) : []),
     options.isKeptInProcess
       ? inProcess(queryScripts())
       : redisClient(redis, ...(options.redisCopy ? [options.redisCopy] : [])),
@@ -113,12 +125,15 @@ export function flowMachine(name: NodeId, options: FlowMachineOptions): NodeSpec
   ]);
 }
 
-function serving(options: FlowMachineOptions): readonly Part[] {
+function serverParts(options: FlowMachineOptions): readonly Part[] {
   const { retriesFailed = false, queries } = options;
   const { serverThreads = DEFAULTS.serverThreads } = options;
   return [
     definePart({
-      ...{ name: 'server', machine: serverChart, timers: {}, durable: [] },
+      name: 'server',
+      machine: serverMachine,
+      timers: {},
+      durable: [],
       options: { threads: serverThreads },
     }),
     action({ retriesFailed, queries }),
@@ -127,18 +142,21 @@ function serving(options: FlowMachineOptions): readonly Part[] {
 }
 
 export interface FlowApiOptions {
-  /** Where its sockets connect: to all of them. */
+  /** The FlowMachine processes. Each socket connects to all of them. */
   readonly flowmachines: readonly NodeId[];
-  /** How long it waits for an answer before it asks again; left out: for ever, as FlowAPI does. */
+  /** Timeout before a retry. If omitted, the node waits forever, as FlowAPI does. */
   readonly patience?: Range;
 }
 
-/** FlowAPI: HTTP on the one side, ZeroMQ on the other. */
+/** Creates FlowAPI, which translates HTTP requests into ZeroMQ requests. */
 export function flowApi(name: NodeId, { flowmachines, patience }: FlowApiOptions): NodeSpec {
   const connects = flowmachines.map((one) => address(one, 'router'));
   return defineNode(name, 'servers', [
     definePart({
-      ...{ name: 'api', machine: apiChart, timers: {}, durable: [] },
+      name: 'api',
+      machine: apiMachine,
+      timers: {},
+      durable: [],
       options: { connects },
     }),
     apiRequest(patience ?? null),
@@ -146,42 +164,53 @@ export function flowApi(name: NodeId, { flowmachines, patience }: FlowApiOptions
   ]);
 }
 
-/** Stands in FlowMachine’s place, and hands on to it. @param patience until it hands out again */
-export function flowBroker(name: NodeId, flowmachine: NodeId, patience: Range): NodeSpec {
+/** Creates a broker in front of FlowMachine. @param timeout the redelivery timeout */
+export function flowBroker(name: NodeId, flowmachine: NodeId, timeout: Range): NodeSpec {
   return defineNode(name, 'queues', [
-    broker(patience),
+    broker(timeout),
     simplifiedSocket('router', 'ROUTER'),
     simplifiedSocket('req', 'REQ', { connects: [address(flowmachine, 'router')] }),
   ]);
 }
 
-/** A program that uses flowclient. */
-export function flowClient(name: NodeId, api: NodeId, asking: Asking, pace: AskingPace): NodeSpec {
+/** Creates a client that uses flowclient. */
+export function flowClient(
+  name: NodeId,
+  api: NodeId,
+  options: FlowClientOptions,
+  timing: FlowClientTiming,
+): NodeSpec {
   return defineNode(name, 'clients', [
-    flowclient(asking, pace),
+    flowclient(options, timing),
     definePart({
-      ...{ name: 'http', machine: httpChart, timers: {}, durable: [] },
+      name: 'http',
+      machine: httpMachine,
+      timers: {},
+      durable: [],
       options: { server: api },
     }),
   ]);
 }
 
-export interface ClaimantsOptions extends Pick<Claiming, 'query' | 'takes' | 'by' | 'looksAgain'> {
+export interface ClaimantsOptions extends Pick<
+  ClaimantOptions,
+  'query' | 'takes' | 'by' | 'looksAgain'
+> {
   readonly database: NodeId;
   readonly redis?: NodeId;
-  /** When each of those who use it begins. */
+  /** Start time of each user. */
   readonly users: Readonly<Record<string, Range>>;
 }
 
-/** A process with FlowMachine in it, as it was before its state machine. */
+/** Creates a FlowMachine process as it worked before it had a query state machine. */
 export function flowMachineOf2018(name: NodeId, options: ClaimantsOptions): NodeSpec {
-  const { database, redis, users, ...claiming } = options;
+  const { database, redis, users, ...claimantOptions } = options;
   return defineNode(name, 'flowmachines', [
-    ...Object.entries(users).map(([who, rest]) =>
-      claimant(who, claiming, { rest, poll: DEFAULTS.poll }),
+    ...Object.entries(users).map(([userName, rest]) =>
+      claimant(userName, claimantOptions, { rest, poll: DEFAULTS.poll }),
     ),
     connections(database, DEFAULTS.connections),
-    ...(claiming.by === 'an RLock' ? [lock(QUERY_LOCK, 'RLock')] : []),
+    ...(claimantOptions.by === 'an RLock' ? [lock(QUERY_LOCK, 'RLock')] : []),
     ...(redis ? [redisClient(redis)] : []),
   ]);
 }
@@ -190,13 +219,19 @@ export function flowMachineOf2018(name: NodeId, options: ClaimantsOptions): Node
 function keeper(lease: number): Part {
   const half = { low: ms(lease / 2), high: ms(lease / 2) };
   return definePart({
-    ...{ name: 'keeper', machine: keeperChart, durable: [] },
-    ...{ timers: { renews: half }, options: { lease } },
+    name: 'keeper',
+    machine: keeperMachine,
+    durable: [],
+    timers: { renews: half },
+    options: { lease },
   });
 }
 
-/** Redis, with the scripts of the query machine. */
+/** Creates a Redis server with the scripts of the query state machine. */
 export function flowRedis(name: NodeId, options: RedisOptions & MachineOptions = {}): NodeSpec {
   const { isNumbered = false, isInRedis = false, ...redis } = options;
   return redisServer(name, { ...redis, scripts: queryScripts({ isNumbered, isInRedis }) });
 }
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { type MachinePiece as Piece } from './programs/maker.ts';

@@ -1,15 +1,15 @@
-/** The queries of a run: how long each takes, and what it needs. */
+/** The queries of a run, with their durations and dependencies. */
 import type { Range } from '../../base/integers.ts';
 
 export type Query = {
-  /** How long the database works on it alone. */
-  readonly takes: Takes;
-  /** Queries whose results it reads, in this order. */
+  /** Database time for this query, without its dependencies. */
+  readonly takes: DurationRange;
+  /** Queries whose results this query reads, in order. */
   readonly needs: readonly string[];
 };
 
-/** In microseconds. */
-type Takes = { readonly low: number; readonly high: number };
+/** A range of durations in microseconds. */
+type DurationRange = { readonly low: number; readonly high: number };
 
 export type Queries = { readonly [query: string]: Query };
 
@@ -18,44 +18,47 @@ export function query(takes: Range, ...needs: readonly string[]): Query {
   return { takes: { low, high }, needs };
 }
 
-export function takesOf(queries: Queries, name: string): Takes {
+export function getDuration(queries: Queries, name: string): DurationRange {
   return queries[name]?.takes ?? { low: 0, high: 0 };
 }
 
-export function together(one: Takes, other: Takes): Takes {
+export function addDurations(one: DurationRange, other: DurationRange): DurationRange {
   return { low: one.low + other.low, high: one.high + other.high };
 }
 
-/** What a query needs, what that needs, and so on: the deepest first, each once, itself last. */
+/**
+ * Returns the query's transitive dependencies, deepest first and each once, followed by the query
+ * itself.
+ */
 export function withDependencies(queries: Queries, name: string): readonly string[] {
   const found: string[] = [];
-  const visit = (one: string, above: readonly string[]): void => {
-    // One that needs itself would never begin: it is taken for known, and refused by `circleIn`.
-    if (above.includes(one) || found.includes(one)) return;
-    for (const need of queries[one]?.needs ?? []) visit(need, [...above, one]);
+  const visit = (one: string, path: readonly string[]): void => {
+    // Stops at a dependency cycle, which could never start. `findCycle` rejects such queries.
+    if (path.includes(one) || found.includes(one)) return;
+    for (const need of queries[one]?.needs ?? []) visit(need, [...path, one]);
     found.push(one);
   };
   visit(name, []);
   return found;
 }
 
-/** The queries of which each needs the next, and the last one the first; null if there is none. */
-export function circleIn(queries: Queries): readonly string[] | null {
-  const free = new Set<string>();
-  const visit = (one: string, above: readonly string[]): readonly string[] | null => {
-    const place = above.indexOf(one);
-    if (place >= 0) return above.slice(place);
-    if (free.has(one)) return null;
+/** Returns the queries of a dependency cycle in order, or null if there is none. */
+export function findCycle(queries: Queries): readonly string[] | null {
+  const acyclic = new Set<string>();
+  const visit = (one: string, path: readonly string[]): readonly string[] | null => {
+    const index = path.indexOf(one);
+    if (index >= 0) return path.slice(index);
+    if (acyclic.has(one)) return null;
     for (const need of queries[one]?.needs ?? []) {
-      const circle = visit(need, [...above, one]);
-      if (circle) return circle;
+      const cycle = visit(need, [...path, one]);
+      if (cycle) return cycle;
     }
-    free.add(one);
+    acyclic.add(one);
     return null;
   };
   for (const name of Object.keys(queries)) {
-    const circle = visit(name, []);
-    if (circle) return circle;
+    const cycle = visit(name, []);
+    if (cycle) return cycle;
   }
   return null;
 }

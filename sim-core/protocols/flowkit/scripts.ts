@@ -1,83 +1,97 @@
 /**
- * The query machine in Redis (Finist): an event is one script, which reads the state, looks up the
- * next one and writes it. The answer is the state, and whether this call has changed it: the caller
- * that has does the work.
+ * The query state machine in Redis, as FlowKit's state machine library (Finist) implements it. Each
+ * event is one script that reads the state, looks up the next state and writes it. The reply
+ * contains the state and says whether this call changed it. The caller that changed the state does
+ * the work.
  *
- * FlowKit keeps the table of events in Redis as well, and writes it in a command for each way; see
- * `queries/half-built-machine`. Everywhere else it is in the code.
+ * FlowKit also stores the transition table in Redis, with one command per transition.
+ * `queries/half-built-machine` models that. All other lessons keep the table in code.
  */
 import type { Call, Scripts } from '../redis/index.ts';
 import type { Reply } from '../redis/index.ts';
-import { EVENTS, next, type QueryEvent, type QueryState } from './query-state.ts';
+import { EVENTS, nextState, type QueryEvent, type QueryState } from './query-state.ts';
 
 export interface MachineOptions {
-  /** Each execution has a number, and an owner of an earlier one has no say. Usual: no. */
+  /**
+   * Numbers each execution and rejects events from the owner of an earlier one. Defaults to false.
+   */
   readonly isNumbered?: boolean;
-  /** Whether the table of events is in Redis too, as FlowKit has it. Usual: no. */
+  /** Stores the transition table in Redis, as FlowKit does. Defaults to false. */
   readonly isInRedis?: boolean;
 }
 
-/** What an event came to; the number is that of the execution, where they have one. */
-export type Moved = readonly [state: QueryState, was: 'accepted' | 'refused', number?: number];
+/** Result of an event. The number is the execution number, if executions are numbered. */
+export type EventResult = readonly [
+  state: QueryState,
+  was: 'accepted' | 'refused',
+  number?: number,
+];
 
 export function stateKey(query: string): string {
   return `${query}-state`;
 }
 
-/** A hash for each event, from state to state. */
+/** Returns the key of an event's hash, which maps each state to the next. */
 export function eventKey(query: string, event: QueryEvent): string {
   return `${query}-state:${event}`;
 }
 
-/** What redis-py raises where the state is gone: a look-up of nothing. */
-const GONE: Reply = {
+/** The error that redis-py raises if the state is missing, because the script then looks up nil. */
+const MISSING_STATE_ERROR: Reply = {
   error: 'ERR Lua redis() command arguments must be strings or integers',
 };
 
 export function queryScripts(options: MachineOptions = {}): Scripts {
-  const events = EVENTS.map((event) => [event, move(event, options)] as const);
+  const events = EVENTS.map((event) => [event, eventScript(event, options)] as const);
   return { ...Object.fromEntries(events), look, renew, tidy };
 }
 
-function move(event: QueryEvent, { isNumbered, isInRedis }: MachineOptions): Scripts[string] {
+function eventScript(
+  event: QueryEvent,
+  { isNumbered, isInRedis }: MachineOptions,
+): Scripts[string] {
   return (call, [query = ''], [number = '', lease = '']) => {
     const key = stateKey(query);
-    // A process that puts a query to work has just made its machine, and that writes `known`.
+    // A process that submits a query has just created a QueryStateMachine object, which writes
+    // `known`.
     if (event === 'queue' && !isInRedis) call({ type: 'SETNX', key, value: 'known' });
     const state = call({ type: 'GET', key }) as QueryState | null;
-    if (state === null) return GONE;
+    if (state === null) return MISSING_STATE_ERROR;
     const counter = `${query}-number`;
     const current = Number(call({ type: 'GET', key: counter }) ?? 0);
-    const isOld = isNumbered === true && number !== '' && Number(number) !== current;
-    const target = isInRedis ? written(call, query, event, state) : next(state, event);
-    if (target === null || isOld) return [state, 'refused'];
+    const isStale = isNumbered === true && number !== '' && Number(number) !== current;
+    const target = isInRedis ? readTransition(call, query, event, state) : nextState(state, event);
+    if (target === null || isStale) return [state, 'refused'];
     call({ type: 'SET', key, value: target, ...(lease ? { PX: Number(lease) } : {}) });
     if (event !== 'execute' || !isNumbered) return [target, 'accepted'];
     return [target, 'accepted', Number(call({ type: 'INCR', key: counter }))];
   };
 }
 
-function written(call: Call, query: string, event: QueryEvent, state: QueryState) {
+function readTransition(call: Call, query: string, event: QueryEvent, state: QueryState) {
   return call({ type: 'HGET', key: eventKey(query, event), field: state }) as QueryState | null;
 }
 
-/** Gives an execution more time, if it is not over, and still the one with this number. */
+/** Extends the lease if the query is still executing under this number. */
 const renew: Scripts[string] = (call, [query = ''], [number = '', lease = '0']) => {
   if (call({ type: 'GET', key: stateKey(query) }) !== 'executing') return 0;
   if (call({ type: 'GET', key: `${query}-number` }) !== number) return 0;
   return call({ type: 'PEXPIRE', key: stateKey(query), milliseconds: Number(lease) });
 };
 
-/** What a process may do when it starts: whatever is underway is taken for left behind. */
+/** Startup cleanup. Resets every queued or executing query, assuming that it is orphaned. */
 const tidy: Scripts[string] = (call, queries) => {
-  const left = queries.filter((query) => {
+  const orphaned = queries.filter((query) => {
     return ['queued', 'executing'].includes(String(call({ type: 'GET', key: stateKey(query) })));
   });
-  for (const query of left) call({ type: 'SET', key: stateKey(query), value: 'known' });
-  return left.length;
+  for (const query of orphaned) call({ type: 'SET', key: stateKey(query), value: 'known' });
+  return orphaned.length;
 };
 
-/** Making a machine object writes `known` where there is no state; then it is read. */
+/**
+ * Reads the state. Like creating a QueryStateMachine object, this first writes `known` if there is
+ * no state.
+ */
 const look: Scripts[string] = (call, [query = '']) => {
   const key = stateKey(query);
   call({ type: 'SETNX', key, value: 'known' });

@@ -1,25 +1,25 @@
 /**
- * FlowMachine’s server (`server.py`): one ROUTER, and one loop that reads it. Each message is an
- * action. `run_query` gives the loop away, to a thread of the server pool, or waits for one; every
- * other action holds up all that come after it.
+ * FlowMachine's server (`server.py`): one ROUTER socket and one loop that reads it. Each message is
+ * an action. `run_query` runs on a thread of the server pool, or waits for one, and does not block
+ * the loop. Every other action blocks all later messages.
  *
  *   reading --run_query / open it--> reading
  *   reading --another / open it--> acting --acted--> reading
  */
-import { call, chartOf, close, open, update, when } from '../../kernel/chart.ts';
+import { call, defineMachine, close, open, update, when } from '../../kernel/machine.ts';
 import type { Close, Open, PartCall } from '../../kernel/effects.ts';
-import { recvFrom, sendTo, type Received, type Sent } from '../zeromq/index.ts';
+import { recvFrom, sendTo, type Received, type SentInput } from '../zeromq/index.ts';
 
 type Server = {
   readonly actions: number;
-  /** Of the server pool: how many there are, and how many hand a query in. */
+  /** Size of the server pool, and the number of its threads that are submitting a query. */
   readonly threads: number;
   readonly busy: number;
   readonly waiting: readonly Open[];
 };
 
-/** An action is over: what it answers, and to whom. */
-interface Acted {
+/** Call from a finished action, with the reply and its recipient. */
+interface ActionFinished {
   readonly type: 'acted';
   readonly key: string;
   readonly envelope: readonly string[];
@@ -27,24 +27,27 @@ interface Acted {
   readonly state: string;
 }
 
-const { createMachine } = chartOf<Server, Received | Sent | Acted>()();
+const { createMachine } = defineMachine<Server, Received | SentInput | ActionFinished>()();
 
-const runs = [
+const onRunFinished = [
   {
     guard: when(hasNext),
-    actions: [call(answer), close(action), open(next), update(takeNext)],
+    actions: [call(sendReply), close(closeAction), open(next), update(takeNext)],
   },
-  { guard: when(isForRun), actions: [call(answer), close(action), update(free)] },
+  {
+    guard: when(isRunFinished),
+    actions: [call(sendReply), close(closeAction), update(freeThread)],
+  },
 ];
 
-export const serverChart = createMachine({
+export const serverMachine = createMachine({
   id: 'server',
   context: ({ input: { opened } }) => {
     const { threads } = opened as Pick<Server, 'threads'>;
     return { actions: 0, threads, busy: 0, waiting: [] };
   },
   initial: 'reading',
-  on: { acted: runs },
+  on: { acted: onRunFinished },
   states: {
     reading: {
       entry: call(() => recvFrom('router')),
@@ -61,21 +64,27 @@ export const serverChart = createMachine({
             guard: when(isRun),
             target: 'reading',
             reenter: true,
-            actions: [update(count), open(act), update(take)],
+            actions: [update(count), open(openAction), update(takeThread)],
           },
-          { target: 'acting', actions: [update(count), open(act)] },
+          { target: 'acting', actions: [update(count), open(openAction)] },
         ],
       },
     },
     acting: {
       on: {
-        acted: [...runs, { target: 'reading', actions: [call(answer), close(action)] }],
+        acted: [
+          ...onRunFinished,
+          { target: 'reading', actions: [call(sendReply), close(closeAction)] },
+        ],
       },
     },
   },
 });
 
-/** Three frames, and the second is empty: all else is logged, and has no answer. */
+/**
+ * A valid message has three frames, of which the second is empty. Anything else is logged and gets
+ * no reply.
+ */
 function isMalformed(_server: Server, { envelope }: Received): boolean {
   return envelope.length !== 2 || envelope[1] !== '';
 }
@@ -88,24 +97,24 @@ function mustWait({ busy, threads }: Server, { as }: Received): boolean {
   return as === 'run_query' && busy >= threads;
 }
 
-function take({ busy }: Server): Partial<Server> {
+function takeThread({ busy }: Server): Partial<Server> {
   return { busy: busy + 1 };
 }
 
-function free({ busy }: Server): Partial<Server> {
+function freeThread({ busy }: Server): Partial<Server> {
   return { busy: busy - 1 };
 }
 
 function queue(server: Server, received: Received): Partial<Server> {
   const counted = { ...server, ...count(server) };
-  return { waiting: [...server.waiting, act(counted, received)] };
+  return { waiting: [...server.waiting, openAction(counted, received)] };
 }
 
-function hasNext(server: Server, acted: Acted): boolean {
-  return isForRun(server, acted) && server.waiting.length > 0;
+function hasNext(server: Server, finished: ActionFinished): boolean {
+  return isRunFinished(server, finished) && server.waiting.length > 0;
 }
 
-/** Asked only where there is one. */
+/** Returns the first waiting action. Called only if an action is waiting. */
 function next({ waiting: [first] }: Server): Open {
   return first ?? { part: 'action', key: '' };
 }
@@ -114,8 +123,11 @@ function takeNext({ waiting }: Server): Partial<Server> {
   return { waiting: waiting.slice(1) };
 }
 
-/** A run that began before, and is over now: the loop waits for another one. */
-function isForRun(_server: Server, { key }: Acted): boolean {
+/**
+ * True if the finished action is a `run_query`. It ran in the background, so the loop may be
+ * waiting for a different action.
+ */
+function isRunFinished(_server: Server, { key }: ActionFinished): boolean {
   return key.startsWith('run_query');
 }
 
@@ -123,16 +135,16 @@ function count({ actions }: Server): Partial<Server> {
   return { actions: actions + 1 };
 }
 
-function act({ actions }: Server, { as, body, envelope, about }: Received): Open {
+function openAction({ actions }: Server, { as, body, envelope, about }: Received): Open {
   const { query = '' } = body as { readonly query?: string };
   const key = `${as} ${actions}`;
   return { part: 'action', key, payload: { key, action: as, query, envelope, about } };
 }
 
-function answer(_server: Server, { envelope, about, state }: Acted): PartCall {
+function sendReply(_server: Server, { envelope, about, state }: ActionFinished): PartCall {
   return sendTo('router', { as: 'reply', envelope, about, body: { state } });
 }
 
-function action(_server: Server, { key }: Acted): Close {
+function closeAction(_server: Server, { key }: ActionFinished): Close {
   return { part: 'action', key };
 }

@@ -1,10 +1,10 @@
-/** Claims about what the list in Redis says of a query, and who said so. */
-import { count, eachOf } from '../../base/numbers-in-words.ts';
+/** Claims about the query states in Redis and the processes that write them. */
+import { count, formatEach } from '../../base/format.ts';
 import { holds, violated, type Claim } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
-import { asData, byKey, keysOf } from '../../checkers/kept.ts';
-import { notYet } from '../../checkers/progress/eventually.ts';
-import { stated } from '../../checkers/stated.ts';
+import { serializeState, projectMap, toKeySet } from '../../checkers/monitor-state.ts';
+import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
+import { readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
   ACCEPTED_AND_NEVER_RUN,
@@ -13,12 +13,15 @@ import {
   TWO_OWNERS,
 } from './claim-words.ts';
 
-/** What Redis says of a query from now on, and the process that said so; else null. */
-function saidOf(event: TraceEvent) {
-  const committed = stated(event, 'committed');
+/**
+ * Returns the query, its new state and the writing process, or null if the event is not a state
+ * change.
+ */
+function parseStateChange(event: TraceEvent) {
+  const committed = readFact(event, 'committed');
   const [, query] = /^(.+)-state$/.exec(committed?.key ?? '') ?? [];
   if (!committed || query === undefined) return null;
-  // `A:12` is the twelfth request of A.
+  // `A:12` is A's twelfth request.
   return { query, state: committed.value, by: event.request.split(':')[0] ?? '' };
 }
 
@@ -27,65 +30,66 @@ interface Run {
   readonly event: number;
 }
 
-function endedWords(times: number): string {
-  return `${eachOf(times, 'run', 'ended by the process that began it')}.`;
+function describeEndedByOwner(times: number): string {
+  return `${formatEach(times, 'run', 'ended by the process that started it')}.`;
 }
 
 export function oldOwnerEndsNewRun(): Claim {
-  return firstBreach(OLD_OWNER_ENDS_NEW_RUN, endedWords, () => {
+  return firstBreach(OLD_OWNER_ENDS_NEW_RUN, describeEndedByOwner, () => {
     const runs = new Map<string, Run>();
     return {
-      looksAt: ['committed'],
-      kept: () => byKey(runs, ({ by }) => by),
+      eventKinds: ['committed'],
+      state: () => projectMap(runs, ({ by }) => by),
       see(event) {
-        const said = saidOf(event);
-        if (!said) return null;
-        const { query, state, by } = said;
+        const change = parseStateChange(event);
+        if (!change) return null;
+        const { query, state, by } = change;
         if (state === 'executing') runs.set(query, { by, event: event.index });
         const run = runs.get(query);
         if (!run || (state !== 'completed' && state !== 'errored')) return null;
         if (run.by === by) return 'fine';
-        const sentence = `${by} says that ${query} is ${state}, but ${run.by} is working on it.`;
+        const sentence = `${by} marks ${query} as ${state}, but ${run.by} is running it.`;
         return violated(sentence, [run.event, event.index]);
       },
     };
   });
 }
 
-function madeWords(times: number): string {
-  return `${eachOf(times, 'table', 'made by one process at a time')}.`;
+function describeSingleOwner(times: number): string {
+  return `${formatEach(times, 'table', 'created by one process at a time')}.`;
 }
 
-/** "A", of "A: Q": the process, whatever it works on. */
-function processOf(by: string): string {
+/** Returns the process in a job's name: "A" for "A: Q". */
+function getProcess(by: string): string {
   return by.split(': ')[0] ?? by;
 }
 
-/** The one has begun, and not ended, when the other begins. */
+/** Detects a process that starts creating a table before another has finished creating it. */
 export function twoOwners(): Claim {
-  return firstBreach(TWO_OWNERS, madeWords, () => {
-    const making = new Map<string, string>();
+  return firstBreach(TWO_OWNERS, describeSingleOwner, () => {
+    const creators = new Map<string, string>();
     const began = new Map<string, number>();
     return {
-      looksAt: ['wants', 'holds', 'releases'],
-      kept: () => making,
+      eventKinds: ['wants', 'holds', 'releases'],
+      state: () => creators,
       see(event) {
         const { kind, node, part, index } = event;
-        const share = stated(event, 'wants') ?? stated(event, 'holds');
+        const request = readFact(event, 'wants') ?? readFact(event, 'holds');
         if (kind === 'fact' && event.type === 'releases') {
-          const given = stated(event, 'releases');
-          if (given && making.get(given.resource) === given.by) making.delete(given.resource);
+          const released = readFact(event, 'releases');
+          if (released && creators.get(released.resource) === released.by)
+            creators.delete(released.resource);
         }
-        if (!share?.resource.startsWith('table ') || share.mode === 'shared') return null;
-        const { resource, by = `${node}/${part}` } = share;
-        const other = making.get(resource);
+        if (!request?.resource.startsWith('table ') || request.mode === 'shared') return null;
+        const { resource, by = `${node}/${part}` } = request;
+        const other = creators.get(resource);
         if (other === undefined || other === by) {
-          making.set(resource, by);
+          creators.set(resource, by);
           began.set(resource, index);
           return 'fine';
         }
-        const [one, next] = [other, by].map(processOf);
-        const sentence = `${one} is making ${resource}, and ${next} begins to make it, too.`;
+        const [one, next] = [other, by].map(getProcess);
+        const sentence = `${one} is creating ${resource}, and ${next} starts creating it too.`;
         return violated(sentence, [began.get(resource) ?? index, index]);
       },
     };
@@ -95,41 +99,44 @@ export function twoOwners(): Claim {
 export function failedThoughThere(): Claim {
   return {
     ...FAILED_THOUGH_THERE,
-    memory: { looksAt: ['committed', 'executed'], isAboutTheEnd: true },
+    memory: { eventKinds: ['committed', 'executed'], isAboutTheEnd: true },
     monitor() {
       const states = new Map<string, { readonly state: unknown; readonly event: number }>();
       const done = new Map<string, number>();
       return {
         see(event) {
-          const said = saidOf(event);
-          if (said) states.set(said.query, { state: said.state, event: event.index });
-          const request = stated(event, 'executed')?.request;
+          const change = parseStateChange(event);
+          if (change) states.set(change.query, { state: change.state, event: event.index });
+          const request = readFact(event, 'executed')?.request;
           if (request !== undefined) done.set(request, event.index);
         },
-        kept: () =>
-          asData([byKey(states, ({ state }) => state === 'errored' || undefined), keysOf(done)]),
+        state: () =>
+          serializeState([
+            projectMap(states, ({ state }) => state === 'errored' || undefined),
+            toKeySet(done),
+          ]),
         verdict() {
           const failed = [...states].find(([query, { state }]) => {
             return state === 'errored' && done.has(query);
           });
           if (!failed) {
-            const sentence = `The list is right about ${count(states.size, 'query')}.`;
-            return holds(states.size === 0 ? 'The list is empty.' : sentence, states.size);
+            const sentence = `The registry is correct for ${count(states.size, 'query')}.`;
+            return holds(states.size === 0 ? 'The registry is empty.' : sentence, states.size);
           }
           const [query, { event }] = failed;
           const witness = [done.get(query) ?? event, event].toSorted((a, b) => a - b);
-          return violated(`${query} has a result, but the list says that it has failed.`, witness);
+          return violated(`${query} has a result, but is marked as failed.`, witness);
         },
       };
     },
   };
 }
 
-/** @param operation with which a query is handed in */
+/** @param operation the operation that submits a query */
 export function acceptedAndNeverRun(operation = 'store'): Claim {
   return {
     ...ACCEPTED_AND_NEVER_RUN,
-    memory: { looksAt: ['begin', 'end', 'executed'], isAboutTheEnd: true },
+    memory: { eventKinds: ['begin', 'end', 'executed'], isAboutTheEnd: true },
     monitor() {
       const accepted = new Map<string, number>();
       const keys = new Map<string, string>();
@@ -142,18 +149,20 @@ export function acceptedAndNeverRun(operation = 'store'): Claim {
           if (kind === 'begin' && type === operation) keys.set(id, key);
           const query = kind === 'end' && why === 'ok' ? keys.get(id) : undefined;
           if (query !== undefined) accepted.set(query, index);
-          const request = stated(event, 'executed')?.request;
+          const request = readFact(event, 'executed')?.request;
           if (request !== undefined) done.add(request);
         },
-        kept: () => asData([keys, keysOf(accepted), done]),
+        state: () => serializeState([keys, toKeySet(accepted), done]),
         verdict(run) {
-          const left = [...accepted].find(([query]) => !done.has(query));
-          if (!left) {
-            const sentence = `${eachOf(accepted.size, 'query', 'accepted and worked out')}.`;
+          const neverRun = [...accepted].find(([query]) => !done.has(query));
+          if (!neverRun) {
+            const sentence = `${formatEach(accepted.size, 'query', 'accepted and computed')}.`;
             return holds(accepted.size === 0 ? 'No query was accepted.' : sentence, accepted.size);
           }
-          const [query, event] = left;
-          return notYet(`${query} was accepted, but never worked out.`, run, { witness: [event] });
+          const [query, event] = neverRun;
+          return judgeMissingEvent(`${query} was accepted but never computed.`, run, {
+            witness: [event],
+          });
         },
       };
     },

@@ -1,63 +1,88 @@
 /**
- * A broker: it passes messages on between its neighbours in the tree, its modules and its clients,
- * after RFC 3.
+ * Broker state machine. A broker routes messages between its neighbours in the tree, its modules
+ * and its clients, following RFC 3.
  *
  *               a request, from any sender
  *   online ----> to a module of this rank, or a neighbour, or back with an error
- *          ----> a response: back, the way that the request came
- *          ----> an event, from above: to all children, modules and clients that want it
+ *          ----> a response: back along the route of its request
+ *          ----> an event from the parent: to all children, and to subscribed modules and clients
  *
- * One that loses its parent ends itself, and is started again (`state_machine.c`, `parent-fail`):
+ * A broker that loses its parent exits and is restarted (`state_machine.c`, `parent-fail`):
  *
  *   online --link.down--> unheard --disconnect, or no heartbeat--> leaving --no child left--> gone
  *     ^                                                                                       |
  *     +------------- overlay.hello response -- joining <------------ systemd -----------------+
  *
- * Of the messages of the network it need not know the topics: whatever has no name here is one.
+ * The broker does not need to know message topics. Any input that is not named here is a network
+ * message.
  */
 import type { AnyStateMachine } from 'xstate';
-import { call, chartOf, exit, note, reply, send, update, when } from '../../kernel/chart.ts';
+import {
+  call,
+  defineMachine,
+  exit,
+  note,
+  reply,
+  send,
+  update,
+  when,
+} from '../../kernel/machine.ts';
 import type { PartInput } from '../../kernel/part.ts';
-import * as broken from './broken.ts';
+import * as broken from './disconnects.ts';
 import * as events from './events.ts';
-import type { Wire } from './messages.ts';
+import type { WireMessage } from './messages.ts';
 import * as overlay from './overlay.ts';
 import * as registering from './registering.ts';
 import * as resending from './resending.ts';
 import * as rules from './rules.ts';
 
-const { createMachine } = chartOf<rules.Broker, Wire>()('hello', 'heartbeat');
+const { createMachine } = defineMachine<rules.Broker, WireMessage>()('hello', 'heartbeat');
 
-/** XState has no type for what `*` stands for; the rules have theirs. */
-const brokerMachine = createMachine as unknown as (chart: object) => AnyStateMachine;
+/** XState cannot type the `*` wildcard. The rules declare their own input types. */
+const createBrokerMachine = createMachine as unknown as (definition: object) => AnyStateMachine;
 
-const ownAnswer = [reply(rules.answer), call(rules.answerHere)];
+const brokerResponse = [reply(rules.respondAsBroker), call(rules.respondLocally)];
 
-const spread = [send(events.spread), call(events.spreadHere)];
+const broadcast = [send(events.broadcast), call(events.broadcastLocally)];
 
 const request = [
   {
     guard: when(events.isPublish),
-    actions: [update(events.number), update(resending.keep), ...spread, ...ownAnswer],
+    actions: [
+      update(events.incrementSeq),
+      update(resending.storeEvent),
+      ...broadcast,
+      ...brokerResponse,
+    ],
   },
   { guard: when(resending.isResend), actions: send(resending.resend) },
-  { guard: when(events.isSubscribe), actions: [update(events.subscribe), ...ownAnswer] },
-  { guard: when(registering.isAdd), actions: [update(registering.add), ...ownAnswer] },
-  { guard: when(rules.isForModule), actions: [update(broken.remember), call(rules.toModule)] },
+  { guard: when(events.isSubscribe), actions: [update(events.subscribe), ...brokerResponse] },
   {
-    guard: when(rules.goesOn),
-    actions: [update(broken.remember), update(broken.track), send(rules.onward)],
+    guard: when(registering.isServiceAdd),
+    actions: [update(registering.addService), ...brokerResponse],
   },
-  { actions: ownAnswer },
+  {
+    guard: when(rules.isForModule),
+    actions: [update(broken.recordServiceUse), call(rules.dispatchToModule)],
+  },
+  {
+    guard: when(rules.isForwarded),
+    actions: [update(broken.recordServiceUse), update(broken.track), send(rules.forwardRequest)],
+  },
+  { actions: brokerResponse },
 ];
 
-const response = [update(broken.untrack), reply(rules.passBack), call(rules.passBackHere)];
+const response = [
+  update(broken.untrack),
+  reply(rules.forwardResponse),
+  call(rules.forwardLocalResponse),
+];
 
-/** From a neighbour, a client, or a module of this rank. */
+/** Inputs from a neighbour, a client or a local module. */
 const on = {
   rpc: request,
   respond: { actions: response },
-  [overlay.HELLO]: { actions: [update(overlay.letIn), reply(overlay.welcome)] },
+  [overlay.HELLO]: { actions: [update(overlay.admitChild), reply(overlay.welcome)] },
   [overlay.HEARTBEAT]: [{ guard: when(overlay.isUnknown), actions: reply(overlay.reject) }, {}],
   [overlay.DISCONNECT]: 'leaving',
   'link.down': [
@@ -65,29 +90,32 @@ const on = {
     { guard: when(overlay.isParent), target: 'unheard' },
     {
       actions: [
-        ...[reply(broken.fail), call(broken.failHere)],
-        ...[send(broken.disconnect), call(broken.disconnectHere)],
-        update(broken.lose),
+        reply(broken.failRequests),
+        call(broken.failLocalRequests),
+        send(broken.sendDisconnects),
+        call(broken.sendLocalDisconnects),
+        update(broken.removePeer),
       ],
     },
   ],
-  // Else it is the first message that says who connects.
+  // Rejects a forgotten child as soon as it reconnects. Any other peer is identified by its first
+  // message.
   'link.up': [{ guard: when(overlay.isForgotten), actions: reply(overlay.rejectPeer) }, {}],
   '*': [
     { guard: when(overlay.isUnknown), actions: reply(overlay.reject) },
     {
       guard: when(resending.isEarly),
-      actions: [note(events.gapWords), send(resending.askAgain)],
+      actions: [note(events.describeGap), send(resending.requestResend)],
     },
-    { guard: when(resending.isAgain) },
-    // As built, a gap is only logged: no broker asks for what was lost.
+    { guard: when(resending.isDuplicate) },
+    // flux-core only logs a gap. No broker requests the lost events.
     {
       guard: when(events.isGap),
-      actions: [note(events.gapWords), update(events.hear), ...spread],
+      actions: [note(events.describeGap), update(events.recordSeq), ...broadcast],
     },
     {
       guard: when(events.isEvent),
-      actions: [update(events.hear), update(resending.keep), ...spread],
+      actions: [update(events.recordSeq), update(resending.storeEvent), ...broadcast],
     },
 
     { guard: when(rules.isResponse), actions: response },
@@ -95,22 +123,25 @@ const on = {
   ],
 };
 
-/** It takes nothing but what concerns its joining. */
+/** Blocks all inputs except those about joining. */
 const awaitsParent = { tags: 'blocking', meta: { awaits: overlay.isAboutJoining } };
 
-const early = { rpc: { actions: update(overlay.holdEarly) } };
+const early = { rpc: { actions: update(overlay.queueEarlyRpc) } };
 
-/** What a broker is given when it starts. */
-export type Place = Pick<rules.Broker, 'rank' | 'tree' | 'services' | 'kept' | 'noticesBreaks'>;
+/** Startup configuration of a broker. */
+export type BrokerConfig = Pick<
+  rules.Broker,
+  'rank' | 'tree' | 'services' | 'kept' | 'noticesBreaks'
+>;
 
-/** One for all brokers: where they are in the tree, and what they have loaded, is told to each. */
-export const brokerChart = brokerMachine({
+/** Shared by all brokers. Each receives its position in the tree and its modules as input. */
+export const brokerMachine = createBrokerMachine({
   id: 'broker',
-  context: ({ input }: { readonly input: PartInput }) => started(input),
+  context: ({ input }: { readonly input: PartInput }) => createContext(input),
   initial: 'starting',
   states: {
     starting: { always: [{ guard: when(overlay.hasToJoin), target: 'joining' }, 'online'] },
-    // At the same moment, but when the connection stands, if the parent runs.
+    // Sends hello after a zero delay, so that the connection to a running parent comes up first.
     joining: { ...awaitsParent, after: { hello: 'greeting' }, on: early },
     greeting: {
       ...awaitsParent,
@@ -119,7 +150,7 @@ export const brokerChart = brokerMachine({
         ...early,
         [overlay.WELCOME]: {
           target: 'online',
-          actions: [call(overlay.takeEarly), update(overlay.forgetEarly)],
+          actions: [call(overlay.replayEarlyRpcs), update(overlay.clearEarlyRpcs)],
         },
         'link.up': { target: 'greeting', reenter: true },
       },
@@ -129,30 +160,30 @@ export const brokerChart = brokerMachine({
       after: { heartbeat: 'leaving' },
       on: {
         ...on,
-        'link.up': [{ guard: when(overlay.isParent), actions: send(overlay.beat) }, {}],
+        'link.up': [{ guard: when(overlay.isParent), actions: send(overlay.sendHeartbeat) }, {}],
       },
     },
     leaving: {
-      entry: send(overlay.dismiss),
-      always: { guard: when(overlay.isAlone), target: 'gone' },
+      entry: send(overlay.disconnectChildren),
+      always: { guard: when(overlay.hasNoChildrenOnline), target: 'gone' },
       on: {
-        'link.down': { actions: update(broken.lose) },
-        [overlay.HELLO]: { actions: update(overlay.spurn) },
+        'link.down': { actions: update(broken.removePeer) },
+        [overlay.HELLO]: { actions: update(overlay.spurnHello) },
       },
     },
     gone: { entry: exit(overlay.exitCode) },
   },
 });
 
-function started({ self, opened, lives = 0 }: PartInput): rules.Broker {
-  const place = opened as Place;
+function createContext({ self, opened, lives = 0 }: PartInput): rules.Broker {
+  const config = opened as BrokerConfig;
   return {
-    ...place,
+    ...config,
     self: self.node,
     registered: {},
     seq: 0,
     subscriptions: [],
-    lost: overlay.unknownAtFirst(place.tree, place.rank, lives),
+    lost: overlay.getInitiallyOffline(config.tree, config.rank, lives),
     forwarded: [],
     used: {},
     ...(lives > 0 ? { lives } : {}),

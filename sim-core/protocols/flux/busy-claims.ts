@@ -1,12 +1,15 @@
-/** Claims about a reactor that works: which requests wait meanwhile, and for how long. */
+/**
+ * Claims and measures about a service's busy event loop (reactor): which requests wait, and for how
+ * long.
+ */
 import type { NodeId } from '../../base/names.ts';
-import { count } from '../../base/numbers-in-words.ts';
-import { timeWords, type Micros } from '../../base/time.ts';
+import { count } from '../../base/format.ts';
+import { formatTime, type Micros } from '../../base/time.ts';
 import { holds, violated, type Claim, type Judgement } from '../../checkers/claim.ts';
-import { gatherHistory } from '../../checkers/history.ts';
-import type { Measure, MeasureWords } from '../../checkers/measure.ts';
+import { createHistoryRecorder } from '../../checkers/history.ts';
+import type { Measure, MeasureInfo } from '../../checkers/measure.ts';
 import { NEEDS_TIME } from '../../checkers/memory.ts';
-import { stated } from '../../checkers/stated.ts';
+import { readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
   HEARTBEAT_HEARD_LATE,
@@ -15,131 +18,136 @@ import {
   SHORT_REQUESTS_WAIT,
 } from './claim-words.ts';
 
-/** An operation that was answered, and how long that took. */
-interface Answered {
+/** A completed operation and its duration. */
+interface TimedOperation {
   readonly node: NodeId;
   readonly begun: number;
   readonly ended: number;
-  readonly took: Micros;
+  readonly duration: Micros;
 }
 
-/** @returns looks at a run, and says of each operation of this name when it is answered */
-function timed(operation: string) {
-  const history = gatherHistory();
+/** @returns an observer that reports each successful operation with this name */
+function observeDurations(operation: string) {
+  const history = createHistoryRecorder();
   const begun = new Map<number, number>();
-  return (event: TraceEvent): Answered | null => {
+  return (event: TraceEvent): TimedOperation | null => {
     if (event.kind === 'begin') begun.set(event.index, event.at);
     const ended = history.see(event);
     if (ended?.name !== operation || ended.outcome !== 'ok') return null;
     const took = event.at - (begun.get(ended.begun) ?? event.at);
-    return { node: ended.node, begun: ended.begun, ended: event.index, took };
+    return { node: ended.node, begun: ended.begun, ended: event.index, duration: took };
   };
 }
 
 /**
- * @param operation one that takes no work
- * @param within how long it may take, there and back
+ * @param operation an operation that takes no work
+ * @param within maximum round-trip time
  */
 export function shortRequestsWait(operation: string, within: Micros): Claim {
   return {
     ...SHORT_REQUESTS_WAIT,
     memory: NEEDS_TIME,
     monitor() {
-      const look = timed(operation);
-      let answered = 0;
-      let broken: Judgement | null = null;
+      const observe = observeDurations(operation);
+      let completed = 0;
+      let violation: Judgement | null = null;
       return {
         see(event) {
-          const one = look(event);
-          if (!one) return;
-          answered++;
-          if (one.took <= within) return;
-          const sentence = `${one.node} waited ${timeWords(one.took)} for a ${operation}.`;
-          broken ??= violated(sentence, [one.begun, one.ended]);
+          const sample = observe(event);
+          if (!sample) return;
+          completed++;
+          if (sample.duration <= within) return;
+          const sentence =
+            `${sample.node} waited ` + `${formatTime(sample.duration)} for a ${operation}.`;
+          violation ??= violated(sentence, [sample.begun, sample.ended]);
         },
         verdict: () =>
-          broken ?? holds(`${count(answered, operation)}, each answered at once.`, answered),
+          violation ?? holds(`${count(completed, operation)}, each served promptly.`, completed),
       };
     },
   };
 }
 
 export function longestWait(operation: string): Measure {
-  return longest(LONGEST_WAIT, () => {
-    const look = timed(operation);
-    return (event) => look(event)?.took ?? null;
+  return measureMaximum(LONGEST_WAIT, () => {
+    const observe = observeDurations(operation);
+    return (event) => observe(event)?.duration ?? null;
   });
 }
 
-/** A time without a heartbeat, with the events that begin and end it. */
-interface Silence {
+/** An interval without a heartbeat, with the events that bound it. */
+interface HeartbeatGap {
   readonly node: NodeId;
   readonly length: Micros;
   readonly witness: readonly number[];
 }
 
-/** @returns looks at a run, and tells whenever a module hears of a heartbeat */
-function silences(topic: string) {
-  // The first beat is at the start.
+/** @returns an observer that reports the gap whenever a module handles a heartbeat */
+function observeGaps(topic: string) {
+  // The run starts with an implicit heartbeat.
   let last = { at: 0, witness: [] as readonly number[] };
-  return (event: TraceEvent): Silence | null => {
-    if (stated(event, 'observed')?.key !== topic) return null;
+  return (event: TraceEvent): HeartbeatGap | null => {
+    if (readFact(event, 'observed')?.key !== topic) return null;
     const { node, at, index } = event;
-    const silence = { node, length: at - last.at, witness: [...last.witness, index] };
+    const gap = { node, length: at - last.at, witness: [...last.witness, index] };
     last = { at, witness: [index] };
-    return silence;
+    return gap;
   };
 }
 
 /**
- * @param topic the heartbeat's
- * @param period how often it beats: half of that again is late
+ * @param topic topic of the heartbeat
+ * @param period heartbeat period; a gap of more than 1.5 periods is late
  */
 export function heartbeatHeardLate(topic: string, period: Micros): Claim {
   return {
     ...HEARTBEAT_HEARD_LATE,
     memory: NEEDS_TIME,
     monitor() {
-      const look = silences(topic);
-      let heard = 0;
-      let broken: Judgement | null = null;
+      const observe = observeGaps(topic);
+      let handled = 0;
+      let violation: Judgement | null = null;
       return {
         see(event) {
-          const silence = look(event);
-          if (!silence) return;
-          heard++;
-          const { node, length, witness } = silence;
+          const gap = observe(event);
+          if (!gap) return;
+          handled++;
+          const { node, length, witness } = gap;
           if (length <= period * 1.5) return;
-          broken ??= violated(`${node} heard no heartbeat for ${timeWords(length)}.`, witness);
+          violation ??= violated(
+            `${node} handled no heartbeat for ${formatTime(length)}.`,
+            witness,
+          );
         },
-        verdict: () => broken ?? holds(`${count(heard, 'heartbeat')}, each heard in time.`, heard),
+        verdict: () =>
+          violation ?? holds(`${count(handled, 'heartbeat')}, each handled in time.`, handled),
       };
     },
   };
 }
 
 export function longestSilence(topic: string): Measure {
-  return longest(LONGEST_SILENCE, () => {
-    const look = silences(topic);
-    return (event) => look(event)?.length ?? null;
+  return measureMaximum(LONGEST_SILENCE, () => {
+    const observe = observeGaps(topic);
+    return (event) => observe(event)?.length ?? null;
   });
 }
 
-function longest(
-  words: MeasureWords,
+function measureMaximum(
+  info: MeasureInfo,
   lengths: () => (event: TraceEvent) => Micros | null,
 ): Measure {
   return {
-    ...words,
+    ...info,
     gauge() {
       const length = lengths();
-      let most: Micros | null = null;
+      let max: Micros | null = null;
       return {
         see(event) {
-          const one = length(event);
-          if (one !== null) most = Math.max(most ?? 0, one);
+          const sample = length(event);
+          if (sample !== null) max = Math.max(max ?? 0, sample);
         },
-        value: () => most,
+        value: () => max,
       };
     },
   };

@@ -1,14 +1,20 @@
-/** Claims about services and their clients. They read operations and facts, of whatever service. */
+/**
+ * Claims about services and their clients. They read only operations and facts, so they apply to
+ * any service.
+ */
 import type { NodeId } from '../../base/names.ts';
-import { count } from '../../base/numbers-in-words.ts';
-import { holds, type Claim, type ClaimWords } from '../../checkers/claim.ts';
-import { keysOf } from '../../checkers/kept.ts';
+import { count } from '../../base/format.ts';
+import { holds, type Claim, type ClaimInfo } from '../../checkers/claim.ts';
+import { toKeySet } from '../../checkers/monitor-state.ts';
 import { eachEventually, eventually } from '../../checkers/progress/eventually.ts';
-import { stated } from '../../checkers/stated.ts';
+import { readFact } from '../../checkers/stated.ts';
 import { deadlockFree } from '../../checkers/waiting/deadlock.ts';
 import { BOTH_CALL, DEADLOCK } from './claim-words.ts';
 
-/** A blocked reactor answers no request: the service it waits for must not wait for it. */
+/**
+ * Violated if services wait for each other in a cycle. A service that blocks its reactor serves no
+ * requests, so none of them can continue.
+ */
 export function deadlock(): Claim {
   const claim = deadlockFree(DEADLOCK);
   return {
@@ -20,7 +26,7 @@ export function deadlock(): Claim {
         ...monitor,
         see(event) {
           monitor.see(event);
-          if (stated(event, 'executed')) served++;
+          if (readFact(event, 'executed')) served++;
         },
         verdict(run) {
           const verdict = monitor.verdict(run);
@@ -32,24 +38,24 @@ export function deadlock(): Claim {
   };
 }
 
-/** @param times by client: how many of its calls are to be answered with ok */
-export function allAnswered(words: ClaimWords, times: Readonly<Record<NodeId, number>>): Claim {
-  return eachEventually(words, Object.keys(times), () => {
-    const answered = new Map<NodeId, number>();
+/** @param times number of calls that must succeed, by client */
+export function allAnswered(info: ClaimInfo, times: Readonly<Record<NodeId, number>>): Claim {
+  return eachEventually(info, Object.keys(times), () => {
+    const completed = new Map<NodeId, number>();
     return {
       shows({ node, outcome }) {
-        if (outcome === 'ok') answered.set(node, (answered.get(node) ?? 0) + 1);
-        return answered.get(node) === times[node];
+        if (outcome === 'ok') completed.set(node, (completed.get(node) ?? 0) + 1);
+        return completed.get(node) === times[node];
       },
-      kept: () => answered,
-      fine: () => `${count(sum(answered.values()), 'call')}, each answered.`,
-      otherwise: (who) => `${who} waited in vain.`,
+      state: () => completed,
+      fine: () => `${count(sum(completed.values()), 'call')}, each completed.`,
+      otherwise: (who) => `${who} had a call that never succeeded.`,
     };
   });
 }
 
 function sum(numbers: Iterable<number>): number {
-  return [...numbers].reduce((all, one) => all + one, 0);
+  return [...numbers].reduce((total, value) => total + value, 0);
 }
 
 export function bothCall(clients: readonly NodeId[]): Claim {
@@ -58,8 +64,8 @@ export function bothCall(clients: readonly NodeId[]): Claim {
     () => {
       const begun = new Map<NodeId, number>();
       return {
-        looksAt: ['begin'],
-        kept: () => keysOf(begun),
+        eventKinds: ['begin'],
+        state: () => toKeySet(begun),
         see({ kind, node, index }) {
           if (kind === 'begin' && !begun.has(node)) begun.set(node, index);
           if (!clients.every((client) => begun.has(client))) return null;
@@ -67,6 +73,6 @@ export function bothCall(clients: readonly NodeId[]): Claim {
         },
       };
     },
-    'Not both clients called.',
+    'At least one client never called.',
   );
 }

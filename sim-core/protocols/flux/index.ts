@@ -1,68 +1,74 @@
 /**
- * Flux's message layer: brokers in a tree, the modules that they load, and clients. After RFC 3
+ * Flux's message layer: a tree of brokers, their modules and their clients. Follows RFC 3
  * (messages), RFC 6 (RPC) and flux-core.
  */
 import { assert } from '../../base/assert.ts';
 import type { NodeId } from '../../base/names.ts';
 import { ms, seconds, type Micros } from '../../base/time.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from '../../kernel/part.ts';
-import { brokerChart, type Place } from './broker.machine.ts';
-import { handleChart, impatientHandleChart } from './handle.machine.ts';
+import { brokerMachine, type BrokerConfig } from './broker.machine.ts';
+import { handleMachine, timeoutHandleMachine } from './handle.machine.ts';
 import { isBroker, rankName } from './rules.ts';
 
 /** @public */
-export { cancel, reconnect } from './asking.ts';
-export { answer, invoke, listen, serve, start } from './asking.ts';
-export { publish, respond, rpc, subscribe } from './asking.ts';
-export type { Invocation } from './asking.ts';
-export { gatherFailures, type Failures } from './failures.ts';
+export { cancel, reconnect } from './api.ts';
+export { respondToRequest, invoke, listen, serve, start } from './api.ts';
+export { publish, respond, rpc, subscribe } from './api.ts';
+export type { Invocation } from './api.ts';
+export { trackFailures, type FailureTracker } from './failures.ts';
 export type { HandleResult } from './handle.ts';
-export { ERRNO, errorName, senderOf } from './messages.ts';
-export type { ModuleRequest, Msg, Published, Response, Rpc } from './messages.ts';
+export { ERRNO, errorName, getSender } from './messages.ts';
+export type { ModuleRequest, Msg, PublishedEvent, Response, Rpc } from './messages.ts';
 export { calls } from './programs/calls.ts';
 export { connectedProgram } from './programs/connected.ts';
 export { rankName } from './rules.ts';
 export type { Tree } from './tree.ts';
 export { heartbeat, PULSE } from './services/heartbeat.ts';
 export { workingService, type WorkingStyle } from './services/working.ts';
-export { askingService, type AskingService, type WaitingStyle } from './services/asking.ts';
+export {
+  callingService,
+  type CallingServiceOptions,
+  type WaitingStyle,
+} from './services/calling.ts';
 
 export interface Instance {
-  /** Brokers, ranked from 0. It is fixed while the instance runs. */
+  /** Number of brokers, ranked from 0. Fixed while the instance runs. */
   readonly size: number;
-  /** Children of each broker in the tree. Usual: 2. */
+  /** Number of children per broker. Default: 2. */
   readonly fanout?: number;
   /**
-   * What a rank has loaded. A module is a part called like its service; its methods are the topics
-   * that its chart takes (`kvs.commit`). One that works for some time or waits for answers has a
-   * thread of its own: else its broker stands still with it.
+   * Returns the modules loaded on a rank. A module is a part named after its service, and its
+   * methods are the topics that its state machine accepts (`kvs.commit`). A module that takes time
+   * or waits for responses needs its own thread, so that it does not block the broker.
    */
   readonly modules: (rank: number) => readonly Part[];
   /**
-   * `one`: modules have no threads of their own, whatever they say. For searches: mail between
-   * threads can happen in many orders. Usual: as each module says.
+   * `one` runs all modules on the broker's thread. Use it for model checking, since messages
+   * between threads add many interleavings. The default, `own`, runs each module on the thread that
+   * it specifies.
    */
   readonly threads?: 'own' | 'one';
-  /** Whether a broker asks for events that it has missed. Usual: false, as built. */
+  /** True if brokers request missed events. Default: false, as in flux-core. */
   readonly resendsEvents?: boolean;
   /**
-   * Whether brokers notice that a connection between them broke, and then the lower one starts
-   * again. It goes unnoticed if it stands again before either has sent anything. Usual: true.
+   * True if brokers notice a broken connection between them, in which case the child restarts. A
+   * break goes unnoticed if it heals before either side sends anything. Default: true.
    */
   readonly noticesBreaks?: boolean;
 }
 
-/** One node for each rank: `rank0`, `rank1` … */
+/** Creates one node per rank: `rank0`, `rank1` … */
 export function fluxInstance(instance: Instance): readonly NodeSpec[] {
   const { size, fanout = 2, modules, threads = 'own' } = instance;
   const { resendsEvents = false, noticesBreaks = true } = instance;
-  assert(size > 0 && fanout > 0, 'an instance has brokers, and a tree branches');
+  assert(size > 0 && fanout > 0, 'size and fanout are positive');
   const tree = { size, fanout };
   const loaded = (rank: number) =>
     threads === 'own' ? modules(rank) : modules(rank).map(withoutThread);
   return Array.from({ length: size }, (_, rank) =>
     brokerNode(loaded(rank), {
-      ...{ rank, tree },
+      rank,
+      tree,
       ...(resendsEvents ? { kept: [] } : {}),
       ...(noticesBreaks ? {} : { noticesBreaks }),
     }),
@@ -71,60 +77,77 @@ export function fluxInstance(instance: Instance): readonly NodeSpec[] {
 
 const broker = definePart({
   name: 'broker',
-  machine: brokerChart,
+  machine: brokerMachine,
   timers: { hello: { low: 0, high: 0 }, heartbeat: { low: seconds(300), high: seconds(300) } },
   durable: [],
 });
 
-/** How soon systemd starts a broker that has ended itself (`RestartSec`; there it is seconds). */
-const RESTART = ms(10);
+/**
+ * Delay before systemd restarts a broker that has exited (`RestartSec`, which is seconds in Flux).
+ */
+const RESTART_DELAY = ms(10);
 
-function brokerNode(modules: readonly Part[], where: Omit<Place, 'services'>): NodeSpec {
+function brokerNode(modules: readonly Part[], config: Omit<BrokerConfig, 'services'>): NodeSpec {
   const served = modules.filter(({ instances }) => !instances);
-  const services = Object.fromEntries(served.map((module) => [module.name, methodsOf(module)]));
-  const options: Place = { ...where, services };
+  const services = Object.fromEntries(served.map((module) => [module.name, listMethods(module)]));
+  const options: BrokerConfig = { ...config, services };
   const parts = [{ ...broker, options }, ...modules];
-  return { ...defineNode(rankName(where.rank), 'brokers', parts), respawns: RESTART };
+  return { ...defineNode(rankName(config.rank), 'brokers', parts), respawns: RESTART_DELAY };
 }
 
 function withoutThread({ thread: _own, ...part }: Part): Part {
   return part;
 }
 
-function methodsOf({ name, machine }: Part): readonly string[] {
+function listMethods({ name, machine }: Part): readonly string[] {
   return machine.events.filter((type: string) => type.startsWith(`${name}.`));
 }
 
 export interface FluxClient {
-  /** The rank of the broker that it is connected to. */
+  /** Rank of the client's broker. */
   readonly rank: number;
-  /** What it does: a part called `program`. */
+  /** The client's logic, a part named `program`. */
   readonly program: Part;
-  /** What else its process has: a way to others that is not Flux. Usual: nothing. */
+  /** Additional parts of the process, such as a channel that bypasses Flux. Default: none. */
   readonly beside?: readonly Part[];
-  /** When it gives an operation up. Usual: never. */
+  /** Timeout of an operation. Default: none. */
   readonly timeout?: Micros;
 }
 
-const patient = definePart({ name: 'flux', machine: handleChart, timers: {}, durable: [] });
+const defaultHandle = definePart({ name: 'flux', machine: handleMachine, timers: {}, durable: [] });
 
-const withTimeout = definePart({
+const timeoutHandle = definePart({
   name: 'flux',
-  machine: impatientHandleChart,
+  machine: timeoutHandleMachine,
   timers: { timeout: { low: 0, high: 0 } },
   durable: [],
 });
 
-function impatient(timeout: Micros): Part {
-  return { ...withTimeout, timers: { timeout: { low: timeout, high: timeout } } };
+function createTimeoutHandle(timeout: Micros): Part {
+  return { ...timeoutHandle, timers: { timeout: { low: timeout, high: timeout } } };
 }
 
-/** A process of its own, with a handle to a broker. */
+/** Creates a client process with a handle to a broker. */
 export function fluxClient(
   name: NodeId,
   { rank, program, beside = [], timeout }: FluxClient,
 ): NodeSpec {
-  assert(!isBroker(name), 'a client is not called like a broker');
-  const handle = timeout === undefined ? patient : impatient(timeout);
+  assert(!isBroker(name), 'a client does not have a broker’s name');
+  const handle = timeout === undefined ? defaultHandle : createTimeoutHandle(timeout);
   return defineNode(name, 'clients', [program, ...beside, { ...handle, options: { rank } }]);
 }
+
+/** @deprecated Former names, kept for third-party code. @public */
+export {
+  type CallingServiceOptions as AskingService,
+  callingService as askingService,
+} from './services/calling.ts';
+
+/** @deprecated Former names, kept for third-party code. @public */
+export { type FailureTracker as Failures, trackFailures as gatherFailures } from './failures.ts';
+
+/** @deprecated Former names, kept for third-party code. @public */
+export { type PublishedEvent as Published, getSender as senderOf } from './messages.ts';
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { respondToRequest as answer } from './api.ts';

@@ -1,135 +1,138 @@
 /**
- * The overlay network between brokers (`overlay.c`): who is a neighbour. A parent knows a child
- * from its `overlay.hello` until their connection breaks. What it receives from any other broker it
- * answers with a control message: disconnect. A child that is told so leaves, and with it all that
- * are below it; systemd starts them again, and they say hello.
+ * The overlay network between brokers (`overlay.c`). A parent knows a child from the child's
+ * `overlay.hello` until their connection breaks. It replies to an unknown child with a disconnect
+ * control message, and that child exits with its whole subtree. systemd restarts these brokers, and
+ * they say hello again.
  *
- * A child's ZeroMQ socket connects again by itself, so a child does not notice that its parent
- * died. It learns of it from the parent that is back, or if it hears no heartbeat for long.
+ * A child's ZeroMQ socket reconnects automatically, so the child does not notice that its parent
+ * crashed. It finds out from the restarted parent, or after a long time without a heartbeat.
  */
 import type { Outgoing, PartCall, Payload, ReplyEffect } from '../../kernel/effects.ts';
-import type { Connection } from './broken.ts';
-import type { Wire } from './messages.ts';
-import { isBroker, partOf, rankName, type Broker, type ModuleRpc } from './rules.ts';
+import type { LinkChange } from './disconnects.ts';
+import type { WireMessage } from './messages.ts';
+import { isBroker, getAddress, rankName, type Broker, type ModuleRpc } from './rules.ts';
 import { childrenOf, parentOf, type Tree } from './tree.ts';
 
 export const HELLO = 'overlay.hello';
 export const WELCOME = 'overlay.hello response';
 
-/** `CONTROL_HEARTBEAT`: from a child that has had nothing else to say. */
+/** `CONTROL_HEARTBEAT`, sent by an otherwise idle child. */
 export const HEARTBEAT = 'control heartbeat';
 
 /** `CONTROL_DISCONNECT` */
 export const DISCONNECT = 'control disconnect';
 
-/** Children that a broker knows when it starts: all, when the instance does, and later none. */
-export function unknownAtFirst(tree: Tree, rank: number, lives: number) {
+/**
+ * Returns the children that are offline at startup: none when the instance starts, and all after a
+ * restart.
+ */
+export function getInitiallyOffline(tree: Tree, rank: number, lives: number) {
   return lives === 0 ? [] : childrenOf(tree, rank).map(rankName);
 }
 
-// A broker that starts again.
+// Rejoining after a restart.
 
-/** An instance is complete when a run begins: who starts later has to be let in. */
+/** The instance is complete when a run starts, so only a restarted broker has to join. */
 export function hasToJoin({ lives = 0, rank }: Broker): boolean {
   return lives > 0 && rank > 0;
 }
 
-/** It is told to disconnect because its parent has not heard its hello: that is underway. */
+/** Inputs handled while joining. A disconnect then only means that the hello is still in flight. */
 const JOINING: readonly string[] = [WELCOME, DISCONNECT, 'hello'];
 
-/** While it joins, a broker takes nothing but what concerns this. All else waits. */
+/** True for inputs that a joining broker handles. All others wait. */
 export function isAboutJoining(context: Payload, input: { readonly type: string }): boolean {
   if (JOINING.includes(input.type)) return true;
   return isAboutLink(input) && isParent(context as Broker, input);
 }
 
-function isAboutLink(input: { readonly type: string }): input is Connection {
+function isAboutLink(input: { readonly type: string }): input is LinkChange {
   return input.type === 'link.up' || input.type === 'link.down';
 }
 
-/** `overlay_hello_parent` */
+/** Asks the parent to admit this broker (`overlay_hello_parent`). */
 export function sayHello({ tree, rank }: Broker): Outgoing[] {
-  return toParent({ tree, rank }, HELLO);
+  return sendToParent({ tree, rank }, HELLO);
 }
 
-/** `hello_request_handler` */
-export function welcome(_broker: Broker, { from }: Wire): ReplyEffect {
-  return { to: partOf(from), type: WELCOME };
+/** Responds to a child's hello (`hello_request_handler`). */
+export function welcome(_broker: Broker, { from }: WireMessage): ReplyEffect {
+  return { to: getAddress(from), type: WELCOME };
 }
 
-export function letIn({ lost }: Broker, { from }: Wire): Partial<Broker> {
-  return { lost: lost.filter((one) => one !== from) };
+export function admitChild({ lost }: Broker, { from }: WireMessage): Partial<Broker> {
+  return { lost: lost.filter((child) => child !== from) };
 }
 
-/** In the original modules are loaded when the broker has joined. */
-export function holdEarly({ early = [] }: Broker, asked: ModuleRpc): Partial<Broker> {
-  const { matchtag, rpc, about, from: module } = asked;
+/** Queues a module's request. flux-core loads modules only after the broker has joined. */
+export function queueEarlyRpc({ early = [] }: Broker, request: ModuleRpc): Partial<Broker> {
+  const { matchtag, rpc, about, from: module } = request;
   return { early: [...early, { matchtag, rpc, about, module }] };
 }
 
-export function takeEarly({ early = [] }: Broker): PartCall[] {
+export function replayEarlyRpcs({ early = [] }: Broker): PartCall[] {
   return early.map((payload) => ({ part: 'broker', type: 'rpc', payload }));
 }
 
-export function forgetEarly(): Partial<Broker> {
+export function clearEarlyRpcs(): Partial<Broker> {
   return { early: [] };
 }
 
-// A connection that broke.
+// Broken connections.
 
-export function isParent({ tree, rank }: Pick<Broker, 'tree' | 'rank'>, { peer }: Connection) {
+export function isParent({ tree, rank }: Pick<Broker, 'tree' | 'rank'>, { peer }: LinkChange) {
   const parent = parentOf(tree, rank);
   return parent !== null && peer === rankName(parent);
 }
 
-/** It stands again before either end has sent anything, and so neither has noticed. */
-export function isUnnoticed({ noticesBreaks = true }: Broker, { peer }: Connection): boolean {
+/** True if the connection was restored before either end sent anything, so neither noticed. */
+export function isUnnoticed({ noticesBreaks = true }: Broker, { peer }: LinkChange): boolean {
   return !noticesBreaks && isBroker(peer);
 }
 
-/** `sync_cb` */
-export function beat({ tree, rank }: Broker): Outgoing[] {
-  return toParent({ tree, rank }, HEARTBEAT);
+/** Sends a heartbeat to the parent (`sync_cb`). */
+export function sendHeartbeat({ tree, rank }: Broker): Outgoing[] {
+  return sendToParent({ tree, rank }, HEARTBEAT);
 }
 
-function toParent({ tree, rank }: Pick<Broker, 'tree' | 'rank'>, type: string): Outgoing[] {
+function sendToParent({ tree, rank }: Pick<Broker, 'tree' | 'rank'>, type: string): Outgoing[] {
   const parent = parentOf(tree, rank);
-  return parent === null ? [] : [{ to: partOf(rankName(parent)), type, payload: { rank } }];
+  return parent === null ? [] : [{ to: getAddress(rankName(parent)), type, payload: { rank } }];
 }
 
-/** `child_cb`: it is not among the children that are online. */
-export function isUnknown({ lost }: Broker, { from }: Wire): boolean {
+/** `child_cb`: true if the sender is a child that is not online. */
+export function isUnknown({ lost }: Broker, { from }: WireMessage): boolean {
   return lost.includes(from);
 }
 
-export function reject(_broker: Broker, { from }: Wire): ReplyEffect {
-  return { to: partOf(from), type: DISCONNECT };
+export function reject(_broker: Broker, { from }: WireMessage): ReplyEffect {
+  return { to: getAddress(from), type: DISCONNECT };
 }
 
 /**
- * Where breaks go unnoticed a child does not send a heartbeat when its connection stands again. If
- * its parent has died meanwhile it is told so at once.
+ * True if a child that this broker no longer knows reconnects after an unnoticed break. Such a
+ * child sends no heartbeat, so its restarted parent rejects it immediately.
  */
-export function isForgotten(broker: Broker, connection: Connection): boolean {
+export function isForgotten(broker: Broker, connection: LinkChange): boolean {
   return isUnnoticed(broker, connection) && broker.lost.includes(connection.peer);
 }
 
-export function rejectPeer(_broker: Broker, { peer }: Connection): ReplyEffect {
-  return { to: partOf(peer), type: DISCONNECT };
+export function rejectPeer(_broker: Broker, { peer }: LinkChange): ReplyEffect {
+  return { to: getAddress(peer), type: DISCONNECT };
 }
 
-// The end: children first, as in the original, where a broker waits for them to shut down.
+// Shutdown. Children exit first, as in flux-core, where a broker waits for them.
 
-export function dismiss(broker: Broker): Outgoing[] {
-  return childrenOnline(broker).map((child) => ({ to: partOf(child), type: DISCONNECT }));
+export function disconnectChildren(broker: Broker): Outgoing[] {
+  return childrenOnline(broker).map((child) => ({ to: getAddress(child), type: DISCONNECT }));
 }
 
-/** `spurn_hello`: a child that has started again asks the next life of this broker. */
-export function spurn({ lost }: Broker, { from }: Wire): Partial<Broker> {
+/** `spurn_hello`: a restarted child has to wait until this broker has restarted too. */
+export function spurnHello({ lost }: Broker, { from }: WireMessage): Partial<Broker> {
   return lost.includes(from) ? {} : { lost: [...lost, from] };
 }
 
-export function isAlone(broker: Broker): boolean {
+export function hasNoChildrenOnline(broker: Broker): boolean {
   return childrenOnline(broker).length === 0;
 }
 

@@ -1,28 +1,31 @@
 /**
- * Services of clients (`flux_service_register(3)`). A client gives its broker the name of one, and
- * from then on requests come to it as they would come to a module. With the client its services are
- * gone, and requests for them are refused.
+ * Client services (`flux_service_register(3)`). A client registers a service name with its broker,
+ * and then receives requests as a module would. When the client disconnects, its services are
+ * removed and requests for them are rejected.
  */
 import type { NodeId } from '../../base/names.ts';
-import { topicOf, requestOf, wayOf, type Broker, type Taken } from './rules.ts';
+import { getTopic, parseRequest, findNextHop, type Broker, type IncomingRequest } from './rules.ts';
 
-/** One that is not registered here yet; else it is refused. */
-export function isAdd(broker: Broker, input: Taken): boolean {
-  if (topicOf(input) !== 'service.add') return false;
-  const way = wayOf(broker, input);
+/**
+ * True for a request to register an unused service name at this broker. A name that is taken is
+ * rejected.
+ */
+export function isServiceAdd(broker: Broker, input: IncomingRequest): boolean {
+  if (getTopic(input) !== 'service.add') return false;
+  const hop = findNextHop(broker, input);
   const { services, registered } = broker;
-  const name = nameIn(broker, input);
+  const name = getServiceName(broker, input);
   const isTaken = Object.hasOwn(services, name) || Object.hasOwn(registered, name);
-  return 'to' in way && way.to === 'here' && !isTaken;
+  return 'to' in hop && hop.to === 'here' && !isTaken;
 }
 
-export function add(broker: Broker, input: Taken): Partial<Broker> {
-  const client = requestOf(broker, input).header.route.at(-1) ?? '';
-  return { registered: { ...broker.registered, [nameIn(broker, input)]: client } };
+export function addService(broker: Broker, input: IncomingRequest): Partial<Broker> {
+  const client = parseRequest(broker, input).header.route.at(-1) ?? '';
+  return { registered: { ...broker.registered, [getServiceName(broker, input)]: client } };
 }
 
-function nameIn(broker: Broker, input: Taken): string {
-  return String(requestOf(broker, input).payload['service']);
+function getServiceName(broker: Broker, input: IncomingRequest): string {
+  return String(parseRequest(broker, input).payload['service']);
 }
 
 export function withoutClient({ registered }: Broker, client: NodeId): Broker['registered'] {

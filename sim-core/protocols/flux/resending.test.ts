@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import { at } from '../../kernel/script.ts';
-import { watch } from '../../testing/tiny.ts';
+import { runTiny } from '../../testing/tiny.ts';
 import { programPart } from '../program/index.ts';
 import { fluxClient, fluxInstance, listen, start } from './index.ts';
 
 const EVENTS = 6;
 
 /** Publishes an event each millisecond. */
-const herald = programPart<{ readonly n: number }, { readonly type: 'response' }>({
+const publisher = programPart<{ readonly n: number }, { readonly type: 'response' }>({
   memory: { n: 0 },
   begins: 'telling',
   timers: { each: { low: ms(1), high: ms(1) } },
@@ -47,15 +47,21 @@ const listener = programPart<Record<never, never>, News>({
   },
 });
 
-/** What a client at the end of a row of three brokers hears, if the connection above it breaks. */
-function heard(resendsEvents: boolean): unknown[] {
-  const { events } = watch({
+/**
+ * Returns the events that a client receives at the end of a chain of three brokers, when the last
+ * link of the chain breaks.
+ */
+function receiveEvents(resendsEvents: boolean): unknown[] {
+  const { events } = runTiny({
     nodes: [
       ...fluxInstance({
-        ...{ size: 3, fanout: 1, modules: () => [] },
-        ...{ resendsEvents, noticesBreaks: false },
+        size: 3,
+        fanout: 1,
+        modules: () => [],
+        resendsEvents,
+        noticesBreaks: false,
       }),
-      fluxClient('herald', { rank: 0, program: herald }),
+      fluxClient('herald', { rank: 0, program: publisher }),
       fluxClient('listener', { rank: 2, program: listener }),
     ],
     network: {
@@ -68,14 +74,14 @@ function heard(resendsEvents: boolean): unknown[] {
   return beliefs.map(({ data }) => (data as unknown as { readonly value: number }).value);
 }
 
-describe('an event that is lost with its connection', () => {
-  it('is gone, as built', () => {
-    const all = heard(false);
-    expect(all.length).toBeLessThan(EVENTS);
-    expect(all.at(-1)).toBe(EVENTS);
+describe('an event lost to a broken connection', () => {
+  it('stays lost by default, as in flux-core', () => {
+    const received = receiveEvents(false);
+    expect(received.length).toBeLessThan(EVENTS);
+    expect(received.at(-1)).toBe(EVENTS);
   });
 
-  it('comes again if brokers ask for it, and those after it come after it', () => {
-    expect(heard(true)).toEqual([1, 2, 3, 4, 5, 6]);
+  it('is resent in order if brokers request it', () => {
+    expect(receiveEvents(true)).toEqual([1, 2, 3, 4, 5, 6]);
   });
 });

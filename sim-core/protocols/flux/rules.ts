@@ -1,25 +1,25 @@
 /**
- * What a broker does with requests and responses, after RFC 3, "Request Routing". Events are in
- * `events.ts`, broken connections in `broken.ts`.
+ * Broker rules for requests and responses, following RFC 3, "Request Routing". Events are in
+ * `events.ts`, and broken connections are in `disconnects.ts`.
  */
 import { address, type Address, type NodeId } from '../../base/names.ts';
 import type { Outgoing, PartCall, Payload, ReplyEffect } from '../../kernel/effects.ts';
 import type { Subscription } from './events.ts';
-import type { Forwarded, Used } from './broken.ts';
-import type { Kept } from './resending.ts';
+import type { ForwardedRequest, UsedService } from './disconnects.ts';
+import type { StoredEvent } from './resending.ts';
 import {
-  answeredBy,
+  getRequestTopic,
   ERRNO,
-  has,
-  payloadOf,
+  hasFlag,
+  getPayload,
   READY,
   responseType,
-  serviceOf,
+  getService,
   type Header,
   type Hop,
   type Msg,
   type Rpc,
-  type Wire,
+  type WireMessage,
 } from './messages.ts';
 import { childToward, parentOf, type Tree } from './tree.ts';
 
@@ -27,46 +27,49 @@ export type Broker = {
   readonly self: NodeId;
   readonly rank: number;
   readonly tree: Tree;
-  /** Modules that are loaded here, with the methods that each has. */
+  /** Methods of each locally loaded module. */
   readonly services: { readonly [service: string]: readonly string[] };
-  /** Services of clients that are connected here, with their clients. */
+  /** Services registered by local clients, each with its client. */
   readonly registered: { readonly [service: string]: NodeId };
-  /** Number of the event that was last published, or heard of; 0 before the first. */
+  /** Sequence number of the last event published or received, or 0 before the first. */
   readonly seq: number;
   readonly subscriptions: readonly Subscription[];
   /** Children that are not online. */
   readonly lost: readonly NodeId[];
-  /** Requests that other brokers have yet to answer. */
-  readonly forwarded: readonly Forwarded[];
-  /** By client: the services that are to be told when it is gone. */
-  readonly used: { readonly [client: string]: readonly Used[] };
-  /** Events that went through here. Left out: it sends none again. */
-  readonly kept?: readonly Kept[];
-  /** How often it has died before; left out: never. */
+  /** Forwarded requests that are waiting for a response. */
+  readonly forwarded: readonly ForwardedRequest[];
+  /** Services to notify when a client disconnects, by client. */
+  readonly used: { readonly [client: string]: readonly UsedService[] };
+  /** Events stored for resending. Omitted if resending is off. */
+  readonly kept?: readonly StoredEvent[];
+  /** Number of earlier crashes. Default: 0. */
   readonly lives?: number;
-  /** Left out: as in the original. */
+  /**
+   * True if the broker notices a broken connection to another broker. Default: true, as in
+   * flux-core.
+   */
   readonly noticesBreaks?: boolean;
-  /** What its modules ask for while it joins; left out: nothing. */
-  readonly early?: readonly Early[];
+  /** Module requests queued while the broker joins. Default: none. */
+  readonly early?: readonly QueuedRpc[];
 };
 
-type Early = Omit<ModuleRpc, 'type' | 'from'>;
+type QueuedRpc = Omit<ModuleRpc, 'type' | 'from'>;
 
-/** A module asks its broker to send a request for it. */
+/** A module's request for its broker to send an RPC. */
 export interface ModuleRpc {
   readonly type: 'rpc';
   /** The module's part. */
   readonly from: string;
   readonly matchtag: number;
   readonly rpc: Rpc;
-  /** Whose request it is part of; null: one of its own. */
+  /** Id of the parent request, or null if there is none. */
   readonly about: string | null;
-  /** The module's part, where the broker itself has kept the request for it. */
+  /** The module's part, if the broker queued the request and now replays it. */
   readonly module?: string;
 }
 
-/** A module answers a request that it was given. */
-interface ModuleAnswer {
+/** A module's response to a request. */
+interface ModuleResponse {
   readonly type: 'respond';
   readonly from: string;
   readonly msg: Msg;
@@ -74,10 +77,10 @@ interface ModuleAnswer {
   readonly payload: Payload;
 }
 
-/** A request as it comes in: from another process, or from a module of this one. */
-export type Taken = Wire | ModuleRpc;
+/** An incoming request from another process or from a local module. */
+export type IncomingRequest = WireMessage | ModuleRpc;
 
-/** The current request, whether it came from another process or from a module of this one. */
+/** A request in normalised form, whether it came from another process or from a local module. */
 export interface BrokerRequest {
   readonly topic: string;
   readonly header: Header;
@@ -89,82 +92,85 @@ export function rankName(rank: number): NodeId {
   return `rank${rank}`;
 }
 
-/** Each hop adds the name of the sender, as a ROUTER socket does. */
-export function requestOf(broker: Broker, input: Taken): BrokerRequest {
-  if (isModuleRpc(input)) return requestOfModule(broker, input);
+/** Normalises a request. Each hop adds the sender's name to the route, as a ROUTER socket does. */
+export function parseRequest(broker: Broker, input: IncomingRequest): BrokerRequest {
+  if (isModuleRpc(input)) return parseModuleRequest(broker, input);
   const { type, from, request = '', msg = NO_HEADER } = input;
   const header = { ...msg, route: [...msg.route, from] };
-  return { topic: type, header, payload: payloadOf(input), request };
+  return { topic: type, header, payload: getPayload(input), request };
 }
 
 const NO_HEADER: Header = { matchtag: 0, route: [] };
 
-function isModuleRpc(input: Taken): input is ModuleRpc {
+function isModuleRpc(input: IncomingRequest): input is ModuleRpc {
   return input.type === 'rpc';
 }
 
-function requestOfModule(
+function parseModuleRequest(
   { self, rank }: Broker,
   { from, matchtag, rpc, about, module: part = from }: ModuleRpc,
 ): BrokerRequest {
   const module = address(self, part);
-  const header = { ...headerOf(rpc, matchtag, rank), route: [module] };
+  const header = { ...createHeader(rpc, matchtag, rank), route: [module] };
   const { topic, payload = {} } = rpc;
   return { topic, header, payload, request: about ?? `${module}#${matchtag}` };
 }
 
-/** @param rank the sender's: "upstream" is above it, whichever broker passes the request on */
-export function headerOf({ nodeid, flags = [] }: Rpc, matchtag: number, rank: number): Header {
+/** @param rank the sender's rank; "upstream" is relative to it at every hop */
+export function createHeader({ nodeid, flags = [] }: Rpc, matchtag: number, rank: number): Header {
   const isUpstream = nodeid === 'upstream';
-  const all = isUpstream ? [...flags, 'upstream' as const] : flags;
+  const allFlags = isUpstream ? [...flags, 'upstream' as const] : flags;
   const target = isUpstream ? rank : nodeid;
   return {
     matchtag,
     ...(target === undefined ? {} : { nodeid: target }),
-    ...(all.length === 0 ? {} : { flags: all }),
+    ...(allFlags.length === 0 ? {} : { flags: allFlags }),
     route: [],
   };
 }
 
-// Where a request goes.
+// Routing.
 
-/** To a service of this rank, to a neighbour, or nowhere, with the error that says so. */
+/** A local service, a neighbour, or a routing error. */
 type NextHop = { readonly to: 'here' | NodeId } | { readonly errnum: number };
 
 /**
- * To any rank: the first service of this name on the way to the root. To one rank: there, whether
- * or not it has the service.
+ * Returns a request's next hop. A request without a target rank goes to the first broker with the
+ * service on the path to the root. A request with a target rank goes to that rank, whether or not
+ * it has the service.
  */
-export function wayOf(broker: Broker, input: Taken): NextHop {
-  const topic = topicOf(input);
-  const header = headerIn(broker, input);
+export function findNextHop(broker: Broker, input: IncomingRequest): NextHop {
+  const topic = getTopic(input);
+  const header = getHeader(broker, input);
   const { rank } = broker;
   const { nodeid } = header;
-  const isUpstream = has('upstream', header);
-  if (isUpstream && nodeid === rank) return upward(broker, ERRNO.EHOSTUNREACH);
+  const isUpstream = hasFlag('upstream', header);
+  if (isUpstream && nodeid === rank) return routeUp(broker, ERRNO.EHOSTUNREACH);
   if (nodeid === undefined || isUpstream) {
-    return serverOf(broker, topic) ?? upward(broker, ERRNO.ENOSYS);
+    return findLocalService(broker, topic) ?? routeUp(broker, ERRNO.ENOSYS);
   }
-  if (nodeid !== rank) return toward(broker, nodeid);
-  return serverOf(broker, topic) ?? { errnum: ERRNO.ENOSYS };
+  if (nodeid !== rank) return routeToRank(broker, nodeid);
+  return findLocalService(broker, topic) ?? { errnum: ERRNO.ENOSYS };
 }
 
-export function topicOf(input: Taken): string {
+export function getTopic(input: IncomingRequest): string {
   return isModuleRpc(input) ? input.rpc.topic : input.type;
 }
 
-function headerIn({ rank }: Broker, input: Taken): Header {
-  return isModuleRpc(input) ? headerOf(input.rpc, input.matchtag, rank) : (input.msg ?? NO_HEADER);
+function getHeader({ rank }: Broker, input: IncomingRequest): Header {
+  return isModuleRpc(input)
+    ? createHeader(input.rpc, input.matchtag, rank)
+    : (input.msg ?? NO_HEADER);
 }
 
-function upward({ tree, rank, lost }: Broker, atTheRoot: number): NextHop {
+function routeUp({ tree, rank, lost }: Broker, errorAtRoot: number): NextHop {
   const parent = parentOf(tree, rank);
-  return parent === null ? { errnum: atTheRoot } : neighbour(parent, lost);
+  return parent === null ? { errnum: errorAtRoot } : neighbour(parent, lost);
 }
 
-function toward(broker: Broker, nodeid: number): NextHop {
+function routeToRank(broker: Broker, nodeid: number): NextHop {
   const child = childToward(broker.tree, broker.rank, nodeid);
-  return child === null ? upward(broker, ERRNO.EHOSTUNREACH) : neighbour(child, broker.lost);
+  return child === null ? routeUp(broker, ERRNO.EHOSTUNREACH) : neighbour(child, broker.lost);
 }
 
 function neighbour(rank: number, lost: readonly NodeId[]): NextHop {
@@ -172,53 +178,54 @@ function neighbour(rank: number, lost: readonly NodeId[]): NextHop {
   return lost.includes(name) ? { errnum: ERRNO.EHOSTUNREACH } : { to: name };
 }
 
-/** The broker's own: events, services of clients, its state. */
-const OWN: readonly string[] = ['event', 'service', 'state-machine'];
+/** Built-in services for events, client services and the broker's state. */
+const BUILT_IN_SERVICES: readonly string[] = ['event', 'service', 'state-machine'];
 
-/** A module, the broker itself, or a client. */
-function serverOf({ services, registered }: Broker, topic: string): NextHop | null {
-  const service = serviceOf(topic);
-  if (OWN.includes(service) || Object.hasOwn(services, service)) return { to: 'here' };
+/** Finds the local provider of a service: a module, the broker itself or a client. */
+function findLocalService({ services, registered }: Broker, topic: string): NextHop | null {
+  const service = getService(topic);
+  if (BUILT_IN_SERVICES.includes(service) || Object.hasOwn(services, service))
+    return { to: 'here' };
   const client = Object.hasOwn(registered, service) ? registered[service] : undefined;
   return client === undefined ? null : { to: client };
 }
 
-// Serving it here, or passing it on.
+// Local dispatch and forwarding.
 
-export function isForModule(broker: Broker, input: Taken): boolean {
-  const way = wayOf(broker, input);
-  if (!('to' in way) || way.to !== 'here') return false;
-  const topic = topicOf(input);
-  return broker.services[serviceOf(topic)]?.includes(topic) ?? false;
+export function isForModule(broker: Broker, input: IncomingRequest): boolean {
+  const hop = findNextHop(broker, input);
+  if (!('to' in hop) || hop.to !== 'here') return false;
+  const topic = getTopic(input);
+  return broker.services[getService(topic)]?.includes(topic) ?? false;
 }
 
-export function toModule(broker: Broker, input: Taken): PartCall {
-  const { topic, header, payload, request } = requestOf(broker, input);
+export function dispatchToModule(broker: Broker, input: IncomingRequest): PartCall {
+  const { topic, header, payload, request } = parseRequest(broker, input);
   const msg = { ...header, topic, request };
-  return { part: serviceOf(topic), type: topic, payload: { ...payload, msg } };
+  return { part: getService(topic), type: topic, payload: { ...payload, msg } };
 }
 
-export function goesOn(broker: Broker, input: Taken): boolean {
-  const way = wayOf(broker, input);
-  return 'to' in way && way.to !== 'here';
+export function isForwarded(broker: Broker, input: IncomingRequest): boolean {
+  const hop = findNextHop(broker, input);
+  return 'to' in hop && hop.to !== 'here';
 }
 
-export function onward(broker: Broker, input: Taken): Outgoing[] {
-  const way = wayOf(broker, input);
-  return 'to' in way ? [messageTo(way.to, requestOf(broker, input))] : [];
+export function forwardRequest(broker: Broker, input: IncomingRequest): Outgoing[] {
+  const hop = findNextHop(broker, input);
+  return 'to' in hop ? [createMessage(hop.to, parseRequest(broker, input))] : [];
 }
 
-function messageTo(
+function createMessage(
   neighbour: NodeId,
   { topic, header, payload, request }: BrokerRequest,
 ): Outgoing {
-  return { to: partOf(neighbour), type: topic, payload: { ...payload, msg: header }, request };
+  return { to: getAddress(neighbour), type: topic, payload: { ...payload, msg: header }, request };
 }
 
-// Answers find back by the names that the request gathered.
+// Responses follow the route that the request recorded.
 
-/** An answer, on its way back. */
-export interface Returning {
+/** A response in normalised form. */
+export interface BrokerResponse {
   readonly topic: string;
   readonly header: Header;
   readonly errnum: number;
@@ -226,119 +233,119 @@ export interface Returning {
   readonly request: string;
 }
 
-/** An answer that comes from another process, or from a module of this one. */
-export type Answered = Wire | ModuleAnswer;
+/** An incoming response from another process or from a local module. */
+export type IncomingResponse = WireMessage | ModuleResponse;
 
-export function isResponse(_broker: Broker, { type }: Wire): boolean {
-  return answeredBy(type) !== null;
+export function isResponse(_broker: Broker, { type }: WireMessage): boolean {
+  return getRequestTopic(type) !== null;
 }
 
-/** To another process; none if it is for a module of this one. */
-export function passBack(broker: Broker, input: Answered): ReplyEffect[] {
-  return back(broker, returningOf(input));
+/** Forwards a response to another process, unless it is for a local module. */
+export function forwardResponse(broker: Broker, input: IncomingResponse): ReplyEffect[] {
+  return sendResponse(broker, parseResponse(input));
 }
 
-/** To a module of this process, if it was one that asked. */
-export function passBackHere(broker: Broker, input: Answered): PartCall[] {
-  return backHere(broker, returningOf(input));
+/** Delivers a response to the local module that sent the request, if any. */
+export function forwardLocalResponse(broker: Broker, input: IncomingResponse): PartCall[] {
+  return deliverLocalResponse(broker, parseResponse(input));
 }
 
-export function returningOf(input: Answered): Returning {
-  if (isModuleAnswer(input)) {
+export function parseResponse(input: IncomingResponse): BrokerResponse {
+  if (isModuleResponse(input)) {
     const { topic, request, ...header } = input.msg;
     return { topic, header, errnum: input.errnum, payload: input.payload, request };
   }
   const { type, msg = NO_HEADER, request = '' } = input;
   const { errnum = 0, ...header } = msg;
-  const topic = answeredBy(type) ?? type;
-  return { topic, header, errnum, payload: payloadOf(input), request };
+  const topic = getRequestTopic(type) ?? type;
+  return { topic, header, errnum, payload: getPayload(input), request };
 }
 
-function isModuleAnswer(input: Answered): input is ModuleAnswer {
+function isModuleResponse(input: IncomingResponse): input is ModuleResponse {
   return input.type === 'respond';
 }
 
-/** What the broker answers itself. */
-export function answer(broker: Broker, input: Taken): ReplyEffect[] {
-  return back(broker, ownAnswer(broker, input));
+/** Responses from the broker itself. */
+export function respondAsBroker(broker: Broker, input: IncomingRequest): ReplyEffect[] {
+  return sendResponse(broker, createOwnResponse(broker, input));
 }
 
-export function answerHere(broker: Broker, input: Taken): PartCall[] {
-  return backHere(broker, ownAnswer(broker, input));
+export function respondLocally(broker: Broker, input: IncomingRequest): PartCall[] {
+  return deliverLocalResponse(broker, createOwnResponse(broker, input));
 }
 
 /**
- * To what its service `event` was asked; else that no service takes the request, or that none can
- * be reached. Only rank 0 publishes.
+ * Responds for a built-in service, or reports that the service is unknown or unreachable. Only rank
+ * 0 publishes.
  */
-function ownAnswer(broker: Broker, input: Taken): Returning {
-  const asked = requestOf(broker, input);
-  const way = wayOf(broker, input);
-  if ('errnum' in way) return answerTo(asked, way.errnum);
-  switch (asked.topic) {
+function createOwnResponse(broker: Broker, input: IncomingRequest): BrokerResponse {
+  const request = parseRequest(broker, input);
+  const hop = findNextHop(broker, input);
+  if ('errnum' in hop) return createResponse(request, hop.errnum);
+  switch (request.topic) {
     case 'event.publish':
       return broker.rank === 0
-        ? answerTo(asked, 0, { seq: broker.seq })
-        : answerTo(asked, ERRNO.EPROTO);
+        ? createResponse(request, 0, { seq: broker.seq })
+        : createResponse(request, ERRNO.EPROTO);
     case 'event.subscribe':
     case READY:
-      return answerTo(asked, 0);
+      return createResponse(request, 0);
     case 'service.add':
-      return answerTo(asked, isRegistered(broker, asked) ? 0 : ERRNO.EEXIST);
+      return createResponse(request, isRegistered(broker, request) ? 0 : ERRNO.EEXIST);
     default:
-      return answerTo(asked, ERRNO.ENOSYS);
+      return createResponse(request, ERRNO.ENOSYS);
   }
 }
 
-/** Whether a client has registered the service that is asked for. */
+/** True if the requesting client has registered this service. */
 function isRegistered({ registered }: Broker, { header, payload }: BrokerRequest): boolean {
   return registered[String(payload['service'])] === header.route.at(-1);
 }
 
-export function answerTo(
+export function createResponse(
   { topic, header, request }: Omit<BrokerRequest, 'payload'>,
   errnum: number,
   payload: Payload = {},
-): Returning {
+): BrokerResponse {
   return { topic, header, errnum, payload, request };
 }
 
-export function back({ self }: Broker, returning: Returning): ReplyEffect[] {
-  const { topic, header, errnum, payload, request } = returning;
-  const next = wanted(header);
+export function sendResponse({ self }: Broker, response: BrokerResponse): ReplyEffect[] {
+  const { topic, header, errnum, payload, request } = response;
+  const next = getReturnHop(header);
   if (next === null || isModuleOf(self, next)) return [];
   const msg: Header = {
     matchtag: header.matchtag,
-    ...(has('streaming', header) ? { flags: ['streaming'] } : {}),
+    ...(hasFlag('streaming', header) ? { flags: ['streaming'] } : {}),
     ...(errnum === 0 ? {} : { errnum }),
     route: header.route.slice(0, -1),
   };
-  const to = partOf(next);
+  const to = getAddress(next);
   return [{ to, type: responseType(topic), payload: { ...payload, msg }, request }];
 }
 
-export function backHere(
+export function deliverLocalResponse(
   { self }: Broker,
-  { topic, header, errnum, payload }: Returning,
+  { topic, header, errnum, payload }: BrokerResponse,
 ): PartCall[] {
-  const next = wanted(header);
+  const next = getReturnHop(header);
   if (next === null || !isModuleOf(self, next)) return [];
   const part = next.slice(self.length + 1);
   const { matchtag } = header;
   return [{ part, type: 'response', payload: { topic, matchtag, errnum, payload } }];
 }
 
-/** The hop that an answer goes to next; null if none is wanted. */
-function wanted(header: Header): Hop | null {
-  return has('noresponse', header) ? null : (header.route.at(-1) ?? null);
+/** Returns the next hop of a response, or null if the request wants no response. */
+function getReturnHop(header: Header): Hop | null {
+  return hasFlag('noresponse', header) ? null : (header.route.at(-1) ?? null);
 }
 
 function isModuleOf(self: NodeId, hop: Hop): boolean {
   return hop.startsWith(`${self}/`);
 }
 
-/** Brokers are called `rank1`, clients are not. */
-export function partOf(hop: Hop): Address {
+/** Returns the address of a hop. Only brokers have names like `rank1`. */
+export function getAddress(hop: Hop): Address {
   return address(hop, isBroker(hop) ? 'broker' : 'flux');
 }
 

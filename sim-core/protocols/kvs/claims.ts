@@ -1,19 +1,20 @@
 /**
- * The contract of the KVS, as claims (`CONTRACT`): rank 0 is authoritative, all other ranks are
- * caches that never go back, and a client that knows a version can wait for it.
+ * Checks of the key-value store's contract (`CONTRACT`). The root broker (rank 0) is authoritative,
+ * all other ranks are caches whose version never decreases, and a client can wait for a known
+ * version.
  */
 import type { NodeId } from '../../base/names.ts';
-import { count } from '../../base/numbers-in-words.ts';
+import { count } from '../../base/format.ts';
 import { holds, violated, type Claim } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
-import { gatherHistory } from '../../checkers/history.ts';
-import { asData, byKey } from '../../checkers/kept.ts';
-import { notYet } from '../../checkers/progress/eventually.ts';
-import { Requests, type RequestRecord } from '../../checkers/requests.ts';
-import { sessionGuarantee } from '../../checkers/sessions/guaranteed.ts';
-import { shownOnly } from '../../checkers/shown-only.ts';
-import { inOrder, stated, type Stated } from '../../checkers/stated.ts';
-import { watchGuarantee } from '../../checkers/watches/faithful.ts';
+import { createHistoryRecorder } from '../../checkers/history.ts';
+import { serializeState, projectMap } from '../../checkers/monitor-state.ts';
+import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
+import { RequestLedger, type RequestRecord } from '../../checkers/requests.ts';
+import { sessionGuarantee } from '../../checkers/sessions/claims.ts';
+import { withEventFilter } from '../../checkers/event-filter.ts';
+import { toWitness, readFact, type FactFields } from '../../checkers/stated.ts';
+import { watchGuarantee } from '../../checkers/watches/claims.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
   APPEND_STREAM_IS_A_PREFIX,
@@ -26,7 +27,7 @@ import {
 } from './claim-words.ts';
 import { PRIMARY } from './messages.ts';
 
-/** All of it, for every lesson. */
+/** Returns all claims of the contract. */
 export function contract(): readonly Claim[] {
   return [
     rootSeqNeverDecreases(),
@@ -36,35 +37,36 @@ export function contract(): readonly Claim[] {
     waitVersionNeverEarly(),
     watchGuarantee(WATCH_IN_COMMIT_ORDER, 'ordered'),
     appendStreamIsAPrefix(),
-  ].map(ofPrimary);
+  ].map(restrictToPrimary);
 }
 
 /**
- * Versions are a namespace's own, and one that is removed and made again counts anew: only the
- * primary one is always the same. What a client reads at a root that it names is of none of them.
+ * Restricts a claim to the primary namespace. Versions are per namespace, and any other namespace
+ * starts counting again if it is recreated. A read at an explicit root belongs to no namespace.
  */
-function ofPrimary(claim: Claim): Claim {
-  return shownOnly(claim, (event) => storeOf(event) === PRIMARY);
+function restrictToPrimary(claim: Claim): Claim {
+  return withEventFilter(claim, (event) => getStore(event) === PRIMARY);
 }
 
-/** An event that names no store concerns all of them. */
-function storeOf(event: TraceEvent): string | undefined {
-  const read = stated(event, 'read');
+/** An event without a store applies to all stores. */
+function getStore(event: TraceEvent): string | undefined {
+  const read = readFact(event, 'read');
   if (read) return read.store;
-  const said = stated(event, 'committed') ?? stated(event, 'adopted') ?? stated(event, 'watches');
-  return said?.store ?? PRIMARY;
+  const fact =
+    readFact(event, 'committed') ?? readFact(event, 'adopted') ?? readFact(event, 'watches');
+  return fact?.store ?? PRIMARY;
 }
 
 function rootSeqNeverDecreases(): Claim {
   return firstBreach(ROOT_SEQ_NEVER_DECREASES, 'A rank adopted a newer root', () => {
     const roots = new Map<NodeId, { version: number; event: number }>();
     return {
-      looksAt: ['adopted', 'crash'],
-      kept: () => byKey(roots, ({ version }) => version),
+      eventKinds: ['adopted', 'crash'],
+      state: () => projectMap(roots, ({ version }) => version),
       see(event) {
-        // After a restart a rank has what was last on the disk.
+        // A restarted rank recovers the last version on disk.
         if (event.kind === 'crash') roots.delete(event.node);
-        const adopted = stated(event, 'adopted');
+        const adopted = readFact(event, 'adopted');
         if (!adopted) return null;
         const { version } = adopted;
         const before = roots.get(event.node);
@@ -77,54 +79,60 @@ function rootSeqNeverDecreases(): Claim {
   });
 }
 
-/** The fact is stated of the version that the rank has when it answers. */
+/**
+ * Violated if a wait for a version ends before the rank has that version. The `read` fact gives the
+ * rank's version at the time of the response.
+ */
 function waitVersionNeverEarly(): Claim {
   return firstBreach(WAIT_VERSION_NEVER_EARLY, 'A client waited for a version and got it', () => {
-    const history = gatherHistory();
+    const history = createHistoryRecorder();
     const versions = new Map<string, number>();
     return {
-      looksAt: ['begin', 'end', 'read'],
-      kept: () => [history, versions],
+      eventKinds: ['begin', 'end', 'read'],
+      state: () => [history, versions],
       see(event) {
-        const read = stated(event, 'read');
+        const read = readFact(event, 'read');
         if (read) versions.set(event.request, read.version);
         const ended = history.see(event);
         if (ended?.name !== 'wait_version' || ended.outcome !== 'ok') return null;
-        const [wanted, had] = [Number(ended.args['rootseq']), versions.get(ended.request)];
-        if (had === undefined) return null;
-        if (wanted <= had) return 'fine';
-        const sentence = `${ended.node} waited for version ${wanted}, and went on at ${had}.`;
+        const [wanted, actual] = [Number(ended.args['rootseq']), versions.get(ended.request)];
+        if (actual === undefined) return null;
+        if (wanted <= actual) return 'fine';
+        const sentence = `${ended.node} waited for version ${wanted}, but resumed at ${actual}.`;
         return violated(sentence, [ended.begun, ended.ended]);
       },
     };
   });
 }
 
-/** What a watcher was told so far, against the value that the key had in that version. */
+/**
+ * Violated if a watcher's concatenated responses are not a prefix of the key's value in that
+ * version.
+ */
 function appendStreamIsAPrefix(): Claim {
-  return firstBreach(APPEND_STREAM_IS_A_PREFIX, 'A watcher was told what was appended', () => {
-    const commits: (Stated<'committed'> & { readonly event: number })[] = [];
-    const told = new Map<string, string>();
+  return firstBreach(APPEND_STREAM_IS_A_PREFIX, 'A watcher received appended data', () => {
+    const commits: (FactFields<'committed'> & { readonly event: number })[] = [];
+    const received = new Map<string, string>();
     return {
-      looksAt: ['committed', 'watches', 'observed'],
-      kept: () => [commits.map(({ key, version, value }) => [key, version, value]), told],
+      eventKinds: ['committed', 'watches', 'observed'],
+      state: () => [commits.map(({ key, version, value }) => [key, version, value]), received],
       see(event) {
-        const committed = stated(event, 'committed');
+        const committed = readFact(event, 'committed');
         if (committed) commits.push({ ...committed, event: event.index });
-        const watches = stated(event, 'watches');
-        if (watches?.pieces) told.set(watches.watcher, '');
-        const observed = stated(event, 'observed');
-        const before = observed && told.get(observed.watcher);
+        const watches = readFact(event, 'watches');
+        if (watches?.pieces) received.set(watches.watcher, '');
+        const observed = readFact(event, 'observed');
+        const before = observed && received.get(observed.watcher);
         if (!observed || before === undefined || before === null) return null;
         const { watcher, key, version, value } = observed;
         const all = `${before}${String(value)}`;
-        told.set(watcher, all);
+        received.set(watcher, all);
         const last = commits.findLast(
-          (one) => one.version <= version && `${key}.`.startsWith(`${one.key}.`),
+          (entry) => entry.version <= version && `${key}.`.startsWith(`${entry.key}.`),
         );
-        // A commit that replaced the key's directory does not say what the key holds.
+        // A commit that replaced the key's directory does not record the key's value.
         if (last?.key !== key || String(last.value).startsWith(all)) return 'fine';
-        const sentence = `${watcher} was told ${all}, and ${key} was ${String(last.value)}.`;
+        const sentence = `${watcher} received ${all}, but ${key} was ${String(last.value)}.`;
         return violated(sentence, [last.event, event.index]);
       },
     };
@@ -134,42 +142,50 @@ function appendStreamIsAPrefix(): Claim {
 function eachCommitAnsweredOnce(): Claim {
   return {
     ...EACH_COMMIT_ANSWERED_ONCE,
-    memory: { looksAt: ['begin', 'send', 'duplicate', 'committed', 'crash', 'linkDown'] },
+    memory: { eventKinds: ['begin', 'send', 'duplicate', 'committed', 'crash', 'linkDown'] },
     monitor() {
-      const requests = new Requests();
-      const made = new Set<string>();
+      const requests = new RequestLedger();
+      const committedRequests = new Set<string>();
       const cutOff = new Map<NodeId, number>();
-      // A commit that no client waits for is known by what it made.
+      // An asynchronous commit has no operation, so its `committed` fact identifies it.
       const isCommit = ({ request, operation, copies }: RequestRecord) =>
-        copies.length > 0 && (operation ? COMMITS.includes(operation.name) : made.has(request));
-      // A client that died meanwhile, or lost its broker, cannot be answered.
+        copies.length > 0 &&
+        (operation ? COMMITS.includes(operation.name) : committedRequests.has(request));
+      // A client that has since crashed or lost its broker cannot get a response.
       const isWaiting = ({ client, asked }: RequestRecord) => (cutOff.get(client) ?? -1) < asked;
       return {
         see(event) {
           requests.see(event);
           const { kind, node, index, request } = event;
-          if (stated(event, 'committed')) made.add(request);
+          if (readFact(event, 'committed')) committedRequests.add(request);
           if (kind === 'crash' || kind === 'linkDown') cutOff.set(node, index);
         },
-        kept: () => {
-          const kept = requests.all.map((record) => {
+        state: () => {
+          const summaries = requests.all.map((record) => {
             const { request, client, operation, copies } = record;
-            const answers = Math.min(answersTo(record).length, 2);
+            const responses = Math.min(findResponses(record).length, 2);
             return [
               request,
-              [client, operation?.name, copies.length > 0, answers, isWaiting(record)],
+              [client, operation?.name, copies.length > 0, responses, isWaiting(record)],
             ] as const;
           });
-          return asData([new Map(kept), made]);
+          return serializeState([new Map(summaries), committedRequests]);
         },
         verdict(run) {
           const commits = requests.all.filter(isCommit);
           const premises = commits.length;
-          const again = commits.find((commit) => answersTo(commit).length > 1);
-          if (again) return violated(answeredWords(again), witnessOf(again), premises);
-          const left = commits.find((one) => answersTo(one).length === 0 && isWaiting(one));
-          if (left) return notYet(answeredWords(left), run, { witness: witnessOf(left), premises });
-          const all = `${count(premises, 'commit')}, each answered once.`;
+          const duplicated = commits.find((commit) => findResponses(commit).length > 1);
+          if (duplicated)
+            return violated(describeResponses(duplicated), getWitness(duplicated), premises);
+          const pending = commits.find(
+            (entry) => findResponses(entry).length === 0 && isWaiting(entry),
+          );
+          if (pending)
+            return judgeMissingEvent(describeResponses(pending), run, {
+              witness: getWitness(pending),
+              premises,
+            });
+          const all = `${count(premises, 'commit')}, each with exactly one response.`;
           return holds(premises === 0 ? 'There was no commit.' : all, premises);
         },
       };
@@ -179,18 +195,18 @@ function eachCommitAnsweredOnce(): Claim {
 
 const COMMITS: readonly string[] = ['commit', 'fence'];
 
-function answersTo({ copies }: RequestRecord): readonly number[] {
-  return copies.filter(({ way }) => way === 'back').map(({ event }) => event);
+function findResponses({ copies }: RequestRecord): readonly number[] {
+  return copies.filter(({ direction }) => direction === 'back').map(({ event }) => event);
 }
 
-function witnessOf(commit: RequestRecord): number[] {
+function getWitness(commit: RequestRecord): number[] {
   const done = commit.executed.map(({ event }) => event);
-  return inOrder([commit.asked, ...done, ...answersTo(commit)]);
+  return toWitness([commit.asked, ...done, ...findResponses(commit)]);
 }
 
-function answeredWords(commit: RequestRecord): string {
+function describeResponses(commit: RequestRecord): string {
   const { client, operation } = commit;
-  const what = operation ? `${operation.name} of ${operation.key}` : 'commit';
-  const times = answersTo(commit).length;
-  return `${client}'s ${what} was ${times === 0 ? 'never answered' : `answered ${times} times`}.`;
+  const subject = operation ? `${operation.name} of ${operation.key}` : 'commit';
+  const times = findResponses(commit).length;
+  return `${client}'s ${subject} got ${times === 0 ? 'no response' : `${times} responses`}.`;
 }

@@ -1,47 +1,50 @@
 /**
- * Claims about ranks that are behind. `read your writes` asks of each client what it did itself;
- * these ask about the commits of all clients, as a user would who has several terminals.
+ * Claims about brokers (ranks) that lag behind. `read your writes` covers only a client's own
+ * commits. These claims cover all clients' commits, as a user with several terminals would expect.
  */
-import { count } from '../../base/numbers-in-words.ts';
-import { holds, violated, type Claim, type ClaimWords } from '../../checkers/claim.ts';
+import { count } from '../../base/format.ts';
+import { holds, violated, type Claim, type ClaimInfo } from '../../checkers/claim.ts';
 import type { Judgement } from '../../checkers/claim.ts';
-import { asData, type Keepable } from '../../checkers/kept.ts';
+import { serializeState, type MonitorState } from '../../checkers/monitor-state.ts';
 import {
-  gatherSessions,
+  createSessionRecorder,
   SESSION_EVENTS,
   type SessionOperation,
 } from '../../checkers/sessions/record.ts';
-import { inOrder } from '../../checkers/stated.ts';
+import { toWitness } from '../../checkers/stated.ts';
 import { ACTED_BEFORE_THE_DATA, READ_OLDER_THAN_ACKNOWLEDGED } from './follower-claim-words.ts';
 
 export function readOlderThanAcknowledged(): Claim {
-  return neverOlder(READ_OLDER_THAN_ACKNOWLEDGED);
+  return noStaleReads(READ_OLDER_THAN_ACKNOWLEDGED);
 }
 
-/** Clients are told of a commit when it has been answered: those that were told look later. */
+/**
+ * Violated if a notified client reads stale data. The check for stale reads suffices, because a
+ * client is notified only after the commit is acknowledged.
+ */
 export function actedBeforeTheData(): Claim {
-  return neverOlder(ACTED_BEFORE_THE_DATA);
+  return noStaleReads(ACTED_BEFORE_THE_DATA);
 }
 
-function neverOlder(words: ClaimWords): Claim {
+function noStaleReads(info: ClaimInfo): Claim {
   return {
-    ...words,
-    memory: { looksAt: SESSION_EVENTS },
+    ...info,
+    memory: { eventKinds: SESSION_EVENTS },
     monitor() {
-      const { operations, see, kept } = gatherSessions();
+      const { operations, see, state } = createSessionRecorder();
       return {
         see,
-        kept: () => asData([kept(), answeredBefore(operations)]),
+        state: () => serializeState([state(), findPredecessors(operations)]),
         verdict: () => judge(operations),
       };
     },
   };
 }
 
-/** By request: those that had been answered ok when it began. */
-function answeredBefore(operations: readonly SessionOperation[]): Keepable {
+/** Maps each request to the requests that had succeeded before it started. */
+function findPredecessors(operations: readonly SessionOperation[]): MonitorState {
   const before = operations.map((later) => {
-    const earlier = operations.filter((one) => isAnsweredBefore(one, later));
+    const earlier = operations.filter((candidate) => isAcknowledgedBefore(candidate, later));
     return [
       later.operation.request,
       new Set(earlier.map(({ operation }) => operation.request)),
@@ -52,28 +55,28 @@ function answeredBefore(operations: readonly SessionOperation[]): Keepable {
 
 function judge(operations: readonly SessionOperation[]): Judgement {
   const pairs = operations.flatMap((later) =>
-    operations.filter((earlier) => isAnsweredBefore(earlier, later)).flatMap(pairedWith(later)),
+    operations.filter((earlier) => isAcknowledgedBefore(earlier, later)).flatMap(pairWith(later)),
   );
   const premises = pairs.length;
-  const broken = pairs.find(({ read, wrote }) => read.version < wrote.version);
-  if (!broken) return holds(`${count(premises, 'lookup')} after a commit, none older.`, premises);
-  const { earlier, later, read, wrote, key } = broken;
+  const stale = pairs.find(({ read, wrote }) => read.version < wrote.version);
+  if (!stale) return holds(`${count(premises, 'lookup')} after a commit, none stale.`, premises);
+  const { earlier, later, read, wrote, key } = stale;
   const [reader, writer] = [later.operation.node, earlier.operation.node];
   const sentence =
-    `${reader} read ${key} in version ${read.version}, ` +
-    `after ${writer} had been told that its commit is done: version ${wrote.version}.`;
+    `${reader} read ${key} at version ${read.version}, after ${writer}’s commit of version ` +
+    `${wrote.version} had been acknowledged.`;
   const { ended } = earlier.operation;
-  const witness = inOrder([wrote.event, ended, later.operation.begun, read.event]);
+  const witness = toWitness([wrote.event, ended, later.operation.begun, read.event]);
   return violated(sentence, witness, premises);
 }
 
-function isAnsweredBefore(earlier: SessionOperation, later: SessionOperation): boolean {
+function isAcknowledgedBefore(earlier: SessionOperation, later: SessionOperation): boolean {
   const { outcome, ended } = earlier.operation;
   return outcome === 'ok' && ended < later.operation.begun;
 }
 
-/** What the later one read of what the earlier one wrote. */
-function pairedWith(later: SessionOperation) {
+/** Pairs the later operation's reads with the earlier operation's writes of the same keys. */
+function pairWith(later: SessionOperation) {
   return (earlier: SessionOperation) =>
     [...earlier.wrote].flatMap(([key, { low: wrote }]) => {
       const read = later.read.get(key)?.high;

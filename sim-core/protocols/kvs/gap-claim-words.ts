@@ -1,16 +1,21 @@
-/** The words of the claims about a version that a rank never heard of: see `gap-claims.ts`. */
-import type { ClaimWords } from '../../checkers/claim.ts';
+/**
+ * Descriptions of the claims about a missed root update (`setroot`), which `gap-claims.ts` checks.
+ */
+import type { ClaimInfo } from '../../checkers/claim.ts';
 
-export const WATCHER_NEVER_TOLD: ClaimWords = {
+export const WATCHER_NEVER_NOTIFIED: ClaimInfo = {
   name: 'watcher-never-told',
   kind: 'never',
-  sentence: 'A key is changed, and a client that watches it goes on with the old value.',
-  source: 'flux-core, kvs-watch.c: a watcher looks only if a setroot names its key',
+  sentence: 'A key changes, but a client that watches it keeps the old value.',
+  source: 'flux-core, kvs-watch.c: a watcher reads its key only if a setroot names it',
 };
 
-export const RANKS_CATCH_UP: ClaimWords = {
+export const RANKS_CATCH_UP: ClaimInfo = {
   name: 'ranks-catch-up',
   kind: 'eventually',
-  sentence: 'In the end every rank has the latest version.',
-  source: 'flux-core, KVS guide: each version is a snapshot, and whole',
+  sentence: 'Every rank eventually has the latest version.',
+  source: 'flux-core, KVS guide: each version is a complete snapshot',
 };
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { WATCHER_NEVER_NOTIFIED as WATCHER_NEVER_TOLD };

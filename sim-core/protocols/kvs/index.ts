@@ -1,17 +1,17 @@
 /**
- * Flux's key-value store: the modules `kvs` and `kvs-watch` of every rank, and the calls of its
- * clients. After flux-core, and RFC 10 and 11.
+ * Flux's key-value store: the modules `kvs` and `kvs-watch` on every rank, and the client API.
+ * Follows flux-core, RFC 10 and RFC 11.
  */
 import type { AnyStateMachine } from 'xstate';
 import type { Range } from '../../base/integers.ts';
 import { canonical, type Json } from '../../base/json.ts';
 import { definePart, type Part } from '../../kernel/part.ts';
 import { put } from './calls.ts';
-import { followerChart, leaderChart, type KvsPlace } from './kvs.machine.ts';
+import { createFollowerMachine, createLeaderMachine, type KvsInit } from './kvs.machine.ts';
 import { PRIMARY } from './messages.ts';
 import { applyOps, unroll } from './transaction.ts';
-import { EMPTY, type Cache } from './treeobj.ts';
-import { kvsWatchChart, watcherChart } from './watch.machine.ts';
+import { EMPTY_DIR, type Cache } from './treeobj.ts';
+import { createKvsWatchMachine, createWatcherMachine } from './watch.machine.ts';
 
 export * as kvs from './calls.ts';
 export { diary } from './programs/diary.ts';
@@ -19,50 +19,57 @@ export { agentModule, operator, worker, type Announcement } from './programs/mai
 export type { WatchFlag } from './watch-messages.ts';
 
 export interface KvsOptions {
-  /** What the primary namespace holds at first, by key. Usual: nothing. */
+  /** Initial contents of the primary namespace, by key. Default: empty. */
   readonly contents?: Readonly<Record<string, string>>;
   /**
-   * Namespaces that may be created, besides the primary one: charts take no events of others.
-   * Usual: none.
+   * Additional namespaces that may be created. The state machines accept no events for unlisted
+   * namespaces. Default: none.
    */
   readonly namespaces?: readonly string[];
-  /** Whether rank 0 does neighbouring transactions as one (`transaction-merge`). Usual: true. */
+  /** True if rank 0 merges adjacent transactions (`transaction-merge`). Default: true. */
   readonly merges?: boolean;
   /**
-   * Whether the transactions of a batch that has failed are done one by one. Usual: true, as built.
+   * True if the transactions of a failed batch are retried one by one. Default: true, as in
+   * flux-core.
    */
   readonly fallsBack?: boolean;
-  /** How long rank 0 takes to store a transaction, merged ones as one. Usual: no time. */
+  /** Time that rank 0 takes to store a transaction or a merged batch. Default: 0. */
   readonly busy?: Range;
   /**
-   * Whether a rank answers a commit before it adopts the new root, and so with the version before
-   * it. Usual: true, as built.
+   * True if a rank responds to a commit before it adopts the new root, and so returns the previous
+   * version. Default: true, as in flux-core.
    */
   readonly answersFirst?: boolean;
-  /** Whether followers have the objects of the contents. Usual: true. */
+  /** True if followers start with the initial objects in their caches. Default: true. */
   readonly warm?: boolean;
-  /** Whether `kvs-watch` begins with its own root, as it did until 2018. Usual: false. */
+  /**
+   * True if a watch starts from the root cached by `kvs-watch`, as it did until 2018. Default:
+   * false.
+   */
   readonly watchesOwnRoot?: boolean;
-  /** How much later than `kvs` the module `kvs-watch` hears of a new root. Usual: no time. */
+  /** Delay with which `kvs-watch` receives a new root, relative to `kvs`. Default: 0. */
   readonly watchBehind?: Range;
 }
 
-/** What a rank loads: for `fluxInstance`. */
+/** Creates a rank's modules, for `fluxInstance`. */
 export function kvsModules(rank: number, options: KvsOptions = {}): readonly Part[] {
   const { merges = true, fallsBack = true, answersFirst = true, warm = true } = options;
   const { busy, watchesOwnRoot = false, watchBehind } = options;
   const namespaces = [PRIMARY, ...(options.namespaces ?? [])];
-  const { rootref, cache } = filledWith(options.contents ?? {});
+  const { rootref, cache } = createInitialTree(options.contents ?? {});
   const storesSlowly = rank === 0 && busy !== undefined;
   const settings = {
-    ...{ namespaces, merges, fallsBack, answersFirst },
+    namespaces,
+    merges,
+    fallsBack,
+    answersFirst,
     ...(storesSlowly ? { storesSlowly } : {}),
   };
   const machine =
     rank === 0
-      ? shared('leader', settings, leaderChart)
-      : shared('follower', settings, followerChart);
-  const place: KvsPlace = {
+      ? memoizeMachine('leader', settings, createLeaderMachine)
+      : memoizeMachine('follower', settings, createFollowerMachine);
+  const init: KvsInit = {
     rank,
     primary: { rootseq: 0, rootref },
     cache: rank === 0 || warm ? cache : {},
@@ -70,23 +77,23 @@ export function kvsModules(rank: number, options: KvsOptions = {}): readonly Par
   const kvs = definePart({
     name: 'kvs',
     machine,
-    options: place,
+    options: init,
     timers:
       rank === 0
         ? { check: { low: 0, high: 0 }, store: busy ?? { low: 0, high: 0 } }
-        : { subscribed: SUBSCRIBING },
+        : { subscribed: SUBSCRIBE_DELAY },
     durable: rank === 0 ? ['namespaces', 'cache'] : [],
   });
   const watchSettings = { namespaces, isBehind: watchBehind !== undefined };
   const watch = definePart({
     name: 'kvs-watch',
-    machine: shared('watch', watchSettings, kvsWatchChart),
+    machine: memoizeMachine('watch', watchSettings, createKvsWatchMachine),
     timers: { behind: watchBehind ?? { low: 0, high: 0 } },
     durable: [],
   });
   const watcher = definePart({
     name: 'watcher',
-    machine: shared('watcher', watchesOwnRoot, watcherChart),
+    machine: memoizeMachine('watcher', watchesOwnRoot, createWatcherMachine),
     instances: true,
     timers: {},
     durable: [],
@@ -94,29 +101,31 @@ export function kvsModules(rank: number, options: KvsOptions = {}): readonly Par
   return [kvs, watch, watcher];
 }
 
-/** A module asks its broker for events: as quick as a message within a machine. */
-const SUBSCRIBING: Range = { low: 100, high: 300 };
+/**
+ * Time that a module takes to subscribe at its broker. It equals the latency of a local message.
+ */
+const SUBSCRIBE_DELAY: Range = { low: 100, high: 300 };
 
-const charts = new Map<string, AnyStateMachine>();
+const machines = new Map<string, AnyStateMachine>();
 
 /**
- * A chart, made once for each set of settings: making one costs more than many steps, and a
- * scenario makes its nodes anew for every run.
+ * Memoizes a state machine by its settings. Creating a machine costs more than many simulation
+ * steps, and a scenario rebuilds its nodes for every run.
  */
-function shared<Settings extends Json>(
+function memoizeMachine<Settings extends Json>(
   name: string,
   settings: Settings,
   make: (settings: Settings) => AnyStateMachine,
 ): AnyStateMachine {
   const key = `${name} ${canonical(settings)}`;
-  const known = charts.get(key) ?? make(settings);
-  charts.set(key, known);
-  return known;
+  const machine = machines.get(key) ?? make(settings);
+  machines.set(key, machine);
+  return machine;
 }
 
-function filledWith(contents: Readonly<Record<string, string>>) {
+function createInitialTree(contents: Readonly<Record<string, string>>) {
   const ops = Object.entries(contents).map(([key, value]) => put(key, value));
-  const applied = applyOps({}, EMPTY, ops);
-  const { newroot, stored } = unroll('rootcpy' in applied ? applied.rootcpy : EMPTY, []);
+  const applied = applyOps({}, EMPTY_DIR, ops);
+  const { newroot, stored } = unroll('rootcpy' in applied ? applied.rootcpy : EMPTY_DIR, []);
   return { rootref: newroot, cache: stored satisfies Cache };
 }

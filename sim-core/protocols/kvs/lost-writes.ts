@@ -1,31 +1,34 @@
-/** Whether rank 0 still has what was committed: claims about the last value of a key ask for it. */
+/**
+ * Tracking of commits that are lost when the leader (rank 0) crashes, for claims about a key's
+ * latest value.
+ */
 import type { Json } from '../../base/json.ts';
-import { asData } from '../../checkers/kept.ts';
-import { stated } from '../../checkers/stated.ts';
+import { serializeState } from '../../checkers/monitor-state.ts';
+import { readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 
-/** What tells of them. */
-export const WRITES = ['committed', 'crash'] as const;
+/** Events that the tracker observes. */
+export const WRITE_EVENTS = ['committed', 'crash'] as const;
 
 export interface LostWrites {
   readonly see: (event: TraceEvent) => void;
-  /** One of the keys whose last commit is lost; null if there is none. */
+  /** Returns a key whose last commit was lost, or null if there is none. */
   readonly key: () => string | null;
-  readonly kept: () => Json;
+  readonly state: () => Json;
 }
 
 /**
- * When rank 0 dies it loses what had no checkpoint. No program of a lesson commits with `SYNC`, and
- * so that is all that was committed.
+ * Tracks lost writes. A crash of rank 0 loses everything since the last checkpoint. No lesson
+ * commits with `SYNC`, so that means all commits.
  */
-export function gatherLostWrites(keys: readonly string[]): LostWrites {
+export function trackLostWrites(keys: readonly string[]): LostWrites {
   const written = new Set<string>();
   const lost = new Set<string>();
   return {
     see(event) {
-      const committed = stated(event, 'committed');
+      const committed = readFact(event, 'committed');
       if (committed) {
-        for (const key of keys.filter((one) => isWithin(one, committed.key))) {
+        for (const key of keys.filter((candidate) => isWithin(candidate, committed.key))) {
           written.add(key);
           lost.delete(key);
         }
@@ -34,16 +37,16 @@ export function gatherLostWrites(keys: readonly string[]): LostWrites {
       for (const key of written) lost.add(key);
       written.clear();
     },
-    kept: () => asData([written, lost]),
+    state: () => serializeState([written, lost]),
     key: () => keys.find((key) => lost.has(key)) ?? null,
   };
 }
 
-/** A commit of its directory changes a key as well. */
+/** True if the commit changes the key, directly or through one of its directories. */
 function isWithin(key: string, committed: string): boolean {
   return `${key}.`.startsWith(`${committed}.`);
 }
 
-export function lostWords(key: string): string {
-  return `Rank 0 died, and lost what was written to ${key}.`;
+export function describeLostWrite(key: string): string {
+  return `Rank 0 crashed and lost the write to ${key}.`;
 }

@@ -1,21 +1,21 @@
-/** Claims about commits that rank 0 does as one: what each client is told. */
+/** Claims about the responses that clients get for merged commits. */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
-import { count } from '../../base/numbers-in-words.ts';
+import { count } from '../../base/format.ts';
 import {
   holds,
   violated,
   type Claim,
-  type ClaimWords,
+  type ClaimInfo,
   type Judgement,
 } from '../../checkers/claim.ts';
-import { gatherHistory, type HistoryOperation } from '../../checkers/history.ts';
-import { asData, inAnyOrder } from '../../checkers/kept.ts';
+import { createHistoryRecorder, type HistoryOperation } from '../../checkers/history.ts';
+import { serializeState, countValues } from '../../checkers/monitor-state.ts';
 import { eventually, onOperationEnd } from '../../checkers/progress/eventually.ts';
 import {
-  BAD_COMMIT_REFUSED,
+  BAD_COMMIT_REJECTED,
   NUMBER_GIVEN_TWICE,
-  REFUSED_FOR_ANOTHER,
+  VALID_COMMIT_REJECTED,
 } from './merge-claim-words.ts';
 
 export function numberGivenTwice(): Claim {
@@ -25,60 +25,64 @@ export function numberGivenTwice(): Claim {
       const number = (commit.value as { readonly rootseq: number }).rootseq;
       const other = given.get(number);
       if (other) {
-        const sentence = `${other.node} and ${commit.node} both have number ${number}.`;
+        const sentence = `${other.node} and ${commit.node} both got version ${number}.`;
         return violated(sentence, [other.ended, commit.ended], commits.length);
       }
       given.set(number, commit);
     }
-    return holds(`${count(given.size, 'number')} given, each once.`, given.size);
+    return holds(`${count(given.size, 'version')} returned, each once.`, given.size);
   });
 }
 
-/** @param bad the client that is refused with good reason */
-export function refusedForAnother(bad: NodeId): Claim {
-  return onCommits(REFUSED_FOR_ANOTHER, (commits) => {
+/** @param bad the client whose commit is invalid */
+export function validCommitRejected(bad: NodeId): Claim {
+  return onCommits(VALID_COMMIT_REJECTED, (commits) => {
     const good = commits.filter(({ node }) => node !== bad);
-    const refused = good.find(({ outcome }) => outcome === 'fail');
-    if (!refused) return holds(`${count(good.length, 'good commit')}, none refused.`, good.length);
-    const { node, error, begun, ended } = refused;
-    const sentence = `${node} is told ${error}, and has done nothing wrong.`;
+    const rejected = good.find(({ outcome }) => outcome === 'fail');
+    if (!rejected)
+      return holds(`${count(good.length, 'valid commit')}, none rejected.`, good.length);
+    const { node, error, begun, ended } = rejected;
+    const sentence = `${node} got ${error} for a valid commit.`;
     return violated(sentence, [begun, ended], good.length);
   });
 }
 
-export function badCommitRefused(bad: NodeId): Claim {
+export function badCommitRejected(bad: NodeId): Claim {
   return eventually(
-    BAD_COMMIT_REFUSED,
+    BAD_COMMIT_REJECTED,
     onOperationEnd(({ node, outcome, error, ended }) =>
-      node === bad && outcome === 'fail' ? holds(`${bad} is told ${error}.`, 1, [ended]) : null,
+      node === bad && outcome === 'fail' ? holds(`${bad} got ${error}.`, 1, [ended]) : null,
     ),
-    `${bad} was never told that its commit cannot be done.`,
+    `${bad} never got an error for its invalid commit.`,
   );
 }
 
-/** In the order in which they were answered. */
+/** Creates a claim over all commits, in the order in which they ended. */
 function onCommits(
-  words: ClaimWords,
+  info: ClaimInfo,
   verdict: (commits: readonly HistoryOperation[]) => Judgement,
 ): Claim {
   return {
-    ...words,
-    memory: { looksAt: ['begin', 'end'] },
+    ...info,
+    memory: { eventKinds: ['begin', 'end'] },
     monitor() {
-      const history = gatherHistory();
+      const history = createHistoryRecorder();
       const commits: HistoryOperation[] = [];
       return {
         see(event) {
           const ended = history.see(event);
           if (ended?.name === 'commit') commits.push(ended);
         },
-        kept: () =>
-          asData([
+        state: () =>
+          serializeState([
             history,
-            inAnyOrder(commits.map(({ node, outcome, value }) => [node, outcome, value])),
+            countValues(commits.map(({ node, outcome, value }) => [node, outcome, value])),
           ]),
         verdict: () => verdict(commits),
       };
     },
   };
 }
+
+/** @deprecated Former names, kept for third-party code. @public */
+export { badCommitRejected as badCommitRefused, validCommitRejected as refusedForAnother };

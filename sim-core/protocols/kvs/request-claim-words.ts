@@ -1,25 +1,25 @@
-/** The words of the claims about requests and responses by way of the KVS: `request-claims.ts`. */
-import type { ClaimWords } from '../../checkers/claim.ts';
+/** Descriptions of the claims about requests through the KVS, which `request-claims.ts` checks. */
+import type { ClaimInfo } from '../../checkers/claim.ts';
 
 const PATTERN = 'Flux RFC 9, KVS request and response, L79–85';
 
-export const SERVED_TWICE: ClaimWords = {
+export const SERVED_TWICE: ClaimInfo = {
   name: 'served-twice',
   kind: 'never',
   sentence: 'One request is served twice.',
   source: `${PATTERN}: communication that needs to be logged`,
 };
 
-export const REQUEST_FORGOTTEN: ClaimWords = {
+export const REQUEST_FORGOTTEN: ClaimInfo = {
   name: 'request-forgotten',
   kind: 'never',
-  sentence: 'A request is in the KVS, and is never served.',
+  sentence: 'A request is in the KVS but is never served.',
   source: `${PATTERN}: a touch-point or a trigger SHOULD be provided`,
 };
 
-export const EACH_REQUEST_WRITTEN: ClaimWords = {
+export const EACH_REQUEST_WRITTEN: ClaimInfo = {
   name: 'each-request-written',
   kind: 'eventually',
-  sentence: 'Every client is told that its request is in the KVS.',
-  source: 'so that no claim holds because nothing happened',
+  sentence: 'Every client gets an ack for writing its request to the KVS.',
+  source: 'guards against the other claims holding vacuously',
 };

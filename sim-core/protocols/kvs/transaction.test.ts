@@ -2,8 +2,15 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ERRNO } from '../flux/index.ts';
 import { lookup } from './lookup.ts';
-import { applyOps, keysOf, mergeable, unroll, type CommitFlag, type Op } from './transaction.ts';
-import { blobrefOf, EMPTY, val } from './treeobj.ts';
+import {
+  applyOps,
+  listKeys,
+  countMergeable,
+  unroll,
+  type CommitFlag,
+  type Op,
+} from './transaction.ts';
+import { computeBlobref, EMPTY_DIR, val } from './treeobj.ts';
 import type { Blobref, Cache, Dir, TreeObj } from './treeobj.ts';
 
 interface Store {
@@ -11,30 +18,33 @@ interface Store {
   readonly rootref: Blobref;
 }
 
-const NEW: Store = { cache: { [blobrefOf(EMPTY)]: EMPTY }, rootref: blobrefOf(EMPTY) };
+const NEW: Store = {
+  cache: { [computeBlobref(EMPTY_DIR)]: EMPTY_DIR },
+  rootref: computeBlobref(EMPTY_DIR),
+};
 
 describe('a transaction', () => {
-  it('makes the directories on its way, and a new root', () => {
+  it('creates the directories on its path and a new root', () => {
     const { cache, rootref } = commit(NEW, put('lwj.7.state', 'running'), put('lwj.next-id', '8'));
     expect(read({ cache, rootref }, 'lwj.7.state')).toBe('running');
     expect(read({ cache, rootref }, 'lwj.next-id')).toBe('8');
     expect(rootref).not.toBe(NEW.rootref);
   });
 
-  it('shares with the version before it what it did not change', () => {
-    const one = commit(NEW, put('a.x', '1'), put('b.x', '1'));
-    const two = commit(one, put('b.x', '2'));
-    const fresh = Object.keys(two.cache).filter((ref) => !Object.hasOwn(one.cache, ref));
+  it('shares unchanged objects with the previous version', () => {
+    const first = commit(NEW, put('a.x', '1'), put('b.x', '1'));
+    const second = commit(first, put('b.x', '2'));
+    const fresh = Object.keys(second.cache).filter((ref) => !Object.hasOwn(first.cache, ref));
     expect(fresh).toHaveLength(2); // b and the root
-    expect(read(one, 'b.x')).toBe('1');
+    expect(read(first, 'b.x')).toBe('1');
   });
 
-  it('that puts back what was there before has the root of that time', () => {
-    const one = commit(NEW, put('a', '1'));
-    expect(commit(commit(one, put('a', '2')), put('a', '1')).rootref).toBe(one.rootref);
+  it('that restores earlier contents yields the earlier root', () => {
+    const first = commit(NEW, put('a', '1'));
+    expect(commit(commit(first, put('a', '2')), put('a', '1')).rootref).toBe(first.rootref);
   });
 
-  it('is done as a whole or not at all', () => {
+  it('is atomic', () => {
     const root = { type: 'dir', data: { d: { type: 'dir', data: {} } } } as const;
     expect(applyOps({}, root, [put('a', '1'), append('d', 'x')])).toEqual({ errnum: ERRNO.EISDIR });
   });
@@ -44,48 +54,51 @@ describe('a transaction', () => {
     ['a directory by appending', [put('d.x', '1'), append('d', '2')], ERRNO.EISDIR],
     [
       'a missing key by appending a directory',
-      [{ key: 'a', flags: ['APPEND'], dirent: EMPTY }],
+      [{ key: 'a', flags: ['APPEND'], dirent: EMPTY_DIR }],
       ERRNO.EPROTO,
     ],
     [
       'a value by appending a directory',
-      [put('a', '1'), { key: 'a', flags: ['APPEND'], dirent: EMPTY }],
+      [put('a', '1'), { key: 'a', flags: ['APPEND'], dirent: EMPTY_DIR }],
       ERRNO.EPROTO,
     ],
   ])('does not change %s', (_, ops, errnum) => {
-    expect(applyOps({}, EMPTY, ops)).toEqual({ errnum });
+    expect(applyOps({}, EMPTY_DIR, ops)).toEqual({ errnum });
   });
 
-  it('says what each operation made of its key, and not what was there before', () => {
-    const one = commit(NEW, put('a.b', 'old'));
+  it('reports each key’s entry after each operation', () => {
+    const first = commit(NEW, put('a.b', 'old'));
     const ops = [append('a.b', 'er'), unlink('a'), append('a.b', 'new')];
-    const pieces = ['old', 'er'].map((text) => blobrefOf(val(text)));
-    expect(applyOps(one.cache, rootOf(one), ops)).toMatchObject({
+    const pieces = ['old', 'er'].map((text) => computeBlobref(val(text)));
+    expect(applyOps(first.cache, getRoot(first), ops)).toMatchObject({
       entries: [{ type: 'valref', data: pieces }, null, val('new')],
     });
   });
 
-  it('names its keys as they are normalised, each once', () => {
-    expect(keysOf([put('a..b', '1'), put('.a.b.', '2'), unlink('c')])).toEqual(['a.b', 'c']);
+  it('lists each normalised key once', () => {
+    expect(listKeys([put('a..b', '1'), put('.a.b.', '2'), unlink('c')])).toEqual(['a.b', 'c']);
   });
 });
 
 describe('an append', () => {
-  it('makes a piece of its own, and leaves the others as they are', () => {
-    const one = commit(NEW, append('log', 'a'));
-    const two = commit(commit(one, append('log', 'b')), append('log', 'c'));
-    expect(read(one, 'log')).toBe('a');
-    expect(read(two, 'log')).toBe('abc');
-    const refs = ['a', 'b', 'c'].map((text) => blobrefOf(val(text)));
-    expect(find(two, 'log', 'TREEOBJ')).toEqual({ type: 'valref', data: refs });
+  it('adds its own chunk and leaves the others unchanged', () => {
+    const first = commit(NEW, append('log', 'a'));
+    const second = commit(commit(first, append('log', 'b')), append('log', 'c'));
+    expect(read(first, 'log')).toBe('a');
+    expect(read(second, 'log')).toBe('abc');
+    const refs = ['a', 'b', 'c'].map((text) => computeBlobref(val(text)));
+    expect(find(second, 'log', 'TREEOBJ')).toEqual({ type: 'valref', data: refs });
   });
 });
 
 describe('a long value', () => {
-  it('is an object of its own', () => {
+  it('is stored as its own object', () => {
     const text = 'x'.repeat(55);
     const store = commit(NEW, put('a', text));
-    expect(find(store, 'a', 'TREEOBJ')).toEqual({ type: 'valref', data: [blobrefOf(val(text))] });
+    expect(find(store, 'a', 'TREEOBJ')).toEqual({
+      type: 'valref',
+      data: [computeBlobref(val(text))],
+    });
     expect(read(store, 'a')).toBe(text);
   });
 });
@@ -93,18 +106,18 @@ describe('a long value', () => {
 describe('merging takes', () => {
   it.each<[string, readonly CommitFlag[][], number]>([
     ['nothing from an empty queue', [], 0],
-    ['all neighbours that let it', [[], [], []], 3],
-    ['only those before one that does not', [[], [], ['NO_MERGE'], []], 2],
-    ['none with one that does not', [['NO_MERGE'], [], []], 1],
-    ['none with a checkpoint', [['SYNC'], []], 1],
+    ['all adjacent transactions that allow it', [[], [], []], 3],
+    ['only the transactions before a NO_MERGE', [[], [], ['NO_MERGE'], []], 2],
+    ['a NO_MERGE transaction alone', [['NO_MERGE'], [], []], 1],
+    ['a SYNC transaction alone', [['SYNC'], []], 1],
   ])('%s', (_, queue, merged) => {
     const ready = queue.map((flags) => ({ requests: [], flags }));
-    expect(mergeable(ready)).toBe(merged);
+    expect(countMergeable(ready)).toBe(merged);
   });
 });
 
-/** A model of the tree without any hash: values by their whole keys, and no empty directories. */
-function carryOut(values: ReadonlyMap<string, string>, { key, flags, dirent }: Op) {
+/** Model of the tree without hashes: values by full key, and no empty directories. */
+function applyToModel(values: ReadonlyMap<string, string>, { key, flags, dirent }: Op) {
   const rest = [...values].filter(([other]) => {
     const isBelow = other.startsWith(`${key}.`);
     const isAbove = key.startsWith(`${other}.`);
@@ -127,7 +140,7 @@ describe('the tree', () => {
     fc.assert(
       fc.property(fc.array(fc.array(op, { minLength: 1, maxLength: 4 })), (transactions) => {
         const store = transactions.reduce((before, ops) => commit(before, ...ops), NEW);
-        const model = transactions.flat().reduce(carryOut, new Map<string, string>());
+        const model = transactions.flat().reduce(applyToModel, new Map<string, string>());
         for (const each of ['a', 'b', 'a.a', 'a.b', 'b.a', 'a.b.a', 'a.b.b']) {
           expect(read(store, each)).toBe(model.get(each) ?? null);
         }
@@ -135,11 +148,11 @@ describe('the tree', () => {
     );
   });
 
-  it('never changes an object that it has', () => {
+  it('never changes a stored object', () => {
     fc.assert(
       fc.property(fc.array(op, { minLength: 1 }), (ops) => {
         const { cache } = ops.reduce((before, each) => commit(before, each), NEW);
-        for (const [ref, object] of Object.entries(cache)) expect(blobrefOf(object)).toBe(ref);
+        for (const [ref, object] of Object.entries(cache)) expect(computeBlobref(object)).toBe(ref);
       }),
     );
   });
@@ -157,7 +170,7 @@ function unlink(key: string): Op {
   return { key, flags: [], dirent: null };
 }
 
-function rootOf({ cache, rootref }: Store): Dir {
+function getRoot({ cache, rootref }: Store): Dir {
   const root = cache[rootref];
   if (root?.type !== 'dir') throw new Error('a root is a directory');
   return root;
@@ -165,7 +178,7 @@ function rootOf({ cache, rootref }: Store): Dir {
 
 function commit(store: Store, ...ops: readonly Op[]): Store {
   const { cache } = store;
-  const applied = applyOps(cache, rootOf(store), ops);
+  const applied = applyOps(cache, getRoot(store), ops);
   if ('errnum' in applied) throw new Error(`errno ${applied.errnum}`);
   const { newroot, stored } = unroll(applied.rootcpy, applied.blobs);
   return { cache: { ...cache, ...stored }, rootref: newroot };

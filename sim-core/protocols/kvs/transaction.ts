@@ -1,17 +1,17 @@
 /**
- * What a transaction does to the tree (`kvstxn.c`). Its states are in the leader's chart; this is
- * what happens in them: the ready queue is merged, the operations are applied to a copy of the
- * root, the copy is stored object by object, up to a new root.
+ * Transaction processing on the tree (`kvstxn.c`). The leader's state machine calls these steps. It
+ * merges the ready queue, applies the operations to a copy of the root, and stores the copy object
+ * by object up to a new root.
  */
 import { ERRNO } from '../flux/index.ts';
 import {
-  blobrefOf,
-  cachedDir,
-  EMPTY,
-  entryOf,
-  normalized,
-  pathOf,
-  refOf,
+  computeBlobref,
+  getCachedDir,
+  EMPTY_DIR,
+  findEntry,
+  normalizeKey,
+  splitKey,
+  getRef,
   type Blobref,
   type Cache,
   type Dir,
@@ -20,7 +20,7 @@ import {
 } from './treeobj.ts';
 import { assert, unreachable } from '../../base/assert.ts';
 
-/** One operation: the key is this object from now on, or (`null`) gone. */
+/** An operation sets a key to `dirent`, or removes the key if that is null. */
 export type Op = {
   readonly key: string;
   readonly flags: readonly 'APPEND'[];
@@ -29,59 +29,62 @@ export type Op = {
 
 export type CommitFlag = 'NO_MERGE' | 'SYNC';
 
-/** What one client wants of a transaction (`treq_t`). */
+/** One client's part of a transaction (`treq_t`). */
 export type TransactionRequest = {
-  /** `transaction_req.<rank>.<counter>`: the client that waits for it knows it by this. */
+  /** `transaction_req.<rank>.<counter>`, which identifies the waiting client's request. */
   readonly name: string;
   readonly ops: readonly Op[];
   /** The client's request, for the trace. */
   readonly request: string;
 };
 
-/** As it waits at rank 0, to be done as a whole or not at all. */
+/** A transaction queued at rank 0, to be applied atomically. */
 export type Transaction = {
-  /** One; of a fence as many as it has clients. */
+  /** One request, or one per client for a fence. */
   readonly requests: readonly TransactionRequest[];
   readonly flags: readonly CommitFlag[];
 };
 
 /**
- * How many of the first transactions are done as one (`kvstxn_mgr_merge_ready_transactions`): only
- * neighbours, with the same flags, and none that does not want it. If the first and the third were
- * merged around the second, its value would come after theirs.
+ * Returns how many leading transactions can be merged (`kvstxn_mgr_merge_ready_transactions`). They
+ * must be adjacent, have the same flags and allow merging. Merging the first and third around the
+ * second would apply the second's value after theirs.
  */
-export function mergeable([first, ...others]: readonly Transaction[]): number {
+export function countMergeable([first, ...others]: readonly Transaction[]): number {
   if (!first) return 0;
   if (wantsNoMerge(first)) return 1;
   const end = others.findIndex((other) => wantsNoMerge(other));
   return 1 + (end < 0 ? others.length : end);
 }
 
-/** `SYNC` implies it: the checkpoint is of this very commit. */
+/**
+ * True if the transaction has any flag. `SYNC` implies `NO_MERGE`, because its checkpoint must be
+ * of exactly this commit.
+ */
 function wantsNoMerge({ flags }: Transaction): boolean {
   return flags.length > 0;
 }
 
-export type Applied = { readonly errnum: number } | Changed;
+export type ApplyResult = { readonly errnum: number } | AppliedOps;
 
-export type Changed = {
+export type AppliedOps = {
   readonly rootcpy: Dir;
-  /** Pieces of contents that are to be stored with it. */
+  /** Value chunks to store with the root. */
   readonly blobs: readonly Val[];
-  /** What each operation made of its key; null: nothing is there. */
+  /** The key's entry after each operation, or null if there is none. */
   readonly entries: readonly (TreeObj | null)[];
 };
 
 /**
- * APPLY_OPS: all operations in their order, or none. Directories on their way are in the copy
- * itself until it is stored.
+ * APPLY_OPS: applies all operations in order, or none. Directories on their paths stay inline in
+ * the copy until it is stored.
  */
-export function applyOps(cache: Cache, root: Dir, ops: readonly Op[]): Applied {
+export function applyOps(cache: Cache, root: Dir, ops: readonly Op[]): ApplyResult {
   const blobs: Val[] = [];
   const entries: (TreeObj | null)[] = [];
   let rootcpy = root;
   for (const op of ops) {
-    const path = pathOf(op.key);
+    const path = splitKey(op.key);
     const linked = link(cache, rootcpy, { op, path, blobs });
     if (typeof linked === 'number') return { errnum: linked };
     rootcpy = linked;
@@ -90,49 +93,55 @@ export function applyOps(cache: Cache, root: Dir, ops: readonly Op[]): Applied {
   return { rootcpy, blobs, entries };
 }
 
-/** Whatever is on the way to a key that was changed is in the copy itself. */
+/**
+ * Returns the entry at a changed key's path. Needs no cache, because every directory on that path
+ * is inline in the copy.
+ */
 function entryAt(dir: Dir, [name = '', ...rest]: readonly string[]): TreeObj | null {
-  const entry = entryOf(dir, name) ?? null;
+  const entry = findEntry(dir, name) ?? null;
   if (rest.length === 0) return entry;
   return entry?.type === 'dir' ? entryAt(entry, rest) : null;
 }
 
-interface Linking {
+interface LinkArgs {
   readonly op: Op;
-  /** What is left of its key. */
+  /** Remaining components of the key. */
   readonly path: readonly string[];
-  /** Takes the pieces of contents that have to be stored. */
+  /** Collects the value chunks that have to be stored. */
   readonly blobs: Val[];
 }
 
-/** The directory with the operation done below it, or an error (`kvstxn_link_dirent`). */
-function link(cache: Cache, dir: Dir, { op, path, blobs }: Linking): Dir | number {
+/** Returns the directory with the operation applied, or an error number (`kvstxn_link_dirent`). */
+function link(cache: Cache, dir: Dir, { op, path, blobs }: LinkArgs): Dir | number {
   const [name, ...rest] = path;
   if (name === undefined) return ERRNO.EINVAL; // The root itself cannot be replaced.
-  const entry = entryOf(dir, name);
+  const entry = findEntry(dir, name);
   if (rest.length === 0) return change(dir, name, { op, entry, blobs });
   const subdir = asDir(cache, entry);
   if (subdir === null && op.dirent === null) return dir; // Nothing to remove.
-  const linked = link(cache, subdir ?? EMPTY, { op, path: rest, blobs });
+  const linked = link(cache, subdir ?? EMPTY_DIR, { op, path: rest, blobs });
   return typeof linked === 'number' ? linked : insert(dir, name, linked);
 }
 
-/** The directory that an entry is; null for none, and for a value: a directory takes its place. */
+/**
+ * Returns an entry's directory, or null if the entry is missing or is a value. The caller then
+ * creates a directory in its place.
+ */
 function asDir(cache: Cache, entry: TreeObj | undefined): Dir | null {
   if (entry?.type === 'dir') return entry;
   if (entry?.type !== 'dirref') return null;
-  const found = cachedDir(cache, refOf(entry));
+  const found = getCachedDir(cache, getRef(entry));
   assert(found !== undefined, 'rank 0 has every object');
   return found;
 }
 
-interface Changing {
+interface ChangeArgs {
   readonly op: Op;
   readonly entry: TreeObj | undefined;
   readonly blobs: Val[];
 }
 
-function change(dir: Dir, name: string, { op, entry, blobs }: Changing): Dir | number {
+function change(dir: Dir, name: string, { op, entry, blobs }: ChangeArgs): Dir | number {
   const { dirent, flags } = op;
   if (dirent === null) return remove(dir, name);
   if (!flags.includes('APPEND')) return insert(dir, name, dirent);
@@ -141,8 +150,8 @@ function change(dir: Dir, name: string, { op, entry, blobs }: Changing): Dir | n
 }
 
 /**
- * One more piece: no read, no write back, and so nothing that could come in between
- * (`kvstxn_append`).
+ * Appends one chunk (`kvstxn_append`). There is no read-modify-write, so no other write can
+ * interleave.
  */
 function append(entry: TreeObj | undefined, dirent: TreeObj, blobs: Val[]): TreeObj | number {
   if (dirent.type !== 'val') return ERRNO.EPROTO;
@@ -151,10 +160,10 @@ function append(entry: TreeObj | undefined, dirent: TreeObj, blobs: Val[]): Tree
       return dirent;
     case 'val':
       blobs.push(entry, dirent);
-      return { type: 'valref', data: [blobrefOf(entry), blobrefOf(dirent)] };
+      return { type: 'valref', data: [computeBlobref(entry), computeBlobref(dirent)] };
     case 'valref':
       blobs.push(dirent);
-      return { type: 'valref', data: [...entry.data, blobrefOf(dirent)] };
+      return { type: 'valref', data: [...entry.data, computeBlobref(dirent)] };
     case 'dir':
     case 'dirref':
       return ERRNO.EISDIR;
@@ -172,37 +181,39 @@ function remove({ data }: Dir, name: string): Dir {
   return { type: 'dir', data: others };
 }
 
-/** The longest that a value may be within its directory: in base64, as long as a reference. */
-const LONGEST_INLINE = 54;
+/**
+ * Maximum length of an inline value. A value of this length is as long in base64 as a reference.
+ */
+const MAX_INLINE_LENGTH = 54;
 
 /**
- * STORE: every directory and every long value becomes an object of its own, the deepest first
- * (`kvstxn_unroll`). What has not changed has its old hash, and is there already.
+ * STORE: turns every directory and long value into its own object, deepest first (`kvstxn_unroll`).
+ * Unchanged objects keep their hashes and are already stored.
  */
 export function unroll(rootcpy: Dir, blobs: readonly Val[]): { newroot: Blobref; stored: Cache } {
   const stored: Record<Blobref, Dir | Val> = {};
   const store = (object: Dir | Val): Blobref => {
-    const ref = blobrefOf(object);
+    const ref = computeBlobref(object);
     stored[ref] = object;
     return ref;
   };
-  const flat = (dir: Dir): Dir => {
-    const entries = Object.entries(dir.data).map(([name, entry]) => [name, alone(entry)]);
+  const flatten = (dir: Dir): Dir => {
+    const entries = Object.entries(dir.data).map(([name, entry]) => [name, storeEntry(entry)]);
     return { type: 'dir', data: Object.fromEntries(entries) as Dir['data'] };
   };
-  const alone = (entry: TreeObj): TreeObj => {
-    if (entry.type === 'dir') return { type: 'dirref', data: [store(flat(entry))] };
-    const isLong = entry.type === 'val' && entry.data.length > LONGEST_INLINE;
+  const storeEntry = (entry: TreeObj): TreeObj => {
+    if (entry.type === 'dir') return { type: 'dirref', data: [store(flatten(entry))] };
+    const isLong = entry.type === 'val' && entry.data.length > MAX_INLINE_LENGTH;
     return isLong ? { type: 'valref', data: [store(entry)] } : entry;
   };
   blobs.forEach(store);
-  return { newroot: store(flat(rootcpy)), stored };
+  return { newroot: store(flatten(rootcpy)), stored };
 }
 
 /**
- * GENERATE_KEYS: every key that was named, as it is normalised. Of what changed with them, as the
- * entries of a directory that was replaced, it says nothing.
+ * GENERATE_KEYS: returns the normalised keys that the operations named. Keys that changed
+ * indirectly, such as the entries of a replaced directory, are not included.
  */
-export function keysOf(ops: readonly Op[]): readonly string[] {
-  return [...new Set(ops.map(({ key }) => normalized(key)))];
+export function listKeys(ops: readonly Op[]): readonly string[] {
+  return [...new Set(ops.map(({ key }) => normalizeKey(key)))];
 }

@@ -1,31 +1,36 @@
 /**
- * Claims about keys that others watch to learn of changes. The writer states what is true from now
- * on, a follower what it takes to be true: of each key, and of what they mean together.
+ * Claims about keys that are watched for changes. The writer reports the actual values and the
+ * follower reports its view, both for each key and for their combined value.
  */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
-import { count } from '../../base/numbers-in-words.ts';
+import { count } from '../../base/format.ts';
 import {
   holds,
   violated,
   type Claim,
-  type ClaimWords,
+  type ClaimInfo,
   type Judgement,
   type RunEnd,
 } from '../../checkers/claim.ts';
-import { asData, byKey, inAnyOrder, type Keepable } from '../../checkers/kept.ts';
-import { aboutTheEnd } from '../../checkers/memory.ts';
-import { notYet } from '../../checkers/progress/eventually.ts';
-import { stated } from '../../checkers/stated.ts';
-import { gatherLostWrites, lostWords, WRITES } from './lost-writes.ts';
+import {
+  serializeState,
+  projectMap,
+  countValues,
+  type MonitorState,
+} from '../../checkers/monitor-state.ts';
+import { checkedAtEnd } from '../../checkers/memory.ts';
+import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
+import { readFact } from '../../checkers/stated.ts';
+import { trackLostWrites, describeLostWrite, WRITE_EVENTS } from './lost-writes.ts';
 import { KNOWS_IN_THE_END, STALE_PAIR, TRANSITION_MISSED } from './trigger-claim-words.ts';
 
 export interface Trigger {
   readonly writer: NodeId;
   readonly follower: NodeId;
-  /** The keys. */
+  /** The watched keys. */
   readonly points: readonly string[];
-  /** What their values mean together, and what it was at first. */
+  /** Name of the combined value. `first` is its initial value. */
   readonly about: string;
   readonly first: string;
 }
@@ -38,25 +43,25 @@ interface Belief {
 
 interface Beliefs {
   readonly written: readonly Belief[];
-  readonly heard: readonly Belief[];
-  /** A key whose last value rank 0 has lost. */
+  readonly seen: readonly Belief[];
+  /** A key whose last value was lost in a crash of rank 0, or null if there is none. */
   readonly lost: string | null;
 }
 
 export function stalePair(trigger: Trigger): Claim {
   const { about, first, follower } = trigger;
-  return aboutTheEnd(
-    onBeliefs(STALE_PAIR, trigger, ({ written, heard }) => {
+  return checkedAtEnd(
+    onBeliefs(STALE_PAIR, trigger, ({ written, seen }) => {
       const real = [
         first,
-        ...written.filter((one) => one.about === about).map(({ value }) => value),
+        ...written.filter((belief) => belief.about === about).map(({ value }) => value),
       ];
-      const acted = heard.filter((one) => one.about === about);
+      const acted = seen.filter((belief) => belief.about === about);
       const stale = acted.find(({ value }) => !real.includes(value));
       if (!stale) return holds(`${follower} acted ${count(acted.length, 'time')}.`, acted.length);
-      const last = heard.findLast(({ event }) => event < stale.event);
-      const taken = `${follower} took ${about} to be ${String(stale.value)}`;
-      const sentence = `${taken}, which it never was.`;
+      const last = seen.findLast(({ event }) => event < stale.event);
+      const believed = `${follower} believed that ${about} was ${String(stale.value)}`;
+      const sentence = `${believed}, which it never was.`;
       return violated(sentence, [...(last ? [last.event] : []), stale.event], acted.length);
     }),
   );
@@ -64,63 +69,69 @@ export function stalePair(trigger: Trigger): Claim {
 
 export function transitionMissed(trigger: Trigger): Claim {
   const { points, follower } = trigger;
-  return aboutTheEnd(
-    onBeliefs(TRANSITION_MISSED, trigger, ({ written, heard }, run) => {
-      const changes = written.filter((one) => points.includes(one.about));
-      const isHeard = (change: Belief) =>
-        heard.some(({ about, value }) => about === change.about && value === change.value);
-      const missed = changes.filter((change) => !isHeard(change));
+  return checkedAtEnd(
+    onBeliefs(TRANSITION_MISSED, trigger, ({ written, seen }, run) => {
+      const changes = written.filter((belief) => points.includes(belief.about));
+      const isSeen = (change: Belief) =>
+        seen.some(({ about, value }) => about === change.about && value === change.value);
+      const missed = changes.filter((change) => !isSeen(change));
       const [first] = missed;
       if (!first) {
-        return holds(`${follower} was told of ${count(changes.length, 'change')}.`, changes.length);
+        return holds(`${follower} saw ${count(changes.length, 'change')}.`, changes.length);
       }
-      const sentence = `${follower} never heard that ${first.about} was ${String(first.value)}.`;
-      return notYet(sentence, run, { witness: [first.event], premises: changes.length });
+      const sentence = `${follower} never saw that ${first.about} was ${String(first.value)}.`;
+      return judgeMissingEvent(sentence, run, { witness: [first.event], premises: changes.length });
     }),
   );
 }
 
 export function knowsInTheEnd(trigger: Trigger): Claim {
   const { about, follower } = trigger;
-  return onBeliefs(KNOWS_IN_THE_END, trigger, ({ written, heard, lost }, run) => {
-    if (lost !== null) return holds(lostWords(lost), 0);
-    const [is, taken] = [written, heard].map((all) => all.findLast((one) => one.about === about));
-    if (is && taken && is.value === taken.value) {
-      return holds(`${follower} knows that ${about} is ${String(is.value)}.`, 1, [taken.event]);
+  return onBeliefs(KNOWS_IN_THE_END, trigger, ({ written, seen, lost }, run) => {
+    if (lost !== null) return holds(describeLostWrite(lost), 0);
+    const [actual, believed] = [written, seen].map((items) =>
+      items.findLast((belief) => belief.about === about),
+    );
+    if (actual && believed && actual.value === believed.value) {
+      return holds(`${follower} knows that ${about} is ${String(actual.value)}.`, 1, [
+        believed.event,
+      ]);
     }
-    return notYet(`${follower} does not know what ${about} is now.`, run, { premises: 1 });
+    return judgeMissingEvent(`${follower} does not know the current value of ${about}.`, run, {
+      premises: 1,
+    });
   });
 }
 
-/** By what they are about: all values, and the last. */
-function valuesOf(beliefs: readonly Belief[]): Keepable {
+/** Returns, for each subject, the values believed so far and the latest of them. */
+function summarize(beliefs: readonly Belief[]): MonitorState {
   const values = new Map<string, readonly Json[]>();
   for (const { about, value } of beliefs) values.set(about, [...(values.get(about) ?? []), value]);
-  return byKey(values, (all) => [inAnyOrder(new Set(all)), all.at(-1)]);
+  return projectMap(values, (items) => [countValues(new Set(items)), items.at(-1)]);
 }
 
 function onBeliefs(
-  words: ClaimWords,
+  info: ClaimInfo,
   { writer, follower, points }: Trigger,
   verdict: (beliefs: Beliefs, run: RunEnd) => Judgement,
 ): Claim {
   return {
-    ...words,
-    memory: { looksAt: [...WRITES, 'believes'] },
+    ...info,
+    memory: { eventKinds: [...WRITE_EVENTS, 'believes'] },
     monitor() {
-      const [written, heard]: [Belief[], Belief[]] = [[], []];
-      const lost = gatherLostWrites(points);
+      const [written, seen]: [Belief[], Belief[]] = [[], []];
+      const lost = trackLostWrites(points);
       return {
         see(event) {
           lost.see(event);
-          const belief = stated(event, 'believes');
+          const belief = readFact(event, 'believes');
           if (!belief) return;
           const { about, value } = belief;
           if (event.node === writer) written.push({ about, value, event: event.index });
-          if (event.node === follower) heard.push({ about, value, event: event.index });
+          if (event.node === follower) seen.push({ about, value, event: event.index });
         },
-        kept: () => asData([valuesOf(written), valuesOf(heard), lost]),
-        verdict: (run) => verdict({ written, heard, lost: lost.key() }, run),
+        state: () => serializeState([summarize(written), summarize(seen), lost]),
+        verdict: (run) => verdict({ written, seen, lost: lost.key() }, run),
       };
     },
   };

@@ -1,19 +1,24 @@
-/** The words of the claims about changes that a watcher does not hear of: `unheard-claims.ts`. */
-import type { ClaimWords } from '../../checkers/claim.ts';
+/**
+ * Descriptions of the claims about changes that a watcher misses, which `unheard-claims.ts` checks.
+ */
+import type { ClaimInfo } from '../../checkers/claim.ts';
 
 export const WATCH_FLAGS = ['WATCH', 'WATCH_UNIQ', 'WATCH_FULL'] as const;
 
-/** One for each flag: they differ in what they hear. */
-export const UNHEARD: readonly ClaimWords[] = WATCH_FLAGS.map((flag) => ({
+/** One claim per flag, since the flags detect different changes. */
+export const MISSED_BY_FLAG: readonly ClaimInfo[] = WATCH_FLAGS.map((flag) => ({
   name: `unheard-by-${flag.toLowerCase().replace('_', '-')}`,
   kind: 'never',
-  sentence: `The value changes, and a watcher with ${flag} is told nothing, not even an error.`,
+  sentence: `The value changes, but a watcher with ${flag} gets no notification or error.`,
   source: `flux_kvs_lookup(3): FLUX_KVS_${flag}`,
 }));
 
-export const VALUE_CHANGES: ClaimWords = {
+export const VALUE_CHANGES: ClaimInfo = {
   name: 'value-changes',
   kind: 'eventually',
   sentence: 'The new value is in the KVS.',
-  source: 'so that no claim holds because nothing happened',
+  source: 'guards against the other claims holding vacuously',
 };
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { MISSED_BY_FLAG as UNHEARD };

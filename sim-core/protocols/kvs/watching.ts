@@ -1,14 +1,20 @@
 /**
- * What the module `kvs-watch` does on every rank (`kvs-watch.c`): it follows the roots of the
- * namespaces that are watched, and tells each watcher of them. A watcher is an instance of its own.
+ * Rules of the `kvs-watch` module on every rank (`kvs-watch.c`). It tracks the roots of watched
+ * namespaces and passes them to each watcher. Each watcher is a separate instance.
  */
 import type { Close, Open, PartCall } from '../../kernel/effects.ts';
-import { ERRNO, respond, rpc, senderOf, subscribe, type Response } from '../flux/index.ts';
-import type { Created, InNamespace, Removed, Setroot, Version } from './messages.ts';
-import { again, type Again } from './rules.ts';
-import { normalized } from './treeobj.ts';
+import { ERRNO, respond, rpc, getSender, subscribe, type Response } from '../flux/index.ts';
+import type {
+  NamespaceCreated,
+  InNamespace,
+  NamespaceRemoved,
+  Setroot,
+  Version,
+} from './messages.ts';
+import { saveInput, type SavedInput } from './rules.ts';
+import { normalizeKey } from './treeobj.ts';
 import {
-  watcherOf,
+  getWatcherName,
   type Cancel,
   type Disconnect,
   type WatcherEnded,
@@ -17,39 +23,39 @@ import {
 
 export type KvsWatch = {
   readonly namespaces: { readonly [name: string]: NamespaceMonitor };
-  /** Watchers so far. */
+  /** Number of watchers opened so far. */
   readonly opened: number;
-  /** RPCs so far. */
+  /** Number of RPCs so far. */
   readonly matchtag: number;
-  /** Where it is behind `kvs`: the roots that it has yet to hear of. */
-  readonly ahead?: readonly Again[];
+  /** Setroots not yet processed, if the module lags behind `kvs`. */
+  readonly ahead?: readonly SavedInput[];
 };
 
-/** A namespace that is watched (`struct ns_monitor`). */
+/** A watched namespace (`struct ns_monitor`). */
 type NamespaceMonitor = {
-  /** The matchtag with which it asked `kvs` for the root. */
+  /** Matchtag of the getroot request to `kvs`. */
   readonly getroot: number;
-  /** The version that this module has last heard of; null while it has heard of none. */
+  /** The latest version that this module knows, or null before the first. */
   readonly commit: Version | null;
-  readonly watchers: readonly Watching[];
+  readonly watchers: readonly WatcherEntry[];
 };
 
-type Watching = {
-  /** Which instance it is, and the client's name of it. */
+type WatcherEntry = {
+  /** Key of the instance. `name` identifies the client's request. */
   readonly key: string;
   readonly name: string;
-  /** Whether it would wait for the namespace, too. */
+  /** True if the watcher also waits for the namespace to be created. */
   readonly waits: boolean;
 };
 
-function monitorOf({ namespaces }: KvsWatch, namespace: string): NamespaceMonitor | undefined {
+function findMonitor({ namespaces }: KvsWatch, namespace: string): NamespaceMonitor | undefined {
   return Object.hasOwn(namespaces, namespace) ? namespaces[namespace] : undefined;
 }
 
 // kvs-watch.lookup
 
-/** 0, or what is wrong with the request. */
-function misuse({ msg, flags }: WatchLookup): number {
+/** Returns the error number for an invalid request, or 0. */
+function validateRequest({ msg, flags }: WatchLookup): number {
   const isStreaming = msg.flags?.includes('streaming') ?? false;
   const [watches, streams] = [flags.includes('WATCH'), flags.includes('STREAM')];
   if ((watches || streams) && !isStreaming) return ERRNO.EPROTO;
@@ -59,28 +65,31 @@ function misuse({ msg, flags }: WatchLookup): number {
   return isWrong ? ERRNO.EINVAL : 0;
 }
 
-export function isMisused(_watch: KvsWatch, request: WatchLookup): boolean {
-  return misuse(request) !== 0;
+export function isInvalid(_watch: KvsWatch, request: WatchLookup): boolean {
+  return validateRequest(request) !== 0;
 }
 
-export function refuse(_watch: KvsWatch, request: WatchLookup): PartCall {
-  return respond(request.msg, { errnum: misuse(request) });
+export function reject(_watch: KvsWatch, request: WatchLookup): PartCall {
+  return respond(request.msg, { errnum: validateRequest(request) });
 }
 
 export function openWatcher(watch: KvsWatch, { msg, key, flags, namespace }: WatchLookup): Open {
-  const payload = { msg, key: normalized(key), flags, namespace };
+  const payload = { msg, key: normalizeKey(key), flags, namespace };
   return { part: 'watcher', key: nextKey(watch), payload };
 }
 
-/** A client that has restarted numbers its requests from 1 again. */
+/**
+ * Returns the key of the next watcher instance. Keys come from a counter, because a restarted
+ * client may reuse its matchtags.
+ */
 function nextKey({ opened }: KvsWatch): string {
   return String(opened + 1);
 }
 
-/** What the watcher is to look at, if this is known; else it is found out. */
-export function begin(watch: KvsWatch, { namespace }: WatchLookup): PartCall[] {
-  const monitor = monitorOf(watch, namespace);
-  if (monitor?.commit) return [tell(nextKey(watch), monitor.commit, [])];
+/** Sends the current version to a new watcher, or requests it if it is not known yet. */
+export function startWatcher(watch: KvsWatch, { namespace }: WatchLookup): PartCall[] {
+  const monitor = findMonitor(watch, namespace);
+  if (monitor?.commit) return [sendVersion(nextKey(watch), monitor.commit, [])];
   if (monitor) return [];
   const getroot = { topic: 'kvs.getroot', payload: { namespace }, matchtag: watch.matchtag + 1 };
   return [rpc(getroot), subscribe(`kvs.namespace-${namespace}`)];
@@ -89,10 +98,10 @@ export function begin(watch: KvsWatch, { namespace }: WatchLookup): PartCall[] {
 export function addWatcher(watch: KvsWatch, request: WatchLookup): Partial<KvsWatch> {
   const { msg, flags, namespace } = request;
   const matchtag = watch.matchtag + 1;
-  const known = monitorOf(watch, namespace);
+  const known = findMonitor(watch, namespace);
   const monitor = known ?? { getroot: matchtag, commit: null, watchers: [] };
   const waits = flags.includes('WAITCREATE');
-  const watchers = [...monitor.watchers, { key: nextKey(watch), name: watcherOf(msg), waits }];
+  const watchers = [...monitor.watchers, { key: nextKey(watch), name: getWatcherName(msg), waits }];
   return {
     namespaces: { ...watch.namespaces, [namespace]: { ...monitor, watchers } },
     opened: watch.opened + 1,
@@ -100,7 +109,11 @@ export function addWatcher(watch: KvsWatch, request: WatchLookup): Partial<KvsWa
   };
 }
 
-function tell(key: string, { rootseq, rootref }: Version, keys: readonly string[]): PartCall {
+function sendVersion(
+  key: string,
+  { rootseq, rootref }: Version,
+  keys: readonly string[],
+): PartCall {
   return toWatcher(key, 'commit', { rootseq, rootref, keys });
 }
 
@@ -108,11 +121,11 @@ function toWatcher(key: string, type: string, payload: PartCall['payload'] = {})
   return { part: `watcher#${key}`, type, payload };
 }
 
-// What the module hears of the namespace.
+// Namespace updates.
 
 export function isFirstVersion(watch: KvsWatch, { payload }: Response): boolean {
   const { namespace } = payload as unknown as InNamespace;
-  return monitorOf(watch, namespace)?.commit === null;
+  return findMonitor(watch, namespace)?.commit === null;
 }
 
 export function isError(_watch: KvsWatch, { errnum }: Response): boolean {
@@ -120,134 +133,147 @@ export function isError(_watch: KvsWatch, { errnum }: Response): boolean {
 }
 
 /**
- * There is no such namespace so far, or that is unknown: some watchers wait for it, others do not.
+ * Returns the watchers to end because a getroot request failed. If the namespace does not exist
+ * yet, watchers with `WAITCREATE` keep waiting.
  */
-function refusedWatchers({ namespaces }: KvsWatch, { matchtag, errnum }: Response) {
+function findRejectedWatchers({ namespaces }: KvsWatch, { matchtag, errnum }: Response) {
   const monitor = Object.values(namespaces).find(({ getroot }) => getroot === matchtag);
   if (!monitor || monitor.commit) return [];
   return monitor.watchers.filter(({ waits }) => !waits || errnum !== ERRNO.EOPNOTSUPP);
 }
 
-export function passOnError(watch: KvsWatch, response: Response): PartCall[] {
-  return endAll(refusedWatchers(watch, response), response.errnum);
+export function forwardError(watch: KvsWatch, response: Response): PartCall[] {
+  return endAll(findRejectedWatchers(watch, response), response.errnum);
 }
 
-export function removeRefused(watch: KvsWatch, response: Response): Partial<KvsWatch> {
-  return without(watch, refusedWatchers(watch, response));
+export function removeRejected(watch: KvsWatch, response: Response): Partial<KvsWatch> {
+  return removeWatchers(watch, findRejectedWatchers(watch, response));
 }
 
-function endAll(watchers: readonly Watching[], errnum: number): PartCall[] {
+function endAll(watchers: readonly WatcherEntry[], errnum: number): PartCall[] {
   return watchers.map(({ key }) => toWatcher(key, 'end', { errnum }));
 }
 
-export function tellRoot(watch: KvsWatch, { payload }: Response): PartCall[] {
-  return tellAll(watch, payload as unknown as InNamespace & Version, []);
+export function broadcastRoot(watch: KvsWatch, { payload }: Response): PartCall[] {
+  return broadcastVersion(watch, payload as unknown as InNamespace & Version, []);
 }
 
-export function learnRoot(watch: KvsWatch, { payload }: Response): Partial<KvsWatch> {
-  return learn(watch, payload as unknown as InNamespace & Version);
+export function saveRoot(watch: KvsWatch, { payload }: Response): Partial<KvsWatch> {
+  return saveVersion(watch, payload as unknown as InNamespace & Version);
 }
 
-export function isNews(watch: KvsWatch, { namespace, rootseq }: Setroot | Created): boolean {
-  const monitor = monitorOf(watch, namespace);
+export function isNewVersion(
+  watch: KvsWatch,
+  { namespace, rootseq }: Setroot | NamespaceCreated,
+): boolean {
+  const monitor = findMonitor(watch, namespace);
   return monitor !== undefined && rootseq > (monitor.commit?.rootseq ?? -1);
 }
 
-export function tellSetroot(watch: KvsWatch, setroot: Setroot): PartCall[] {
-  return tellAll(watch, setroot, setroot.keys);
+export function broadcastSetroot(watch: KvsWatch, setroot: Setroot): PartCall[] {
+  return broadcastVersion(watch, setroot, setroot.keys);
 }
 
-// Where the module is behind.
+// Lagging behind `kvs`.
 
-export function fallBehind({ ahead = [] }: KvsWatch, setroot: Setroot): Partial<KvsWatch> {
-  return { ahead: [...ahead, again(setroot)] };
+export function queueSetroot({ ahead = [] }: KvsWatch, setroot: Setroot): Partial<KvsWatch> {
+  return { ahead: [...ahead, saveInput(setroot)] };
 }
 
-/** In the order in which they came. */
+/** Replays the queued setroots in arrival order. */
 export function catchUp({ ahead = [] }: KvsWatch): PartCall[] {
   return ahead.map(({ payload }) => ({ part: 'kvs-watch', type: 'setroot', payload }));
 }
 
-export function hasCaughtUp(): Partial<KvsWatch> {
+export function clearQueue(): Partial<KvsWatch> {
   return { ahead: [] };
 }
 
-export function tellCreated(watch: KvsWatch, created: Created): PartCall[] {
-  return tellAll(watch, created, []);
+export function broadcastCreated(watch: KvsWatch, created: NamespaceCreated): PartCall[] {
+  return broadcastVersion(watch, created, []);
 }
 
-export function noteVersion(watch: KvsWatch, event: Setroot | Created): Partial<KvsWatch> {
-  return learn(watch, event);
+export function noteVersion(watch: KvsWatch, event: Setroot | NamespaceCreated): Partial<KvsWatch> {
+  return saveVersion(watch, event);
 }
 
-function tellAll(
+function broadcastVersion(
   watch: KvsWatch,
   { namespace, ...version }: InNamespace & Version,
   keys: readonly string[],
 ): PartCall[] {
-  return watchersIn(watch, namespace).map(({ key }) => tell(key, version, keys));
+  return getWatchers(watch, namespace).map(({ key }) => sendVersion(key, version, keys));
 }
 
-function watchersIn(watch: KvsWatch, namespace: string): readonly Watching[] {
-  return monitorOf(watch, namespace)?.watchers ?? [];
+function getWatchers(watch: KvsWatch, namespace: string): readonly WatcherEntry[] {
+  return findMonitor(watch, namespace)?.watchers ?? [];
 }
 
-function learn(
+function saveVersion(
   watch: KvsWatch,
   { namespace, rootseq, rootref }: InNamespace & Version,
 ): Partial<KvsWatch> {
-  const monitor = monitorOf(watch, namespace);
+  const monitor = findMonitor(watch, namespace);
   if (!monitor) return {};
   const commit = { rootseq, rootref };
   return { namespaces: { ...watch.namespaces, [namespace]: { ...monitor, commit } } };
 }
 
-export function tellRemoved(watch: KvsWatch, { namespace }: Removed): PartCall[] {
-  return endAll(watchersIn(watch, namespace), ERRNO.EOPNOTSUPP);
+export function broadcastRemoved(watch: KvsWatch, { namespace }: NamespaceRemoved): PartCall[] {
+  return endAll(getWatchers(watch, namespace), ERRNO.EOPNOTSUPP);
 }
 
-/** If there is one of that name again, its versions begin anew, and so do its watchers. */
-export function forgetAll(watch: KvsWatch, { namespace }: Removed): Partial<KvsWatch> {
-  return without(watch, watchersIn(watch, namespace));
+/** A recreated namespace starts with new versions and new watchers. */
+export function removeNamespace(
+  watch: KvsWatch,
+  { namespace }: NamespaceRemoved,
+): Partial<KvsWatch> {
+  return removeWatchers(watch, getWatchers(watch, namespace));
 }
 
-// kvs-watch.cancel, and a client that is gone.
+// kvs-watch.cancel and client disconnects.
 
 export function cancel(watch: KvsWatch, { msg, matchtag }: Cancel): PartCall[] {
-  const cancelled = watcherOf({ ...msg, matchtag });
-  const found = everyWatcher(watch).filter(({ name }) => name === cancelled);
+  const cancelled = getWatcherName({ ...msg, matchtag });
+  const found = listWatchers(watch).filter(({ name }) => name === cancelled);
   return endAll(found, ERRNO.ENODATA);
 }
 
 export function mute(watch: KvsWatch, { msg }: Disconnect): PartCall[] {
-  const client = senderOf(msg);
-  return everyWatcher(watch)
+  const client = getSender(msg);
+  return listWatchers(watch)
     .filter(({ name }) => name.slice(0, name.lastIndexOf('.')) === client)
     .map(({ key }) => toWatcher(key, 'mute'));
 }
 
-function everyWatcher({ namespaces }: KvsWatch): readonly Watching[] {
+function listWatchers({ namespaces }: KvsWatch): readonly WatcherEntry[] {
   return Object.values(namespaces).flatMap(({ watchers }) => watchers);
 }
 
-// A watcher that has nothing more to say.
+// Finished watchers.
 
 export function closeWatcher(_watch: KvsWatch, { watcher }: WatcherEnded): Close {
   return { part: 'watcher', key: watcher };
 }
 
 export function removeWatcher(watch: KvsWatch, { watcher }: WatcherEnded): Partial<KvsWatch> {
-  return without(
+  return removeWatchers(
     watch,
-    everyWatcher(watch).filter(({ key }) => key === watcher),
+    listWatchers(watch).filter(({ key }) => key === watcher),
   );
 }
 
-/** A namespace without watchers is forgotten, and asked for anew by the next one. */
-function without({ namespaces }: KvsWatch, gone: readonly Watching[]): Partial<KvsWatch> {
-  const left = Object.entries(namespaces).flatMap(([name, monitor]) => {
-    const watchers = monitor.watchers.filter((one) => !gone.includes(one));
+/**
+ * Removes watchers. A namespace without watchers is dropped, and the next watcher requests it
+ * again.
+ */
+function removeWatchers(
+  { namespaces }: KvsWatch,
+  removed: readonly WatcherEntry[],
+): Partial<KvsWatch> {
+  const remaining = Object.entries(namespaces).flatMap(([name, monitor]) => {
+    const watchers = monitor.watchers.filter((watcher) => !removed.includes(watcher));
     return watchers.length === 0 ? [] : [[name, { ...monitor, watchers }] as const];
   });
-  return { namespaces: Object.fromEntries(left) };
+  return { namespaces: Object.fromEntries(remaining) };
 }

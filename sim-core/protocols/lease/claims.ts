@@ -1,11 +1,11 @@
-/** Claims about leases: what holders and the storage state. */
+/** Lease claims. They read the facts that the lock holders and the storage report. */
 import { holds, violated, type Claim } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
-import { byKey, type Keepable } from '../../checkers/kept.ts';
-import { atEach } from '../../checkers/look.ts';
+import { projectMap, type MonitorState } from '../../checkers/monitor-state.ts';
+import { statelessObserver } from '../../checkers/observer.ts';
 import { lostUpdate } from '../../checkers/lost-update.ts';
 import { eventually } from '../../checkers/progress/eventually.ts';
-import { inOrder, stated } from '../../checkers/stated.ts';
+import { toWitness, readFact } from '../../checkers/stated.ts';
 import { leftWaiting } from '../../checkers/waiting/left-waiting.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
@@ -16,7 +16,10 @@ import {
   UPDATE_LOST,
 } from './claim-words.ts';
 
-/** What a dead process had stays taken: Redis does not know of its death. */
+/**
+ * Violated if a process waits for a crashed owner's lock. The owner keeps the lock, because Redis
+ * does not know about the crash.
+ */
 export function deadOwnerBlocks(): Claim {
   return leftWaiting(DEAD_OWNER_BLOCKS, { onCrash: 'kept' });
 }
@@ -26,65 +29,74 @@ export function updateLost(): Claim {
 }
 
 /**
- * When each process got the lock: when Redis gave it. It may learn of that later than the next
- * owner, if it stood still or its answer was late.
+ * Tracks when Redis granted the lock to each process. A process that was paused, or whose reply was
+ * delayed, may learn of its grant only after the next owner has learned of its own.
  */
 class Grants {
-  private readonly given = new Map<string, TraceEvent>();
-  private readonly got = new Map<string, TraceEvent>();
+  private readonly granted = new Map<string, TraceEvent>();
+  private readonly acquired = new Map<string, TraceEvent>();
 
   see(event: TraceEvent): void {
-    const written = stated(event, 'committed');
+    const written = readFact(event, 'committed');
     if (written?.store === 'Redis' && typeof written.value === 'string') {
-      this.given.set(written.value, event);
+      this.granted.set(written.value, event);
     }
-    if (stated(event, 'holds')) this.got.set(event.node, this.given.get(event.node) ?? event);
+    if (readFact(event, 'holds'))
+      this.acquired.set(event.node, this.granted.get(event.node) ?? event);
   }
 
-  /** Only in which order grants came: among each other, and beside those at these events. */
-  keptWith(events: readonly number[]): Keepable {
-    const grants = [...this.given.values(), ...this.got.values()].map(({ index }) => index);
-    const all = inOrder([-1, ...grants, ...events]);
-    const placeOf = ({ index }: TraceEvent) => all.indexOf(index);
+  /**
+   * Returns the monitor state: the relative order of the grants and the given events, without their
+   * indexes.
+   */
+  getOrder(events: readonly number[]): MonitorState {
+    const grants = [...this.granted.values(), ...this.acquired.values()].map(({ index }) => index);
+    const sortedIndexes = toWitness([-1, ...grants, ...events]);
+    const getRank = ({ index }: TraceEvent) => sortedIndexes.indexOf(index);
     return [
-      byKey(this.given, placeOf),
-      byKey(this.got, placeOf),
-      events.map((index) => all.indexOf(index)),
+      projectMap(this.granted, getRank),
+      projectMap(this.acquired, getRank),
+      events.map((index) => sortedIndexes.indexOf(index)),
     ];
   }
 
   of(process: string): TraceEvent | undefined {
-    return this.got.get(process);
+    return this.acquired.get(process);
   }
 }
 
-/** The process whose request a write was. */
-function writerOf({ request }: TraceEvent): string {
+/** Returns the process that requested a write. */
+function getWriter({ request }: TraceEvent): string {
   return request.slice(0, request.lastIndexOf('#'));
 }
 
 export function olderTokenAfterNewer(): Claim {
-  return firstBreach(OLDER_TOKEN_AFTER_NEWER, 'The latest owner of the lock wrote', () => {
+  return firstBreach(OLDER_TOKEN_AFTER_NEWER, 'The latest lock owner wrote', () => {
     const grants = new Grants();
     let newest: {
       readonly writer: string;
       readonly write: TraceEvent;
-      readonly got: number;
+      readonly acquired: number;
     } | null = null;
     return {
-      looksAt: ['committed', 'holds'],
-      kept: () => grants.keptWith(newest ? [newest.got] : []),
+      eventKinds: ['committed', 'holds'],
+      state: () => grants.getOrder(newest ? [newest.acquired] : []),
       see(event) {
         grants.see(event);
-        if (!stated(event, 'committed')) return null;
-        const writer = writerOf(event);
-        const own = grants.of(writer);
-        if (!own) return null;
-        if (newest && own.index < newest.got) {
+        if (!readFact(event, 'committed')) return null;
+        const writer = getWriter(event);
+        const grant = grants.of(writer);
+        if (!grant) return null;
+        if (newest && grant.index < newest.acquired) {
           const sentence = `${writer} wrote after ${newest.writer}, which got the lock later.`;
-          return violated(sentence, [own.index, newest.got, newest.write.index, event.index]);
+          return violated(sentence, [
+            grant.index,
+            newest.acquired,
+            newest.write.index,
+            event.index,
+          ]);
         }
-        newest = { writer, write: event, got: own.index };
+        newest = { writer, write: event, acquired: grant.index };
         return 'fine';
       },
     };
@@ -92,33 +104,38 @@ export function olderTokenAfterNewer(): Claim {
 }
 
 export function tokenGrows(): Claim {
-  return firstBreach(TOKEN_GROWS, 'An owner had a higher number than the one before', () => {
+  return firstBreach(TOKEN_GROWS, 'An owner had a higher token than its predecessor', () => {
     const grants = new Grants();
-    const numbers: { readonly who: string; readonly got: number; readonly number: number }[] = [];
+    const tokens: { readonly who: string; readonly acquired: number; readonly number: number }[] =
+      [];
     return {
-      looksAt: ['committed', 'holds', 'believes'],
-      kept: () => [
-        grants.keptWith(numbers.map(({ got }) => got)),
-        numbers.map(({ number }) => number),
+      eventKinds: ['committed', 'holds', 'believes'],
+      state: () => [
+        grants.getOrder(tokens.map(({ acquired }) => acquired)),
+        tokens.map(({ number }) => number),
       ],
       see(event) {
         grants.see(event);
-        const believes = stated(event, 'believes');
+        const believes = readFact(event, 'believes');
         if (believes?.about !== 'number') return null;
-        const mine = { who: event.node, got: grants.of(event.node)?.index ?? -1 };
+        const current = { who: event.node, acquired: grants.of(event.node)?.index ?? -1 };
         const number = Number(believes.value);
-        const wrong = numbers.find((one) => {
-          return one.number === number || one.got > mine.got === one.number < number;
+        const conflict = tokens.find((token) => {
+          return (
+            token.number === number || token.acquired > current.acquired === token.number < number
+          );
         });
-        numbers.push({ ...mine, number });
-        if (!wrong) return numbers.length > 1 ? 'fine' : null;
+        tokens.push({ ...current, number });
+        if (!conflict) return tokens.length > 1 ? 'fine' : null;
         const [earlier, later] =
-          wrong.got < mine.got ? [wrong.who, mine.who] : [mine.who, wrong.who];
-        const which = wrong.number === number ? 'same' : 'lower';
-        const sentence = `${later} got the lock after ${earlier}, and has the ${which} number.`;
+          conflict.acquired < current.acquired
+            ? [conflict.who, current.who]
+            : [current.who, conflict.who];
+        const which = conflict.number === number ? 'same' : 'lower';
+        const sentence = `${later} got the lock after ${earlier}, but has the ${which} token.`;
         return violated(
           sentence,
-          [mine.got, wrong.got, event.index].toSorted((a, b) => a - b),
+          [current.acquired, conflict.acquired, event.index].toSorted((a, b) => a - b),
         );
       },
     };
@@ -126,10 +143,10 @@ export function tokenGrows(): Claim {
 }
 
 export function anUpdateIsWritten(): Claim {
-  const shown = atEach(['committed'], (event) => {
-    // The lock in Redis is a key that is written, too.
-    if (stated(event, 'committed')?.store !== 'storage') return null;
-    return holds(`${writerOf(event)}’s update was written.`, 1, [event.index]);
+  const observer = statelessObserver(['committed'], (event) => {
+    // Ignore writes to the lock key in Redis.
+    if (readFact(event, 'committed')?.store !== 'storage') return null;
+    return holds(`${getWriter(event)}’s update was written.`, 1, [event.index]);
   });
-  return eventually(AN_UPDATE_IS_WRITTEN, shown, 'No update was written.');
+  return eventually(AN_UPDATE_IS_WRITTEN, observer, 'No update was written.');
 }

@@ -1,46 +1,58 @@
 /**
- * A lock for processes that share no memory: a key in Redis that lasts for a while, and a resource
- * that may look whose turn it is. FlowKit has none of it; its decision record only says that “Redis
- * will mediate”.
+ * Leases: locks for processes that share no memory. A lease is an expiring Redis key, and the
+ * storage that it guards may check fencing tokens. FlowKit, the query server that the lessons cite,
+ * has neither. Its decision record says only that “Redis will mediate”.
  */
 import { assert } from '../../base/assert.ts';
 import type { NodeId } from '../../base/names.ts';
 import { defineNode, definePart, type NodeSpec } from '../../kernel/part.ts';
 import { redisClient } from '../redis/index.ts';
-import { holder, type Holding, type HoldingPace } from './programs/holder.ts';
-import { storageClientChart } from './storage-client.machine.ts';
-import { storageChart, type Checks } from './storage.machine.ts';
+import { holder, type HolderConfig, type HolderTimings } from './programs/holder.ts';
+import { storageClientMachine } from './storage-client.machine.ts';
+import { storageMachine, type TokenChecks } from './storage.machine.ts';
 
-export type { Holding, HoldingPace } from './programs/holder.ts';
-export type { Checks } from './storage.machine.ts';
+export type { HolderConfig, HolderTimings } from './programs/holder.ts';
+export type { TokenChecks } from './storage.machine.ts';
 
-export interface HolderOptions extends Holding {
+export interface HolderOptions extends HolderConfig {
   readonly redis: NodeId;
   readonly storage: NodeId;
 }
 
-/** A process that takes the lock, and changes the file. */
+/** A process that acquires the lock and updates the file. */
 export function leaseHolder(
   name: NodeId,
   { redis, storage, ...holding }: HolderOptions,
-  pace: HoldingPace,
+  timings: HolderTimings,
 ): NodeSpec {
   const { lease } = holding;
-  assert(lease === null || lease > 0, `the lock of ${name} lasts for a while`);
-  const machine = storageClientChart;
+  assert(lease === null || lease > 0, `the lease of ${name} has a positive duration`);
+  const machine = storageClientMachine;
   return defineNode(name, 'clients', [
-    holder(name, holding, pace),
+    holder(name, holding, timings),
     redisClient(redis),
     definePart({ name: 'storage', machine, timers: {}, durable: [], options: { storage } }),
   ]);
 }
 
-/** @param checks what it looks at the lock's number for */
-export function storageServer(name: NodeId, checks: Checks): NodeSpec {
+/** @param checks the operations for which the storage checks the fencing token */
+export function storageServer(name: NodeId, checks: TokenChecks): NodeSpec {
   return defineNode(name, 'storage', [
     definePart({
-      ...{ name: 'storage', machine: storageChart, timers: {}, durable: [] },
+      name: 'storage',
+      machine: storageMachine,
+      timers: {},
+      durable: [],
       options: { checks },
     }),
   ]);
 }
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { type TokenChecks as Checks } from './storage.machine.ts';
+
+/** @deprecated Former names, kept for third-party code. @public */
+export {
+  type HolderConfig as Holding,
+  type HolderTimings as HoldingPace,
+} from './programs/holder.ts';

@@ -1,7 +1,7 @@
-/** What a process uses to reach the storage: it sends a request, and hands the answer on. */
+/** Storage client. Sends a process's request and passes the reply back to its program. */
 import type { Json } from '../../base/json.ts';
 import { address, type NodeId } from '../../base/names.ts';
-import { call, chartOf, send } from '../../kernel/chart.ts';
+import { call, defineMachine, send } from '../../kernel/machine.ts';
 import type { Outgoing, PartCall } from '../../kernel/effects.ts';
 
 interface AskCall {
@@ -21,9 +21,9 @@ interface Reply {
 
 type Client = { readonly storage: NodeId };
 
-const { createMachine } = chartOf<Client, AskCall | Reply>()();
+const { createMachine } = defineMachine<Client, AskCall | Reply>()();
 
-export const storageClientChart = createMachine({
+export const storageClientMachine = createMachine({
   id: 'storage client',
   context: ({ input: { opened } }) => opened as Client,
   on: { ask: { actions: send(request) }, reply: { actions: call(result) } },
@@ -41,7 +41,7 @@ function result(_client: Client, { value = null, version = 0, error = '' }: Repl
   return { part: 'program', type: 'result', payload: { value, version, error } };
 }
 
-/** @param about the operation that it is part of */
+/** @param about the id of the operation that the read belongs to */
 export function readFile(number: number, about: string): PartCall {
   return { part: 'storage', type: 'ask', payload: { what: 'read', number, about } };
 }

@@ -1,14 +1,14 @@
-/** How a thread calls a lock of its process. */
+/** Lock calls, made by a thread to a lock in the same process. */
 import type { PartCall } from '../../kernel/effects.ts';
 import type { AcquireCall, ReleaseCall } from './messages.ts';
 
-/** Answered with a `result`; until then the thread does nothing else. */
+/** Blocks the thread until the lock returns a `result`. */
 export function acquire(
   name: string,
   type: AcquireCall['type'] = 'acquire',
-  how: Pick<AcquireCall, 'blocking' | 'timeout'> = {},
+  options: Pick<AcquireCall, 'blocking' | 'timeout'> = {},
 ): PartCall {
-  return { part: name, type, payload: { ...how } };
+  return { part: name, type, payload: { ...options } };
 }
 
 export function release(name: string, type: ReleaseCall['type'] = 'release'): PartCall {

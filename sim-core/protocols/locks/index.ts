@@ -1,22 +1,22 @@
 /**
- * Locks inside a process: Python's `Lock` and `RLock`, the class `RWLock`, and three locks that
- * mend what is wrong with it. The threads of one node share them.
+ * In-process locks: Python's `Lock` and `RLock`, the class `RWLock`, and three locks that fix its
+ * problems. The threads of one node share them.
  */
 import type { Range } from '../../base/integers.ts';
 import type { Json } from '../../base/json.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from '../../kernel/part.ts';
 import type { Lock, LockRules } from './lock.ts';
-import { lockChart } from './lock.machine.ts';
-import { memoryChart } from './memory.machine.ts';
+import { createLockMachine } from './lock.machine.ts';
+import { createMemoryMachine } from './memory.machine.ts';
 import { LOCK, RLOCK } from './python.ts';
 import { FAIR, ONE_UPGRADER, READERS_FIRST, REENTRANT_READS, RWLOCK } from './rwlock.ts';
 
 export { acquire, release } from './calls.ts';
-export type { Result } from './messages.ts';
-export { both, type Both } from './programs/both.ts';
-export { nested } from './programs/nested.ts';
+export type { LockResult } from './messages.ts';
+export { transferThread, type TransferConfig } from './programs/transfer.ts';
+export { nestedThread } from './programs/nested.ts';
 export { reader, writer } from './programs/readers.ts';
-export { upgrade, type Upgrading } from './programs/upgrade.ts';
+export { upgradeThread, type UpgradeConfig } from './programs/upgrade.ts';
 
 const KINDS = {
   Lock: LOCK,
@@ -30,35 +30,47 @@ const KINDS = {
 
 export type LockKind = keyof typeof KINDS;
 
-/** Until a thread that was notified runs, in microseconds. */
-const WAKES: Range = { low: 5, high: 50 };
+/** Delay until a notified thread runs, in microseconds. */
+const WAKE_DELAY: Range = { low: 5, high: 50 };
 
-/** A lock as a part of a node: what it is called, and of which kind it is. */
+/** Creates a lock of the given kind as a part of a node. */
 export function lock(name: string, kind: LockKind): Part {
-  // Each kind has fields of its own, and no other code looks into them.
+  // The cast is safe: each kind of lock has its own fields, and only its own rules read them.
   const rules = KINDS[kind] as unknown as LockRules;
   return definePart({
     name,
-    machine: lockChart(rules, name),
-    timers: { wakes: WAKES, timeout: (context) => patienceIn(context as unknown as Lock) },
+    machine: createLockMachine(rules, name),
+    timers: { wakes: WAKE_DELAY, timeout: (context) => getTimeout(context as unknown as Lock) },
     durable: [],
     thread: name,
   });
 }
 
-/** Of the thread that has just begun to wait. */
-function patienceIn({ waiting }: Lock): Range {
+/** Returns the timeout of the thread that has just started to wait. */
+function getTimeout({ waiting }: Lock): Range {
   const timeout = waiting.at(-1)?.timeout ?? 0;
   return { low: timeout, high: timeout };
 }
 
-/** What threads share, place by place, and what it holds at first. */
-export function memory(name: string, first: Readonly<Record<string, Json>>): Part {
-  const machine = memoryChart(first);
+/** Creates shared memory with the given initial value for each location. */
+export function memory(name: string, initial: Readonly<Record<string, Json>>): Part {
+  const machine = createMemoryMachine(initial);
   return definePart({ name, machine, timers: {}, durable: [], thread: name });
 }
 
-/** A process, with its threads and what they share. */
+/** Creates a process from its threads and the parts that they share. */
 export function process(name: string, parts: readonly Part[]): NodeSpec {
   return defineNode(name, 'processes', parts);
 }
+
+/** @deprecated Former names, kept for third-party code. @public */
+export { type TransferConfig as Both, transferThread as both } from './programs/transfer.ts';
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { type LockResult as Result } from './messages.ts';
+
+/** @deprecated Former names, kept for third-party code. @public */
+export { type UpgradeConfig as Upgrading, upgradeThread as upgrade } from './programs/upgrade.ts';
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { nestedThread as nested } from './programs/nested.ts';

@@ -1,16 +1,16 @@
 /**
- * What the threads of a process have in common: a file, a counter. Each place is read or written at
- * once; several places take several calls, and anything may happen in between.
+ * Shared memory of a process, such as a file or a counter. Access to one location is atomic.
+ * Accessing several locations takes several calls, which other threads can interleave with.
  */
 import type { Json } from '../../base/json.ts';
-import { call, chartOf, update, when } from '../../kernel/chart.ts';
+import { call, defineMachine, update, when } from '../../kernel/machine.ts';
 import type { PartCall } from '../../kernel/effects.ts';
 
 type Memory = {
-  readonly places: { readonly [place: string]: Held };
+  readonly places: { readonly [place: string]: Cell };
 };
 
-type Held = { readonly value: Json; readonly version: number };
+type Cell = { readonly value: Json; readonly version: number };
 
 interface ReadCall {
   readonly type: 'read';
@@ -23,26 +23,26 @@ interface WriteCall extends Omit<ReadCall, 'type'> {
   readonly value: Json;
 }
 
-/** What a place holds, after the call. */
-export interface Loaded {
+/** Contents of a location after the call. */
+export interface MemoryResult {
   readonly type: 'result';
   readonly value: Json;
   readonly version: number;
 }
 
-const { createMachine } = chartOf<Memory, ReadCall | WriteCall>()();
+const { createMachine } = defineMachine<Memory, ReadCall | WriteCall>()();
 
-export function memoryChart(first: Readonly<Record<string, Json>>) {
+export function createMemoryMachine(initial: Readonly<Record<string, Json>>) {
   const places = Object.fromEntries(
-    Object.entries(first).map(([place, value]) => [place, { value, version: 1 }]),
+    Object.entries(initial).map(([place, value]) => [place, { value, version: 1 }]),
   );
   return createMachine({
     id: 'memory',
     context: { places },
     initial: 'whole',
     on: {
-      read: { actions: call(tell) },
-      write: { actions: [update(write), call(tell)] },
+      read: { actions: call(returnValue) },
+      write: { actions: [update(write), call(returnValue)] },
     },
     states: {
       whole: { always: { guard: when(isMixed), target: 'mixed' } },
@@ -51,7 +51,10 @@ export function memoryChart(first: Readonly<Record<string, Json>>) {
   });
 }
 
-/** Where a writer writes the same everywhere, one who reads now sees that it has not finished. */
+/**
+ * True if the locations hold different values. A writer writes the same value to every location, so
+ * a difference means that a write is incomplete.
+ */
 function isMixed({ places }: Memory): boolean {
   return new Set(Object.values(places).map(({ value }) => value)).size > 1;
 }
@@ -65,7 +68,7 @@ function write({ places }: Memory, { place, value }: WriteCall): Partial<Memory>
   return { places: { ...places, [place]: { value, version } } };
 }
 
-function tell({ places }: Memory, { from, place }: ReadCall | WriteCall): PartCall {
+function returnValue({ places }: Memory, { from, place }: ReadCall | WriteCall): PartCall {
   const { value, version } = places[place] ?? { value: null, version: 0 };
   return { part: from, type: 'result', payload: { value, version } };
 }

@@ -1,27 +1,27 @@
 /**
- * `threading.Lock` and `threading.RLock` of CPython. Which of several waiters is next is not
- * promised; here it is the one that has waited longest, unless another thread is faster.
+ * CPython's `threading.Lock` and `threading.RLock`. Python does not specify which waiter is next.
+ * Here it is the longest waiter, unless another thread takes the lock first.
  */
 import type { LockRules } from './lock.ts';
 
-/** It has no owner: every thread may release it, and one that takes it twice waits for itself. */
+/** Has no owner. Any thread may release it, and a thread that acquires it twice deadlocks. */
 export const LOCK: LockRules<{ readonly locked: boolean }> = {
   free: { locked: false },
-  mayGoOn: ({ fields }) => !fields.locked,
+  canAcquire: ({ fields }) => !fields.locked,
   acquire: () => ({ locked: true }),
-  refuses: ({ locked }) => (locked ? '' : 'RuntimeError: release unlocked lock'),
+  releaseError: ({ locked }) => (locked ? '' : 'RuntimeError: release unlocked lock'),
   release: () => ({ locked: false }),
-  notified: ({ waiting }) => waiting.slice(0, 1),
+  selectWaiters: ({ waiting }) => waiting.slice(0, 1),
 };
 
-/** It knows its owner, and is free when that has released it as often as it acquired it. */
+/** Tracks its owner, and is free once the owner has released it as many times as it acquired it. */
 export const RLOCK: LockRules<{ readonly owner: string | null; readonly count: number }> = {
   free: { owner: null, count: 0 },
-  mayGoOn: ({ fields: { owner } }, { thread }) => owner === null || owner === thread,
+  canAcquire: ({ fields: { owner } }, { thread }) => owner === null || owner === thread,
   acquire: ({ count }, { thread }) => ({ owner: thread, count: count + 1 }),
-  refuses: ({ owner }, thread) =>
+  releaseError: ({ owner }, thread) =>
     owner === thread ? '' : 'RuntimeError: cannot release un-acquired lock',
   release: ({ owner, count }) =>
     count > 1 ? { owner, count: count - 1 } : { owner: null, count: 0 },
-  notified: ({ fields, waiting }) => (fields.owner === null ? waiting.slice(0, 1) : []),
+  selectWaiters: ({ fields, waiting }) => (fields.owner === null ? waiting.slice(0, 1) : []),
 };

@@ -1,46 +1,49 @@
 /**
- * RWLock: many readers or one writer. `rwlock` is the number of readers, or −1 for a writer; it
- * does not know who they are. A writer that waits keeps new readers out.
+ * RWLock: many readers or one writer. `rwlock` is the number of readers, or −1 for a writer. The
+ * lock does not track which threads hold it. A waiting writer blocks new readers.
  *
- * The class was published in 2004 on majid.info, and is in many projects today. The other locks of
- * this file differ from it in who goes first.
+ * The class was published in 2004 on majid.info and appears in many projects. The other locks in
+ * this file differ from it only in priority.
  */
-import { holderOf, type Asked, type Lock, type LockRules, type Waiter } from './lock.ts';
-import { modeOf } from './messages.ts';
+import { findHolder, type LockRequest, type Lock, type LockRules, type Waiter } from './lock.ts';
+import { getMode } from './messages.ts';
 
 export type RWLock = { readonly rwlock: number; readonly writers_waiting: number };
 
 export const RWLOCK: LockRules<RWLock> = {
   free: { rwlock: 0, writers_waiting: 0 },
-  mayGoOn: ({ fields: { rwlock, writers_waiting } }, asked) =>
-    isRead(asked) ? rwlock >= 0 && writers_waiting === 0 : rwlock - givenUp(asked) === 0,
-  acquire: ({ rwlock, writers_waiting }, asked) => {
-    return { rwlock: isRead(asked) ? rwlock + 1 : -1, writers_waiting };
+  canAcquire: ({ fields: { rwlock, writers_waiting } }, request) =>
+    isRead(request)
+      ? rwlock >= 0 && writers_waiting === 0
+      : rwlock - countReleasedReads(request) === 0,
+  acquire: ({ rwlock, writers_waiting }, request) => {
+    return { rwlock: isRead(request) ? rwlock + 1 : -1, writers_waiting };
   },
-  // `promote` gives its read lock up first, and then waits like any writer.
-  wait: ({ rwlock, writers_waiting }, asked) =>
-    isRead(asked)
+  // `promote` releases its read lock first and then waits like any writer.
+  wait: ({ rwlock, writers_waiting }, request) =>
+    isRead(request)
       ? { rwlock, writers_waiting }
-      : { rwlock: rwlock - givenUp(asked), writers_waiting: writers_waiting + 1 },
-  wake: ({ rwlock, writers_waiting }, asked) => {
-    return { rwlock, writers_waiting: isRead(asked) ? writers_waiting : writers_waiting - 1 };
+      : { rwlock: rwlock - countReleasedReads(request), writers_waiting: writers_waiting + 1 },
+  wake: ({ rwlock, writers_waiting }, request) => {
+    return { rwlock, writers_waiting: isRead(request) ? writers_waiting : writers_waiting - 1 };
   },
   release: ({ rwlock, writers_waiting }) => {
     return { rwlock: rwlock < 0 ? 0 : rwlock - 1, writers_waiting };
   },
   demote: ({ writers_waiting }) => ({ rwlock: 1, writers_waiting }),
-  notified: ({ fields: { rwlock, writers_waiting }, waiting }) => {
+  selectWaiters: ({ fields: { rwlock, writers_waiting }, waiting }) => {
     if (writers_waiting === 0) return waiting;
     return rwlock === 0 ? waiting.filter(isWriter).slice(0, 1) : [];
   },
   yields: { shared: 'writers' },
 };
 
-/** A writer waits until there is no reader: the first of the two problems of Courtois et al. */
+/** A writer waits until there are no readers. This is problem 1 of Courtois et al. */
 export const READERS_FIRST: LockRules<RWLock> = {
   ...RWLOCK,
-  mayGoOn: (lock, asked) => (isRead(asked) ? lock.fields.rwlock >= 0 : RWLOCK.mayGoOn(lock, asked)),
-  notified: ({ fields: { rwlock }, waiting }) => {
+  canAcquire: (lock, request) =>
+    isRead(request) ? lock.fields.rwlock >= 0 : RWLOCK.canAcquire(lock, request),
+  selectWaiters: ({ fields: { rwlock }, waiting }) => {
     const readers = waiting.filter(isRead);
     if (readers.length > 0) return readers;
     return rwlock === 0 ? waiting.slice(0, 1) : [];
@@ -48,11 +51,12 @@ export const READERS_FIRST: LockRules<RWLock> = {
   yields: {},
 };
 
-/** One queue for all: those at its head who can share the lock enter together. */
+/** One FIFO queue. Consecutive readers at its head enter together. */
 export const FAIR: LockRules<RWLock> = {
   ...RWLOCK,
-  mayGoOn: (lock, asked) => isNext(lock, asked) && RWLOCK.mayGoOn(alone(lock), asked),
-  notified: (lock) => {
+  canAcquire: (lock, request) =>
+    isNext(lock, request) && RWLOCK.canAcquire(withoutWaitingWriters(lock), request),
+  selectWaiters: (lock) => {
     const { fields, waiting } = lock;
     const writer = waiting.findIndex(isWriter);
     if (writer === 0) return fields.rwlock === 0 ? waiting.slice(0, 1) : [];
@@ -61,63 +65,68 @@ export const FAIR: LockRules<RWLock> = {
   yields: { shared: 'earlier requests', exclusive: 'earlier requests' },
 };
 
-/** Reads may be nested: a thread that reads already passes a writer that waits. */
+/** Allows nested reads: a thread that is already reading overtakes a waiting writer. */
 export const REENTRANT_READS: LockRules<RWLock> = {
   ...RWLOCK,
-  mayGoOn: (lock, asked) =>
-    (isRead(asked) && holderOf(lock, asked.thread)?.mode === 'shared') ||
-    RWLOCK.mayGoOn(lock, asked),
+  canAcquire: (lock, request) =>
+    (isRead(request) && findHolder(lock, request.thread)?.mode === 'shared') ||
+    RWLOCK.canAcquire(lock, request),
 };
 
 /**
- * One reader at a time may wait to be promoted. It keeps its read lock and goes before all writers,
- * so that what it has read still stands when it writes. A second one is refused.
+ * Allows one pending promotion and rejects a second. The reader keeps its read lock and goes ahead
+ * of all writers, so the value that it read is still current when it writes.
  */
 export const ONE_UPGRADER: LockRules<RWLock> = {
   ...RWLOCK,
-  mayGoOn: (lock, asked) => {
-    if (isPromoted(asked)) return lock.fields.rwlock === 1;
-    return !lock.waiting.some(isPromoted) && RWLOCK.mayGoOn(lock, asked);
+  canAcquire: (lock, request) => {
+    if (isPromotion(request)) return lock.fields.rwlock === 1;
+    return !lock.waiting.some(isPromotion) && RWLOCK.canAcquire(lock, request);
   },
-  wait: (fields, asked) => (isPromoted(asked) ? fields : changed(RWLOCK.wait, fields, asked)),
-  wake: (fields, asked) => (isPromoted(asked) ? fields : changed(RWLOCK.wake, fields, asked)),
-  notified: (lock) => {
-    const upgraders = lock.waiting.filter(isPromoted);
-    if (upgraders.length === 0) return RWLOCK.notified(lock);
+  wait: (fields, request) =>
+    isPromotion(request) ? fields : applyRule(RWLOCK.wait, fields, request),
+  wake: (fields, request) =>
+    isPromotion(request) ? fields : applyRule(RWLOCK.wake, fields, request),
+  selectWaiters: (lock) => {
+    const upgraders = lock.waiting.filter(isPromotion);
+    if (upgraders.length === 0) return RWLOCK.selectWaiters(lock);
     return lock.fields.rwlock === 1 ? upgraders : [];
   },
   promotesOne: true,
 };
 
-function changed(rule: LockRules<RWLock>['wait'], fields: RWLock, asked: Asked): RWLock {
-  return rule ? rule(fields, asked) : fields;
+function applyRule(rule: LockRules<RWLock>['wait'], fields: RWLock, request: LockRequest): RWLock {
+  return rule ? rule(fields, request) : fields;
 }
 
-function isPromoted({ call }: Asked): boolean {
+function isPromotion({ call }: LockRequest): boolean {
   return call === 'promote';
 }
 
-function isRead({ call }: Asked): boolean {
-  return modeOf(call) === 'shared';
+function isRead({ call }: LockRequest): boolean {
+  return getMode(call) === 'shared';
 }
 
-function isWriter(asked: Waiter): boolean {
-  return !isRead(asked);
+function isWriter(request: Waiter): boolean {
+  return !isRead(request);
 }
 
-/** The read lock that a thread gives up to be promoted; once it waits, it has done so. */
-function givenUp({ call, waits }: Asked): number {
+/** Returns the number of read locks that a promotion still has to release: 0 once it is waiting. */
+function countReleasedReads({ call, waits }: LockRequest): number {
   return call === 'promote' && !waits ? 1 : 0;
 }
 
-/** Whether no earlier request is in the way of this one. */
-function isNext({ waiting }: Lock<RWLock>, asked: Asked): boolean {
-  const place = waiting.findIndex(({ thread }) => thread === asked.thread);
-  const earlier = place < 0 ? waiting : waiting.slice(0, place);
-  return isRead(asked) ? !earlier.some(isWriter) : earlier.length === 0;
+/** True if no earlier request blocks this one. */
+function isNext({ waiting }: Lock<RWLock>, request: LockRequest): boolean {
+  const index = waiting.findIndex(({ thread }) => thread === request.thread);
+  const earlier = index < 0 ? waiting : waiting.slice(0, index);
+  return isRead(request) ? !earlier.some(isWriter) : earlier.length === 0;
 }
 
-/** As if it were the only one that waits: its place in the queue has been looked at. */
-function alone(lock: Lock<RWLock>): Lock<RWLock> {
+/**
+ * Returns the lock with `writers_waiting` set to 0. Used for a request whose queue position was
+ * already checked.
+ */
+function withoutWaitingWriters(lock: Lock<RWLock>): Lock<RWLock> {
   return { ...lock, fields: { ...lock.fields, writers_waiting: 0 } };
 }

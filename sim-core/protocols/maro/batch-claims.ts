@@ -1,42 +1,43 @@
-/** Claims about what handlers are called with. They read the handlers' operations. */
+/** Claims about the batches that handlers receive. They are checked on the handlers' operations. */
 import type { NodeId } from '../../base/names.ts';
-import { allOf, count, timesWords } from '../../base/numbers-in-words.ts';
+import { formatList, count, formatTimes } from '../../base/format.ts';
 import {
   holds,
   violated,
   type Claim,
-  type ClaimWords,
+  type ClaimInfo,
   type Judgement,
 } from '../../checkers/claim.ts';
-import { asData, keptUntil } from '../../checkers/kept.ts';
-import { notYet } from '../../checkers/progress/eventually.ts';
-import { inOrder, stated } from '../../checkers/stated.ts';
+import { serializeState, stateUntilDecided } from '../../checkers/monitor-state.ts';
+import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
+import { toWitness, readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import * as words from './batch-claim-words.ts';
-import { CallsMade, workOf } from './calls-made.ts';
+import { CallLog, listWork } from './call-log.ts';
 import { TABLE_ERROR } from './errors.ts';
-import { handlerCallAt, sendersOf, type HandlerCall } from './batches.ts';
+import { getHandlerCall, formatSenders, type HandlerCall } from './batches.ts';
 
-/** Judged at each call of a handler: the first that is wrong is the verdict. */
-function ofEachCall(words: ClaimWords, wrongWith: (call: HandlerCall) => string | null): Claim {
+/** Creates a claim that checks every handler call. The first bad call violates it. */
+function checkEachCall(words: ClaimInfo, findProblem: (call: HandlerCall) => string | null): Claim {
   return {
     ...words,
-    memory: { looksAt: ['begin'] },
+    memory: { eventKinds: ['begin'] },
     monitor() {
       let calls = 0;
       let broken: Judgement | null = null;
       return {
         see(event) {
-          const call = handlerCallAt(event);
+          const call = getHandlerCall(event);
           if (!call) return;
           calls++;
-          const wrong = broken ? null : wrongWith(call);
-          if (wrong !== null) broken = violated(wrong, [call.event]);
+          const problem = broken ? null : findProblem(call);
+          if (problem !== null) broken = violated(problem, [call.event]);
         },
-        kept: () => keptUntil(broken, null),
+        state: () => stateUntilDecided(broken, null),
         verdict() {
           if (broken) return { ...broken, premises: calls };
-          const times = calls === 1 ? 'The handler was called once' : `${calls} calls of handlers`;
+          const times =
+            calls === 1 ? 'The handler was called once' : `Handlers were called ${calls} times`;
           const sentence = `${times}, with the right messages.`;
           return holds(calls === 0 ? 'No handler was called.' : sentence, calls);
         },
@@ -46,44 +47,45 @@ function ofEachCall(words: ClaimWords, wrongWith: (call: HandlerCall) => string 
 }
 
 export function firedWithoutEveryone(workers: readonly NodeId[]): Claim {
-  return ofEachCall(words.FIRED_WITHOUT_EVERYONE, ({ messages }) => {
+  return checkEachCall(words.FIRED_WITHOUT_EVERYONE, ({ messages }) => {
     const missing = workers.filter((name) => !messages.some(({ source }) => source === name));
     if (missing.length === 0) return null;
     const are = missing.length === 1 ? 'is' : 'are';
-    return `The batch is from ${sendersOf(messages)}: ${allOf(missing)} ${are} missing.`;
+    return `The batch is from ${formatSenders(messages)}: ${formatList(missing)} ${are} missing.`;
   });
 }
 
 export function handlerIsCalled(): Claim {
   return {
     ...words.HANDLER_IS_CALLED,
-    memory: { looksAt: ['begin'] },
+    memory: { eventKinds: ['begin'] },
     monitor() {
-      const error = new TableError();
+      const error = new TableErrorTracker();
       let called: Judgement | null = null;
       return {
         see(event) {
           error.see(event);
-          const call = called ? null : handlerCallAt(event);
+          const call = called ? null : getHandlerCall(event);
           if (!call) return;
           const got = count(call.messages.length, 'message');
           called = holds(`${call.handler} was called with ${got}.`, 1, [call.event]);
         },
-        kept: () => keptUntil(called, null),
-        verdict: (run) => called ?? notYet(error.why('No handler was called'), run, error),
+        state: () => stateUntilDecided(called, null),
+        verdict: (run) =>
+          called ?? judgeMissingEvent(error.why('No handler was called'), run, error),
       };
     },
   };
 }
 
-/** The first exception of a table: why nothing came of it. */
-class TableError {
-  /** The event at which it was noticed. */
+/** Records the first exception that a table raises, to explain why no handler was called. */
+class TableErrorTracker {
+  /** Index of the event at which the program noticed the exception. */
   witness: readonly number[] = [];
   private name = '';
 
   see(event: TraceEvent): void {
-    const noticed = stated(event, 'noticed');
+    const noticed = readFact(event, 'noticed');
     if (noticed?.about !== TABLE_ERROR || this.name !== '') return;
     this.name = String(noticed.value);
     this.witness = [event.index];
@@ -94,67 +96,73 @@ class TableError {
   }
 }
 
-/** Answers say in their payload which round they are of. */
+/** Violated if a batch has replies from two rounds. A reply's payload is its round number. */
 export function batchMixesRounds(): Claim {
-  return ofEachCall(words.BATCH_MIXES_ROUNDS, ({ messages }) => {
+  return checkEachCall(words.BATCH_MIXES_ROUNDS, ({ messages }) => {
     const [first, ...others] = messages;
     const other = others.find(({ payload }) => payload !== first?.payload);
     if (!first || !other) return null;
     const [one, two] = [first, other].map(({ source, payload }) => {
-      return `${source}’s answer of round ${String(payload)}`;
+      return `${source}’s reply from round ${String(payload)}`;
     });
     return `The batch has ${one ?? ''} and ${two ?? ''}.`;
   });
 }
 
-/** @param asked how many it takes to do what the condition says */
-export function firesTooEarly(asked: number): Claim {
-  return ofEachCall(words.FIRES_TOO_EARLY, ({ messages }) => {
-    if (messages.length >= asked) return null;
-    return `The handler got ${count(messages.length, 'message')} instead of ${asked}.`;
+/** @param required the number of messages that the condition requires, taken literally */
+export function firesTooEarly(required: number): Claim {
+  return checkEachCall(words.FIRES_TOO_EARLY, ({ messages }) => {
+    if (messages.length >= required) return null;
+    return `The handler got ${count(messages.length, 'message')} instead of ${required}.`;
   });
 }
 
-/** @param handler the one that is for them */
+/** @param handler the handler for the workers' messages */
 export function strangerCounted(handler: string, workers: readonly NodeId[]): Claim {
-  return ofEachCall(words.STRANGER_COUNTED, ({ handler: called, messages }) => {
-    const stranger = messages.find(({ source }) => !workers.includes(source));
-    if (called !== handler || !stranger) return null;
-    const senders = sendersOf(messages);
-    return `${handler} got messages from ${senders}, but ${stranger.source} is no worker.`;
+  return checkEachCall(words.STRANGER_COUNTED, ({ handler: called, messages }) => {
+    const nonWorker = messages.find(({ source }) => !workers.includes(source));
+    if (called !== handler || !nonWorker) return null;
+    const senders = formatSenders(messages);
+    return `${handler} got messages from ${senders}, but ${nonWorker.source} is not a worker.`;
   });
 }
 
-/** Judged when the run is over. A worker has answered when its work is done. */
-function neverCalled(claim: ClaimWords, workers: readonly NodeId[], why: string): Claim {
+/**
+ * Creates a claim that is violated if all workers have replied but no handler was called by the end
+ * of the run. A worker counts as having replied once its work is done.
+ */
+function neverCalled(claim: ClaimInfo, workers: readonly NodeId[], why: string): Claim {
   return {
     ...claim,
-    memory: { looksAt: ['begin', 'end', 'crash', 'restart', 'noticed'], isAboutTheEnd: true },
+    memory: { eventKinds: ['begin', 'end', 'crash', 'restart', 'noticed'], isAboutTheEnd: true },
     monitor() {
-      const made = new CallsMade();
-      const error = new TableError();
-      /** Dead processes that are no workers: one of them has the handlers. */
+      const callLog = new CallLog();
+      const error = new TableErrorTracker();
+      /**
+       * Crashed processes other than workers. They may include the process that runs the handlers.
+       */
       const dead = new Set<NodeId>();
       let calls = 0;
       return {
         see(event) {
           if (event.kind === 'crash' && !workers.includes(event.node)) dead.add(event.node);
           if (event.kind === 'restart') dead.delete(event.node);
-          made.see(event);
+          callLog.see(event);
           error.see(event);
-          if (handlerCallAt(event)) calls++;
+          if (getHandlerCall(event)) calls++;
         },
-        kept: () => (calls > 0 ? 'holds' : asData([made, error.witness.length > 0, dead])),
+        state: () =>
+          calls > 0 ? 'holds' : serializeState([callLog, error.witness.length > 0, dead]),
         verdict(run) {
-          if (calls > 0) return holds(`A handler was called ${timesWords(calls)}.`, 1);
-          const done = workers.flatMap((name) => workOf(made, name).slice(0, 1));
+          if (calls > 0) return holds(`A handler was called ${formatTimes(calls)}.`, 1);
+          const done = workers.flatMap((name) => listWork(callLog, name).slice(0, 1));
           const answered = done.filter(({ ended }) => ended >= 0);
           if (error.witness.length > 0)
-            return notYet(error.why('No handler was called'), run, error);
-          if (dead.size > 0) return holds(`${allOf([...dead])} died.`, 0);
-          if (answered.length < workers.length) return holds('Not all workers have answered.', 0);
-          return notYet(why, run, {
-            witness: inOrder(answered.map(({ ended }) => ended)),
+            return judgeMissingEvent(error.why('No handler was called'), run, error);
+          if (dead.size > 0) return holds(`${formatList([...dead])} crashed.`, 0);
+          if (answered.length < workers.length) return holds('Not all workers have replied.', 0);
+          return judgeMissingEvent(why, run, {
+            witness: toWitness(answered.map(({ ended }) => ended)),
             premises: 1,
           });
         },
@@ -167,38 +175,41 @@ export function neverFires(workers: readonly NodeId[]): Claim {
   return neverCalled(
     words.NEVER_FIRES,
     workers,
-    'All workers have answered, but no handler was called.',
+    'All workers have replied, but no handler was called.',
   );
 }
 
 export function hidesWhatStandsAfterIt(workers: readonly NodeId[]): Claim {
-  const why = 'All workers have answered, but the part of the OR that waits for them is ignored.';
+  const why = 'All workers have replied, but the part of the OR that waits for them is ignored.';
   return neverCalled(words.HIDES_WHAT_STANDS_AFTER_IT, workers, why);
 }
 
-/** A program that catches the error says that it noticed it. */
+/**
+ * Violated if the table raises an exception for a message. The program must catch the exception and
+ * report it with a `noticed` fact.
+ */
 export function everyMessageFails(): Claim {
   return {
     ...words.EVERY_MESSAGE_FAILS,
-    memory: { looksAt: ['call', 'noticed'] },
+    memory: { eventKinds: ['call', 'noticed'] },
     monitor() {
       const failures: TraceEvent[] = [];
       let pushes = 0;
       return {
         see(event) {
           if (event.kind === 'call' && event.type === 'push') pushes++;
-          // Before the first message it is a rule that was refused.
-          const isError = stated(event, 'noticed')?.about === TABLE_ERROR;
+          // An error before the first message means that a rule was rejected.
+          const isError = readFact(event, 'noticed')?.about === TABLE_ERROR;
           if (isError && pushes > 0) failures.push(event);
         },
-        kept: () => [pushes > 0, failures.length > 0],
+        state: () => [pushes > 0, failures.length > 0],
         verdict() {
           const [first] = failures;
           if (!first) {
             const sentence = 'The table accepted every message.';
             return holds(pushes === 0 ? 'There was no message.' : sentence, pushes);
           }
-          const error = String(stated(first, 'noticed')?.value);
+          const error = String(readFact(first, 'noticed')?.value);
           const sentence = `${count(failures.length, 'message')} failed with a ${error}.`;
           return violated(sentence, [first.index], failures.length);
         },

@@ -1,48 +1,52 @@
-/**
- * Claims about calls that wait, and about what becomes of messages. They read operations and facts.
- */
+/** Claims about blocking calls and message handling. They are checked on operations and facts. */
 import type { NodeId } from '../../base/names.ts';
-import { allOf, count } from '../../base/numbers-in-words.ts';
-import { timeWords } from '../../base/time.ts';
+import { formatList, count } from '../../base/format.ts';
+import { formatTime } from '../../base/time.ts';
 import {
   holds,
   unknown,
   violated,
   type Claim,
-  type ClaimWords,
+  type ClaimInfo,
   type Judgement,
   type RunEnd,
 } from '../../checkers/claim.ts';
-import { asData, keysOf, type Keepable } from '../../checkers/kept.ts';
-import { atEach, beginLook, memoryOf, type Look, type Looking } from '../../checkers/look.ts';
-import { aboutTheEnd } from '../../checkers/memory.ts';
-import { notYet } from '../../checkers/progress/eventually.ts';
-import { inOrder, stated } from '../../checkers/stated.ts';
+import { serializeState, toKeySet, type MonitorState } from '../../checkers/monitor-state.ts';
+import {
+  statelessObserver,
+  startObserver,
+  getObserverMemory,
+  type Observer,
+  type ObserverFactory,
+} from '../../checkers/observer.ts';
+import { checkedAtEnd } from '../../checkers/memory.ts';
+import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
+import { toWitness, readFact } from '../../checkers/stated.ts';
 import { deadlockFree } from '../../checkers/waiting/deadlock.ts';
 import * as words from './call-claim-words.ts';
-import { CallsMade, WAITING, workOf, type Made } from './calls-made.ts';
+import { CallLog, BLOCKING_CALLS, listWork, type CallRecord } from './call-log.ts';
 
-/** What calls of a run came to, when it is over. */
-export interface Outcome {
-  readonly calls: CallsMade;
+/** The state of a run's calls at the end of the run. */
+export interface FinalCalls {
+  readonly calls: CallLog;
   readonly run: RunEnd;
-  /** Processes that have died and were not started again, with the event of their death. */
+  /** Processes that crashed and were not restarted, with the index of the crash event. */
   readonly dead: ReadonlyMap<NodeId, number>;
-  /** Sessions that are waited for, by whom, and from whom. */
+  /** Awaited sessions, each with the waiting node and the peer that owes the reply. */
   readonly awaited: ReadonlyMap<string, { readonly by: NodeId; readonly of: NodeId }>;
 }
 
-/** @param more what the judge asks besides `CallsMade.kept`: values, or an order between nodes */
-export function ofCalls(
-  claim: ClaimWords,
-  judge: (outcome: Outcome) => Judgement,
-  more: (calls: CallsMade) => Keepable = () => null,
+/** @param extraState extra state that `judge` depends on: values, or an order between nodes */
+export function checkCalls(
+  claim: ClaimInfo,
+  judge: (outcome: FinalCalls) => Judgement,
+  extraState: (calls: CallLog) => MonitorState = () => null,
 ): Claim {
   return {
     ...claim,
-    memory: { looksAt: ['begin', 'end', 'crash', 'restart', 'awaits', 'resumes'] },
+    memory: { eventKinds: ['begin', 'end', 'crash', 'restart', 'awaits', 'resumes'] },
     monitor() {
-      const calls = new CallsMade();
+      const calls = new CallLog();
       const dead = new Map<NodeId, number>();
       const awaited = new Map<string, { readonly by: NodeId; readonly of: NodeId }>();
       return {
@@ -51,59 +55,62 @@ export function ofCalls(
           const { kind, node, index } = event;
           if (kind === 'crash') dead.set(node, index);
           if (kind === 'restart') dead.delete(node);
-          const awaits = stated(event, 'awaits');
+          const awaits = readFact(event, 'awaits');
           if (awaits) awaited.set(awaits.request, { by: node, of: awaits.of });
-          const resumes = stated(event, 'resumes');
+          const resumes = readFact(event, 'resumes');
           if (resumes) awaited.delete(resumes.request);
         },
-        kept: () => asData([calls, keysOf(dead), awaited, more(calls)]),
+        state: () => serializeState([calls, toKeySet(dead), awaited, extraState(calls)]),
         verdict: (run) => judge({ calls, run, dead, awaited }),
       };
     },
   };
 }
 
-export function waitsForEver(claim: ClaimWords = words.WAITS_FOR_EVER): Claim {
-  return aboutTheEnd(
-    ofCalls(claim, ({ calls, run }) => {
-      const { length } = calls.all.filter(({ name }) => WAITING.has(name));
+export function waitsForever(claim: ClaimInfo = words.WAITS_FOREVER): Claim {
+  return checkedAtEnd(
+    checkCalls(claim, ({ calls, run }) => {
+      const { length } = calls.all.filter(({ name }) => BLOCKING_CALLS.has(name));
       const [first] = calls.waiting;
-      if (!first) return holds(returnedWords(length), length);
-      const sentence = `${callWords(first)} has waited since ${timeWords(first.at)}.`;
+      if (!first) return holds(describeReturned(length), length);
+      const sentence = `${describeCall(first)} has waited since ${formatTime(first.at)}.`;
       return run.cut ? unknown(sentence, [first.begun]) : violated(sentence, [first.begun], length);
     }),
   );
 }
 
-function returnedWords(waited: number): string {
-  if (waited === 0) return 'No call had to wait for an answer.';
+function describeReturned(waited: number): string {
+  if (waited === 0) return 'No call had to wait for a reply.';
   return waited === 1
-    ? 'One call waited, and has returned.'
+    ? 'One call waited, and it returned.'
     : `${waited} calls waited, and all returned.`;
 }
 
-/** A wait for one peer says so; of a broadcast that is not known, and it waits for all. */
+/**
+ * Violated if a call is still waiting for a crashed process at the end of the run. A broadcast
+ * names no peers, so it counts as waiting for every other process.
+ */
 export function waitsForTheDead(): Claim {
-  return aboutTheEnd(
-    ofCalls(words.WAITS_FOR_THE_DEAD, ({ calls, run, dead, awaited }) => {
-      const { length } = calls.all.filter(({ name }) => WAITING.has(name));
+  return checkedAtEnd(
+    checkCalls(words.WAITS_FOR_THE_DEAD, ({ calls, run, dead, awaited }) => {
+      const { length } = calls.all.filter(({ name }) => BLOCKING_CALLS.has(name));
       for (const call of calls.waiting) {
         const named = [...awaited.values()].filter(({ by }) => by === call.node);
         const lost = [...dead].find(([name]) => {
           return named.length === 0 ? name !== call.node : named.some(({ of }) => of === name);
         });
         if (!lost) continue;
-        const sentence = `${callWords(call)} waits for an answer from ${lost[0]}, which is dead.`;
-        const witness = inOrder([call.begun, lost[1]]);
+        const sentence = `${describeCall(call)} waits for a reply from ${lost[0]}, which is dead.`;
+        const witness = toWitness([call.begun, lost[1]]);
         return run.cut ? unknown(sentence, witness) : violated(sentence, witness, length);
       }
-      return holds('No call waits for a process that is dead.', length);
+      return holds('No call waits for a dead process.', length);
     }),
   );
 }
 
-/** "master’s send to worker_1" */
-function callWords({ node, name, key }: Made): string {
+/** Example: "master’s send to worker_1". */
+function describeCall({ node, name, key }: CallRecord): string {
   return `${node}’s ${name}${key === '' ? '' : ` to ${key.replaceAll(' ', ', ')}`}`;
 }
 
@@ -111,141 +118,165 @@ export function deadlock(): Claim {
   return deadlockFree(words.DEADLOCK);
 }
 
-/** Judged as it goes: the first event that is wrong is the verdict. */
-export function atOnce(claim: ClaimWords, looking: Looking<Judgement | null>, fine: string): Claim {
-  const { memory } = memoryOf(looking);
+/** Creates a claim that is checked as the run proceeds. The first bad event violates it. */
+export function checkEachEvent(
+  claim: ClaimInfo,
+  createObserver: ObserverFactory<Judgement | null>,
+  holdsText: string,
+): Claim {
+  const { memory } = getObserverMemory(createObserver);
   return {
     ...claim,
-    // Every call is a premise, so the search has to show the claim each `begin`.
-    ...(typeof memory === 'object' ? { memory: { looksAt: ['begin', ...memory.looksAt] } } : {}),
+    // Every call is a premise, so the model checker must pass each `begin` to the claim.
+    ...(typeof memory === 'object'
+      ? { memory: { eventKinds: ['begin', ...memory.eventKinds] } }
+      : {}),
     monitor() {
       let begun = 0;
       let found: Judgement | null = null;
-      const look = beginLook(looking, () => found);
+      const observer = startObserver(createObserver, () => found);
       return {
-        ...look,
+        ...observer,
         see(event) {
           if (event.kind === 'begin') begun++;
-          found ??= look.see(event);
+          found ??= observer.see(event);
         },
-        verdict: () => (found ? { ...found, premises: Math.max(1, begun) } : holds(fine, begun)),
+        verdict: () =>
+          found ? { ...found, premises: Math.max(1, begun) } : holds(holdsText, begun),
       };
     },
   };
 }
 
 export function arrivedAndNeverHandled(): Claim {
-  const look = atEach(['dropped'], (event) => {
-    const dropped = stated(event, 'dropped');
+  const observer = statelessObserver(['dropped'], (event) => {
+    const dropped = readFact(event, 'dropped');
     if (dropped?.why !== 'no call') return null;
-    const sentence = `${event.node} put ${event.request} into its cache, and no call asks for it.`;
+    const sentence = `${event.node} put ${event.request} into its cache, and no call retrieves it.`;
     return violated(sentence, [event.index]);
   });
-  return atOnce(words.ARRIVED_AND_NEVER_HANDLED, look, 'Every message that arrived was handled.');
+  return checkEachEvent(
+    words.ARRIVED_AND_NEVER_HANDLED,
+    observer,
+    'Every message that arrived was handled.',
+  );
 }
 
-/** A call and the work that it asked for have one session. */
+/**
+ * Violated if a blocking call returns before the work that it requested is done. Matches the call
+ * and the work by session ID.
+ */
 export function ackTakenForTheResult(): Claim {
-  const look = (): Look<Judgement | null> => {
-    const calls = new CallsMade();
+  const observer = (): Observer<Judgement | null> => {
+    const calls = new CallLog();
     return {
-      looksAt: ['begin', 'end'],
-      kept: () => calls,
+      eventKinds: ['begin', 'end'],
+      state: () => calls,
       see(event) {
-        const made = calls.see(event);
-        if (event.kind !== 'end' || !made || !WAITING.has(made.name) || made.outcome !== 'ok') {
+        const call = calls.see(event);
+        if (
+          event.kind !== 'end' ||
+          !call ||
+          !BLOCKING_CALLS.has(call.name) ||
+          call.outcome !== 'ok'
+        ) {
           return null;
         }
         const work = calls.all.find(
-          ({ name, request }) => name === 'work' && request === made.request,
+          ({ name, request }) => name === 'work' && request === call.request,
         );
-        if (made.request === '' || (work && work.ended >= 0)) return null;
-        const what = work ? 'the work is still going on' : 'no work has begun';
-        const sentence = `${callWords(made)} has returned, but ${what}.`;
+        if (call.request === '' || (work && work.ended >= 0)) return null;
+        const workStatus = work ? 'the work is still in progress' : 'no work has started';
+        const sentence = `${describeCall(call)} has returned, but ${workStatus}.`;
         return violated(sentence, [...(work ? [work.begun] : []), event.index]);
       },
     };
   };
-  const fine = 'No send returned before its work was done.';
-  return atOnce(words.ACK_TAKEN_FOR_THE_RESULT, look, fine);
+  const holdsText = 'No send returned before its work was done.';
+  return checkEachEvent(words.ACK_TAKEN_FOR_THE_RESULT, observer, holdsText);
 }
 
-/** It waits for one, and sends the next task only then. */
+/** Violated if the master waits for one worker before it sends the next task. */
 export function waitsForItsTurn(master: NodeId): Claim {
-  return ofCalls(words.WAITS_FOR_ITS_TURN, ({ calls: { all } }) => {
+  return checkCalls(words.WAITS_FOR_ITS_TURN, ({ calls: { all } }) => {
     const sends = all.filter(({ node, name }) => node === master && name === 'send');
     const [first, next] = sends;
     if (!first || !next) {
       const work = all.find(({ node, name }) => node !== master && name === 'work');
       if (!work) return holds('No worker got a task.', 0);
-      return holds('No worker had to wait for another one’s answer.', 1);
+      return holds('No worker had to wait for another one’s reply.', 1);
     }
-    const sentence = `${next.key} got its task only when ${first.key} had answered.`;
+    const sentence = `${next.key} got its task only after ${first.key} had replied.`;
     return violated(sentence, [first.ended, next.begun], sends.length);
   });
 }
 
-/** @param master whose own work is the operation `work` */
+/** @param master the node whose own work is the operation `work` */
 export function goesOnAtOnce(master: NodeId): Claim {
-  const worksFirst = ({ all }: CallsMade) =>
-    all.find(({ name }) => name === 'work')?.node === master;
-  const judge = ({ calls, run, dead }: Outcome) => {
-    const [own] = workOf(calls, master);
+  const worksFirst = ({ all }: CallLog) => all.find(({ name }) => name === 'work')?.node === master;
+  const judge = ({ calls, run, dead }: FinalCalls) => {
+    const [masterWork] = listWork(calls, master);
     const [read] = calls.all.filter(({ name, node }) => name === 'work' && node !== master);
-    if (!own) {
-      if (dead.has(master)) return holds(`${master} died before its own work.`, 0);
+    if (!masterWork) {
+      if (dead.has(master)) return holds(`${master} crashed before starting its own work.`, 0);
       const [call] = calls.waiting;
-      return violated(`${master} never gets to its own work.`, [call?.begun ?? run.events - 1], 1);
+      return violated(`${master} never starts its own work.`, [call?.begun ?? run.events - 1], 1);
     }
-    if (read && read.begun < own.begun) {
+    if (read && read.begun < masterWork.begun) {
       return violated(
-        `${master} began its own work only when it had an answer.`,
-        [read.begun, own.begun],
+        `${master} started its own work only after it got a reply.`,
+        [read.begun, masterWork.begun],
         1,
       );
     }
-    return holds(`${master} began its own work while its message was on its way.`, 1, [own.begun]);
+    return holds(`${master} started its own work while its message was in flight.`, 1, [
+      masterWork.begun,
+    ]);
   };
-  return aboutTheEnd(ofCalls(words.GOES_ON_AT_ONCE, judge, worksFirst));
+  return checkedAtEnd(checkCalls(words.GOES_ON_AT_ONCE, judge, worksFirst));
 }
 
-/** Of the workers that run in the end, each has finished something. */
+/** Holds if every worker that is running at the end has finished some work. */
 export function workIsDone(workers: readonly NodeId[]): Claim {
-  return ofCalls(words.WORK_IS_DONE, ({ calls, run, dead }) => {
-    const done = (name: NodeId) => workOf(calls, name).find(({ outcome }) => outcome === 'ok');
+  return checkCalls(words.WORK_IS_DONE, ({ calls, run, dead }) => {
+    const done = (name: NodeId) => listWork(calls, name).find(({ outcome }) => outcome === 'ok');
     const living = workers.filter((name) => !dead.has(name) || done(name));
     const idle = living.filter((name) => !done(name));
-    const witness = inOrder(living.flatMap((name) => done(name)?.ended ?? []));
+    const witness = toWitness(living.flatMap((name) => done(name)?.ended ?? []));
     if (idle.length > 0 || living.length === 0) {
       const names = living.length === 0 ? workers : idle;
       const seen = { witness: [...witness, run.events - 1], premises: 1 };
-      return notYet(`${allOf(names)} finished no work.`, run, seen);
+      return judgeMissingEvent(`${formatList(names)} finished no work.`, run, seen);
     }
     return holds(`${count(living.length, 'worker')} finished some work.`, living.length, witness);
   });
 }
 
 export function allAsk(nodes: readonly NodeId[]): Claim {
-  return ofCalls(words.ALL_ASK, ({ calls, run }) => {
-    const asked = (name: NodeId) =>
-      calls.all.find((one) => one.node === name && WAITING.has(one.name));
-    const silent = nodes.filter((name) => !asked(name));
-    const witness = inOrder(nodes.flatMap((name) => asked(name)?.begun ?? []));
-    if (silent.length === 0) return holds(`${allOf(nodes)} asked.`, nodes.length, witness);
-    return notYet(`${allOf(silent)} asked nothing.`, run, { witness });
+  return checkCalls(words.ALL_ASK, ({ calls, run }) => {
+    const findRequest = (name: NodeId) =>
+      calls.all.find((one) => one.node === name && BLOCKING_CALLS.has(one.name));
+    const silent = nodes.filter((name) => !findRequest(name));
+    const witness = toWitness(nodes.flatMap((name) => findRequest(name)?.begun ?? []));
+    if (silent.length === 0)
+      return holds(`${formatList(nodes)} sent a request.`, nodes.length, witness);
+    return judgeMissingEvent(`${formatList(silent)} sent no request.`, run, { witness });
   });
 }
 
-/** @param late the task that is sent after the word to stop */
+/** @param late the task that is sent after the stop message */
 export function worksAfterStop(late: string): Claim {
-  const look = atEach(['begin'], ({ kind, node, type, index, data }) => {
+  const observer = statelessObserver(['begin'], ({ kind, node, type, index, data }) => {
     const isWork = kind === 'begin' && type === 'work';
     if (!isWork || (data as { readonly key?: string }).key !== late) return null;
-    return violated(`${node} began ${late}, which was sent after it was told to stop.`, [index]);
+    return violated(`${node} started ${late}, which was sent after the stop message.`, [index]);
   });
-  return atOnce(
+  return checkEachEvent(
     words.WORKS_AFTER_STOP,
-    look,
-    'No worker began a task that was sent after it was told to stop.',
+    observer,
+    'No worker started a task that was sent after the stop message.',
   );
 }
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { waitsForever as waitsForEver };

@@ -1,19 +1,19 @@
 /**
- * MARO's communication component: a `Proxy` per process, which finds its peers through Redis and
- * speaks to them over ZeroMQ, a register table, and the programs around them. After the source of
- * v0.3 (2023); an option says where another version is meant.
+ * MARO's communication component: a `Proxy` per process, a register table, and the programs that
+ * use them. A proxy finds its peers through Redis and talks to them over ZeroMQ. The model follows
+ * the source of v0.3 (2023), and an option selects other versions.
  */
 import type { NodeId } from '../../base/names.ts';
 import type { Payload } from '../../kernel/effects.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from '../../kernel/part.ts';
 import { redisClient } from '../redis/index.ts';
 import { simplifiedSocket } from '../zeromq/index.ts';
-import { datagramChart } from './datagrams.machine.ts';
-import { pauseBeforeTry, sleepsFor } from './joining.ts';
-import { proxyChart } from './proxy.machine.ts';
-import { USUAL, type ProxyOptions } from './proxy.ts';
+import { datagramMachine } from './datagrams.machine.ts';
+import { getRetryDelay, getJoinDelay } from './joining.ts';
+import { proxyMachine } from './proxy.machine.ts';
+import { DEFAULT_OPTIONS, type ProxyOptions } from './proxy.ts';
 import { renewing } from './programs/renewing.ts';
-import { patience } from './reading.ts';
+import { getTimeout } from './reading.ts';
 
 export { iscatter } from './calls.ts';
 export { dispatching } from './programs/dispatching.ts';
@@ -24,47 +24,47 @@ export { registerTable } from './table.machine.ts';
 export interface ComponentOptions extends Partial<ProxyOptions> {
   readonly component_type: string;
   readonly expected_peers: ProxyOptions['expected_peers'];
-  /** What it does; its parts beside the proxy and its sockets. */
+  /** The process's parts, apart from the proxy and its sockets. */
   readonly runs: readonly Part[];
-  /** For the reader: lanes are grouped by it. */
+  /** The lane group in the diagram. */
   readonly group?: string;
   readonly redis?: NodeId;
-  /** What carries its messages; usual: ZeroMQ. */
+  /** The message transport. Defaults to ZeroMQ. */
   readonly driver?: 'ZeroMQ' | 'datagrams';
 }
 
-/** A process with a proxy. */
-export function component(name: NodeId, made: ComponentOptions): NodeSpec {
-  const { runs, group = `${made.component_type}s`, redis = 'redis', driver, ...options } = made;
+/** Creates a process with a proxy. */
+export function component(name: NodeId, config: ComponentOptions): NodeSpec {
+  const { runs, group = `${config.component_type}s`, redis = 'redis', driver, ...options } = config;
   const isDatagrams = driver === 'datagrams';
   return defineNode(name, group, [
     ...runs,
     definePart({
       name: 'proxy',
-      machine: proxyChart,
+      machine: proxyMachine,
       timers: {
-        pause: (context) => pauseBeforeTry(context as never),
-        sleep: (context) => sleepsFor(context as never),
-        silence: (context) => patience(context as never),
-        look: (context) => lifetimeOf(context as never),
-        lifetime: (context) => lifetimeOf(context as never),
+        pause: (context) => getRetryDelay(context as never),
+        sleep: (context) => getJoinDelay(context as never),
+        silence: (context) => getTimeout(context as never),
+        look: (context) => getPeerListLifetime(context as never),
+        lifetime: (context) => getPeerListLifetime(context as never),
       },
       durable: [],
       options: options as unknown as Payload,
     }),
     isDatagrams ? datagrams('broadcast_sender') : simplifiedSocket('broadcast_sender', 'PUB'),
     ...(['unicast_sender', 'unicast_receiver', 'broadcast_receiver'] as const).map((end) => ({
-      // Which type it is, and where it connects, is said when it is opened.
+      // The socket's type and addresses are set when it is opened.
       ...(isDatagrams ? datagrams(end) : simplifiedSocket(end, TYPES[end])),
       instances: true,
     })),
     ...(options.knows ? [] : [redisClient(redis)]),
-    ...(options.entry_lifetime ? [renewing(name, { ...USUAL, ...options })] : []),
+    ...(options.entry_lifetime ? [renewing(name, { ...DEFAULT_OPTIONS, ...options })] : []),
   ]);
 }
 
 function datagrams(name: string): Part {
-  return definePart({ name, machine: datagramChart, timers: {}, durable: [] });
+  return definePart({ name, machine: datagramMachine, timers: {}, durable: [] });
 }
 
 const TYPES = {
@@ -73,7 +73,7 @@ const TYPES = {
   broadcast_receiver: 'SUB',
 } as const;
 
-function lifetimeOf({ options }: { readonly options: ProxyOptions }) {
+function getPeerListLifetime({ options }: { readonly options: ProxyOptions }) {
   const { peers_catch_lifetime: lifetime } = options;
   return { low: lifetime, high: lifetime };
 }

@@ -1,109 +1,117 @@
 /**
- * How a proxy comes to be online (`_join`): it writes itself into Redis, looks until there are
- * enough of each type, reads their addresses, connects, and sleeps.
+ * Peer discovery (`_join`). A proxy registers in Redis, polls until there are enough peers of each
+ * type, reads their addresses, connects, and sleeps.
  *
- *     HSET group:worker worker_1 worker_1:5001      from now on it counts, even if it gives up
+ *     HSET group:worker worker_1 worker_1:5001      now peers count it, even if it gives up
  *     HLEN group:master                             too few: sleep, twice as long each time
- *     HKEYS group:master                            the first so many
+ *     HKEYS group:master                            keeps only the expected number
  *     HMGET group:master master_1                   one may have left meanwhile
  */
 import type { Range } from '../../base/integers.ts';
 import type { Json } from '../../base/json.ts';
 import type { PartCall } from '../../kernel/effects.ts';
 import { redis } from '../redis/index.ts';
-import { typesOf, type Peer, type Proxy } from './proxy.ts';
-import { askForPeers, hashOf } from './redis-entries.ts';
+import { getPeerTypes, type Peer, type Proxy } from './proxy.ts';
+import { queryPeers, getHashKey } from './redis-entries.ts';
 
-/** What Redis answered. */
-export interface Answer {
+/** A reply from Redis. */
+export interface RedisReply {
   readonly type: 'result';
   readonly value: Json;
   readonly error: string;
 }
 
-/** Redis does not answer. Only v0.3 tries again. */
-export function failsAtOnce(proxy: Proxy, answer: Answer): boolean {
-  return isError(proxy, answer) && proxy.options.version !== 'v0.3';
+/** True if Redis is unreachable and the version does not retry. Only v0.3 retries. */
+export function failsWithoutRetry(proxy: Proxy, reply: RedisReply): boolean {
+  return isError(proxy, reply) && proxy.options.version !== 'v0.3';
 }
 
-export function isError(_proxy: Proxy, { error }: Answer): boolean {
+export function isError(_proxy: Proxy, { error }: RedisReply): boolean {
   return error !== '';
 }
 
-function typeNow(proxy: Proxy): string {
-  return typesOf(proxy)[proxy.typeIndex] ?? '';
+function currentType(proxy: Proxy): string {
+  return getPeerTypes(proxy)[proxy.typeIndex] ?? '';
 }
 
 export function expectsNone(proxy: Proxy): boolean {
-  return typesOf(proxy).length === 0;
+  return getPeerTypes(proxy).length === 0;
 }
 
 export function countPeers(proxy: Proxy): PartCall {
-  return askForPeers(proxy, typeNow(proxy), 'HLEN');
+  return queryPeers(proxy, currentType(proxy), 'HLEN');
 }
 
-export function areEnough(proxy: Proxy, { value }: Answer): boolean {
+export function hasEnoughPeers(proxy: Proxy, { value }: RedisReply): boolean {
   const count = Array.isArray(value) ? value.length : Number(value);
-  return count >= (proxy.options.expected_peers[typeNow(proxy)] ?? 0);
+  return count >= (proxy.options.expected_peers[currentType(proxy)] ?? 0);
 }
 
 export function countTry({ tries }: Proxy): Partial<Proxy> {
   return { tries: tries + 1 };
 }
 
-/** The last pause is for nothing: after it there is no further look. */
+/**
+ * True if the retries are used up. Checked after each pause, so the last pause is wasted: no poll
+ * follows it.
+ */
 export function hasNoTryLeft({ tries, options }: Proxy): boolean {
   return tries >= options.max_retries;
 }
 
-export function pauseBeforeTry({ options, tries }: Pick<Proxy, 'options' | 'tries'>): Range {
+export function getRetryDelay({ options, tries }: Pick<Proxy, 'options' | 'tries'>): Range {
   let pause = options.retry_interval_base_value;
   for (let n = 1; n < tries; n++) pause *= 2;
   return { low: pause, high: pause };
 }
 
-export function nameThem(proxy: Proxy): PartCall {
-  return askForPeers(proxy, typeNow(proxy), 'HKEYS');
+export function requestNames(proxy: Proxy): PartCall {
+  return queryPeers(proxy, currentType(proxy), 'HKEYS');
 }
 
-/** All have left since they were counted; or none was expected, and that is no type of peer. */
-export function areNone(proxy: Proxy, { value }: Answer): boolean {
-  const expected = proxy.options.expected_peers[typeNow(proxy)] ?? 0;
+/**
+ * True if all peers have left since they were counted, or if zero were expected, which is invalid.
+ */
+export function hasNoNames(proxy: Proxy, { value }: RedisReply): boolean {
+  const expected = proxy.options.expected_peers[currentType(proxy)] ?? 0;
   return !Array.isArray(value) || value.slice(0, expected).length === 0;
 }
 
-/** The first so many: one that came too late believes that it belongs to them all the same. */
-export function listThem(proxy: Proxy, { value }: Answer): Partial<Proxy> {
-  const type = typeNow(proxy);
+/**
+ * Adds only the expected number of peers to the list. A peer that is left out still assumes that it
+ * is a member.
+ */
+export function listPeers(proxy: Proxy, { value }: RedisReply): Partial<Proxy> {
+  const type = currentType(proxy);
   const names = (value as readonly string[]).slice(0, proxy.options.expected_peers[type]);
   const listed = names.map((name) => ({ name, address: '' }));
   return { peers: { ...proxy.peers, [type]: listed }, typeIndex: proxy.typeIndex + 1, tries: 0 };
 }
 
 export function hasAllTypes(proxy: Proxy): boolean {
-  return proxy.typeIndex >= typesOf(proxy).length;
+  return proxy.typeIndex >= getPeerTypes(proxy).length;
 }
 
-export function firstType(): Partial<Proxy> {
+export function resetTypeIndex(): Partial<Proxy> {
   return { typeIndex: 0, tries: 0 };
 }
 
-export function askWhere(proxy: Proxy): PartCall {
-  const type = typeNow(proxy);
+export function requestAddresses(proxy: Proxy): PartCall {
+  const type = currentType(proxy);
   const fields = (proxy.peers[type] ?? []).map(({ name }) => name);
-  return redis({ type: 'HMGET', key: hashOf(proxy, type), fields });
+  return redis({ type: 'HMGET', key: getHashKey(proxy, type), fields });
 }
 
-/** It has left since it was named. */
-export function isGone(_proxy: Proxy, { value }: Answer): boolean {
+/** True if a peer has left since its name was read. */
+export function hasPeerLeft(_proxy: Proxy, { value }: RedisReply): boolean {
   return !Array.isArray(value) || value.includes(null);
 }
 
-export function noteWhere(proxy: Proxy, { value }: Answer): Partial<Proxy> {
-  const type = typeNow(proxy);
+export function storeAddresses(proxy: Proxy, { value }: RedisReply): Partial<Proxy> {
+  const type = currentType(proxy);
   const addresses = value as readonly string[];
-  const listed = (proxy.peers[type] ?? []).map(({ name }, place) => {
-    return { name, address: addresses[place] ?? '' };
+  const listed = (proxy.peers[type] ?? []).map(({ name }, index) => {
+    return { name, address: addresses[index] ?? '' };
   });
   return {
     peers: { ...proxy.peers, [type]: listed },
@@ -112,9 +120,9 @@ export function noteWhere(proxy: Proxy, { value }: Answer): Partial<Proxy> {
   };
 }
 
-/** As if all that had been done: its peers are where they were started. */
-export function knowAll(proxy: Proxy): Partial<Proxy> {
-  const peers = typesOf(proxy).map((type): [string, readonly Peer[]] => {
+/** Skips discovery. Lists the configured peers at their initial addresses. */
+export function listKnownPeers(proxy: Proxy): Partial<Proxy> {
+  const peers = getPeerTypes(proxy).map((type): [string, readonly Peer[]] => {
     const names = proxy.options.knows?.[type] ?? [];
     return [type, names.map((name) => ({ name, address: `${name}:5001` }))];
   });
@@ -125,19 +133,19 @@ export function knowAll(proxy: Proxy): Partial<Proxy> {
 }
 
 export function isLastType(proxy: Proxy): boolean {
-  return proxy.typeIndex + 1 >= typesOf(proxy).length;
+  return proxy.typeIndex + 1 >= getPeerTypes(proxy).length;
 }
 
-/** As long as its constructor has not returned. */
+/** True until the constructor returns. */
 export function isStarting({ call }: Proxy): boolean {
   return call?.name === 'Proxy';
 }
 
-export function sleepsFor({ options }: Pick<Proxy, 'options'>): Range {
+export function getJoinDelay({ options }: Pick<Proxy, 'options'>): Range {
   const delay = options.knows === null ? options.delay_for_slow_joiner : 0;
   return { low: delay, high: delay };
 }
 
-export function isKnown({ options }: Proxy): boolean {
+export function hasKnownPeers({ options }: Proxy): boolean {
   return options.knows !== null;
 }

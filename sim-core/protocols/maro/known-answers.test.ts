@@ -1,12 +1,13 @@
 /**
- * What a real proxy's calls return, `testdata/calls.jsonl`: a case a line. `built` is v0.3, `v01`
- * stands where v0.1 differs. The proxy is `master_1`, with three workers; its sessions are s1, s2
- * ... in the order of opening. A message that `arrives` lies ready to be read.
+ * Known-answer tests against MARO's real proxy. `testdata/calls.jsonl` has one case per line.
+ * `built` is the result of v0.3, and `v01` is present where v0.1 differs. The proxy is `master_1`,
+ * with three workers. Its sessions are s1, s2 ... in opening order. A message that `arrives` is
+ * ready to be read.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { answersTo } from './testing/case.ts';
+import { runCase } from './testing/case.ts';
 
 const CASES = readFileSync(join(import.meta.dirname, 'testdata/calls.jsonl'), 'utf8')
   .trim()
@@ -14,11 +15,11 @@ const CASES = readFileSync(join(import.meta.dirname, 'testdata/calls.jsonl'), 'u
   .map((line) => JSON.parse(line));
 
 test.each(CASES)('v0.3: $case', ({ steps, built }) => {
-  expect(answersTo(steps, 'v0.3')).toEqual(built);
+  expect(runCase(steps, 'v0.3')).toEqual(built);
 });
 
 test.each(CASES)('v0.1: $case', ({ steps, built, v01 }) => {
-  expect(answersTo(steps, 'v0.1')).toEqual(v01 ?? built);
+  expect(runCase(steps, 'v0.1')).toEqual(v01 ?? built);
 });
 
 test('there are 33 cases', () => {

@@ -1,12 +1,15 @@
-/** What it costs to hand out work. */
+/** Measures of the cost of distributing work. */
 import type { NodeId } from '../../base/names.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { handlerCallAt } from './batches.ts';
+import { getHandlerCall } from './batches.ts';
 import { PACKINGS, UNTIL_IT_IS_HANDLED, UNTIL_THE_LAST_REPLY } from './measure-words.ts';
-import { howLong, howMany, type Measure } from '../../checkers/measure.ts';
+import { timeBetween, eventCount, type Measure } from '../../checkers/measure.ts';
 
-/** Its socket is asked to send a message with this tag: then it is packed, once for all copies. */
-function packs(sender: NodeId, tag: string): (event: TraceEvent) => boolean {
+/**
+ * Matches a socket `send` with this tag. Each `send` serializes its message once, however many
+ * recipients it has.
+ */
+function matchSerialization(sender: NodeId, tag: string): (event: TraceEvent) => boolean {
   return ({ kind, node, type, data }) => {
     const isSent = kind === 'call' && node === sender && type === 'send';
     return isSent && (data as { readonly as?: string }).as === tag;
@@ -14,18 +17,20 @@ function packs(sender: NodeId, tag: string): (event: TraceEvent) => boolean {
 }
 
 export function packings(sender: NodeId, tag: string): Measure {
-  return howMany(PACKINGS, packs(sender, tag));
+  return eventCount(PACKINGS, matchSerialization(sender, tag));
 }
 
-/** From the first call that asks to the last that has all its answers. */
+/** Time from the first sending call until the last call has all its replies. */
 export function untilTheLastReply(sender: NodeId, tag: string): Measure {
   const { unit: _, ...words } = UNTIL_THE_LAST_REPLY;
-  const isAnswer = ({ kind, node, type, why }: TraceEvent) =>
+  const isReturn = ({ kind, node, type, why }: TraceEvent) =>
     kind === 'end' && node === sender && type !== 'work' && why === 'ok';
-  return howLong(words, packs(sender, tag), isAnswer);
+  return timeBetween(words, matchSerialization(sender, tag), isReturn);
 }
 
-/** From the arrival of a request to the call of its handler: the loop reads one after the other. */
+/**
+ * Longest time from a request's arrival to its handler call. The loop handles requests in order.
+ */
 export function untilItIsHandled(node: NodeId, tag: string): Measure {
   return {
     ...UNTIL_IT_IS_HANDLED,
@@ -37,7 +42,7 @@ export function untilItIsHandled(node: NodeId, tag: string): Measure {
         see(event) {
           if (event.node !== node) return;
           if (event.kind === 'deliver' && event.type === tag) arrived.push(event.at);
-          if (handlerCallAt(event) === null) return;
+          if (getHandlerCall(event) === null) return;
           longest = Math.max(longest, event.at - (arrived[handled] ?? event.at));
           handled++;
         },

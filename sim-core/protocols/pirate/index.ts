@@ -1,42 +1,50 @@
 /**
- * The pirates of the ZeroMQ guide, chapter 4: a queue with a list of ready workers, and the
- * workers. Their clients are those of `protocols/rpc`, which ask the queue's `frontend`.
+ * Pirate patterns from chapter 4 of the ZeroMQ guide: a queue with a list of ready workers, and the
+ * workers. The clients come from `protocols/rpc`, and connect to the queue's `frontend`.
  */
 import type { Range } from '../../base/integers.ts';
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
-import { defineNode, definePart, type NodeSpec } from '../../kernel/part.ts';
+import { RANDOM, defineNode, definePart, type NodeSpec } from '../../kernel/part.ts';
 import type { Work } from '../rpc/index.ts';
 import { simplifiedSocket } from '../zeromq/index.ts';
 import { HEARTBEAT_INTERVAL } from './defaults.ts';
 import type { Pattern } from './messages.ts';
-import { queueChart } from './queue.machine.ts';
+import { getQueueMachine } from './queue.machine.ts';
 import type { QueueSettings } from './queue.ts';
-import { workerChart } from './worker.machine.ts';
-import { takes, type AfterSilence, type Worker, type WorkerSettings } from './working.ts';
+import { getWorkerMachine } from './worker.machine.ts';
+import {
+  getJobDuration,
+  type AfterSilence,
+  type Worker,
+  type WorkerSettings,
+} from './worker-rules.ts';
 
-/** Left out: as in the guide. */
+/** Omitted options default to the guide's behaviour. */
 export type QueueOptions = Partial<QueueSettings> & {
-  /** `ROUTER_HANDOVER`: a worker that comes back under its old name takes it over. Usual: no. */
+  /**
+   * `ROUTER_HANDOVER`: a worker that reconnects with its old identity takes it over. Default:
+   * false.
+   */
   readonly handover?: boolean;
 };
 
 /** Parts: `queue`, and its sockets `frontend` for clients and `backend` for workers. */
 export function pirateQueue(name: NodeId, options: QueueOptions = {}): NodeSpec {
-  const { handover = false, ...set } = options;
-  const usual = {
+  const { handover = false, ...overrides } = options;
+  const defaults = {
     pattern: 'paranoid',
     heartbeatsList: true,
     mandatory: false,
     keys: false,
   } as const;
-  const settings: QueueSettings = { ...usual, ...set };
+  const settings: QueueSettings = { ...defaults, ...overrides };
   const { pattern, mandatory } = settings;
   const isParanoid = pattern === 'paranoid';
   return defineNode(name, 'queues', [
     definePart({
       name: 'queue',
-      machine: queueChart(pattern),
+      machine: getQueueMachine(pattern),
       timers: { poll: exactly(HEARTBEAT_INTERVAL) },
       durable: [],
       options: settings,
@@ -53,11 +61,11 @@ export function pirateQueue(name: NodeId, options: QueueOptions = {}): NodeSpec 
 export interface WorkerOptions {
   readonly queue: NodeId;
   readonly work: Work;
-  /** Usual: paranoid. */
+  /** Default: paranoid. */
   readonly pattern?: Pattern;
-  /** Usual: it works, and then answers. `ppworker.py` does it the other way round. */
+  /** Reply before doing the work, as `ppworker.py` does. Default: false. */
   readonly answersFirst?: boolean;
-  /** Usual: as in the guide, a new socket under a new name. */
+  /** Default: a new socket with a new identity, as in the guide. */
   readonly afterSilence?: AfterSilence;
 }
 
@@ -70,20 +78,20 @@ export function pirateWorker(name: NodeId, options: WorkerOptions): NodeSpec {
   return defineNode(name, 'workers', [
     definePart({
       name: 'worker',
-      machine: workerChart(pattern),
+      machine: getWorkerMachine(pattern),
       timers: {
-        work: (worker) => takes(asWorker(worker), work),
+        work: (worker) => getJobDuration(asWorker(worker), work),
         sleep: (worker) => exactly(asWorker(worker).interval),
       },
       durable: [],
       options: settings,
-      reads: { start: ['clock'], received: ['clock', 'luck'], work: ['clock'], sleep: ['clock'] },
+      reads: { start: ['clock'], received: ['clock', RANDOM], work: ['clock'], sleep: ['clock'] },
     }),
     simplifiedSocket('socket', pattern === 'simple' ? 'REQ' : 'DEALER', connection),
   ]);
 }
 
-/** The kernel knows a context by its fields only. */
+/** Casts the context, which the kernel types only as a record of JSON fields. */
 function asWorker(context: { readonly [field: string]: Json }): Worker {
   return context as unknown as Worker;
 }

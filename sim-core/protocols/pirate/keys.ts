@@ -1,65 +1,73 @@
 /**
- * A key for each request, its client and number: the queue knows it when it is asked again. To
- * ZeroMQ a client that gives up and asks through a new socket is another one. It gets the answer of
- * the first run, which goes on or is over.
+ * Request deduplication. The queue recognises a retry by its key, which is the client's name and
+ * the request number. To ZeroMQ, a client that retries through a new socket is a different client.
+ * The retry gets the reply of the first execution, whether that is still running or has finished.
  *
- * The guide leaves open who keeps the keys of several workers ("Idempotent Services"). That it is
- * the queue, which they share, is our reading. It forgets them when it dies, and it gives the job
- * of a worker that has died to no other.
+ * The guide does not say who keeps the keys when there are several workers ("Idempotent Services").
+ * We chose the queue, because the workers share it. The queue loses the keys when it crashes, and
+ * does not reassign the job of a crashed worker.
  */
 import type { PartCall } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import { requestId, type Request } from '../rpc/index.ts';
 import { sendTo, type Received } from '../zeromq/index.ts';
 import type { Job } from './messages.ts';
-import type { Known, Queue } from './queue.ts';
+import type { KnownRequest, Queue } from './queue.ts';
 
-/** Requests and answers have the same key; a signal has one that no request has. */
-function keyOf({ body }: Pick<Job, 'body'>): string {
+/**
+ * Returns a message's deduplication key, which a request shares with its reply. READY and HEARTBEAT
+ * get a key that no request has.
+ */
+function getKey({ body }: Pick<Job, 'body'>): string {
   const { client = '', number = 0 } = (body ?? {}) as Partial<Request>;
   return requestId({ client, number });
 }
 
-function knownOf({ known }: Queue, about: Pick<Job, 'body'>): Known | undefined {
-  const key = keyOf(about);
+function findKnownRequest({ known }: Queue, about: Pick<Job, 'body'>): KnownRequest | undefined {
+  const key = getKey(about);
   return Object.hasOwn(known, key) ? known[key] : undefined;
 }
 
-export function isAnswered(queue: Queue, received: Received): boolean {
-  return (knownOf(queue, received)?.answer ?? null) !== null;
+export function hasReply(queue: Queue, received: Received): boolean {
+  return (findKnownRequest(queue, received)?.answer ?? null) !== null;
 }
 
-export function isUnderway(queue: Queue, received: Received): boolean {
-  return knownOf(queue, received) !== undefined;
+export function isInProgress(queue: Queue, received: Received): boolean {
+  return findKnownRequest(queue, received) !== undefined;
 }
 
-export function answerAgain(queue: Queue, received: Received): PartCall {
+export function resendReply(queue: Queue, received: Received): PartCall {
   const { envelope, about } = received;
   return sendTo('frontend', {
-    ...{ as: 'reply', envelope, about },
-    body: knownOf(queue, received)?.answer ?? null,
+    as: 'reply',
+    envelope,
+    about,
+    body: findKnownRequest(queue, received)?.answer ?? null,
   });
 }
 
-export function recalled(_queue: Queue, received: Received): Fact {
-  return { fact: 'recalled', request: keyOf(received) };
+export function cachedReplyFact(_queue: Queue, received: Received): Fact {
+  return { fact: 'recalled', request: getKey(received) };
 }
 
-/** It is new, or its client now wants the answer at another socket. */
-export function noteRequest({ settings, known }: Queue, received: Received): Partial<Queue> {
+/** Records a new request, or the new return address of a retried one. */
+export function recordRequest({ settings, known }: Queue, received: Received): Partial<Queue> {
   if (!settings.keys) return {};
   const { envelope } = received;
-  return { known: { ...known, [keyOf(received)]: { envelope, answer: null } } };
+  return { known: { ...known, [getKey(received)]: { envelope, answer: null } } };
 }
 
-export function noteAnswer(queue: Queue, { body }: Received): Partial<Queue> {
-  const request = knownOf(queue, { body });
+export function recordReply(queue: Queue, { body }: Received): Partial<Queue> {
+  const request = findKnownRequest(queue, { body });
   return request
-    ? { known: { ...queue.known, [keyOf({ body })]: { ...request, answer: body } } }
+    ? { known: { ...queue.known, [getKey({ body })]: { ...request, answer: body } } }
     : {};
 }
 
-/** The socket at which its client waits by now. */
-export function addressee(known: Queue['known'], { body, envelope }: Job): readonly string[] {
-  return known[keyOf({ body })]?.envelope ?? envelope;
+/** Returns the envelope of the socket on which the client is now waiting. */
+export function getReturnAddress(
+  known: Queue['known'],
+  { body, envelope }: Job,
+): readonly string[] {
+  return known[getKey({ body })]?.envelope ?? envelope;
 }

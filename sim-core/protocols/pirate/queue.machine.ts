@@ -1,39 +1,44 @@
 /**
- * The pirates' queue: a ROUTER for clients, a ROUTER for workers, and between them a list of the
- * workers that are ready.
+ * Pirate queue. It has a ROUTER for clients, a ROUTER for workers, and a list of ready workers.
  *
- *              READY, an answer, a heartbeat / its worker is listed last, the answer passed on
+ *              READY, reply or heartbeat / list the worker last, forward the reply
  *            +--------+
  *            v        |
- *            polling -+   a request [a worker is listed] / to the first, who is listed no more
+ *            polling -+   request [a worker is listed] / send it to the first, unlist that one
  *            ^        |
- *            +--------+   nothing for 1 s / those that have expired are taken out
+ *            +--------+   no message for 1 s / remove expired workers
  *
- * A job whose worker dies is given to no other: only its client's retry saves it.
+ * The job of a crashed worker is not reassigned. Only the client's retry recovers it.
  */
 import type { AnyStateMachine } from 'xstate';
-import { call, chartOf, fact, setTimer, update, when } from '../../kernel/chart.ts';
+import { call, defineMachine, fact, setTimer, update, when } from '../../kernel/machine.ts';
 import * as keys from './keys.ts';
-import type { Heard, Pattern } from './messages.ts';
+import type { PirateInput, Pattern } from './messages.ts';
 import { newQueue, type Queue } from './queue.ts';
-import * as queueing from './queueing.ts';
+import * as queueing from './queue-rules.ts';
 
-const queue = chartOf<Queue, Heard>()();
+const queue = defineMachine<Queue, PirateInput>()();
 
-const giveAndListen = [
-  ...[call(queueing.give), update(queueing.unlist)],
-  ...[call(queueing.listenToClients), update(queueing.noteReading)],
+const dispatchAndListen = [
+  call(queueing.dispatchJobs),
+  update(queueing.unlistWorkers),
+  call(queueing.listenToClients),
+  update(queueing.markReading),
 ];
 
-const hearWorker = [update(queueing.list), call(queueing.passOn), update(keys.noteAnswer)];
+const handleWorker = [
+  update(queueing.listWorker),
+  call(queueing.forwardReply),
+  update(keys.recordReply),
+];
 
-/** What only the Paranoid Pirate does: it keeps time. */
-const heartbeats = [call(queueing.heartbeats), update(queueing.countHeartbeats)];
+/** Only the Paranoid Pirate sends heartbeats and expires workers. */
+const heartbeats = [call(queueing.sendHeartbeats), update(queueing.scheduleHeartbeats)];
 const endPoll = [update(queueing.purge), setTimer(() => ({ name: 'poll', key: '' }))];
 
-function queueOf(pattern: Pattern): AnyStateMachine {
+function createQueueMachine(pattern: Pattern): AnyStateMachine {
   const [beat, end] = pattern === 'paranoid' ? [heartbeats, endPoll] : [[], []];
-  const listenOn = [...giveAndListen, ...end];
+  const keepListening = [...dispatchAndListen, ...end];
   return queue.createMachine({
     id: 'queue',
     context: ({ input }) => newQueue(input),
@@ -45,26 +50,26 @@ function queueOf(pattern: Pattern): AnyStateMachine {
           received: [
             {
               guard: when(queueing.isFromWorker),
-              actions: [...hearWorker, ...beat, ...listenOn, call(queueing.listenToWorkers)],
+              actions: [...handleWorker, ...beat, ...keepListening, call(queueing.listenToWorkers)],
             },
             {
-              guard: when(keys.isAnswered),
+              guard: when(keys.hasReply),
               actions: [
-                fact(keys.recalled),
-                call(keys.answerAgain),
+                fact(keys.cachedReplyFact),
+                call(keys.resendReply),
                 update(queueing.stopReading),
-                ...listenOn,
+                ...keepListening,
               ],
             },
             {
-              guard: when(keys.isUnderway),
-              actions: [update(keys.noteRequest), update(queueing.stopReading), ...listenOn],
+              guard: when(keys.isInProgress),
+              actions: [update(keys.recordRequest), update(queueing.stopReading), ...keepListening],
             },
-            { actions: [update(keys.noteRequest), update(queueing.take), ...listenOn] },
+            { actions: [update(keys.recordRequest), update(queueing.acceptJob), ...keepListening] },
           ],
           sent: {
             guard: when(queueing.isUnreachable),
-            actions: [update(queueing.takeBack), ...giveAndListen],
+            actions: [update(queueing.requeueJobs), ...dispatchAndListen],
           },
           poll: { actions: end },
         },
@@ -73,9 +78,9 @@ function queueOf(pattern: Pattern): AnyStateMachine {
   });
 }
 
-const CHARTS = { simple: queueOf('simple'), paranoid: queueOf('paranoid') };
+const MACHINES = { simple: createQueueMachine('simple'), paranoid: createQueueMachine('paranoid') };
 
-/** One chart serves all queues of a kind: their settings are told to each. */
-export function queueChart(pattern: Pattern): AnyStateMachine {
-  return CHARTS[pattern];
+/** All queues of a pattern share one state machine, and get their settings as input. */
+export function getQueueMachine(pattern: Pattern): AnyStateMachine {
+  return MACHINES[pattern];
 }

@@ -1,4 +1,4 @@
-/** Transactions and locks, as PostgreSQL’s manual describes them, by two or three clients. */
+/** Tests of transactions and locks with two or three clients, following PostgreSQL's manual. */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import { at } from '../../kernel/script.ts';
@@ -12,13 +12,13 @@ const exists = (table) => ({ type: 'SELECT EXISTS', table });
 const insert = (row) => ({ type: 'INSERT', row });
 const COMMIT = { type: 'COMMIT' };
 
-/** @returns when each was answered, in ms, and what; by client */
-function answersTo(clients, script = []) {
+/** @returns one line per reply: its time in ms, the client and the result */
+function collectReplies(clients, script = []) {
   const nodes = Object.entries(clients).map(([who, acts]) =>
     puppet(
       who,
       [connections('DB', 6)],
-      acts.map(([time, asked]) => [time, execute(who, asked)]),
+      acts.map(([time, statement]) => [time, execute(who, statement)]),
     ),
   );
   return playNodes([...nodes, postgres('DB')], script, 1000)
@@ -29,8 +29,8 @@ function answersTo(clients, script = []) {
 }
 
 describe('a table', () => {
-  it('is seen by others when it is committed', () => {
-    const answers = answersTo({
+  it('becomes visible to others at the commit', () => {
+    const replies = collectReplies({
       A: [
         [0, create('Q')],
         [60, COMMIT],
@@ -41,14 +41,16 @@ describe('a table', () => {
         [70, exists('Q')],
       ],
     });
-    expect(answers.filter((one) => one.includes('B'))).toEqual([
-      ...['22 B false', '57 B false', '72 B true'],
+    expect(replies.filter((one) => one.includes('B'))).toEqual([
+      '22 B false',
+      '57 B false',
+      '72 B true',
     ]);
   });
 
-  it('is made once: the second waits for the first transaction, and fails', () => {
+  it('is created once: a second attempt waits for the first, then fails', () => {
     expect(
-      answersTo({
+      collectReplies({
         A: [
           [0, create('Q')],
           [80, COMMIT],
@@ -58,8 +60,8 @@ describe('a table', () => {
     ).toEqual(['52 A null', '82 A null', '82 B relation "Q" already exists']);
   });
 
-  it('is dropped when no open transaction reads it any more', () => {
-    const answers = answersTo({
+  it('is dropped only when no open transaction is reading it', () => {
+    const replies = collectReplies({
       A: [
         [0, create('Q')],
         [55, COMMIT],
@@ -70,14 +72,14 @@ describe('a table', () => {
       ],
       C: [[70, { type: 'DROP TABLE', table: 'Q' }]],
     });
-    expect(answers.slice(2)).toEqual(['112 B null', '152 B null', '152 C null']);
+    expect(replies.slice(2)).toEqual(['112 B null', '152 B null', '152 C null']);
   });
 });
 
 describe('a row with a unique key', () => {
-  it('makes a second one wait, and refuses it once the first is committed', () => {
+  it('blocks a second insert, and rejects it once the first commits', () => {
     expect(
-      answersTo({
+      collectReplies({
         A: [
           [0, insert('Q')],
           [50, COMMIT],
@@ -87,16 +89,16 @@ describe('a row with a unique key', () => {
     ).toEqual(['2 A null', '52 A null', '52 B duplicate key value violates unique constraint']);
   });
 
-  it('is gone with the connection of its transaction', () => {
-    const answers = answersTo({ A: [[0, insert('Q')]], B: [[10, insert('Q')]] }, [
+  it('is rolled back when its transaction’s connection breaks', () => {
+    const replies = collectReplies({ A: [[0, insert('Q')]], B: [[10, insert('Q')]] }, [
       at(ms(40), crash('A')),
     ]);
-    expect(answers[0]).toBe('2 A null');
-    expect(answers[1]).toMatch(/^4\d\.?\d* B null$/);
+    expect(replies[0]).toBe('2 A null');
+    expect(replies[1]).toMatch(/^4\d\.?\d* B null$/);
   });
 });
 
-it('connections are lent, and there is no more than there is', () => {
+it('the pool never lends more connections than it has', () => {
   const acts = [
     [0, connect('Q1')],
     [1, connect('Q2')],
@@ -106,6 +108,10 @@ it('connections are lent, and there is no more than there is', () => {
   const events = playNodes([puppet('A', [connections('DB', 2)], acts), postgres('DB')], [], 100);
   const facts = events.filter(({ kind }) => kind === 'fact');
   expect(facts.map(({ type, data: { by } }) => `${type} ${by}`)).toEqual([
-    ...['holds Q1', 'holds Q2', 'wants Q3', 'releases Q1', 'holds Q3'],
+    'holds Q1',
+    'holds Q2',
+    'wants Q3',
+    'releases Q1',
+    'holds Q3',
   ]);
 });

@@ -1,6 +1,6 @@
 /**
- * What a client does, as a table of its states: it waits, asks its client library for something,
- * and goes on with the answer. The table becomes a chart like any other.
+ * Client programs as state tables. A program waits, calls its client library and continues with the
+ * result. The table is compiled to an ordinary state machine.
  *
  *     states: {
  *       thinking: waits('think', 'reading'),
@@ -9,73 +9,85 @@
  *       over: {},
  *     }
  *
- * A program that needs more than this (several states at a time, answers to other nodes) writes its
- * chart in full.
+ * A program that needs more (parallel states, replies to other nodes) defines its state machine
+ * directly.
  */
 import type { AnyStateMachine } from 'xstate';
-import { begin, call, chartOf, end, fact, setTimer, update, when } from '../../kernel/chart.ts';
+import {
+  begin,
+  call,
+  defineMachine,
+  end,
+  fact,
+  setTimer,
+  update,
+  when,
+} from '../../kernel/machine.ts';
 import type { Begin, End, PartCall } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import { definePart, type Part, type PartInput, type TimerRange } from '../../kernel/part.ts';
 
-export { tell, word } from './word.ts';
+export { notify, notifier } from './notifier.ts';
 
 interface Typed {
   readonly type: string;
 }
 
 export interface Program<Memory extends object, Input extends Typed> {
-  /** What it knows at the start; an instance knows what it was opened with, too. */
+  /** Initial context. An instance also gets the fields that it was opened with. */
   readonly memory: Memory;
-  /** The state in which it begins. */
+  /** The initial state. */
   readonly begins: string;
   readonly states: { readonly [name: string]: ProgramState<Memory, Input> };
-  /** How long each wait is, by the name that the states give it. */
+  /** Duration of each timer, by the name that the states use. */
   readonly timers: Readonly<Record<string, TimerRange>>;
-  /** Timers that run from the start, whatever state it is in: each is an input by its name. */
+  /**
+   * Timers that start with the program and run in every state. Each fires as an input with the
+   * timer's name.
+   */
   readonly runs?: readonly string[];
-  /** What it does about an input in whatever state, where the state itself says nothing. */
+  /** Transitions for any state that does not handle the input itself. */
   readonly always?: On<Memory, Input>;
 }
 
 export interface ProgramState<Memory, Input extends Typed> {
-  /** What it asks of the other parts of its node on the way in, in this order. */
-  readonly asks?: Asking<Memory> | readonly Asking<Memory>[];
-  /** By timer: where it goes when the time is over. */
+  /** Calls to other parts of the node, made in this order on entry. */
+  readonly asks?: CallFactory<Memory> | readonly CallFactory<Memory>[];
+  /** Transitions to take when a timer fires, by timer name. */
   readonly waits?: Readonly<Record<string, Targets<Memory, Typed>>>;
   readonly on?: On<Memory, Input>;
-  /** A call that blocks: its thread takes nothing but what `on` has. */
+  /** Marks a blocking call. The thread accepts only the inputs listed in `on`. */
   readonly blocks?: true;
 }
 
-export type Asking<Memory> = (memory: Memory) => PartCall;
+export type CallFactory<Memory> = (memory: Memory) => PartCall;
 
-/** By the input's type. */
+/** Transitions by input type. */
 type On<Memory, Input extends Typed> = {
   readonly [Type in Input['type']]?: Targets<Memory, Extract<Input, { readonly type: Type }>>;
 };
 
-/** The first whose `if` says yes is taken. */
+/** The first transition whose `if` is true is taken. */
 type Targets<Memory, Input> = Target<Memory, Input> | readonly Target<Memory, Input>[];
 
-/** The next state by name, or a path to it. */
+/** The name of the next state, or a full transition. */
 export type Target<Memory, Input> = string | Path<Memory, Input>;
 
 export interface Path<Memory, Input> {
   readonly if?: (memory: Memory, input: Input) => boolean;
-  /** What it states, knowing what it knew before. */
+  /** Facts to record, computed from the context before `learns` updates it. */
   readonly states?: (memory: Memory, input: Input) => Fact | readonly Fact[];
   readonly learns?: (memory: Memory, input: Input) => Partial<Memory>;
-  /** Of its own operations, where no client library has them: the one that ends, and begins. */
+  /** Operations to end and to begin, for a program whose client library does not record them. */
   readonly ends?: (memory: Memory, input: Input) => End;
   readonly begins?: (memory: Memory, input: Input) => Begin;
-  /** What it asks for on the way, with what it has learned. */
+  /** Calls to make during the transition, computed from the updated context. */
   readonly asks?: (memory: Memory, input: Input) => PartCall | readonly PartCall[];
-  /** Left out: it stays, and does not come in anew. */
+  /** The target state. If omitted, the program stays in its state without re-entering it. */
   readonly go?: string;
 }
 
-/** A part called `program` that does this. Throws if a way leads to no state. */
+/** Compiles a program to a part named `program`. Throws if a transition has an unknown target. */
 export function programPart<Memory extends object, Input extends Typed>({
   memory,
   begins,
@@ -84,102 +96,117 @@ export function programPart<Memory extends object, Input extends Typed>({
   runs = [],
   always = {},
 }: Program<Memory, Input>): Part {
-  const { createMachine } = chartOf<Record<string, unknown>, Input>()(...Object.keys(timers));
-  // XState reads a chart's type off its literal, and a table has none.
-  const machine = (createMachine as unknown as (chart: object) => AnyStateMachine)({
+  const { createMachine } = defineMachine<Record<string, unknown>, Input>()(...Object.keys(timers));
+  // XState infers a machine's type from its literal, and a compiled table has no literal.
+  const machine = (createMachine as unknown as (machine: object) => AnyStateMachine)({
     id: 'program',
     context: ({ input }: { readonly input: PartInput }) => ({ ...memory, ...input.opened }),
     initial: begins,
     entry: runs.map((name) => setTimer(() => ({ name, key: '' }))),
-    on: byType(always, fromAnywhere),
-    states: byName(states, stateOf),
+    on: mapByType(always, compileGlobal),
+    states: mapValues(states, compileState),
   });
   return definePart({ name: 'program', machine, timers, durable: [] });
 }
 
-/** A state in which nothing happens until the time is over. */
+/** A state that waits for a timer. */
 export function waits(timer: string, go: string) {
   return { waits: { [timer]: go } };
 }
 
-/** A state that asks, and goes on with the result. */
+/** A state that makes a call and continues with the result. */
 export function asks<Memory, Result>(
-  asking: Asking<Memory>,
-  ...ways: readonly Target<Memory, Result>[]
+  createCall: CallFactory<Memory>,
+  ...targets: readonly Target<Memory, Result>[]
 ) {
-  return { asks: asking, on: { result: ways } };
+  return { asks: createCall, on: { result: targets } };
 }
 
-function stateOf<Memory, Input extends Typed>(state: ProgramState<Memory, Input>) {
-  const asked = state.asks ?? [];
+function compileState<Memory, Input extends Typed>(state: ProgramState<Memory, Input>) {
+  const calls = state.asks ?? [];
   return {
-    entry: (typeof asked === 'function' ? [asked] : asked).map((asking) =>
-      call(byItsName(asking, 'asks')),
+    entry: (typeof calls === 'function' ? [calls] : calls).map((createCall) =>
+      call(stripInlineName(createCall, 'asks')),
     ),
-    after: byName(state.waits ?? {}, comesIn),
-    on: byType(state.on ?? {}, comesIn),
-    ...(state.blocks ? { tags: 'blocking', meta: { awaits: isIn(state.on ?? {}) } } : {}),
+    after: mapValues(state.waits ?? {}, compileReentering),
+    on: mapByType(state.on ?? {}, compileReentering),
+    ...(state.blocks ? { tags: 'blocking', meta: { awaits: handles(state.on ?? {}) } } : {}),
   };
 }
 
-function isIn(on: object) {
+function handles(on: object) {
   return (_memory: unknown, { type }: Typed) => Object.hasOwn(on, type);
 }
 
-/** A way to the state that it is in comes in anew, and so asks and waits again. */
-function comesIn<Memory, Input>(ways: Targets<Memory, Input>) {
-  return pathsOf(ways).map((path) => ('target' in path ? { ...path, reenter: true } : path));
+/** A self-transition re-enters the state, so its calls and timers start again. */
+function compileReentering<Memory, Input>(targets: Targets<Memory, Input>) {
+  return compileTargets(targets).map((path) =>
+    'target' in path ? { ...path, reenter: true } : path,
+  );
 }
 
-/** To XState a state within the chart begins with a dot, seen from the chart. */
-function fromAnywhere<Memory, Input>(ways: Targets<Memory, Input>) {
-  return pathsOf(ways).map((path) =>
+/** XState requires a leading dot when a root transition targets a child state. */
+function compileGlobal<Memory, Input>(targets: Targets<Memory, Input>) {
+  return compileTargets(targets).map((path) =>
     'target' in path ? { ...path, target: `.${path.target}` } : path,
   );
 }
 
-function pathsOf<Memory, Input>(ways: Targets<Memory, Input>) {
-  return listOf(ways).map((way) => (typeof way === 'string' ? { target: way } : taken(way)));
+function compileTargets<Memory, Input>(targets: Targets<Memory, Input>) {
+  return toList(targets).map((target) =>
+    typeof target === 'string' ? { target } : compilePath(target),
+  );
 }
 
-function taken<Memory, Input>(path: Path<Memory, Input>) {
-  const { if: may, states, learns, ends, begins, asks, go } = path;
+function compilePath<Memory, Input>(path: Path<Memory, Input>) {
+  const { if: guard, states, learns, ends, begins, asks, go } = path;
   return {
-    ...(may ? { guard: when(byItsName(may, 'if')) } : {}),
+    ...(guard ? { guard: when(stripInlineName(guard, 'if')) } : {}),
     ...(go === undefined ? {} : { target: go }),
     actions: [
-      ...(states ? [fact(byItsName(states, 'states'))] : []),
-      ...(learns ? [update(byItsName(learns, 'learns') as () => Partial<Memory & object>)] : []),
-      ...(ends ? [end(byItsName(ends, 'ends'))] : []),
-      ...(begins ? [begin(byItsName(begins, 'begins'))] : []),
-      ...(asks ? [call(byItsName(asks, 'asks'))] : []),
+      ...(states ? [fact(stripInlineName(states, 'states'))] : []),
+      ...(learns
+        ? [update(stripInlineName(learns, 'learns') as () => Partial<Memory & object>)]
+        : []),
+      ...(ends ? [end(stripInlineName(ends, 'ends'))] : []),
+      ...(begins ? [begin(stripInlineName(begins, 'begins'))] : []),
+      ...(asks ? [call(stripInlineName(asks, 'asks'))] : []),
     ],
   };
 }
 
 /**
- * A function that was written where it is used is called after its place in the table, by the
- * language. That is no name by which a reader could find it: it has none.
+ * Removes the name of an inline function. JavaScript names such a function after its property in
+ * the table (`if`, `learns`), which would not help anyone find it in the source.
  */
-function byItsName<Memory, Input, Out>(
+function stripInlineName<Memory, Input, Out>(
   rule: (memory: Memory, input: Input) => Out,
-  place: string,
+  property: string,
 ): (memory: Memory, input: Input) => Out {
-  return rule.name === place ? (memory, input) => rule(memory, input) : rule;
+  return rule.name === property ? (memory, input) => rule(memory, input) : rule;
 }
 
-function listOf<Memory, Input>(ways: Targets<Memory, Input>): readonly Target<Memory, Input>[] {
-  return Array.isArray(ways) ? ways : [ways as Target<Memory, Input>];
+function toList<Memory, Input>(targets: Targets<Memory, Input>): readonly Target<Memory, Input>[] {
+  return Array.isArray(targets) ? targets : [targets as Target<Memory, Input>];
 }
 
-function byName<T, Made>(table: Readonly<Record<string, T>>, make: (one: T) => Made) {
-  return Object.fromEntries(Object.entries(table).map(([name, one]) => [name, make(one)]));
+function mapValues<T, Out>(table: Readonly<Record<string, T>>, make: (value: T) => Out) {
+  return Object.fromEntries(Object.entries(table).map(([name, value]) => [name, make(value)]));
 }
 
-/** Each type has ways for its own inputs; a chart asks only those of the type that came. */
-function byType<Memory, Input extends Typed, Made>(
+/**
+ * Maps transitions by input type. The cast is safe because a transition only runs for inputs of its
+ * own type.
+ */
+function mapByType<Memory, Input extends Typed, Out>(
   on: On<Memory, Input>,
-  make: (ways: Targets<Memory, Input>) => Made,
+  make: (targets: Targets<Memory, Input>) => Out,
 ) {
-  return byName(on as Readonly<Record<string, Targets<Memory, Input>>>, make);
+  return mapValues(on as Readonly<Record<string, Targets<Memory, Input>>>, make);
 }
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { type CallFactory as Asking };
+
+/** @deprecated Former names, kept for third-party code. @public */
+export { notify as tell, notifier as word } from './notifier.ts';

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { PartCall } from '../../kernel/effects.ts';
 import {
-  awaits,
+  isAwaitedInput,
   isBlocking,
   readState,
   standardStepper,
-  type ChartState,
+  type MachineState,
 } from '../../kernel/stepper.ts';
 import { asks, programPart, waits, type Program } from './index.ts';
 
@@ -51,17 +51,17 @@ const partInput = {
 };
 
 describe('a program', () => {
-  it('waits, then asks', () => {
+  it('waits and then makes its call', () => {
     const started = stepper.start(machine, partInput);
     expect(read(started.state)).toEqual(['thinking', { most: 0 }]);
     const timer = started.effects.find(({ type }) => type === 'setTimer');
     expect(timer).toMatchObject({ params: { name: 'think' } });
-    const asked = stepper.step(machine, started.state, over(timer));
+    const asked = stepper.step(machine, started.state, fired(timer));
     expect(asked.effects.at(-1)).toMatchObject({ type: 'call', params: ask({ most: 0 }) });
   });
 
-  it('takes the first way that it may, and asks anew with what it has learned', () => {
-    const { state, effects } = stepper.step(machine, asking(), { type: 'result', found: 7 });
+  it('takes the first enabled transition and calls again with the updated context', () => {
+    const { state, effects } = stepper.step(machine, askingState(), { type: 'result', found: 7 });
     expect(read(state)).toEqual(['asking', { most: 7 }]);
     expect(effects).toMatchObject([
       { type: 'fact', params: [{ fact: 'noticed', about: '0', value: 7 }] },
@@ -71,12 +71,12 @@ describe('a program', () => {
     expect(read(last.state)).toEqual(['content', { most: 7 }]);
   });
 
-  it('does in any state what it always does', () => {
-    const { state } = stepper.step(machine, asking(), { type: 'stop' });
+  it('takes its `always` transitions in any state', () => {
+    const { state } = stepper.step(machine, askingState(), { type: 'stop' });
     expect(read(state)[0]).toBe('content');
   });
 
-  it('has timers that run whatever state it is in', () => {
+  it('has timers that run in every state', () => {
     const timers = { ...greedy.timers, stop: { low: 0, high: 9 } };
     const hurried = programPart({ ...greedy, timers, runs: ['stop'] });
     const { effects, state } = stepper.start(hurried.machine, partInput);
@@ -87,7 +87,7 @@ describe('a program', () => {
     expect(read(stopped.state)[0]).toBe('content');
   });
 
-  it('blocks its thread in a state that says so, but for what ends the wait', () => {
+  it('accepts only the awaited inputs in a blocking state', () => {
     const awaiting = { on: { result: 'content' }, blocks: true } as const;
     const blocking = programPart({
       ...greedy,
@@ -96,27 +96,30 @@ describe('a program', () => {
     });
     const { state } = stepper.start(blocking.machine, partInput);
     expect(isBlocking(state)).toBe(true);
-    expect(['result', 'stop'].map((type) => awaits(state, { type }))).toEqual([true, false]);
+    expect(['result', 'stop'].map((type) => isAwaitedInput(state, { type }))).toEqual([
+      true,
+      false,
+    ]);
     const { state: after } = stepper.step(blocking.machine, state, { type: 'result', found: 7 });
     expect(isBlocking(after)).toBe(false);
   });
 
-  it('is refused if a way leads nowhere', () => {
+  it('throws if a transition has an unknown target', () => {
     const lost = { ...greedy, states: { ...greedy.states, thinking: waits('think', 'home') } };
     expect(() => programPart(lost)).toThrow(/home/);
   });
 });
 
-function asking(): ChartState {
+function askingState(): MachineState {
   const { state, effects } = stepper.start(machine, partInput);
-  return stepper.step(machine, state, over(effects[0])).state;
+  return stepper.step(machine, state, fired(effects[0])).state;
 }
 
-function over(timer: unknown) {
+function fired(timer: unknown) {
   return { type: (timer as { readonly params: { readonly fires: string } }).params.fires };
 }
 
-function read(state: ChartState) {
+function read(state: MachineState) {
   const { value, context } = readState(state);
   return [value, context];
 }

@@ -1,7 +1,7 @@
-/** A process that listens to news and has more to do: where it blocks, and what becomes of that. */
+/** Tests of a subscriber that also has other work, for each place in which it can block. */
 import { expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
-import { judge } from '../../checkers/claim.ts';
+import { createMonitors } from '../../checkers/claim.ts';
 import { playNodes } from '../zeromq/testing/puppet.ts';
 import { heartbeatNotSent, shutdownHangs } from './health-claims.ts';
 import { listener, monitor, publisher } from './index.ts';
@@ -13,24 +13,27 @@ const FINE = { isTakenForDead: false, hangs: false };
 
 it.each([
   [
-    ...['its main loop waits for ever: it is taken for dead, and goes on', loop(null)],
+    'a blocked main loop is declared dead and does not stop',
+    loop(null),
     { isTakenForDead: true, hangs: true, lastBeat: 0.2 },
   ],
-  ['its main loop waits a while at a time: all is well', loop(ms(50)), { ...FINE, lastBeat: 1 }],
+  ['a polling main loop sends heartbeats and stops', loop(ms(50)), { ...FINE, lastBeat: 1 }],
   [
-    ...['a thread waits, and looks at a flag in between: it goes on', thread('by a flag')],
+    'a thread that checks a flag between messages does not stop',
+    thread('by a flag'),
     { ...FINE, hangs: true, lastBeat: 1 },
   ],
   [
-    ...['a thread waits until its context ends: all is well', thread('with the context')],
+    'a thread stops when its context is terminated',
+    thread('with the context'),
     { ...FINE, lastBeat: 1 },
   ],
 ])('%s', (_name, listening, expected) => {
-  expect(healthOf(listening)).toEqual(expected);
+  expect(checkHealth(listening)).toEqual(expected);
 });
 
-/** After three numbers there is no news. After a second it is told to stop. */
-function healthOf(listening) {
+/** P publishes only three numbers. M asks B to stop after one second. */
+function checkHealth(listening) {
   const handshake = { by: 'subscriptions' };
   const events = playNodes(
     [
@@ -41,9 +44,9 @@ function healthOf(listening) {
     [],
     2000,
   );
-  const judged = judge([heartbeatNotSent('B'), shutdownHangs('B')]);
-  for (const event of events) judged.see(event);
-  const [dead, hangs] = judged.verdicts({ events: events.length, cut: false });
+  const monitors = createMonitors([heartbeatNotSent('B'), shutdownHangs('B')]);
+  for (const event of events) monitors.see(event);
+  const [dead, hangs] = monitors.verdicts({ events: events.length, cut: false });
   const beats = events.filter(({ kind, type }) => kind === 'send' && type === 'heartbeat');
   return {
     isTakenForDead: dead.outcome === 'violated',

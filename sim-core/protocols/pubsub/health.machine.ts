@@ -1,24 +1,24 @@
 /**
- * A process shows that it is alive: a heartbeat, again and again, on the thread that does its work.
- * A thread that blocks sends none.
+ * Heartbeat sender. It runs on the thread that does the process's work, so a blocked thread sends
+ * no heartbeats.
  *
  *   beating --period--> beating          beating --ended / send `stopped`--> over
  */
-import { chartOf, send } from '../../kernel/chart.ts';
+import { defineMachine, send } from '../../kernel/machine.ts';
 import type { Outgoing } from '../../kernel/effects.ts';
 import type { PartInput } from '../../kernel/part.ts';
 
 type Health = {
-  /** Where its heartbeats go. */
+  /** Address to which heartbeats are sent. */
   readonly monitor: string;
 };
 
-/** What its program tells it last. */
-interface Ended {
+/** The program's last call, when it exits. */
+interface EndedCall {
   readonly type: 'ended';
 }
 
-export const healthChart = chartOf<Health, Ended>()('period').createMachine({
+export const healthMachine = defineMachine<Health, EndedCall>()('period').createMachine({
   id: 'health',
   context: ({ input: { opened } }: { readonly input: PartInput }) => ({
     monitor: String(opened['monitor']),

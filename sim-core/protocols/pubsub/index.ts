@@ -1,132 +1,148 @@
 /**
- * The classes Publisher and Subscriber of a library for remote calls on ZeroMQ, and programs that
- * use them. They hide how a PUB and a SUB socket are set up, and nothing of how these behave.
+ * Pub/sub protocol: the Publisher and Subscriber classes of an RPC library built on ZeroMQ, and
+ * programs that use them. The classes hide the setup of PUB and SUB sockets, but none of their
+ * behaviour.
  */
 import { address, type NodeId } from '../../base/names.ts';
 import type { Micros } from '../../base/time.ts';
 import { defineNode, definePart, type NodeSpec } from '../../kernel/part.ts';
 import { simplifiedSocket, type SocketOptions } from '../zeromq/index.ts';
-import { creditChart } from './credit.machine.ts';
-import { healthChart } from './health.machine.ts';
-import { monitorChart } from './monitor.machine.ts';
+import { creditMachine } from './credit.machine.ts';
+import { healthMachine } from './health.machine.ts';
+import { monitorMachine } from './monitor.machine.ts';
 import { loop, main } from './programs/listening.ts';
-import { publisherChart } from './publisher.machine.ts';
+import { publisherMachine } from './publisher.machine.ts';
 import { NEWS, publishing, READY, type Publishing } from './programs/publishing.ts';
 import { subscribing, type Subscribing } from './programs/subscribing.ts';
-import { blockingSubscriberChart, subscriberChart } from './subscriber.machine.ts';
+import { blockingSubscriberMachine, subscriberMachine } from './subscriber.machine.ts';
 export type { Handshake } from './programs/publishing.ts';
 
 export interface PublisherOptions extends Publishing {
-  /** Whether it sends only what was asked for. Usual: no, it sends to all that have subscribed. */
+  /**
+   * If true, sends only the messages that a subscriber has requested. Default: false, which sends
+   * every message to all subscribers.
+   */
   readonly onCredit?: boolean;
-  /** Of the socket that it publishes on. */
+  /** Options of the publishing socket. */
   readonly socket?: SocketOptions;
 }
 
-/** A node that publishes. */
+/** Creates a publisher node. */
 export function publisher(
   name: NodeId,
-  { socket: set, onCredit = false, ...program }: PublisherOptions,
+  { socket: socketOptions, onCredit = false, ...program }: PublisherOptions,
 ): NodeSpec {
   const { by } = program.handshake;
   const type = onCredit ? 'ROUTER' : by === 'subscriptions' ? 'XPUB' : 'PUB';
-  const isAsked = by === 'requests' || by === 'hello';
-  const options = { sockets: isAsked ? [NEWS, READY] : [NEWS] };
-  const machine = onCredit ? creditChart : publisherChart;
+  const acceptsRequests = by === 'requests' || by === 'hello';
+  const options = { sockets: acceptsRequests ? [NEWS, READY] : [NEWS] };
+  const machine = onCredit ? creditMachine : publisherMachine;
   return defineNode(name, 'publishers', [
     publishing(program),
-    definePart({ name: 'publisher', machine, options, ...plain }),
+    definePart({ name: 'publisher', machine, options, ...NO_TIMERS_OR_DISK }),
     simplifiedSocket(NEWS, type, {
       opens: false,
       ...(type === 'XPUB' ? { verbose: true } : {}),
-      ...set,
+      ...socketOptions,
     }),
-    ...(isAsked ? [simplifiedSocket(READY, 'REP', { opens: false })] : []),
+    ...(acceptsRequests ? [simplifiedSocket(READY, 'REP', { opens: false })] : []),
   ]);
 }
 
 export interface SubscriberOptions extends Subscribing {
-  /** The node that publishes. */
+  /** The publisher node. */
   readonly publisher: NodeId;
-  /** How many messages it asks for ahead, of a publisher that sends on credit. Usual: 0. */
+  /** Number of messages to request in advance from a credit-based publisher. Default: 0. */
   readonly credit?: number;
-  /** Of the socket that it hears news on. */
+  /** Options of the receiving socket. */
   readonly socket?: SocketOptions;
 }
 
-/** A node that hears of all that is published. */
+/** Creates a node that subscribes to all messages. */
 export function subscriber(
   name: NodeId,
-  { publisher: from, credit = 0, socket: set, ...program }: SubscriberOptions,
+  { publisher: from, credit = 0, socket: socketOptions, ...program }: SubscriberOptions,
 ): NodeSpec {
   const reports = program.reports !== 'never';
   const to = (service: string) => ({ opens: false, connects: [address(from, service)] });
   const options = { sockets: reports ? [NEWS, READY] : [NEWS], topic: NEWS, credit };
   return defineNode(name, 'subscribers', [
     subscribing(program),
-    definePart({ name: 'subscriber', machine: subscriberChart, options, ...plain }),
+    definePart({ name: 'subscriber', machine: subscriberMachine, options, ...NO_TIMERS_OR_DISK }),
     credit === 0
-      ? simplifiedSocket(NEWS, 'SUB', { ...to(NEWS), topics: [''], ...set })
-      : simplifiedSocket(NEWS, 'DEALER', { ...to(NEWS), ...set }),
+      ? simplifiedSocket(NEWS, 'SUB', { ...to(NEWS), topics: [''], ...socketOptions })
+      : simplifiedSocket(NEWS, 'DEALER', { ...to(NEWS), ...socketOptions }),
     ...(reports ? [simplifiedSocket(READY, 'REQ', to(READY))] : []),
   ]);
 }
 
-/** Neither timers nor a disk. */
-const plain = { timers: {}, durable: [] };
+/** No timers and no durable state. */
+const NO_TIMERS_OR_DISK = { timers: {}, durable: [] };
 
 export type Listening =
-  /** One thread: it receives, and does all else in between. */
+  /** A single thread receives, and does all other work between messages. */
   | { readonly in: 'the main loop'; readonly timeout: Micros | null }
-  /** The loop has a thread of its own; in the end the main thread waits for it (`join`). */
+  /** The loop has its own thread, which the main thread waits for (`join`) at shutdown. */
   | { readonly in: 'a thread'; readonly ends: 'by a flag' | 'with the context' };
 
 export interface ListenerOptions {
   readonly publisher: NodeId;
   readonly monitor: NodeId;
   readonly listening: Listening;
-  /** How often it sends a heartbeat. */
+  /** Heartbeat interval. */
   readonly period: Micros;
 }
 
 /**
- * A subscriber that has more to do than that. ZeroMQ's own thread, `io`, takes what arrives while
- * the others block.
+ * Creates a subscriber that also sends heartbeats and handles a stop request. ZeroMQ's own thread,
+ * `io`, accepts incoming messages while the other threads block.
  */
 export function listener(name: NodeId, options: ListenerOptions): NodeSpec {
   const { publisher: from, monitor: by, listening, period } = options;
-  const isAlone = listening.in === 'the main loop';
-  const thread = isAlone ? 'main' : 'loop';
-  const timeout = isAlone ? listening.timeout : null;
-  const receiving = { ...loop({ timeout, tells: isAlone ? 'health' : 'program' }), thread };
+  const isSingleThreaded = listening.in === 'the main loop';
+  const thread = isSingleThreaded ? 'main' : 'loop';
+  const timeout = isSingleThreaded ? listening.timeout : null;
+  const receiving = {
+    ...loop({ timeout, notifies: isSingleThreaded ? 'health' : 'program' }),
+    thread,
+  };
   return defineNode(name, 'subscribers', [
-    ...(isAlone
+    ...(isSingleThreaded
       ? [receiving]
       : [
           { ...receiving, name: 'loop' },
           { ...main(listening.ends), thread: 'main' },
         ]),
     definePart({
-      ...{ name: 'subscriber', machine: blockingSubscriberChart, thread, ...plain },
+      name: 'subscriber',
+      machine: blockingSubscriberMachine,
+      thread,
+      ...NO_TIMERS_OR_DISK,
       options: { sockets: [NEWS], topic: NEWS, credit: 0 },
     }),
     definePart({
-      ...{ name: 'health', machine: healthChart, thread: 'main', ...plain },
+      name: 'health',
+      machine: healthMachine,
+      thread: 'main',
+      ...NO_TIMERS_OR_DISK,
       timers: { period: { low: period, high: period } },
       options: { monitor: address(by, 'monitor') },
     }),
     simplifiedSocket(NEWS, 'SUB', {
-      ...{ thread: 'io', opens: false, connects: [address(from, NEWS)], topics: [NEWS] },
+      thread: 'io',
+      opens: false,
+      connects: [address(from, NEWS)],
+      topics: [NEWS],
     }),
   ]);
 }
 
 export interface MonitorOptions {
-  /** The node that it looks after. */
+  /** The monitored node. */
   readonly of: NodeId;
-  /** How long it does without a heartbeat. */
+  /** Heartbeat timeout. */
   readonly patience: Micros;
-  /** When it tells the node to stop, and how long it waits for that. */
+  /** Time at which the monitor asks the node to stop, and how long it then waits. */
   readonly shift: Micros;
   readonly grace: Micros;
 }
@@ -137,6 +153,6 @@ export function monitor(name: NodeId, { of, ...times }: MonitorOptions): NodeSpe
   );
   const options = { of };
   return defineNode(name, 'monitors', [
-    definePart({ name: 'monitor', machine: monitorChart, timers, durable: [], options }),
+    definePart({ name: 'monitor', machine: monitorMachine, timers, durable: [], options }),
   ]);
 }

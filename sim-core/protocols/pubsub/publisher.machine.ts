@@ -1,29 +1,29 @@
 /**
- * The report's class Publisher. It hides how a PUB socket is set up, and has one method.
+ * The report's Publisher class. It hides the setup of a PUB socket, and has one method.
  *
  *            publish / begin, send                  sent / end, result
  *   ready ------------------------------> sending ---------------------> ready
  *
- * A PUB has sent at once. An XPUB may be `sending` until all subscribers have room (`XPUB_NODROP`),
- * and it can read who subscribes: `subscription`.
+ * A send on a PUB socket completes immediately. An XPUB may stay in `sending` until all subscribers
+ * have room (`XPUB_NODROP`). An XPUB can also read subscriptions, with the `subscription` call.
  */
-import { begin, call, chartOf, end, update } from '../../kernel/chart.ts';
+import { begin, call, defineMachine, end, update } from '../../kernel/machine.ts';
 import type { Begin, End, PartCall } from '../../kernel/effects.ts';
 import type { PartInput } from '../../kernel/part.ts';
-import { callSocket, recvFrom, sendTo, type Received, type Sent } from '../zeromq/index.ts';
+import { callSocket, recvFrom, sendTo, type Received, type SentInput } from '../zeromq/index.ts';
 import { resultFor } from './calls.ts';
 import type { OpenCall, PublishCall, SubscriptionCall } from './messages.ts';
 
 type Publisher = {
-  /** The sockets that it opens: its own first. */
+  /** The sockets to open, with the publishing socket first. */
   readonly sockets: readonly string[];
   /** The part that waits for a result. */
   readonly caller: string;
 };
 
-type Input = OpenCall | PublishCall | SubscriptionCall | Sent | Received;
+type Input = OpenCall | PublishCall | SubscriptionCall | SentInput | Received;
 
-export const publisherChart = chartOf<Publisher, Input>()().createMachine({
+export const publisherMachine = defineMachine<Publisher, Input>()().createMachine({
   id: 'publisher',
   context: ({ input: { opened } }: { readonly input: PartInput }) => ({
     sockets: opened['sockets'] as readonly string[],
@@ -33,19 +33,19 @@ export const publisherChart = chartOf<Publisher, Input>()().createMachine({
   states: {
     ready: {
       on: {
-        open: { actions: [call(openAll), call(opensFor)] },
+        open: { actions: [call(openAll), call(returnFromOpen)] },
         publish: {
           target: 'sending',
-          actions: [update(keepCaller), begin(operation), call(send)],
+          actions: [update(saveCaller), begin(operation), call(send)],
         },
-        subscription: { target: 'listening', actions: [update(keepCaller), call(listen)] },
+        subscription: { target: 'listening', actions: [update(saveCaller), call(listen)] },
       },
     },
     sending: {
-      on: { sent: { target: 'ready', actions: [end(isSent), call(tellSent)] } },
+      on: { sent: { target: 'ready', actions: [end(succeed), call(returnFromPublish)] } },
     },
     listening: {
-      on: { received: { target: 'ready', actions: call(tellSubscribed) } },
+      on: { received: { target: 'ready', actions: call(returnSubscription) } },
     },
   },
 });
@@ -54,11 +54,11 @@ function openAll({ sockets }: Publisher): readonly PartCall[] {
   return sockets.map((socket) => callSocket(socket, 'open'));
 }
 
-function opensFor(_publisher: Publisher, { from }: OpenCall): PartCall {
+function returnFromOpen(_publisher: Publisher, { from }: OpenCall): PartCall {
   return resultFor(from);
 }
 
-function keepCaller(_publisher: Publisher, { from }: PublishCall | SubscriptionCall) {
+function saveCaller(_publisher: Publisher, { from }: PublishCall | SubscriptionCall) {
   return { caller: from };
 }
 
@@ -66,24 +66,26 @@ export function operation(_publisher: unknown, { topic, value }: PublishCall): B
   return { operation: 'publish', key: topic, args: value === '' ? {} : { value } };
 }
 
-/** The topic is a frame of its own: subscriptions are compared with it, and not with the value. */
-function send({ sockets: [own = ''] }: Publisher, { topic, value }: PublishCall): PartCall {
-  return sendTo(own, { as: topic, envelope: [topic], body: value });
+/**
+ * The topic is a separate frame, so subscriptions are matched against it and not against the value.
+ */
+function send({ sockets: [socket = ''] }: Publisher, { topic, value }: PublishCall): PartCall {
+  return sendTo(socket, { as: topic, envelope: [topic], body: value });
 }
 
-function isSent(): End {
+function succeed(): End {
   return { outcome: 'ok' };
 }
 
-function tellSent({ caller }: Publisher): PartCall {
+function returnFromPublish({ caller }: Publisher): PartCall {
   return resultFor(caller);
 }
 
-function listen({ sockets: [own = ''] }: Publisher): PartCall {
-  return recvFrom(own);
+function listen({ sockets: [socket = ''] }: Publisher): PartCall {
+  return recvFrom(socket);
 }
 
-function tellSubscribed({ caller }: Publisher, { body }: Received): PartCall {
+function returnSubscription({ caller }: Publisher, { body }: Received): PartCall {
   const { subscribes = '' } = body as { readonly subscribes?: string };
   return resultFor(caller, { topic: subscribes });
 }

@@ -1,15 +1,15 @@
 /**
- * The report's class Subscriber: "The Subscriber is blocking, so it can be run in a thread, and
+ * The report's Subscriber class: "The Subscriber is blocking, so it can be run in a thread, and
  * will block until it receives data."
  *
  *            receive / begin, recv                  received / end, result
  *   ready ---------------------------> receiving ------------------------> ready
  *
- * While it is `receiving` its thread takes nothing else. Where nothing else runs on the thread that
- * makes no difference, and the socket may be on it, too.
+ * In `receiving`, its thread handles no other input. That makes no difference if nothing else runs
+ * on the thread, and the socket can then share the thread.
  */
 import type { AnyStateMachine } from 'xstate';
-import { begin, call, chartOf, end, update } from '../../kernel/chart.ts';
+import { begin, call, defineMachine, end, update } from '../../kernel/machine.ts';
 import type { Begin, End, PartCall } from '../../kernel/effects.ts';
 import type { PartInput } from '../../kernel/part.ts';
 import { callSocket, recvFrom, sendTo, type Received } from '../zeromq/index.ts';
@@ -17,10 +17,10 @@ import { resultFor } from './calls.ts';
 import type { OpenCall, ReceiveCall } from './messages.ts';
 
 type Subscriber = {
-  /** The sockets that it opens: its own first. */
+  /** The sockets to open, with the subscribing socket first. */
   readonly sockets: readonly string[];
   readonly topic: string;
-  /** How many messages it asks for ahead. 0: none, they come unasked. */
+  /** Number of messages to request in advance. With 0, the publisher sends without being asked. */
   readonly credit: number;
   /** The part that waits for a result. */
   readonly caller: string;
@@ -28,12 +28,12 @@ type Subscriber = {
 
 type Input = OpenCall | ReceiveCall | Received;
 
-const { createMachine } = chartOf<Subscriber, Input>()();
+const { createMachine } = defineMachine<Subscriber, Input>()();
 
-/** @param receiving what it is to its thread that it blocks */
-function chart(receiving: object): AnyStateMachine {
-  // XState reads a chart's type off its literal, and a part of it is given.
-  return (createMachine as unknown as (chart: object) => AnyStateMachine)({
+/** @param receiving extra state config that says whether a receive blocks the thread */
+function createSubscriberMachine(receiving: object): AnyStateMachine {
+  // XState infers a machine's type from its literal, but part of this literal is a parameter.
+  return (createMachine as unknown as (config: object) => AnyStateMachine)({
     id: 'subscriber',
     context: ({ input: { opened } }: { readonly input: PartInput }) => ({
       ...opened,
@@ -43,28 +43,34 @@ function chart(receiving: object): AnyStateMachine {
     states: {
       ready: {
         on: {
-          open: { actions: [call(openAll), call(askForFirst), call(tellDone)] },
-          close: { actions: [call(closeAll), call(tellDone)] },
+          open: { actions: [call(openAll), call(grantInitialCredit), call(returnResult)] },
+          close: { actions: [call(closeAll), call(returnResult)] },
           receive: {
             target: 'receiving',
-            actions: [update(keepCaller), begin(operation), call(listen)],
+            actions: [update(saveCaller), begin(operation), call(listen)],
           },
         },
       },
       receiving: {
         ...receiving,
         on: {
-          received: { target: 'ready', actions: [end(outcome), call(askForMore), call(tell)] },
+          received: {
+            target: 'ready',
+            actions: [end(outcome), call(grantCredit), call(returnMessage)],
+          },
         },
       },
     },
   });
 }
 
-/** On a thread with nothing else on it. */
-export const subscriberChart = chart({});
+/** Subscriber for a thread that runs nothing else, so blocking need not be modelled. */
+export const subscriberMachine = createSubscriberMachine({});
 
-export const blockingSubscriberChart = chart({ tags: 'blocking', meta: { awaits: isReceived } });
+export const blockingSubscriberMachine = createSubscriberMachine({
+  tags: 'blocking',
+  meta: { awaits: isReceived },
+});
 
 function isReceived(_subscriber: unknown, { type }: { readonly type: string }): boolean {
   return type === 'received';
@@ -74,24 +80,24 @@ function openAll({ sockets }: Subscriber): readonly PartCall[] {
   return sockets.map((socket) => callSocket(socket, 'open'));
 }
 
-function askForFirst({ sockets: [own = ''], credit }: Subscriber): readonly PartCall[] {
-  return credit === 0 ? [] : [sendTo(own, { as: 'more', body: credit })];
+function grantInitialCredit({ sockets: [socket = ''], credit }: Subscriber): readonly PartCall[] {
+  return credit === 0 ? [] : [sendTo(socket, { as: 'more', body: credit })];
 }
 
-/** For each that it has read, another one. */
-function askForMore({ sockets: [own = ''], credit }: Subscriber, { error }: Received) {
-  return credit === 0 || error !== '' ? [] : [sendTo(own, { as: 'more', body: 1 })];
+/** Requests one more message for each one that was read. */
+function grantCredit({ sockets: [socket = ''], credit }: Subscriber, { error }: Received) {
+  return credit === 0 || error !== '' ? [] : [sendTo(socket, { as: 'more', body: 1 })];
 }
 
 function closeAll({ sockets }: Subscriber): readonly PartCall[] {
   return sockets.map((socket) => callSocket(socket, 'close'));
 }
 
-function tellDone(_subscriber: Subscriber, { from }: OpenCall): PartCall {
+function returnResult(_subscriber: Subscriber, { from }: OpenCall): PartCall {
   return resultFor(from);
 }
 
-function keepCaller(_subscriber: Subscriber, { from }: ReceiveCall): Partial<Subscriber> {
+function saveCaller(_subscriber: Subscriber, { from }: ReceiveCall): Partial<Subscriber> {
   return { caller: from };
 }
 
@@ -99,16 +105,16 @@ function operation({ topic }: Subscriber): Begin {
   return { operation: 'receive', key: topic, args: {} };
 }
 
-function listen({ sockets: [own = ''] }: Subscriber, { timeout }: ReceiveCall): PartCall {
-  return recvFrom(own, timeout === undefined ? {} : { timeout });
+function listen({ sockets: [socket = ''] }: Subscriber, { timeout }: ReceiveCall): PartCall {
+  return recvFrom(socket, timeout === undefined ? {} : { timeout });
 }
 
-/** A message without a value says no more than its topic. */
+/** Returns the operation's outcome. For a message without a value, the result is its topic. */
 function outcome(_subscriber: Subscriber, { error, as, body }: Received): End {
   if (error !== '') return { outcome: 'fail', error };
   return { outcome: 'ok', value: body === '' ? as : body };
 }
 
-function tell({ caller }: Subscriber, { error, as, body }: Received): PartCall {
+function returnMessage({ caller }: Subscriber, { error, as, body }: Received): PartCall {
   return resultFor(caller, { topic: as, value: body, error });
 }

@@ -1,6 +1,6 @@
 /**
- * A client that gives one command after the other, after Ongaro's thesis, chapter 6: it looks for
- * the leader, and asks again with the same sequence number until it is answered.
+ * Raft client, after chapter 6 of Ongaro's thesis. It submits one command at a time, looks for the
+ * leader, and retries with the same sequence number until it gets a reply.
  *
  *              think / begin, send               ClientReply OK [of this request] / end (ok)
  *   thinking ----------------------> waiting ------------------------------------> thinking
@@ -8,25 +8,25 @@
  *                                    +-----+  patience: ask the next server
  *                                             ClientReply NOT_LEADER with a hint: ask that one
  *
- * If a server does not lead and knows no leader, the client does not ask the next at once: others
- * will not know either, so it waits for its time-out. It never takes a command for failed: the
- * outcome of an operation without an answer is unknown (`info`).
+ * If a server is not the leader and has no hint, the client waits for its timeout before trying the
+ * next, because the others will not know the leader either. The client never treats a missing reply
+ * as a failure: the outcome is unknown (`info`).
  *
- * A command whose `op` is an operator's request (`RemoveServer`, `TransferLeadership` ...) is sent
- * as that, and may be refused. Where sessions expire, the client registers first, and again when
- * its session is gone; what was under way then may have been carried out:
+ * A command whose `op` is an operator request (`RemoveServer`, `TransferLeadership` ...) is sent
+ * with that message type and may be rejected. If sessions expire, the client registers first, and
+ * again after its session has expired. The command that was pending then may have been executed:
  *
  *   registering -- ClientReply OK --> thinking ---> waiting
  *        ^------ SESSION_EXPIRED / end (info) ---------+
  *
- * `sequenceNum` is on its disk before a command leaves: a client that dies and restarts must not
- * give two commands one name, or the second would get the answer to the first.
+ * `sequenceNum` is persisted before a command is sent. Otherwise a restarted client could reuse a
+ * number, and the second command would get the reply to the first.
  */
 import type { Json } from '../../base/json.ts';
 import { address, type NodeId } from '../../base/names.ts';
 import {
   begin,
-  chartOf,
+  defineMachine,
   end,
   fact,
   persist,
@@ -34,7 +34,7 @@ import {
   setTimer,
   update,
   when,
-} from '../../kernel/chart.ts';
+} from '../../kernel/machine.ts';
 import type { Begin, End, Outgoing, Payload } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import type { PartInput } from '../../kernel/part.ts';
@@ -43,32 +43,35 @@ import { requestId, type ClientReply, type Command, type Delivered } from './mes
 export interface ClientProgram {
   readonly servers: readonly NodeId[];
   readonly commands: readonly Json[];
-  /** After the last command the first one again, for ever. */
+  /** Repeats the list of commands forever. */
   readonly repeat: boolean;
-  /** After so many requests of one command it gives up: the outcome is unknown. */
+  /**
+   * Number of attempts after which the client gives up on a command. The outcome is then unknown.
+   */
   readonly attempts: number;
-  /** What its operations are on, in histories. */
+  /** The key of the client's operations in histories. */
   readonly key: string;
-  /** Its reads are queries, which are not written into the log. */
+  /** Sends reads as queries, which bypass the log. */
   readonly queries: boolean;
-  /** It has a session that can expire. */
+  /** Registers a session, which can expire. */
   readonly registers: boolean;
-  /** It says that it is there, again and again. */
+  /** Sends periodic keep-alives. */
   readonly keepsAlive: boolean;
 }
 
 export type Client = {
   readonly self: NodeId;
-  /** Of the current command, and so the number of commands it has taken up. */
+  /** Sequence number of the current command, which is also the number of commands started. */
   readonly sequenceNum: number;
-  /** The server that it asks. */
+  /** The server that the client currently contacts. */
   readonly server: NodeId;
-  /** How often it asked for the current command. */
+  /** Number of attempts for the current command. */
   readonly asked: number;
-  /** Its session; null until it has one. */
+  /** The session id, or null until the client has one. */
   readonly session?: number | null;
   /**
-   * Requests that are no commands. They are numbered downwards, so as to have names of their own.
+   * Number of requests that are not commands. They use negative sequence numbers to keep their ids
+   * distinct.
    */
   readonly asides?: number;
 };
@@ -76,26 +79,29 @@ export type Client = {
 type Input = Delivered<ClientReply>;
 type Timer = { readonly type: 'keepAlive' };
 
-const client = chartOf<Client, Input | Timer>()('think', 'patience');
+const client = defineMachine<Client, Input | Timer>()('think', 'patience');
 
 const awaitKeepAlive = setTimer(() => ({ name: 'keepAlive', key: '' }));
 
-export function clientChart(program: ClientProgram) {
-  const rules = rulesOf(program);
-  const ask = [update(count), send(rules.request)];
+export function clientMachine(program: ClientProgram) {
+  const rules = createRules(program);
+  const submit = [update(countAttempt), send(rules.request)];
   const { registers, keepsAlive } = program;
-  const first = registers ? 'registering' : 'thinking';
-  const isOver = { guard: when(rules.isRefused), target: first, actions: end(refused) };
+  const initialState = registers ? 'registering' : 'thinking';
+  const isOver = { guard: when(rules.isRejected), target: initialState, actions: end(rejected) };
   const keepAlive = [
-    { guard: when(hasSession), actions: [awaitKeepAlive, update(countAside), send(staysAlive)] },
+    {
+      guard: when(hasSession),
+      actions: [awaitKeepAlive, update(countSessionRequest), send(keepAliveRequest)],
+    },
     { actions: awaitKeepAlive },
   ];
-  const elsewhere = { guard: when(isLost), actions: update(rules.lookOn) };
+  const redirected = { guard: when(isKeepAliveRedirected), actions: update(rules.tryOtherServer) };
   return client.createMachine({
     id: 'client',
     context: ({ input }) => initialClient(program, input),
-    initial: { target: first, actions: keepsAlive ? [awaitKeepAlive] : [] },
-    ...(keepsAlive ? { on: { keepAlive, ClientReply: elsewhere } } : {}),
+    initial: { target: initialState, actions: keepsAlive ? [awaitKeepAlive] : [] },
+    ...(keepsAlive ? { on: { keepAlive, ClientReply: redirected } } : {}),
     states: {
       ...(registers ? { registering: registering(rules) } : {}),
       thinking: {
@@ -103,28 +109,28 @@ export function clientChart(program: ClientProgram) {
         after: {
           think: {
             target: 'waiting',
-            actions: [update(takeUp), persist(), begin(rules.operation), ...ask],
+            actions: [update(startNextCommand), persist(), begin(rules.operation), ...submit],
           },
         },
       },
       waiting: {
         after: {
           patience: [
-            { guard: when(rules.isTiredOfIt), target: 'thinking', actions: end(gaveUp) },
-            { target: 'waiting', reenter: true, actions: [update(rules.next), ...ask] },
+            { guard: when(rules.isOutOfAttempts), target: 'thinking', actions: end(gaveUp) },
+            { target: 'waiting', reenter: true, actions: [update(rules.next), ...submit] },
           ],
         },
         on: {
           ClientReply: [
-            { guard: when(rules.isOk), target: 'thinking', actions: end(answered) },
-            ...(mayBeRefused(program) ? [isOver] : []),
+            { guard: when(rules.isOk), target: 'thinking', actions: end(succeeded) },
+            ...(canBeRejected(program) ? [isOver] : []),
             {
               guard: when(rules.isHint),
               target: 'waiting',
               reenter: true,
-              actions: [fact(told), update(follow), ...ask],
+              actions: [fact(noticedLeader), update(followHint), ...submit],
             },
-            { guard: when(rules.isAwaited), actions: fact(told) },
+            { guard: when(rules.isAwaited), actions: fact(noticedLeader) },
           ],
         },
       },
@@ -133,47 +139,50 @@ export function clientChart(program: ClientProgram) {
   });
 }
 
-/** It has no session, and asks for one until it is told which. */
-function registering({ next }: ReturnType<typeof rulesOf>) {
-  const ask = [update(beginSession), persist(), send(register)];
+/** State in which the client has no session and keeps requesting one. */
+function registering({ next }: ReturnType<typeof createRules>) {
+  const submit = [update(beginSession), persist(), send(register)];
   return client.createStateConfig({
-    entry: ask,
+    entry: submit,
     after: { patience: { target: 'registering', reenter: true, actions: update(next) } },
     on: {
       ClientReply: [
-        { guard: when(isRegistered), target: 'thinking', actions: update(takeSession) },
-        { guard: when(isSentOn), actions: [fact(told), update(follow), ...ask] },
+        { guard: when(isRegistered), target: 'thinking', actions: update(storeSession) },
+        {
+          guard: when(isRedirected),
+          actions: [fact(noticedLeader), update(followHint), ...submit],
+        },
       ],
     },
   });
 }
 
-/** The rules that depend on what the client is to do. */
-function rulesOf(program: ClientProgram) {
+/** Returns the rules that depend on the client's program. */
+function createRules(program: ClientProgram) {
   const { servers, commands, repeat, attempts, key, queries } = program;
 
-  function inHand({ self, sequenceNum, session = null }: Client): Command {
+  function currentCommand({ self, sequenceNum, session = null }: Client): Command {
     const command = commands[(sequenceNum - 1) % commands.length] ?? null;
-    const asked = { clientId: self, sequenceNum, command };
-    return session === null ? asked : { ...asked, session };
+    const baseCommand = { clientId: self, sequenceNum, command };
+    return session === null ? baseCommand : { ...baseCommand, session };
   }
 
   function request(context: Client): Outgoing {
-    const command = inHand(context);
-    const { op } = fieldsOf(command.command);
+    const command = currentCommand(context);
+    const { op } = getFields(command.command);
     const isQuery = queries && op === 'read';
-    const isForOperators = OPERATORS.includes(String(op));
+    const isOperatorRequest = OPERATOR_REQUESTS.includes(String(op));
     return {
       to: address(context.server, 'raft'),
-      type: isQuery ? 'ClientQuery' : isForOperators ? String(op) : 'ClientRequest',
+      type: isQuery ? 'ClientQuery' : isOperatorRequest ? String(op) : 'ClientRequest',
       payload: isQuery ? { query: command.command } : command,
       request: requestId(command),
     };
   }
 
   function operation(context: Client): Begin {
-    const command = inHand(context);
-    const { op, ...args } = fieldsOf(command.command);
+    const command = currentCommand(context);
+    const { op, ...args } = getFields(command.command);
     return { operation: String(op), key, args, request: requestId(command) };
   }
 
@@ -182,58 +191,65 @@ function rulesOf(program: ClientProgram) {
   }
 
   function isAwaited(context: Client, reply: Input): boolean {
-    return reply.request === requestId(inHand(context));
+    return reply.request === requestId(currentCommand(context));
   }
 
   return {
     request,
     operation,
     next,
-    lookOn: (context: Client, { leaderHint }: ClientReply): Partial<Client> =>
+    tryOtherServer: (context: Client, { leaderHint }: ClientReply): Partial<Client> =>
       leaderHint === null ? next(context) : { server: leaderHint },
     isAwaited,
     isOver: ({ sequenceNum }: Client) => !repeat && commands.length <= sequenceNum,
-    isTiredOfIt: ({ asked }: Client) => attempts <= asked,
+    isOutOfAttempts: ({ asked: baseCommand }: Client) => attempts <= baseCommand,
     isOk: (context: Client, reply: Input) => isAwaited(context, reply) && reply.status === 'OK',
-    isRefused: (context: Client, reply: Input) =>
-      isAwaited(context, reply) && REFUSALS.includes(reply.status),
+    isRejected: (context: Client, reply: Input) =>
+      isAwaited(context, reply) && REJECTIONS.includes(reply.status),
     isHint: (context: Client, reply: Input) =>
       isAwaited(context, reply) && reply.status === 'NOT_LEADER' && reply.leaderHint !== null,
   };
 }
 
-/** What an operator asks of a leader: see `messages.ts`. */
-const OPERATORS = [
-  ...['AddServer', 'AddLearner', 'RemoveServer', 'ChangeConfiguration', 'TransferLeadership'],
+/** Requests that an operator sends to a leader. See `messages.ts`. */
+const OPERATOR_REQUESTS = [
+  'AddServer',
+  'AddLearner',
+  'RemoveServer',
+  'ChangeConfiguration',
+  'TransferLeadership',
 ];
 
-function mayBeRefused({ commands, registers }: ClientProgram): boolean {
-  return registers || commands.some((command) => OPERATORS.includes(String(fieldsOf(command).op)));
+function canBeRejected({ commands, registers }: ClientProgram): boolean {
+  return (
+    registers ||
+    commands.some((command) => OPERATOR_REQUESTS.includes(String(getFields(command).op)))
+  );
 }
 
-const REFUSALS = ['SESSION_EXPIRED', 'TIMEOUT', 'REFUSED'];
+const REJECTIONS = ['SESSION_EXPIRED', 'TIMEOUT', 'REFUSED'];
 
-function fieldsOf(command: Json): Payload {
+function getFields(command: Json): Payload {
   return command as Payload; // A command is an object: `{ op, ... }`.
 }
 
-function takeUp({ sequenceNum }: Client): Partial<Client> {
+function startNextCommand({ sequenceNum }: Client): Partial<Client> {
   return { sequenceNum: sequenceNum + 1, asked: 0 };
 }
 
-function count({ asked }: Client): Partial<Client> {
-  return { asked: asked + 1 };
+function countAttempt({ asked: baseCommand }: Client): Partial<Client> {
+  return { asked: baseCommand + 1 };
 }
 
-function follow({ server }: Client, { leaderHint }: ClientReply): Partial<Client> {
+function followHint({ server }: Client, { leaderHint }: ClientReply): Partial<Client> {
   return { server: leaderHint ?? server };
 }
 
-function told(_client: Client, { leaderHint }: ClientReply): Fact {
+function noticedLeader(_client: Client, { leaderHint }: ClientReply): Fact {
   return { fact: 'noticed', about: 'leader', value: leaderHint };
 }
 
-function answered(_client: Client, { response }: ClientReply): End {
+function succeeded(_client: Client, { response }: ClientReply): End {
   return { outcome: 'ok', value: response };
 }
 
@@ -241,66 +257,70 @@ function gaveUp(): End {
   return { outcome: 'info', error: 'gave up' };
 }
 
-/** Only a change that cannot be was certainly not made. */
-function refused(_client: Client, { status, response }: ClientReply): End {
+/**
+ * Ends a rejected operation. Only an invalid change has definitely failed. The outcome of other
+ * rejections is unknown.
+ */
+function rejected(_client: Client, { status, response }: ClientReply): End {
   if (status === 'REFUSED') return { outcome: 'fail', error: String(response) };
   return { outcome: 'info', error: status };
 }
 
-// Sessions that expire.
+// Session expiry.
 
 function hasSession({ session = null }: Client): boolean {
   return session !== null;
 }
 
-/** Its last one is gone, if it had one. */
+/** Drops the previous session, if any. */
 function beginSession(context: Client): Partial<Client> {
-  return { ...countAside(context), session: null };
+  return { ...countSessionRequest(context), session: null };
 }
 
-function countAside({ asides = 0 }: Client): Partial<Client> {
+function countSessionRequest({ asides = 0 }: Client): Partial<Client> {
   return { asides: asides + 1 };
 }
 
-function aside({ self, asides = 0 }: Client, op: string): Command {
+function sessionRequest({ self, asides = 0 }: Client, op: string): Command {
   return { clientId: self, sequenceNum: -asides, command: { op } };
 }
 
 function register(context: Client): Outgoing {
-  const command = aside(context, 'RegisterClient');
+  const command = sessionRequest(context, 'RegisterClient');
   const to = address(context.server, 'raft');
   return { to, type: 'RegisterClient', payload: command, request: requestId(command) };
 }
 
-function staysAlive(context: Client): Outgoing {
+function keepAliveRequest(context: Client): Outgoing {
   const { session, server } = context;
-  const command = { ...aside(context, 'KeepAlive'), session: Number(session) };
+  const command = { ...sessionRequest(context, 'KeepAlive'), session: Number(session) };
   const to = address(server, 'raft');
   return { to, type: 'KeepAlive', payload: command, request: requestId(command) };
 }
 
-/** Its last sign of life has reached a server that does not lead. */
-function isLost(context: Client, reply: Input): boolean {
-  return reply.status === 'NOT_LEADER' && isOfRegistration(context, reply);
+/** True if the last keep-alive reached a server that is not the leader. */
+function isKeepAliveRedirected(context: Client, reply: Input): boolean {
+  return reply.status === 'NOT_LEADER' && isSessionReply(context, reply);
 }
 
-function isOfRegistration(context: Client, { request }: Input): boolean {
-  return request === requestId(aside(context, ''));
+function isSessionReply(context: Client, { request }: Input): boolean {
+  return request === requestId(sessionRequest(context, ''));
 }
 
 /**
- * The answer to any of its tries will do: each may take longer than its patience. A KeepAlive, its
- * only other request with a number below 0, is answered with nothing.
+ * True for a successful reply to any registration attempt, because a reply may arrive after its
+ * attempt has timed out. The only other request with a negative sequence number is KeepAlive, whose
+ * response is null.
  */
 function isRegistered({ self }: Client, { status, response, request }: Input): boolean {
   return status === 'OK' && response !== null && request.startsWith(`${self}#-`);
 }
 
-function isSentOn(context: Client, reply: Input): boolean {
-  return isOfRegistration(context, reply) && reply.leaderHint !== null;
+function isRedirected(context: Client, reply: Input): boolean {
+  return isSessionReply(context, reply) && reply.leaderHint !== null;
 }
 
-function takeSession(_client: Client, { response }: ClientReply): Partial<Client> {
+function storeSession(_client: Client, { response }: ClientReply): Partial<Client> {
   return { session: Number(response) };
 }
 

@@ -1,61 +1,68 @@
 /**
- * Who votes. A configuration is the latest one in a server's log, committed or not (Ongaro's
- * thesis, section 4.1). The only place where a majority is counted: elections, pre-votes,
- * commitment, reads and stepping down all ask here.
+ * Cluster configurations and quorums. A server uses the latest configuration in its log, committed
+ * or not (Ongaro's thesis, section 4.1). This is the only code that counts a majority. Elections,
+ * pre-votes, commitment, reads and stepping down all use it.
  *
  *     voters              outgoing            to decide
  *     S1 S2 S3            -                   2 of 3
  *     S1 S3 S4            S1 S2 S3            2 of 3 and 2 of 3: joint consensus (section 4.3)
  *
- * Learners get entries and count nowhere. The changes are those of etcd's package `confchange`.
+ * Learners receive entries but count towards no majority. The changes follow etcd's `confchange`
+ * package.
  */
-import { majorityOf } from '../../base/integers.ts';
+import { majoritySize } from '../../base/integers.ts';
 import { ok, type Result } from '../../base/result.ts';
 import { compareNames, type NodeId } from '../../base/names.ts';
 
 export type Configuration = {
   readonly voters: readonly NodeId[];
-  /** The voters before a change that is under way; none outside joint consensus. */
+  /** The voters from before the change in progress. Empty outside joint consensus. */
   readonly outgoing: readonly NodeId[];
   readonly learners: readonly NodeId[];
-  /** Learners once the change is over: until then they vote among the outgoing. */
+  /**
+   * Servers that become learners when the change completes. Until then they vote as outgoing
+   * voters.
+   */
   readonly learnersNext: readonly NodeId[];
 };
 
-export function configurationOf(voters: readonly NodeId[]): Configuration {
+export function createConfiguration(voters: readonly NodeId[]): Configuration {
   return { voters, outgoing: [], learners: [], learnersNext: [] };
 }
 
-/** Of a server that has not heard of any. */
-export const NO_CONFIGURATION: Configuration = configurationOf([]);
+/** Configuration of a server that has not received one yet. */
+export const NO_CONFIGURATION: Configuration = createConfiguration([]);
 
 // Majorities.
 
 /**
- * How far a majority has come: of the voters, and of those before them if a change is under way.
- * Servers that are in neither do not count.
+ * Returns the highest index that a majority of the voters has reached. During a joint change, a
+ * majority of the outgoing voters must have reached it too. Other servers do not count.
  *
- * @param placeOf how far a server has come; 0 if it has not begun
+ * @param getProgress returns the index that a server has reached, or 0 if it has not started
  */
 export function quorumIndex(
   { voters, outgoing }: Configuration,
-  placeOf: (server: NodeId) => number,
+  getProgress: (server: NodeId) => number,
 ): number {
-  const reached = majorityPlace(voters, placeOf);
-  return outgoing.length === 0 ? reached : Math.min(reached, majorityPlace(outgoing, placeOf));
+  const reached = majorityIndex(voters, getProgress);
+  return outgoing.length === 0 ? reached : Math.min(reached, majorityIndex(outgoing, getProgress));
 }
 
-function majorityPlace(servers: readonly NodeId[], placeOf: (server: NodeId) => number): number {
-  const places = servers.map(placeOf).sort((a, b) => b - a);
-  return places[majorityOf(servers.length) - 1] ?? 0;
+function majorityIndex(
+  servers: readonly NodeId[],
+  getProgress: (server: NodeId) => number,
+): number {
+  const indexes = servers.map(getProgress).sort((a, b) => b - a);
+  return indexes[majoritySize(servers.length) - 1] ?? 0;
 }
 
-/** Whether these servers are a quorum. */
+/** True if these servers form a quorum. */
 export function isQuorum(configuration: Configuration, servers: readonly NodeId[]): boolean {
   return quorumIndex(configuration, (server) => (servers.includes(server) ? 1 : 0)) === 1;
 }
 
-// Who is in it.
+// Membership.
 
 export function isVoter({ voters, outgoing }: Configuration, server: NodeId): boolean {
   return voters.includes(server) || outgoing.includes(server);
@@ -65,53 +72,55 @@ export function isJoint({ outgoing }: Configuration): boolean {
   return outgoing.length > 0;
 }
 
-/** All that are asked for their votes. */
-export function votersOf({ voters, outgoing }: Configuration): readonly NodeId[] {
+/** Returns all servers that a candidate asks for votes. */
+export function getVoters({ voters, outgoing }: Configuration): readonly NodeId[] {
   return outgoing.length === 0 ? voters : union(voters, outgoing);
 }
 
-/** All that get entries. */
-export function membersOf(configuration: Configuration): readonly NodeId[] {
+/** Returns all servers that receive entries. */
+export function getMembers(configuration: Configuration): readonly NodeId[] {
   const { learners } = configuration;
-  return learners.length === 0 ? votersOf(configuration) : union(votersOf(configuration), learners);
+  return learners.length === 0
+    ? getVoters(configuration)
+    : union(getVoters(configuration), learners);
 }
 
 // Changes.
 
 export type Change = { readonly do: 'voter' | 'learner' | 'remove'; readonly server: NodeId };
 
-export type Refusal = 'already-joint' | 'more-than-one-voter' | 'no-voters' | 'not-joint';
+export type ChangeError = 'already-joint' | 'more-than-one-voter' | 'no-voters' | 'not-joint';
 
-/** One voter more or less: any two majorities, one before and one after it, share a server. */
+/** Adds or removes at most one voter, so that any old majority overlaps any new one. */
 export function changeOne(
   before: Configuration,
   changes: readonly Change[],
-): Result<Configuration, Refusal> {
-  if (isJoint(before)) return refused('already-joint');
-  const after = changes.reduce(changed, before);
-  if (after.voters.length === 0) return refused('no-voters');
+): Result<Configuration, ChangeError> {
+  if (isJoint(before)) return reject('already-joint');
+  const after = changes.reduce(applyChange, before);
+  if (after.voters.length === 0) return reject('no-voters');
   const differing = union(
     without(after.voters, before.voters),
     without(before.voters, after.voters),
   );
-  return differing.length > 1 ? refused('more-than-one-voter') : ok(after);
+  return differing.length > 1 ? reject('more-than-one-voter') : ok(after);
 }
 
-/** Any change at once: until it is left, both majorities are needed. */
+/** Starts a joint change of any size. Both majorities are needed until `leaveJoint`. */
 export function enterJoint(
   before: Configuration,
   changes: readonly Change[],
-): Result<Configuration, Refusal> {
-  if (isJoint(before)) return refused('already-joint');
-  if (before.voters.length === 0) return refused('no-voters');
-  const after = changes.reduce(changed, { ...before, outgoing: before.voters });
-  return after.voters.length === 0 ? refused('no-voters') : ok(after);
+): Result<Configuration, ChangeError> {
+  if (isJoint(before)) return reject('already-joint');
+  if (before.voters.length === 0) return reject('no-voters');
+  const after = changes.reduce(applyChange, { ...before, outgoing: before.voters });
+  return after.voters.length === 0 ? reject('no-voters') : ok(after);
 }
 
-export function leaveJoint(before: Configuration): Result<Configuration, Refusal> {
-  if (!isJoint(before)) return refused('not-joint');
+export function leaveJoint(before: Configuration): Result<Configuration, ChangeError> {
+  if (!isJoint(before)) return reject('not-joint');
   const { voters, learners, learnersNext } = before;
-  return ok({ ...configurationOf(voters), learners: union(learners, learnersNext) });
+  return ok({ ...createConfiguration(voters), learners: union(learners, learnersNext) });
 }
 
 export function isSameConfiguration(a: Configuration, b: Configuration): boolean {
@@ -120,32 +129,32 @@ export function isSameConfiguration(a: Configuration, b: Configuration): boolean
   });
 }
 
-function refused(error: Refusal): Result<Configuration, Refusal> {
+function reject(error: ChangeError): Result<Configuration, ChangeError> {
   return { ok: false, error };
 }
 
 const FIELDS = ['voters', 'outgoing', 'learners', 'learnersNext'] as const;
 
-function changed(before: Configuration, { do: what, server }: Change): Configuration {
+function applyChange(before: Configuration, { do: kind, server }: Change): Configuration {
   const { outgoing, learners, learnersNext } = before;
-  if (what === 'learner' && learners.includes(server)) return before;
+  if (kind === 'learner' && learners.includes(server)) return before;
   const others: Configuration = {
     outgoing,
     voters: without(before.voters, [server]),
     learners: without(learners, [server]),
     learnersNext: without(learnersNext, [server]),
   };
-  if (what === 'remove') return others;
-  if (what === 'voter') return { ...others, voters: union(others.voters, [server]) };
+  if (kind === 'remove') return others;
+  if (kind === 'voter') return { ...others, voters: union(others.voters, [server]) };
   const field = outgoing.includes(server) ? 'learnersNext' : 'learners';
   return { ...others, [field]: union(others[field], [server]) };
 }
 
-function without(servers: readonly NodeId[], some: readonly NodeId[]): readonly NodeId[] {
-  return servers.filter((server) => !some.includes(server));
+function without(servers: readonly NodeId[], subset: readonly NodeId[]): readonly NodeId[] {
+  return servers.filter((server) => !subset.includes(server));
 }
 
-/** In the order of their names. */
-function union(some: readonly NodeId[], others: readonly NodeId[]): readonly NodeId[] {
-  return [...some, ...without(others, some)].sort(compareNames);
+/** Returns the union, sorted by name. */
+function union(subset: readonly NodeId[], others: readonly NodeId[]): readonly NodeId[] {
+  return [...subset, ...without(others, subset)].sort(compareNames);
 }

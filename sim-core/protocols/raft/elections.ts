@@ -1,12 +1,12 @@
 /**
- * Elections: candidates, and the servers that they ask (section 5.2), and what the thesis adds so
- * that a server cannot depose a leader which the others are content with: PreVote (section 9.6) and
- * votes refused while a leader is heard (section 4.2.3).
+ * Leader election: rules for candidates and voters (section 5.2). Includes two extensions from the
+ * thesis that stop a server from deposing a healthy leader: PreVote (section 9.6) and denying votes
+ * while there is a recent leader (section 4.2.3).
  */
 import { address } from '../../base/names.ts';
 import type { Broadcast } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
-import { isQuorum, isVoter, votersOf } from './configuration.ts';
+import { isQuorum, isVoter, getVoters } from './configuration.ts';
 import { configurationAt, configurationIndex, lastIndex, termAt } from './log.ts';
 import { isRemoved } from './membership.ts';
 import type {
@@ -23,11 +23,11 @@ import type { Server } from './server.ts';
 // Candidates.
 
 /**
- * A learner does not stand, nor does a server that knows of no configuration with it. One that has
- * lost its vote still does until that is committed: it may be needed for it (thesis, section
- * 4.2.2).
+ * True if the server may start an election. Learners and servers outside the configuration may not.
+ * A removed voter still may until its removal is committed, because that commit may need this
+ * server as leader (thesis, section 4.2.2).
  */
-export function mayStand(server: Server): boolean {
+export function canCampaign(server: Server): boolean {
   const { configuration, self } = server;
   if (isVoter(configuration, self)) return true;
   const before = configurationAt(server, configurationIndex(server) - 1);
@@ -39,7 +39,7 @@ export function startElection({ currentTerm, self }: Server): Partial<Server> {
   return { currentTerm: currentTerm + 1, votedFor: self, votesGranted, leaderId: null };
 }
 
-export function stands({ currentTerm }: Server): Fact {
+export function becameCandidate({ currentTerm }: Server): Fact {
   return { fact: 'stands', term: currentTerm };
 }
 
@@ -48,18 +48,21 @@ export function requestVotes(server: Server): Broadcast {
   const payload: Omit<RequestVote, 'type'> = {
     term: currentTerm,
     candidateId: self,
-    ...lastEntryOf(server),
+    ...getLastEntry(server),
     ...(transferTerm === currentTerm ? { leadershipTransfer: true } : {}),
   };
-  return { to: othersAsked(server), type: 'RequestVote', payload };
+  return { to: otherVoters(server), type: 'RequestVote', payload };
 }
 
-function othersAsked({ configuration, self }: Server): readonly string[] {
-  const others = votersOf(configuration).filter((server) => server !== self);
+function otherVoters({ configuration, self }: Server): readonly string[] {
+  const others = getVoters(configuration).filter((server) => server !== self);
   return others.map((server) => address(server, 'raft'));
 }
 
-/** A vote of this term: those of earlier ones were for earlier elections. */
+/**
+ * True for a vote granted in the current term. Votes from earlier terms belong to earlier
+ * elections.
+ */
 export function isVote({ currentTerm }: Server, reply: RequestVoteReply): boolean {
   return reply.voteGranted && reply.term === currentTerm;
 }
@@ -71,35 +74,38 @@ export function countVote(
   return votesGranted.includes(from) ? {} : { votesGranted: [...votesGranted, from] };
 }
 
-/** Its own vote counts only if it is a voter itself. */
+/** The candidate's own vote counts only if it is a voter. */
 export function hasMajority({ votesGranted, configuration }: Server): boolean {
   return isQuorum(configuration, votesGranted);
 }
 
 // Voters.
 
-/** One vote a term, first come first served, and only for a log as up to date as one's own. */
-export function mayVoteFor(server: Server, request: RequestVote): boolean {
+/**
+ * One vote per term, first come first served, and only for a log at least as up to date as the
+ * voter's.
+ */
+export function canVoteFor(server: Server, request: RequestVote): boolean {
   if (isStale(server, request)) return false;
   const { votedFor } = asOfTerm(server, request);
   const isFree = votedFor === null || votedFor === request.candidateId;
   return isFree && isUpToDate(server, request);
 }
 
-/** The end of a log, as candidates tell it. */
+/** The last log entry, as a candidate reports it. */
 interface LastEntry {
   readonly lastLogIndex: number;
   readonly lastLogTerm: number;
 }
 
-function lastEntryOf(server: Server): LastEntry {
+function getLastEntry(server: Server): LastEntry {
   const lastLogIndex = lastIndex(server);
   return { lastLogIndex, lastLogTerm: termAt(server, lastLogIndex) };
 }
 
-/** The later last term wins; of two equal ones, the longer log (section 5.4.1). */
+/** A higher last term wins. With equal terms, the longer log wins (section 5.4.1). */
 function isUpToDate(server: Server, candidate: LastEntry): boolean {
-  const { lastLogIndex, lastLogTerm } = lastEntryOf(server);
+  const { lastLogIndex, lastLogTerm } = getLastEntry(server);
   if (candidate.lastLogTerm !== lastLogTerm) return lastLogTerm < candidate.lastLogTerm;
   return lastLogIndex <= candidate.lastLogIndex;
 }
@@ -108,23 +114,23 @@ export function vote(server: Server, request: RequestVote): Partial<Server> {
   return { ...asOfTerm(server, request), votedFor: request.candidateId };
 }
 
-interface VoteAnswer {
+interface VoteReplyEffect {
   readonly type: 'RequestVoteReply';
   readonly payload: Omit<RequestVoteReply, 'type'>;
 }
 
-export function grantVote({ currentTerm }: Server): VoteAnswer {
+export function grantVote({ currentTerm }: Server): VoteReplyEffect {
   return { type: 'RequestVoteReply', payload: { term: currentTerm, voteGranted: true } };
 }
 
-export function refuseVote({ currentTerm }: Server): VoteAnswer {
+export function denyVote({ currentTerm }: Server): VoteReplyEffect {
   return { type: 'RequestVoteReply', payload: { term: currentTerm, voteGranted: false } };
 }
 
-// Votes refused while a leader is heard (thesis, 4.2.3).
+// Denying votes while there is a recent leader (thesis, 4.2.3).
 
-/** Word from the current leader: until the least election timeout has passed it is led. */
-export function hearLeader({ led }: Server): Partial<Server> {
+/** Records a message from the current leader. The flag lasts for the minimum election timeout. */
+export function recordLeaderContact({ led }: Server): Partial<Server> {
   return led ? {} : { led: true };
 }
 
@@ -132,19 +138,22 @@ export function forgetLeader(): Partial<Server> {
   return { led: false };
 }
 
-/** A leader hears itself. */
-function isLed({ led, leaderId, self }: Server): boolean {
+/** True if the server has heard from a leader recently, or is the leader itself. */
+function hasRecentLeader({ led, leaderId, self }: Server): boolean {
   return led === true || leaderId === self;
 }
 
-/** It does not even take the candidate's term, unless the leader itself wants the election. */
+/**
+ * True if the server ignores a vote request because it has a recent leader. It does not even adopt
+ * the candidate's term. A leadership transfer is exempt.
+ */
 export function ignoresVote(server: Server, { leadershipTransfer }: RequestVote): boolean {
-  return isLed(server) && leadershipTransfer !== true;
+  return hasRecentLeader(server) && leadershipTransfer !== true;
 }
 
 // PreVote (thesis, 9.6).
 
-/** It knows no leader, and keeps its term and its vote. */
+/** Forgets the leader but keeps the term and the vote. */
 export function startPreVote({ self }: Server): Partial<Server> {
   return { votesGranted: [self], leaderId: null };
 }
@@ -154,36 +163,39 @@ export function preVotes(server: Server): Broadcast {
   const payload: Omit<PreVote, 'type'> = {
     nextTerm: currentTerm + 1,
     candidateId: self,
-    ...lastEntryOf(server),
+    ...getLastEntry(server),
   };
-  return { to: othersAsked(server), type: 'PreVote', payload };
+  return { to: otherVoters(server), type: 'PreVote', payload };
 }
 
-interface PreVoteAnswer {
+interface PreVoteReplyEffect {
   readonly type: 'PreVoteReply';
   readonly payload: Omit<PreVoteReply, 'type'>;
 }
 
-/** No vote: several candidates may get a yes, and it puts no election off. */
-export function answerPreVote(server: Server, request: PreVote): PreVoteAnswer {
-  const voteGranted = !isLed(server) && wouldVoteFor(server, request);
-  return preVoteAnswer(server, request, voteGranted);
+/**
+ * A pre-vote is not a vote: several candidates may get one, and it does not reset the election
+ * timer.
+ */
+export function replyToPreVote(server: Server, request: PreVote): PreVoteReplyEffect {
+  const voteGranted = !hasRecentLeader(server) && wouldVoteFor(server, request);
+  return preVoteReply(server, request, voteGranted);
 }
 
-/** As in chapter 4 of the thesis: it does not matter whether a leader is heard. */
-export function answerPreVoteByLogs(server: Server, request: PreVote): PreVoteAnswer {
-  return preVoteAnswer(server, request, wouldVoteFor(server, request));
+/** Compares only the logs and ignores a recent leader, as in chapter 4 of the thesis. */
+export function replyToPreVoteByLogs(server: Server, request: PreVote): PreVoteReplyEffect {
+  return preVoteReply(server, request, wouldVoteFor(server, request));
 }
 
 function wouldVoteFor(server: Server, request: PreVote): boolean {
   return server.currentTerm < request.nextTerm && isUpToDate(server, request);
 }
 
-function preVoteAnswer(
+function preVoteReply(
   { currentTerm }: Server,
   { nextTerm }: PreVote,
   voteGranted: boolean,
-): PreVoteAnswer {
+): PreVoteReplyEffect {
   return { type: 'PreVoteReply', payload: { term: currentTerm, nextTerm, voteGranted } };
 }
 
@@ -191,14 +203,17 @@ export function isPreVote({ currentTerm }: Server, reply: PreVoteReply): boolean
   return reply.voteGranted && reply.nextTerm === currentTerm + 1;
 }
 
-// A leader hands over (thesis, 3.10).
+// Leadership transfer (thesis, 3.10).
 
-/** The others are led, and are to vote all the same. */
-export function standForTransfer({ currentTerm }: Server): Partial<Server> {
+/** Marks the next election as a transfer, so that servers with a recent leader still vote. */
+export function campaignForTransfer({ currentTerm }: Server): Partial<Server> {
   return { transferTerm: currentTerm + 1 };
 }
 
-/** It may have lost its vote since it was told. */
-export function isTimeoutOfNow(server: Server, { term }: TimeoutNow): boolean {
-  return term === server.currentTerm && mayStand(server);
+/**
+ * True if TimeoutNow is from the current term and the server may campaign. The server may have
+ * stopped being a voter since the message was sent.
+ */
+export function acceptsTimeoutNow(server: Server, { term }: TimeoutNow): boolean {
+  return term === server.currentTerm && canCampaign(server);
 }

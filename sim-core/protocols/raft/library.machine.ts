@@ -1,77 +1,80 @@
 /**
- * A client library: other parts of its node give it commands, and are told the answers. So the next
- * command may depend on the last answer, which a client with a list of commands cannot have.
+ * Raft client library. Other parts of its node submit commands and are called back with the
+ * responses. So the next command can depend on the last response, which a client with a fixed list
+ * of commands cannot do.
  *
  *     program                        library                           servers
  *        | -- command {command} ------> | -- ClientRequest -------------> |
  *        |                              | <- ClientReply OK ------------- |
  *        | <- answered {command, ...} - |
  *
- * It has one command underway at a time; the others wait, in the order in which they came. It looks
- * for the leader as `client.machine.ts` does, and its commands are as safe to ask for again.
+ * One command is in flight at a time, and the others wait in a FIFO queue. The library finds the
+ * leader as `client.machine.ts` does, and its retries are equally safe.
  */
 import type { Json } from '../../base/json.ts';
 import { address, type NodeId } from '../../base/names.ts';
 import {
   begin as beginOperation,
   call,
-  chartOf,
+  defineMachine,
   end,
   persist,
   send,
   update,
   when,
-} from '../../kernel/chart.ts';
+} from '../../kernel/machine.ts';
 import type { Begin, End, Outgoing, PartCall, Payload } from '../../kernel/effects.ts';
 import type { PartInput } from '../../kernel/part.ts';
 import { requestId, type ClientReply, type Command, type Delivered } from './messages.ts';
 
 export interface LibraryProgram {
   readonly servers: readonly NodeId[];
-  /** After so many requests of one command it gives up: its outcome is unknown. */
+  /**
+   * Number of attempts after which the library gives up on a command. The outcome is then unknown.
+   */
   readonly attempts: number;
-  /** What answers on each server. */
+  /** The part that handles requests on each server. */
   readonly part: string;
-  /** What its operations are on, in histories; null: its commands are none. */
+  /** The key of the library's operations in histories, or null to record none. */
   readonly key: string | null;
 }
 
-/** A command, and the part that waits for its answer. */
-type Asked = { readonly part: string; readonly command: Json };
+/** A command, and the part that waits for its response. */
+type QueuedCommand = { readonly part: string; readonly command: Json };
 
 export type Library = {
   readonly self: NodeId;
-  /** Of the command underway, and so the number of commands it has taken up. */
+  /** Sequence number of the command in flight, which is also the number of commands started. */
   readonly sequenceNum: number;
-  /** The server that it asks. */
+  /** The server that the client currently contacts. */
   readonly server: NodeId;
-  /** How often it asked for the command underway. */
+  /** Number of attempts for the command in flight. */
   readonly asked: number;
-  readonly underway: Asked | null;
-  readonly waiting: readonly Asked[];
+  readonly underway: QueuedCommand | null;
+  readonly waiting: readonly QueuedCommand[];
 };
 
-interface Ask {
+interface CommandInput {
   readonly type: 'command';
   readonly from: string;
   readonly command: Json;
 }
 
-type Input = Ask | Delivered<ClientReply>;
+type Input = CommandInput | Delivered<ClientReply>;
 
 type Rule<I, Out> = (library: Library, input: I) => Out;
 
-const library = chartOf<Library, Input>()('patience');
+const library = defineMachine<Library, Input>()('patience');
 
-export function libraryChart({ servers, attempts, part, key }: LibraryProgram) {
+export function libraryMachine({ servers, attempts, part, key }: LibraryProgram) {
   const request = (current: Library) => requestTo(part, current);
-  const ask = [update(count), send(request)];
-  const operation = (current: Library) => operationOn(key ?? '', current);
+  const submit = [update(countAttempt), send(request)];
+  const operation = (current: Library) => createOperation(key ?? '', current);
   const begins = key === null ? [] : [beginOperation(operation)];
-  const begin = [update(takeUp), persist(), ...begins, ...ask];
-  /** To the next command, if one waits. */
-  function over<I>(isOver: Rule<I, boolean>, tell: Rule<I, PartCall>, ending: Rule<I, End>) {
-    const tells = [...(key === null ? [] : [end(ending)]), call(tell)];
+  const begin = [update(startNextCommand), persist(), ...begins, ...submit];
+  /** Returns the transitions that finish a command and start the next, if one is queued. */
+  function finish<I>(isOver: Rule<I, boolean>, callback: Rule<I, PartCall>, ending: Rule<I, End>) {
+    const notify = [...(key === null ? [] : [end(ending)]), call(callback)];
     const isOverAndMore = (library: Library, input: I) =>
       isOver(library, input) && hasMore(library);
     return [
@@ -79,13 +82,13 @@ export function libraryChart({ servers, attempts, part, key }: LibraryProgram) {
         guard: when(isOverAndMore),
         target: 'waiting',
         reenter: true,
-        actions: [...tells, ...begin],
+        actions: [...notify, ...begin],
       },
-      { guard: when(isOver), target: 'idle', actions: [...tells, update(rest)] },
+      { guard: when(isOver), target: 'idle', actions: [...notify, update(clearCommand)] },
     ] as const;
   }
-  const isTiredOfIt = ({ asked }: Library) => attempts <= asked;
-  const another = (current: Library) => next(servers, current);
+  const isOutOfAttempts = ({ asked }: Library) => attempts <= asked;
+  const tryNextServer = (current: Library) => next(servers, current);
   return library.createMachine({
     id: 'library',
     context: ({ input }: { input: PartInput }) => initialLibrary(servers, input),
@@ -95,19 +98,19 @@ export function libraryChart({ servers, attempts, part, key }: LibraryProgram) {
       waiting: {
         after: {
           patience: [
-            ...over(isTiredOfIt, gaveUp, unknown),
-            { target: 'waiting', reenter: true, actions: [update(another), ...ask] },
+            ...finish(isOutOfAttempts, gaveUp, unknown),
+            { target: 'waiting', reenter: true, actions: [update(tryNextServer), ...submit] },
           ],
         },
         on: {
           command: { actions: update(queue) },
           ClientReply: [
-            ...over(isAnswer, answer, ok),
+            ...finish(isOk, deliverResponse, ok),
             {
               guard: when(isHint),
               target: 'waiting',
               reenter: true,
-              actions: [update(follow), ...ask],
+              actions: [update(followHint), ...submit],
             },
           ],
         },
@@ -116,9 +119,9 @@ export function libraryChart({ servers, attempts, part, key }: LibraryProgram) {
   });
 }
 
-// What it is asked for.
+// Commands from other parts.
 
-function queue({ waiting }: Library, { from, command }: Ask): Partial<Library> {
+function queue({ waiting }: Library, { from, command }: CommandInput): Partial<Library> {
   return { waiting: [...waiting, { part: from, command }] };
 }
 
@@ -126,29 +129,32 @@ function hasMore({ waiting }: Library): boolean {
   return waiting.length > 0;
 }
 
-function takeUp({ sequenceNum, waiting }: Library): Partial<Library> {
-  const [underway = null, ...others] = waiting;
-  return { sequenceNum: sequenceNum + 1, underway, waiting: others, asked: 0 };
+function startNextCommand({ sequenceNum, waiting }: Library): Partial<Library> {
+  const [inFlight = null, ...others] = waiting;
+  return { sequenceNum: sequenceNum + 1, underway: inFlight, waiting: others, asked: 0 };
 }
 
-function rest(): Partial<Library> {
+function clearCommand(): Partial<Library> {
   return { underway: null };
 }
 
-// What it asks for.
+// Requests to servers.
 
-function count({ asked }: Library): Partial<Library> {
+function countAttempt({ asked }: Library): Partial<Library> {
   return { asked: asked + 1 };
 }
 
-function operationOn(key: string, { self, sequenceNum, underway }: Library): Begin {
-  const { op, ...args } = (underway?.command ?? {}) as Payload;
+function createOperation(key: string, { self, sequenceNum, underway: inFlight }: Library): Begin {
+  const { op, ...args } = (inFlight?.command ?? {}) as Payload;
   const request = requestId({ clientId: self, sequenceNum, command: null });
   return { operation: String(op), key, args, request };
 }
 
-function requestTo(part: string, { self, sequenceNum, underway, server }: Library): Outgoing {
-  const command: Command = { clientId: self, sequenceNum, command: underway?.command ?? null };
+function requestTo(
+  part: string,
+  { self, sequenceNum, underway: inFlight, server }: Library,
+): Outgoing {
+  const command: Command = { clientId: self, sequenceNum, command: inFlight?.command ?? null };
   const to = address(server, part);
   return { to, type: 'ClientRequest', payload: command, request: requestId(command) };
 }
@@ -157,17 +163,17 @@ function next(servers: readonly NodeId[], { server }: Library): Partial<Library>
   return { server: servers[(servers.indexOf(server) + 1) % servers.length] ?? server };
 }
 
-function follow({ server }: Library, { leaderHint }: ClientReply): Partial<Library> {
+function followHint({ server }: Library, { leaderHint }: ClientReply): Partial<Library> {
   return { server: leaderHint ?? server };
 }
 
-// What it is told, and tells.
+// Replies and callbacks.
 
 function isAwaited({ self, sequenceNum }: Library, { request: about }: { request: string }) {
   return about === requestId({ clientId: self, sequenceNum, command: null });
 }
 
-function isAnswer(library: Library, reply: Delivered<ClientReply>): boolean {
+function isOk(library: Library, reply: Delivered<ClientReply>): boolean {
   return isAwaited(library, reply) && reply.status === 'OK';
 }
 
@@ -175,9 +181,9 @@ function isHint(library: Library, reply: Delivered<ClientReply>): boolean {
   return isAwaited(library, reply) && reply.status === 'NOT_LEADER' && reply.leaderHint !== null;
 }
 
-function answer({ underway }: Library, { response }: ClientReply): PartCall {
-  const command = underway?.command ?? null;
-  return { part: underway?.part ?? '', type: 'answered', payload: { command, response } };
+function deliverResponse({ underway: inFlight }: Library, { response }: ClientReply): PartCall {
+  const command = inFlight?.command ?? null;
+  return { part: inFlight?.part ?? '', type: 'answered', payload: { command, response } };
 }
 
 function ok(_library: Library, { response }: ClientReply): End {
@@ -188,10 +194,10 @@ function unknown(): End {
   return { outcome: 'info', error: 'gave up' };
 }
 
-/** It may have been carried out, or yet be. */
-function gaveUp({ underway }: Library): PartCall {
-  const command = underway?.command ?? null;
-  return { part: underway?.part ?? '', type: 'unanswered', payload: { command } };
+/** Reports an unknown outcome: the command may have been executed, or may still be. */
+function gaveUp({ underway: inFlight }: Library): PartCall {
+  const command = inFlight?.command ?? null;
+  return { part: inFlight?.part ?? '', type: 'unanswered', payload: { command } };
 }
 
 function initialLibrary(servers: readonly NodeId[], { self, restored }: PartInput): Library {

@@ -1,24 +1,24 @@
-/** A client library whose program decides by the last answer what it asks next. */
+/** The client library, with a program whose next command depends on the last response. */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import { defineNode } from '../../kernel/part.ts';
 import { at } from '../../kernel/script.ts';
 import { crash } from '../../network/faults.ts';
-import { watch, type Tiny } from '../../testing/tiny.ts';
+import { runTiny, type TinyWorld } from '../../testing/tiny.ts';
 import { programPart, waits } from '../program/index.ts';
 import { counter, raftLibrary, raftServer, type LibraryOptions } from './index.ts';
 
 const SERVERS = ['S1', 'S2', 'S3'];
 
-interface Answered {
+interface ReplyEvent {
   readonly type: 'answered' | 'unanswered';
   readonly response?: number;
 }
 
 type Memory = { readonly value: number; readonly answers: readonly number[] };
 
-/** Adds as much as there is already: 1, 2, 4, 8 ... Each command needs the answer before it. */
-const doubling = programPart<Memory, Answered>({
+/** Doubles the counter: 1, 2, 4, 8 ... Each command needs the previous response. */
+const doubling = programPart<Memory, ReplyEvent>({
   memory: { value: 1, answers: [] },
   begins: 'waiting',
   timers: { pause: { low: ms(400), high: ms(400) } },
@@ -44,11 +44,11 @@ const doubling = programPart<Memory, Answered>({
 });
 
 describe('a program with a Raft client library', () => {
-  it('asks for what the last answer makes it want', () => {
-    expect(answersIn({})).toEqual([1, 2, 4, 8, 16]);
+  it('derives each command from the last response', () => {
+    expect(getResponses({})).toEqual([1, 2, 4, 8, 16]);
   });
 
-  it('is not wronged by lost messages, or by a leader that dies', () => {
+  it('tolerates lost messages and a leader crash', () => {
     const network = {
       links: 'unordered',
       rules: [
@@ -57,29 +57,31 @@ describe('a program with a Raft client library', () => {
       ],
     } as const;
     for (let seed = 1; seed <= 4; seed++) {
-      expect(answersIn({ network, seed, script: [at(ms(420), crash('S2'))] })).toEqual([
+      expect(getResponses({ network, seed, script: [at(ms(420), crash('S2'))] })).toEqual([
         1, 2, 4, 8, 16,
       ]);
     }
   });
 
-  it('is told when the library gives up, and that says nothing of the command', () => {
-    const dead = SERVERS.map((server) => at(ms(300), crash(server)));
-    expect(stateAfter({ script: dead }, { attempts: 3 })).toMatchObject({ value: 'givenUp' });
+  it('is notified when the library gives up', () => {
+    const crashes = SERVERS.map((server) => at(ms(300), crash(server)));
+    expect(stateAfter({ script: crashes }, { attempts: 3 })).toMatchObject({ value: 'givenUp' });
   });
 });
 
-function learns({ answers }: Memory, { response = 0 }: Answered): Partial<Memory> {
+function learns({ answers }: Memory, { response = 0 }: ReplyEvent): Partial<Memory> {
   return { value: response, answers: [...answers, response] };
 }
 
-function answersIn(tiny: Partial<Tiny>): unknown {
+function getResponses(tiny: Partial<TinyWorld>): unknown {
   return stateAfter(tiny)?.context['answers'];
 }
 
-function stateAfter(tiny: Partial<Tiny>, options: Partial<LibraryOptions> = {}) {
+function stateAfter(tiny: Partial<TinyWorld>, options: Partial<LibraryOptions> = {}) {
   const cluster = {
-    ...{ servers: SERVERS, machine: counter(), heartbeat: ms(50) },
+    servers: SERVERS,
+    machine: counter(),
+    heartbeat: ms(50),
     electionTimeout: { low: ms(150), high: ms(300) },
   };
   const library = raftLibrary({ servers: SERVERS, patience: ms(100), ...options });
@@ -87,7 +89,7 @@ function stateAfter(tiny: Partial<Tiny>, options: Partial<LibraryOptions> = {}) 
     defineNode('A', 'clients', [doubling, library]),
     ...SERVERS.map((name) => raftServer(name, cluster)),
   ];
-  const { trace } = watch({ nodes, ends: ms(3000), ...tiny });
+  const { trace } = runTiny({ nodes, ends: ms(3000), ...tiny });
   const parts = trace.stateAt(0, trace.length - 1)?.parts ?? [];
   return parts.find(({ name }) => name === 'program');
 }

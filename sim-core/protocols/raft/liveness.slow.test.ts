@@ -1,29 +1,29 @@
 /**
- * Liveness mode: five servers suffer a swarm of faults; then a majority of them and the client are
- * healed, everything else stays as broken as it is, and from then on there must be a leader, and
- * every command be answered in time.
+ * Liveness mode. Five servers suffer a swarm of faults. Then a core of three servers and the client
+ * is healed, while all other faults remain. From then on there must be a leader, and every command
+ * must get a reply in time.
  *
- * Without walls and clogs, that is. Outside the core these stay, and a server that can send but not
- * receive goes on standing for election and deposes every leader: plain Raft does not converge
- * then. With PreVote the core keeps its leader (thesis, 9.6).
+ * This excludes partitions and clogs, which remain outside the core. A server that can send but not
+ * receive keeps starting elections and deposes every leader, so plain Raft does not converge. With
+ * PreVote the core keeps its leader (thesis, 9.6).
  */
 import { expect, it } from 'vitest';
 import { ratio } from '../../base/integers.ts';
 import { ms } from '../../base/time.ts';
-import type { ClaimWords } from '../../checkers/claim.ts';
-import { converges, type Settled } from '../../checkers/progress/converges.ts';
-import { stated } from '../../checkers/stated.ts';
+import type { ClaimInfo } from '../../checkers/claim.ts';
+import { converges, type SettledCondition } from '../../checkers/progress/converges.ts';
+import { readFact } from '../../checkers/stated.ts';
 import type { Intervention } from '../../kernel/interventions.ts';
 import type { Recorder } from '../../kernel/recorder.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
 import { SWARM_KINDS } from '../../network/swarm.ts';
-import { runBuilt } from '../../run/run.ts';
-import type { Built } from '../../run/scenario.ts';
+import { runCluster } from '../../run/run.ts';
+import type { Cluster } from '../../lesson/scenario.ts';
 import { safety } from './claims/claims.ts';
 import { counter, raftClient, raftServer, type RaftOptions } from './index.ts';
 
 const RUNS = 50;
-/** In the midst of it: the swarm would have gone on until the end. */
+/** The core is healed while the swarm, which would last until the end, is still active. */
 const HEALED = ms(2000);
 const CONVERGED = ms(4000);
 const SERVERS = ['S1', 'S2', 'S3', 'S4', 'S5'];
@@ -38,39 +38,39 @@ const swarm = {
 
 const healed: Intervention = { do: 'fault', at: HEALED, fault: { type: 'liveness', core: CORE } };
 
-it('a healed majority answers a command, whatever else stays broken', () => {
+it('a healed majority replies to a command, whatever else stays broken', () => {
   const silent = seeds(RUNS).filter((seed) => {
     const { answers, wrong } = runWith(seed, [swarm, healed]);
     expect(wrong, `seed ${seed}`).toEqual([]);
     return answers === 0;
   });
-  expect(silent, 'seeds without an answer').toEqual([]);
+  expect(silent, 'seeds without a reply').toEqual([]);
 });
 
-it('needs the core: left alone, some swarms leave no server to answer', () => {
+it('without a healed core, some swarms leave no server able to reply', () => {
   const silent = seeds(RUNS).filter((seed) => runWith(seed, [swarm]).answers === 0);
   expect(silent.length).toBeGreaterThan(0);
 });
 
-it('does not converge under every wall: a server that receives nothing deposes all', () => {
-  const walled = { ...swarm, kinds: SWARM_KINDS };
-  const runs = seeds(RUNS).map((seed) => runWith(seed, [walled, healed]));
+it('does not converge if a server that receives nothing deposes every leader', () => {
+  const withPartitions = { ...swarm, kinds: SWARM_KINDS };
+  const runs = seeds(RUNS).map((seed) => runWith(seed, [withPartitions, healed]));
   const silent = runs.filter(({ answers }) => answers === 0);
   expect(silent.length).toBeGreaterThan(0);
   expect(silent.length).toBeLessThan(RUNS / 4);
   for (const { wrong } of silent) {
     expect(wrong).toMatchObject([{ claim: 'converges', outcome: 'violated' }]);
-    expect(wrong[0]?.sentence).toMatch(/was not answered.*: C waited for an answer to its add/);
+    expect(wrong[0]?.sentence).toMatch(/got no response.*: C waited for a response to its add/);
   }
 });
 
-it('keeps its leader under every wall with PreVote, if one without a majority steps down', () => {
-  const walled = { ...swarm, kinds: SWARM_KINDS };
-  const deposed = (built: Built) =>
+it('keeps its leader under every partition with PreVote and CheckQuorum', () => {
+  const withPartitions = { ...swarm, kinds: SWARM_KINDS };
+  const deposed = (cluster: Cluster) =>
     seeds(RUNS).filter((seed) => {
-      return runWith(seed, [walled, healed], built).deposed > 0;
+      return runWith(seed, [withPartitions, healed], cluster).deposed > 0;
     });
-  expect(deposed(BUILT).length).toBeGreaterThan(0);
+  expect(deposed(CLUSTER).length).toBeGreaterThan(0);
   expect(deposed(cluster({ preVote: 'full', stepsDownWithoutQuorum: true }))).toEqual([]);
 });
 
@@ -79,10 +79,10 @@ function seeds(count: number): number[] {
 }
 
 /**
- * How often the client was answered after the healing, how many leaders were deposed once that was
- * over, and which properties were broken.
+ * Returns the number of acks after healing, the number of leaders deposed after the cluster had
+ * time to settle, and the verdicts that do not hold.
  */
-function runWith(seed: number, interventions: readonly Intervention[], built = BUILT) {
+function runWith(seed: number, interventions: readonly Intervention[], cluster = CLUSTER) {
   let answers = 0;
   let deposed = 0;
   const spec = { scenario: '', variant: '', parameters: {}, seed, interventions };
@@ -92,11 +92,11 @@ function runWith(seed: number, interventions: readonly Intervention[], built = B
       if (kind === 'fact' && type === 'resigns' && at > HEALED + ms(1000)) deposed++;
     },
   };
-  const { verdicts } = runBuilt(built, spec, { stepper, recorder });
+  const { verdicts } = runCluster(cluster, spec, { stepper, recorder });
   return { answers, deposed, wrong: verdicts.filter(({ outcome }) => outcome !== 'holds') };
 }
 
-function cluster(more: Partial<RaftOptions> = {}): Built {
+function cluster(more: Partial<RaftOptions> = {}): Cluster {
   const options = {
     servers: SERVERS,
     electionTimeout: { low: ms(150), high: ms(300) },
@@ -118,30 +118,31 @@ function cluster(more: Partial<RaftOptions> = {}): Built {
       rules: [{ type: 'latency', latency: { shape: 'uniform', low: ms(1), high: ms(10) } }],
     },
     script: [],
-    claims: [...safety(), converges(CONVERGES, { within: ms(1000), settled: oneLeads() })],
+    claims: [...safety(), converges(CONVERGES, { within: ms(1000), settled: hasLeader() })],
     ends: CONVERGED,
   };
 }
 
-const CONVERGES: ClaimWords = {
+const CONVERGES: ClaimInfo = {
   name: 'converges',
   kind: 'eventually',
-  sentence: 'Once a majority is healed, it has a leader and answers every command within a second.',
+  sentence:
+    'Once a majority is healed, it has a leader and replies to every command within a second.',
   source: 'In Search of an Understandable Consensus Algorithm, section 5.6',
 };
 
-/** The newest leader leads still. It may be one of the others: not healed, but well. */
-function oneLeads(): Settled {
+/** Holds if the newest leader is still leader. It may be a working server outside the core. */
+function hasLeader(): SettledCondition {
   return {
     otherwise: 'There is no leader in the newest term',
     watch() {
       let newest: { readonly node: string; readonly term: number } | null = null;
       return {
         see(event) {
-          const leads = stated(event, 'leads');
+          const leads = readFact(event, 'leads');
           const isNewer = leads !== null && (newest === null || newest.term < leads.term);
           if (isNewer) newest = { node: event.node, term: leads.term };
-          const isOver = event.kind === 'crash' || stated(event, 'resigns') !== null;
+          const isOver = event.kind === 'crash' || readFact(event, 'resigns') !== null;
           if (isOver && event.node === newest?.node) newest = null;
         },
         holds: () => newest !== null,
@@ -150,5 +151,5 @@ function oneLeads(): Settled {
   };
 }
 
-const BUILT = cluster();
+const CLUSTER = cluster();
 const stepper = standardStepper();

@@ -5,16 +5,16 @@ import { at } from '../../kernel/script.ts';
 import { crash, heal, isolate, restart } from '../../network/faults.ts';
 import { playNodes } from '../zeromq/testing/puppet.ts';
 import { raftServer, register } from './index.ts';
-import { leading, sentBy } from './testing/one-server.ts';
+import { startLeader, sentBy } from './testing/one-server.ts';
 
 it.each(['logs', 'full'] as const)(
-  'elects a server with PreVote (%s) by the vote of one without',
+  'a server with PreVote (%s) wins with the vote of a server without it',
   (preVote) => {
     const servers = ['S1', 'S2', 'S3'];
     const times = { electionTimeout: { low: ms(150), high: ms(300) }, heartbeat: ms(50) };
-    const plain = { ...times, servers, machine: register() };
+    const baseOptions = { ...times, servers, machine: register() };
     const nodes = servers.map((name) =>
-      raftServer(name, name === 'S3' ? plain : { ...plain, preVote }),
+      raftServer(name, name === 'S3' ? baseOptions : { ...baseOptions, preVote }),
     );
     // S3 misses the first leader's entry, so only S1 can win once S2 is down.
     const script = [
@@ -33,9 +33,9 @@ it.each([
   [false, true],
   [true, false],
 ])(
-  'answers as it would vote: with refusesVotesWhileLed %s, it grants: %s',
+  'replies as it would vote: with refusesVotesWhileLed %s, it grants: %s',
   (refusesVotesWhileLed, voteGranted) => {
-    const leader = leading({ refusesVotesWhileLed });
+    const leader = startLeader({ refusesVotesWhileLed });
     const request = { nextTerm: 2, candidateId: 'S2', lastLogIndex: 1, lastLogTerm: 1 };
     expect(sentBy(leader.take({ type: 'PreVote', from: 'S2', ...request }))).toMatchObject([
       { type: 'PreVoteReply', payload: { term: 1, voteGranted } },

@@ -1,7 +1,7 @@
 /**
- * Reads that are not written into the log (thesis, section 6.4). A leader may be deposed without
- * knowing it, so it asks a majority whether it still leads: that is a round of heartbeats, and one
- * round serves all reads that wait for it.
+ * Reads that bypass the log (thesis, section 6.4). A leader may have been deposed without knowing
+ * it, so it confirms its leadership with a round of heartbeats to a majority. One round serves all
+ * reads that wait for it.
  *
  *     client     S1 (leads)            S2         S3
  *       | query -> | readIndex = commitIndex
@@ -9,15 +9,15 @@
  *       |          | <- round 7 ------- |
  *       | <- state | a majority; applied up to readIndex
  *
- * With a lease it does not ask: the last round that a majority answered is good for the least
- * election timeout, less what clocks may be apart (section 6.4.1), counted from when it was sent.
+ * A leader with a lease skips the round. The last round that a majority acknowledged is valid for
+ * the minimum election timeout less the clock drift (section 6.4.1), counted from when it was sent.
  */
 import { address, type NodeId } from '../../base/names.ts';
 import type { Json } from '../../base/json.ts';
 import type { KeyedTimer, Outgoing } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import { quorumIndex } from './configuration.ts';
-import { knowsCommitted } from './log.ts';
+import { hasCommittedInTerm } from './log.ts';
 import type {
   AppendEntriesReply,
   ClientQuery,
@@ -27,41 +27,47 @@ import type {
   ReadIndex,
   ReadIndexReply,
 } from './messages.ts';
-import { acknowledgeByName, isAskedAgain, isByName, readableByName } from './reads-by-name.ts';
-import type { Places, Server } from './server.ts';
+import { acknowledgeByName, isRetry, isByName, readableByName } from './reads-by-name.ts';
+import type { IndexByServer, Server } from './server.ts';
 
-/** What a leader knows of its heartbeats' rounds, and the reads that wait for one. */
-export type Reading = {
-  /** The newest. */
+/** A leader's heartbeat rounds and the reads that wait for them. */
+export type ReadState = {
+  /** The newest round. */
   readonly round: number;
-  /** By server: the newest that it has answered. */
-  readonly acknowledged: Places;
-  readonly waiting: readonly Read[];
-  /** The newest whose lease is over. */
+  /** The newest round that each server has acknowledged. */
+  readonly acknowledged: IndexByServer;
+  readonly waiting: readonly PendingRead[];
+  /** The newest round whose lease has expired. */
   readonly ended: number;
-  /** It has said that it has a lease. */
+  /** True if the leader has reported that it holds a lease. */
   readonly isLeased: boolean;
   /**
-   * It has told another server to stand: that may be late, so in this term it has no lease again.
+   * True after TimeoutNow was sent. That message may be delayed, so the leader takes no further
+   * lease in this term.
    */
   readonly handsOver: boolean;
 };
 
-export type Read = {
-  /** The client, or a follower that a client has asked. */
+export type PendingRead = {
+  /** The client, or a follower acting for a client. */
   readonly from: NodeId;
   readonly request: string;
-  /** Null: a follower wants the index alone. */
+  /** Null if a follower wants only the read index. */
   readonly query: Json;
   readonly id: string | null;
-  /** Null: this leader has committed nothing of its own term yet, and may know too little. */
+  /**
+   * Null until the leader has committed an entry of its own term, because its commit index may be
+   * behind.
+   */
   readonly readIndex: number | null;
   readonly round: number;
-  /** The servers that have answered it by its name: a mistake. */
+  /**
+   * Servers that confirmed this read by its request id. Used only by the bug in `reads-by-name.ts`.
+   */
   readonly acknowledgedBy?: readonly NodeId[];
 };
 
-/** A client's query, for which a follower has asked the leader. */
+/** A client's query for which a follower has requested a read index. */
 export type FollowerRead = {
   readonly id: string;
   readonly from: NodeId;
@@ -70,7 +76,7 @@ export type FollowerRead = {
   readonly readIndex: number | null;
 };
 
-export const NO_READS: Reading = {
+export const NO_READS: ReadState = {
   round: 0,
   acknowledged: {},
   waiting: [],
@@ -79,28 +85,28 @@ export const NO_READS: Reading = {
   handsOver: false,
 };
 
-/** What the state machine answers, without a change. */
-export type AnswerQuery = (state: Json, query: Json) => Json;
+/** Evaluates a read-only query on the state machine. */
+export type QueryFunction = (state: Json, query: Json) => Json;
 
 // Leaders.
 
-export function takeRead(
+export function queueRead(
   server: Server,
   { from, request, query }: Delivered<ClientQuery>,
 ): Partial<Server> {
-  return waitWith(server, { from, request, query, id: null, readIndex: null, round: 0 });
+  return enqueue(server, { from, request, query, id: null, readIndex: null, round: 0 });
 }
 
-export function takeReadIndex(
+export function queueReadIndex(
   server: Server,
   { from, request, id }: Delivered<ReadIndex>,
 ): Partial<Server> {
-  return waitWith(server, { from, request, query: null, id, readIndex: null, round: 0 });
+  return enqueue(server, { from, request, query: null, id, readIndex: null, round: 0 });
 }
 
-function waitWith(server: Server, read: Read): Partial<Server> {
+function enqueue(server: Server, read: PendingRead): Partial<Server> {
   const { reading = NO_READS } = server;
-  if (isAskedAgain(server, read)) return {};
+  if (isRetry(server, read)) return {};
   return { reading: { ...reading, waiting: [...reading.waiting, read] } };
 }
 
@@ -109,27 +115,36 @@ function hasNewReads({ reading = NO_READS }: Server): boolean {
 }
 
 export function needsRound(server: Server): boolean {
-  return hasNewReads(server) && knowsCommitted(server);
+  return hasNewReads(server) && hasCommittedInTerm(server);
 }
 
-/** Heartbeats that are sent from now on belong to it. */
+/** Starts a round. Heartbeats sent from now on belong to it. */
 export function startRound({ reading = NO_READS }: Server): Partial<Server> {
   return { reading: { ...reading, round: reading.round + 1 } };
 }
 
-/** New reads may be answered as of what is committed now, if this leader leads in this round. */
-export function placeReads(server: Server): Partial<Server> {
-  return placedIn(server, (server.reading ?? NO_READS).round);
+/**
+ * Gives new reads the current commit index. They may be served once the current round confirms the
+ * leader.
+ */
+export function assignReadIndex(server: Server): Partial<Server> {
+  return assignToRound(server, (server.reading ?? NO_READS).round);
 }
 
-function placedIn({ reading = NO_READS, commitIndex }: Server, round: number): Partial<Server> {
+function assignToRound(
+  { reading = NO_READS, commitIndex }: Server,
+  round: number,
+): Partial<Server> {
   const waiting = reading.waiting.map((read) => {
     return read.readIndex === null ? { ...read, readIndex: commitIndex, round } : read;
   });
   return { reading: { ...reading, waiting } };
 }
 
-/** Any answer of this term will do, a refusal too: its sender follows no later leader. */
+/**
+ * Records that a server has acknowledged a round. Any reply from this term counts, even a
+ * rejection, because its sender follows no later leader.
+ */
 export function acknowledge(
   { reading = NO_READS }: Server,
   { from, round = 0 }: Delivered<AppendEntriesReply | InstallSnapshotReply>,
@@ -139,15 +154,18 @@ export function acknowledge(
   return { reading: { ...reading, acknowledged: { ...reading.acknowledged, [from]: round } } };
 }
 
-/** The newest round that a majority has answered. It has answered its own. */
+/** Returns the newest round that a majority, including the leader, has acknowledged. */
 function quorumRound({ reading = NO_READS, configuration, self }: Server): number {
   return quorumIndex(configuration, (server) => {
     return server === self ? reading.round : (reading.acknowledged[server] ?? 0);
   });
 }
 
-/** Reads whose round a majority has answered. What is committed is applied. */
-export function readableOf(server: Server): readonly Read[] {
+/**
+ * Returns the reads whose round a majority has acknowledged. A leader has already applied
+ * everything that it committed.
+ */
+export function getReadable(server: Server): readonly PendingRead[] {
   const { reading = NO_READS } = server;
   if (reading.waiting.length === 0) return [];
   if (isByName(server)) return readableByName(server, reading);
@@ -156,65 +174,70 @@ export function readableOf(server: Server): readonly Read[] {
 }
 
 export function hasReadable(server: Server): boolean {
-  return readableOf(server).length > 0;
+  return getReadable(server).length > 0;
 }
 
-export function answersToReads(server: Server, answer: AnswerQuery): readonly Outgoing[] {
-  return readableOf(server).map((read) => {
-    if (read.id !== null) return indexFor(read, read.readIndex);
-    const response = answer(server.state, read.query);
+export function readReplies(server: Server, evaluate: QueryFunction): readonly Outgoing[] {
+  return getReadable(server).map((read) => {
+    if (read.id !== null) return readIndexReply(read, read.readIndex);
+    const response = evaluate(server.state, read.query);
     return toReader(read, { status: 'OK', response, leaderHint: server.self });
   });
 }
 
 export function forgetReadable(server: Server): Partial<Server> {
   const { reading = NO_READS } = server;
-  const answered = readableOf(server);
-  const waiting = reading.waiting.filter((read) => !answered.includes(read));
+  const served = getReadable(server);
+  const waiting = reading.waiting.filter((read) => !served.includes(read));
   return { reading: { ...reading, waiting } };
 }
 
-/** It leads no more. A read has no effect: to ask again is safe. */
-export function refuseReads({ reading = NO_READS }: Server): readonly Outgoing[] {
+/** Redirects pending reads when the leader steps down. Reads have no effect, so a retry is safe. */
+export function rejectReads({ reading = NO_READS }: Server): readonly Outgoing[] {
   const payload = { status: 'NOT_LEADER', response: null, leaderHint: null } as const;
   return reading.waiting.map((read) =>
-    read.id === null ? toReader(read, payload) : indexFor(read, null),
+    read.id === null ? toReader(read, payload) : readIndexReply(read, null),
   );
 }
 
-/** Rounds begin anew in each term. */
+/** Round numbers restart in each term. */
 export function forgetReads(): Partial<Server> {
   return { reading: NO_READS };
 }
 
 function toReader(
-  { from, request }: Pick<Read, 'from' | 'request'>,
+  { from, request }: Pick<PendingRead, 'from' | 'request'>,
   payload: Omit<ClientReply, 'type'>,
 ): Outgoing {
   return { to: address(from, 'client'), type: 'ClientReply', payload, request };
 }
 
-function indexFor({ from, request, id }: Read, readIndex: number | null): Outgoing {
+function readIndexReply({ from, request, id }: PendingRead, readIndex: number | null): Outgoing {
   const payload = { id, readIndex };
   return { to: address(from, 'raft'), type: 'ReadIndexReply', payload, request };
 }
 
-/** It does not lead: the follower tells its client so. */
-export function refuseReadIndex(_server: Server, { id }: ReadIndex) {
+/** Replies that this server is not the leader. The follower passes that on to its client. */
+export function rejectReadIndex(_server: Server, { id }: ReadIndex) {
   return { type: 'ReadIndexReply', payload: { id, readIndex: null } };
 }
 
 // Leases.
 
-/** Rounds take turns with so many timers: a leader keeps no more, however long it leads. */
+/** Rounds reuse this many timers, which bounds their number however long the leader lasts. */
 const LEASE_TIMERS = 256;
 
-/** A timer for each round: the lease is over when that of the newest answered one is. */
-export function leaseOfRound({ reading = NO_READS }: Server): KeyedTimer {
+/**
+ * Each round has a timer. The lease expires when the timer of the newest acknowledged round fires.
+ */
+export function leaseTimer({ reading = NO_READS }: Server): KeyedTimer {
   return { name: 'lease', key: String(reading.round % LEASE_TIMERS) };
 }
 
-/** It matters no more if a majority has answered a later round, or if it is of an earlier term. */
+/**
+ * Handles a round's lease timer. Ignores it if a majority has acknowledged a later round, or if the
+ * timer is from an earlier term.
+ */
 export function endLease(
   server: Server,
   { key }: { readonly type: string; readonly key: string },
@@ -224,32 +247,35 @@ export function endLease(
   return round < quorumRound(server) ? {} : { reading: { ...reading, ended: round } };
 }
 
-/** Before another server is told to stand: from now on a majority has to be asked. */
+/** Ends the lease before TimeoutNow is sent. From now on every read needs a majority. */
 export function endAllLeases({ reading }: Server): Partial<Server> {
   return reading === undefined ? {} : { reading: { ...reading, isLeased: false, handsOver: true } };
 }
 
-/** A round whose timer a later one has taken gives none: its end would not be noticed. */
+/**
+ * True if the leader holds a lease. A round whose timer has been reused gives no lease, because its
+ * expiry would go unnoticed.
+ */
 function hasLease(server: Server): boolean {
   const { round, ended, handsOver } = server.reading ?? NO_READS;
   return !handsOver && Math.max(ended, round - LEASE_TIMERS) < quorumRound(server);
 }
 
-export function mayReadByLease(server: Server): boolean {
+export function canReadByLease(server: Server): boolean {
   return needsRound(server) && hasLease(server);
 }
 
-/** No round has to be answered: 0 always is. */
-export function placeByLease(server: Server): Partial<Server> {
-  return placedIn(server, 0);
+/** Assigns round 0, which always counts as acknowledged. */
+export function assignByLease(server: Server): Partial<Server> {
+  return assignToRound(server, 0);
 }
 
-/** What the lease is differs from what was last said of it. */
-export function isLeaseNews(server: Server): boolean {
+/** True if the lease has been gained or lost since it was last reported. */
+export function hasLeaseChanged(server: Server): boolean {
   return hasLease(server) !== (server.reading ?? NO_READS).isLeased;
 }
 
-export function tellLease(server: Server): Fact {
+export function leaseFact(server: Server): Fact {
   const fact = hasLease(server) ? 'holds' : 'releases';
   return { fact, resource: 'lease', mode: 'exclusive' };
 }
@@ -263,17 +289,20 @@ export function dropLease({ reading }: Server): readonly Fact[] {
   return reading?.isLeased ? [{ fact: 'releases', resource: 'lease', mode: 'exclusive' }] : [];
 }
 
-// Local reads: the mistake that all of this is about.
+// Serves a read without any check. This is the bug that the rest of this file prevents.
 
-export function answerLocally(server: Server, query: Json, answer: AnswerQuery) {
-  const response = answer(server.state, query);
+export function readLocally(server: Server, query: Json, evaluate: QueryFunction) {
+  const response = evaluate(server.state, query);
   return { type: 'ClientReply', payload: { status: 'OK', response, leaderHint: server.self } };
 }
 
-// Followers that answer clients.
+// Follower reads.
 
-/** A client has one query underway. If it asks again, the leader is asked under another id. */
-export function askReadIndex(
+/**
+ * Queues a client's query in place of that client's previous query. For a retry, the follower
+ * requests a read index under a new id.
+ */
+export function queueFollowerRead(
   { followerReads = [] }: Server,
   { from, request, query }: Delivered<ClientQuery>,
 ): Partial<Server> {
@@ -302,11 +331,11 @@ export function noteReadIndex(
   return { followerReads: known };
 }
 
-export function isIndexRefused(_server: Server, { readIndex }: ReadIndexReply): boolean {
+export function isIndexRejected(_server: Server, { readIndex }: ReadIndexReply): boolean {
   return readIndex === null;
 }
 
-export function refuseFollowerRead(
+export function rejectFollowerRead(
   { followerReads = [] }: Server,
   { id }: ReadIndexReply,
 ): readonly Outgoing[] {
@@ -321,23 +350,23 @@ export function dropFollowerRead(
   return { followerReads: followerReads.filter((read) => read.id !== id) };
 }
 
-function appliedReadsOf({ followerReads = [], lastApplied }: Server): readonly FollowerRead[] {
+function getAppliedReads({ followerReads = [], lastApplied }: Server): readonly FollowerRead[] {
   return followerReads.filter(({ readIndex }) => readIndex !== null && readIndex <= lastApplied);
 }
 
 export function hasAppliedReads(server: Server): boolean {
-  return appliedReadsOf(server).length > 0;
+  return getAppliedReads(server).length > 0;
 }
 
-export function answersToApplied(server: Server, answer: AnswerQuery): readonly Outgoing[] {
-  return appliedReadsOf(server).map((read) => {
-    const response = answer(server.state, read.query);
+export function followerReadReplies(server: Server, evaluate: QueryFunction): readonly Outgoing[] {
+  return getAppliedReads(server).map((read) => {
+    const response = evaluate(server.state, read.query);
     return toReader(read, { status: 'OK', response, leaderHint: server.leaderId });
   });
 }
 
 export function forgetApplied(server: Server): Partial<Server> {
-  const answered = appliedReadsOf(server);
-  const followerReads = (server.followerReads ?? []).filter((read) => !answered.includes(read));
+  const served = getAppliedReads(server);
+  const followerReads = (server.followerReads ?? []).filter((read) => !served.includes(read));
   return { followerReads };
 }

@@ -1,26 +1,26 @@
-/** What a server that is removed learns of it. */
+/** Entries that a removed server receives. */
 import { expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
-import { watch } from '../../testing/tiny.ts';
+import { runTiny } from '../../testing/tiny.ts';
 import { raftClient, raftServer, register } from './index.ts';
 
 const SERVERS = ['S1', 'S2', 'S3', 'S4'];
 
-function after(time: number) {
+function exactly(time: number) {
   return { low: ms(time), high: ms(time) };
 }
 
-/** The entries that S3 appends when an operator removes it. */
-function learnedBy(tellsRemoved: boolean) {
+/** Returns the entries that S3 appends when an operator removes it. */
+function getEntriesOfRemoved(tellsRemoved: boolean) {
   const options = { servers: SERVERS, machine: register(), changes: 'repaired', tellsRemoved };
   const commands = [{ op: 'RemoveServer', oldServer: 'S3' }];
-  const { events } = watch({
+  const { events } = runTiny({
     nodes: [
-      ...SERVERS.map((name, place) => {
-        const electionTimeout = after(150 + 150 * place);
+      ...SERVERS.map((name, index) => {
+        const electionTimeout = exactly(150 + 150 * index);
         return raftServer(name, { ...options, electionTimeout, heartbeat: ms(50) } as const);
       }),
-      raftClient('O', { servers: SERVERS, commands, think: after(300), patience: ms(5000) }),
+      raftClient('O', { servers: SERVERS, commands, think: exactly(300), patience: ms(5000) }),
     ],
     network: {
       links: 'unordered',
@@ -33,12 +33,12 @@ function learnedBy(tellsRemoved: boolean) {
   return appended.filter(({ node }) => node === 'S3').map(({ data }) => data);
 }
 
-it('does not get the entry that removes it', () => {
-  expect(learnedBy(false)).toMatchObject([{ index: 1, command: null }]);
+it('a removed server does not receive the entry that removes it', () => {
+  expect(getEntriesOfRemoved(false)).toMatchObject([{ index: 1, command: null }]);
 });
 
-it('gets it, and is not told that it is committed, where removed servers are told', () => {
-  expect(learnedBy(true)).toMatchObject([
+it('with tellsRemoved, it receives the entry but not the news of its commit', () => {
+  expect(getEntriesOfRemoved(true)).toMatchObject([
     { index: 1, command: null },
     { index: 2, configuration: { voters: ['S1', 'S2', 'S4'] } },
   ]);

@@ -1,8 +1,8 @@
 /**
- * A Raft server, after Figure 4 of Ongaro and Ousterhout, "In Search of an Understandable Consensus
- * Algorithm", and with what Ongaro's thesis adds. The chart says when; the files beside it say
- * what: `rules.ts` (terms, followers), `elections.ts`, `replication.ts` (leaders), `applying.ts`
- * (the state machine), and a file for each part that can be switched on.
+ * Raft server state machine, after Figure 4 of Ongaro and Ousterhout, "In Search of an
+ * Understandable Consensus Algorithm", with the extensions of Ongaro's thesis. It decides when each
+ * rule runs. The rules are in `rules.ts` (terms, followers), `elections.ts`, `replication.ts`
+ * (leaders), `applying.ts` (the replicated state machine), and one file per optional feature.
  *
  *              electionTimeout             majority           majority
  *   follower ----------------> preCandidate ------> candidate --------> leader
@@ -12,13 +12,13 @@
  *      +------------------------------------------------------------------+  newer term, from any;
  *                                                                            no majority heard
  *
- * Without PreVote there is no preCandidate: an election begins, or begins anew, with a candidate.
- * At a leader's TimeoutNow a follower is a candidate at once. What a remote call does is in
- * `remote-calls.ts`, and a leader's state in `leader.ts`.
+ * Without PreVote there is no preCandidate state, and every election starts in candidate. On
+ * TimeoutNow a follower becomes a candidate at once. The RPC handlers are in `rpc-handlers.ts`, and
+ * the leader state in `leader.ts`.
  *
- * The timers are keyed, not delays of a state: a candidate that becomes a follower only because of
- * a newer term goes on waiting, since only word from the current leader, a vote granted or an
- * election of one's own puts an election off (section 5.2).
+ * The timers are keyed rather than tied to a state, so the election timer keeps running when a
+ * candidate becomes a follower only because of a newer term. It resets only on a message from the
+ * current leader, a granted vote or a new election (section 5.2).
  */
 import type { PartInput } from '../../kernel/part.ts';
 import {
@@ -30,7 +30,7 @@ import {
   setTimer,
   update,
   when,
-} from '../../kernel/chart.ts';
+} from '../../kernel/machine.ts';
 import * as elections from './elections.ts';
 import { leader } from './leader.ts';
 import { configurationAt, lastIndex } from './log.ts';
@@ -42,14 +42,14 @@ import {
   persistVote,
   preVote,
   requestVote,
-} from './remote-calls.ts';
+} from './rpc-handlers.ts';
 import * as replication from './replication.ts';
 import * as rules from './rules.ts';
 import type { Server } from './server.ts';
-import { asksForLeader, awaitElection, LEADER, raft, type Settings } from './settings.ts';
-import { cutLog, fromSnapshot, isSnapshotDue, takeSnapshot } from './snapshots.ts';
+import { tracksLeaderContact, awaitElection, LEADER, raft, type Settings } from './settings.ts';
+import { compactLog, fromSnapshot, isSnapshotDue, takeSnapshot } from './snapshots.ts';
 
-export function serverChart(settings: Settings) {
+export function serverMachine(settings: Settings) {
   const isLeased = settings.reads === 'lease';
   return raft.createMachine({
     id: 'raft',
@@ -73,7 +73,7 @@ function follower(settings: Settings) {
   return raft.createStateConfig({
     always: followerReadRules(settings),
     on: {
-      electionTimeout: stand(settings),
+      electionTimeout: campaign(settings),
       RequestVote: requestVote(settings),
       AppendEntries: appendEntries(settings),
       RequestVoteReply: newerTerm,
@@ -86,7 +86,7 @@ function follower(settings: Settings) {
   });
 }
 
-/** It asks whether it would win, and keeps its term (thesis, 9.6). */
+/** A pre-candidate asks whether it would win, and keeps its term (thesis, 9.6). */
 function preCandidate(settings: Settings) {
   const newerTerm = adoptNewerTerm(settings);
   return raft.createStateConfig({
@@ -115,7 +115,7 @@ function candidate(settings: Settings) {
     entry: [
       update(elections.startElection),
       awaitElection,
-      fact(elections.stands),
+      fact(elections.becameCandidate),
       ...persistVote(settings),
       broadcast(elections.requestVotes),
     ],
@@ -135,58 +135,59 @@ function candidate(settings: Settings) {
   });
 }
 
-/** Where members change, some servers have no say in who leads. */
-function stand({ preVote: asks, changes }: Settings) {
-  const target = asks === null ? 'candidate' : 'preCandidate';
+/** With membership changes, some servers may not campaign. */
+function campaign({ preVote: preVoteMode, changes }: Settings) {
+  const target = preVoteMode === null ? 'candidate' : 'preCandidate';
   if (changes === null) return target;
-  return [{ guard: when(elections.mayStand), target }, { actions: awaitElection }] as const;
+  return [{ guard: when(elections.canCampaign), target }, { actions: awaitElection }] as const;
 }
 
-/** The leader has told it to: no other server is asked whether it would win. */
+/** TimeoutNow comes from the leader, so it skips the pre-vote. */
 function timeoutNow() {
   return {
-    guard: when(elections.isTimeoutOfNow),
+    guard: when(elections.acceptsTimeoutNow),
     target: 'candidate',
-    actions: update(elections.standForTransfer),
+    actions: update(elections.campaignForTransfer),
   } as const;
 }
 
-/** Parts that are alike whatever the server is, and look after every input whether they are due. */
+/** Features that work the same in every state. Their guards are checked after every input. */
 function inAnyState(settings: Settings) {
   const { snapshotAfter } = settings;
   const isDue = (server: Server) => isSnapshotDue(server, snapshotAfter ?? Infinity);
-  // The disk has the snapshot before the short log (`index.ts`): a crash in between leaves both.
-  const compact = [update(takeSnapshot), persist(), update(cutLog), persist()];
+  // The snapshot is persisted before the compacted log (`index.ts`), so a crash in between leaves
+  // both.
+  const compact = [update(takeSnapshot), persist(), update(compactLog), persist()];
   const forget = { leaderTimeout: { actions: update(elections.forgetLeader) } };
   return {
     ...(snapshotAfter === null ? {} : { always: { guard: when(isDue), actions: compact } }),
     on: {
       PreVote: preVote(settings),
-      ...(asksForLeader(settings) ? forget : {}),
+      ...(tracksLeaderContact(settings) ? forget : {}),
     },
   };
 }
 
-/** What only a leader does for others: they are told to ask it. */
+/** Redirects requests that only a leader can handle. */
 function notLeading(settings: Settings) {
   const newerTerm = adoptNewerTerm(settings);
-  const elsewhere = { actions: reply(replication.notLeader) };
-  const { snapshotAfter, changes, transfers, sessionsExpire, reads: way } = settings;
+  const redirect = { actions: reply(replication.notLeader) };
+  const { snapshotAfter, changes, transfers, sessionsExpire, reads: readMode } = settings;
   const snapshots = { InstallSnapshot: installSnapshot(settings), InstallSnapshotReply: newerTerm };
   const members = {
-    AddServer: elsewhere,
-    AddLearner: elsewhere,
-    RemoveServer: elsewhere,
-    ChangeConfiguration: elsewhere,
+    AddServer: redirect,
+    AddLearner: redirect,
+    RemoveServer: redirect,
+    ChangeConfiguration: redirect,
   };
   return {
     ...(settings.preVote === null ? {} : { PreVoteReply: newerTerm }),
     ...(snapshotAfter === null ? {} : snapshots),
     ...(changes === null ? {} : members),
-    ...(transfers ? { TransferLeadership: elsewhere } : {}),
-    ...(sessionsExpire ? { RegisterClient: elsewhere, KeepAlive: elsewhere } : {}),
-    ...(way === null ? {} : { ClientQuery: elsewhere }),
-    ...(way === null ? {} : { ReadIndex: { actions: reply(reads.refuseReadIndex) } }),
+    ...(transfers ? { TransferLeadership: redirect } : {}),
+    ...(sessionsExpire ? { RegisterClient: redirect, KeepAlive: redirect } : {}),
+    ...(readMode === null ? {} : { ClientQuery: redirect }),
+    ...(readMode === null ? {} : { ReadIndex: { actions: reply(reads.rejectReadIndex) } }),
   };
 }
 
@@ -196,14 +197,14 @@ function followerReads({ followersRead }: Settings) {
     ClientQuery: [
       {
         guard: when(reads.knowsLeader),
-        actions: [update(reads.askReadIndex), send(reads.readIndexRequest)],
+        actions: [update(reads.queueFollowerRead), send(reads.readIndexRequest)],
       },
       { actions: reply(replication.notLeader) },
     ],
     ReadIndexReply: [
       {
-        guard: when(reads.isIndexRefused),
-        actions: [send(reads.refuseFollowerRead), update(reads.dropFollowerRead)],
+        guard: when(reads.isIndexRejected),
+        actions: [send(reads.rejectFollowerRead), update(reads.dropFollowerRead)],
       },
       { actions: update(reads.noteReadIndex) },
     ],
@@ -211,19 +212,20 @@ function followerReads({ followersRead }: Settings) {
 }
 
 function followerReadRules({ followersRead, applying }: Settings) {
-  const answersToApplied = (server: Server) => reads.answersToApplied(server, applying.answer);
+  const followerReadReplies = (server: Server) =>
+    reads.followerReadReplies(server, applying.answer);
   const rule = {
     guard: when(reads.hasAppliedReads),
-    actions: [send(answersToApplied), update(reads.forgetApplied)],
+    actions: [send(followerReadReplies), update(reads.forgetApplied)],
   };
   return followersRead ? [rule] : [];
 }
 
 type Disk = Partial<Pick<Server, 'currentTerm' | 'votedFor' | 'log' | 'firstIndex' | 'snapshot'>>;
 
-/** What the disk has, and all else as at the very first start. */
+/** Restores the durable fields from disk and initialises the rest. */
 export function initialServer(
-  { first, initial, changes, mistake, reads: way }: Settings,
+  { first, initial, changes, mistake, reads: readMode }: Settings,
   { self, restored }: PartInput,
 ): Server {
   const disk = (restored ?? {}) as Disk;
@@ -247,9 +249,14 @@ export function initialServer(
     ...(mistake === null ? {} : { mistake }),
     ...(mistake === 'answers by index' ? { waiting: {} } : {}),
     ...(changes === null ? {} : { first }),
-    // It may have heard from a leader just before it died, which may count on it.
-    ...(way === 'lease' && restored !== null ? { led: true } : {}),
+    // Just before the crash, the server may have heard from a leader. That leader's lease relies on
+    // this server not voting for a while.
+    ...(readMode === 'lease' && restored !== null ? { led: true } : {}),
   };
-  const whole = snapshot === null ? server : { ...server, ...fromSnapshot(server, snapshot) };
-  return { ...whole, configuration: configurationAt(whole, lastIndex(whole)) };
+  const restoredServer =
+    snapshot === null ? server : { ...server, ...fromSnapshot(server, snapshot) };
+  return {
+    ...restoredServer,
+    configuration: configurationAt(restoredServer, lastIndex(restoredServer)),
+  };
 }

@@ -1,9 +1,9 @@
 /**
- * Which command was carried out, and is not to be carried out again (thesis, section 6.3). The
- * table is part of what is replicated, so every server recalls the same.
+ * Client sessions, which prevent a command from being executed twice (thesis, section 6.3). The
+ * session table is part of the replicated state, so it is the same on every server.
  *
- * Where sessions expire, a client registers, and is forgotten once it has been silent for too long:
- * by the clock of the log, which is the same on every server.
+ * If sessions expire, a client registers and is forgotten once it has been idle for too long. Idle
+ * time is measured by the log's clock, which is also the same on every server.
  */
 import type { Json } from '../../base/json.ts';
 import type { Micros } from '../../base/time.ts';
@@ -11,79 +11,84 @@ import type { Command, Session, Sessions } from './messages.ts';
 import type { Mistake } from './mistakes.ts';
 
 export interface SessionRules {
-  /** False: a command that comes twice is carried out twice. */
-  readonly isKept: boolean;
-  /** A session that is silent for longer is forgotten; null: none ever is. */
+  /** If false, a command that arrives twice is executed twice. */
+  readonly isEnabled: boolean;
+  /** Idle time after which a session expires, or null if sessions never expire. */
   readonly timeout: Micros | null;
   readonly mistake: Mistake | null;
 }
 
-/** What the table says of a command before it is carried out. */
-export type Known =
+/** A command's status in the session table before it is executed. */
+export type CommandStatus =
   | { readonly is: 'new' | 'expired' | 'registers' | 'keeps alive' }
   | { readonly is: 'recalled'; readonly response: Json };
 
-export function sessionOf(sessions: Sessions, command: Command): Session | undefined {
-  const key = keyOf(command);
+export function findSession(sessions: Sessions, command: Command): Session | undefined {
+  const key = getSessionKey(command);
   return Object.hasOwn(sessions, key) ? sessions[key] : undefined;
 }
 
-/** By the client's name, unless it has registered. */
-function keyOf({ clientId, session }: Command): string {
+/** Returns the session id if the client has registered, and otherwise its name. */
+function getSessionKey({ clientId, session }: Command): string {
   return session === undefined ? clientId : String(session);
 }
 
-export function knownOf(sessions: Sessions, command: Command, rules: SessionRules): Known {
-  if (!rules.isKept) return { is: 'new' };
-  const op = opOf(command);
+export function getCommandStatus(
+  sessions: Sessions,
+  command: Command,
+  rules: SessionRules,
+): CommandStatus {
+  if (!rules.isEnabled) return { is: 'new' };
+  const op = getOp(command);
   if (rules.timeout !== null && op === 'RegisterClient') return { is: 'registers' };
-  const session = sessionOf(sessions, command);
-  if (session === undefined) return { is: mayBegin(rules) ? 'new' : 'expired' };
+  const session = findSession(sessions, command);
+  if (session === undefined) return { is: canStartSession(rules) ? 'new' : 'expired' };
   if (rules.timeout !== null && op === 'KeepAlive') return { is: 'keeps alive' };
   if (session.sequenceNum < command.sequenceNum) return { is: 'new' };
   const isLast = session.sequenceNum === command.sequenceNum || rules.timeout === null;
-  // Of an earlier command the response is gone.
+  // Only the response to the last command is cached.
   return isLast ? { is: 'recalled', response: session.response } : { is: 'expired' };
 }
 
-/** A command may begin a session itself where none ever expires. */
-function mayBegin({ timeout, mistake }: SessionRules): boolean {
-  const isCareless =
+/** A command may start its own session if sessions never expire. */
+function canStartSession({ timeout, mistake }: SessionRules): boolean {
+  const recreatesSessions =
     mistake === 'makes sessions anew' || mistake === 'expires sessions by its own clock';
-  return timeout === null || isCareless;
+  return timeout === null || recreatesSessions;
 }
 
-function opOf({ command }: Command): string {
+function getOp({ command }: Command): string {
   return String((command as { readonly op?: string } | null)?.op ?? '');
 }
 
-interface Heard {
+interface LoggedCommand {
   readonly command: Command;
-  /** The index of its entry: the name of a session that begins there. */
+  /** The index of the command's entry, which is also the id of a session that starts there. */
   readonly index: number;
   readonly now: Micros;
 }
 
-/** The table after a command that was carried out, or brought no more than a sign of life. */
-export function remember(
+/** Returns the table after an executed command, or after one that only refreshes its session. */
+export function updateSessions(
   sessions: Sessions,
-  { command, index, now }: Heard,
-  { known, response }: { readonly known: Known; readonly response: Json },
+  { command, index, now }: LoggedCommand,
+  { known, response }: { readonly known: CommandStatus; readonly response: Json },
   rules: SessionRules,
 ): Sessions {
-  if (!rules.isKept) return sessions;
+  if (!rules.isEnabled) return sessions;
   const { sequenceNum } = command;
-  if (rules.timeout === null) return { ...sessions, [keyOf(command)]: { sequenceNum, response } };
-  const key = known.is === 'registers' ? String(index) : keyOf(command);
+  if (rules.timeout === null)
+    return { ...sessions, [getSessionKey(command)]: { sequenceNum, response } };
+  const key = known.is === 'registers' ? String(index) : getSessionKey(command);
   const before = sessions[key];
   const last = known.is === 'new' || !before ? { sequenceNum, response } : before;
   return { ...sessions, [key]: { ...last, lastActive: now } };
 }
 
-/** Without the sessions that have been silent for too long at this moment. */
+/** Removes the sessions that have been idle for too long. */
 export function expire(sessions: Sessions, now: Micros, timeout: Micros): Sessions {
-  const kept = Object.entries(sessions).filter(([, { lastActive = now }]) => {
+  const active = Object.entries(sessions).filter(([, { lastActive = now }]) => {
     return now - lastActive <= timeout;
   });
-  return kept.length === Object.keys(sessions).length ? sessions : Object.fromEntries(kept);
+  return active.length === Object.keys(sessions).length ? sessions : Object.fromEntries(active);
 }

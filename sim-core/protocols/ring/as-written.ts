@@ -1,74 +1,78 @@
 /**
- * The ring resize as the document describes it, with the variants that its author thinks of or that
- * others would: the parts of its Master and its members.
+ * The ring resize as the source document (`DOCUMENT` in `claim-words.ts`) describes it: the parts
+ * of the Master and the members. Options add the variants that its author suggests and other common
+ * variants.
  */
 import type { Range } from '../../base/integers.ts';
 import type { NodeId } from '../../base/names.ts';
 import { ms, type Micros } from '../../base/time.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from '../../kernel/part.ts';
 import type { Clock } from './clock.ts';
-import { masterChart } from './master.machine.ts';
+import { createMasterMachine } from './master.machine.ts';
 import type { MasterSettings, MasterStart } from './master-rules.ts';
-import { memberChart } from './member.machine.ts';
+import { memberMachine } from './member.machine.ts';
 import type { MemberStart } from './member-rules.ts';
 import { MASTER } from './messages.ts';
-import { recordChart } from './record.machine.ts';
+import { createRecordMachine } from './record.machine.ts';
 import { ringRecord } from './record.ts';
 
-/** What can differ from the document; each is off unless asked for. */
-export interface AsWritten {
-  /** Phases in which the Master waits for all answers. Usual, as written: 1, 2 and 3. */
+/** Deviations from the document. Each is off by default. */
+export interface OriginalRingOptions {
+  /** Phases in which the Master waits for all replies. Defaults to 1, 2 and 3, as written. */
   readonly waitsIn?: MasterSettings['waitsIn'];
-  /** Between phases, where it does not wait. Usual: no time. */
+  /** Delay between phases if the Master does not wait for replies. Defaults to 0. */
   readonly pause?: Range;
-  /** Usual: names. */
+  /** Rule for counting replies. Defaults to `names`. */
   readonly counts?: MasterSettings['counts'];
-  /** Each round has a number, in every message of both directions. Usual: false. */
+  /** True if every request and reply carries a round number. Defaults to false. */
   readonly numbersRounds?: boolean;
-  /** Usual: at the most. */
+  /** Position of the cut. Defaults to `most`. */
   readonly cut?: MasterSettings['cut'];
-  /** Usual: all. */
+  /** Members that must stop. Defaults to `all`. */
   readonly stops?: MasterSettings['stops'];
-  /** So long it waits for all answers, and so long until it begins again. Usual: for ever. */
+  /** Timeout for all replies, and the delay before a retry. By default the Master waits forever. */
   readonly givesUp?: { readonly after: Micros; readonly again: Micros };
-  /** It begins when all new members have subscribed. Usual: false. */
+  /** True if the resize starts only when all new members have subscribed. Defaults to false. */
   readonly gathers?: boolean;
-  /** The Master's one thread takes nothing else while it resizes the ring. Usual: false. */
+  /** True if the Master's single thread handles nothing else during a resize. Defaults to false. */
   readonly hasOneThread?: boolean;
-  /** A plain standby: another Master, that takes over after some silence. Usual: none. */
+  /** A simple standby: a second Master that takes over after a timeout. Defaults to none. */
   readonly standby?: NodeId;
-  /** A job that is handed in twice under one key is one job. Usual: true. */
+  /** True if a job submitted twice with the same key is one job. Defaults to true. */
   readonly keys?: boolean;
 }
 
-/** What every ring has. */
-export interface Ring {
+/** Configuration common to all rings. */
+export interface RingConfig {
   readonly clock: Clock;
-  /** In force at the start. */
+  /** The initial member list. */
   readonly members: readonly NodeId[];
   readonly to: readonly NodeId[];
   readonly resize: Range;
   readonly subscribers: readonly NodeId[];
 }
 
-/** Between two words of a Master to its standby, and how long the standby waits for one. */
-const ALIVE = ms(200);
-const SILENCE = ms(300);
+/** The Master's heartbeat interval, and the standby's timeout. */
+const HEARTBEAT_INTERVAL = ms(200);
+const FAILOVER_TIMEOUT = ms(300);
 
 const NO_TIME: Range = { low: 0, high: 0 };
 
 const member = definePart({
   name: 'member',
-  machine: memberChart,
+  machine: memberMachine,
   timers: { work: NO_TIME, subscribe: NO_TIME },
   durable: [],
 });
 
-export function writtenMember(start: MemberStart): readonly Part[] {
+export function originalMember(start: MemberStart): readonly Part[] {
   return [{ ...member, options: start }];
 }
 
-export function writtenMasters(ring: Ring, options: AsWritten): readonly NodeSpec[] {
+export function originalMasters(
+  ring: RingConfig,
+  options: OriginalRingOptions,
+): readonly NodeSpec[] {
   const { clock, members, subscribers } = ring;
   const { standby = null } = options;
   const start = { clock, members, subscribers };
@@ -78,29 +82,38 @@ export function writtenMasters(ring: Ring, options: AsWritten): readonly NodeSpe
   return [master, masterNode(standby, other, ring, options)];
 }
 
-function masterNode(name: NodeId, start: MasterStart, ring: Ring, options: AsWritten): NodeSpec {
+function masterNode(
+  name: NodeId,
+  start: MasterStart,
+  ring: RingConfig,
+  options: OriginalRingOptions,
+): NodeSpec {
   const { pause = NO_TIME, givesUp, keys = true } = options;
   const { after = 0, again = 0 } = givesUp ?? {};
   const part = definePart({
     name: 'master',
-    machine: masterChart(settingsOf(ring, options), start),
+    machine: createMasterMachine(resolveSettings(ring, options), start),
     timers: {
-      ...{ resize: ring.resize, pause, patience: exactly(after), again: exactly(again) },
-      ...{ alive: exactly(ALIVE), silence: exactly(SILENCE) },
+      resize: ring.resize,
+      pause,
+      patience: exactly(after),
+      again: exactly(again),
+      alive: exactly(HEARTBEAT_INTERVAL),
+      silence: exactly(FAILOVER_TIMEOUT),
     },
     durable: [],
   });
   const { clock, members } = start;
   const record = ringRecord({ clock, members, master: MASTER, refuses: false });
-  const machine = recordChart(record, { keys, announces: true });
+  const machine = createRecordMachine(record, { keys, announces: true });
   return defineNode(name, 'master', [
     part,
     definePart({ name: 'record', machine, timers: {}, durable: [] }),
   ]);
 }
 
-/** What the options come to: the one place that knows what is usual. */
-function settingsOf({ to }: Ring, options: AsWritten): MasterSettings {
+/** Resolves the options. All defaults of the settings are defined here. */
+function resolveSettings({ to }: RingConfig, options: OriginalRingOptions): MasterSettings {
   return {
     to,
     waitsIn: options.waitsIn ?? [1, 2, 3],

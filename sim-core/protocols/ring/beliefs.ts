@@ -1,13 +1,13 @@
-/** What Master and members take to be true, as claims read it. */
+/** Belief tracking. Claims use it to read what the Master and the members believe to be true. */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
-import { asData, byKey } from '../../checkers/kept.ts';
-import { stated } from '../../checkers/stated.ts';
+import { serializeState, projectMap } from '../../checkers/monitor-state.ts';
+import { readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 
-/** Whether this event states such a belief. @param value left out: each */
+/** True if the event reports such a belief. @param value matches any value if omitted */
 export function isBelief(event: TraceEvent, about: string, value?: string): boolean {
-  const believes = stated(event, 'believes');
+  const believes = readFact(event, 'believes');
   return believes?.about === about && (value === undefined || believes.value === value);
 }
 
@@ -16,7 +16,7 @@ interface Belief {
   readonly event: TraceEvent;
 }
 
-/** What each node that runs believes about something, and since which event. */
+/** The current belief of each running node about one subject, and the event that reported it. */
 export class Beliefs {
   private readonly last = new Map<NodeId, Belief>();
 
@@ -24,22 +24,24 @@ export class Beliefs {
 
   see(event: TraceEvent): void {
     if (event.kind === 'crash') this.last.delete(event.node);
-    const believes = stated(event, 'believes');
+    const believes = readFact(event, 'believes');
     if (believes?.about === this.about) {
       this.last.set(event.node, { value: believes.value, event });
     }
   }
 
-  kept(): Json {
-    return asData(byKey(this.last, ({ value }) => value));
+  state(): Json {
+    return serializeState(projectMap(this.last, ({ value }) => value));
   }
 
   of(node: NodeId): Belief | undefined {
     return this.last.get(node);
   }
 
-  /** Those that believe this, in the order in which they first believed anything. */
-  whoBelieve(value: Json): readonly TraceEvent[] {
-    return [...this.last.values()].filter((one) => one.value === value).map(({ event }) => event);
+  /** Returns the belief events with this value, ordered by each node's first belief. */
+  findBelievers(value: Json): readonly TraceEvent[] {
+    return [...this.last.values()]
+      .filter((belief) => belief.value === value)
+      .map(({ event }) => event);
   }
 }

@@ -1,14 +1,14 @@
 /**
- * What must hold while a ring is resized. The Master says what it takes for true when it goes on to
- * the next phase, and the members what they do: a claim compares the two.
+ * Safety claims of a resize. The Master reports what it believes at each phase change, and the
+ * members report what they do. Each claim compares the two.
  */
 import type { Json } from '../../base/json.ts';
-import { timesWords } from '../../base/numbers-in-words.ts';
+import { formatTimes } from '../../base/format.ts';
 import type { NodeId } from '../../base/names.ts';
 import { violated, type Claim } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
-import { asData, byKey, keysOf } from '../../checkers/kept.ts';
-import { stated } from '../../checkers/stated.ts';
+import { serializeState, projectMap, toKeySet } from '../../checkers/monitor-state.ts';
+import { readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
   RESUMED_MEETS_UNSYNCHRONISED,
@@ -17,44 +17,48 @@ import {
   TWO_MEMBER_LISTS_AT_WORK,
 } from './claim-words.ts';
 import { isBelief } from './beliefs.ts';
-import { jobNumber } from './messages.ts';
+import { RING_STOPPED, jobNumber } from './messages.ts';
 
 export function stoppedBeforePhase2(): Claim {
-  return firstBreach(STOPPED_BEFORE_PHASE_2, 'Phase 2 began when all members had stopped', () => {
-    const shares = new Shares();
-    return {
-      looksAt: ['holds', 'releases', 'crash', 'believes'],
-      kept: () => shares,
-      see(event) {
-        shares.see(event);
-        if (!isBelief(event, 'the ring', 'has stopped')) return null;
-        const [atWork] = shares.held;
-        if (!atWork) return 'fine';
-        const sentence = `The Master began phase 2 while ${atWork[0]} was still at work.`;
-        return violated(sentence, [atWork[1].event, event.index]);
-      },
-    };
-  });
+  return firstBreach(
+    STOPPED_BEFORE_PHASE_2,
+    'Phase 2 started after all members had stopped',
+    () => {
+      const active = new ActiveMembers();
+      return {
+        eventKinds: ['holds', 'releases', 'crash', 'believes'],
+        state: () => active,
+        see(event) {
+          active.see(event);
+          if (!isBelief(event, 'the ring', 'has stopped')) return null;
+          const [working] = active.held;
+          if (!working) return 'fine';
+          const sentence = `The Master started phase 2 while ${working[0]} was still working.`;
+          return violated(sentence, [working[1].event, event.index]);
+        },
+      };
+    },
+  );
 }
 
 export function resumedMeetsUnsynchronised(): Claim {
   return firstBreach(
     RESUMED_MEETS_UNSYNCHRONISED,
-    'The Master let the ring go on when all members were synchronised',
+    'The Master resumed the ring after all members were synchronised',
     () => {
-      /** Members that stand still, and since when they have not said that they are synchronised. */
+      /** Stopped members that have not yet reported being synchronised, with their stop event. */
       const behind = new Map<NodeId, number>();
       return {
-        looksAt: ['believes', 'crash'],
-        kept: () => keysOf(behind),
+        eventKinds: ['believes', 'crash'],
+        state: () => toKeySet(behind),
         see(event) {
-          if (isBelief(event, 'the ring', 'stands still')) behind.set(event.node, event.index);
+          if (isBelief(event, 'the ring', RING_STOPPED)) behind.set(event.node, event.index);
           if (event.kind === 'crash') behind.delete(event.node);
           if (isBelief(event, 'sync_to')) behind.delete(event.node);
           if (!isBelief(event, 'the ring', 'is synchronised')) return null;
           const [late] = behind;
           if (!late) return 'fine';
-          const sentence = `The Master let the ring go on before ${late[0]} was synchronised.`;
+          const sentence = `The Master resumed the ring before ${late[0]} was synchronised.`;
           return violated(sentence, [late[1], event.index]);
         },
       };
@@ -62,24 +66,24 @@ export function resumedMeetsUnsynchronised(): Claim {
   );
 }
 
-function sameListWords(times: number): string {
-  if (times === 1) return 'A member went to work by the same list as the others.';
-  return `Members went to work ${timesWords(times)}, always by the same list as the others.`;
+function describeSameList(times: number): string {
+  if (times === 1) return 'A member started work with the same list as the others.';
+  return `Members started work ${formatTimes(times)}, always with the same list as the others.`;
 }
 
 export function twoMemberListsAtWork(): Claim {
-  return firstBreach(TWO_MEMBER_LISTS_AT_WORK, sameListWords, () => {
-    const shares = new Shares();
+  return firstBreach(TWO_MEMBER_LISTS_AT_WORK, describeSameList, () => {
+    const active = new ActiveMembers();
     return {
-      looksAt: ['holds', 'releases', 'crash'],
-      kept: () => shares,
+      eventKinds: ['holds', 'releases', 'crash'],
+      state: () => active,
       see(event) {
-        const begun = shares.see(event);
-        if (!begun) return null;
-        const other = [...shares.held].find(([, { list }]) => list !== begun.list);
+        const started = active.see(event);
+        if (!started) return null;
+        const other = [...active.held].find(([, { list }]) => list !== started.list);
         if (!other) return 'fine';
         const [node, { list, event: since }] = other;
-        const lists = `${event.node} works by the list ${begun.list}, but ${node} by ${list}`;
+        const lists = `${event.node} uses the list ${started.list}, but ${node} uses ${list}`;
         return violated(`${lists}.`, [since, event.index]);
       },
     };
@@ -87,52 +91,48 @@ export function twoMemberListsAtWork(): Claim {
 }
 
 export function syncToBelowDone(): Claim {
-  return firstBreach(
-    SYNC_TO_BELOW_DONE,
-    'The new list was for jobs only that had not been run',
-    () => {
-      let cut = 0;
-      let last = { job: 0, node: '', event: -1 };
-      return {
-        looksAt: ['executed', 'believes'],
-        kept: () => [cut, last.job],
-        see(event) {
-          const job = jobNumber(stated(event, 'executed')?.request);
-          if (last.job < job) last = { job, node: event.node, event: event.index };
-          const believes = stated(event, 'believes');
-          if (believes?.about === 'sync_to') cut = Number(believes.value);
-          if (!isBelief(event, 'the ring', 'is synchronised')) return null;
-          if (last.job <= cut) return 'fine';
-          const done = `${last.node} has run job ${last.job} already`;
-          const sentence = `The new list is for jobs after ${cut}, but ${done}.`;
-          return violated(sentence, [last.event, event.index]);
-        },
-      };
-    },
-  );
+  return firstBreach(SYNC_TO_BELOW_DONE, 'The new list covered only jobs that had not run', () => {
+    let cut = 0;
+    let last = { job: 0, node: '', event: -1 };
+    return {
+      eventKinds: ['executed', 'believes'],
+      state: () => [cut, last.job],
+      see(event) {
+        const job = jobNumber(readFact(event, 'executed')?.request);
+        if (last.job < job) last = { job, node: event.node, event: event.index };
+        const believes = readFact(event, 'believes');
+        if (believes?.about === 'sync_to') cut = Number(believes.value);
+        if (!isBelief(event, 'the ring', 'is synchronised')) return null;
+        if (last.job <= cut) return 'fine';
+        const done = `${last.node} has already run job ${last.job}`;
+        const sentence = `The new list applies after job ${cut}, but ${done}.`;
+        return violated(sentence, [last.event, event.index]);
+      },
+    };
+  });
 }
 
-interface Share {
-  /** The list, as its members' names. */
+interface ListUse {
+  /** The member names, separated by spaces. */
   readonly list: string;
   readonly event: number;
 }
 
-/** Who works, and by which list. */
-class Shares {
-  readonly held = new Map<NodeId, Share>();
+/** Tracks the working members and the list that each uses. */
+class ActiveMembers {
+  readonly held = new Map<NodeId, ListUse>();
 
-  /** Returns the share of a member that goes to work with this event. */
-  see(event: TraceEvent): Share | null {
-    if (event.kind === 'crash' || stated(event, 'releases')) this.held.delete(event.node);
-    const taken = stated(event, 'holds');
+  /** Returns the member's entry if it starts work with this event. */
+  see(event: TraceEvent): ListUse | null {
+    if (event.kind === 'crash' || readFact(event, 'releases')) this.held.delete(event.node);
+    const taken = readFact(event, 'holds');
     if (!taken) return null;
-    const share = { list: taken.resource, event: event.index };
-    this.held.set(event.node, share);
-    return share;
+    const entry = { list: taken.resource, event: event.index };
+    this.held.set(event.node, entry);
+    return entry;
   }
 
-  kept(): Json {
-    return asData(byKey(this.held, ({ list }) => list));
+  state(): Json {
+    return serializeState(projectMap(this.held, ({ list }) => list));
   }
 }

@@ -1,35 +1,35 @@
-/** Whether the ring outlives a fault: who is taken for dead, who commands, what is on record. */
-import { eachOf } from '../../base/numbers-in-words.ts';
-import { timeWords, type Instant } from '../../base/time.ts';
+/** Fault-tolerance claims: false suspicions, competing Masters and recorded results. */
+import { formatEach } from '../../base/format.ts';
+import { formatTime, type Instant } from '../../base/time.ts';
 import { violated, type Claim } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
-import { byKey, keysOf } from '../../checkers/kept.ts';
-import type { Look } from '../../checkers/look.ts';
-import { howLong, type Measure } from '../../checkers/measure.ts';
-import { stated } from '../../checkers/stated.ts';
+import { projectMap, toKeySet } from '../../checkers/monitor-state.ts';
+import type { Observer } from '../../checkers/observer.ts';
+import { timeBetween, type Measure } from '../../checkers/measure.ts';
+import { readFact } from '../../checkers/stated.ts';
 import type { StateMachine } from '../raft/index.ts';
 import {
   FALSE_SUSPICIONS,
-  HANDED_IN_ONCE_RUN_TWICE,
+  SUBMITTED_ONCE_RUN_TWICE,
   LIVING_MEMBER_DROPPED,
   RESULT_RECORDED_TWICE,
   TIME_TO_DETECT,
   TWO_MASTERS,
 } from './claim-words.ts';
 import { jobName } from './messages.ts';
-import { resultsRecorded } from './results.ts';
+import { observeResults } from './results.ts';
 
 export function twoMasters(): Claim {
-  return firstBreach(TWO_MASTERS, 'A Master took over, alone or with a higher number', () => {
+  return firstBreach(TWO_MASTERS, 'A Master took over alone or with a higher term', () => {
     const acting = new Map<string, { readonly term: number; readonly event: number }>();
     return {
-      looksAt: ['leads', 'resigns', 'crash'],
-      kept: () => byKey(acting, ({ term }) => term),
+      eventKinds: ['leads', 'resigns', 'crash'],
+      state: () => projectMap(acting, ({ term }) => term),
       see(event) {
-        // The record's own leaders are none of the ring.
+        // Ignore the Raft leaders of the record servers.
         if (event.kind !== 'crash' && event.part !== 'master') return null;
-        if (event.kind === 'crash' || stated(event, 'resigns')) acting.delete(event.node);
-        const leads = stated(event, 'leads');
+        if (event.kind === 'crash' || readFact(event, 'resigns')) acting.delete(event.node);
+        const leads = readFact(event, 'leads');
         if (!leads) return null;
         const { term } = leads;
         const other = [...acting].find(([, one]) => term <= one.term);
@@ -42,17 +42,17 @@ export function twoMasters(): Claim {
   });
 }
 
-/** @param record what Raft replicates; null where the record is on one server */
+/** @param record the state machine that Raft replicates, or null for a single server */
 export function resultRecordedTwice(record: StateMachine | null): Claim {
   return firstBreach(
     RESULT_RECORDED_TWICE,
-    (times) => `${eachOf(times, 'result', 'the only one of its job')}.`,
+    (times) => `${formatEach(times, 'result', 'the only one for its job')}.`,
     () => {
-      const recorded = resultsRecorded(record);
+      const recorded = observeResults(record);
       const first = new Map<number, { readonly member: string; readonly event: number }>();
       return {
-        looksAt: recorded.looksAt,
-        kept: () => [recorded.kept(), keysOf(first)],
+        eventKinds: recorded.eventKinds,
+        state: () => [recorded.state(), toKeySet(first)],
         see(event) {
           const result = recorded.see(event);
           if (!result) return null;
@@ -69,18 +69,21 @@ export function resultRecordedTwice(record: StateMachine | null): Claim {
   );
 }
 
-/** A client that asks again means the same job: its request has the same name. */
-export function handedInOnceRunTwice(): Claim {
-  return firstBreach(HANDED_IN_ONCE_RUN_TWICE, 'A client’s job was run under one number', () => {
+/**
+ * Violated if a job that a client submitted once runs under two numbers. Matches by request id,
+ * which a retry keeps.
+ */
+export function submittedOnceRunTwice(): Claim {
+  return firstBreach(SUBMITTED_ONCE_RUN_TWICE, 'A client’s job was run under one number', () => {
     const requests = new Map<string, string>();
     const ran = new Map<string, { readonly job: string; readonly event: number }>();
     return {
-      looksAt: ['committed', 'executed'],
-      kept: () => [requests, byKey(ran, ({ job }) => job)],
+      eventKinds: ['committed', 'executed'],
+      state: () => [requests, projectMap(ran, ({ job }) => job)],
       see(event) {
-        const known = stated(event, 'committed');
+        const known = readFact(event, 'committed');
         if (known?.store === 'jobs') requests.set(known.key, String(known.value));
-        const job = stated(event, 'executed')?.request ?? '';
+        const job = readFact(event, 'executed')?.request ?? '';
         const request = requests.get(job);
         if (request === undefined) return null;
         const other = ran.get(request);
@@ -94,17 +97,17 @@ export function handedInOnceRunTwice(): Claim {
 }
 
 export function livingMemberDropped(): Claim {
-  return firstBreach(LIVING_MEMBER_DROPPED, 'The Master gave up a member that was dead', () => {
-    const suspected = suspicions();
+  return firstBreach(LIVING_MEMBER_DROPPED, 'The Master dropped a member that had crashed', () => {
+    const suspected = observeSuspicions();
     return {
-      looksAt: suspected.looksAt,
-      kept: suspected.kept,
+      eventKinds: suspected.eventKinds,
+      state: suspected.state,
       see(event) {
-        const found = suspected.see(event);
-        if (!found) return null;
-        if (!found.lives) return 'fine';
-        const { member, at } = found;
-        return violated(`The Master gave up ${member} at ${timeWords(at)}, but it was alive.`, [
+        const suspicion = suspected.see(event);
+        if (!suspicion) return null;
+        if (!suspicion.lives) return 'fine';
+        const { member, at } = suspicion;
+        return violated(`The Master dropped ${member} at ${formatTime(at)}, but it was alive.`, [
           event.index,
         ]);
       },
@@ -112,12 +115,12 @@ export function livingMemberDropped(): Claim {
   });
 }
 
-/** @param member one that dies */
+/** @param member the member that crashes */
 export function timeToDetect(member: string): Measure {
-  return howLong(
+  return timeBetween(
     TIME_TO_DETECT,
     ({ kind, node }) => kind === 'crash' && node === member,
-    (event) => stated(event, 'noticed')?.value === member,
+    (event) => readFact(event, 'noticed')?.value === member,
   );
 }
 
@@ -125,7 +128,7 @@ export function falseSuspicions(): Measure {
   return {
     ...FALSE_SUSPICIONS,
     gauge() {
-      const suspected = suspicions();
+      const suspected = observeSuspicions();
       let times = 0;
       return {
         see(event) {
@@ -137,23 +140,29 @@ export function falseSuspicions(): Measure {
   };
 }
 
-/** A member that the Master gives up with this event, and whether it lives. */
-function suspicions(): Look<{
+/**
+ * Returns an observer that reports each member that the Master drops, and whether that member is
+ * alive.
+ */
+function observeSuspicions(): Observer<{
   readonly member: string;
   readonly at: Instant;
   readonly lives: boolean;
 } | null> {
   const down = new Set<string>();
   return {
-    looksAt: ['crash', 'restart', 'noticed'],
-    kept: () => down,
+    eventKinds: ['crash', 'restart', 'noticed'],
+    state: () => down,
     see(event) {
       if (event.kind === 'crash') down.add(event.node);
       if (event.kind === 'restart') down.delete(event.node);
-      const noticed = stated(event, 'noticed');
+      const noticed = readFact(event, 'noticed');
       if (noticed?.about !== 'silence') return null;
       const member = String(noticed.value);
       return { member, at: event.at, lives: !down.has(member) };
     },
   };
 }
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { submittedOnceRunTwice as handedInOnceRunTwice };

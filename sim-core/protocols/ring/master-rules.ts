@@ -1,19 +1,18 @@
 /**
- * What the MasterServer does, phase by phase, as the document describes it; and what its variants
- * do differently, each as a rule of its own.
+ * Master rules, phase by phase, as the document describes them. Each variant is a separate rule.
  */
 import { address, type NodeId } from '../../base/names.ts';
 import type { Outgoing } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
-import { whoseHoursChange, type Clock } from './clock.ts';
-import { jobName, numbered } from './messages.ts';
+import { findAffectedMembers, type Clock } from './clock.ts';
+import { jobName, epochField } from './messages.ts';
 import type {
   Delivered,
   LinkChange,
   MasterSync,
   MemberSync,
   Phase,
-  Submitted,
+  JobSubmission,
   Subscribe,
 } from './messages.ts';
 
@@ -21,53 +20,58 @@ export type Master = {
   readonly self: NodeId;
   readonly clock: Clock;
   readonly phase: Phase;
-  /** The number of this round; 0 where rounds have none. */
+  /** The round number, or 0 if rounds are not numbered. */
   readonly epoch: number;
-  /** The list in force. */
+  /** The current member list. */
   readonly members: readonly NodeId[];
-  /** The new list, while the ring is resized. */
+  /** The new list during a resize. */
   readonly next: readonly NodeId[] | null;
-  /** The cut: jobs up to it are shared out by the old list, later ones by the new. */
+  /** The cut. The old list assigns the jobs up to it, and the new list assigns later jobs. */
   readonly syncTo: number;
-  /** The foremost `current_job` so far, or the hindmost if it cuts at the least. */
+  /** The highest `current_job` reported so far, or the lowest if `cut` is `least`. */
   readonly reached: number | null;
-  /** Who has answered in this phase. */
+  /** Members that have replied in this phase. */
   readonly heard: readonly NodeId[];
   readonly subscribers: readonly NodeId[];
-  /** The other Master, if there is a standby; and whether this is the standby. */
+  /** The other Master, if there is a standby, and whether this node is the standby. */
   readonly other: NodeId | null;
   readonly standsBy: boolean;
-  /** The operator has told the standby to resize the ring. */
+  /** True if the operator has asked the standby to resize the ring. */
   readonly told: boolean;
 };
 
-/** What the variants do differently. */
+/** Settings that distinguish the variants. */
 export interface MasterSettings {
-  /** What the ring is to be. */
+  /** The target member list. */
   readonly to: readonly NodeId[];
-  /** Phases in which it waits until all have answered. */
+  /** Phases in which the Master waits for all replies. */
   readonly waitsIn: readonly Phase[];
-  /** It counts each name once, and answers to this phase only; or whatever comes. */
+  /**
+   * `names` counts each member once, and only replies to this phase. `anything` counts all replies.
+   */
   readonly counts: 'names' | 'anything';
-  /** Each round has a number, and an answer to another one does not count. */
+  /** True if rounds are numbered and replies from other rounds are ignored. */
   readonly numbersRounds: boolean;
-  /** Where it cuts: at the last job that any has done, or at the last that all have. */
+  /**
+   * Position of the cut. `most` is the last job that any member has completed, and `least` is the
+   * last job that all members have passed.
+   */
   readonly cut: 'most' | 'least';
-  /** Who has to stand still: all members, or those that give jobs or take them. */
+  /** Members that must stop: all, or only those that lose or gain jobs. */
   readonly stops: 'all' | 'those concerned';
-  /** After some time without all answers it releases all, and begins again later. */
+  /** True if the Master times out, resumes all members and retries later. */
   readonly givesUp: boolean;
-  /** It begins when all that are to take part have subscribed, or at once. */
+  /** True if the resize starts only when all participants have subscribed. */
   readonly gathers: boolean;
-  /** While it resizes the ring, its one thread takes nothing else. */
+  /** True if the Master's single thread handles nothing else during a resize. */
   readonly hasOneThread: boolean;
-  /** There is another Master, which takes over when it hears nothing. */
+  /** True if a second Master takes over when heartbeats stop. */
   readonly standby: boolean;
 }
 
-type Answer = Delivered<MemberSync>;
+type SyncReply = Delivered<MemberSync>;
 
-/** What it knows at the start. */
+/** Initial state. */
 export type MasterStart = Pick<Master, 'clock' | 'members' | 'subscribers' | 'other' | 'standsBy'>;
 
 export function initialMaster(self: NodeId, start: MasterStart): Master {
@@ -86,14 +90,17 @@ export function unsubscribe(
   { subscribers }: Master,
   { peer }: LinkChange<'link.down'>,
 ): Partial<Master> {
-  return { subscribers: subscribers.filter((one) => one !== peer) };
+  return { subscribers: subscribers.filter((name) => name !== peer) };
 }
 
 export function masterRules({ to, counts, numbersRounds, cut, stops }: MasterSettings) {
-  /** Old members and new ones: who leaves has to finish its part, who comes stands still. */
-  function concerned({ members, next, clock }: Master): readonly NodeId[] {
+  /**
+   * Returns the members that take part in the round. Both lists count: a leaving member must finish
+   * its jobs, and a joining member must stop.
+   */
+  function getParticipants({ members, next, clock }: Master): readonly NodeId[] {
     if (next === null) return members;
-    if (stops === 'those concerned') return whoseHoursChange(members, next, clock);
+    if (stops === 'those concerned') return findAffectedMembers(members, next, clock);
     return union(members, next);
   }
 
@@ -104,37 +111,37 @@ export function masterRules({ to, counts, numbersRounds, cut, stops }: MasterSet
       return { phase: 1, next: to, heard: [], reached: null, ...round };
     },
 
-    doAllListen({ subscribers }: Master): boolean {
+    haveAllSubscribed({ subscribers }: Master): boolean {
       return to.every((member) => subscribers.includes(member));
     },
 
     stop(master: Master): readonly Outgoing[] {
-      return publish(master, concerned(master), { phase: 1, data: {} });
+      return publish(master, getParticipants(master), { phase: 1, data: {} });
     },
 
     // Any phase: "it waits for all the members to respond".
-    isAnswer({ phase, epoch, heard }: Master, answer: Answer): boolean {
+    isExpectedReply({ phase, epoch, heard }: Master, reply: SyncReply): boolean {
       if (counts === 'anything') return true;
-      const isOfThisRound = (answer.epoch ?? 0) === epoch;
-      return isOfThisRound && answer.phase === phase && !heard.includes(answer.from);
+      const isOfThisRound = (reply.epoch ?? 0) === epoch;
+      return isOfThisRound && reply.phase === phase && !heard.includes(reply.from);
     },
 
-    count(master: Master, { from, data }: Answer): Partial<Master> {
+    count(master: Master, { from, data }: SyncReply): Partial<Master> {
       const { heard, reached, members } = master;
       const counted = { heard: [...heard, from] };
       const { current_job: job } = data;
       if (master.phase !== 1 || job === undefined) return counted;
-      // A newcomer has done nothing, and that holds up no member.
+      // A new member has run no jobs, so it must not lower the cut.
       if (cut === 'least' && !members.includes(from)) return counted;
-      const outermost = cut === 'most' ? Math.max : Math.min;
-      return { ...counted, reached: reached === null ? job : outermost(reached, job) };
+      const pick = cut === 'most' ? Math.max : Math.min;
+      return { ...counted, reached: reached === null ? job : pick(reached, job) };
     },
 
-    haveAllAnswered(master: Master): boolean {
+    haveAllReplied(master: Master): boolean {
       const { heard } = master;
-      const all = concerned(master);
-      if (counts === 'anything') return all.length <= heard.length;
-      return all.every((member) => heard.includes(member));
+      const participants = getParticipants(master);
+      if (counts === 'anything') return participants.length <= heard.length;
+      return participants.every((member) => heard.includes(member));
     },
 
     // Phase 2: "Normalize the cluster to a Synchronized State".
@@ -143,7 +150,7 @@ export function masterRules({ to, counts, numbersRounds, cut, stops }: MasterSet
     },
 
     synchronise(master: Master): readonly Outgoing[] {
-      return publish(master, concerned(master), newList(master));
+      return publish(master, getParticipants(master), newList(master));
     },
 
     // Phase 3: "Notify Servers to return to phase 0".
@@ -151,29 +158,31 @@ export function masterRules({ to, counts, numbersRounds, cut, stops }: MasterSet
       return { phase: 3, heard: [] };
     },
 
-    /** Who did not stand still hears of the new list only now. */
+    /** Tells all members to resume. Members that were not stopped receive the new list only now. */
     resume(master: Master): readonly Outgoing[] {
-      const stood = concerned(master);
-      const others = union(master.members, master.next ?? []).filter((one) => !stood.includes(one));
+      const stopped = getParticipants(master);
+      const others = union(master.members, master.next ?? []).filter(
+        (name) => !stopped.includes(name),
+      );
       return [
         ...publish(master, others, newList(master)),
-        ...publish(master, [...stood, ...others], { phase: 3, data: {} }),
+        ...publish(master, [...stopped, ...others], { phase: 3, data: {} }),
       ];
     },
   };
 }
 
-export function giveUp(): Partial<Master> {
+export function abortRound(): Partial<Master> {
   return { phase: 0, next: null };
 }
 
-export function end({ next, members }: Master): Partial<Master> {
+export function finishRound({ next, members }: Master): Partial<Master> {
   return { phase: 0, members: next ?? members, next: null };
 }
 
-// What the Master takes for true when it goes on to the next phase.
+// Beliefs that the Master reports at each phase change.
 
-export function hasStopped(): Fact {
+export function believesStopped(): Fact {
   return { fact: 'believes', about: 'the ring', value: 'has stopped' };
 }
 
@@ -181,46 +190,48 @@ export function syncTo({ syncTo: value }: Pick<Master, 'syncTo'>): Fact {
   return { fact: 'believes', about: 'sync_to', value };
 }
 
-export function isSynchronised(): Fact {
+export function believesSynchronised(): Fact {
   return { fact: 'believes', about: 'the ring', value: 'is synchronised' };
 }
 
-export function isAtWork(): Fact {
+export function believesRunning(): Fact {
   return { fact: 'believes', about: 'the ring', value: 'is at work' };
 }
 
 // New jobs.
 
-export function learnOf({ clock }: Master, { jobs }: Submitted): Partial<Master> {
+export function recordJobCount({ clock }: Master, { jobs }: JobSubmission): Partial<Master> {
   return { clock: { ...clock, jobs } };
 }
 
-/** All hear of it, and one of them owns it. */
+/** Announces a job to all members, one of which owns it. */
 export function announce({ subscribers, clock }: Master): readonly Outgoing[] {
   return subscribers.map((member) => ({
-    ...{ to: address(member, 'member'), type: 'JOB', payload: { job: clock.jobs } },
+    to: address(member, 'member'),
+    type: 'JOB',
+    payload: { job: clock.jobs },
     request: jobName(clock.jobs),
   }));
 }
 
-/** A thread that is busy with the round takes all that comes for this part, and no other. */
-export function isForTheMaster(): boolean {
+/** During a round, the thread accepts all inputs for this part and none for other parts. */
+export function acceptsAnyInput(): boolean {
   return true;
 }
 
-// A plain standby.
+// Simple standby.
 
 export function isStandby({ standsBy }: Master): boolean {
   return standsBy;
 }
 
-export function alive({ other }: Master): readonly Outgoing[] {
+export function sendHeartbeat({ other }: Master): readonly Outgoing[] {
   return other === null
     ? []
     : [{ to: address(other, 'master'), type: 'ALIVE', payload: { beat: 0 } }];
 }
 
-export function noteResize(): Partial<Master> {
+export function recordResizeRequest(): Partial<Master> {
   return { told: true };
 }
 
@@ -228,7 +239,7 @@ export function mustResize({ told }: Master): boolean {
   return told;
 }
 
-/** Neither has a number that the other has not. */
+/** Both Masters use the same term, so members cannot tell them apart. */
 export function leads(): Fact {
   return { fact: 'leads', term: 1 };
 }
@@ -237,7 +248,7 @@ function newList({ syncTo, next }: Master): Pick<MasterSync, 'phase' | 'data'> {
   return { phase: 2, data: { sync_to: syncTo, members: next ?? [] } };
 }
 
-/** Only subscribers hear of it, and it is not told who they are. */
+/** Sends SYNC to those recipients that have subscribed. The Master does not learn who missed it. */
 function publish(
   { self, epoch, subscribers }: Master,
   to: readonly NodeId[],
@@ -248,10 +259,10 @@ function publish(
     .map((member) => ({
       to: address(member, 'member'),
       type: 'SYNC',
-      payload: { name: self, ...message, ...numbered(epoch) },
+      payload: { name: self, ...message, ...epochField(epoch) },
     }));
 }
 
-function union(some: readonly NodeId[], others: readonly NodeId[]): readonly NodeId[] {
-  return [...some, ...others.filter((one) => !some.includes(one))];
+function union(first: readonly NodeId[], others: readonly NodeId[]): readonly NodeId[] {
+  return [...first, ...others.filter((name) => !first.includes(name))];
 }

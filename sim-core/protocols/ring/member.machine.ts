@@ -1,14 +1,22 @@
 /**
- * A member of the ring: it runs its jobs one at a time, and obeys the Master. It has one thread, so
- * it reads SYNC between two jobs, and phase 1 takes as long as the job in hand.
+ * Member state machine. A member runs its jobs one at a time and obeys the Master. It has one
+ * thread and reads SYNC between jobs, so phase 1 lasts as long as the current job.
  *
  *              SYNC 1             SYNC 2                caught up                SYNC 3
  *     working -------> stopped ---------> catchingUp -----------> synchronised -------> working
  *                                                                                       or out
  *
- * It obeys whatever SYNC comes, in any state: the document knows no other order than the right one.
+ * The member obeys any SYNC in any state, because the document assumes that they arrive in order.
  */
-import { chartOf, clearTimer, fact, send, setTimer, update, when } from '../../kernel/chart.ts';
+import {
+  defineMachine,
+  clearTimer,
+  fact,
+  send,
+  setTimer,
+  update,
+  when,
+} from '../../kernel/machine.ts';
 import type { Delivered, LinkChange, MasterSync, NewJob } from './messages.ts';
 import * as rules from './member-rules.ts';
 import type { Member, MemberStart } from './member-rules.ts';
@@ -16,21 +24,21 @@ import type { Member, MemberStart } from './member-rules.ts';
 type Timers = { readonly type: 'subscribe' | 'work' };
 type Input = Delivered<MasterSync> | Delivered<NewJob> | Timers | LinkChange<'link.up'>;
 
-const { createMachine, createStateConfig } = chartOf<Member, Input>()();
+const { createMachine, createStateConfig } = defineMachine<Member, Input>()();
 
-/** The work is done when the thread has worked on this timer. It is set to no time. */
+/** A job is modelled as the service time of this timer, which has no delay. */
 const WORK = { name: 'work', key: '' } as const;
 const SUBSCRIBE = { name: 'subscribe', key: '' } as const;
 
-/** The next job, once all that has arrived meanwhile is read. */
-const begin = [update(rules.takeUp), setTimer(() => WORK)];
+/** Starts the next job once all pending messages are read. */
+const begin = [update(rules.selectNextJob), setTimer(() => WORK)];
 const finish = [fact(rules.executed), send(rules.result), update(rules.finish)];
 const synchronised = [update(rules.install), fact(rules.isSynchronised), send(rules.ack)];
 const resume = [
-  update(rules.heedRelease),
+  update(rules.handleRelease),
   send(rules.ack),
   update(rules.resume),
-  fact(rules.goesOn),
+  fact(rules.believesRunning),
 ];
 
 const working = createStateConfig({
@@ -44,7 +52,7 @@ const working = createStateConfig({
   exit: [clearTimer(() => WORK), fact(rules.stops)],
 });
 
-/** It reads the next SYNC when it has obeyed this one. */
+/** The member reads the next SYNC only after it has caught up. */
 const catchingUp = createStateConfig({
   tags: 'blocking',
   meta: { awaits: rules.isOwnWork },
@@ -57,14 +65,14 @@ const catchingUp = createStateConfig({
   },
 });
 
-/** To its work, if it is in the list and has some. */
+/** Transitions back to work, if the member is in the list and has jobs. */
 const toWork = [
   { guard: when(rules.hasWork), target: 'working' },
   { guard: when(rules.isMember), target: 'idle' },
   { target: 'out' },
 ] as const;
 
-export const memberChart = createMachine({
+export const memberMachine = createMachine({
   id: 'member',
   context: ({ input: { self, opened } }) =>
     rules.initialMember(self.node, opened as unknown as MemberStart),
@@ -85,30 +93,33 @@ export const memberChart = createMachine({
     out: {},
   },
   on: {
-    subscribe: { actions: [update(rules.hasSubscribed), send(rules.subscribe)] },
-    // A subscription ends with its connection.
+    subscribe: { actions: [update(rules.markSubscribed), send(rules.subscribe)] },
+    // Subscribes again after a reconnect, because a subscription ends with its connection.
     'link.up': { guard: when(rules.isMaster), actions: send(rules.subscribe) },
-    JOB: { actions: update(rules.heedJob) },
+    JOB: { actions: update(rules.handleNewJob) },
     SYNC: [
       {
-        guard: when(rules.begins),
+        guard: when(rules.isStop),
         target: '.stopped',
-        actions: [update(rules.stop), fact(rules.standsStill), send(rules.currentJob)],
+        actions: [update(rules.stop), fact(rules.believesStopped), send(rules.currentJob)],
       },
       ...phase2(),
-      ...toWork.map((way) => ({ ...way, target: `.${way.target}`, actions: resume }) as const),
+      ...toWork.map(
+        (transition) =>
+          ({ ...transition, target: `.${transition.target}`, actions: resume }) as const,
+      ),
     ],
   },
 });
 
 function phase2() {
-  const heed = update(rules.heedCut);
+  const handleCut = update(rules.handleCut);
   return [
-    { guard: when(rules.mustCatchUp), target: '.catchingUp', actions: heed },
+    { guard: when(rules.mustCatchUp), target: '.catchingUp', actions: handleCut },
     {
-      guard: when(rules.synchronises),
+      guard: when(rules.isCut),
       target: '.synchronised',
-      actions: [heed, ...synchronised],
+      actions: [handleCut, ...synchronised],
     },
   ] as const;
 }

@@ -1,78 +1,80 @@
-/** Whether the ring gets on: who stands for ever, which jobs are never run, what it costs. */
-import { allOf } from '../../base/numbers-in-words.ts';
+/**
+ * Progress claims and measures: members that never resume, jobs that never run, and time stopped.
+ */
+import { formatList } from '../../base/format.ts';
 import type { NodeId } from '../../base/names.ts';
-import { timeWords } from '../../base/time.ts';
+import { formatTime } from '../../base/time.ts';
 import { holds, unknown, violated, type Claim } from '../../checkers/claim.ts';
 import { executedAtMostOnce } from '../../checkers/exactly-once.ts';
-import { asData } from '../../checkers/kept.ts';
-import { atEach } from '../../checkers/look.ts';
+import { serializeState } from '../../checkers/monitor-state.ts';
+import { statelessObserver } from '../../checkers/observer.ts';
 import type { Measure } from '../../checkers/measure.ts';
-import { eventually, notYet } from '../../checkers/progress/eventually.ts';
-import { shownOnly } from '../../checkers/shown-only.ts';
-import { inOrder, stated } from '../../checkers/stated.ts';
+import { eventually, judgeMissingEvent } from '../../checkers/progress/eventually.ts';
+import { withEventFilter } from '../../checkers/event-filter.ts';
+import { toWitness, readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { Beliefs, isBelief } from './beliefs.ts';
 import {
   EXECUTED_TWICE,
   JOB_NEVER_RUN,
   MASTER_BELIEVES_ALL_IS_WELL,
-  MEMBER_STANDS_FOR_EVER,
-  RING_STOPPED_FOR_EVER,
-  STOOD_STILL,
+  MEMBER_STOPPED_FOREVER,
+  RING_STOPPED_FOREVER,
+  STOPPED_TIME,
   THE_RESIZE_BEGINS,
   THE_RING_RESUMES,
 } from './claim-words.ts';
-import { jobNumber, MASTER } from './messages.ts';
+import { RING_STOPPED, jobNumber, MASTER } from './messages.ts';
 
 /**
- * What makes a standstill final, if anything does: a SYNC that was lost, or a death. A ring that
- * stands is told of from there, and not from where its members had stopped as they should.
+ * Tracks the faults that can make a stop permanent: a lost SYNC or a crash. The witness of a stuck
+ * ring includes that fault, because the stops themselves were correct.
  */
-class Blows {
+class FaultLog {
   private readonly seen: number[] = [];
 
   see({ kind, type, index }: TraceEvent): void {
     if (kind === 'crash' || (kind === 'lose' && type === 'SYNC')) this.seen.push(index);
   }
 
-  /** The events that show a standstill. */
-  witnessOf(standing: readonly TraceEvent[]): readonly number[] {
-    const stops = standing.map(({ index }) => index);
+  /** Returns the witness events for the given stopped members. */
+  getWitness(stopped: readonly TraceEvent[]): readonly number[] {
+    const stops = stopped.map(({ index }) => index);
     const first = Math.min(...stops);
-    const blow = this.seen.find((index) => first < index) ?? first;
-    return [...new Set([...stops, blow])].sort((a, b) => a - b);
+    const fault = this.seen.find((index) => first < index) ?? first;
+    return [...new Set([...stops, fault])].sort((a, b) => a - b);
   }
 }
 
 const NONE_STOPPED = 'No member was told to stop.';
 
-/** One that died does not stand. */
-export function memberStandsForEver(): Claim {
+/** Violated if a member is still stopped at the end. A crashed member does not count as stopped. */
+export function memberStoppedForever(): Claim {
   return {
-    ...MEMBER_STANDS_FOR_EVER,
-    memory: { looksAt: ['believes', 'crash'], isAboutTheEnd: true },
+    ...MEMBER_STOPPED_FOREVER,
+    memory: { eventKinds: ['believes', 'crash'], isAboutTheEnd: true },
     monitor() {
       const ring = new Beliefs('the ring');
-      const blows = new Blows();
+      const faults = new FaultLog();
       let stops = 0;
       return {
         see(event) {
           ring.see(event);
-          blows.see(event);
-          if (isBelief(event, 'the ring', 'stands still')) stops++;
+          faults.see(event);
+          if (isBelief(event, 'the ring', RING_STOPPED)) stops++;
         },
-        kept: () => ring.kept(),
+        state: () => ring.state(),
         verdict({ cut }) {
-          const standing = ring.whoBelieve('stands still');
-          const [first] = standing;
+          const stopped = ring.findBelievers(RING_STOPPED);
+          const [first] = stopped;
           if (!first) {
-            const sentence = 'Every member that stopped went on again.';
+            const sentence = 'Every member that stopped later resumed.';
             return holds(stops === 0 ? NONE_STOPPED : sentence, stops);
           }
-          const who = allOf(standing.map(({ node }) => node));
-          const verb = standing.length === 1 ? 'has' : 'have';
-          const sentence = `${who} ${verb} stood still since ${timeWords(first.at)}.`;
-          const witness = blows.witnessOf(standing);
+          const who = formatList(stopped.map(({ node }) => node));
+          const verb = stopped.length === 1 ? 'has' : 'have';
+          const sentence = `${who} ${verb} been stopped since ${formatTime(first.at)}.`;
+          const witness = faults.getWitness(stopped);
           return cut ? unknown(sentence, witness) : violated(sentence, witness, stops);
         },
       };
@@ -80,33 +82,36 @@ export function memberStandsForEver(): Claim {
   };
 }
 
-/** Those that never had to stop are not asked. */
-export function ringStoppedForEver(): Claim {
+/**
+ * Violated if members are stopped at the end and none has resumed. Members that never had to stop
+ * are not considered.
+ */
+export function ringStoppedForever(): Claim {
   return {
-    ...RING_STOPPED_FOR_EVER,
-    memory: { looksAt: ['believes', 'crash'], isAboutTheEnd: true },
+    ...RING_STOPPED_FOREVER,
+    memory: { eventKinds: ['believes', 'crash'], isAboutTheEnd: true },
     monitor() {
       const ring = new Beliefs('the ring');
-      const blows = new Blows();
+      const faults = new FaultLog();
       let stops = 0;
       return {
         see(event) {
-          blows.see(event);
-          if (isBelief(event, 'the ring', 'stands still')) stops++;
+          faults.see(event);
+          if (isBelief(event, 'the ring', RING_STOPPED)) stops++;
           if (event.node !== MASTER || event.kind === 'crash') ring.see(event);
         },
-        kept: () => asData([ring, stops > 0]),
+        state: () => serializeState([ring, stops > 0]),
         verdict({ cut }) {
-          const standing = ring.whoBelieve('stands still');
-          const going = ring.whoBelieve('is at work');
+          const stopped = ring.findBelievers(RING_STOPPED);
+          const running = ring.findBelievers('is at work');
           if (stops === 0) return holds(NONE_STOPPED, 0);
-          if (standing.length === 0) return holds('No member stands still at the end.', stops);
-          const [first] = going;
-          if (first) return holds(`${first.node} is at work.`, stops, [first.index]);
-          const witness = blows.witnessOf(standing);
-          const who = allOf(standing.map(({ node }) => node));
-          const verb = standing.length === 1 ? 'stands' : 'stand';
-          const sentence = `${who} ${verb} still at the end, and no other member is at work.`;
+          if (stopped.length === 0) return holds('No member is stopped at the end.', stops);
+          const [first] = running;
+          if (first) return holds(`${first.node} is working.`, stops, [first.index]);
+          const witness = faults.getWitness(stopped);
+          const who = formatList(stopped.map(({ node }) => node));
+          const verb = stopped.length === 1 ? 'is' : 'are';
+          const sentence = `${who} ${verb} stopped at the end, and no other member is working.`;
           return cut ? unknown(sentence, witness) : violated(sentence, witness, stops);
         },
       };
@@ -118,19 +123,19 @@ export function ringStoppedForEver(): Claim {
 export function theRingResumes(jobs: number): Claim {
   return {
     ...THE_RING_RESUMES,
-    memory: { looksAt: ['executed'] },
+    memory: { eventKinds: ['executed'] },
     monitor() {
-      const missing = new Set(Array.from({ length: jobs }, (_, place) => place + 1));
+      const missing = new Set(Array.from({ length: jobs }, (_, index) => index + 1));
       let last = -1;
       return {
         see(event) {
-          const job = jobNumber(stated(event, 'executed')?.request);
+          const job = jobNumber(readFact(event, 'executed')?.request);
           if (missing.delete(job)) last = event.index;
         },
-        kept: () => asData(missing),
+        state: () => serializeState(missing),
         verdict(run) {
           if (missing.size === 0) return holds(`All ${jobs} jobs were run.`, jobs, [last]);
-          return notYet(`${jobsNamed([...missing])} never run.`, run, { premises: 1 });
+          return judgeMissingEvent(`${formatJobs([...missing])} never run.`, run, { premises: 1 });
         },
       };
     },
@@ -140,21 +145,21 @@ export function theRingResumes(jobs: number): Claim {
 export function masterBelievesAllIsWell(): Claim {
   return {
     ...MASTER_BELIEVES_ALL_IS_WELL,
-    memory: { looksAt: ['believes', 'crash'], isAboutTheEnd: true },
+    memory: { eventKinds: ['believes', 'crash'], isAboutTheEnd: true },
     monitor() {
       const ring = new Beliefs('the ring');
       return {
         see: (event) => ring.see(event),
-        kept: () => ring.kept(),
+        state: () => ring.state(),
         verdict({ cut }) {
           const master = ring.of(MASTER);
-          const [standing] = ring.whoBelieve('stands still');
+          const [stopped] = ring.findBelievers(RING_STOPPED);
           if (master?.value !== 'is at work')
-            return holds('The Master does not believe that the ring is at work.', 0);
-          if (!standing) return holds('The ring is at work, as the Master believes.', 1);
-          const belief = 'The Master believes that the ring is at work';
-          const sentence = `${belief}, but ${standing.node} stands still.`;
-          const witness = inOrder([standing.index, master.event.index]);
+            return holds('The Master does not believe that the ring is running.', 0);
+          if (!stopped) return holds('The ring is running, as the Master believes.', 1);
+          const belief = 'The Master believes that the ring is running';
+          const sentence = `${belief}, but ${stopped.node} is stopped.`;
+          const witness = toWitness([stopped.index, master.event.index]);
           return cut ? unknown(sentence, witness) : violated(sentence, witness);
         },
       };
@@ -166,22 +171,22 @@ export function masterBelievesAllIsWell(): Claim {
 export function jobNeverRun(jobs: number): Claim {
   return {
     ...JOB_NEVER_RUN,
-    memory: { looksAt: ['executed'], isAboutTheEnd: true },
+    memory: { eventKinds: ['executed'], isAboutTheEnd: true },
     monitor() {
       const run = new Set<number>();
       let last = -1;
       return {
         see(event) {
-          const job = jobNumber(stated(event, 'executed')?.request);
+          const job = jobNumber(readFact(event, 'executed')?.request);
           if (job === 0) return;
           run.add(job);
           last = event.index;
         },
-        kept: () => asData(run),
+        state: () => serializeState(run),
         verdict({ cut }) {
           const missing = Array.from({ length: jobs }, (_, n) => n + 1).filter((n) => !run.has(n));
           if (missing.length === 0) return holds(`All ${jobs} jobs were run.`, jobs);
-          const sentence = `${jobsNamed(missing)} never run.`;
+          const sentence = `${formatJobs(missing)} never run.`;
           return cut ? unknown(sentence, [last]) : violated(sentence, [last], jobs);
         },
       };
@@ -189,27 +194,33 @@ export function jobNeverRun(jobs: number): Claim {
   };
 }
 
-/** Where the record is replicated, its servers carry out requests as well: those are no jobs. */
+/**
+ * Violated if a job runs twice. Ignores the requests that the servers of a replicated record
+ * execute.
+ */
 export function executedTwice(): Claim {
-  return shownOnly(executedAtMostOnce(EXECUTED_TWICE, 'anywhere'), (event) => {
-    const executed = stated(event, 'executed');
+  return withEventFilter(executedAtMostOnce(EXECUTED_TWICE, 'anywhere'), (event) => {
+    const executed = readFact(event, 'executed');
     return !executed || jobNumber(executed.request) > 0;
   });
 }
 
 export function theResizeBegins(): Claim {
-  const shown = atEach(['believes'], (event) =>
-    isBelief(event, 'the ring', 'stands still')
-      ? holds(`${event.node} stopped at ${timeWords(event.at)}.`, 1, [event.index])
+  const observer = statelessObserver(['believes'], (event) =>
+    isBelief(event, 'the ring', RING_STOPPED)
+      ? holds(`${event.node} stopped at ${formatTime(event.at)}.`, 1, [event.index])
       : null,
   );
-  return eventually(THE_RESIZE_BEGINS, shown, NONE_STOPPED);
+  return eventually(THE_RESIZE_BEGINS, observer, NONE_STOPPED);
 }
 
-/** From stop to release, or null: one still stands at the end. A newcomer had nothing to do. */
-export function stoodStill(): Measure {
+/**
+ * Total time from stop to resume, or null if a member is still stopped at the end. New members are
+ * excluded because they had no work.
+ */
+export function stoppedTime(): Measure {
   return {
-    ...STOOD_STILL,
+    ...STOPPED_TIME,
     gauge() {
       const worked = new Set<NodeId>();
       const since = new Map<NodeId, number>();
@@ -217,8 +228,8 @@ export function stoodStill(): Measure {
       return {
         see(event) {
           const { node, at } = event;
-          if (stated(event, 'holds')) worked.add(node);
-          if (isBelief(event, 'the ring', 'stands still') && worked.has(node)) since.set(node, at);
+          if (readFact(event, 'holds')) worked.add(node);
+          if (isBelief(event, 'the ring', RING_STOPPED) && worked.has(node)) since.set(node, at);
           if (event.kind !== 'crash' && !isBelief(event, 'the ring', 'is at work')) return;
           sum += at - (since.get(node) ?? at);
           since.delete(node);
@@ -229,16 +240,23 @@ export function stoodStill(): Measure {
   };
 }
 
-/** "Job 8 was", "Jobs 8 and 10 to 24 were" */
-function jobsNamed(jobs: readonly number[]): string {
-  const words: string[] = [];
+/** Returns "Job 8 was" or "Jobs 8 and 10 to 24 were". */
+function formatJobs(jobs: readonly number[]): string {
+  const ranges: string[] = [];
   for (let from = 0, upTo = 0; from < jobs.length; from = upTo = upTo + 1) {
     while (jobs[upTo + 1] === (jobs[upTo] ?? 0) + 1) upTo++;
     const isRange = upTo - from > 1;
-    const some = isRange
+    const labels = isRange
       ? [`${jobs[from]} to ${jobs[upTo]}`]
       : jobs.slice(from, upTo + 1).map(String);
-    words.push(...some);
+    ranges.push(...labels);
   }
-  return jobs.length === 1 ? `Job ${words[0]} was` : `Jobs ${allOf(words)} were`;
+  return jobs.length === 1 ? `Job ${ranges[0]} was` : `Jobs ${formatList(ranges)} were`;
 }
+
+/** @deprecated Former names, kept for third-party code. @public */
+export {
+  memberStoppedForever as memberStandsForEver,
+  ringStoppedForever as ringStoppedForEver,
+  stoppedTime as stoodStill,
+};

@@ -1,21 +1,27 @@
 /**
- * The record on one server, in its memory: beside the Master, or on a node of its own. A client
- * library speaks to it as to a Raft server that always leads; what it keeps is what Raft would
- * replicate (`record.ts`). A member that reports its results only once sends RESULT.
+ * Single-server record of decisions and results, held in memory on the Master's node or on a
+ * separate node. Clients treat it as a Raft server that is always the leader, and it stores what
+ * Raft would replicate (`record.ts`). Members of the original ring send their results as RESULT,
+ * without retries.
  */
 import type { Json } from '../../base/json.ts';
-import { call, chartOf, fact, reply, update, when } from '../../kernel/chart.ts';
+import { call, defineMachine, fact, reply, update, when } from '../../kernel/machine.ts';
 import type { PartCall, ReplyEffect } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import type { ClientRequest, StateMachine } from '../raft/index.ts';
-import { jobName, type Delivered, type Result } from './messages.ts';
-import { answered, type RecordCommand, type Reported, type RingRecord } from './record.ts';
+import { jobName, type Delivered, type JobResult } from './messages.ts';
+import {
+  recordRunner,
+  type RecordCommand,
+  type ReportResponse,
+  type RingRecord,
+} from './record.ts';
 
 export type RecordState = {
   readonly state: Json;
-  /** By client: its last command, and what it was told. */
+  /** The last command and its response, by client. */
   readonly sessions: { readonly [client: string]: Session };
-  /** Jobs and results so far. */
+  /** Number of jobs and results recorded so far. */
   readonly entries: number;
 };
 
@@ -23,23 +29,26 @@ type Session = { readonly sequenceNum: number; readonly response: Json };
 
 type Request = Delivered<ClientRequest> & { readonly request: string };
 
-const { createMachine } = chartOf<RecordState, Request | Delivered<Result>>()();
+const { createMachine } = defineMachine<RecordState, Request | Delivered<JobResult>>()();
 
 export interface RecordSettings {
-  /** What is asked for twice under one key is done once. */
+  /** True if requests with the same key are deduplicated. */
   readonly keys: boolean;
-  /** It tells the Master beside it of new jobs. */
+  /** True if the record notifies the Master on the same node of new jobs. */
   readonly announces: boolean;
 }
 
-export function recordChart(machine: StateMachine, { keys, announces }: RecordSettings) {
+export function createRecordMachine(machine: StateMachine, { keys, announces }: RecordSettings) {
   const apply = ({ state }: RecordState, { command }: Request) => machine.apply(state, command);
 
-  function isKnown({ sessions: known }: RecordState, { clientId, sequenceNum }: Request): boolean {
+  function isDuplicate(
+    { sessions: known }: RecordState,
+    { clientId, sequenceNum }: Request,
+  ): boolean {
     return keys && sequenceNum <= (known[clientId]?.sequenceNum ?? 0);
   }
 
-  function remember(record: RecordState, request: Request): Partial<RecordState> {
+  function applyAndCache(record: RecordState, request: Request): Partial<RecordState> {
     const { clientId, sequenceNum } = request;
     const [state, response] = apply(record, request);
     const known = { ...record.sessions, [clientId]: { sequenceNum, response } };
@@ -48,9 +57,9 @@ export function recordChart(machine: StateMachine, { keys, announces }: RecordSe
 
   function recorded(record: RecordState, request: Request): readonly Fact[] {
     const command = request.command as RecordCommand;
-    if (command.op === 'submit') return [handedIn(record, request)];
+    if (command.op === 'submit') return [submissionFact(record, request)];
     if (command.op !== 'done') return [];
-    const { outcome } = apply(record, request)[1] as Reported;
+    const { outcome } = apply(record, request)[1] as ReportResponse;
     return outcome === 'recorded' ? [committed(record, command.job, command.member)] : [];
   }
 
@@ -58,15 +67,15 @@ export function recordChart(machine: StateMachine, { keys, announces }: RecordSe
     id: 'record',
     context: { state: machine.initial, sessions: {}, entries: 0 },
     on: {
-      RESULT: { actions: [fact(reported), update(add)] },
+      RESULT: { actions: [fact(resultFact), update(recordResult)] },
       ClientRequest: [
-        { guard: when(isKnown), actions: reply(remembered) },
+        { guard: when(isDuplicate), actions: reply(replyFromSession) },
         {
           actions: [
             fact(recorded),
-            update(remember),
-            reply(remembered),
-            ...(announces ? [call(submitted)] : []),
+            update(applyAndCache),
+            reply(replyFromSession),
+            ...(announces ? [call(notifyMaster)] : []),
           ],
         },
       ],
@@ -74,12 +83,12 @@ export function recordChart(machine: StateMachine, { keys, announces }: RecordSe
   });
 }
 
-/** Of jobs that a client has handed in, the record keeps who ran them. */
-function add({ entries, state }: RecordState, { job, from }: Delivered<Result>) {
-  return { entries: entries + 1, state: answered(state as RingRecord, job, from) };
+/** Counts a result. If a client submitted the job, also stores which member ran it. */
+function recordResult({ entries, state }: RecordState, { job, from }: Delivered<JobResult>) {
+  return { entries: entries + 1, state: recordRunner(state as RingRecord, job, from) };
 }
 
-function reported(record: RecordState, { job, from }: Delivered<Result>): Fact {
+function resultFact(record: RecordState, { job, from }: Delivered<JobResult>): Fact {
   return committed(record, job, from);
 }
 
@@ -88,19 +97,19 @@ function committed({ entries }: RecordState, job: number, member: string): Fact 
   return { fact: 'committed', store: 'results', key: jobName(job), version, value: member };
 }
 
-/** A job, by its number, has the key of the request that handed it in. */
-function handedIn({ state, entries }: RecordState, { request }: Request): Fact {
+/** Reports which request submitted the job with the next number. */
+function submissionFact({ state, entries }: RecordState, { request }: Request): Fact {
   const key = jobName((state as RingRecord).jobs + 1);
   return { fact: 'committed', store: 'jobs', key, version: entries + 1, value: request };
 }
 
-function submitted({ state }: RecordState, { command }: Request): readonly PartCall[] {
+function notifyMaster({ state }: RecordState, { command }: Request): readonly PartCall[] {
   const { jobs } = state as RingRecord;
   const isNew = (command as RecordCommand).op === 'submit';
   return isNew ? [{ part: 'master', type: 'submitted', payload: { jobs } }] : [];
 }
 
-function remembered({ sessions }: RecordState, { clientId }: Request): ReplyEffect {
+function replyFromSession({ sessions }: RecordState, { clientId }: Request): ReplyEffect {
   const response = sessions[clientId]?.response ?? null;
   return { type: 'ClientReply', payload: { status: 'OK', response, leaderHint: null } };
 }

@@ -1,7 +1,7 @@
 /**
- * The record of a repaired ring, as a state machine that Raft can replicate: the decisions of its
- * Masters, and which jobs have a result. A Master acts on a decision once it is in here, so another
- * can take over; and it is refused if another has.
+ * The record of a repaired ring: a state machine that Raft can replicate. It stores the Masters'
+ * decisions and which jobs have a result. A Master acts on a decision only after it is recorded, so
+ * another Master can take over. The record rejects a Master that has been replaced.
  *
  *           begin              cut               release
  *     3 -----------> 1 -----------------> 2 -----------------> 3
@@ -10,43 +10,46 @@
  */
 import type { NodeId } from '../../base/names.ts';
 import type { StateMachine } from '../raft/index.ts';
-import { hoursOf, nextIn, ownerOf, type Clock } from './clock.ts';
+import { getHourRange, findNextJob, findOwner, type Clock } from './clock.ts';
 
 export type RingRecord = {
-  /** The number of this round: each `begin` has a higher one. */
+  /** The round number, which each `begin` increments. */
   readonly epoch: number;
-  /** What was decided last: 1 begun, 2 cut, 3 released. */
+  /** The last decision: 1 for begin, 2 for cut, 3 for release. */
   readonly phase: 1 | 2 | 3;
-  /** The cut of this round, from phase 2 on. */
+  /** The cut of this round, valid from phase 2. */
   readonly sync_to: number;
-  /** The new list; the one in force from phase 3 on. */
+  /** The new list, which is current from phase 3. */
   readonly members: readonly NodeId[];
-  /** The list in force, and the round that released it. */
+  /** The current list, and the round that released it. */
   readonly of: readonly NodeId[];
   readonly since: number;
-  /** What the operator wants the ring to be. */
+  /** The member list that the operator wants. */
   readonly wanted: readonly NodeId[];
-  /** Who takes part in this round, leavers among them: all others are dropped. */
+  /** Participants of this round, including leaving members. All others are dropped. */
   readonly taking: readonly NodeId[];
-  /** Who acts as Master, the how many-th to do so, and how often it has asked whether it does. */
+  /** The acting Master, its term, and the number of leadership checks. */
   readonly master: NodeId;
   readonly term: number;
   readonly beat: number;
-  /** The last job that there is. */
+  /** The highest job number. */
   readonly jobs: number;
-  /** Of those that clients have handed in: who ran them, '' as long as there is no result. */
+  /** By submitted job: the member that ran it, or '' until the job has a result. */
   readonly answers: { readonly [job: string]: NodeId };
-  /** Up to this job all have a result, but for those in `again`. */
+  /** All jobs up to this one have a result, except those in `again`. */
   readonly done: number;
   readonly again: readonly number[];
-  /** Beyond it: each member's last result. It runs its jobs in order. */
+  /** By member: its last job after `done` that has a result. A member runs its jobs in order. */
   readonly results: { readonly [member: NodeId]: number };
 };
 
 export type RecordCommand =
-  /** The Master asks whether it still is. */
+  /** The Master checks that it is still the Master. */
   | { readonly op: 'check'; readonly master: NodeId }
-  /** A deputy has heard no more than this many checks. */
+  /**
+   * A standby asks to take over. `beat` is the Master's last leadership check that the standby
+   * knows of.
+   */
   | { readonly op: 'take over'; readonly master: NodeId; readonly beat: number }
   | {
       readonly op: 'begin';
@@ -55,7 +58,7 @@ export type RecordCommand =
       readonly wanted: readonly NodeId[];
       readonly taking: readonly NodeId[];
     }
-  /** `present`: members of the list in force that still have it, and so their part of the jobs. */
+  /** `present` lists the members that still have the current list, and therefore their jobs. */
   | {
       readonly op: 'cut';
       readonly epoch: number;
@@ -63,27 +66,27 @@ export type RecordCommand =
       readonly present: readonly NodeId[];
     }
   | { readonly op: 'release'; readonly epoch: number }
-  /** A member has run a job, by the list that this round released. */
+  /** A member has run a job under the list that round `since` released. */
   | { readonly op: 'done'; readonly member: NodeId; readonly since: number; readonly job: number }
-  /** A client hands in a job, or wants to know whether it has a result. */
+  /** A client submits a job or polls for its result. */
   | { readonly op: 'submit' }
   | { readonly op: 'result'; readonly job: number };
 
-/** To a Master's command: whether it was accepted, and the record from then on. */
-export type Decided = { readonly accepted: boolean; readonly record: RingRecord };
+/** Response to a Master's command: whether it was accepted, and the resulting record. */
+export type DecisionResponse = { readonly accepted: boolean; readonly record: RingRecord };
 
-/** `known`: the job has a result, so this one is not recorded. */
-export type Reported = { readonly outcome: 'recorded' | 'known' | 'refused' };
+/** `known` means that the job already has a result, so this one is not recorded. */
+export type ReportResponse = { readonly outcome: 'recorded' | 'known' | 'refused' };
 
-/** To a client that asks for a result. */
-export type Stored = { readonly status: 'waiting' | 'done'; readonly by?: NodeId };
+/** Response to a client that polls for a result. */
+export type JobStatus = { readonly status: 'waiting' | 'done'; readonly by?: NodeId };
 
 export interface RecordOptions {
   readonly clock: Clock;
-  /** In force at the start, and who acts as Master then. */
+  /** The initial member list and Master. */
   readonly members: readonly NodeId[];
   readonly master: NodeId;
-  /** Results of dropped members are refused, and none is recorded twice. Usual: true. */
+  /** True if duplicate results and results of dropped members are rejected. Defaults to true. */
   readonly refuses?: boolean;
 }
 
@@ -94,18 +97,22 @@ export function ringRecord({
   refuses = true,
 }: RecordOptions): StateMachine {
   const initial: RingRecord = {
-    ...{ epoch: 0, phase: 3, sync_to: 0, members, of: members, since: 0, wanted: members },
-    ...{
-      taking: members,
-      master,
-      term: 1,
-      beat: 1,
-      jobs: clock.jobs,
-      answers: {},
-      done: 0,
-      again: [],
-      results: {},
-    },
+    epoch: 0,
+    phase: 3,
+    sync_to: 0,
+    members,
+    of: members,
+    since: 0,
+    wanted: members,
+    taking: members,
+    master,
+    term: 1,
+    beat: 1,
+    jobs: clock.jobs,
+    answers: {},
+    done: 0,
+    again: [],
+    results: {},
   };
 
   function decide(record: RingRecord, command: RecordCommand): RingRecord | null {
@@ -127,14 +134,14 @@ export function ringRecord({
 
   return {
     initial,
-    apply(state, given) {
+    apply(state, input) {
       const record = state as RingRecord;
-      const command = given as RecordCommand;
+      const command = input as RecordCommand;
       if (command.op === 'submit') {
         const job = record.jobs + 1;
         return [{ ...record, jobs: job, answers: { ...record.answers, [job]: '' } }, { job }];
       }
-      if (command.op === 'result') return [state, stored(record, command.job)];
+      if (command.op === 'result') return [state, getJobStatus(record, command.job)];
       if (command.op === 'done') return report(record, command, refuses, clock);
       const decided = decide(record, command);
       return [decided ?? record, { accepted: decided !== null, record: decided ?? record }];
@@ -148,10 +155,13 @@ function takeOver(record: RingRecord, master: NodeId): RingRecord {
   return { ...record, master, term: record.term + 1 };
 }
 
-type Of<Op extends RecordCommand['op']> = Extract<RecordCommand, { readonly op: Op }>;
+type CommandOf<Op extends RecordCommand['op']> = Extract<RecordCommand, { readonly op: Op }>;
 
-/** What a round that was given up had to be run again is counted anew at the next cut. */
-function begin(record: RingRecord, { members, wanted, taking }: Of<'begin'>): RingRecord {
+/**
+ * Starts a round. Discards the jobs that an aborted round marked for rerun, since the next cut
+ * computes them again.
+ */
+function begin(record: RingRecord, { members, wanted, taking }: CommandOf<'begin'>): RingRecord {
   const again = record.again.filter((job) => job <= record.done);
   return { ...record, epoch: record.epoch + 1, phase: 1, members, wanted, taking, again };
 }
@@ -160,27 +170,34 @@ function isNext({ epoch, phase }: RingRecord, of: number, next: number): boolean
   return epoch === of && phase === next - 1;
 }
 
-/** Rule 5: results on record count, and what dropped members have left goes out again. */
-function cut(record: RingRecord, { sync_to, present }: Of<'cut'>, clock: Clock): RingRecord {
+/** Rule 5: recorded results count, and the unfinished jobs of dropped members are reassigned. */
+function cut(record: RingRecord, { sync_to, present }: CommandOf<'cut'>, clock: Clock): RingRecord {
   const { done, results, of } = record;
   const last = Math.max(sync_to, done, ...Object.values(results));
-  const left = of
+  const unfinished = of
     .filter((member) => !present.includes(member))
-    .flatMap((member) => leftBy(record, member, { ...clock, jobs: last }));
-  const again = [...new Set([...record.again, ...left])].sort((a, b) => a - b);
+    .flatMap((member) => findUnfinishedJobs(record, member, { ...clock, jobs: last }));
+  const again = [...new Set([...record.again, ...unfinished])].sort((a, b) => a - b);
   return { ...record, phase: 2, sync_to: last, again };
 }
 
-/** A member's own jobs up to the cut that have no result. */
-function leftBy({ of, done, results }: RingRecord, member: NodeId, clock: Clock): number[] {
-  const hours = hoursOf(member, of, clock);
+/** Returns a member's jobs up to the cut that have no result. */
+function findUnfinishedJobs(
+  { of, done, results }: RingRecord,
+  member: NodeId,
+  clock: Clock,
+): number[] {
+  const hours = getHourRange(member, of, clock);
   const jobs: number[] = [];
-  let job = nextIn(hours, Math.max(done, results[member] ?? 0), clock);
-  for (; job !== 0; job = nextIn(hours, job, clock)) jobs.push(job);
+  let job = findNextJob(hours, Math.max(done, results[member] ?? 0), clock);
+  for (; job !== 0; job = findNextJob(hours, job, clock)) jobs.push(job);
   return jobs;
 }
 
-/** All that take part have finished their part, and their results are here. */
+/**
+ * Makes the new list current. By now all participants have finished their jobs, and their results
+ * are recorded.
+ */
 function release(record: RingRecord): RingRecord {
   const { epoch, members, sync_to } = record;
   return { ...record, phase: 3, of: members, since: epoch, done: sync_to, results: {} };
@@ -190,36 +207,37 @@ function release(record: RingRecord): RingRecord {
 
 function report(
   record: RingRecord,
-  { member, since, job }: Of<'done'>,
+  { member, since, job }: CommandOf<'done'>,
   refuses: boolean,
   clock: Clock,
-): readonly [RingRecord, Reported] {
+): readonly [RingRecord, ReportResponse] {
   const takesPart = (record.phase === 3 ? record.of : record.taking).includes(member);
   const isDropped = since !== record.since || !takesPart;
   if (refuses && isDropped) return [record, { outcome: 'refused' }];
   if (refuses && hasResult(record, job, clock)) return [record, { outcome: 'known' }];
-  const next = answered(record, job, member);
-  return [isDropped ? next : add(next, member, job), { outcome: 'recorded' }];
+  const next = recordRunner(record, job, member);
+  return [isDropped ? next : addResult(next, member, job), { outcome: 'recorded' }];
 }
 
-function stored({ answers }: RingRecord, job: number): Stored {
+function getJobStatus({ answers }: RingRecord, job: number): JobStatus {
   const by = answers[job] ?? '';
   return by === '' ? { status: 'waiting' } : { status: 'done', by };
 }
 
-/** Its first result is that of a job. */
-export function answered(record: RingRecord, job: number, member: NodeId): RingRecord {
+/** Records which member ran a submitted job, unless the job already has a result. */
+export function recordRunner(record: RingRecord, job: number, member: NodeId): RingRecord {
   const { answers } = record;
   return answers[job] === '' ? { ...record, answers: { ...answers, [job]: member } } : record;
 }
 
-function add(record: RingRecord, member: NodeId, job: number): RingRecord {
+function addResult(record: RingRecord, member: NodeId, job: number): RingRecord {
   const { again, results } = record;
-  if (again.includes(job)) return { ...record, again: again.filter((one) => one !== job) };
+  if (again.includes(job))
+    return { ...record, again: again.filter((otherJob) => otherJob !== job) };
   return { ...record, results: { ...results, [member]: Math.max(job, results[member] ?? 0) } };
 }
 
 function hasResult({ done, again, results, of }: RingRecord, job: number, clock: Clock): boolean {
   if (again.includes(job)) return false;
-  return job <= Math.max(done, results[ownerOf(job, of, clock) ?? ''] ?? 0);
+  return job <= Math.max(done, results[findOwner(job, of, clock) ?? ''] ?? 0);
 }

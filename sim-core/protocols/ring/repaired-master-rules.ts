@@ -1,83 +1,80 @@
-/**
- * What a Master of a repaired ring does, and a deputy that may become one. Rules have the numbers
- * that `repaired.ts` gives them.
- */
+/** Rules of the repaired Master and its standbys. The rule numbers refer to `repaired.ts`. */
 import { address, type NodeId } from '../../base/names.ts';
 import type { Outgoing, PartCall } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import type { PartInput } from '../../kernel/part.ts';
 import type { Clock } from './clock.ts';
 import type {
-  Alive,
-  Answered,
+  Heartbeat,
+  RecordResponse,
   Delivered,
   LinkChange,
   Subscribe,
-  NumberedAnswer,
+  NumberedReply,
   NumberedSync,
   Phase,
 } from './messages.ts';
-import type { Decided, RecordCommand } from './record.ts';
+import type { DecisionResponse, RecordCommand } from './record.ts';
 
-type Count = { readonly [member: NodeId]: number };
+type MemberCounts = { readonly [member: NodeId]: number };
 
 export type RepairedMaster = {
   readonly self: NodeId;
   readonly clock: Clock;
   readonly phase: Phase;
-  /** The number of this round. */
+  /** The round number. */
   readonly epoch: number;
-  /** The list in force, and the round that released it. */
+  /** The current list, and the round that released it. */
   readonly members: readonly NodeId[];
   readonly since: number;
-  /** The new list, while the ring is resized. */
+  /** The new list during a resize. */
   readonly next: readonly NodeId[] | null;
-  /** What the operator wants the ring to be, and whether this Master was told so itself. */
+  /** The list that the operator wants, and whether this Master received that request directly. */
   readonly wanted: readonly NodeId[];
   readonly told: boolean;
-  /** Who takes part in this round: old members and new ones, less those that are silent. */
+  /** Participants of this round: old and new members, except the silent ones. */
   readonly taking: readonly NodeId[];
   readonly syncTo: number;
   readonly again: readonly number[];
-  /** Who has answered in this phase. */
+  /** Members that have replied in this phase. */
   readonly heard: readonly NodeId[];
-  /** Who has still had the list in force when it stopped. */
+  /** Members that still had the current list when they stopped. */
   readonly present: readonly NodeId[];
-  /** Members that have no list: they have lost their memory, or are new. */
+  /** Members without a list, because they have restarted or are new. */
   readonly fresh: readonly NodeId[];
-  /** Who had answered in this round, and knows nothing of it. */
+  /** Members that replied in this round and have since lost their state. */
   readonly lost: readonly NodeId[];
   readonly subscribers: readonly NodeId[];
-  /** Health checks since a member was last heard of. */
-  readonly missed: Count;
-  /** The last answer that it has heard from each member, by its number. */
-  readonly said: Count;
-  /** The same, as it was when the next health check was begun. */
-  readonly confirmed: Count;
-  /** It waits for the record before it sends a health check. */
+  /** Number of health checks since each member last replied. */
+  readonly missed: MemberCounts;
+  /** Serial number of the last reply from each member. */
+  readonly said: MemberCounts;
+  /** Snapshot of `said` from the start of the pending health check. */
+  readonly confirmed: MemberCounts;
+  /** True while the Master waits for the record before it sends a health check. */
   readonly asks: boolean;
-  /** A decision that is not on record yet. */
+  /** A decision that is not recorded yet. */
   readonly decides: RecordCommand['op'] | null;
-  /** How many Masters there have been. */
+  /** Number of Masters so far. */
   readonly term: number;
-  /** It begins as Master, and not as a deputy. */
+  /** True if the node starts as the Master, not as a standby. */
   readonly acts: boolean;
-  /** How often the Master had asked the record when it last spoke to this deputy. */
+  /** The Master's count of leadership checks in its last heartbeat to this standby. */
   readonly beat: number;
 };
 
-export function isDeputy({ acts }: RepairedMaster): boolean {
+export function isStandby({ acts }: RepairedMaster): boolean {
   return !acts;
 }
 
 export interface RepairedSettings {
-  /** What the ring is to be, once the operator says so. */
+  /** The target member list, which applies once the operator requests it. */
   readonly to: readonly NodeId[];
-  /** The list that the operator asks for after that; null if there is no second resize. */
+  /** The list of the second resize, or null if there is none. */
   readonly secondList: readonly NodeId[] | null;
-  /** The Master, and deputies that may take over. */
+  /** The Master and its standbys. */
   readonly masters: readonly NodeId[];
-  /** A member that has not answered so many health checks in a row is dropped. */
+  /** Number of consecutive missed health checks after which a member is dropped. */
   readonly checks: number;
 }
 
@@ -90,9 +87,9 @@ export function initialMaster(
   const { members } = start;
   const numbers = { phase: 0, term: 1, epoch: 0, since: 0, syncTo: 0, beat: 0 } as const;
   const lists = { again: [], heard: [], present: [], fresh: [], lost: [] };
-  const counts = { missed: {}, said: {}, confirmed: {} };
+  const memberCounts = { missed: {}, said: {}, confirmed: {} };
   const idle = { told: false, next: null, decides: null, asks: false };
-  // One that died may have been replaced meanwhile.
+  // A restarted Master may have been replaced in the meantime.
   const acts = start.acts && lives === 0;
   return {
     self: self.node,
@@ -102,53 +99,56 @@ export function initialMaster(
     taking: members,
     ...numbers,
     ...lists,
-    ...counts,
+    ...memberCounts,
     ...idle,
   };
 }
 
-type Answer = Delivered<NumberedAnswer>;
-type Decision = Answered<RecordCommand, Decided>;
+type SyncReply = Delivered<NumberedReply>;
+type Decision = RecordResponse<RecordCommand, DecisionResponse>;
 
 export function subscribe({ subscribers }: RepairedMaster, { from }: Delivered<Subscribe>) {
-  return { subscribers: [...subscribers.filter((one) => one !== from), from] };
+  return { subscribers: [...subscribers.filter((name) => name !== from), from] };
 }
 
 export function unsubscribe({ subscribers }: RepairedMaster, { peer }: LinkChange<'link.down'>) {
-  return { subscribers: subscribers.filter((one) => one !== peer) };
+  return { subscribers: subscribers.filter((name) => name !== peer) };
 }
 
-// Answers.
+// Replies.
 
-export function hear(master: RepairedMaster, answer: Answer): Partial<RepairedMaster> {
-  const { from, said, fresh } = answer;
+export function handleReply(master: RepairedMaster, reply: SyncReply): Partial<RepairedMaster> {
+  const { from, said, fresh } = reply;
   const heard = {
     missed: { ...master.missed, [from]: 0 },
     said: { ...master.said, [from]: Math.max(said, master.said[from] ?? 0) },
   };
-  if (said < (master.said[from] ?? 0)) return heard; // Overtaken by a later one.
-  const others = master.fresh.filter((one) => one !== from);
+  if (said < (master.said[from] ?? 0)) return heard; // Overtaken by a later reply.
+  const others = master.fresh.filter((name) => name !== from);
   return {
     ...heard,
     fresh: fresh ? [...others, from] : others,
-    lost: hasLostRound(master, answer) ? [...master.lost, from] : master.lost,
-    ...(isOfThisPhase(master, answer) ? count(master, answer) : {}),
+    lost: hasLostRound(master, reply) ? [...master.lost, from] : master.lost,
+    ...(isOfThisPhase(master, reply) ? countReply(master, reply) : {}),
   };
 }
 
-/** It died after its answer, and is back. */
-function hasLostRound({ phase, epoch, heard }: RepairedMaster, answer: Answer): boolean {
+/** True if the member crashed after it replied and has restarted. */
+function hasLostRound({ phase, epoch, heard }: RepairedMaster, reply: SyncReply): boolean {
   // Without serial numbers, only a member that has restarted sends a number above 0.
-  if (answer.said === 0) return false;
-  return answer.epoch < epoch && (phase > 1 || (phase === 1 && heard.includes(answer.from)));
+  if (reply.said === 0) return false;
+  return reply.epoch < epoch && (phase > 1 || (phase === 1 && heard.includes(reply.from)));
 }
 
-function isOfThisPhase(master: RepairedMaster, { from, epoch, phase }: Answer): boolean {
-  const isAsked = phase !== 0 && phase === master.phase && epoch === master.epoch;
-  return isAsked && master.decides === null && !master.heard.includes(from);
+function isOfThisPhase(master: RepairedMaster, { from, epoch, phase }: SyncReply): boolean {
+  const isExpected = phase !== 0 && phase === master.phase && epoch === master.epoch;
+  return isExpected && master.decides === null && !master.heard.includes(from);
 }
 
-function count(master: RepairedMaster, { from, data, fresh }: Answer): Partial<RepairedMaster> {
+function countReply(
+  master: RepairedMaster,
+  { from, data, fresh }: SyncReply,
+): Partial<RepairedMaster> {
   const { heard, present, members, syncTo } = master;
   const counted = { heard: [...heard, from] };
   if (master.phase !== 1) return counted;
@@ -160,54 +160,60 @@ function count(master: RepairedMaster, { from, data, fresh }: Answer): Partial<R
   };
 }
 
-export function haveAllAnswered({ decides, taking, heard }: RepairedMaster): boolean {
+export function haveAllReplied({ decides, taking, heard }: RepairedMaster): boolean {
   return decides === null && taking.every((member) => heard.includes(member));
 }
 
-// The next round (rules 6 and 8).
+// Starting a round (rules 6 and 8).
 
 export type RepairedRules = ReturnType<typeof repairedRules>;
 
 export function repairedRules({ to, masters, checks }: RepairedSettings) {
   const isSilent = ({ missed }: RepairedMaster, member: NodeId) => checks <= (missed[member] ?? 0);
 
-  function aim(master: RepairedMaster): readonly NodeId[] {
+  function getTargetList(master: RepairedMaster): readonly NodeId[] {
     return master.wanted.filter((member) => !isSilent(master, member));
   }
 
   return {
-    want: (): Partial<RepairedMaster> => ({ wanted: to, told: true }),
+    requestResize: (): Partial<RepairedMaster> => ({ wanted: to, told: true }),
 
-    /** Between rounds: the ring is not what it should be, or a member has lost its memory. */
+    /** Between rounds: true if the list is not the wanted one, or a member has lost its state. */
     mustBegin(master: RepairedMaster): boolean {
       const { decides, members, fresh } = master;
-      const next = aim(master);
-      const isOther = next.length !== members.length || next.some((one) => !members.includes(one));
+      const next = getTargetList(master);
+      const isDifferent =
+        next.length !== members.length || next.some((name) => !members.includes(name));
       const isLost = members.some((member) => fresh.includes(member));
-      return decides === null && next.length > 0 && (isOther || isLost);
+      return decides === null && next.length > 0 && (isDifferent || isLost);
     },
 
-    /** In a round, until its release: one that it waits for is silent, or has lost its memory. */
-    mustBeginAnew(master: RepairedMaster): boolean {
+    /**
+     * During a round, before its release: true if a participant is silent or has lost its state.
+     */
+    mustRestartRound(master: RepairedMaster): boolean {
       const { decides, taking, lost } = master;
       const isMissing = (member: NodeId) => lost.includes(member) || isSilent(master, member);
       return decides === null && taking.some(isMissing);
     },
 
-    /** Whom it leaves out from now on. */
+    /** Reports the members that are dropped. */
     drops(master: RepairedMaster): readonly Fact[] {
-      const all = [...new Set([...master.members, ...master.taking])];
-      const silent = all.filter((member) => isSilent(master, member));
+      const knownMembers = [...new Set([...master.members, ...master.taking])];
+      const silent = knownMembers.filter((member) => isSilent(master, member));
       return silent.map((member) => ({ fact: 'noticed', about: 'silence', value: member }));
     },
 
     begin(master: RepairedMaster): Partial<RepairedMaster> {
-      const next = aim(master);
-      const old = master.members.filter((one) => !next.includes(one) && !isSilent(master, one));
+      const next = getTargetList(master);
+      const old = master.members.filter((name) => !next.includes(name) && !isSilent(master, name));
       return { decides: 'begin', next, taking: [...next, ...old] };
     },
 
-    /** Rule 8: who stays silent is left out in the next round. */
+    /**
+     * True if every participant has replied, lost its state or gone silent. A silent member is
+     * dropped in the next round (rule 8).
+     */
     haveAllResumed(master: RepairedMaster): boolean {
       const { decides, taking, heard, lost } = master;
       const isDone = (member: NodeId) =>
@@ -219,43 +225,48 @@ export function repairedRules({ to, masters, checks }: RepairedSettings) {
 
     checkMembers(master: RepairedMaster): readonly Outgoing[] {
       const { members, wanted, taking, confirmed, clock, beat } = master;
-      const all = [...new Set([...members, ...wanted, ...taking])];
-      const checked = all.flatMap((member) => {
-        // Who is dropped gets no new lease.
+      const knownMembers = [...new Set([...members, ...wanted, ...taking])];
+      const checked = knownMembers.flatMap((member) => {
+        // A dropped member gets no new lease.
         const heard = taking.includes(member) ? (confirmed[member] ?? 0) : 0;
         return publish(master, [member], { phase: 0, data: { heard, jobs: clock.jobs } });
       });
-      const alive: Omit<Alive, 'type'> = { beat };
-      const words = masters
-        .filter((one) => one !== master.self)
-        .map((deputy) => ({ to: address(deputy, 'master'), type: 'ALIVE', payload: alive }));
-      return [...checked, ...words];
+      const alive: Omit<Heartbeat, 'type'> = { beat };
+      const heartbeats = masters
+        .filter((name) => name !== master.self)
+        .map((standby) => ({ to: address(standby, 'master'), type: 'ALIVE', payload: alive }));
+      return [...checked, ...heartbeats];
     },
 
     tick(master: RepairedMaster): Partial<RepairedMaster> {
       const { members, wanted, taking, missed } = master;
-      const all = new Set([...members, ...wanted, ...taking]);
-      const counted = [...all].map((member) => [member, (missed[member] ?? 0) + 1] as const);
+      const knownMembers = new Set([...members, ...wanted, ...taking]);
+      const counted = [...knownMembers].map(
+        (member) => [member, (missed[member] ?? 0) + 1] as const,
+      );
       return { missed: Object.fromEntries(counted), asks: false };
     },
   };
 }
 
-export function isAsking({ asks }: RepairedMaster): boolean {
+export function isCheckPending({ asks }: RepairedMaster): boolean {
   return asks;
 }
 
-/** What it hears later is confirmed by the next health check: by then it may be Master no more. */
-export function noteAnswers({ said }: RepairedMaster): Partial<RepairedMaster> {
+/**
+ * Saves the serial numbers that this health check will confirm. Later replies wait for the next
+ * check, because the Master may have been replaced before they arrived.
+ */
+export function snapshotReplies({ said }: RepairedMaster): Partial<RepairedMaster> {
   return { confirmed: said, asks: true };
 }
 
-/** For answers to what it has said. */
+/** True if the Master is waiting for replies to a SYNC. */
 export function isWaiting({ phase, decides }: RepairedMaster): boolean {
   return phase !== 0 && decides === null;
 }
 
-// Decisions (rule 9): each is on record before the Master acts on it.
+// Decisions (rule 9). Each is recorded before the Master acts on it.
 
 export function decide({ self, next, wanted, taking }: RepairedMaster): PartCall {
   return command({ op: 'begin', master: self, members: next ?? [], wanted, taking });
@@ -269,7 +280,7 @@ export function decideRelease({ epoch }: RepairedMaster): PartCall {
   return command({ op: 'release', epoch });
 }
 
-export function askToCheck({ self }: RepairedMaster): PartCall {
+export function checkLeadership({ self }: RepairedMaster): PartCall {
   return command({ op: 'check', master: self });
 }
 
@@ -281,33 +292,46 @@ export function decides(op: RecordCommand['op']) {
   return (): Partial<RepairedMaster> => ({ decides: op });
 }
 
-function command(given: RecordCommand): PartCall {
-  return { part: 'client', type: 'command', payload: { command: given } };
+function command(recordCommand: RecordCommand): PartCall {
+  return { part: 'client', type: 'command', payload: { command: recordCommand } };
 }
 
 export function isAccepted(op: RecordCommand['op']) {
-  return (_master: RepairedMaster, { command: given, response }: Decision): boolean =>
-    given.op === op && response.accepted;
+  return (_master: RepairedMaster, { command: recordCommand, response }: Decision): boolean =>
+    recordCommand.op === op && response.accepted;
 }
 
-export function isRefused(_master: RepairedMaster, { response }: Decision): boolean {
+export function isRejected(_master: RepairedMaster, { response }: Decision): boolean {
   return !response.accepted;
 }
 
-/** What is on record holds, whatever this Master knew. */
-export function learn(master: RepairedMaster, { response }: Decision): Partial<RepairedMaster> {
+/** Replaces this Master's view of the round with the record's. */
+export function syncWithRecord(
+  master: RepairedMaster,
+  { response }: Decision,
+): Partial<RepairedMaster> {
   const { term, epoch, phase, of, since, wanted, taking, again, members, sync_to, beat, jobs } =
     response.record;
   return {
-    ...{ term, epoch, phase, since, taking, again, beat, next: members, syncTo: sync_to },
+    term,
+    epoch,
+    phase,
+    since,
+    taking,
+    again,
+    beat,
+    next: members,
+    syncTo: sync_to,
     wanted: master.told ? master.wanted : wanted,
-    ...{ members: phase === 3 ? members : of, heard: [], decides: null },
+    members: phase === 3 ? members : of,
+    heard: [],
+    decides: null,
     clock: { ...master.clock, jobs },
     ...(phase === 1 ? { syncTo: 0, present: [], lost: [] } : {}),
   };
 }
 
-export function learnOfCheck(master: RepairedMaster, { response }: Decision) {
+export function applyCheckResponse(master: RepairedMaster, { response }: Decision) {
   const { beat, jobs } = response.record;
   return { beat, clock: jobs === master.clock.jobs ? master.clock : { ...master.clock, jobs } };
 }
@@ -316,24 +340,27 @@ export function takesOverReleased(master: RepairedMaster, decision: Decision): b
   return isAccepted('take over')(master, decision) && decision.response.record.phase === 3;
 }
 
-export function end(): Partial<RepairedMaster> {
+export function finishRound(): Partial<RepairedMaster> {
   return { phase: 0, next: null };
 }
 
-/** It knows nothing of the members' answers, and no silence counts that it has not heard itself. */
-export function startAfresh(): Partial<RepairedMaster> {
+/**
+ * Clears the health check state. A new Master has seen no replies, and counts only the missed
+ * checks that it observes itself.
+ */
+export function resetHealthChecks(): Partial<RepairedMaster> {
   return { missed: {}, said: {}, confirmed: {}, fresh: [], lost: [], asks: false };
 }
 
-export function standDown(): Partial<RepairedMaster> {
+export function stepDown(): Partial<RepairedMaster> {
   return { phase: 0, next: null, decides: null };
 }
 
-export function heedBeat(_master: RepairedMaster, { beat }: Delivered<Alive>) {
+export function handleHeartbeat(_master: RepairedMaster, { beat }: Delivered<Heartbeat>) {
   return { beat };
 }
 
-// What it says of itself.
+// Facts.
 
 export function leads({ term }: RepairedMaster): Fact {
   return { fact: 'leads', term };
@@ -343,19 +370,19 @@ export function resigns({ term }: RepairedMaster): Fact {
   return { fact: 'resigns', term };
 }
 
-// What it says to others.
+// Outgoing messages.
 
-/** To all that have not answered in this phase: the first time to everyone (rule 8). */
+/** Sends SYNC to all participants that have not replied in this phase (rule 8). */
 export function sync(master: RepairedMaster): readonly Outgoing[] {
   const { decides: undecided, taking, heard } = master;
   if (undecided !== null) return [];
   const to = taking.filter((member) => !heard.includes(member));
-  return publish(master, to, SAID[master.phase](master));
+  return publish(master, to, SYNC_BY_PHASE[master.phase](master));
 }
 
-type Said = Pick<NumberedSync, 'phase' | 'data'>;
+type SyncContent = Pick<NumberedSync, 'phase' | 'data'>;
 
-const SAID: Readonly<Record<Phase, (master: RepairedMaster) => Said>> = {
+const SYNC_BY_PHASE: Readonly<Record<Phase, (master: RepairedMaster) => SyncContent>> = {
   0: () => ({ phase: 0, data: {} }),
   1: ({ members, since }) => ({ phase: 1, data: { of: members, since } }),
   2: ({ syncTo, next }) => ({ phase: 2, data: { sync_to: syncTo, members: next ?? [] } }),
@@ -368,7 +395,7 @@ const SAID: Readonly<Record<Phase, (master: RepairedMaster) => Said>> = {
 function publish(
   { self, epoch, subscribers }: RepairedMaster,
   to: readonly NodeId[],
-  message: Said,
+  message: SyncContent,
 ): readonly Outgoing[] {
   return to
     .filter((member) => subscribers.includes(member))

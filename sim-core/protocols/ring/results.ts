@@ -1,42 +1,42 @@
 /**
- * Which results go on record: told by the record itself, or read off what Raft has applied. Raft
- * knows nothing of jobs, so there the commands are applied once more, each once.
+ * Observer of recorded results. A single-server record reports them as facts. Raft knows nothing
+ * about jobs, so with Raft the observer replays each applied command once.
  */
 import type { Json } from '../../base/json.ts';
-import type { Look } from '../../checkers/look.ts';
-import { stated } from '../../checkers/stated.ts';
+import type { Observer } from '../../checkers/observer.ts';
+import { readFact } from '../../checkers/stated.ts';
 import type { ClientRequest, StateMachine } from '../raft/index.ts';
 import { jobNumber } from './messages.ts';
-import type { RecordCommand, Reported } from './record.ts';
+import type { RecordCommand, ReportResponse } from './record.ts';
 
 export interface RecordedResult {
   readonly job: number;
   readonly member: string;
 }
 
-/** @param record what Raft replicates; null where the record is on one server */
-export function resultsRecorded(record: StateMachine | null): Look<RecordedResult | null> {
+/** @param record the state machine that Raft replicates, or null for a single server */
+export function observeResults(record: StateMachine | null): Observer<RecordedResult | null> {
   let state: Json = record?.initial ?? null;
   let last = 0;
-  const known = new Map<string, number>();
+  const lastSequence = new Map<string, number>();
   return {
-    looksAt: ['committed', 'applied'],
-    kept: () => [state, last, known],
+    eventKinds: ['committed', 'applied'],
+    state: () => [state, last, lastSequence],
     see(event) {
-      const committed = stated(event, 'committed');
+      const committed = readFact(event, 'committed');
       if (committed?.store === 'results')
         return { job: jobNumber(committed.key), member: String(committed.value) };
-      const applied = record && stated(event, 'applied');
-      // Every server applies every entry: the first that does is enough.
+      const applied = record && readFact(event, 'applied');
+      // Every server applies every entry, so use only the first application.
       if (!applied || applied.index <= last) return null;
       last = applied.index;
       const request = applied.command as ClientRequest | null;
-      if (!request || request.sequenceNum <= (known.get(request.clientId) ?? 0)) return null;
-      known.set(request.clientId, request.sequenceNum);
+      if (!request || request.sequenceNum <= (lastSequence.get(request.clientId) ?? 0)) return null;
+      lastSequence.set(request.clientId, request.sequenceNum);
       const [next, response] = record.apply(state, request.command);
       state = next;
       const command = request.command as RecordCommand;
-      if (command.op !== 'done' || (response as Reported).outcome !== 'recorded') return null;
+      if (command.op !== 'done' || (response as ReportResponse).outcome !== 'recorded') return null;
       return { job: command.job, member: command.member };
     },
   };

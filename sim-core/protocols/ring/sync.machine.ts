@@ -1,46 +1,49 @@
 /**
- * The thread of a member that reads SYNC, where another one runs its jobs. It installs a new list
- * of members under the write lock, and keeps that until the ring is released: so no job begins
- * meanwhile.
+ * SYNC thread of a two-threaded member, which handles the Master's commands. It installs a new
+ * member list under the write lock, and holds the lock until the ring resumes so that no job starts
+ * in the meantime.
  *
  *               SYNC 2               acquired                 SYNC 3
  *   listening -----------> locking -----------> synchronised -----------> releasing --> listening
- *      SYNC 1 / how far it is
+ *      SYNC 1 / report progress
  */
-import { call, chartOf, fact, send, update, when } from '../../kernel/chart.ts';
+import { call, defineMachine, fact, send, update, when } from '../../kernel/machine.ts';
 import type { PartCall } from '../../kernel/effects.ts';
-import { acquire, release, type Result } from '../locks/index.ts';
+import { acquire, release, type LockResult } from '../locks/index.ts';
 import * as rules from './member-rules.ts';
 import type { Member, MemberStart } from './member-rules.ts';
 import type { Delivered, MasterSync } from './messages.ts';
 import { LIST } from './list.ts';
 
-/** From the thread that runs jobs. */
-interface Finished {
+/** Call from the job thread. */
+interface FinishedCall {
   readonly type: 'finished';
   readonly job: number;
 }
 
-const { createMachine } = chartOf<Member, Delivered<MasterSync> | Result | Finished>()();
+const { createMachine } = defineMachine<
+  Member,
+  Delivered<MasterSync> | LockResult | FinishedCall
+>()();
 
-export const syncChart = createMachine({
+export const syncMachine = createMachine({
   id: 'member',
   context: ({ input: { self, opened } }) =>
     rules.initialMember(self.node, opened as unknown as MemberStart),
   initial: 'listening',
-  on: { finished: { actions: update(noteJob) } },
+  on: { finished: { actions: update(recordFinishedJob) } },
   states: {
     listening: {
       on: {
         SYNC: [
           {
-            guard: when(rules.begins),
+            guard: when(rules.isStop),
             actions: [update(rules.stop), send(rules.currentJob)],
           },
           {
-            guard: when(rules.synchronises),
+            guard: when(rules.isCut),
             target: 'locking',
-            actions: update(rules.heedCut),
+            actions: update(rules.handleCut),
           },
         ],
       },
@@ -52,7 +55,12 @@ export const syncChart = createMachine({
       on: {
         result: {
           target: 'synchronised',
-          actions: [fact(rules.standsStill), update(rules.install), call(install), send(rules.ack)],
+          actions: [
+            fact(rules.believesStopped),
+            update(rules.install),
+            call(install),
+            send(rules.ack),
+          ],
         },
       },
     },
@@ -61,10 +69,10 @@ export const syncChart = createMachine({
         SYNC: {
           target: 'releasing',
           actions: [
-            update(rules.heedRelease),
+            update(rules.handleRelease),
             send(rules.ack),
             update(rules.resume),
-            fact(rules.goesOn),
+            fact(rules.believesRunning),
           ],
         },
       },
@@ -76,7 +84,7 @@ export const syncChart = createMachine({
   },
 });
 
-function noteJob(_member: Member, { job }: Finished): Partial<Member> {
+function recordFinishedJob(_member: Member, { job }: FinishedCall): Partial<Member> {
   return { done: job };
 }
 
@@ -84,7 +92,7 @@ function isResult(_member: object, { type }: { readonly type: string }): boolean
   return type === 'result';
 }
 
-/** The other thread waits for its read lock, and will see this list. */
+/** Passes the new list to the job thread, which is waiting for its read lock. */
 function install({ members, syncTo }: Member): PartCall {
   return { part: 'jobs', type: 'install', payload: { members, syncTo } };
 }

@@ -1,20 +1,20 @@
-/** Claims about servers that are busy with one client when another one asks. */
+/** Claims about servers that are busy with one client when another calls. */
 import type { NodeId } from '../../base/names.ts';
-import { count } from '../../base/numbers-in-words.ts';
-import { timeWords, type Micros } from '../../base/time.ts';
+import { count } from '../../base/format.ts';
+import { formatTime, type Micros } from '../../base/time.ts';
 import { holds, violated, type Claim, type Judgement } from '../../checkers/claim.ts';
-import { byKey, keptUntil } from '../../checkers/kept.ts';
+import { projectMap, stateUntilDecided } from '../../checkers/monitor-state.ts';
 import { longestWait, type Measure } from '../../checkers/measure.ts';
 import { NEEDS_TIME } from '../../checkers/memory.ts';
-import { stated } from '../../checkers/stated.ts';
+import { readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { ANSWER_FOR_ANOTHER, LONGEST_WAIT, SHORT_REQUESTS_WAIT } from './busy-claim-words.ts';
+import { REPLY_FOR_ANOTHER, LONGEST_WAIT, SHORT_REQUESTS_WAIT } from './busy-claim-words.ts';
 
 /**
- * It waits for a long one if the server finishes another client's request first, and then its own:
- * where it takes long because a message was lost, it waits for something else.
- * @param client one that asks for little
- * @param within how long that may take, there and back
+ * Violated if a call is slow and the server executed another client's request before it. A call
+ * that is slow because a message was lost does not count.
+ * @param client the client that makes short requests
+ * @param within the allowed round-trip time
  */
 export function shortRequestsWait(client: NodeId, within: Micros): Claim {
   return {
@@ -22,33 +22,36 @@ export function shortRequestsWait(client: NodeId, within: Micros): Claim {
     memory: NEEDS_TIME,
     monitor() {
       let begun: TraceEvent | null = null;
-      /** By who carried it out: the last request of another client since this one was made. */
+      /**
+       * For each server part, the last request that it executed for another client since this call
+       * began.
+       */
       const others = new Map<string, string>();
-      let isBehind = '';
+      let blocker = '';
       let ended = 0;
-      let broken: Judgement | null = null;
+      let violation: Judgement | null = null;
       return {
         see(event) {
-          const executed = stated(event, 'executed');
+          const executed = readFact(event, 'executed');
           const server = `${event.node}/${event.part}`;
           if (executed && executed.request === begun?.request) {
-            isBehind = others.get(server) ?? '';
+            blocker = others.get(server) ?? '';
           } else if (executed) others.set(server, executed.request);
           if (event.node !== client) return;
           if (event.kind === 'begin') {
             begun = event;
-            isBehind = '';
+            blocker = '';
             others.clear();
           }
           if (event.kind !== 'end' || !begun) return;
           ended++;
           const took = event.at - begun.at;
-          if (took <= within || isBehind === '') return;
-          const sentence = `${client} waited ${timeWords(took)}: ${isBehind} came first.`;
-          broken ??= violated(sentence, [begun.index, event.index]);
+          if (took <= within || blocker === '') return;
+          const sentence = `${client} waited ${formatTime(took)} behind ${blocker}.`;
+          violation ??= violated(sentence, [begun.index, event.index]);
         },
         verdict() {
-          if (broken) return { ...broken, premises: ended };
+          if (violation) return { ...violation, premises: ended };
           if (ended === 0) return holds('There was no short request.', 0);
           return holds(`${count(ended, 'short request')}, none behind a long one.`, ended);
         },
@@ -57,41 +60,45 @@ export function shortRequestsWait(client: NodeId, within: Micros): Claim {
   };
 }
 
-export function longestWaitOf(client: NodeId): Measure {
+export function longestClientWait(client: NodeId): Measure {
   return longestWait(LONGEST_WAIT, ({ node }) => node === client);
 }
 
-/** Told by the requests that messages are about: a client's own are those that it began. */
-export function answerForAnother(): Claim {
+/** Violated if a client receives the reply to another client's request. Matches by request id. */
+export function replyForAnother(): Claim {
   return {
-    ...ANSWER_FOR_ANOTHER,
-    memory: { looksAt: ['begin', 'deliver'] },
+    ...REPLY_FOR_ANOTHER,
+    memory: { eventKinds: ['begin', 'deliver'] },
     monitor() {
-      const asked = new Map<string, TraceEvent>();
+      const begins = new Map<string, TraceEvent>();
       const clients = new Set<NodeId>();
-      let answers = 0;
-      let broken: Judgement | null = null;
+      let replies = 0;
+      let violation: Judgement | null = null;
       return {
         see(event) {
           const { kind, node, request, index } = event;
           if (kind === 'begin') {
-            asked.set(request, event);
+            begins.set(request, event);
             clients.add(node);
           }
-          const question = asked.get(request);
-          if (kind !== 'deliver' || !question || !clients.has(node)) return;
-          answers++;
-          if (question.node === node) return;
-          const sentence = `${node} got the answer to ${question.node}’s request ${request}.`;
-          broken ??= violated(sentence, [question.index, index]);
+          const begin = begins.get(request);
+          if (kind !== 'deliver' || !begin || !clients.has(node)) return;
+          replies++;
+          if (begin.node === node) return;
+          const sentence = `${node} got the reply to ${begin.node}’s request ${request}.`;
+          violation ??= violated(sentence, [begin.index, index]);
         },
-        kept: () => keptUntil(broken, [byKey(asked, ({ node }) => node), clients]),
+        state: () =>
+          stateUntilDecided(violation, [projectMap(begins, ({ node }) => node), clients]),
         verdict() {
-          if (broken) return { ...broken, premises: answers };
-          const sentence = `${count(answers, 'answer')}, each to the client that asked.`;
-          return holds(answers === 0 ? 'There was no answer.' : sentence, answers);
+          if (violation) return { ...violation, premises: replies };
+          const sentence = `${count(replies, 'reply')}, each to the right client.`;
+          return holds(replies === 0 ? 'There was no reply.' : sentence, replies);
         },
       };
     },
   };
 }
+
+/** @deprecated Former names, kept for third-party code. @public */
+export { replyForAnother as answerForAnother, longestClientWait as longestWaitOf };

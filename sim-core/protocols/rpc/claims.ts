@@ -1,18 +1,23 @@
-/** Claims about clients that ask, and whether they ever hear. They read operations alone. */
+/** Claims about whether clients get replies to their calls. The monitors read only operations. */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
-import { timesWords } from '../../base/numbers-in-words.ts';
-import { timeWords, type Micros } from '../../base/time.ts';
+import { formatTimes } from '../../base/format.ts';
+import { formatTime, type Micros } from '../../base/time.ts';
 import {
   holds,
   violated,
   type Claim,
-  type ClaimWords,
+  type ClaimInfo,
   type Judgement,
 } from '../../checkers/claim.ts';
-import { asData, byKey, keptUntil, keysOf } from '../../checkers/kept.ts';
+import {
+  serializeState,
+  projectMap,
+  stateUntilDecided,
+  toKeySet,
+} from '../../checkers/monitor-state.ts';
 import { NEEDS_TIME } from '../../checkers/memory.ts';
-import { notYet } from '../../checkers/progress/eventually.ts';
+import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
   ANOTHER_IS_SERVED,
@@ -21,21 +26,24 @@ import {
   GIVES_UP_AGAIN,
   SOME_ARE_ANSWERED,
   THREE_SENDS_AT_MOST,
-  WAITS_FOR_EVER,
+  WAITS_FOREVER,
 } from './claim-words.ts';
 
-/** What the kernel says of an operation that is open when the run ends. */
+/** The kernel's error for an operation that is still open when the run ends. */
 export const LEFT_OPEN = 'still open at the end of the run';
 
-/** What it says of one whose client died: it was neither answered nor given up. */
-const DIED = 'crashed';
+/**
+ * The kernel's error for an operation whose client crashed. Such an operation counts as neither
+ * completed nor abandoned.
+ */
+const CRASHED = 'crashed';
 
-/** A client's calls, as they begin and end. One whose client dies is none any more. */
+/** Tracks the clients' open calls. A call whose client crashes is not counted. */
 class Calls {
   readonly open = new Map<string, TraceEvent>();
   made = 0;
 
-  /** Returns the beginning of the call that its client ends with this event. */
+  /** If a client ends a call with this event, returns that call's begin event. */
   see(event: TraceEvent): TraceEvent | null {
     const call = `${event.node} ${event.n}`;
     if (event.kind === 'begin') {
@@ -43,37 +51,40 @@ class Calls {
       this.open.set(call, event);
     }
     const begun = event.kind === 'end' ? this.open.get(call) : undefined;
-    // What is open at the end of a run is closed by it, not by its client.
+    // A call that is still open at the end of a run is closed by the kernel, not by its client.
     if (begun === undefined || isLeftOpen(event)) return null;
     this.open.delete(call);
-    if (errorOf(event) !== DIED) return begun;
+    if (getError(event) !== CRASHED) return begun;
     this.made--;
     return null;
   }
 
-  kept(): Json {
-    return asData(keysOf(this.open));
+  state(): Json {
+    return serializeState(toKeySet(this.open));
   }
 }
 
 function isLeftOpen(event: TraceEvent): boolean {
-  return errorOf(event) === LEFT_OPEN;
+  return getError(event) === LEFT_OPEN;
 }
 
-function errorOf({ data }: TraceEvent): string {
+function getError({ data }: TraceEvent): string {
   return (data as { readonly error?: string }).error ?? '';
 }
 
-/** Whether the event ends a call because its client died. */
-export function isDead(event: TraceEvent): boolean {
-  return event.kind === 'end' && errorOf(event) === DIED;
+/** True if the event ends a call because its client crashed. */
+export function isEndedByCrash(event: TraceEvent): boolean {
+  return event.kind === 'end' && getError(event) === CRASHED;
 }
 
-/** A run goes on for long enough after the last answer that could still come. */
-export function waitsForEver(): Claim {
+/**
+ * Violated if a call is still open at the end of the run. Assumes that the run lasts long enough
+ * for any reply to arrive.
+ */
+export function waitsForever(): Claim {
   return {
-    ...WAITS_FOR_EVER,
-    memory: { looksAt: ['begin', 'end'], isAboutTheEnd: true },
+    ...WAITS_FOREVER,
+    memory: { eventKinds: ['begin', 'end'], isAboutTheEnd: true },
     monitor() {
       const calls = new Calls();
       const crashes: number[] = [];
@@ -84,32 +95,31 @@ export function waitsForEver(): Claim {
           if (event.kind === 'crash') crashes.push(event.index);
           last = event.at;
         },
-        kept: () => calls.kept(),
+        state: () => calls.state(),
         verdict() {
           const [waiting] = calls.open.values();
-          if (!waiting) return holds(noneWaits(calls.made), calls.made);
-          const since = `${waiting.node} asked at ${timeWords(waiting.at)}`;
-          const sentence = `${since}, and still waits for the answer at ${timeWords(last)}.`;
-          // Its request may have died with a server.
-          const died = crashes.filter((crash) => crash > waiting.index).slice(0, 1);
-          return violated(sentence, [waiting.index, ...died], calls.made);
+          if (!waiting) return holds(describeCompleted(calls.made), calls.made);
+          const since = `${waiting.node} made a request at ${formatTime(waiting.at)}`;
+          const sentence = `${since} and is still waiting at ${formatTime(last)}.`;
+          // The request may have been lost in a server crash.
+          const laterCrashes = crashes.filter((crash) => crash > waiting.index).slice(0, 1);
+          return violated(sentence, [waiting.index, ...laterCrashes], calls.made);
         },
       };
     },
   };
 }
 
-function noneWaits(made: number): string {
+function describeCompleted(made: number): string {
   if (made === 0) return 'There was no request.';
   return made === 1
-    ? 'The request was answered or given up.'
-    : `${made} requests, each answered or given up.`;
+    ? 'The request completed or was abandoned.'
+    : `${made} requests, each completed or abandoned.`;
 }
 
 /**
- * One that is still open when the run is over has had no time yet, unless it took longer than it
- * may.
- * @param within the longest that a client may take, in microseconds
+ * A call that is still open at the end of the run counts only if it has exceeded the limit.
+ * @param within the time limit for a call, in microseconds
  */
 export function answeredOrGivenUp(within: Micros): Claim {
   return {
@@ -128,20 +138,23 @@ export function answeredOrGivenUp(within: Micros): Claim {
           const took = event.at - begun.at;
           longest = Math.max(longest, took);
           if (took <= within) return;
-          const most = `more than the ${timeWords(within)} that it may take`;
-          const sentence = `${event.node}’s request took ${timeWords(took)}, ${most}.`;
+          const limit = `more than the limit of ${formatTime(within)}`;
+          const sentence = `${event.node}’s request took ${formatTime(took)}, ${limit}.`;
           late ??= violated(sentence, [begun.index, event.index]);
         },
         verdict(run) {
           if (late) return { ...late, premises: calls.made };
           const waiting = [...calls.open.values()].find(({ at }) => last - at > within);
           if (waiting) {
-            const sentence = `${waiting.node} still waits for an answer.`;
-            return notYet(sentence, run, { witness: [waiting.index], premises: calls.made });
+            const sentence = `${waiting.node} is still waiting for a reply.`;
+            return judgeMissingEvent(sentence, run, {
+              witness: [waiting.index],
+              premises: calls.made,
+            });
           }
           const ended = calls.made - calls.open.size;
-          if (ended === 0) return holds('No request was answered or given up yet.', 0);
-          return holds(`The longest wait for an answer was ${timeWords(longest)}.`, ended);
+          if (ended === 0) return holds('No request has completed or been abandoned yet.', 0);
+          return holds(`The longest wait for a reply was ${formatTime(longest)}.`, ended);
         },
       };
     },
@@ -151,7 +164,7 @@ export function answeredOrGivenUp(within: Micros): Claim {
 export function clientGivesUp(): Claim {
   return {
     ...CLIENT_GIVES_UP,
-    memory: { looksAt: ['begin', 'end'] },
+    memory: { eventKinds: ['begin', 'end'] },
     monitor() {
       const calls = new Calls();
       const lost: TraceEvent[] = [];
@@ -159,16 +172,16 @@ export function clientGivesUp(): Claim {
         see(event) {
           if (calls.see(event) && event.why === 'info') lost.push(event);
         },
-        kept: () => (lost.length > 0 ? 'violated' : calls.kept()),
+        state: () => (lost.length > 0 ? 'violated' : calls.state()),
         verdict() {
           const [first] = lost;
           if (first) {
-            const some = share(lost.length, calls.made);
+            const portion = describeFraction(lost.length, calls.made);
             const by = lost.length === 1 ? `by ${first.node}` : `the first by ${first.node}`;
-            const sentence = `${some} given up, ${by}.`;
+            const sentence = `${portion} abandoned, ${by}.`;
             return violated(sentence, [first.index], calls.made);
           }
-          const sentence = calls.made === 0 ? 'There was no request.' : 'No request was given up.';
+          const sentence = calls.made === 0 ? 'There was no request.' : 'No request was abandoned.';
           return holds(sentence, calls.made);
         },
       };
@@ -177,43 +190,46 @@ export function clientGivesUp(): Claim {
 }
 
 export function anotherIsServed(client: NodeId): Claim {
-  return isAnswered(ANOTHER_IS_SERVED, client);
+  return getsReply(ANOTHER_IS_SERVED, client);
 }
 
-/** Not asked of a client that never asks, or dies before it has an answer. */
-export function isAnswered(words: ClaimWords, client: NodeId): Claim {
+/**
+ * Holds if the client gets a reply. Holds vacuously if the client makes no request, or crashes
+ * before the reply arrives.
+ */
+export function getsReply(words: ClaimInfo, client: NodeId): Claim {
   return {
     ...words,
-    memory: { looksAt: ['begin', 'end'] },
+    memory: { eventKinds: ['begin', 'end'] },
     monitor() {
       const calls = new Calls();
-      let asked: number[] = [];
-      let answer: Judgement | null = null;
+      let pending: number[] = [];
+      let success: Judgement | null = null;
       return {
         see(event) {
           const begun = calls.see(event);
           if (event.node !== client) return;
-          if (event.kind === 'begin') asked = [event.index];
-          if (isDead(event)) asked = [];
+          if (event.kind === 'begin') pending = [event.index];
+          if (isEndedByCrash(event)) pending = [];
           if (!begun || event.why !== 'ok') return;
-          answer ??= holds(`${client} was answered.`, 1, [begun.index, event.index]);
+          success ??= holds(`${client} got a reply.`, 1, [begun.index, event.index]);
         },
-        kept: () => keptUntil(answer, [calls, asked.length > 0]),
+        state: () => stateUntilDecided(success, [calls, pending.length > 0]),
         verdict(run) {
-          if (answer) return answer;
-          if (asked.length === 0) return holds(`${client} asked nothing, or died.`, 0);
-          return notYet(`${client} was not answered.`, run, { witness: asked });
+          if (success) return success;
+          if (pending.length === 0) return holds(`${client} made no request, or crashed.`, 0);
+          return judgeMissingEvent(`${client} got no reply.`, run, { witness: pending });
         },
       };
     },
   };
 }
 
-/** Two calls of one client in a row without an answer. */
+/** Violated if a client abandons two consecutive calls. */
 export function givesUpAgain(): Claim {
   return {
     ...GIVES_UP_AGAIN,
-    memory: { looksAt: ['begin', 'end'] },
+    memory: { eventKinds: ['begin', 'end'] },
     monitor() {
       const calls = new Calls();
       const last = new Map<NodeId, TraceEvent>();
@@ -227,10 +243,10 @@ export function givesUpAgain(): Claim {
           }
           last.set(event.node, event);
         },
-        kept: () =>
+        state: () =>
           again.length > 0
             ? 'violated'
-            : asData([calls, byKey(last, ({ why }) => why === 'info' || undefined)]),
+            : serializeState([calls, projectMap(last, ({ why }) => why === 'info' || undefined)]),
         verdict() {
           const [first] = again;
           if (!first) return holds('No client gave up twice in a row.', calls.made);
@@ -242,30 +258,31 @@ export function givesUpAgain(): Claim {
   };
 }
 
-/** "2 of 6 requests were" */
-function share(some: number, all: number): string {
-  if (all === 1) return some === 1 ? 'The request was' : 'The request was not';
-  return `${some} of ${all} requests ${some === 1 ? 'was' : 'were'}`;
+/** Example: "2 of 6 requests were". */
+function describeFraction(portion: number, all: number): string {
+  if (all === 1) return portion === 1 ? 'The request was' : 'The request was not';
+  return `${portion} of ${all} requests ${portion === 1 ? 'was' : 'were'}`;
 }
 
 export function someAreAnswered(): Claim {
   return {
     ...SOME_ARE_ANSWERED,
-    memory: { looksAt: ['begin', 'end'] },
+    memory: { eventKinds: ['begin', 'end'] },
     monitor() {
       const calls = new Calls();
-      const answered: number[] = [];
+      const served: number[] = [];
       return {
         see(event) {
-          if (calls.see(event) && event.why === 'ok') answered.push(event.index);
+          if (calls.see(event) && event.why === 'ok') served.push(event.index);
         },
-        kept: () => (answered.length > 0 ? 'holds' : asData([calls, calls.made > calls.open.size])),
+        state: () =>
+          served.length > 0 ? 'holds' : serializeState([calls, calls.made > calls.open.size]),
         verdict(run) {
           if (calls.made === 0) return holds('There was no request.', 0);
-          const sentence = `${share(answered.length, calls.made)} answered.`;
-          return answered.length > 0
-            ? holds(sentence, calls.made, answered.slice(-1))
-            : notYet(sentence, run);
+          const sentence = `${describeFraction(served.length, calls.made)} served.`;
+          return served.length > 0
+            ? holds(sentence, calls.made, served.slice(-1))
+            : judgeMissingEvent(sentence, run);
         },
       };
     },
@@ -273,13 +290,13 @@ export function someAreAnswered(): Claim {
 }
 
 /**
- * Counts what a client puts to its socket: copies that the network makes are no sends, nor is what
- * others do with its request.
+ * Violated if a client sends one request more than `limit` times. Counts the client's calls to its
+ * socket, and not copies that the network duplicates or other nodes forward.
  */
-export function threeSendsAtMost(most = 3): Claim {
+export function threeSendsAtMost(limit = 3): Claim {
   return {
     ...THREE_SENDS_AT_MOST,
-    memory: { looksAt: ['begin', 'call'] },
+    memory: { eventKinds: ['begin', 'call'] },
     monitor() {
       const sends = new Map<string, number[]>();
       const clients = new Map<string, NodeId>();
@@ -290,16 +307,19 @@ export function threeSendsAtMost(most = 3): Claim {
           const { about = '' } = data as { readonly about?: string };
           if (clients.get(about) === node) sends.set(about, [...(sends.get(about) ?? []), index]);
         },
-        kept: () => asData([clients, byKey(sends, ({ length }) => length)]),
+        state: () => serializeState([clients, projectMap(sends, ({ length }) => length)]),
         verdict() {
           const all = [...sends];
-          const [request, events = []] = all.find(([, sent]) => sent.length > most) ?? [];
+          const [request, events = []] = all.find(([, sent]) => sent.length > limit) ?? [];
           if (request) return violated(`${request} was sent ${events.length} times.`, events);
           const longest = Math.max(0, ...all.map(([, sent]) => sent.length));
           if (longest === 0) return holds('No request was sent.', 0);
-          return holds(`No request was sent more than ${timesWords(longest)}.`, all.length);
+          return holds(`No request was sent more than ${formatTimes(longest)}.`, all.length);
         },
       };
     },
   };
 }
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { waitsForever as waitsForEver };

@@ -1,30 +1,40 @@
-/** Claims about services that ask each other. */
+/** Claims about services that call each other. */
 import type { NodeId } from '../../base/names.ts';
 import { holds, type Claim, type Judgement } from '../../checkers/claim.ts';
-import { keysOf } from '../../checkers/kept.ts';
-import type { Look } from '../../checkers/look.ts';
+import { toKeySet } from '../../checkers/monitor-state.ts';
+import type { Observer } from '../../checkers/observer.ts';
 import { eventually } from '../../checkers/progress/eventually.ts';
-import { inOrder } from '../../checkers/stated.ts';
+import { toWitness } from '../../checkers/stated.ts';
 import { deadlockFree } from '../../checkers/waiting/deadlock.ts';
 import { BOTH_ASK, DEADLOCK } from './claim-words.ts';
 
-/** Seen where a socket says for whose answer its thread waits: REQ does. */
+/**
+ * Violated if services wait for each other in a cycle. Requires sockets that report whose reply
+ * they are waiting for, as REQ does.
+ */
 export function deadlock(): Claim {
   return deadlockFree(DEADLOCK);
 }
 
-export function bothAsk(services: readonly NodeId[]): Claim {
-  const shown = (): Look<Judgement | null> => {
-    const asked = new Map<NodeId, number>();
+export function bothCall(services: readonly NodeId[]): Claim {
+  const createObserver = (): Observer<Judgement | null> => {
+    const callers = new Map<NodeId, number>();
     return {
-      looksAt: ['send'],
-      kept: () => keysOf(asked),
+      eventKinds: ['send'],
+      state: () => toKeySet(callers),
       see({ kind, type, node, index }) {
-        if (kind === 'send' && type === 'g' && !asked.has(node)) asked.set(node, index);
-        if (!services.every((service) => asked.has(service))) return null;
-        return holds(`${services.join(' and ')} asked each other.`, 1, inOrder(asked.values()));
+        if (kind === 'send' && type === 'g' && !callers.has(node)) callers.set(node, index);
+        if (!services.every((service) => callers.has(service))) return null;
+        return holds(
+          `${services.join(' and ')} called each other.`,
+          1,
+          toWitness(callers.values()),
+        );
       },
     };
   };
-  return eventually(BOTH_ASK, shown, 'One of them never asked the other.');
+  return eventually(BOTH_ASK, createObserver, 'One of them never called the other.');
 }
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { bothCall as bothAsk };

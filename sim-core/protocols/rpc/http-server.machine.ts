@@ -1,55 +1,67 @@
 /**
- * A server over HTTP with a thread for each request, as Flask has by itself: none waits behind
- * another, and there is no limit.
+ * HTTP server with a thread per request, which is Flask's default. No request waits behind another,
+ * and the number of threads is unbounded.
  */
 import type { Range } from '../../base/integers.ts';
 import type { Address } from '../../base/names.ts';
-import { chartOf, fact, persist, reply, setTimer, update } from '../../kernel/chart.ts';
+import { defineMachine, fact, persist, reply, setTimer, update } from '../../kernel/machine.ts';
 import type { KeyedTimer, ReplyEffect } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
+import { RANDOM } from '../../kernel/part.ts';
 import { requestId, type Request } from './messages.ts';
-import * as serving from './serving.ts';
+import * as serving from './server-rules.ts';
 
 type Thread = { readonly job: Request; readonly replyTo: Address };
 
-export type Flask = serving.Serving & {
+export type HttpServer = serving.ServerState & {
   readonly threads: { readonly [number: string]: Thread };
   readonly taken: number;
   readonly takes: Range;
 };
 
-type Asked = Request & {
+type IncomingRequest = Request & {
   readonly type: 'request';
   readonly replyTo: Address;
-  readonly luck: number;
+  readonly [RANDOM]: number;
 };
 
-type Over = { readonly type: 'work'; readonly key: string };
+type WorkTimer = { readonly type: 'work'; readonly key: string };
 
-const server = chartOf<Flask, Asked | Over>()();
+const server = defineMachine<HttpServer, IncomingRequest | WorkTimer>()();
 
-export function httpServerChart(work: serving.Work) {
-  const takeUp = ({ taken, threads }: Flask, asked: Asked): Partial<Flask> => {
-    const { client, number, replyTo, luck } = asked;
+export function createHttpServerMachine(work: serving.Work) {
+  const startThread = (
+    { taken, threads }: HttpServer,
+    request: IncomingRequest,
+  ): Partial<HttpServer> => {
+    const { client, number, replyTo, [RANDOM]: random } = request;
     return {
       taken: taken + 1,
-      takes: serving.timeFor(work, taken, luck, client),
+      takes: serving.getWorkDuration(work, taken, random, client),
       threads: { ...threads, [taken + 1]: { job: { client, number }, replyTo } },
     };
   };
   return server.createMachine({
     id: 'server',
     context: ({ input }) => ({
-      ...serving.initialServing(input, 'nothing'),
-      ...{ threads: {}, taken: 0, takes: { low: 0, high: 0 } },
+      ...serving.initialServerState(input, 'nothing'),
+      threads: {},
+      taken: 0,
+      takes: { low: 0, high: 0 },
     }),
     initial: 'serving',
     states: {
       serving: {
         on: {
-          request: { actions: [update(takeUp), setTimer(workOver)] },
+          request: { actions: [update(startThread), setTimer(workTimer)] },
           work: {
-            actions: [update(finish), persist(), fact(executed), reply(answer), update(end)],
+            actions: [
+              update(finish),
+              persist(),
+              fact(executed),
+              reply(sendReply),
+              update(endThread),
+            ],
           },
         },
       },
@@ -57,21 +69,21 @@ export function httpServerChart(work: serving.Work) {
   });
 }
 
-function workOver({ taken }: Flask): KeyedTimer {
+function workTimer({ taken }: HttpServer): KeyedTimer {
   return { name: 'work', key: String(taken) };
 }
 
-function finish(context: Flask, { key }: Over): Partial<Flask> {
+function finish(context: HttpServer, { key }: WorkTimer): Partial<HttpServer> {
   const thread = context.threads[key];
   return thread ? serving.finish(context, thread.job, 'nothing') : {};
 }
 
-function executed({ threads }: Flask, { key }: Over): readonly Fact[] {
+function executed({ threads }: HttpServer, { key }: WorkTimer): readonly Fact[] {
   const thread = threads[key];
   return thread ? [serving.executed(thread.job)] : [];
 }
 
-function answer({ threads, effects }: Flask, { key }: Over): readonly ReplyEffect[] {
+function sendReply({ threads, effects }: HttpServer, { key }: WorkTimer): readonly ReplyEffect[] {
   const thread = threads[key];
   if (!thread) return [];
   const { job, replyTo: to } = thread;
@@ -79,7 +91,7 @@ function answer({ threads, effects }: Flask, { key }: Over): readonly ReplyEffec
   return [{ type: 'reply', to, request: requestId(job), payload }];
 }
 
-function end({ threads }: Flask, { key }: Over): Partial<Flask> {
+function endThread({ threads }: HttpServer, { key }: WorkTimer): Partial<HttpServer> {
   const { [key]: _over, ...rest } = threads;
   return { threads: rest };
 }

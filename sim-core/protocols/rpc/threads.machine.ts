@@ -1,46 +1,46 @@
 /**
- * A server with a thread for each request, as a web server has: none waits for another. The thread
- * that owns the socket, a ROUTER, only listens and answers.
+ * Multithreaded server with a thread per request, like a web server. No request waits for another.
+ * The thread that owns the ROUTER socket only receives requests and sends replies.
  *
  *              a request / open a thread, give it the request
  *            +--------+
- *            v        |                             its work is over / hand the result over
+ *            v        |                             work is done / return the result
  *         listening --+                    working -----------------------------------------> gone
  *            ^        |
  *            +--------+
- *              a thread has its result / answer
+ *              a thread has its result / reply
  *
- * ZeroMQ allows a socket to one thread only. Where all of them use it, each writes the address of
- * its answer when it begins and the result when it has one (`ZMQ_SNDMORE`). What others write in
- * between becomes part of the same message.
+ * ZeroMQ allows only one thread to use a socket. If all threads share it, each writes the address
+ * of its reply when it starts, and the result when it finishes (`ZMQ_SNDMORE`). Frames that other
+ * threads write in between become part of the same message.
  */
-import { call, chartOf, close, fact, open, update, when } from '../../kernel/chart.ts';
+import { call, defineMachine, close, fact, open, update, when } from '../../kernel/machine.ts';
 import type { Close, Open, PartCall, Payload } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
-import type { PartInput } from '../../kernel/part.ts';
-import { recvFrom, sendTo, type Received, type Sent } from '../zeromq/index.ts';
-import { requestId, requestIn, type Reply, type Request } from './messages.ts';
-import * as serving from './serving.ts';
+import { RANDOM, type PartInput } from '../../kernel/part.ts';
+import { recvFrom, sendTo, type Received, type SentInput } from '../zeromq/index.ts';
+import { requestId, getRequest, type Reply, type Request } from './messages.ts';
+import * as serving from './server-rules.ts';
 
 // The thread that owns the socket.
 
 type Listener = {
-  /** How many threads it has opened. */
+  /** Number of threads started. */
   readonly threads: number;
-  /** What it remembers of requests, if it does. */
+  /** Cached results, if the server keeps any. */
   readonly results: serving.Results;
 };
 
-interface Done {
+interface ThreadResult {
   readonly type: 'done';
   readonly envelope: readonly string[];
   readonly reply: Reply;
 }
 
-const listener = chartOf<Listener, Received | Sent | Done>()();
+const listener = defineMachine<Listener, Received | SentInput | ThreadResult>()();
 
-/** @param remembers whether it answers a request that a thread has finished from memory */
-export function listenerChart(remembers: boolean) {
+/** @param remembers if true, a retry of a finished request gets the cached reply */
+export function createListenerMachine(remembers: boolean) {
   return listener.createMachine({
     id: 'server',
     context: { threads: 0, results: {} },
@@ -51,12 +51,12 @@ export function listenerChart(remembers: boolean) {
         on: {
           received: [
             {
-              guard: when(serving.knows),
-              actions: [fact(serving.recalled), call(answerKnown), call(listen)],
+              guard: when(serving.isDuplicate),
+              actions: [fact(serving.cachedReplyFact), call(sendCachedReply), call(listen)],
             },
-            { actions: [update(count), open(thread), call(listen)] },
+            { actions: [update(countThread), open(thread), call(listen)] },
           ],
-          done: { actions: [...(remembers ? [update(remember)] : []), call(answer)] },
+          done: { actions: [...(remembers ? [update(cacheResult)] : []), call(sendReply)] },
         },
       },
     },
@@ -67,44 +67,44 @@ function listen(): PartCall {
   return recvFrom('router');
 }
 
-function count({ threads }: Listener): Partial<Listener> {
+function countThread({ threads }: Listener): Partial<Listener> {
   return { threads: threads + 1 };
 }
 
 function thread({ threads }: Listener, received: Received): Open {
   const { envelope } = received;
-  const payload: Payload = { envelope, request: requestIn(received) };
+  const payload: Payload = { envelope, request: getRequest(received) };
   return { part: 'thread', key: String(threads), payload };
 }
 
-function remember({ results }: Listener, { reply }: Done): Partial<Listener> {
+function cacheResult({ results }: Listener, { reply }: ThreadResult): Partial<Listener> {
   return { results: { ...results, [requestId(reply)]: reply.result } };
 }
 
-function answerKnown(context: Listener, received: Received): PartCall {
-  const reply = serving.remembered(context, received);
-  return answer(context, { type: 'done', envelope: received.envelope, reply });
+function sendCachedReply(context: Listener, received: Received): PartCall {
+  const reply = serving.getCachedReply(context, received);
+  return sendReply(context, { type: 'done', envelope: received.envelope, reply });
 }
 
-function answer(_listener: Listener, { envelope, reply }: Done): PartCall {
+function sendReply(_listener: Listener, { envelope, reply }: ThreadResult): PartCall {
   return sendTo('router', { as: 'reply', envelope, body: reply, about: requestId(reply) });
 }
 
-// The threads that work.
+// Worker threads.
 
 export type Thread = {
   readonly key: string;
-  /** The address of its answer. */
+  /** The return address. */
   readonly envelope: readonly string[];
   readonly request: Request;
-  /** Drawn: by it the work takes longer or shorter. */
-  readonly luck: number;
+  /** Random number that determines the duration of the work. */
+  readonly random: number;
 };
 
-const worker = chartOf<Thread, Sent>()('work');
+const worker = defineMachine<Thread, SentInput>()('work');
 
-/** @param sharesSocket whether it writes its answer to the socket by itself */
-export function threadChart(sharesSocket: boolean) {
+/** @param sharesSocket if true, the thread writes its reply directly to the socket */
+export function createThreadMachine(sharesSocket: boolean) {
   return worker.createMachine({
     id: 'thread',
     context: ({ input }) => newThread(input),
@@ -114,31 +114,34 @@ export function threadChart(sharesSocket: boolean) {
         entry: sharesSocket ? call(writeAddress) : [],
         after: {
           work: sharesSocket
-            ? { target: 'answering', actions: [fact(carriedOut), call(writeResult)] }
-            : { target: 'gone', actions: [fact(carriedOut), call(handOver), close(itself)] },
+            ? { target: 'answering', actions: [fact(executedFact), call(writeResult)] }
+            : {
+                target: 'gone',
+                actions: [fact(executedFact), call(returnResult), close(thisThread)],
+              },
         },
       },
-      answering: { on: { sent: { target: 'gone', actions: close(itself) } } },
+      answering: { on: { sent: { target: 'gone', actions: close(thisThread) } } },
       gone: {},
     },
   });
 }
 
-function newThread({ key, opened, luck = 0 }: PartInput): Thread {
+function newThread({ key, opened, [RANDOM]: random = 0 }: PartInput): Thread {
   const { envelope, request } = opened as Pick<Thread, 'envelope' | 'request'>;
-  return { key, envelope, request, luck };
+  return { key, envelope, request, random };
 }
 
-function carriedOut({ request }: Thread): Fact {
+function executedFact({ request }: Thread): Fact {
   return serving.executed(request);
 }
 
-function replyTo({ client, number }: Request): Reply {
+function createReply({ client, number }: Request): Reply {
   return { client, number, result: requestId({ client, number }) };
 }
 
-function handOver({ envelope, request }: Thread): PartCall {
-  return { part: 'server', type: 'done', payload: { envelope, reply: replyTo(request) } };
+function returnResult({ envelope, request }: Thread): PartCall {
+  return { part: 'server', type: 'done', payload: { envelope, reply: createReply(request) } };
 }
 
 function writeAddress({ envelope }: Thread): PartCall {
@@ -146,9 +149,9 @@ function writeAddress({ envelope }: Thread): PartCall {
 }
 
 function writeResult({ request }: Thread): PartCall {
-  return sendTo('router', { as: 'reply', body: replyTo(request), about: requestId(request) });
+  return sendTo('router', { as: 'reply', body: createReply(request), about: requestId(request) });
 }
 
-function itself({ key }: Thread): Close {
+function thisThread({ key }: Thread): Close {
   return { part: 'thread', key };
 }

@@ -1,7 +1,7 @@
-/** The client that wrote what an entry holds now, as the store states it. */
+/** The write that produced an entry's current value, according to the store's facts. */
 import type { Json } from '../../base/json.ts';
-import { asData, byKey } from '../../checkers/kept.ts';
-import { stated } from '../../checkers/stated.ts';
+import { serializeState, projectMap } from '../../checkers/monitor-state.ts';
+import { readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 
 export interface LastWrite {
@@ -13,20 +13,22 @@ export interface LastWrite {
 export class Authors {
   private readonly authors = new Map<string, LastWrite>();
 
-  /** Returns what the event replaced: null if there was nothing, undefined if it wrote nothing. */
+  /**
+   * Returns the overwritten write, null if there was none, or undefined if the event is no commit.
+   */
   see(event: TraceEvent): LastWrite | null | undefined {
-    const committed = stated(event, 'committed');
+    const committed = readFact(event, 'committed');
     if (!committed) return undefined;
     const { key, value } = committed;
     const before = this.authors.get(key) ?? null;
     const { request, index } = event;
     if (value === null) this.authors.delete(key);
-    else this.authors.set(key, { by: clientOf(request), request, event: index });
+    else this.authors.set(key, { by: getClient(request), request, event: index });
     return before;
   }
 
-  kept(): Json {
-    return asData(byKey(this.authors, ({ by }) => by));
+  state(): Json {
+    return serializeState(projectMap(this.authors, ({ by }) => by));
   }
 
   of(key: string): LastWrite | undefined {
@@ -34,7 +36,7 @@ export class Authors {
   }
 }
 
-/** `A#3` is a request of A; what the store did by itself has none, and no client. */
-export function clientOf(request: string): string {
+/** Returns `A` for request `A#3`. Returns '' for the store's own actions, which have no request. */
+export function getClient(request: string): string {
   return request.slice(0, Math.max(0, request.lastIndexOf('#')));
 }

@@ -1,19 +1,24 @@
 /**
- * Claims about an entry store and its clients. Those of the conflicts come from the wrpme manual,
- * "Concurrency": "the problem is operating without realizing that there was a conflict".
+ * Claims about an entry store and its clients. The claims about conflicts come from the wrpme
+ * manual, "Concurrency": "the problem is operating without realizing that there was a conflict".
  */
 import { exactlyOnce } from '../../checkers/exactly-once.ts';
 import { holds, violated, type Claim, type Judgement, type Monitor } from '../../checkers/claim.ts';
-import { gatherHistory, type HistoryOperation } from '../../checkers/history.ts';
-import { asData, byKey, keptUntil, keysOf } from '../../checkers/kept.ts';
+import { createHistoryRecorder, type HistoryOperation } from '../../checkers/history.ts';
+import {
+  serializeState,
+  projectMap,
+  stateUntilDecided,
+  toKeySet,
+} from '../../checkers/monitor-state.ts';
 import { linearizable } from '../../checkers/linearizable.ts';
 import { longestWait, type Measure } from '../../checkers/measure.ts';
-import { anyModel } from '../../checkers/models/all.ts';
+import { toAnyModel } from '../../checkers/models/all.ts';
 import { entryStore } from '../../checkers/models/entry-store.ts';
 import { eachEventually, eventually, onOperationEnd } from '../../checkers/progress/eventually.ts';
-import { sessionGuarantees } from '../../checkers/sessions/guaranteed.ts';
+import { sessionGuarantees } from '../../checkers/sessions/claims.ts';
 import type { Json } from '../../base/json.ts';
-import { count } from '../../base/numbers-in-words.ts';
+import { count } from '../../base/format.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
   BOTH_READ_BACK,
@@ -22,42 +27,47 @@ import {
   ONE_SUCCESSFUL_PUT,
   OVERWRITES_ONLY_WHAT_IT_SAW,
   READS_THE_NEWEST,
-  SESSIONS_ARE_KEPT,
+  SESSION_GUARANTEES_HOLD,
   SILENT_CONFLICT,
   STORE_IS_LINEARIZABLE,
   WAIT_FOR_PUT,
 } from './claim-words.ts';
 
-/** @param contents what the entries held before the first call */
+/** @param contents initial values of the entries */
 export function storeIsLinearizable(contents: Readonly<Record<string, string>>): Claim {
-  return linearizable(STORE_IS_LINEARIZABLE, anyModel(entryStore), { initial: contents });
+  return linearizable(STORE_IS_LINEARIZABLE, toAnyModel(entryStore), { initial: contents });
 }
 
-/** There is one server: a request that it carries out again was done twice. */
+/**
+ * Violated if a call is lost or executed twice. There is only one server, so any repeated execution
+ * is a duplicate.
+ */
 export function callsAreExactlyOnce(): Claim {
   return exactlyOnce(EXACTLY_ONCE, 'anywhere');
 }
 
-/** Versions are counted for each alias. */
-export function sessionsAreKept(): Claim {
-  return sessionGuarantees(SESSIONS_ARE_KEPT);
+/**
+ * Checks the session guarantees, such as read-your-writes. Versions are counted per alias (key).
+ */
+export function sessionGuaranteesHold(): Claim {
+  return sessionGuarantees(SESSION_GUARANTEES_HOLD);
 }
 
-/** An alias lives anew after each removal: puts are compared within one life, by their commits. */
+/** Violated if two puts of an alias succeed with no removal committed in between. */
 export function oneSuccessfulPutPerAlias(): Claim {
   return {
     ...ONE_SUCCESSFUL_PUT,
-    memory: { looksAt: ['begin', 'end', 'committed'] },
+    memory: { eventKinds: ['begin', 'end', 'committed'] },
     monitor() {
-      const history = gatherHistory();
+      const history = createHistoryRecorder();
       const removals = new Map<string, number>();
       const lives = new Map<string, number>();
       const holder = new Map<string, HistoryOperation>();
       let puts = 0;
-      let broken: Judgement | null = null;
+      let violation: Judgement | null = null;
       return {
         see(event) {
-          const key = fieldOf(event, 'key');
+          const key = getField(event, 'key');
           if (isRemoval(event)) removals.set(key, (removals.get(key) ?? 0) + 1);
           else if (isFact(event, 'committed')) lives.set(event.request, removals.get(key) ?? 0);
           const put = history.see(event);
@@ -66,51 +76,53 @@ export function oneSuccessfulPutPerAlias(): Claim {
           if (put.outcome !== 'ok') return;
           const life = `${put.key} ${lives.get(put.request) ?? 0}`;
           const first = holder.get(life);
-          if (first) broken ??= twoPuts(first, put, puts);
+          if (first) violation ??= twoPuts(first, put, puts);
           holder.set(life, put);
         },
-        kept: () =>
-          keptUntil(broken, [
+        state: () =>
+          stateUntilDecided(violation, [
             history,
             removals,
-            byKey(lives, (life) => life || undefined),
-            keysOf(holder),
+            projectMap(lives, (life) => life || undefined),
+            toKeySet(holder),
           ]),
-        verdict: () => broken ?? holds(putsSentence(puts), puts),
+        verdict: () => violation ?? holds(describePuts(puts), puts),
       };
     },
   };
 }
 
-function putsSentence(puts: number): string {
-  return puts === 0 ? 'There was no put.' : `${count(puts, 'put')}, at most one ok for each alias.`;
+function describePuts(puts: number): string {
+  return puts === 0
+    ? 'There was no put.'
+    : `${count(puts, 'put')}, at most one successful per key.`;
 }
 
 function twoPuts(first: HistoryOperation, second: HistoryOperation, puts: number): Judgement {
   const both = `${first.node} and ${second.node}`;
-  const sentence = `${both} were both told that their put of ${first.key} succeeded.`;
+  const sentence = `${both} both put ${first.key} successfully.`;
   return violated(sentence, [first.ended, second.ended], puts);
 }
 
 /**
- * Beliefs are facts of the clients: from an ok on, a client takes its value to be there, until an
- * answer tells it otherwise. A read that contradicts a standing belief is a silent conflict.
+ * Violated if a read contradicts the reader's current belief. Clients record their beliefs as
+ * facts: after an ok, a client believes that its value is stored until a reply says otherwise.
  */
 export function silentConflict(): Claim {
   return {
     ...SILENT_CONFLICT,
-    memory: { looksAt: ['begin', 'end', 'believes', 'noticed'] },
+    memory: { eventKinds: ['begin', 'end', 'believes', 'noticed'] },
     monitor() {
       const beliefs = gatherBeliefs();
-      const history = gatherHistory();
+      const history = createHistoryRecorder();
       const commits = new Map<string, number>();
       let reads = 0;
-      let broken: Judgement | null = null;
+      let violation: Judgement | null = null;
       return {
         see(event) {
           beliefs.see(event);
           if (isFact(event, 'committed')) {
-            commits.set(`${fieldOf(event, 'key')}=${fieldOf(event, 'value')}`, event.index);
+            commits.set(`${getField(event, 'key')}=${getField(event, 'value')}`, event.index);
           }
           const read = history.see(event);
           if (read?.name !== 'get' || read.outcome !== 'ok') return;
@@ -119,19 +131,19 @@ export function silentConflict(): Claim {
           reads++;
           if (belief.value === read.value) return;
           const overwritten = commits.get(`${read.key}=${String(read.value)}`);
-          broken ??= contradicted(read, belief, overwritten);
+          violation ??= contradicted(read, belief, overwritten);
         },
-        kept: () => keptUntil(broken, [history, beliefs]),
-        verdict: () => broken ?? holds(readBack(reads), reads),
+        state: () => stateUntilDecided(violation, [history, beliefs]),
+        verdict: () => violation ?? holds(describeReads(reads), reads),
       };
     },
   };
 }
 
-function readBack(reads: number): string {
+function describeReads(reads: number): string {
   return reads === 0
-    ? 'No client that was told ok read the entry again.'
-    : `${count(reads, 'time')} a client read back, and found what it believed.`;
+    ? 'No client read the entry after a successful write.'
+    : `${count(reads, 'read')} returned the value that the client expected.`;
 }
 
 function contradicted(
@@ -140,9 +152,9 @@ function contradicted(
   overwritten: number | undefined,
 ): Judgement {
   const { node, key, value } = read;
-  const [seen, own] = [String(value), String(belief.value)];
-  const surprise = `${node} read ${seen} after its own ${own} had been answered ok`;
-  const sentence = `${surprise}; it was not told that ${key} was overwritten.`;
+  const [seen, believed] = [String(value), String(belief.value)];
+  const surprise = `${node} read ${seen} after its own write of ${believed} succeeded`;
+  const sentence = `${surprise}. It was never told that ${key} was overwritten.`;
   const between = overwritten === undefined ? [] : [overwritten];
   const witness = [belief.event, ...between, read.ended].sort((a, b) => a - b);
   return violated(sentence, witness);
@@ -157,33 +169,33 @@ function gatherBeliefs() {
   const beliefs = new Map<string, Belief>();
   return {
     see(event: TraceEvent): void {
-      const id = `${event.node} ${fieldOf(event, 'about')}`;
+      const id = `${event.node} ${getField(event, 'about')}`;
       if (isFact(event, 'noticed')) beliefs.delete(id);
       if (!isFact(event, 'believes')) return;
-      beliefs.set(id, { value: valueOf(event), event: event.index });
+      beliefs.set(id, { value: getValue(event), event: event.index });
     },
-    kept: () => asData(byKey(beliefs, ({ value }) => value)),
+    state: () => serializeState(projectMap(beliefs, ({ value }) => value)),
     of: (node: string, about: string) => beliefs.get(`${node} ${about}`),
   };
 }
 
 export function conflictRefused(): Claim {
-  const shown = onOperationEnd(({ error, node, name, key, ended }) =>
+  const evidence = onOperationEnd(({ error, node, name, key, ended }) =>
     error === 'alias_already_exists' || error === 'unmatched_content'
-      ? holds(`${node}'s ${name} of ${key} was refused: ${error}.`, 1, [ended])
+      ? holds(`${node}'s ${name} of ${key} was rejected: ${error}.`, 1, [ended])
       : null,
   );
-  return eventually(CONFLICT_REFUSED, shown, 'No call was refused.');
+  return eventually(CONFLICT_REFUSED, evidence, 'No call was rejected.');
 }
 
 export function overwritesOnlyWhatItSaw(): Claim {
   return {
     ...OVERWRITES_ONLY_WHAT_IT_SAW,
-    memory: { looksAt: ['begin', 'end'] },
+    memory: { eventKinds: ['begin', 'end'] },
     monitor() {
-      const history = gatherHistory();
+      const history = createHistoryRecorder();
       let swaps = 0;
-      let broken: Judgement | null = null;
+      let violation: Judgement | null = null;
       return {
         see(event) {
           const swap = history.see(event);
@@ -192,46 +204,50 @@ export function overwritesOnlyWhatItSaw(): Claim {
           const { node, args, value } = swap;
           if (args['comparand'] === value) return;
           const [replaced, compared] = [String(value), String(args['comparand'])];
-          const sentence = `${node} overwrote ${replaced}, and had compared with ${compared}.`;
-          broken ??= violated(sentence, [swap.ended]);
+          const sentence = `${node} overwrote ${replaced} but had compared with ${compared}.`;
+          violation ??= violated(sentence, [swap.ended]);
         },
-        kept: () => keptUntil(broken, history),
+        state: () => stateUntilDecided(violation, history),
         verdict: () =>
-          broken ?? holds(`${count(swaps, 'swap')} succeeded, each on what it saw.`, swaps),
+          violation ??
+          holds(`${count(swaps, 'swap')} succeeded, each on its expected value.`, swaps),
       };
     },
   };
 }
 
 /**
- * Versions come from the server's facts: which client read which, and which had been acknowledged
- * before.
+ * Violated if a get returns an older version than one that was acknowledged before the get began.
+ * Versions come from the server's facts.
  */
 export function readsTheNewest(): Claim {
   return {
     ...READS_THE_NEWEST,
-    memory: { looksAt: ['begin', 'end', 'committed', 'read'] },
+    memory: { eventKinds: ['begin', 'end', 'committed', 'read'] },
     monitor: () => new NewestMonitor(),
   };
 }
 
 class NewestMonitor implements Monitor {
-  private readonly history = gatherHistory();
-  /** By request: the version that it wrote, or read. */
+  private readonly history = createHistoryRecorder();
+  /** The version that each request wrote or read. */
   private readonly wrote = new Map<string, number>();
   private readonly read = new Map<string, number>();
-  /** By key: the newest acknowledged version. By request: what that was when it began. */
+  /**
+   * `newest` has the newest acknowledged version of each key. `floors` has, for each request, the
+   * newest acknowledged version when that request began.
+   */
   private readonly newest = new Map<string, number>();
   private readonly floors = new Map<string, number>();
   private reads = 0;
   private broken: Judgement | null = null;
 
   see(event: TraceEvent): void {
-    if (isFact(event, 'committed')) this.wrote.set(event.request, versionOf(event));
-    if (isFact(event, 'read')) this.read.set(event.request, versionOf(event));
+    if (isFact(event, 'committed')) this.wrote.set(event.request, getVersion(event));
+    if (isFact(event, 'read')) this.read.set(event.request, getVersion(event));
     const ended = this.history.see(event);
     if (event.kind === 'begin') {
-      this.floors.set(event.request, this.newest.get(fieldOf(event, 'key')) ?? 0);
+      this.floors.set(event.request, this.newest.get(getField(event, 'key')) ?? 0);
     }
     if (ended?.outcome !== 'ok') return;
     const wrote = this.wrote.get(ended.request) ?? 0;
@@ -239,9 +255,9 @@ class NewestMonitor implements Monitor {
     if (ended.name === 'get') this.compare(ended);
   }
 
-  kept(): Json {
+  state(): Json {
     const { history, wrote, read, newest, floors } = this;
-    return keptUntil(this.broken, [history, wrote, read, newest, floors]);
+    return stateUntilDecided(this.broken, [history, wrote, read, newest, floors]);
   }
 
   verdict(): Judgement {
@@ -254,7 +270,7 @@ class NewestMonitor implements Monitor {
     this.reads++;
     const version = this.read.get(request) ?? 0;
     if (version >= (this.floors.get(request) ?? 0)) return;
-    const sentence = `${node} read ${String(value)}, though a newer ${key} had been acknowledged.`;
+    const sentence = `${node} read ${String(value)} after a newer ${key} had been acknowledged.`;
     this.broken ??= violated(sentence, [ended]);
   }
 }
@@ -263,7 +279,7 @@ export function waitForPut(): Measure {
   return longestWait(WAIT_FOR_PUT, ({ type }) => type === 'put');
 }
 
-/** @param clients the nodes that must have written, and read after that was answered */
+/** @param clients the nodes that must write and, after the reply, read */
 export function bothClientsReadBack(clients: readonly string[]): Claim {
   return eachEventually(BOTH_READ_BACK, clients, () => {
     const wrote = new Set<string>();
@@ -273,36 +289,39 @@ export function bothClientsReadBack(clients: readonly string[]): Claim {
         if (name !== 'get') wrote.add(node);
         return name === 'get' && outcome === 'ok' && wrote.has(node);
       },
-      kept: () => wrote,
-      fine: () => 'Every client read back.',
+      state: () => wrote,
+      fine: () => 'Every client read the entry after its write.',
       otherwise: (who) =>
         `${who} could not read back ${who.includes(' ') ? 'their' : 'its'} own write.`,
     };
   });
 }
 
-// What several claims need.
+// Helpers shared by several claims.
 
 export function isFact(event: TraceEvent, name: string): boolean {
   return event.kind === 'fact' && event.type === name;
 }
 
-/** A field of what an event said, as text; '' if it has none. */
-export function fieldOf({ data }: TraceEvent, field: string): string {
+/** Returns a field of the event's data as a string, or '' if it is missing. */
+export function getField({ data }: TraceEvent, field: string): string {
   if (typeof data !== 'object' || data === null) return '';
   const value = (data as { readonly [field: string]: Json })[field];
   return value === undefined || value === null ? '' : String(value);
 }
 
-/** The value that a fact is about; null where an entry was removed. */
-export function valueOf({ data }: TraceEvent): Json {
+/** Returns a fact's value, or null if the entry was removed. */
+export function getValue({ data }: TraceEvent): Json {
   return (data as { readonly value?: Json }).value ?? null;
 }
 
-export function versionOf(event: TraceEvent): number {
-  return Number(fieldOf(event, 'version'));
+export function getVersion(event: TraceEvent): number {
+  return Number(getField(event, 'version'));
 }
 
 function isRemoval(event: TraceEvent): boolean {
-  return isFact(event, 'committed') && valueOf(event) === null;
+  return isFact(event, 'committed') && getValue(event) === null;
 }
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { sessionGuaranteesHold as sessionsAreKept };

@@ -1,27 +1,27 @@
-/** What is claimed and measured of clients that act on what they saw a while ago. */
-import { count } from '../../base/numbers-in-words.ts';
+/** Claims and measures about clients that act on stale reads. */
+import { count } from '../../base/format.ts';
 import { holds, violated, type Claim } from '../../checkers/claim.ts';
-import { howMany, type Measure } from '../../checkers/measure.ts';
-import { clientOf } from './authors.ts';
+import { eventCount, type Measure } from '../../checkers/measure.ts';
+import { getClient } from './authors.ts';
 import { isFact } from './claims.ts';
 import { ACTED_ON_AN_OLD_PRICE, AGE_AT_USE, LOOKS } from './delay-claim-words.ts';
 import { aboutLosses } from './update-claims.ts';
 
 /**
- * A client that buys at an old price replaces a newer one, which it has not seen. Where the same
- * price is back, it is the price.
+ * Violated if a purchase overwrites a newer price that the buyer has not read. A price that has
+ * changed back to the value that the buyer read does not count.
  */
 export function actedOnAnOldPrice(): Claim {
   return aboutLosses(ACTED_ON_AN_OLD_PRICE, ({ losses, writes }) => {
-    const first = losses.find(({ cameBack }) => !cameBack);
-    if (!first) return holds(`${count(writes, 'write')}, none on an old price.`, writes);
-    const since = 'another one had come since it looked';
-    const sentence = `${first.writer} bought at an old price: ${since}.`;
+    const first = losses.find(({ isAba }) => !isAba);
+    if (!first) return holds(`${count(writes, 'write')}, none at a stale price.`, writes);
+    const since = 'the price changed after it was read';
+    const sentence = `${first.writer} bought at a stale price: ${since}.`;
     return violated(sentence, first.witness, writes);
   });
 }
 
-/** @param buyer the client: of its last write, the age of what it had read before */
+/** @param buyer the client whose last write is timed from its preceding read */
 export function ageAtUse(buyer: string): Measure {
   return {
     ...AGE_AT_USE,
@@ -30,7 +30,7 @@ export function ageAtUse(buyer: string): Measure {
       let age: number | null = null;
       return {
         see(event) {
-          if (event.kind !== 'fact' || clientOf(event.request) !== buyer) return;
+          if (event.kind !== 'fact' || getClient(event.request) !== buyer) return;
           // A compare_and_swap reads and writes in one step.
           if (isFact(event, 'read')) read = event.at;
           if (isFact(event, 'committed') && read >= 0) age = event.at - read;
@@ -41,6 +41,9 @@ export function ageAtUse(buyer: string): Measure {
   };
 }
 
-export function looks(): Measure {
-  return howMany(LOOKS, ({ kind, type }) => kind === 'begin' && type === 'get');
+export function priceReads(): Measure {
+  return eventCount(LOOKS, ({ kind, type }) => kind === 'begin' && type === 'get');
 }
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { priceReads as looks };

@@ -1,13 +1,13 @@
-/** Claims about what an answer is worth: what was said to be done is there, what was not is not. */
+/** Durability claims. Acknowledged writes survive, and rejected writes never appear. */
 import type { Json } from '../../base/json.ts';
-import { aboutHistory } from '../../checkers/about-history.ts';
+import { historyClaim } from '../../checkers/history-claim.ts';
 import { holds, violated, type Claim, type Judgement, type Monitor } from '../../checkers/claim.ts';
-import { gatherHistory, type HistoryOperation } from '../../checkers/history.ts';
-import { byKey, keptUntil } from '../../checkers/kept.ts';
+import { createHistoryRecorder, type HistoryOperation } from '../../checkers/history.ts';
+import { projectMap, stateUntilDecided } from '../../checkers/monitor-state.ts';
 import { eachEventually } from '../../checkers/progress/eventually.ts';
-import { count } from '../../base/numbers-in-words.ts';
+import { count } from '../../base/format.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { fieldOf, isFact, versionOf } from './claims.ts';
+import { getField, isFact, getVersion } from './claims.ts';
 import {
   ACKNOWLEDGED_WRITE_LOST,
   ANSWERED_IN_THE_END,
@@ -15,90 +15,96 @@ import {
 } from './durability-claim-words.ts';
 
 /**
- * Versions are counted for each alias: a store that goes back to an older one has forgotten what
- * came after it.
+ * Violated if a call finds an older version of an entry than one that was acknowledged before the
+ * call began. Versions are counted per alias.
  */
 export function acknowledgedWriteLost(): Claim {
   return {
     ...ACKNOWLEDGED_WRITE_LOST,
-    memory: { looksAt: ['begin', 'end', 'committed', 'read'] },
+    memory: { eventKinds: ['begin', 'end', 'committed', 'read'] },
     monitor: () => new LostMonitor(),
   };
 }
 
-interface Acknowledged {
+interface AcknowledgedWrite {
   readonly write: HistoryOperation;
   readonly version: number;
 }
 
 class LostMonitor implements Monitor {
-  private readonly history = gatherHistory();
-  /** By request: the version that it made. */
+  private readonly history = createHistoryRecorder();
+  /** The version that each request wrote. */
   private readonly made = new Map<string, number>();
-  /** By alias: the newest write that was answered. By request: what that was when it began. */
-  private readonly newest = new Map<string, Acknowledged>();
-  private readonly floors = new Map<string, Acknowledged>();
+  /**
+   * `newest` has the newest acknowledged write of each alias. `floors` has, for each request, the
+   * newest acknowledged write when that request began.
+   */
+  private readonly newest = new Map<string, AcknowledgedWrite>();
+  private readonly floors = new Map<string, AcknowledgedWrite>();
   private crash = -1;
   private writes = 0;
   private broken: Judgement | null = null;
 
   see(event: TraceEvent): void {
     if (event.kind === 'crash') this.crash = event.index;
-    if (isFact(event, 'committed')) this.made.set(event.request, versionOf(event));
+    if (isFact(event, 'committed')) this.made.set(event.request, getVersion(event));
     if (isFact(event, 'committed') || isFact(event, 'read')) this.compare(event);
     const ended = this.history.see(event);
     if (event.kind === 'begin') {
-      const newest = this.newest.get(fieldOf(event, 'key'));
+      const newest = this.newest.get(getField(event, 'key'));
       if (newest) this.floors.set(event.request, newest);
     }
     const version = ended?.outcome === 'ok' ? this.made.get(ended.request) : undefined;
     if (ended && version !== undefined) this.acknowledge({ write: ended, version });
   }
 
-  kept(): Json {
+  state(): Json {
     const versions = [this.newest, this.floors].map((writes) =>
-      byKey(writes, ({ version }) => version),
+      projectMap(writes, ({ version }) => version),
     );
-    return keptUntil(this.broken, [this.history, this.made, versions]);
+    return stateUntilDecided(this.broken, [this.history, this.made, versions]);
   }
 
   verdict(): Judgement {
-    const kept = `${count(this.writes, 'write')} answered with ok, none forgotten.`;
-    const sentence = this.writes === 0 ? 'No write was answered with ok.' : kept;
+    const summary = `${count(this.writes, 'write')} acknowledged, none lost.`;
+    const sentence = this.writes === 0 ? 'No write was acknowledged.' : summary;
     return this.broken ?? holds(sentence, this.writes);
   }
 
-  private acknowledge(done: Acknowledged): void {
+  private acknowledge(done: AcknowledgedWrite): void {
     this.writes++;
     const { key } = done.write;
     if ((this.newest.get(key)?.version ?? 0) < done.version) this.newest.set(key, done);
   }
 
-  /** A write builds on the version before its own. */
+  /** Checks the version that a call found. A write of version n found version n − 1. */
   private compare(event: TraceEvent): void {
     const floor = this.floors.get(event.request);
-    const found = isFact(event, 'read') ? versionOf(event) : versionOf(event) - 1;
+    const found = isFact(event, 'read') ? getVersion(event) : getVersion(event) - 1;
     if (!floor || floor.version <= found) return;
     const { node, name, key, ended } = floor.write;
-    const answered = `${node}'s ${name} of ${key} was answered with ok`;
-    const sentence = `${answered}, and ${event.node} has forgotten it.`;
+    const acknowledged = `${node}'s ${name} of ${key} was acknowledged`;
+    const sentence = `${acknowledged}, but ${event.node} has lost it.`;
     const crashed = this.crash > ended ? [this.crash] : [];
     this.broken ??= violated(sentence, [ended, ...crashed, event.index], this.writes);
   }
 }
 
-/** As clients see it: none reads a content that was only ever refused. */
+/**
+ * Violated if a client reads a value that only rejected writes contained. Uses only the clients'
+ * requests and replies.
+ */
 export function refusedWriteNeverAppears(): Claim {
-  return aboutHistory(REFUSED_WRITE_NEVER_APPEARS, (operations) => {
-    const refused = operations.filter(({ error }) => error === 'no_memory');
-    for (const write of refused) {
-      const read = operations.find((one) => returns(one, write));
-      if (!read || operations.some((one) => mayHaveWritten(one, write))) continue;
-      const told = `${write.node} was told no_memory for its ${write.name} of ${write.key}`;
-      return violated(`${told}, and ${read.node} reads it.`, [write.ended, read.ended]);
+  return historyClaim(REFUSED_WRITE_NEVER_APPEARS, (operations) => {
+    const rejected = operations.filter(({ error }) => error === 'no_memory');
+    for (const write of rejected) {
+      const read = operations.find((operation) => returns(operation, write));
+      if (!read || operations.some((operation) => mayHaveWritten(operation, write))) continue;
+      const rejection = `${write.node} got no_memory for its ${write.name} of ${write.key}`;
+      return violated(`${rejection}, but ${read.node} read the value.`, [write.ended, read.ended]);
     }
-    const sentence = `${count(refused.length, 'write')} refused, and never seen again.`;
-    return holds(refused.length === 0 ? 'No write was refused.' : sentence, refused.length);
+    const sentence = `${count(rejected.length, 'write')} rejected and never read.`;
+    return holds(rejected.length === 0 ? 'No write was rejected.' : sentence, rejected.length);
   });
 }
 
@@ -106,15 +112,19 @@ function returns(read: HistoryOperation, { key, args }: HistoryOperation): boole
   return read.name === 'get' && read.key === key && read.value === args['content'];
 }
 
-function mayHaveWritten(one: HistoryOperation, { key, args }: HistoryOperation): boolean {
-  return one.outcome !== 'fail' && one.key === key && one.args['content'] === args['content'];
+function mayHaveWritten(operation: HistoryOperation, { key, args }: HistoryOperation): boolean {
+  return (
+    operation.outcome !== 'fail' &&
+    operation.key === key &&
+    operation.args['content'] === args['content']
+  );
 }
 
-/** @param clients the nodes that must have been answered when they asked for their entry */
+/** @param clients the nodes that must get a reply when they read their entry */
 export function answeredInTheEnd(clients: readonly string[]): Claim {
   return eachEventually(ANSWERED_IN_THE_END, clients, () => ({
     shows: ({ name, outcome }) => name === 'get' && outcome !== 'info',
-    fine: () => 'Every client was answered.',
-    otherwise: (who) => `${who} was never told what is there.`,
+    fine: () => 'Every client got a reply.',
+    otherwise: (who) => `${who} never got a reply to a read.`,
   }));
 }

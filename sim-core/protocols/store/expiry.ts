@@ -1,59 +1,70 @@
 /**
- * Entries that do not stay. Since version 1.1 a write may say how long its entry is to last. Any
- * later change makes the entry stay for good, unless it says so again. Ours takes it from a `put`.
+ * Entry expiry. Since version 1.1 a write can give its entry a lifetime. A later change makes the
+ * entry permanent unless it sets a lifetime again. This model accepts a lifetime only on `put`.
  *
- * An entry that has expired is gone as if it had been removed, and no client is told.
+ * An expired entry is treated as removed, and no client is notified.
  */
-import { clearTimer, fact, persist, setTimer, update, when } from '../../kernel/chart.ts';
+import { clearTimer, fact, persist, setTimer, update, when } from '../../kernel/machine.ts';
 import type { KeyedTimer } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import type { TimerRange } from '../../kernel/part.ts';
-import type { Answerable, StoreRequest } from './messages.ts';
-import { changes, versionOf, type Server } from './rules.ts';
+import type { Received, StoreRequest } from './messages.ts';
+import { changes, getVersion, type Server } from './rules.ts';
 
-/** The daemon keeps a timer for each alias: as long as the current put says. */
+/** The daemon has one timer per alias. The current put sets its duration. */
 export const EXPIRY: TimerRange = ({ lasts }) => ({ low: Number(lasts), high: Number(lasts) });
 
-type Expired = { readonly type: 'expiry'; readonly key: string };
+type ExpiryEvent = { readonly type: 'expiry'; readonly key: string };
 
-/** The last way is the one that writes. It becomes three: to last so long, for good, no change. */
-export function expiring<Way extends { readonly actions: readonly unknown[] }>(
-  calls: readonly Way[],
+/**
+ * Adds expiry to a call's transitions. The last transition, which executes writes, is split into
+ * three cases: a write with a lifetime, a write without one, and a call that changes nothing.
+ */
+export function withExpiry<Transition extends { readonly actions: readonly unknown[] }>(
+  calls: readonly Transition[],
 ) {
-  return calls.flatMap((way, place) => {
-    if (place + 1 < calls.length) return [way];
-    const keep = { guard: when(changes), actions: [...way.actions, clearTimer(ofEntry)] };
-    const lasts = { ...keep, actions: [...way.actions, update(takesTime), setTimer(ofEntry)] };
-    return [{ ...lasts, guard: when(isToExpire) }, keep, way];
+  return calls.flatMap((transition, index) => {
+    if (index + 1 < calls.length) return [transition];
+    const keep = {
+      guard: when(changes),
+      actions: [...transition.actions, clearTimer(expiryTimer)],
+    };
+    const lasts = {
+      ...keep,
+      actions: [...transition.actions, update(setLifetime), setTimer(expiryTimer)],
+    };
+    return [{ ...lasts, guard: when(hasLifetime) }, keep, transition];
   });
 }
 
-/** When the time of an entry is over. */
-export const expires = { expiry: { actions: [fact(gone), update(forget), persist()] } };
+/** Transition for an entry's expiry timer. */
+export const expires = {
+  expiry: { actions: [fact(entryExpired), update(removeExpired), persist()] },
+};
 
-function isToExpire(server: Server, request: Answerable<StoreRequest>): boolean {
+function hasLifetime(server: Server, request: Received<StoreRequest>): boolean {
   return request.type === 'put' && request.expires !== undefined && changes(server, request);
 }
 
-function takesTime(_server: Server, request: Answerable<StoreRequest>): Partial<Server> {
+function setLifetime(_server: Server, request: Received<StoreRequest>): Partial<Server> {
   return request.type === 'put' && request.expires !== undefined ? { lasts: request.expires } : {};
 }
 
-function ofEntry(_server: Server, { alias }: Answerable<StoreRequest>): KeyedTimer {
+function expiryTimer(_server: Server, { alias }: Received<StoreRequest>): KeyedTimer {
   return { name: 'expiry', key: alias };
 }
 
-function gone({ self, versions }: Server, { key }: Expired): Fact {
+function entryExpired({ self, versions }: Server, { key }: ExpiryEvent): Fact {
   return {
     fact: 'committed',
     store: self,
     key,
-    version: versionOf(versions, key) + 1,
+    version: getVersion(versions, key) + 1,
     value: null,
   };
 }
 
-function forget({ entries, versions }: Server, { key }: Expired): Partial<Server> {
+function removeExpired({ entries, versions }: Server, { key }: ExpiryEvent): Partial<Server> {
   const { [key]: _expired, ...others } = entries;
-  return { entries: others, versions: { ...versions, [key]: versionOf(versions, key) + 1 } };
+  return { entries: others, versions: { ...versions, [key]: getVersion(versions, key) + 1 } };
 }

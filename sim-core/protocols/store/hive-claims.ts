@@ -1,27 +1,27 @@
 /**
- * Claims about a hive: what clients may expect of a store whose entries are on the move. They are
- * judged by what clients asked and were told, and by nothing that only a node can know.
+ * Claims about a hive (a wrpme cluster), whose entries migrate between nodes. They are checked
+ * against the clients' requests and replies only, never against a node's internal state.
  */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
-import { count } from '../../base/numbers-in-words.ts';
-import { ms, timeWords } from '../../base/time.ts';
-import { aboutHistory } from '../../checkers/about-history.ts';
+import { count } from '../../base/format.ts';
+import { ms, formatTime } from '../../base/time.ts';
+import { historyClaim } from '../../checkers/history-claim.ts';
 import {
   holds,
   unknown,
   violated,
   type Claim,
-  type ClaimWords,
+  type ClaimInfo,
   type Judgement,
   type Monitor,
 } from '../../checkers/claim.ts';
-import { gatherHistory, type HistoryOperation } from '../../checkers/history.ts';
-import { keptUntil } from '../../checkers/kept.ts';
+import { createHistoryRecorder, type HistoryOperation } from '../../checkers/history.ts';
+import { stateUntilDecided } from '../../checkers/monitor-state.ts';
 import { linearizableMemory } from '../../checkers/linearizable-memory.ts';
 import { judgeHistory } from '../../checkers/linearizable.ts';
 import { NEEDS_TIME } from '../../checkers/memory.ts';
-import { anyModel } from '../../checkers/models/all.ts';
+import { toAnyModel } from '../../checkers/models/all.ts';
 import { entryStore } from '../../checkers/models/entry-store.ts';
 import { eachEventually, eventually, onOperationEnd } from '../../checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -36,162 +36,172 @@ import {
   OK_AND_NOT_DONE,
   PRESENT_ENTRY_NOT_FOUND,
   RIGHT_NODE_OR_ERROR,
-  THREE_STRIKES,
+  GET_GIVES_UP,
   WRITES_DO_NOT_WAIT,
 } from './hive-claim-words.ts';
 import type { Contents } from './rules.ts';
 
-/** Errors with which a hive says that a call was not carried out. */
-const NOT_DONE = ['unstable_hive', 'wrong_peer', 'try_again'];
+/** Errors that mean the hive did not execute the call. */
+const RING_ERRORS = ['unstable_hive', 'wrong_peer', 'try_again'];
 
-/** A call that fails with an error of the ring tells nothing of the entry; all others must fit. */
+/**
+ * Checks that the calls are linearizable. A call that fails with a ring error says nothing about
+ * its entry.
+ */
 export function rightNodeOrError(contents: Contents): Claim {
-  const model = anyModel(entryStore);
+  const model = toAnyModel(entryStore);
   const words = { ...RIGHT_NODE_OR_ERROR, historyModel: { model: model.name, initial: contents } };
-  const judge = (operations: readonly HistoryOperation[]) => {
-    const several = operations.find(isOfSeveral);
-    if (several) return unknown(`${several.name} is not atomic, and fits into no order of calls.`);
+  const check = (operations: readonly HistoryOperation[]) => {
+    const multiEntryCall = operations.find(isMultiEntry);
+    if (multiEntryCall)
+      return unknown(`${multiEntryCall.name} is not atomic, so it fits no sequential order.`);
     return judgeHistory(model, operations, { initial: contents });
   };
   const memory = linearizableMemory(model, { initial: contents });
-  return aboutHistory(words, judge, {
+  return historyClaim(words, check, {
     ...memory,
-    monitor: () => unlessOfSeveral(memory.monitor()),
+    monitor: () => unlessMultiEntry(memory.monitor()),
   });
 }
 
-/** Once a call of several entries has begun, nothing is known any more. */
-function unlessOfSeveral(monitor: Monitor): Monitor {
+/** Makes the verdict unknown once a multi-entry call has begun. */
+function unlessMultiEntry(monitor: Monitor): Monitor {
   let isKnown = true;
   return {
     see(event) {
-      if (event.kind === 'begin' && isOfSeveral({ name: event.type })) isKnown = false;
+      if (event.kind === 'begin' && isMultiEntry({ name: event.type })) isKnown = false;
       if (isKnown) monitor.see(event);
     },
-    kept: () => (isKnown ? (monitor.kept?.() ?? null) : 'unknown'),
+    state: () => (isKnown ? (monitor.state?.() ?? null) : 'unknown'),
     verdict: (run) => (isKnown ? monitor.verdict(run) : unknown('A call is not atomic.')),
   };
 }
 
-export function threeStrikes(contents: Contents): Claim {
-  const words = { fine: 'none failed while its entry was there', none: NONE_THERE };
-  return ofEachCall(THREE_STRIKES, words, (call, before) => {
-    if (!writeBefore(call, before, contents)) return null;
-    if (!NOT_DONE.includes(call.error)) return 'fine';
+export function getGivesUp(contents: Contents): Claim {
+  const words = { fine: 'none failed while its entry existed', none: NONE_EXISTED };
+  return checkEachCall(GET_GIVES_UP, words, (call, before) => {
+    if (!findEarlierWrite(call, before, contents)) return null;
+    if (!RING_ERRORS.includes(call.error)) return 'fine';
     const failed = `${call.node}'s ${call.name} of ${call.key} failed: ${call.error}`;
-    return { sentence: `${failed}. The entry was there all the time.`, witness: [] };
+    return { sentence: `${failed}. The entry existed the whole time.`, witness: [] };
   });
 }
 
 export function presentEntryNotFound(contents: Contents): Claim {
-  const words = { fine: 'what was there was found', none: NONE_THERE };
-  return ofEachCall(PRESENT_ENTRY_NOT_FOUND, words, (call, before) => {
-    const there = writeBefore(call, before, contents);
-    if (!there) return null;
+  const words = { fine: 'every existing entry was found', none: NONE_EXISTED };
+  return checkEachCall(PRESENT_ENTRY_NOT_FOUND, words, (call, before) => {
+    const existing = findEarlierWrite(call, before, contents);
+    if (!existing) return null;
     if (call.error !== 'alias_not_found') return 'fine';
-    const told = `${call.node} was told that there is no ${call.key}`;
-    const sentence = `${told}. It held ${there.value}, and it had not been removed.`;
-    return { sentence, witness: eventsOf(there) };
+    const description = `${call.node} got “not found” for ${call.key}`;
+    const sentence = `${description}, which held ${existing.value} and had not been removed.`;
+    return { sentence, witness: getWitness(existing) };
   });
 }
 
 export function neverTwoSuccessfulPuts(contents: Contents): Claim {
   const words = {
-    fine: 'no entry was put while it was there',
-    none: 'No client put an entry that was there.',
+    fine: 'no put of an existing entry succeeded',
+    none: 'No client put an existing entry.',
   };
-  return ofEachCall(NEVER_TWO_SUCCESSFUL_PUTS, words, (call, before) => {
-    const there = call.name === 'put' && writeBefore(call, before, contents);
-    if (!there) return null;
+  return checkEachCall(NEVER_TWO_SUCCESSFUL_PUTS, words, (call, before) => {
+    const existing = call.name === 'put' && findEarlierWrite(call, before, contents);
+    if (!existing) return null;
     if (call.outcome !== 'ok') return 'fine';
-    const sentence = `${call.node}'s put of ${call.key} succeeded, though it held ${there.value}.`;
-    return { sentence, witness: eventsOf(there) };
+    const sentence = `${call.node}'s put of ${call.key} succeeded, but it held ${existing.value}.`;
+    return { sentence, witness: getWitness(existing) };
   });
 }
 
 /**
- * Contents are told apart by their values. One that was written several times, as by a client that
- * restarts, is newer than what was written before the last of these.
+ * Violated if a get returns a value that an acknowledged write had already overwritten. Writes are
+ * identified by their values. If a value was written several times, for example by a restarted
+ * client, its last write counts.
  */
 export function acknowledgedUpdateLost(contents: Contents): Claim {
   const words = {
-    fine: 'nothing was read that had been written over',
+    fine: 'no overwritten value was read',
     none: 'No client read an entry after it had been written.',
   };
-  return ofEachCall(ACKNOWLEDGED_UPDATE_LOST, words, (call, before) => {
+  return checkEachCall(ACKNOWLEDGED_UPDATE_LOST, words, (call, before) => {
     if (!isRead(call)) return null;
-    const writes = writesOf(call.key, before, contents);
+    const writes = findWrites(call.key, before, contents);
     const done = writes.filter(({ begun, ended }) => begun >= 0 && ended < call.begun);
     if (done.length === 0) return null;
     const read = writes.filter(({ value }) => value === call.value);
-    const newer = done.find(({ begun }) => read.every((one) => one.ended < begun));
+    const newer = done.find(({ begun }) => read.every((write) => write.ended < begun));
     if (read.length === 0 || !newer) return 'fine';
     const got = `${call.node} read ${String(call.value)}`;
-    const sentence = `${got}, though ${newer.value} had been written after it, and answered ok.`;
-    return { sentence, witness: eventsOf(newer) };
+    const sentence = `${got}, but a later write of ${newer.value} had been acknowledged.`;
+    return { sentence, witness: getWitness(newer) };
   });
 }
 
-/** For entries that are only ever put. */
+/**
+ * Violated if a get returns a value other than that of an earlier acknowledged put. Only valid for
+ * entries that are written by `put` alone.
+ */
 export function acknowledgedPutOverwritten(): Claim {
   const words = {
-    fine: 'what had been put was still there',
+    fine: 'every value that was put was still there',
     none: 'No client read an entry after it had been put.',
   };
-  return ofEachCall(ACKNOWLEDGED_PUT_OVERWRITTEN, words, (call, before) => {
+  return checkEachCall(ACKNOWLEDGED_PUT_OVERWRITTEN, words, (call, before) => {
     if (call.name !== 'get' || call.outcome !== 'ok' || isRemoved(call.key, before)) return null;
     const puts = before.filter(({ name, key, outcome, ended }) => {
       return name === 'put' && key === call.key && outcome === 'ok' && ended < call.begun;
     });
     if (puts.length === 0) return null;
-    const gone = puts.find(({ args }) => args['content'] !== call.value);
-    if (!gone) return 'fine';
-    const put = `${gone.node} was told that its put of ${String(gone.args['content'])} succeeded`;
-    const sentence = `${put}. ${call.node} reads ${String(call.value)}, and no call removed it.`;
-    return { sentence, witness: [gone.ended] };
+    const overwrittenPut = puts.find(({ args }) => args['content'] !== call.value);
+    if (!overwrittenPut) return 'fine';
+    const put =
+      `${overwrittenPut.node}'s put of ` + `${String(overwrittenPut.args['content'])} succeeded`;
+    const sentence = `${put} and was never removed, but ${call.node} read ${String(call.value)}.`;
+    return { sentence, witness: [overwrittenPut.ended] };
   });
 }
 
 /**
- * Where one call is to change all entries: a client that has read a changed one must find no old
- * one.
+ * Violated if a read returns an old value after an earlier read returned a changed entry. Only
+ * valid for a call that changes all entries.
  */
 export function halfDone(contents: Contents): Claim {
   const words = {
-    fine: 'after a changed entry no old one was read',
-    none: 'No client read an entry after it had found one changed.',
+    fine: 'no old value was read after a changed one',
+    none: 'No client read an entry after seeing a changed one.',
   };
-  return ofEachCall(HALF_DONE, words, (call, before) => {
+  return checkEachCall(HALF_DONE, words, (call, before) => {
     const changed = before.find((other) => {
-      return isRead(other) && other.ended < call.begun && !isAsBefore(other, contents);
+      return isRead(other) && other.ended < call.begun && !readsInitialValue(other, contents);
     });
     if (!isRead(call) || !changed) return null;
-    if (!isAsBefore(call, contents)) return 'fine';
-    const other = `${changed.node} had found ${changed.key} changed`;
-    const sentence = `${call.node} reads ${String(call.value)}, as before. ${other}.`;
+    if (!readsInitialValue(call, contents)) return 'fine';
+    const other = `${changed.node} saw ${changed.key} changed`;
+    const sentence = `${call.node} read the old value ${String(call.value)} after ${other}.`;
     return { sentence, witness: [changed.ended] };
   });
 }
 
-/** @param name the call that was to change all of them */
+/** @param name the call that should change all entries */
 export function okAndNotDone(contents: Contents, name: string): Claim {
   const words = {
-    fine: 'what had been answered ok was done',
-    none: `No client read an entry after an ok to ${name}.`,
+    fine: 'every acknowledged change was visible',
+    none: `No client read an entry after ${name} returned ok.`,
   };
-  return ofEachCall(OK_AND_NOT_DONE, words, (call, before) => {
+  return checkEachCall(OK_AND_NOT_DONE, words, (call, before) => {
     const done = before.find((other) => {
       return other.name === name && isOkAsAWhole(other) && other.ended < call.begun;
     });
     if (!isRead(call) || !done) return null;
-    if (!isAsBefore(call, contents)) return 'fine';
-    const told = `${done.node}'s ${name} had been answered ok`;
-    const sentence = `${call.node} reads ${call.key}: ${String(call.value)}, as before. ${told}.`;
+    if (!readsInitialValue(call, contents)) return 'fine';
+    const description = `${done.node}'s ${name} returned ok`;
+    const sentence =
+      `${call.node} read the old ${call.key}, ` + `${String(call.value)}, after ${description}.`;
     return { sentence, witness: [done.ended] };
   });
 }
 
-/** The answer to a batch has a result for each of its operations, and some may be errors. */
+/** True if the call returned ok and, for a batch, none of its operations failed. */
 function isOkAsAWhole({ outcome, value }: HistoryOperation): boolean {
   const results = Array.isArray(value) ? (value as readonly { readonly error?: Json }[]) : [];
   return outcome === 'ok' && results.every(({ error = null }) => error === null);
@@ -201,11 +211,11 @@ function isRead({ name, outcome, error }: HistoryOperation): boolean {
   return name === 'get' && (outcome === 'ok' || error === 'alias_not_found');
 }
 
-function isAsBefore(call: HistoryOperation, contents: Contents): boolean {
+function readsInitialValue(call: HistoryOperation, contents: Contents): boolean {
   return isRead(call) && call.value === contents[call.key];
 }
 
-const SOON = ms(100);
+const MAX_WAIT = ms(100);
 
 export function writesDoNotWait(): Claim {
   return {
@@ -214,35 +224,36 @@ export function writesDoNotWait(): Claim {
     monitor() {
       const begun = new Map<string, TraceEvent>();
       let writes = 0;
-      let broken: Judgement | null = null;
+      let violation: Judgement | null = null;
       return {
         see(event) {
           if (event.type === 'get') return;
           const id = `${event.node}#${event.n}`;
           if (event.kind === 'begin') begun.set(id, event);
-          const asked = event.kind === 'end' ? begun.get(id) : undefined;
-          if (!asked) return;
+          const start = event.kind === 'end' ? begun.get(id) : undefined;
+          if (!start) return;
           writes++;
-          const took = event.at - asked.at;
-          if (took <= SOON) return;
-          const what = event.why === 'info' ? 'had no answer' : 'was answered';
-          const sentence = `${event.node}'s ${event.type} ${what} after ${timeWords(took)}.`;
-          broken ??= violated(sentence, [asked.index, event.index]);
+          const took = event.at - start.at;
+          if (took <= MAX_WAIT) return;
+          const replyText = event.why === 'info' ? 'had no reply' : 'got its reply';
+          const sentence = `${event.node}'s ${event.type} ${replyText} after ${formatTime(took)}.`;
+          violation ??= violated(sentence, [start.index, event.index]);
         },
-        verdict: () => broken ?? holds(`${count(writes, 'write')}, each answered soon.`, writes),
+        verdict: () =>
+          violation ?? holds(`${count(writes, 'write')}, each with a prompt reply.`, writes),
       };
     },
   };
 }
 
 export function aPutSucceeds(): Claim {
-  const shown = onOperationEnd(({ name, outcome, node, key, ended }) =>
+  const evidence = onOperationEnd(({ name, outcome, node, key, ended }) =>
     name === 'put' && outcome === 'ok' ? holds(`${node} has put ${key}.`, 1, [ended]) : null,
   );
-  return eventually(A_PUT_SUCCEEDS, shown, 'No put succeeded.');
+  return eventually(A_PUT_SUCCEEDS, evidence, 'No put succeeded.');
 }
 
-/** @param clients the clients that must read the entry in the end */
+/** @param clients the clients that must eventually read the entry */
 export function found(clients: readonly NodeId[]): Claim {
   return eachEventually(FOUND, clients, () => ({
     shows: ({ name, outcome }) => name === 'get' && outcome === 'ok',
@@ -251,65 +262,68 @@ export function found(clients: readonly NodeId[]): Claim {
   }));
 }
 
-/** @param calls how many each client makes */
+/** @param calls number of calls that each client makes */
 export function everyoneIsAnswered(calls: Readonly<Record<NodeId, number>>): Claim {
   return eachEventually(EVERYONE_IS_ANSWERED, Object.keys(calls), () => {
-    const answered = new Map<NodeId, number>();
+    const replies = new Map<NodeId, number>();
     return {
       shows({ node, outcome }) {
-        if (outcome !== 'info') answered.set(node, (answered.get(node) ?? 0) + 1);
-        return answered.get(node) === calls[node];
+        if (outcome !== 'info') replies.set(node, (replies.get(node) ?? 0) + 1);
+        return replies.get(node) === calls[node];
       },
-      kept: () => answered,
-      fine: () => 'Every call of every client was answered.',
-      otherwise: (who) => `Not every call of ${who} was answered.`,
+      state: () => replies,
+      fine: () => 'Every call of every client got a reply.',
+      otherwise: (who) => `Not every call of ${who} got a reply.`,
     };
   });
 }
 
-// Judging call by call.
+// A violation found by a per-call check.
 
-interface Breach {
+interface Violation {
   readonly sentence: string;
-  /** Events besides the end of the call itself. */
+  /** Witness events other than the end of the call. */
   readonly witness: readonly number[];
 }
 
-interface Outcomes {
-  /** If nothing is wrong with any call that it is about, after "4 calls: ". */
+interface VerdictTexts {
+  /** Verdict text if every relevant call passes. It follows a prefix such as "4 calls: ". */
   readonly fine: string;
-  /** If it is about none of the calls. */
+  /** Verdict text if no call is relevant. */
   readonly none: string;
 }
 
-const NONE_THERE = 'No call asked for an entry that was there.';
+const NONE_EXISTED = 'No call accessed an existing entry.';
 
-/** Of a call that has just ended, knowing all that began before; null if it is of no concern. */
-type CallJudge = (
+/**
+ * Checks a call that just ended against all calls that began earlier. Returns null if the claim
+ * does not apply to the call.
+ */
+type CallCheck = (
   call: HistoryOperation,
   before: readonly HistoryOperation[],
-) => Breach | 'fine' | null;
+) => Violation | 'fine' | null;
 
-function ofEachCall(words: ClaimWords, { fine, none }: Outcomes, judge: CallJudge): Claim {
+function checkEachCall(words: ClaimInfo, { fine, none }: VerdictTexts, check: CallCheck): Claim {
   return {
     ...words,
-    memory: { looksAt: ['begin', 'end'] },
+    memory: { eventKinds: ['begin', 'end'] },
     monitor() {
-      const history = gatherHistory();
+      const history = createHistoryRecorder();
       let calls = 0;
-      let broken: Judgement | null = null;
+      let violation: Judgement | null = null;
       return {
         see(event) {
           const call = history.see(event);
-          const found = call && judge(call, history.operations);
+          const found = call && check(call, history.operations);
           if (!found) return;
           calls++;
           if (found === 'fine') return;
-          broken ??= violated(found.sentence, [...found.witness, event.index]);
+          violation ??= violated(found.sentence, [...found.witness, event.index]);
         },
-        kept: () => keptUntil(broken, history.keptWhole()),
+        state: () => stateUntilDecided(violation, history.fullState()),
         verdict() {
-          if (broken) return { ...broken, premises: calls };
+          if (violation) return { ...violation, premises: calls };
           return holds(calls === 0 ? none : `${count(calls, 'call')}: ${fine}.`, calls);
         },
       };
@@ -317,43 +331,45 @@ function ofEachCall(words: ClaimWords, { fine, none }: Outcomes, judge: CallJudg
   };
 }
 
-interface Written {
+interface EntryWrite {
   readonly value: string;
   readonly begun: number;
   readonly ended: number;
 }
 
-/** A write that had been answered before the call began, if the entry is never removed. */
-function writeBefore(
+/**
+ * Returns the last write that ended before the call began, unless the entry may have been removed.
+ */
+function findEarlierWrite(
   call: HistoryOperation,
   history: readonly HistoryOperation[],
   contents: Contents,
-): Written | undefined {
+): EntryWrite | undefined {
   if (isRemoved(call.key, history)) return undefined;
-  return writesOf(call.key, history, contents).findLast(({ ended }) => ended < call.begun);
+  return findWrites(call.key, history, contents).findLast(({ ended }) => ended < call.begun);
 }
 
-/** It may have been: a call that asks for it may have come too late. */
+/** True if any call may have removed the entry, including a removal that arrived too late. */
 function isRemoved(alias: string, history: readonly HistoryOperation[]): boolean {
   return history.some((call) => {
-    const isMeant = call.key === alias && REMOVALS.includes(call.name);
-    return isMeant || isOfSeveral(call);
+    const isRemovalOfAlias = call.key === alias && REMOVALS.includes(call.name);
+    return isRemovalOfAlias || isMultiEntry(call);
   });
 }
 
 const REMOVALS = ['remove', 'remove_if', 'get_remove'];
 
-/** `remove_all`, or a batch, which may do anything. */
-function isOfSeveral({ name }: Pick<HistoryOperation, 'name'>): boolean {
+/** True for `remove_all` and for a batch, which can change any entry. */
+function isMultiEntry({ name }: Pick<HistoryOperation, 'name'>): boolean {
   return name === 'remove_all' || name === 'run_batch';
 }
 
-/** What was written to an entry, and what it held at first. */
-function writesOf(
+/** Returns an entry's initial value followed by its writes. */
+function findWrites(
   alias: string,
   history: readonly HistoryOperation[],
   contents: Contents,
-): Written[] {
+): EntryWrite[] {
   const initial = contents[alias];
   const first = initial === undefined ? [] : [{ value: initial, begun: -1, ended: -1 }];
   const writes = history.filter(({ key, args, outcome }) => {
@@ -365,6 +381,9 @@ function writesOf(
   return [...first, ...written];
 }
 
-function eventsOf({ ended }: Written): number[] {
+function getWitness({ ended }: EntryWrite): number[] {
   return ended < 0 ? [] : [ended];
 }
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { getGivesUp as threeStrikes };

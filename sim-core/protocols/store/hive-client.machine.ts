@@ -1,7 +1,7 @@
 /**
- * The client library where the store is a hive (manual, "Protocol"): it finds the node that has the
- * entry, and then asks that one. The ring may have changed in between; then it looks again, and the
- * third failure in a row is the program's.
+ * The client library for a hive (manual, "Protocol"). It looks up the node that owns the entry and
+ * sends the request there. If the ring has changed in between, it repeats the lookup. The third
+ * consecutive failure is returned to the program.
  *
  *          invoke                successor                reply
  *   idle ----------> locating --------------> sent ----------------> idle
@@ -10,243 +10,267 @@
  *                       |
  *                    resting                  with a backoff: some time between two attempts
  *
- * What it shares with the library of a single server is in `client.machine.ts`.
+ * The code shared with the single-server library is in `client.machine.ts`.
  */
-import { idOf } from '../../base/circle.ts';
+import { hashToId } from '../../base/circle.ts';
 import { address, type NodeId } from '../../base/names.ts';
-import { begin, call, chartOf, end, send, update, when } from '../../kernel/chart.ts';
+import { begin, call, defineMachine, end, send, update, when } from '../../kernel/machine.ts';
 import type { Begin, End, OperationOutcome, Outgoing, PartCall } from '../../kernel/effects.ts';
 import * as batch from './batch.ts';
 import * as library from './client.machine.ts';
 import type { RemoveAll, RunBatch, Successor } from './hive-messages.ts';
 import {
-  fieldsOf,
-  type Answerable,
+  getFields,
+  type Received,
   type ProgramCall,
   type Reply,
   type StoreResult,
 } from './messages.ts';
 
-export type Finder = library.Library & {
-  /** Nodes that it knows; it asks the first of them where an entry is. */
+export type HiveClientContext = library.ClientContext & {
+  /** Known nodes. Lookups go to the first. */
   readonly known: readonly NodeId[];
-  /** Searches so far. */
+  /** Number of lookups so far. */
   readonly searches: number;
-  /** The node that has the entry, and those that follow it. */
+  /** The entry's owner and its successors. */
   readonly found: readonly NodeId[];
-  /** Attempts in a row that have failed. */
+  /** Number of consecutive failed attempts. */
   readonly failures: number;
-  /** What is left of a batch; null for a call by itself. */
+  /** The batch in progress, or null for a single call. */
   readonly batch: batch.Batch | null;
 };
 
-export interface FinderSettings {
-  /** Addresses that it was given. */
+export interface HiveClientSettings {
+  /** The node addresses that the client starts with. */
   readonly nodes: readonly NodeId[];
   /** "Three consecutive errors will result in a definitive error returned to the user." */
   readonly attempts: number;
-  /** It waits a while before it tries again. */
-  readonly rests: boolean;
-  /** So many nodes have an entry, and it reads from each of them in turn. */
+  /** True if the client backs off before it retries. */
+  readonly hasBackoff: boolean;
+  /** Number of nodes that hold each entry. Reads go to each of them in turn. */
   readonly replicas: number;
 }
 
-type Input = ProgramCall | RunBatch | RemoveAll | Answerable<Reply> | Answerable<Successor>;
+type Input = ProgramCall | RunBatch | RemoveAll | Received<Reply> | Received<Successor>;
 
-const finder = chartOf<Finder, Input>()('timeout', 'backoff');
+const client = defineMachine<HiveClientContext, Input>()('timeout', 'backoff');
 
-export function hiveClientChart({ nodes, attempts, rests, replicas }: FinderSettings) {
-  const ask = (finder: Finder) => askHolder(finder, replicas);
-  const mayTryAgain = ({ failures }: Finder) => failures + 1 < attempts;
-  const next = rests ? 'resting' : 'locating';
-  const again = { target: next, reenter: true, actions: update(fail) } as const;
+export function hiveClientMachine({ nodes, attempts, hasBackoff, replicas }: HiveClientSettings) {
+  const ask = (client: HiveClientContext) => sendRequest(client, replicas);
+  const canRetry = ({ failures }: HiveClientContext) => failures + 1 < attempts;
+  const next = hasBackoff ? 'resting' : 'locating';
+  const again = { target: next, reenter: true, actions: update(recordFailure) } as const;
   const onward = { target: 'locating', reenter: true } as const;
 
-  /** What an answer comes to, in whatever state: another attempt, the next of a batch, the end. */
-  function answered(isMine: (finder: Finder, reply: Answerable<Reply>) => boolean) {
-    const isRefused = (finder: Finder, reply: Answerable<Reply>) =>
-      isMine(finder, reply) && ELSEWHERE.includes(reply.error) && mayTryAgain(finder);
-    const isNotLast = (finder: Finder, reply: Answerable<Reply>) =>
-      isMine(finder, reply) && batch.hasMore(finder);
+  /** Transitions on a reply: retry, continue the batch, or finish. */
+  function onReply(isMine: (client: HiveClientContext, reply: Received<Reply>) => boolean) {
+    const isRejected = (client: HiveClientContext, reply: Received<Reply>) =>
+      isMine(client, reply) && RETRYABLE.includes(reply.error) && canRetry(client);
+    const isNotLast = (client: HiveClientContext, reply: Received<Reply>) =>
+      isMine(client, reply) && batch.hasMore(client);
     return [
-      { guard: when(isRefused), ...again },
-      { guard: when(isNotLast), ...onward, actions: update(batch.goOn) },
+      { guard: when(isRejected), ...again },
+      { guard: when(isNotLast), ...onward, actions: update(batch.continueBatch) },
       {
         guard: when(isMine),
         target: 'idle',
-        actions: [end(batch.answeredAll), call(batch.resultOfAll), putDown],
+        actions: [end(batch.endOnReply), call(batch.resultOnReply), clearRequest],
       },
     ] as const;
   }
 
-  /** What it comes to if there is none. */
-  function unanswered(outcome: 'fail' | 'info') {
-    const ended = (finder: Finder): End =>
-      finder.batch ? batch.endWithout(finder) : { outcome, error: 'timeout' };
-    const told = (finder: Finder): PartCall =>
-      finder.batch ? batch.resultWithout(finder) : library.unansweredResult(finder, outcome);
+  /** Transitions on a timeout. */
+  function onTimeout(outcome: 'fail' | 'info') {
+    const ended = (client: HiveClientContext): End =>
+      client.batch ? batch.endOnTimeout(client) : { outcome, error: 'timeout' };
+    const timeoutResult = (client: HiveClientContext): PartCall =>
+      client.batch ? batch.resultOnTimeout(client) : library.timeoutResult(client, outcome);
     return [
-      { guard: when(batch.hasMore), ...onward, actions: update(batch.goOnWithout) },
-      { target: 'idle', actions: [end(ended), call(told), putDown] },
+      { guard: when(batch.hasMore), ...onward, actions: update(batch.continueAfterTimeout) },
+      { target: 'idle', actions: [end(ended), call(timeoutResult), clearRequest] },
     ] as const;
   }
 
-  return finder.createMachine({
+  return client.createMachine({
     id: 'store',
     context: ({ input }) => ({
-      ...{ self: input.self.node, sent: 0, request: null, batch: null },
-      ...{ known: nodes, searches: 0, found: [], failures: 0 },
+      self: input.self.node,
+      sent: 0,
+      request: null,
+      batch: null,
+      known: nodes,
+      searches: 0,
+      found: [],
+      failures: 0,
     }),
     initial: 'idle',
     states: {
       idle,
       locating: {
-        entry: [update(search), send(findSuccessor)],
-        // Nothing has been sent to the node that has the entry.
-        after: { timeout: [{ guard: when(mayTryAgain), ...again }, ...unanswered('fail')] },
+        entry: [update(startLookup), send(findSuccessor)],
+        // The request was never sent to the entry's owner, so the outcome is `fail`.
+        after: { timeout: [{ guard: when(canRetry), ...again }, ...onTimeout('fail')] },
         on: {
-          successor: { guard: when(isSearched), target: 'sent', actions: update(find) },
-          reply: answered(isSearched),
+          successor: {
+            guard: when(isCurrentLookup),
+            target: 'sent',
+            actions: update(recordSuccessors),
+          },
+          reply: onReply(isCurrentLookup),
         },
       },
       sent: {
         entry: send(ask),
-        after: { timeout: unanswered('info') },
-        on: { reply: answered(library.isAwaited) },
+        after: { timeout: onTimeout('info') },
+        on: { reply: onReply(library.isAwaited) },
       },
-      removing: removing(mayTryAgain),
-      ...(rests ? { resting: { after: { backoff: 'locating' } } } : {}),
+      removing: removing(canRetry),
+      ...(hasBackoff ? { resting: { after: { backoff: 'locating' } } } : {}),
     },
   });
 }
 
-const putDown = update(library.putDown);
+const clearRequest = update(library.clearRequest);
 
-const idle = finder.createStateConfig({
+const idle = client.createStateConfig({
   on: {
     invoke: {
       target: 'locating',
-      actions: [update(library.takeUp), update(beginAnew), begin(library.operation)],
+      actions: [update(library.startRequest), update(resetAttempts), begin(library.operation)],
     },
     run_batch: [
       {
         guard: when(batch.isAllSkipped),
         actions: [begin(batch.operation), end(batch.skipped), call(batch.skippedResult)],
       },
-      { target: 'locating', actions: [update(batch.takeUp), begin(batch.operation)] },
+      { target: 'locating', actions: [update(batch.startBatch), begin(batch.operation)] },
     ],
-    remove_all: { target: 'removing', actions: [update(takeUpRemoval), begin(removal)] },
+    remove_all: { target: 'removing', actions: [update(startRemoval), begin(removal)] },
   },
 });
 
-/** The node that takes the call answers for all; one without a place in the ring refuses it. */
-function removing(mayTryAgain: (finder: Finder) => boolean) {
-  const isRefused = (finder: Finder, reply: Answerable<Reply>) =>
-    library.isAwaited(finder, reply) && reply.error !== null && mayTryAgain(finder);
-  return finder.createStateConfig({
+/**
+ * Creates the state for `remove_all`. The node that receives the call replies for the whole hive. A
+ * node outside the ring rejects the call.
+ */
+function removing(canRetry: (client: HiveClientContext) => boolean) {
+  const isRejected = (client: HiveClientContext, reply: Received<Reply>) =>
+    library.isAwaited(client, reply) && reply.error !== null && canRetry(client);
+  return client.createStateConfig({
     entry: send(removeAll),
     after: {
       timeout: {
         target: 'idle',
-        actions: [end(library.unknown), call(removedPerhaps), update(fail)],
+        actions: [end(library.endAsUnknown), call(removalTimedOut), update(recordFailure)],
       },
     },
     on: {
       reply: [
-        { guard: when(isRefused), target: 'removing', reenter: true, actions: update(fail) },
+        {
+          guard: when(isRejected),
+          target: 'removing',
+          reenter: true,
+          actions: update(recordFailure),
+        },
         {
           guard: when(library.isAwaited),
           target: 'idle',
-          actions: [end(library.answered), call(removed)],
+          actions: [end(library.endWithReply), call(removed)],
         },
       ],
     },
   });
 }
 
-function beginAnew(): Partial<Finder> {
+function resetAttempts(): Partial<HiveClientContext> {
   return { failures: 0, batch: null };
 }
 
-// locating
+// Rules of the `locating` state.
 
-function search({ searches }: Finder): Partial<Finder> {
+function startLookup({ searches }: HiveClientContext): Partial<HiveClientContext> {
   return { searches: searches + 1 };
 }
 
-function findSuccessor(finder: Finder): Outgoing {
-  const { request, known } = finder;
+function findSuccessor(client: HiveClientContext): Outgoing {
+  const { request, known } = client;
   return {
     to: address(known[0] ?? '', 'ring'),
     type: 'find_successor',
-    payload: { id: idOf(request?.alias ?? '') },
-    request: searchId(finder),
+    payload: { id: hashToId(request?.alias ?? '') },
+    request: searchId(client),
   };
 }
 
-/** `A?3`: the third search of A. Its requests have ids of their own. */
-function searchId({ self, searches }: Finder): string {
+/** Returns the current lookup's id. `A?3` is A's third lookup. Requests have separate ids. */
+function searchId({ self, searches }: HiveClientContext): string {
   return `${self}?${searches}`;
 }
 
-function isSearched(finder: Finder, { request }: { readonly request: string }): boolean {
-  return request === searchId(finder);
+function isCurrentLookup(
+  client: HiveClientContext,
+  { request }: { readonly request: string },
+): boolean {
+  return request === searchId(client);
 }
 
 /** "A client will automatically discover the nodes as needed." */
-function find({ known }: Finder, { successors }: Successor): Partial<Finder> {
+function recordSuccessors(
+  { known }: HiveClientContext,
+  { successors }: Successor,
+): Partial<HiveClientContext> {
   const found = successors.map(({ node }) => node);
   return { found, known: [...new Set([...known, ...found.slice(0, 1)])] };
 }
 
 /** "The client will then look for another node on the ring able to answer its query." */
-function fail({ known, failures }: Finder): Partial<Finder> {
+function recordFailure({ known, failures }: HiveClientContext): Partial<HiveClientContext> {
   return { failures: failures + 1, known: [...known.slice(1), ...known.slice(0, 1)] };
 }
 
-// sent
+// Rules of the `sent` state.
 
-function askHolder(finder: Finder, replicas: number): Outgoing | readonly Outgoing[] {
-  const { request, found, sent, failures } = finder;
+function sendRequest(client: HiveClientContext, replicas: number): Outgoing | readonly Outgoing[] {
+  const { request, found, sent, failures } = client;
   if (request === null) return [];
-  // What failed once is asked of the node whose entry it is.
+  // After a failure, a read goes to the entry's owner instead of a replica.
   const isShared = request.type === 'get' && failures === 0;
   const holders = found.slice(0, isShared ? replicas : 1);
   return {
     to: address(holders[sent % holders.length] ?? '', 'store'),
     type: request.type,
-    payload: fieldsOf(request),
-    request: library.requestId(finder),
+    payload: getFields(request),
+    request: library.requestId(client),
   };
 }
 
-/** Errors with which a node says that it has not carried the call out, and that another might. */
-const ELSEWHERE: readonly Reply['error'][] = ['unstable_hive', 'wrong_peer', 'try_again'];
+/** Errors that mean this node did not execute the call and another node might. */
+const RETRYABLE: readonly Reply['error'][] = ['unstable_hive', 'wrong_peer', 'try_again'];
 
-// removing
+// Rules of the `removing` state.
 
-function takeUpRemoval({ sent }: Finder): Partial<Finder> {
+function startRemoval({ sent }: HiveClientContext): Partial<HiveClientContext> {
   return { sent: sent + 1, failures: 0 };
 }
 
-function removal(finder: Finder): Begin {
-  return { operation: 'remove_all', key: '', args: {}, request: library.requestId(finder) };
+function removal(client: HiveClientContext): Begin {
+  return { operation: 'remove_all', key: '', args: {}, request: library.requestId(client) };
 }
 
-function removeAll(finder: Finder): Outgoing {
+function removeAll(client: HiveClientContext): Outgoing {
   return {
-    to: address(finder.known[0] ?? '', 'store'),
+    to: address(client.known[0] ?? '', 'store'),
     type: 'remove_all',
     payload: { done: [] },
-    request: library.requestId(finder),
+    request: library.requestId(client),
   };
 }
 
-function removed(_finder: Finder, { error }: Reply): PartCall {
+function removed(_finder: HiveClientContext, { error }: Reply): PartCall {
   return resultOfRemoval(error === null ? 'ok' : 'fail', error);
 }
 
-function removedPerhaps(): PartCall {
+function removalTimedOut(): PartCall {
   return resultOfRemoval('info', 'timeout');
 }
 

@@ -1,56 +1,60 @@
 /**
- * wrpme's entry store: one daemon, or a hive of them (`hive.ts`), the client library, and the
- * programs that use it. Names are those of the C API, less the prefix.
+ * wrpme's entry store: a single daemon or a hive of them (`hive.ts`), the client library, and the
+ * programs that use it. Names come from the C API, without the prefix.
  */
 import type { Micros } from '../../base/time.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from '../../kernel/part.ts';
 import { lock } from '../locks/index.ts';
-import { clientChart, TIMEOUT } from './client.machine.ts';
-import type { Care } from './durability.ts';
+import { clientMachine, TIMEOUT } from './client.machine.ts';
+import type { StorageOptions } from './durability.ts';
 import { EXPIRY } from './expiry.ts';
-import { pipeliningChart } from './pipelining.machine.ts';
+import { pipeliningMachine } from './pipelining.machine.ts';
 import { increment, type Increment } from './programs/increment.ts';
 import { play, type Player } from './programs/play.ts';
 import { tick, type Ticker } from './programs/tick.ts';
-import { writeThenRead, type Pace, type WriteThenRead } from './programs/write-then-read.ts';
+import { writeThenRead, type Timing, type WriteThenRead } from './programs/write-then-read.ts';
 import type { Contents } from './rules.ts';
-import { entriesOf, serverChart } from './server.machine.ts';
-import { streamChart } from './stream.machine.ts';
+import { getLockedEntries, serverMachine } from './server.machine.ts';
+import { streamMachine } from './stream.machine.ts';
 
 export { hiveClient, hiveNode } from './hive.ts';
 export type { Migration } from './hive.ts';
 export type { ReadsReplicas } from './hive-server.ts';
-export type { Care } from './durability.ts';
+export type { StorageOptions } from './durability.ts';
 export type { Increment } from './programs/increment.ts';
 export type { AfterConflict } from './programs/play.ts';
 export type { Ticker } from './programs/tick.ts';
 export type { Write, WriteThenRead } from './programs/write-then-read.ts';
 
-export function storeServer(name: string, contents: Contents, care: Care = {}): NodeSpec {
+export function storeServer(
+  name: string,
+  contents: Contents,
+  storage: StorageOptions = {},
+): NodeSpec {
   const store = definePart({
     name: 'store',
-    machine: serverChart(contents, care),
-    timers: care.expiry ? { expiry: EXPIRY } : {},
+    machine: serverMachine(contents, storage),
+    timers: storage.expiry ? { expiry: EXPIRY } : {},
     durable: ['entries', 'versions'],
-    locks: entriesOf,
+    locks: getLockedEntries,
   });
   return defineNode(name, 'servers', [store]);
 }
 
-/** @param timeout how long the library waits for an answer */
+/** @param timeout the library's request timeout */
 export function writingClient(
   name: string,
   server: string,
-  what: Pace & WriteThenRead,
+  options: Timing & WriteThenRead,
   timeout: Micros = TIMEOUT,
 ): NodeSpec {
-  return defineNode(name, 'clients', [writeThenRead(what), library(server, timeout)]);
+  return defineNode(name, 'clients', [writeThenRead(options), library(server, timeout)]);
 }
 
 /**
- * A client that does what the programs in `programs/` say.
- * @param parts its program, and what else it is made of besides the client library
- * @param timeout how long the library waits for an answer
+ * Creates a client that runs a program from `programs/`.
+ * @param parts the program and any other parts besides the client library
+ * @param timeout the library's request timeout
  */
 export function storeClient(
   name: string,
@@ -73,13 +77,13 @@ export interface CountingThreads {
   readonly threads: readonly string[];
   readonly alias: string;
   readonly how: Increment;
-  /** Whether a thread locks the others out while it reads and writes. */
+  /** True if a thread holds a mutex while it reads and writes. */
   readonly mutex: boolean;
-  /** Each begins within this time. */
+  /** Maximum delay before a thread starts. */
   readonly think: Micros;
 }
 
-/** A process whose threads add one each, over one handle that they share. */
+/** Creates a process whose threads share a handle and each add one. */
 export function countingThreads(
   name: string,
   server: string,
@@ -93,31 +97,31 @@ export function countingThreads(
   return defineNode(name, 'clients', [...counting, ...locks, ...manyHandles(server)]);
 }
 
-/** It waits for each answer, or has a handle for every call. */
+/** Creates a client that either waits for each reply or opens a handle for each call. */
 export function tickingClient(name: string, server: string, ticker: Ticker): NodeSpec {
-  const asking = ticker.waits ? [library(server)] : manyHandles(server);
-  return defineNode(name, 'clients', [tick(ticker), ...asking]);
+  const libraryParts = ticker.waits ? [library(server)] : manyHandles(server);
+  return defineNode(name, 'clients', [tick(ticker), ...libraryParts]);
 }
 
-/** For calls that do not wait for each other. */
+/** Creates the library parts for concurrent calls. */
 function manyHandles(server: string): readonly Part[] {
   const handle = { ...library(server), name: 'handle', instances: true };
   const pipeline = definePart({
     name: 'store',
-    machine: pipeliningChart(),
+    machine: pipeliningMachine(),
     timers: {},
     durable: [],
   });
   return [pipeline, definePart(handle)];
 }
 
-/** It streams what it shows. A piece has at most `bufferSize` characters. */
+/** Creates a client that streams an entry in chunks of at most `bufferSize` characters. */
 export function playingClient(
   name: string,
   server: string,
   player: Player & { readonly bufferSize: number },
 ): NodeSpec {
-  const machine = streamChart(player.bufferSize);
+  const machine = streamMachine(player.bufferSize);
   const stream = definePart({ name: 'stream', machine, timers: {}, durable: [] });
   return storeClient(name, server, [play(player), stream]);
 }
@@ -125,8 +129,11 @@ export function playingClient(
 function library(server: string, timeout: Micros = TIMEOUT) {
   return definePart({
     name: 'store',
-    machine: clientChart(server),
+    machine: clientMachine(server),
     timers: { timeout: { low: timeout, high: timeout } },
     durable: [],
   });
 }
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { type StorageOptions as Care } from './durability.ts';

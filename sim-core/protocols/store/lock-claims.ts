@@ -1,15 +1,12 @@
-/**
- * Claims about an entry that is used as a lock: what clients state about it, and what the store
- * does.
- */
-import { timeWords } from '../../base/time.ts';
-import { count } from '../../base/numbers-in-words.ts';
+/** Claims about an entry used as a lock, checked against the facts of the clients and the store. */
+import { formatTime } from '../../base/time.ts';
+import { count } from '../../base/format.ts';
 import { holds, unknown, violated, type Claim, type Judgement } from '../../checkers/claim.ts';
-import { keptUntil } from '../../checkers/kept.ts';
-import { stated } from '../../checkers/stated.ts';
+import { stateUntilDecided } from '../../checkers/monitor-state.ts';
+import { readFact } from '../../checkers/stated.ts';
 import { mutualExclusion } from '../../checkers/waiting/mutual-exclusion.ts';
-import { SHARING, WaitFor } from '../../checkers/waiting/wait-for.ts';
-import { Authors, clientOf } from './authors.ts';
+import { RESOURCE_EVENTS, WaitForGraph } from '../../checkers/waiting/wait-for.ts';
+import { Authors, getClient } from './authors.ts';
 import {
   LOCK_NEVER_FREE,
   REFUSED_BY_OWN_PUT,
@@ -29,25 +26,25 @@ export function refusedByOwnLock(): Claim {
 export function removedAnothersLock(): Claim {
   return {
     ...REMOVED_ANOTHERS_LOCK,
-    memory: { looksAt: ['committed'] },
+    memory: { eventKinds: ['committed'] },
     monitor() {
       const authors = new Authors();
       let removals = 0;
-      let broken: Judgement | null = null;
+      let violation: Judgement | null = null;
       return {
         see(event) {
           const removed = authors.see(event);
-          const by = clientOf(event.request);
-          // What has expired was removed by no client.
-          if (!removed || by === '' || stated(event, 'committed')?.value !== null) return;
+          const by = getClient(event.request);
+          // An expired entry was not removed by any client.
+          if (!removed || by === '' || readFact(event, 'committed')?.value !== null) return;
           removals++;
           if (removed.by === by) return;
           const sentence = `${by} removed the lock that ${removed.by} had taken.`;
-          broken ??= violated(sentence, [removed.event, event.index]);
+          violation ??= violated(sentence, [removed.event, event.index]);
         },
-        kept: () => keptUntil(broken, authors),
+        state: () => stateUntilDecided(violation, authors),
         verdict() {
-          if (broken) return { ...broken, premises: removals };
+          if (violation) return { ...violation, premises: removals };
           const sentence = `${count(removals, 'lock')} removed, each by its holder.`;
           return holds(removals === 0 ? 'No lock was removed.' : sentence, removals);
         },
@@ -56,30 +53,33 @@ export function removedAnothersLock(): Claim {
   };
 }
 
-/** A dead client holds nothing: for the others its lock is an entry that is never removed. */
+/**
+ * Violated if, at the end, a client waits for a lock that no running client holds. A crashed client
+ * counts as holding nothing, although its lock entry is never removed.
+ */
 export function lockNeverFree(): Claim {
   return {
     ...LOCK_NEVER_FREE,
-    memory: { looksAt: SHARING, isAboutTheEnd: true },
+    memory: { eventKinds: RESOURCE_EVENTS, isAboutTheEnd: true },
     monitor() {
-      const graph = new WaitFor({ onCrash: 'freed' });
+      const graph = new WaitForGraph({ onCrash: 'freed' });
       let requests = 0;
       return {
         see(event) {
           if (graph.see(event)?.type === 'waits') requests++;
         },
-        kept: () => graph.kept(),
+        state: () => graph.state(),
         verdict({ cut }) {
           const waiting = graph.pendingRequests.find(
             ({ resource }) => graph.holdersOf(resource).length === 0,
           );
           if (!waiting) {
-            const sentence = `${count(requests, 'request')} for a lock, none in vain.`;
+            const sentence = `${count(requests, 'request')} for a lock, none stuck.`;
             return holds(requests === 0 ? 'No lock was requested.' : sentence, requests);
           }
           const { by, resource, at, event } = waiting;
-          const since = `${by} has wanted ${resource} since ${timeWords(at)}`;
-          const sentence = `${since}, and no living client has it.`;
+          const since = `${by} has wanted ${resource} since ${formatTime(at)}`;
+          const sentence = `${since}, and no running client holds it.`;
           return cut ? unknown(sentence, [event]) : violated(sentence, [event], requests);
         },
       };

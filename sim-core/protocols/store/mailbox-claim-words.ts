@@ -1,7 +1,7 @@
-/** The words of the claims about an entry that is a mailbox; judged in `mailbox-claims.ts`. */
-import type { ClaimWords } from '../../checkers/claim.ts';
+/** Descriptions of the claims about a mailbox entry. The checks are in `mailbox-claims.ts`. */
+import type { ClaimInfo } from '../../checkers/claim.ts';
 
-export const LETTER_LOST: ClaimWords = {
+export const LETTER_LOST: ClaimInfo = {
   name: 'letter-lost',
   kind: 'never',
   sentence: 'A letter that was posted is neither in the mailbox nor with its owner.',
@@ -9,9 +9,9 @@ export const LETTER_LOST: ClaimWords = {
   conflict: { is: 'silent', when: 'violated' },
 };
 
-export const EVERY_LETTER_IS_POSTED: ClaimWords = {
+export const EVERY_LETTER_IS_POSTED: ClaimInfo = {
   name: 'every-letter-is-posted',
   kind: 'eventually',
-  sentence: 'Every writer is told that its letter is in the mailbox.',
-  source: 'so that no claim holds because nothing happened',
+  sentence: 'Every sender gets confirmation that its letter is in the mailbox.',
+  source: 'guards against the other claims holding vacuously',
 };

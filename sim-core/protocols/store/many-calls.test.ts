@@ -1,11 +1,11 @@
-/** A daemon serves many calls at once: what waits for what while its disk is slow. */
+/** Tests which concurrent calls wait for each other while the daemon's disk is slow. */
 import { describe, expect, it } from 'vitest';
 import type { Micros } from '../../base/time.ts';
 import { at } from '../../kernel/script.ts';
 import { voice } from '../../kernel/testing/voice.ts';
-import { watch } from '../../testing/tiny.ts';
-import { idOf } from '../../base/circle.ts';
-import { hiveNode, storeServer, type Care } from './index.ts';
+import { runTiny } from '../../testing/tiny.ts';
+import { hashToId } from '../../base/circle.ts';
+import { hiveNode, storeServer, type StorageOptions } from './index.ts';
 import type { Migrate, RemoveAllFrom } from './hive-messages.ts';
 import type { StoreRequest } from './messages.ts';
 
@@ -13,11 +13,11 @@ const DISK = { low: 44, high: 44 };
 
 type Request = StoreRequest | RemoveAllFrom | Migrate;
 
-/** Each call at its moment, and when it was answered with what. */
-const calls = (...said: readonly (readonly [at: Micros, request: Request])[]) =>
+/** Creates a client that sends each request at its given time. */
+const calls = (...requests: readonly (readonly [at: Micros, request: Request])[]) =>
   voice(
     'U',
-    said.map(([moment, { type, ...fields }], n) => {
+    requests.map(([moment, { type, ...fields }], n) => {
       return { at: moment, to: 'server/store', type, fields: { ...fields, request: `U#${n}` } };
     }),
   );
@@ -26,9 +26,9 @@ const putCar = { type: 'put', alias: 'car', content: 'roadster' } as const;
 const getCar = { type: 'get', alias: 'car' } as const;
 const getBike = { type: 'get', alias: 'bike' } as const;
 
-describe('while car is on its way to the disk', () => {
-  it('a get of bike is answered at once, and one of car with what the disk has then', () => {
-    expect(answers({}, [1, putCar], [2, getBike], [3, getCar], [4, getCar])).toEqual([
+describe('while car is being written to disk', () => {
+  it('a get of bike returns immediately, and a get of car waits for the disk', () => {
+    expect(runServer({}, [1, putCar], [2, getBike], [3, getCar], [4, getCar])).toEqual([
       '2 U#1 tandem',
       '45 U#0 ok',
       '45 U#2 roadster',
@@ -36,7 +36,7 @@ describe('while car is on its way to the disk', () => {
     ]);
   });
 
-  it('another entry is written beside it', () => {
+  it('other entries are written concurrently', () => {
     const van = { type: 'put', alias: 'van', content: 'transit' } as const;
     const bike = { type: 'update', alias: 'bike', content: 'tricycle' } as const;
     const all = [
@@ -45,7 +45,7 @@ describe('while car is on its way to the disk', () => {
       [3, bike],
       [4, getBike],
     ] as const;
-    expect(answers({ disk: 'sync' }, ...all)).toEqual([
+    expect(runServer({ disk: 'sync' }, ...all)).toEqual([
       '45 U#0 ok',
       '46 U#1 ok',
       '47 U#2 ok',
@@ -53,38 +53,38 @@ describe('while car is on its way to the disk', () => {
     ]);
   });
 
-  it('with the write cache not even car itself has to wait', () => {
+  it('even calls for car do not wait if the write cache is on', () => {
     const again = { type: 'update', alias: 'car', content: 'sedan' } as const;
-    expect(answers({ disk: 'write cache' }, [1, putCar], [2, getCar], [3, again])).toEqual([
+    expect(runServer({ disk: 'write cache' }, [1, putCar], [2, getCar], [3, again])).toEqual([
       '1 U#0 ok',
       '2 U#1 roadster',
       '3 U#2 ok',
     ]);
   });
 
-  it('a node of a hive does the same', () => {
-    const { events } = ofHive([1, putCar], [2, getBike], [3, getCar]);
-    expect(answered(events)).toEqual(['2 U#1 tandem', '45 U#0 ok', '45 U#2 roadster']);
+  it('a hive node behaves the same', () => {
+    const { events } = runHive([1, putCar], [2, getBike], [3, getCar]);
+    expect(listReplies(events)).toEqual(['2 U#1 tandem', '45 U#0 ok', '45 U#2 roadster']);
   });
 });
 
-describe('what is about all entries of a node', () => {
+describe('a call for all entries of a node', () => {
   const removeAll = { type: 'remove_all', done: [] } as const;
 
-  it('holds up every get until the disk has it', () => {
-    const { events } = ofHive([1, removeAll], [2, getBike]);
-    expect(answered(events)).toEqual(['45 U#0 ok', '45 U#1 alias_not_found']);
+  it('blocks every get until it is on disk', () => {
+    const { events } = runHive([1, removeAll], [2, getBike]);
+    expect(listReplies(events)).toEqual(['45 U#0 ok', '45 U#1 alias_not_found']);
   });
 
-  it('waits for each entry that is on its way to the disk', () => {
-    const { events } = ofHive([1, putCar], [2, removeAll]);
-    expect(answered(events)).toEqual(['45 U#0 ok', '89 U#1 ok']);
+  it('waits for every pending disk write', () => {
+    const { events } = runHive([1, putCar], [2, removeAll]);
+    expect(listReplies(events)).toEqual(['45 U#0 ok', '89 U#1 ok']);
   });
 
-  it('gives no entry to another node before its own disk has it', () => {
-    const range = { after: idOf('car') - 1, upto: idOf('car') };
+  it('migrates no entry before it is on the local disk', () => {
+    const range = { after: hashToId('car') - 1, upto: hashToId('car') };
     const migrate = { type: 'migrate', range, known: {}, joined: false } as const;
-    const { events } = ofHive([1, putCar], [2, migrate]);
+    const { events } = runHive([1, putCar], [2, migrate]);
     const given = events.find(({ kind, type }) => kind === 'send' && type === 'migrant');
     expect(given).toMatchObject({ at: 45, data: { alias: 'car', content: 'roadster' } });
   });
@@ -93,40 +93,40 @@ describe('what is about all entries of a node', () => {
 describe('after a power failure', () => {
   const van = { type: 'put', alias: 'van', content: 'transit' } as const;
 
-  /** `car` is written at 1 µs and `van` at 20; the disk has them at 45 and 64. */
+  /** `car` is written at 1 µs and `van` at 20 µs. They reach the disk at 45 and 64 µs. */
   it.each([
     [44, []],
     [50, ['car']],
     [70, ['car', 'van']],
-  ])('at %i µs the disk has what was answered: %j', (moment, left) => {
-    const { states } = watch({
+  ])('at %i µs the disk has the acknowledged writes: %j', (moment, left) => {
+    const { states } = runTiny({
       nodes: [storeServer('server', {}), calls([1, putCar], [20, van])],
       disks: DISK,
       script: [at(moment, { type: 'crash', node: 'server' }), at(90, RESTART)],
     });
     const last = states.filter(({ node }) => node === 'server').at(-1)?.text ?? '';
-    const { parts } = JSON.parse(last) as Kept;
+    const { parts } = JSON.parse(last) as NodeState;
     expect(Object.keys(parts.store.context.entries)).toEqual(left);
   });
 });
 
 const RESTART = { type: 'restart', node: 'server' } as const;
 
-type Kept = { parts: { store: { context: { entries: Record<string, unknown> } } } };
+type NodeState = { parts: { store: { context: { entries: Record<string, unknown> } } } };
 
-/** A hive of one node, which has a bike. */
-function ofHive(...said: Parameters<typeof calls>) {
+/** Runs a hive of one node that holds a bike. */
+function runHive(...requests: Parameters<typeof calls>) {
   const founders = ['server'];
-  const hive = { founders, ids: { server: idOf('car') }, contents: { bike: 'tandem' } };
-  return watch({ nodes: [hiveNode('server', hive), calls(...said)], disks: DISK, ends: 500 });
+  const hive = { founders, ids: { server: hashToId('car') }, contents: { bike: 'tandem' } };
+  return runTiny({ nodes: [hiveNode('server', hive), calls(...requests)], disks: DISK, ends: 500 });
 }
 
-function answers(care: Care, ...said: Parameters<typeof calls>): string[] {
-  const nodes = [storeServer('server', { bike: 'tandem' }, care), calls(...said)];
-  return answered(watch({ nodes, disks: DISK }).events);
+function runServer(storage: StorageOptions, ...requests: Parameters<typeof calls>): string[] {
+  const nodes = [storeServer('server', { bike: 'tandem' }, storage), calls(...requests)];
+  return listReplies(runTiny({ nodes, disks: DISK }).events);
 }
 
-function answered(events: ReturnType<typeof watch>['events']): string[] {
+function listReplies(events: ReturnType<typeof runTiny>['events']): string[] {
   return events
     .filter(({ kind, type, node }) => kind === 'send' && type === 'reply' && node === 'server')
     .map(({ at: moment, request, data }) => {

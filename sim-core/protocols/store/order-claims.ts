@@ -1,11 +1,9 @@
-/**
- * Claims about the order in which a client's calls are carried out, and what the client sees of it.
- */
-import { count } from '../../base/numbers-in-words.ts';
-import { aboutHistory } from '../../checkers/about-history.ts';
+/** Claims about the execution order of a client's calls, and its effect on the client's reads. */
+import { count } from '../../base/format.ts';
+import { historyClaim } from '../../checkers/history-claim.ts';
 import { holds, violated, type Claim, type Judgement } from '../../checkers/claim.ts';
 import { POINT_FACTS, type HistoryOperation } from '../../checkers/history.ts';
-import { howLong, type Measure } from '../../checkers/measure.ts';
+import { timeBetween, type Measure } from '../../checkers/measure.ts';
 import { eachEventually } from '../../checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
@@ -15,26 +13,28 @@ import {
   UNTIL_ALL_WRITTEN,
 } from './order-claim-words.ts';
 
-/** Calls that are underway together have an order as well: that in which they begin. */
+/**
+ * Violated if a client's calls are executed in a different order from the one in which they began.
+ */
 export function programOrder(): Claim {
-  return aboutHistory(
+  return historyClaim(
     PROGRAM_ORDER,
     inProgramOrder,
-    { looksAt: ['begin', 'end', ...POINT_FACTS] },
+    { eventKinds: ['begin', 'end', ...POINT_FACTS] },
     'those of its node',
   );
 }
 
 function inProgramOrder(operations: readonly HistoryOperation[]): Judgement {
   let calls = 0;
-  for (const own of byClient(operations)) {
-    const done = own.filter(({ point }) => point >= 0);
+  for (const clientCalls of byClient(operations)) {
+    const done = clientCalls.filter(({ point }) => point >= 0);
     calls += done.length;
-    const place = done.findIndex(({ point }, at) => point < (done[at - 1]?.point ?? -1));
-    const [before, after] = [done[place - 1], done[place]];
+    const index = done.findIndex(({ point }, at) => point < (done[at - 1]?.point ?? -1));
+    const [before, after] = [done[index - 1], done[index]];
     if (before && after) return outOfOrder(before, after, operations.length);
   }
-  return holds(`${count(calls, 'call')} carried out, each client’s in its order.`, calls);
+  return holds(`${count(calls, 'call')} executed, each in its client’s order.`, calls);
 }
 
 function outOfOrder(
@@ -42,32 +42,40 @@ function outOfOrder(
   after: HistoryOperation,
   premises: number,
 ): Judgement {
-  const [first, second] = [editOf(before), editOf(after)];
-  const sentence = `${before.node}'s ${second} was carried out before its earlier ${first}.`;
+  const [first, second] = [describeCall(before), describeCall(after)];
+  const sentence = `${before.node}'s ${second} was executed before its earlier ${first}.`;
   return violated(sentence, [before.begun, after.begun, after.point, before.point], premises);
 }
 
-/** "update to 504" */
-function editOf(call: HistoryOperation): string {
-  return 'content' in call.args ? `${call.name} to ${contentOf(call)}` : call.name;
+/** Describes a call, such as "update to 504". */
+function describeCall(call: HistoryOperation): string {
+  return 'content' in call.args ? `${call.name} to ${getContent(call)}` : call.name;
 }
 
-/** As the client sees it: it wrote this, then something else, and this is what it reads. */
+/**
+ * Violated if a client writes one value, then another, and reads the first. Uses only the client's
+ * requests and replies.
+ */
 export function overtaken(): Claim {
-  return aboutHistory(OVERTAKEN, readsOwnLast, { looksAt: ['begin', 'end'] }, 'those of its node');
+  return historyClaim(
+    OVERTAKEN,
+    readsOwnLast,
+    { eventKinds: ['begin', 'end'] },
+    'those of its node',
+  );
 }
 
 function readsOwnLast(operations: readonly HistoryOperation[]): Judgement {
   const reads = operations
     .filter(({ name, outcome }) => name === 'get' && outcome === 'ok')
-    .map((read) => ({ read, own: operations.filter((one) => isOwnWrite(one, read)) }))
+    .map((read) => ({ read, own: operations.filter((operation) => isOwnWrite(operation, read)) }))
     .filter(({ own }) => own.length > 0);
   for (const { read, own } of reads) {
     const last = own.at(-1);
     const found = own.findLast(({ args }) => args['content'] === read.value);
     if (last && found && found !== last) return readsOlder(read, found, last);
   }
-  const fine = 'a client read back, and never an older write of its own';
+  const fine = 'a client read back, and never got one of its older writes';
   const sentence = `${count(reads.length, 'time')} ${fine}.`;
   return holds(reads.length === 0 ? 'No client read back.' : sentence, reads.length);
 }
@@ -77,29 +85,35 @@ function readsOlder(
   found: HistoryOperation,
   last: HistoryOperation,
 ): Judgement {
-  const wrote = `${read.node} wrote ${contentOf(found)} and then ${contentOf(last)}`;
-  const sentence = `${wrote}, was told ok for both, and reads ${contentOf(found)}.`;
+  const wrote = `${read.node} wrote ${getContent(found)} and then ${getContent(last)}`;
+  const sentence = `${wrote}, got ok for both, and read ${getContent(found)}.`;
   return violated(sentence, [found.begun, last.begun, read.ended]);
 }
 
-function contentOf({ args }: HistoryOperation): string {
+function getContent({ args }: HistoryOperation): string {
   return String(args['content']);
 }
 
-/** A write whose client was told ok before it asked. */
-function isOwnWrite(one: HistoryOperation, read: HistoryOperation): boolean {
-  const isDone = one.outcome === 'ok' && one.ended < read.begun;
-  return isDone && one.node === read.node && one.key === read.key && 'content' in one.args;
+/** True if the operation is the reader's own write, acknowledged before the read began. */
+function isOwnWrite(operation: HistoryOperation, read: HistoryOperation): boolean {
+  const isDone = operation.outcome === 'ok' && operation.ended < read.begun;
+  return (
+    isDone &&
+    operation.node === read.node &&
+    operation.key === read.key &&
+    'content' in operation.args
+  );
 }
 
 function byClient(operations: readonly HistoryOperation[]): readonly HistoryOperation[][] {
   const clients = new Map<string, HistoryOperation[]>();
-  for (const one of operations) clients.set(one.node, [...(clients.get(one.node) ?? []), one]);
+  for (const operation of operations)
+    clients.set(operation.node, [...(clients.get(operation.node) ?? []), operation]);
   return [...clients.values()];
 }
 
-/** @param writes by client: how many it has to get answered before it looks */
-export function everybodyLooks(writes: { readonly [client: string]: number }): Claim {
+/** @param writes number of acknowledged writes that each client needs before its read */
+export function everybodyReads(writes: { readonly [client: string]: number }): Claim {
   return eachEventually(EVERYBODY_LOOKS, Object.keys(writes), () => {
     const written = new Map<string, number>();
     return {
@@ -109,7 +123,7 @@ export function everybodyLooks(writes: { readonly [client: string]: number }): C
         if (name === 'update') written.set(node, before + 1);
         return name === 'get' && before === writes[node];
       },
-      kept: () => written,
+      state: () => written,
       fine: () => 'Every client read the entry after its writes.',
       otherwise: (who) => `${who} never read the entry after all its writes.`,
     };
@@ -118,9 +132,12 @@ export function everybodyLooks(writes: { readonly [client: string]: number }): C
 
 export function untilAllWritten(): Measure {
   const isWrite = ({ type }: TraceEvent) => type === 'update';
-  return howLong(
+  return timeBetween(
     UNTIL_ALL_WRITTEN,
     (event) => event.kind === 'begin' && isWrite(event),
     (event) => event.kind === 'end' && isWrite(event),
   );
 }
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { everybodyReads as everybodyLooks };

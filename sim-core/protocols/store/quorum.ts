@@ -1,35 +1,35 @@
 /**
- * Writes by majority: what a hive does not have, and what would keep its two halves from both
- * giving away one lock. A write is proposed to all other nodes, under the entry's next version; a
- * node accepts each version once, from the first proposer; and the write is carried out and
- * answered when more than half of the hive have accepted it. Two majorities share a node, so of two
- * writes for one version one is chosen at most.
+ * Majority writes, which wrpme does not have. They stop two halves of a partitioned hive from
+ * granting the same lock. A write is proposed to all other nodes under the entry's next version. A
+ * node accepts each version once, from the first proposer. The write is executed and acknowledged
+ * when a majority of the hive has accepted it. Any two majorities share a node, so at most one
+ * write is chosen per version.
  *
- * For hives of which every node has every entry: four nodes or fewer. It is no consensus: no node
- * takes over a proposal whose node has died, and reads ask no other node.
+ * Every node must hold every entry, which limits the hive to four nodes. This is not consensus: no
+ * node takes over a crashed node's proposal, and reads do not consult other nodes.
  */
 import { parseAddress } from '../../base/names.ts';
 import type { Outgoing, ReplyEffect } from '../../kernel/effects.ts';
 import type { Fact, OnBehalf } from '../../kernel/facts.ts';
 import type { Migrant, Replicate, Replicated } from './hive-messages.ts';
-import type { Answerable, StoreRequest } from './messages.ts';
+import type { Received, StoreRequest } from './messages.ts';
 import { isOutdated } from './migration.ts';
-import { followersOf } from './replicas.ts';
-import { apply, outcome, rowOf, stated, versionOf } from './rules.ts';
+import { getFollowers } from './replicas.ts';
+import { apply, outcome, getRow, callFacts, getVersion } from './rules.ts';
 import { isOwn, NO_VOTES, toStore, type Copy, type Proposal, type Shard } from './shard.ts';
 
-// The node whose entry it is.
+// Rules of the entry's owner.
 
-/** In the smaller half of a hive nothing can be chosen. */
+/** True if too few nodes are reachable to form a majority. */
 export function isMinority(shard: Shard): boolean {
-  return !isMajority(shard, followersOf(shard).length);
+  return !isMajority(shard, getFollowers(shard).length);
 }
 
 export function isProposed({ voting }: Shard, { alias }: StoreRequest): boolean {
   return voting?.proposed.some(({ call }) => call.alias === alias) ?? false;
 }
 
-export function propose(shard: Shard, call: Answerable<StoreRequest>): Partial<Shard> {
+export function propose(shard: Shard, call: Received<StoreRequest>): Partial<Shard> {
   const { proposed, accepted } = shard.voting ?? NO_VOTES;
   const proposal = { call, version: nextVersion(shard, call), by: [] };
   return { voting: { proposed: [...proposed, proposal], accepted } };
@@ -39,71 +39,76 @@ export function askForVotes(shard: Shard, request: StoreRequest): readonly Outgo
   const content = outcome(shard, request).becomes ?? null;
   const entries = { [request.alias]: { content, version: nextVersion(shard, request) } };
   const proposal = { entries, all: false, range: null };
-  return followersOf(shard).map((node) => toStore(node, 'replicate', proposal));
+  return getFollowers(shard).map((node) => toStore(node, 'replicate', proposal));
 }
 
 function nextVersion({ versions }: Shard, { alias }: StoreRequest): number {
-  return versionOf(versions, alias) + 1;
+  return getVersion(versions, alias) + 1;
 }
 
-/** With this answer more than half of the hive have accepted a write. */
-export function isChosen(shard: Shard, vote: Answerable<Replicated>): boolean {
-  const proposal = meant(shard, vote);
+/** True if this vote gives a write its majority. */
+export function isChosen(shard: Shard, vote: Received<Replicated>): boolean {
+  const proposal = findProposal(shard, vote);
   return proposal !== undefined && isMajority(shard, new Set([...proposal.by, vote.from]).size);
 }
 
-export function countVote(shard: Shard, vote: Answerable<Replicated>): Partial<Shard> {
+export function countVote(shard: Shard, vote: Received<Replicated>): Partial<Shard> {
   const { proposed, accepted } = shard.voting ?? NO_VOTES;
-  const chosen = meant(shard, vote);
-  const counted = proposed.map((one) => {
-    return one === chosen ? { ...one, by: [...one.by, vote.from] } : one;
+  const chosen = findProposal(shard, vote);
+  const counted = proposed.map((proposal) => {
+    return proposal === chosen ? { ...proposal, by: [...proposal.by, vote.from] } : proposal;
   });
   return { voting: { proposed: counted, accepted } };
 }
 
-// Once it is chosen it is carried out like any call.
+// Returns the facts of a chosen write, which is executed like any other call.
 
-export function choosing(shard: Shard, vote: Answerable<Replicated>): readonly (Fact & OnBehalf)[] {
-  const call = meant(shard, vote)?.call;
-  return call ? stated(shard, call).map((fact) => ({ ...fact, for: call.request })) : [];
+export function chosenFacts(
+  shard: Shard,
+  vote: Received<Replicated>,
+): readonly (Fact & OnBehalf)[] {
+  const call = findProposal(shard, vote)?.call;
+  return call ? callFacts(shard, call).map((fact) => ({ ...fact, for: call.request })) : [];
 }
 
-export function choose(shard: Shard, vote: Answerable<Replicated>): Partial<Shard> {
-  const call = meant(shard, vote)?.call;
+export function choose(shard: Shard, vote: Received<Replicated>): Partial<Shard> {
+  const call = findProposal(shard, vote)?.call;
   return call ? apply(shard, call) : {};
 }
 
-export function answerChosen(shard: Shard, vote: Answerable<Replicated>): readonly ReplyEffect[] {
-  const call = meant(shard, vote)?.call;
+export function replyChosen(shard: Shard, vote: Received<Replicated>): readonly ReplyEffect[] {
+  const call = findProposal(shard, vote)?.call;
   if (!call || shard.answer === null) return [];
   return [{ type: 'reply', payload: shard.answer, to: call.replyTo, request: call.request }];
 }
 
-export function closeVote(shard: Shard, vote: Answerable<Replicated>): Partial<Shard> {
+export function closeVote(shard: Shard, vote: Received<Replicated>): Partial<Shard> {
   const { proposed, accepted } = shard.voting ?? NO_VOTES;
-  const chosen = meant(shard, vote);
-  return { voting: { proposed: proposed.filter((one) => one !== chosen), accepted } };
+  const chosen = findProposal(shard, vote);
+  return { voting: { proposed: proposed.filter((proposal) => proposal !== chosen), accepted } };
 }
 
-/** The followers are others now: those that have not accepted a proposal yet are asked. */
+/**
+ * Runs when the followers change. Resends each proposal to the followers that have not accepted it.
+ */
 export function askAgain(shard: Shard): readonly Outgoing[] {
   return (shard.voting?.proposed ?? []).flatMap(({ call, by }) => {
     return askForVotes(shard, call).filter(({ to }) => !by.includes(parseAddress(to).node));
   });
 }
 
-/**
- * Entries that are another node's now are left to that one. Whether a write was chosen here is
- * unknown.
- */
+/** Drops proposals for entries that another node now owns. Their outcome is unknown. */
 export function dropProposals(shard: Shard): Partial<Shard> {
   const { proposed, accepted } = shard.voting ?? NO_VOTES;
-  const kept = proposed.filter(({ call }) => shard.owns === null || isOwn(shard, call.alias));
-  return { voting: { proposed: kept, accepted } };
+  const remaining = proposed.filter(({ call }) => shard.owns === null || isOwn(shard, call.alias));
+  return { voting: { proposed: remaining, accepted } };
 }
 
-/** Another write was chosen for its version elsewhere: its client may try again. */
-export function refuseOthers(shard: Shard, migrant: Migrant): readonly ReplyEffect[] {
+/**
+ * Replies `try_again` to this node's proposals if another node chose a different write for the same
+ * version.
+ */
+export function rejectOthers(shard: Shard, migrant: Migrant): readonly ReplyEffect[] {
   if (isOutdated(shard, migrant)) return [];
   const others = (shard.voting?.proposed ?? []).filter(({ call }) => {
     return call.alias === migrant.alias && outcome(shard, call).becomes !== migrant.content;
@@ -114,7 +119,7 @@ export function refuseOthers(shard: Shard, migrant: Migrant): readonly ReplyEffe
   });
 }
 
-function meant({ voting }: Shard, { versions }: Replicated): Proposal | undefined {
+function findProposal({ voting }: Shard, { versions }: Replicated): Proposal | undefined {
   return voting?.proposed.find(({ call, version }) => versions[call.alias] === version);
 }
 
@@ -122,27 +127,32 @@ function isMajority({ replication }: Shard, others: number): boolean {
   return replication < 2 * (others + 1);
 }
 
-// The others.
+// Rules of the other nodes.
 
-export function accept(shard: Shard, { from, entries }: Answerable<Replicate>): Partial<Shard> {
+export function accept(shard: Shard, { from, entries }: Received<Replicate>): Partial<Shard> {
   const { proposed, accepted } = shard.voting ?? NO_VOTES;
-  const news = Object.entries(entries).filter(([alias, { version }]) => {
-    const known = rowOf(accepted, alias)?.version ?? 0;
-    return Math.max(known, versionOf(shard.versions, alias)) < version;
+  const newerEntries = Object.entries(entries).filter(([alias, { version }]) => {
+    const known = getRow(accepted, alias)?.version ?? 0;
+    return Math.max(known, getVersion(shard.versions, alias)) < version;
   });
-  const copies = news.map(([alias, replica]): [string, Copy] => [alias, { ...replica, of: from }]);
-  const votes = news.map(([alias, { version }]) => [alias, { version, of: from }] as const);
+  const copies = newerEntries.map(([alias, replica]): [string, Copy] => [
+    alias,
+    { ...replica, of: from },
+  ]);
+  const votes = newerEntries.map(([alias, { version }]) => [alias, { version, of: from }] as const);
   return {
     copies: { ...shard.copies, ...Object.fromEntries(copies) },
     voting: { proposed, accepted: { ...accepted, ...Object.fromEntries(votes) } },
   };
 }
 
-export function vote({ voting }: Shard, { from, entries }: Answerable<Replicate>): ReplyEffect {
-  const given = Object.entries(entries).filter(([alias, { version }]) => {
-    const accepted = rowOf(voting?.accepted ?? {}, alias);
+export function vote({ voting }: Shard, { from, entries }: Received<Replicate>): ReplyEffect {
+  const acceptedEntries = Object.entries(entries).filter(([alias, { version }]) => {
+    const accepted = getRow(voting?.accepted ?? {}, alias);
     return accepted?.version === version && accepted.of === from;
   });
-  const versions = Object.fromEntries(given.map(([alias, { version }]) => [alias, version]));
+  const versions = Object.fromEntries(
+    acceptedEntries.map(([alias, { version }]) => [alias, version]),
+  );
   return { type: 'replicated', payload: { versions } };
 }

@@ -1,49 +1,49 @@
 /**
- * Replicas: an entry is on its own node and on those that follow it, up to four in all. "The call
- * will not successfully return until the data has been stored and fully replicated": the node
- * carries a call out at once, and holds back every answer that tells of a version which one of its
- * followers has not got.
+ * Replication. An entry is stored on up to four nodes: its owner and the owner's successors, called
+ * followers. "The call will not successfully return until the data has been stored and fully
+ * replicated". The owner executes a call immediately. It holds back the reply until every follower
+ * has the version that the reply reveals.
  */
-import { idOf, isOn } from '../../base/circle.ts';
+import { hashToId, isOnArc } from '../../base/circle.ts';
 import { compareNames, type NodeId } from '../../base/names.ts';
 import type { Outgoing, ReplyEffect } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import type { Migrant, Replicate, Replicated, Versions } from './hive-messages.ts';
-import type { Answerable, StoreRequest } from './messages.ts';
-import { changes, rowOf, versionOf, without } from './rules.ts';
-import { isOwn, replicaOf, toStore, type Copy, type Held, type Shard } from './shard.ts';
+import type { Received, StoreRequest } from './messages.ts';
+import { changes, getRow, getVersion, without } from './rules.ts';
+import { isOwn, toReplica, toStore, type Copy, type HeldReply, type Shard } from './shard.ts';
 
-// The node whose entries they are.
+// Rules of the owner.
 
-export function followersOf({ successors, replication }: Shard): NodeId[] {
+export function getFollowers({ successors, replication }: Shard): NodeId[] {
   return successors.slice(0, replication - 1).map(({ node }) => node);
 }
 
-/** A call that changes an entry is not answered at once, nor is one that finds such a change. */
+/** True if the reply must wait: the call changes the entry, or sees an unreplicated change. */
 export function mustWait(shard: Shard, request: StoreRequest): boolean {
-  if (followersOf(shard).length === 0) return false;
+  if (getFollowers(shard).length === 0) return false;
   const isChanging = shard.held.some(({ alias }) => alias === request.alias);
   return isChanging || changes(shard, request);
 }
 
-/** The entry as the current call has left it, or that it is gone. */
+/** Sends the entry's current state, or its removal, to the followers that lack it. */
 export function replicate(shard: Shard, { alias }: StoreRequest): readonly Outgoing[] {
-  const due = followersOf(shard).filter((node) => !has(shard, node, alias));
-  const change = { entries: replicasOf(shard, [alias]), all: false, range: null };
+  const due = getFollowers(shard).filter((node) => !hasVersion(shard, node, alias));
+  const change = { entries: getReplicas(shard, [alias]), all: false, range: null };
   return due.map((node) => toStore(node, 'replicate', change));
 }
 
 /**
- * At the end of a check: all that it has, for followers that lack something or know it by another
- * range. A node that is no longer a follower need not keep anything.
+ * Runs at the end of a neighbour check. Sends all entries to each follower that lacks an entry or
+ * has an outdated view of this node's range. Tells former followers to drop their replicas.
  */
 export function replicateAll(shard: Shard): readonly Outgoing[] {
-  const own = Object.keys(shard.versions).filter((alias) => isOwn(shard, alias));
-  const due = followersOf(shard).filter((node) => {
+  const ownedAliases = Object.keys(shard.versions).filter((alias) => isOwn(shard, alias));
+  const due = getFollowers(shard).filter((node) => {
     const isNew = shard.moved || !shard.replicated[node];
-    return isNew || own.some((alias) => !has(shard, node, alias));
+    return isNew || ownedAliases.some((alias) => !hasVersion(shard, node, alias));
   });
-  const everything = { entries: replicasOf(shard, own), all: true, range: shard.owns };
+  const everything = { entries: getReplicas(shard, ownedAliases), all: true, range: shard.owns };
   const nothing = { entries: {}, all: true, range: null };
   return [
     ...due.map((node) => toStore(node, 'replicate', everything)),
@@ -56,142 +56,154 @@ export function markReplicated(shard: Shard): Partial<Shard> {
 }
 
 function formerFollowers(shard: Shard): NodeId[] {
-  const followers = followersOf(shard);
-  const told = Object.keys(shard.replicated).sort(compareNames);
-  return told.filter((node) => !followers.includes(node));
+  const followers = getFollowers(shard);
+  const received = Object.keys(shard.replicated).sort(compareNames);
+  return received.filter((node) => !followers.includes(node));
 }
 
-/** A node that is no follower, and has nothing any more, need not be told again. */
+/** Records what a follower has. A former follower with no replicas left is forgotten. */
 export function confirm(
   shard: Shard,
-  { from, versions, all }: Answerable<Replicated>,
+  { from, versions, all }: Received<Replicated>,
 ): Partial<Shard> {
-  const there = { ...(all ? {} : shard.replicated[from]), ...versions };
+  const remote = { ...(all ? {} : shard.replicated[from]), ...versions };
   const others = without(shard.replicated, [from]);
-  const isDone = Object.keys(there).length === 0 && !followersOf(shard).includes(from);
-  return { replicated: isDone ? others : { ...others, [from]: there } };
+  const isDone = Object.keys(remote).length === 0 && !getFollowers(shard).includes(from);
+  return { replicated: isDone ? others : { ...others, [from]: remote } };
 }
 
 /**
- * What is moved here may be another entry than the followers know, though its version is the same.
- * And the node that it comes from still has a replica.
+ * Forgets which version of a migrated entry the followers have, because their content may differ
+ * even if the version is equal. The node that sent the entry still has a replica.
  */
-export function forgetVersions(shard: Shard, { from, alias }: Answerable<Migrant>): Partial<Shard> {
+export function forgetVersions(shard: Shard, { from, alias }: Received<Migrant>): Partial<Shard> {
   if (shard.replication === 1) return {};
   const rows = Object.entries({ [from]: {}, ...shard.replicated });
-  const others = rows.map(([node, there]): [NodeId, Versions] => [node, without(there, [alias])]);
+  const others = rows.map(([node, remote]): [NodeId, Versions] => [node, without(remote, [alias])]);
   return { replicated: Object.fromEntries(others) };
 }
 
-function has({ replicated, versions }: Shard, node: NodeId, alias: string): boolean {
-  return versionOf(versions, alias) <= versionOf(replicated[node] ?? {}, alias);
+function hasVersion({ replicated, versions }: Shard, node: NodeId, alias: string): boolean {
+  return getVersion(versions, alias) <= getVersion(replicated[node] ?? {}, alias);
 }
 
-function replicasOf(shard: Shard, aliases: readonly string[]): Replicate['entries'] {
-  return Object.fromEntries(aliases.map((alias) => [alias, replicaOf(shard, alias)]));
+function getReplicas(shard: Shard, aliases: readonly string[]): Replicate['entries'] {
+  return Object.fromEntries(aliases.map((alias) => [alias, toReplica(shard, alias)]));
 }
 
-// Answers that wait.
+// Holds back the current reply.
 
 export function hold(
   shard: Shard,
-  { alias, request, replyTo }: Answerable<StoreRequest>,
+  { alias, request, replyTo }: Received<StoreRequest>,
 ): Partial<Shard> {
   const { held, answer } = shard;
   if (answer === null) return {};
   return {
     held: [
       ...held,
-      { to: replyTo, request, alias, version: versionOf(shard.versions, alias), answer },
+      { to: replyTo, request, alias, version: getVersion(shard.versions, alias), answer },
     ],
   };
 }
 
-/** Those that tell of nothing that a follower has not got. */
-export function answersDue(shard: Shard): readonly Outgoing[] {
+/** Returns the held replies whose version every follower has. */
+export function dueReplies(shard: Shard): readonly Outgoing[] {
   return shard.held
     .filter((held) => isDue(shard, held))
     .map(({ to, request, answer }) => ({ to, request, type: 'reply', payload: answer }));
 }
 
 /**
- * It cannot answer for entries that are another node's now: whether the call was done is unknown.
+ * Drops the held replies that were sent. Also drops those for entries that another node now owns,
+ * which leaves the outcome of these calls unknown.
  */
-export function dropAnswers(shard: Shard): Partial<Shard> {
+export function dropReplies(shard: Shard): Partial<Shard> {
   const isMine = (alias: string) => shard.owns === null || isOwn(shard, alias);
   return { held: shard.held.filter((held) => isMine(held.alias) && !isDue(shard, held)) };
 }
 
-function isDue(shard: Shard, { alias, version }: Held): boolean {
-  const there = followersOf(shard).map((node) => shard.replicated[node] ?? {});
-  return isOwn(shard, alias) && there.every((versions) => version <= versionOf(versions, alias));
+function isDue(shard: Shard, { alias, version }: HeldReply): boolean {
+  const remote = getFollowers(shard).map((node) => shard.replicated[node] ?? {});
+  return isOwn(shard, alias) && remote.every((versions) => version <= getVersion(versions, alias));
 }
 
-// The node that keeps them.
+// Rules of a follower.
 
-/** "Replicas are always overwritten in favour of the original", unless that comes too late. */
-export function keep(shard: Shard, { from, entries, all }: Answerable<Replicate>): Partial<Shard> {
+/** "Replicas are always overwritten in favour of the original", unless the message is outdated. */
+export function storeReplicas(
+  shard: Shard,
+  { from, entries, all }: Received<Replicate>,
+): Partial<Shard> {
   const others = Object.entries(shard.copies).filter(([, { of }]) => !(all && of === from));
-  const kept = Object.fromEntries(others);
-  const told = Object.entries(entries).filter(([alias, { version }]) => {
-    return !isOwn(shard, alias) && (rowOf(kept, alias)?.version ?? 0) <= version;
+  const retained = Object.fromEntries(others);
+  const received = Object.entries(entries).filter(([alias, { version }]) => {
+    return !isOwn(shard, alias) && (getRow(retained, alias)?.version ?? 0) <= version;
   });
-  const copies = told.map(([alias, replica]): [string, Copy] => [alias, { ...replica, of: from }]);
-  return { copies: { ...kept, ...Object.fromEntries(copies) } };
+  const copies = received.map(([alias, replica]): [string, Copy] => [
+    alias,
+    { ...replica, of: from },
+  ]);
+  return { copies: { ...retained, ...Object.fromEntries(copies) } };
 }
 
 /**
- * An owner that does not know what there is in its range, or only what there was, has taken over
- * from one that is dead, and had no replica of its own yet.
+ * Sends newer entries back to an owner that lacks them. This happens if the owner took over from a
+ * crashed node before it had received a replica.
  */
 export function returnNewer(
   { copies }: Shard,
-  { from, entries, range }: Answerable<Replicate>,
+  { from, entries, range }: Received<Replicate>,
 ): readonly Outgoing[] {
   const isNews = (alias: string, { version }: Copy) =>
-    range !== null && isOn(range, idOf(alias)) && (rowOf(entries, alias)?.version ?? 0) < version;
+    range !== null &&
+    isOnArc(range, hashToId(alias)) &&
+    (getRow(entries, alias)?.version ?? 0) < version;
   return Object.entries(copies)
     .sort(([one], [other]) => compareNames(one, other))
     .filter(([alias, copy]) => isNews(alias, copy))
     .map(([alias, { content, version }]) => toStore(from, 'migrant', { alias, content, version }));
 }
 
-/** Of what it takes for its own it confirms nothing: the sender has yet to hear of that. */
-export function confirmKept(shard: Shard, { entries, all }: Replicate): ReplyEffect {
-  const kept = Object.entries(entries).filter(([alias]) => !isOwn(shard, alias));
+/**
+ * Acknowledges the replicas, except for entries that this node owns. The sender does not yet know
+ * about that change of owner.
+ */
+export function confirmStored(shard: Shard, { entries, all }: Replicate): ReplyEffect {
+  const retained = Object.entries(entries).filter(([alias]) => !isOwn(shard, alias));
   const versions: Versions = Object.fromEntries(
-    kept.map(([alias, { version }]) => [alias, version]),
+    retained.map(([alias, { version }]) => [alias, version]),
   );
   return { type: 'replicated', payload: { versions, all } };
 }
 
-// Reading them. Since 1.2 "read queries are automatically load-balanced".
+// Reads from replicas. Since 1.2 "read queries are automatically load-balanced".
 
-/** "Replicas become readable after restabilisation": once the owner has sent them again. */
+/** "Replicas become readable after restabilisation", that is, once the owner has resent them. */
 export function hasReplica(shard: Shard, request: StoreRequest): boolean {
-  return hasAnyReplica(shard, request) && rowOf(shard.copies, request.alias)?.old !== true;
+  return hasAnyReplica(shard, request) && getRow(shard.copies, request.alias)?.old !== true;
 }
 
-/** The mistake: what was on the disk when the node came back counts like any other. */
+/** The deliberate bug: a replica restored from disk after a restart counts as current. */
 export function hasAnyReplica(shard: Shard, { alias }: StoreRequest): boolean {
   return !isOwn(shard, alias) && replicaFor(shard, alias) !== null;
 }
 
 function replicaFor({ copies }: Shard, alias: string): string | null {
-  return rowOf(copies, alias)?.content ?? null;
+  return getRow(copies, alias)?.content ?? null;
 }
 
 export function replicaRead(
   shard: Shard,
-  { alias, request }: Answerable<StoreRequest>,
+  { alias, request }: Received<StoreRequest>,
 ): readonly Fact[] {
-  const version = rowOf(shard.copies, alias)?.version ?? 0;
+  const version = getRow(shard.copies, alias)?.version ?? 0;
   return [
     { fact: 'executed', request },
     { fact: 'read', key: alias, version },
   ];
 }
 
-export function answerFromReplica(shard: Shard, { alias }: StoreRequest): ReplyEffect {
+export function replyFromReplica(shard: Shard, { alias }: StoreRequest): ReplyEffect {
   return { type: 'reply', payload: { error: null, content: replicaFor(shard, alias) } };
 }

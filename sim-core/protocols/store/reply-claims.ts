@@ -1,97 +1,111 @@
-/** Claims about calls whose answer never came: what they did, and what their client concludes. */
+/** Claims about calls that got no reply: their effects, and their clients' conclusions. */
 import {
   holds,
   violated,
   type Claim,
-  type ClaimWords,
+  type ClaimInfo,
   type Judgement,
   type Monitor,
 } from '../../checkers/claim.ts';
-import { gatherHistory, type HistoryOperation } from '../../checkers/history.ts';
-import { byKey, keptUntil, keysOf } from '../../checkers/kept.ts';
+import { createHistoryRecorder, type HistoryOperation } from '../../checkers/history.ts';
+import { projectMap, stateUntilDecided, toKeySet } from '../../checkers/monitor-state.ts';
 import { eachEventually } from '../../checkers/progress/eventually.ts';
-import { Requests } from '../../checkers/requests.ts';
-import { inOrder, stated } from '../../checkers/stated.ts';
-import { count } from '../../base/numbers-in-words.ts';
-import { Authors, clientOf, type LastWrite } from './authors.ts';
+import { RequestLedger } from '../../checkers/requests.ts';
+import { toWitness, readFact } from '../../checkers/stated.ts';
+import { count } from '../../base/format.ts';
+import { Authors, getClient, type LastWrite } from './authors.ts';
 import {
   CLIENT_KNOWS_IN_THE_END,
-  EVERYBODY_HEARS,
+  EVERYBODY_IS_ANSWERED,
   NO_REPLY_IS_NO_FAILURE,
   RETRY_UNDOES_ANOTHER,
-  TOLD_EXISTS_BY_OWN_PUT,
+  REJECTED_BY_OWN_PUT,
 } from './reply-claim-words.ts';
 
-/** Also for the same mishap with a lock or a seat. */
-export function refusedByOwnPut(words: ClaimWords = TOLD_EXISTS_BY_OWN_PUT): Claim {
+/**
+ * Violated if a client's put is rejected because of its own earlier put. The lock and seat claims
+ * reuse this check with their own descriptions.
+ */
+export function refusedByOwnPut(words: ClaimInfo = REJECTED_BY_OWN_PUT): Claim {
   return {
     ...words,
-    memory: { looksAt: ['begin', 'end', 'committed', 'executed'] },
+    memory: { eventKinds: ['begin', 'end', 'committed', 'executed'] },
     monitor() {
       const authors = new Authors();
-      const history = gatherHistory();
-      /** By request: the last write of the entry when it was carried out. */
+      const history = createHistoryRecorder();
+      /** The entry's last write at the time each request was executed. */
       const found = new Map<string, LastWrite | undefined>();
-      let refusals = 0;
-      let broken: Judgement | null = null;
+      let rejections = 0;
+      let violation: Judgement | null = null;
       return {
         see(event) {
           authors.see(event);
           const put = history.see(event);
-          const executed = stated(event, 'executed');
+          const executed = readFact(event, 'executed');
           if (executed) {
-            const asked = history.operations.find(({ request }) => request === executed.request);
-            found.set(executed.request, asked && authors.of(asked.key));
+            const call = history.operations.find(({ request }) => request === executed.request);
+            found.set(executed.request, call && authors.of(call.key));
           }
           if (put?.error !== 'alias_already_exists') return;
-          refusals++;
+          rejections++;
           const { node, key, request } = put;
-          const own = found.get(request);
-          if (own?.by !== node) return;
-          const sentence = `${node}'s put of ${key} was refused: ${node} itself had put it there.`;
-          broken ??= violated(sentence, [own.event, event.index]);
+          const lastWrite = found.get(request);
+          if (lastWrite?.by !== node) return;
+          const sentence = `${node}'s put of ${key} was rejected because of its own earlier put.`;
+          violation ??= violated(sentence, [lastWrite.event, event.index]);
         },
-        kept: () => {
+        state: () => {
           const keys = new Map(history.operations.map(({ request, key }) => [request, key]));
-          return keptUntil(broken, [authors, history, keys, byKey(found, (write) => write?.by)]);
+          return stateUntilDecided(violation, [
+            authors,
+            history,
+            keys,
+            projectMap(found, (write) => write?.by),
+          ]);
         },
         verdict() {
-          if (broken) return { ...broken, premises: refusals };
-          const sentence = `${count(refusals, 'put')} refused, none because of the client’s own.`;
-          return holds(refusals === 0 ? 'No put was refused.' : sentence, refusals);
+          if (violation) return { ...violation, premises: rejections };
+          const sentence = `${count(rejections, 'put')} rejected, none by the client’s own put.`;
+          return holds(rejections === 0 ? 'No put was rejected.' : sentence, rejections);
         },
       };
     },
   };
 }
 
-/** What it *believes* it takes to hold its own content; of what it *noticed*, that it does not. */
+/**
+ * Violated if a client is wrong about who wrote the entry. A *believes* fact means that the client
+ * thinks it owns the entry, and a *noticed* fact that it thinks another client does.
+ */
 export function clientKnowsInTheEnd(): Claim {
   return {
     ...CLIENT_KNOWS_IN_THE_END,
-    memory: { looksAt: ['committed', 'believes', 'noticed'] },
+    memory: { eventKinds: ['committed', 'believes', 'noticed'] },
     monitor() {
       const authors = new Authors();
       let conclusions = 0;
-      let broken: Judgement | null = null;
+      let violation: Judgement | null = null;
       return {
         see(event) {
           authors.see(event);
-          const believes = stated(event, 'believes');
-          const about = (believes ?? stated(event, 'noticed'))?.about;
+          const believes = readFact(event, 'believes');
+          const about = (believes ?? readFact(event, 'noticed'))?.about;
           if (about === undefined) return;
           conclusions++;
           const author = authors.of(about);
           const isOwn = author?.by === event.node;
           if (isOwn === (believes !== null)) return;
           const [thinks, is] = believes ? ['its own', 'another’s'] : ['another’s', 'its own'];
-          const sentence = `${event.node} takes ${about} to be ${thinks}, and it is ${is}.`;
-          broken ??= violated(sentence, inOrder([...(author ? [author.event] : []), event.index]));
+          const sentence = `${event.node} thinks that ${about} is ${thinks}, but it is ${is}.`;
+          violation ??= violated(
+            sentence,
+            toWitness([...(author ? [author.event] : []), event.index]),
+          );
         },
-        kept: () => keptUntil(broken, authors),
+        state: () => stateUntilDecided(violation, authors),
         verdict() {
-          if (broken) return { ...broken, premises: conclusions };
-          const sentence = `${count(conclusions, 'client')} drew a conclusion, and a right one.`;
+          if (violation) return { ...violation, premises: conclusions };
+          const sentence = `${count(conclusions, 'client')} drew a correct conclusion.`;
           return holds(conclusions === 0 ? 'No client concluded anything.' : sentence, conclusions);
         },
       };
@@ -99,101 +113,108 @@ export function clientKnowsInTheEnd(): Claim {
   };
 }
 
-/** Sent again: the same call, with the same content, after one that ended without an answer. */
+/**
+ * Violated if a retry is executed a second time and overwrites another client's write. A retry
+ * repeats a call that got no reply, with the same content.
+ */
 export function retryUndoesAnother(): Claim {
   return {
     ...RETRY_UNDOES_ANOTHER,
-    memory: { looksAt: ['begin', 'end', 'committed'] },
+    memory: { eventKinds: ['begin', 'end', 'committed'] },
     monitor() {
       const authors = new Authors();
-      const history = gatherHistory();
+      const history = createHistoryRecorder();
       const writes = new Map<string, LastWrite>();
       let retries = 0;
-      let broken: Judgement | null = null;
+      let violation: Judgement | null = null;
       return {
         see(event) {
           history.see(event);
           const replaced = authors.see(event);
           if (replaced === undefined) return;
           const { request, index } = event;
-          const by = clientOf(request);
+          const by = getClient(request);
           writes.set(request, { by, request, event: index });
-          const first = firstOf(history.operations, request);
+          const first = findOriginalCall(history.operations, request);
           if (!first) return;
           retries++;
           const before = writes.get(first.request);
           if (!before || !replaced || replaced.by === by) return;
-          const twice = `${by}'s ${first.name} of ${first.key} was carried out twice`;
-          const sentence = `${twice}; the second time it undid what ${replaced.by} had written.`;
-          broken ??= violated(sentence, [before.event, replaced.event, index]);
+          const twice = `${by}'s ${first.name} of ${first.key} was executed twice`;
+          const sentence = `${twice}. The second time it undid ${replaced.by}'s write.`;
+          violation ??= violated(sentence, [before.event, replaced.event, index]);
         },
-        kept: () =>
-          keptUntil(broken, [authors, history.keptWhole('those of its node'), keysOf(writes)]),
+        state: () =>
+          stateUntilDecided(violation, [
+            authors,
+            history.fullState('those of its node'),
+            toKeySet(writes),
+          ]),
         verdict() {
-          if (broken) return { ...broken, premises: retries };
-          const sentence = `${count(retries, 'call')} sent again, and no other write undone.`;
-          return holds(retries === 0 ? 'No write was sent again.' : sentence, retries);
+          if (violation) return { ...violation, premises: retries };
+          const sentence = `${count(retries, 'call')} retried, and no other write undone.`;
+          return holds(retries === 0 ? 'No write was retried.' : sentence, retries);
         },
       };
     },
   };
 }
 
-/** The call of which this request is a retry, if it is one. */
-function firstOf(
+/** Returns the call that this request retries, if any. */
+function findOriginalCall(
   operations: readonly HistoryOperation[],
   request: string,
 ): HistoryOperation | undefined {
-  const again = operations.find((operation) => operation.request === request);
+  const retry = operations.find((operation) => operation.request === request);
   return operations.find(
     ({ node, name, key, args, outcome, begun }) =>
-      again !== undefined &&
-      begun < again.begun &&
+      retry !== undefined &&
+      begun < retry.begun &&
       outcome === 'info' &&
-      [node, name, key].join() === [again.node, again.name, again.key].join() &&
-      args['content'] === again.args['content'],
+      [node, name, key].join() === [retry.node, retry.name, retry.key].join() &&
+      args['content'] === retry.args['content'],
   );
 }
 
 export function noReplyIsNoFailure(): Claim {
   return {
     ...NO_REPLY_IS_NO_FAILURE,
-    memory: { looksAt: ['begin', 'end', 'deliver'], monitor: silencesByRequest },
+    memory: { eventKinds: ['begin', 'end', 'deliver'], monitor: monitorByRequest },
     monitor() {
-      const requests = new Requests();
-      let silences = 0;
-      let broken: Judgement | null = null;
+      const requests = new RequestLedger();
+      let timeouts = 0;
+      let violation: Judgement | null = null;
       return {
         see(event) {
           const record = requests.see(event);
           if (event.kind !== 'end' || !record?.operation) return;
-          const isBack = record.copies.some(
-            ({ way, fate }) => way === 'back' && fate === 'delivered',
+          const hasReply = record.copies.some(
+            ({ direction, fate }) => direction === 'back' && fate === 'delivered',
           );
-          if (isBack) return;
-          silences++;
+          if (hasReply) return;
+          timeouts++;
           const { node, name, key, outcome } = record.operation;
           if (outcome === 'info') return;
           const call = `${node}'s ${name} of ${key}`;
-          const sentence = `${call} counts as ${outcome}, and was never answered.`;
-          broken ??= violated(sentence, [event.index]);
+          const sentence = `${call} counts as ${outcome} but never got a reply.`;
+          violation ??= violated(sentence, [event.index]);
         },
         verdict() {
-          if (broken) return { ...broken, premises: silences };
-          const sentence = `${count(silences, 'call')} without an answer, each of unknown outcome.`;
-          return holds(silences === 0 ? 'Every call was answered.' : sentence, silences);
+          if (violation) return { ...violation, premises: timeouts };
+          const sentence = `${count(timeouts, 'call')} without a reply, each marked unknown.`;
+          return holds(timeouts === 0 ? 'Every call got a reply.' : sentence, timeouts);
         },
       };
     },
   };
 }
 
-/** The same without causes: an answer is known by its request. */
-function silencesByRequest(): Monitor {
-  const history = gatherHistory();
-  /** By client and request: whether a message about it has come back. */
+/** The check of `noReplyIsNoFailure` without causal links. Matches replies by request id. */
+function monitorByRequest(): Monitor {
+  const history = createHistoryRecorder();
+  /** For each client and request, true once a reply has been delivered. */
   const answered = new Map<string, boolean>();
-  let broken: Judgement | null = null;
+  let violation: Judgement | null = null;
   return {
     see(event) {
       const id = `${event.node} ${event.request}`;
@@ -202,24 +223,24 @@ function silencesByRequest(): Monitor {
       const ended = history.see(event);
       if (!ended?.request || ended.outcome === 'info') return;
       if (answered.get(`${ended.node} ${ended.request}`)) return;
-      broken ??= violated('A call that was never answered has an outcome.', []);
+      violation ??= violated('A call that never got a reply has an outcome.', []);
     },
-    kept: () => keptUntil(broken, [history, answered]),
-    verdict: () => broken ?? holds('No call has an outcome without an answer.', answered.size),
+    state: () => stateUntilDecided(violation, [history, answered]),
+    verdict: () => violation ?? holds('No call has an outcome without a reply.', answered.size),
   };
 }
 
-/** @param clients the nodes that are to have an answer to a write */
+/** @param clients the nodes that must get a reply to a write */
 export function everybodyIsAnswered(clients: readonly string[]): Claim {
-  return eachEventually(EVERYBODY_HEARS, clients, () => {
+  return eachEventually(EVERYBODY_IS_ANSWERED, clients, () => {
     let calls = 0;
     return {
       shows({ outcome }) {
         calls++;
         return outcome !== 'info';
       },
-      fine: () => `Every client was answered: ${count(calls, 'call')}.`,
-      otherwise: (who) => `${who} never had an answer.`,
+      fine: () => `Every client got a reply (${count(calls, 'call')}).`,
+      otherwise: (who) => `${who} never got a reply.`,
     };
   });
 }

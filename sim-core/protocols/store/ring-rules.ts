@@ -1,9 +1,16 @@
 /**
- * What a node knows of the ring. `join`, `stabilize`, `notify` and `check_predecessor` are the
- * procedures of Chord (Stoica et al., 2001, Figure 6), under the conditions of the wrpme manual,
- * "Distribution". One that asks and goes on with the answer is in two halves here.
+ * Ring membership rules. `join`, `stabilize`, `notify` and `check_predecessor` are Chord's
+ * procedures (Stoica et al., 2001, Figure 6), with the conditions from the wrpme manual,
+ * "Distribution". A procedure that waits for a reply is split into two rules.
  */
-import { clockwise, isBetween, isOn, nextId, type Arc, type Peer } from '../../base/circle.ts';
+import {
+  sortClockwise,
+  isBetween,
+  isOnArc,
+  nextId,
+  type Arc,
+  type Peer,
+} from '../../base/circle.ts';
 import { canonical } from '../../base/json.ts';
 import { address, compareNames, parseAddress, type NodeId } from '../../base/names.ts';
 import type { Forward, Outgoing, PartCall, ReplyEffect } from '../../kernel/effects.ts';
@@ -16,49 +23,49 @@ import type {
   Notify,
   Successor,
 } from './hive-messages.ts';
-import type { Answerable, Reply } from './messages.ts';
+import type { Received, Reply } from './messages.ts';
 
 export type Ring = {
   readonly self: NodeId;
   readonly id: number;
-  /** Null while it looks for one, and where there is no other node. */
+  /** Null while the node looks for a predecessor, and when it is the only node. */
   readonly predecessor: Peer | null;
-  /** The nearest first: a node that loses the first goes on with the next. */
+  /** Nearest first. A node that loses the first continues with the next. */
   readonly successors: readonly Peer[];
-  /** Peers that fell silent. It goes on asking for them, and so two rings find each other again. */
+  /** Peers that stopped responding. The node keeps probing them, so that split rings can merge. */
   readonly lost: readonly Peer[];
-  /** Peers that have spoken since the last check: they need not be asked. */
+  /** Peers heard from since the last check. They need no probe. */
   readonly heard: readonly NodeId[];
-  /** Neighbours that were asked at the last check, and have not answered. */
+  /** Neighbours that were probed at the last check and have not replied. */
   readonly silent: readonly NodeId[];
-  /** Checks in a row at which everything was as before. */
+  /** Number of consecutive checks without a change. */
   readonly calm: number;
-  /** It has died, and was started again. */
+  /** True if the node has restarted after a crash. */
   readonly isBack: boolean;
-  /** Nodes that it may ask to let it in; the first is next. */
+  /** Nodes that this node can join through. The first is tried next. */
   readonly contacts: readonly NodeId[];
 };
 
 export interface RingOptions {
   readonly id: number;
-  /** The nodes that are a ring when the run begins. */
+  /** The nodes that form the ring at the start of the run. */
   readonly founders: readonly Peer[];
-  /** Of a newcomer: the one node that it knows. Null for a founder. */
+  /** The only node that a new node knows. Null for a founder. */
   readonly contact: NodeId | null;
 }
 
-/** Successors that a node remembers: as many as an entry can have replicas. */
-const REMEMBERED = 3;
+/** Length of the successor list, equal to the maximum number of replicas. */
+const MAX_SUCCESSORS = 3;
 
 /**
- * One of the founders knows its place. A newcomer knows a contact. A founder that comes back after
- * a crash has to join like a newcomer; it remembers the others.
+ * A founder starts with its neighbours, and a new node with a contact. A founder that restarts
+ * after a crash has to join like a new node, using the other founders as contacts.
  */
 export function initialRing(
   { id, founders, contact }: RingOptions,
   { self: { node: self }, restored }: PartInput,
 ): Ring {
-  const others = clockwise(founders, nextId(id)).filter(({ node }) => node !== self);
+  const others = sortClockwise(founders, nextId(id)).filter(({ node }) => node !== self);
   const isFounder = contact === null;
   const isBack = restored !== null;
   const neighbours = isFounder && !isBack ? others : [];
@@ -66,7 +73,7 @@ export function initialRing(
     self,
     id,
     predecessor: neighbours.at(-1) ?? null,
-    successors: neighbours.slice(0, REMEMBERED),
+    successors: neighbours.slice(0, MAX_SUCCESSORS),
     lost: isFounder && isBack ? others : [],
     heard: [],
     silent: [],
@@ -76,15 +83,15 @@ export function initialRing(
   };
 }
 
-// Looking up: `find_successor`.
+// Lookup: `find_successor`.
 
-/** Whether it knows the successor of an id: itself, or the next one. */
+/** True if the id's successor is this node or the next one. */
 export function knowsSuccessor(ring: Ring, { id }: FindSuccessor): boolean {
   const [next] = ring.successors;
-  return next === undefined || isMine(ring, id) || isOn({ after: ring.id, upto: next.id }, id);
+  return next === undefined || isMine(ring, id) || isOnArc({ after: ring.id, upto: next.id }, id);
 }
 
-export function successorOf(ring: Ring, { id }: FindSuccessor): ReplyEffect {
+export function replyWithSuccessor(ring: Ring, { id }: FindSuccessor): ReplyEffect {
   const { successors } = ring;
   const isNext = successors.length > 0 && !isMine(ring, id);
   const self = { node: ring.self, id: ring.id };
@@ -92,14 +99,17 @@ export function successorOf(ring: Ring, { id }: FindSuccessor): ReplyEffect {
   return { type: 'successor', payload: { successors: found } };
 }
 
-/** To the closest preceding node that it knows: nearer each time, so no question goes round. */
-export function passOn(ring: Ring, { id, request, replyTo }: Answerable<FindSuccessor>): Forward {
+/** Forwards a lookup to the closest preceding node. Each hop gets closer, so no lookup loops. */
+export function forwardLookup(
+  ring: Ring,
+  { id, request, replyTo }: Received<FindSuccessor>,
+): Forward {
   const closest = ring.successors.findLast((peer) => isBetween(peer.id, ring.id, id));
   return { ...toRing(closest?.node ?? '', 'find_successor', id), request, replyTo };
 }
 
 function isMine({ id, predecessor }: Ring, wanted: number): boolean {
-  return predecessor !== null && isOn({ after: predecessor.id, upto: id }, wanted);
+  return predecessor !== null && isOnArc({ after: predecessor.id, upto: id }, wanted);
 }
 
 /** "When a node joins a ring, it is in an unstable state until the join is complete." */
@@ -109,8 +119,10 @@ export function unstable(): ReplyEffect {
 
 // Joining: `join`.
 
-/** It was started before. A founder that knows no other node is a ring by itself. */
-export function mustReturn({ isBack, contacts }: Ring): boolean {
+/**
+ * True if the node has restarted and must rejoin. A founder without contacts forms its own ring.
+ */
+export function mustRejoin({ isBack, contacts }: Ring): boolean {
   return isBack && contacts.length > 0;
 }
 
@@ -123,10 +135,10 @@ export function isContact({ contacts }: Ring, { peer }: LinkChange): boolean {
 }
 
 /**
- * A contact that has not answered is dropped, but for the last. One without a place may have one
- * later.
+ * Moves to the next contact. A contact that does not reply is dropped, unless it is the last. A
+ * contact that is not in the ring yet is kept, because it may join later.
  */
-export function askAnother({ contacts, heard }: Ring): Partial<Ring> {
+export function nextContact({ contacts, heard }: Ring): Partial<Ring> {
   const [first = '', ...others] = contacts;
   const isOut = others.length > 0 && heard.length === 0;
   return { contacts: isOut ? others : [...others, first], heard: [] };
@@ -137,20 +149,25 @@ export function isLastContact({ contacts, heard }: Ring): boolean {
 }
 
 /**
- * The contact has no place, either. If the contact has passed the question on, there is a ring.
- * Else all of it may have come back at once: the first by name begins, and the others wait for it.
+ * True if this node must wait for another node to start the ring. Applies when the reply to its
+ * lookup comes from a node that is not in the ring either. If the contact forwarded the lookup, a
+ * ring exists. Otherwise all nodes may have restarted at once, and the first by name starts the
+ * ring.
  */
-export function mustWait({ self, contacts }: Ring, { from }: Answerable<Reply>): boolean {
+export function mustWait({ self, contacts }: Ring, { from }: Received<Reply>): boolean {
   return from !== contacts[0] || compareNames(from, self) < 0;
 }
 
 /** "If a node detects that its id is already in use, it will part the ring." */
-export function isTaken({ self, id }: Ring, heard: Successor | Neighbours): boolean {
+export function isIdTaken({ self, id }: Ring, heard: Successor | Neighbours): boolean {
   const before = heard.type === 'neighbours' && heard.predecessor ? [heard.predecessor] : [];
   return [...before, ...heard.successors].some((peer) => peer.id === id && peer.node !== self);
 }
 
-/** A ring that has not noticed that this node was down still names it first. */
+/**
+ * Adopts the successors from the lookup, except this node itself. A ring that has not noticed this
+ * node's crash still lists it as the first successor.
+ */
 export function join({ self }: Ring, { successors }: Successor): Partial<Ring> {
   return { successors: successors.filter(({ node }) => node !== self), lost: [] };
 }
@@ -159,39 +176,42 @@ export function notifySuccessor({ id, successors }: Ring): readonly Outgoing[] {
   return successors.slice(0, 1).map(({ node }) => toRing(node, 'notify', id));
 }
 
-/** Unless it has spoken by itself: a predecessor notifies, too. */
+/**
+ * Probes the predecessor, unless it has been heard from since the last check, for example through
+ * its `notify`.
+ */
 export function checkPredecessor({ id, predecessor, heard }: Ring): readonly Outgoing[] {
   if (predecessor === null || heard.includes(predecessor.node)) return [];
   return [toRing(predecessor.node, 'check_predecessor', id)];
 }
 
 /**
- * The successor's old predecessor is the newcomer's; of a node that was alone, it is that node. One
- * that has lost its own cannot say.
+ * True if the successor's reply gives the new node a predecessor: the successor's old predecessor,
+ * or the successor itself if it was alone. False if the successor has lost its predecessor.
  */
 export function findsPredecessor({ self }: Ring, { predecessor, successors }: Neighbours): boolean {
   return predecessor === null ? successors.length === 0 : predecessor.node !== self;
 }
 
-export function takePlace(
+export function adoptNeighbours(
   ring: Ring,
-  { predecessor, successors }: Answerable<Neighbours>,
+  { predecessor, successors }: Received<Neighbours>,
 ): Partial<Ring> {
   const [next] = ring.successors;
   const list = next ? [next, ...successors] : successors;
-  return { predecessor: predecessor ?? next ?? null, successors: remembered(ring, list) };
+  return { predecessor: predecessor ?? next ?? null, successors: trimSuccessors(ring, list) };
 }
 
-// Stabilising: once every interval, `stabilize` and `check_predecessor`.
+// Stabilisation: `stabilize` and `check_predecessor`, once per interval.
 
-/** Those that fell silent are asked as well: when a wall falls, two rings become one again. */
+/** Probes the lost peers, so that two rings merge when a partition heals. */
 export function checkLost({ id, lost }: Ring): readonly Outgoing[] {
   return lost.map(({ node }) => toRing(node, 'check_predecessor', id));
 }
 
-export function awaitAnswers(ring: Ring): Partial<Ring> {
-  const asked = [...notifySuccessor(ring), ...checkPredecessor(ring)];
-  const silent = [...new Set(asked.map(({ to }) => parseAddress(to).node))];
+export function awaitReplies(ring: Ring): Partial<Ring> {
+  const probes = [...notifySuccessor(ring), ...checkPredecessor(ring)];
+  const silent = [...new Set(probes.map(({ to }) => parseAddress(to).node))];
   return { silent, heard: [], calm: ring.calm + 1 };
 }
 
@@ -199,8 +219,8 @@ export function isAnySilent({ silent }: Ring): boolean {
   return silent.length > 0;
 }
 
-/** A neighbour that has not answered by the next check is taken for dead. */
-export function lose({ predecessor, successors, silent, lost }: Ring): Partial<Ring> {
+/** Treats a neighbour that has not replied by the next check as crashed. */
+export function dropSilent({ predecessor, successors, silent, lost }: Ring): Partial<Ring> {
   const isGone = ({ node }: Peer) => silent.includes(node);
   const before = predecessor !== null && !isGone(predecessor) ? predecessor : null;
   const after = successors.filter((peer) => !isGone(peer));
@@ -215,8 +235,8 @@ export function lose({ predecessor, successors, silent, lost }: Ring): Partial<R
   };
 }
 
-/** It has a predecessor, or needs none. */
-export function isInPlace({ predecessor, successors }: Ring): boolean {
+/** True if the node has a predecessor or needs none. */
+export function hasNeighbours({ predecessor, successors }: Ring): boolean {
   return predecessor !== null || successors.length === 0;
 }
 
@@ -224,18 +244,23 @@ export function neighbours({ predecessor, successors }: Ring): ReplyEffect {
   return { type: 'neighbours', payload: { predecessor, successors } };
 }
 
-/** `notify(n')`: n' is a better predecessor if there is none, or if it stands behind that one. */
+/**
+ * `notify(n')`: n' is a better predecessor if there is none, or if it comes after the current one.
+ */
 export function isBetterPredecessor({ id, predecessor }: Ring, other: Notify): boolean {
   return predecessor === null || isBetween(other.id, predecessor.id, id);
 }
 
-export function notify(ring: Ring, { from, id }: Answerable<Notify>): Partial<Ring> {
+export function notify(ring: Ring, { from, id }: Received<Notify>): Partial<Ring> {
   const peer = { node: from, id };
   const successors = ring.successors.length === 0 ? [peer] : ring.successors;
-  return { predecessor: peer, successors, calm: 0, ...hearing(ring, from) };
+  return { predecessor: peer, successors, calm: 0, ...heardFrom(ring, from) };
 }
 
-/** A node that takes this one for its predecessor may be a better successor. */
+/**
+ * True if the other node, which considers this node its predecessor, is closer than the current
+ * successor.
+ */
 export function isBetterSuccessor(
   { id, successors }: Ring,
   other: { readonly id: number },
@@ -244,61 +269,67 @@ export function isBetterSuccessor(
   return next === undefined || isBetween(other.id, id, next.id);
 }
 
-export function follow(ring: Ring, { from, id }: Answerable<CheckPredecessor>): Partial<Ring> {
-  const known = { ...ring, ...hearing(ring, from) };
+export function adoptSuccessor(
+  ring: Ring,
+  { from, id }: Received<CheckPredecessor>,
+): Partial<Ring> {
+  const known = { ...ring, ...heardFrom(ring, from) };
   return {
     ...known,
-    successors: remembered(known, [{ node: from, id }, ...ring.successors]),
+    successors: trimSuccessors(known, [{ node: from, id }, ...ring.successors]),
     calm: 0,
   };
 }
 
-/** `stabilize`, second half: another node stands between this one and its successor. */
-export function bringsCloser(ring: Ring, heard: Answerable<Neighbours>): boolean {
-  return closer(ring, heard) !== undefined;
+/** Second half of `stabilize`. True if another node lies between this node and its successor. */
+export function hasCloserSuccessor(ring: Ring, heard: Received<Neighbours>): boolean {
+  return findCloserSuccessor(ring, heard) !== undefined;
 }
 
-export function stabilize(ring: Ring, heard: Answerable<Neighbours>): Partial<Ring> {
-  const found = closer(ring, heard);
-  const known = { ...ring, ...hearing(ring, heard.from) };
+export function stabilize(ring: Ring, heard: Received<Neighbours>): Partial<Ring> {
+  const found = findCloserSuccessor(ring, heard);
+  const known = { ...ring, ...heardFrom(ring, heard.from) };
   const successors = [...(found ? [found] : []), ...ring.successors];
-  return { ...known, successors: remembered(known, successors), calm: 0 };
+  return { ...known, successors: trimSuccessors(known, successors), calm: 0 };
 }
 
-/** The successor's predecessor, or one that was lost and answers again. */
-function closer(ring: Ring, { from, predecessor }: Answerable<Neighbours>): Peer | undefined {
+/** Returns a closer successor: the successor's predecessor, or a lost peer that replies again. */
+function findCloserSuccessor(
+  ring: Ring,
+  { from, predecessor }: Received<Neighbours>,
+): Peer | undefined {
   const { lost, successors } = ring;
   const back = lost.find(({ node }) => node === from);
-  // What others say of a lost node does not bring it back: it has to speak for itself.
+  // A lost peer is only restored by its own message, never by another node's report.
   const isNamed = successors[0]?.node === from && predecessor && !lost.some(isSame(predecessor));
   const found = [...(back ? [back] : []), ...(isNamed ? [predecessor] : [])];
   return found.find((peer) => isBetterSuccessor(ring, peer));
 }
 
-/** Nothing new, but it lives. */
-export function notice(
+/** Records that the sender is alive. */
+export function markAlive(
   ring: Ring,
-  { from }: Answerable<Notify | CheckPredecessor | Neighbours | Reply>,
+  { from }: Received<Notify | CheckPredecessor | Neighbours | Reply>,
 ): Partial<Ring> {
-  return hearing(ring, from);
+  return heardFrom(ring, from);
 }
 
-/** Its successor is the same, but not the nodes after that one: replicas belong there, too. */
-export function namesOthers(ring: Ring, heard: Answerable<Neighbours>): boolean {
-  return canonical(following(ring, heard)) !== canonical(ring.successors);
+/** True if the nodes after the successor have changed. They also hold replicas. */
+export function changesSuccessors(ring: Ring, heard: Received<Neighbours>): boolean {
+  return canonical(mergeSuccessors(ring, heard)) !== canonical(ring.successors);
 }
 
-export function remember(ring: Ring, heard: Answerable<Neighbours>): Partial<Ring> {
-  return { ...hearing(ring, heard.from), successors: following(ring, heard), calm: 0 };
+export function updateSuccessors(ring: Ring, heard: Received<Neighbours>): Partial<Ring> {
+  return { ...heardFrom(ring, heard.from), successors: mergeSuccessors(ring, heard), calm: 0 };
 }
 
-function following(ring: Ring, { from, successors }: Answerable<Neighbours>): readonly Peer[] {
+function mergeSuccessors(ring: Ring, { from, successors }: Received<Neighbours>): readonly Peer[] {
   const [next] = ring.successors;
   if (next?.node !== from) return ring.successors;
-  return remembered({ ...ring, ...hearing(ring, from) }, [next, ...successors]);
+  return trimSuccessors({ ...ring, ...heardFrom(ring, from) }, [next, ...successors]);
 }
 
-function hearing({ heard, silent, lost }: Ring, from: NodeId) {
+function heardFrom({ heard, silent, lost }: Ring, from: NodeId) {
   return {
     heard: [...heard.filter((node) => node !== from), from],
     silent: silent.filter((node) => node !== from),
@@ -306,19 +337,19 @@ function hearing({ heard, silent, lost }: Ring, from: NodeId) {
   };
 }
 
-/** Each once, none that is lost, and never itself. */
-function remembered({ self, lost }: Pick<Ring, 'self' | 'lost'>, successors: readonly Peer[]) {
+/** Removes duplicates, lost peers and the node itself from a successor list. */
+function trimSuccessors({ self, lost }: Pick<Ring, 'self' | 'lost'>, successors: readonly Peer[]) {
   return successors
     .filter((peer, i) => i === successors.findIndex(isSame(peer)))
     .filter((peer) => peer.node !== self && !lost.some(isSame(peer)))
-    .slice(0, REMEMBERED);
+    .slice(0, MAX_SUCCESSORS);
 }
 
 function isSame({ node }: Peer) {
   return (other: Peer): boolean => other.node === node;
 }
 
-// What the store of this node is told.
+// Calls to this node's store.
 
 export function placed({ id, predecessor, successors }: Ring): PartCall {
   const isAlone = predecessor === null && successors.length === 0;
@@ -347,8 +378,9 @@ export function pull({ id, predecessor, successors: [next] }: Ring): PartCall {
 }
 
 /**
- * Before other nodes know of it: its successor has nothing from behind itself up to its
- * predecessor, so that what it has of this range is what will be the newcomer's.
+ * Copies the range before other nodes know about this node. The requested range runs from the
+ * successor round the ring to this node. The successor's entries in that range are exactly those
+ * that this node will own.
  */
 export function copy({ id, successors: [next] }: Ring): PartCall {
   const range = { after: next?.id ?? id, upto: id };

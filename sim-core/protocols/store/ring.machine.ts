@@ -1,7 +1,7 @@
 /**
- * The place of a `wrpmed` in its hive: its predecessor and its successors. Chord's procedures,
- * under the manual's conditions; `ring-rules.ts` says what, and the node's `store` keeps the
- * entries.
+ * Ring membership state machine. It tracks a `wrpmed` node's predecessor and successors with
+ * Chord's procedures, under the manual's conditions. The rules are in `ring-rules.ts`, and the
+ * node's `store` part holds the entries.
  *
  *           join             successor             neighbours             migrated
  *   waiting ----> joining -----------> stabilizing -----------> migrating ---------> stable
@@ -10,17 +10,17 @@
  *      |                                                  there is a better one      v   | in place
  *      +--> stable    a founder                                                    unstable
  *
- * With `copiesFirst` there is a state `copying` between `joining` and `stabilizing`: the newcomer
- * has its entries before other nodes know of it.
+ * With `copiesFirst`, a `copying` state comes between `joining` and `stabilizing`. The new node
+ * then has its entries before other nodes know about it.
  *
- * A node that is stopped is `parted` as well, from any state, and tells no other.
+ * A stopped node also moves to `parted`, from any state, and notifies no other node.
  *
- * Every check asks the two neighbours, and one that has not answered by the next check is lost. The
- * less changes, the longer a node waits between checks.
+ * Every check probes both neighbours. A neighbour that has not replied by the next check is lost.
+ * The interval between checks grows while nothing changes.
  */
 import {
   call,
-  chartOf,
+  defineMachine,
   clearTimer,
   forward,
   reply,
@@ -28,7 +28,7 @@ import {
   setTimer,
   update,
   when,
-} from '../../kernel/chart.ts';
+} from '../../kernel/machine.ts';
 import type {
   CheckPredecessor,
   FindSuccessor,
@@ -37,25 +37,28 @@ import type {
   Notify,
   Successor,
 } from './hive-messages.ts';
-import type { Answerable, Reply } from './messages.ts';
+import type { Received, Reply } from './messages.ts';
 import * as rules from './ring-rules.ts';
 
 export interface RingSettings extends rules.RingOptions {
-  /** A newcomer has its entries before it announces itself (quasardb 2). */
+  /**
+   * True if a new node fetches its entries before it announces itself, as in version 2 of quasardb
+   * (wrpme's later name).
+   */
   readonly copiesFirst: boolean;
-  /** It is going to be stopped. */
+  /** True if the node will be stopped during the run. */
   readonly leaves: boolean;
 }
 
 type Message = FindSuccessor | Successor | Notify | CheckPredecessor | Neighbours;
 type Input =
-  | Answerable<Message>
-  | Answerable<Reply>
+  | Received<Message>
+  | Received<Reply>
   | LinkChange
   | { readonly type: 'join' | 'search' | 'check' | 'leave' }
   | { readonly type: 'migrated' };
 
-const ring = chartOf<rules.Ring, Input>()();
+const ring = defineMachine<rules.Ring, Input>()();
 
 const LEAVE = { name: 'leave', key: '' } as const;
 const JOIN = { name: 'join', key: '' } as const;
@@ -66,22 +69,22 @@ const awaitCheck = setTimer(() => CHECK);
 const placed = call(rules.placed);
 
 /** "Each node periodically checks the validity of its successor and predecessor." */
-const ask = [
+const probe = [
   send(rules.notifySuccessor),
   send(rules.checkPredecessor),
   send(rules.checkLost),
-  update(rules.awaitAnswers),
+  update(rules.awaitReplies),
   awaitCheck,
 ];
 
-export function ringChart(settings: RingSettings) {
+export function ringMachine(settings: RingSettings) {
   const isNewcomer = settings.contact !== null;
   return ring.createMachine({
     id: 'ring',
     context: ({ input }) => rules.initialRing(settings, input),
     initial: 'waiting',
     entry: settings.leaves ? setTimer(() => LEAVE) : [],
-    // "Removing" a node is stopping its daemon. It tells no other node.
+    // "Removing" a node means stopping its daemon. No other node is notified.
     on: { leave: '.parted' },
     states: {
       waiting: isNewcomer ? newcomer : founder,
@@ -96,23 +99,23 @@ export function ringChart(settings: RingSettings) {
   });
 }
 
-/** Until the daemon is started. */
+/** Waits until the daemon is started. */
 const newcomer = ring.createStateConfig({
   entry: setTimer(() => JOIN),
   exit: clearTimer(() => JOIN),
-  always: { guard: when(rules.mustReturn), target: 'joining' },
+  always: { guard: when(rules.mustRejoin), target: 'joining' },
   on: { join: 'joining' },
 });
 
 const founder = ring.createStateConfig({
   always: [
-    { guard: when(rules.mustReturn), target: 'joining' },
+    { guard: when(rules.mustRejoin), target: 'joining' },
     { target: 'stable', actions: [placed, awaitCheck] },
   ],
 });
 
 function joining({ copiesFirst, contact }: RingSettings) {
-  // A founder that finds no other node is the first of the ring again, and the others will find it.
+  // A founder that finds no other node starts the ring again, and the others will find it.
   const alone = {
     guard: when(rules.isLastContact),
     target: 'stable',
@@ -125,16 +128,16 @@ function joining({ copiesFirst, contact }: RingSettings) {
     on: {
       check: [
         ...(contact === null ? [alone] : []),
-        { ...again, actions: update(rules.askAnother) },
+        { ...again, actions: update(rules.nextContact) },
       ],
-      // A node that was just started may have no connection yet: then its first question is lost.
+      // A node that has just started may have no connection yet, so its first lookup was lost.
       'link.up': { guard: when(rules.isContact), ...again },
       successor: [
-        { guard: when(rules.isTaken), target: 'parted' },
+        { guard: when(rules.isIdTaken), target: 'parted' },
         { target: copiesFirst ? 'copying' : 'stabilizing', actions: update(rules.join) },
       ],
       find_successor: { actions: reply(rules.unstable) },
-      reply: { guard: when(rules.mustWait), actions: update(rules.notice) },
+      reply: { guard: when(rules.mustWait), actions: update(rules.markAlive) },
     },
   });
 }
@@ -155,10 +158,10 @@ const stabilizing = ring.createStateConfig({
   on: {
     search: 'joining',
     neighbours: [
-      // Another node with the same id was quicker.
-      { guard: when(rules.isTaken), target: 'parted' },
+      // Another node with the same id joined first.
+      { guard: when(rules.isIdTaken), target: 'parted' },
       {
-        guard: when(rules.bringsCloser),
+        guard: when(rules.hasCloserSuccessor),
         target: 'stabilizing',
         reenter: true,
         actions: update(rules.stabilize),
@@ -166,66 +169,69 @@ const stabilizing = ring.createStateConfig({
       {
         guard: when(rules.findsPredecessor),
         target: 'migrating',
-        actions: update(rules.takePlace),
+        actions: update(rules.adoptNeighbours),
       },
     ],
-    // The ring had not noticed that this node was down: its old predecessor still comes to it.
+    // The ring did not notice this node's crash, so its old predecessor still notifies it.
     notify: { target: 'migrating', actions: [reply(rules.neighbours), update(rules.notify)] },
     check_predecessor: { actions: reply(rules.neighbours) },
     find_successor: { actions: reply(rules.unstable) },
   },
 });
 
-/** A node in the ring answers its neighbours, and takes better ones when they come. */
-function inRing<const News extends string>(news: News) {
+/** Transitions of a ring member. It replies to its neighbours and adopts closer ones. */
+function inRing<const Target extends string>(onChange: Target) {
   const changed = [placed, awaitCheck];
   return {
     find_successor: [
-      { guard: when(rules.knowsSuccessor), actions: reply(rules.successorOf) },
-      { actions: forward(rules.passOn) },
+      { guard: when(rules.knowsSuccessor), actions: reply(rules.replyWithSuccessor) },
+      { actions: forward(rules.forwardLookup) },
     ],
     notify: [
       {
         guard: when(rules.isBetterPredecessor),
-        target: news,
+        target: onChange,
         actions: [reply(rules.neighbours), update(rules.notify), ...changed],
       },
-      { actions: [reply(rules.neighbours), update(rules.notice)] },
+      { actions: [reply(rules.neighbours), update(rules.markAlive)] },
     ],
     check_predecessor: [
       {
         guard: when(rules.isBetterSuccessor),
-        target: news,
-        actions: [reply(rules.neighbours), update(rules.follow), ...changed],
+        target: onChange,
+        actions: [reply(rules.neighbours), update(rules.adoptSuccessor), ...changed],
       },
-      { actions: [reply(rules.neighbours), update(rules.notice)] },
+      { actions: [reply(rules.neighbours), update(rules.markAlive)] },
     ],
     neighbours: [
       {
-        guard: when(rules.bringsCloser),
-        target: news,
+        guard: when(rules.hasCloserSuccessor),
+        target: onChange,
         actions: [update(rules.stabilize), send(rules.notifySuccessor), ...changed],
       },
-      { guard: when(rules.namesOthers), actions: [update(rules.remember), ...changed] },
-      { actions: update(rules.notice) },
+      {
+        guard: when(rules.changesSuccessors),
+        actions: [update(rules.updateSuccessors), ...changed],
+      },
+      { actions: update(rules.markAlive) },
     ],
   } as const;
 }
 
-/** A node that has lost a neighbour goes on with the next. */
+/** A node that loses a neighbour continues with the next. */
 const loses = {
   guard: when(rules.isAnySilent),
   target: 'unstable',
-  actions: [update(rules.lose), placed, ...ask],
+  actions: [update(rules.dropSilent), placed, ...probe],
 } as const;
 
 const migrating = ring.createStateConfig({
   entry: [placed, send(rules.checkPredecessor), call(rules.pull), awaitCheck],
   on: {
     ...inRing('migrating'),
-    check: [{ ...loses, target: 'migrating' }, { actions: ask }],
+    check: [{ ...loses, target: 'migrating' }, { actions: probe }],
     migrated: [
-      { guard: when(rules.isInPlace), target: 'stable', actions: call(rules.stabilized) },
+      { guard: when(rules.hasNeighbours), target: 'stable', actions: call(rules.stabilized) },
       { target: 'unstable' },
     ],
   },
@@ -234,7 +240,7 @@ const migrating = ring.createStateConfig({
 const stable = ring.createStateConfig({
   on: {
     ...inRing('unstable'),
-    check: [loses, { actions: [...ask, call(rules.stabilized)] }],
+    check: [loses, { actions: [...probe, call(rules.stabilized)] }],
   },
 });
 
@@ -243,8 +249,12 @@ const unstable = ring.createStateConfig({
     ...inRing('unstable'),
     check: [
       loses,
-      { guard: when(rules.isInPlace), target: 'stable', actions: [...ask, call(rules.stabilized)] },
-      { actions: ask },
+      {
+        guard: when(rules.hasNeighbours),
+        target: 'stable',
+        actions: [...probe, call(rules.stabilized)],
+      },
+      { actions: probe },
     ],
   },
 });

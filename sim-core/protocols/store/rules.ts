@@ -1,49 +1,50 @@
 /**
- * What the store does, call by call, in the order of `OPERATIONS`.
- * Each rule is atomic: one input, one answer.
+ * The store's operations, in the order of `OPERATIONS`. Each rule is atomic: one input produces one
+ * reply.
  */
 import { assert, unreachable } from '../../base/assert.ts';
 import type { Json } from '../../base/json.ts';
 import type { Micros } from '../../base/time.ts';
 import type { Fact } from '../../kernel/facts.ts';
-import type { Answerable, Reply, StoreError, StoreRequest } from './messages.ts';
-import { getStream, openStream, type StreamOpened } from './streaming.ts';
+import type { Received, Reply, StoreError, StoreRequest } from './messages.ts';
+import { getStream, openStream, type StreamInfo } from './streaming.ts';
 
 /**
- * An entry. Its version counts the writes to its alias; the product has no such number, ours does.
+ * An entry. Its version counts the writes to its alias (key). wrpme itself has no version numbers.
  */
 export type Entry = { readonly content: string; readonly version: number };
 
-/** What the entries hold at first, by alias. */
+/** Initial values by alias. */
 export type Contents = Readonly<Record<string, string>>;
 
 export type Server = {
-  /** The node that this is: the store of its facts. */
+  /** This node's name, used as the `store` of its facts. */
   readonly self: string;
   /** By alias. */
   readonly entries: { readonly [alias: string]: Entry };
-  /** The last version of every alias that was ever written, removed ones included. */
+  /** The last version of every alias ever written, including removed ones. */
   readonly versions: { readonly [alias: string]: number };
-  /** To the current call; it goes out when the disk has the entries. */
-  readonly answer: Answer | null;
-  /** Where memory is short: entries that are in it, the one that was used last at the end. */
+  /** The reply to the current call. It is sent once the entries are on disk. */
+  readonly answer: ReplyPayload | null;
+  /**
+   * Aliases of the entries that are in memory, most recently used last. Only set if memory is
+   * limited.
+   */
   readonly resident?: readonly string[];
-  /** Where entries expire: how long the last one that is to was given. */
+  /** With expiry, the lifetime given by the most recent expiring put. */
   readonly lasts?: Micros;
 };
 
-/**
- * What a call does: the answer, and the entry's new content (null removes it, undefined keeps it).
- */
-export interface Done {
+/** A call's effect: its reply, and the new content (null removes the entry, undefined keeps it). */
+export interface CallEffect {
   readonly error?: StoreError;
   readonly returns?: string;
   readonly becomes?: string | null;
-  readonly opens?: StreamOpened;
+  readonly opens?: StreamInfo;
 }
 
-/** One switch for all calls: what each does to an entry that is there, or is not. */
-function carryOut(entry: Entry | undefined, request: StoreRequest): Done {
+/** Computes the effect of any call on an existing or missing entry. */
+function execute(entry: Entry | undefined, request: StoreRequest): CallEffect {
   switch (request.type) {
     case 'put':
       return entry ? { error: 'alias_already_exists' } : { becomes: request.content };
@@ -70,51 +71,52 @@ function carryOut(entry: Entry | undefined, request: StoreRequest): Done {
   }
 }
 
-const missing: Done = { error: 'alias_not_found' };
+const missing: CallEffect = { error: 'alias_not_found' };
 
 /**
- * Always returns the original content, matched or not (the manual of 2012; later ones differ). The
- * manual names the error for a mismatch since 2016; in 2012 the content that came back said it.
+ * Always returns the original content, whether or not it matches (as in the 2012 manual; later ones
+ * differ). The manual has named the mismatch error since 2016. In 2012 a client detected a mismatch
+ * from the returned content.
  */
 function compareAndSwap(
   entry: Entry,
   { content, comparand }: { readonly content: string; readonly comparand: string },
-): Done {
+): CallEffect {
   const original = { returns: entry.content };
   const matches = entry.content === comparand;
   return matches ? { ...original, becomes: content } : { ...original, error: 'unmatched_content' };
 }
 
-/** Since 1.0.0: one atomic step, so no other call changes the entry in between. */
-function removeIf(entry: Entry, comparand: string): Done {
+/** `remove_if`, added in version 1.0.0. Compares and removes in one atomic step. */
+function removeIf(entry: Entry, comparand: string): CallEffect {
   return entry.content === comparand ? { becomes: null } : { error: 'unmatched_content' };
 }
 
-// The server's chart takes every call with these three.
+// The server's state machine handles every call with the next three rules.
 
-/** States what the call does, before it is applied. */
-export function stated(server: Server, request: Answerable<StoreRequest>): readonly Fact[] {
+/** Returns the facts about a call, before it is applied. */
+export function callFacts(server: Server, request: Received<StoreRequest>): readonly Fact[] {
   const { becomes, returns, opens, error } = outcome(server, request);
   const key = request.alias;
-  // A client that is told that there is no entry has read that, too.
+  // A "not found" reply also counts as a read.
   const isRead = (returns ?? opens) !== undefined || error === 'alias_not_found';
   const read: Fact[] = isRead
-    ? [{ fact: 'read', key, version: versionOf(server.versions, key) }]
+    ? [{ fact: 'read', key, version: getVersion(server.versions, key) }]
     : [];
   const executed: Fact = { fact: 'executed', request: request.request };
   if (becomes === undefined) return [executed, ...read];
   const value: Json = becomes;
-  const version = versionOf(server.versions, key) + 1;
+  const version = getVersion(server.versions, key) + 1;
   return [executed, ...read, { fact: 'committed', store: server.self, key, version, value }];
 }
 
-/** Changes the entry, and keeps what is to be answered of it as it was. */
-export function apply(server: Server, request: Answerable<StoreRequest>): Partial<Server> {
+/** Applies a call to its entry and stores the reply, computed from the previous content. */
+export function apply(server: Server, request: Received<StoreRequest>): Partial<Server> {
   const { becomes, error, returns, opens } = outcome(server, request);
   const opened = opens ? { opened: opens } : {};
   const answer = { error: error ?? null, content: returns ?? null, ...opened };
   if (becomes === undefined) return { answer };
-  const version = versionOf(server.versions, request.alias) + 1;
+  const version = getVersion(server.versions, request.alias) + 1;
   const { [request.alias]: _before, ...others } = server.entries;
   return {
     entries:
@@ -124,37 +126,37 @@ export function apply(server: Server, request: Answerable<StoreRequest>): Partia
   };
 }
 
-export function answer(server: Server): { type: 'reply'; payload: Answer } {
-  assert(server.answer !== null, 'a call is answered once it is carried out');
+export function sendReply(server: Server): { type: 'reply'; payload: ReplyPayload } {
+  assert(server.answer !== null, 'a call must be executed before its reply is sent');
   return { type: 'reply', payload: server.answer };
 }
 
-type Answer = Omit<Reply, 'type'>;
+type ReplyPayload = Omit<Reply, 'type'>;
 
-/** Whether a call leaves its entry another one, or removes it. */
+/** True if the call writes or removes its entry. */
 export function changes(server: Server, request: StoreRequest): boolean {
   return outcome(server, request).becomes !== undefined;
 }
 
-/** What a call would do, now. */
-export function outcome({ entries }: Server, request: StoreRequest): Done {
-  return carryOut(rowOf(entries, request.alias), request);
+/** Computes the effect that a call would have now. */
+export function outcome({ entries }: Server, request: StoreRequest): CallEffect {
+  return execute(getRow(entries, request.alias), request);
 }
 
-/** None: it was never written. */
-export function versionOf(versions: Server['versions'], alias: string): number {
-  return rowOf(versions, alias) ?? 0;
+/** Returns 0 for an alias that was never written. */
+export function getVersion(versions: Server['versions'], alias: string): number {
+  return getRow(versions, alias) ?? 0;
 }
 
-/** An alias may be called like something that every object has. */
-export function rowOf<Row>(
+/** Looks up own properties only, because an alias may be named like `constructor`. */
+export function getRow<Row>(
   table: { readonly [alias: string]: Row },
   alias: string,
 ): Row | undefined {
   return Object.hasOwn(table, alias) ? table[alias] : undefined;
 }
 
-/** A table without some of its rows. */
+/** Returns a copy of the table without the given rows. */
 export function without<Row>(
   table: { readonly [name: string]: Row },
   names: readonly string[],

@@ -1,23 +1,23 @@
 /**
- * Claims about streams. What a client has put together it states as a belief; versions come from
- * the server's facts.
+ * Claims about streams. A client records the value it assembled as a belief. Versions come from the
+ * server's facts.
  */
 import type { Json } from '../../base/json.ts';
-import { count } from '../../base/numbers-in-words.ts';
+import { count } from '../../base/format.ts';
 import {
   holds,
   violated,
   type Claim,
-  type ClaimWords,
+  type ClaimInfo,
   type Judgement,
 } from '../../checkers/claim.ts';
-import { gatherHistory, type HistoryOperation } from '../../checkers/history.ts';
-import { byKey, inAnyOrder, keptUntil } from '../../checkers/kept.ts';
-import { atEach } from '../../checkers/look.ts';
-import { eventually, notYet } from '../../checkers/progress/eventually.ts';
-import { inOrder } from '../../checkers/stated.ts';
+import { createHistoryRecorder, type HistoryOperation } from '../../checkers/history.ts';
+import { projectMap, countValues, stateUntilDecided } from '../../checkers/monitor-state.ts';
+import { statelessObserver } from '../../checkers/observer.ts';
+import { eventually, judgeMissingEvent } from '../../checkers/progress/eventually.ts';
+import { toWitness } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { fieldOf, isFact, valueOf, versionOf } from './claims.ts';
+import { getField, isFact, getValue, getVersion } from './claims.ts';
 import {
   CONFLICT_IS_REPORTED,
   MIXED_CONTENT_ACCEPTED,
@@ -26,32 +26,34 @@ import {
   STREAM_ENDS,
 } from './stream-claim-words.ts';
 
-/** @param contents what the entries held before the first call */
+/** @param contents initial values of the entries */
 export function mixedContentAccepted(contents: Readonly<Record<string, string>>): Claim {
   return {
     ...MIXED_CONTENT_ACCEPTED,
-    memory: { looksAt: ['committed', 'believes'] },
+    memory: { eventKinds: ['committed', 'believes'] },
     monitor() {
       const held = new Map(
         Object.entries(contents).map(([key, one]) => [key, new Set<Json>([one])]),
       );
       let taken = 0;
-      let broken: Judgement | null = null;
+      let violation: Judgement | null = null;
       return {
         see(event) {
-          const key = fieldOf(event, 'key');
+          const key = getField(event, 'key');
           if (isFact(event, 'committed')) {
-            held.set(key, (held.get(key) ?? new Set<Json>()).add(valueOf(event)));
+            held.set(key, (held.get(key) ?? new Set<Json>()).add(getValue(event)));
           }
           if (!isFact(event, 'believes')) return;
           taken++;
-          const isWhole = held.get(fieldOf(event, 'about'))?.has(valueOf(event));
-          if (!isWhole) broken ??= neverHeld(event);
+          const isWhole = held.get(getField(event, 'about'))?.has(getValue(event));
+          if (!isWhole) violation ??= neverHeld(event);
         },
-        kept: () => keptUntil(broken, byKey(held, inAnyOrder)),
+        state: () => stateUntilDecided(violation, projectMap(held, countValues)),
         verdict() {
-          const whole = `${count(taken, 'time')} a client had an entry whole, as it once was.`;
-          return broken ?? holds(taken === 0 ? 'No client had an entry whole.' : whole, taken);
+          const whole = `${count(taken, 'complete read')}, each of a single version.`;
+          return (
+            violation ?? holds(taken === 0 ? 'No client read a complete entry.' : whole, taken)
+          );
         },
       };
     },
@@ -59,48 +61,49 @@ export function mixedContentAccepted(contents: Readonly<Record<string, string>>)
 }
 
 function neverHeld(event: TraceEvent): Judgement {
-  const [about, value] = [fieldOf(event, 'about'), fieldOf(event, 'value').trim()];
-  const sentence = `${event.node} takes “${value}” for ${about}, which never held that.`;
+  const [about, value] = [getField(event, 'about'), getField(event, 'value').trim()];
+  const sentence = `${event.node} read “${value}” from ${about}, which never held that value.`;
   return violated(sentence, [event.index]);
 }
 
-/** A stream is told of a change when it has already read something. */
+/** Violated when a stream gets a conflict after it has already read something. */
 export function mixedContentWouldBeSeen(): Claim {
   return aboutStreams(MIXED_CONTENT_WOULD_BE_SEEN, {
-    looks({ call, changed }) {
-      const far = Number(call.args['offset']);
-      if (call.error !== 'conflict' || far === 0) return null;
-      const read = `${call.node} had read ${count(far, 'character')} of ${call.key}`;
-      const sentence = `${read} when it changed: what comes next is of another content.`;
-      return violated(sentence, inOrder([changed, call.ended]));
+    check({ call, changed }) {
+      const offset = Number(call.args['offset']);
+      if (call.error !== 'conflict' || offset === 0) return null;
+      const read = `${call.node} had read ${count(offset, 'character')} of ${call.key}`;
+      const sentence = `${read} when it changed, so the rest is from another version.`;
+      return violated(sentence, toWitness([changed, call.ended]));
     },
-    fine: ({ pieces }) => holds(`${count(pieces, 'piece')} read, each behind its own.`, pieces),
+    fine: ({ pieces }) => holds(`${count(pieces, 'chunk')} read, none after a change.`, pieces),
   });
 }
 
-/** A piece comes out of the version with which its stream began, or it does not come. */
+/** A chunk comes from the version that its stream opened, or the call fails. */
 export function conflictIsReported(): Claim {
   return aboutStreams(CONFLICT_IS_REPORTED, {
-    looks({ call, version }) {
+    check({ call, version }) {
       const token = call.args['token'];
       if (call.outcome !== 'ok' || version === token) return null;
-      const stream = `${call.node} streams version ${String(token)} of ${call.key}`;
-      const sentence = `${stream}, and was given a piece of version ${version}.`;
+      const stream = `${call.node} was streaming version ${String(token)} of ${call.key}`;
+      const sentence = `${stream} and got a chunk of version ${version}.`;
       return violated(sentence, [call.ended]);
     },
     fine({ conflicts }) {
-      const told = `${count(conflicts, 'stream')} told at the next call that an entry had changed.`;
-      return holds(conflicts === 0 ? 'Nothing changed while it was read.' : told, conflicts);
+      const summary =
+        `${count(conflicts, 'stream')} got a conflict on ` + 'the next call after a change.';
+      return holds(conflicts === 0 ? 'No entry changed while being read.' : summary, conflicts);
     },
   });
 }
 
-/** A call for the next piece that has ended. */
-interface Piece {
+/** A completed `get_stream` call. */
+interface ChunkRead {
   readonly call: HistoryOperation;
-  /** Out of which it came. */
+  /** The version that the chunk was read from. */
   readonly version: number;
-  /** The last write of the entry, or -1. */
+  /** Event index of the entry's last write, or -1. */
   readonly changed: number;
 }
 
@@ -110,43 +113,43 @@ interface StreamTally {
 }
 
 interface StreamRules {
-  readonly looks: (piece: Piece) => Judgement | null;
+  readonly check: (piece: ChunkRead) => Judgement | null;
   readonly fine: (tally: StreamTally) => Judgement;
 }
 
-function aboutStreams(words: ClaimWords, { looks, fine }: StreamRules): Claim {
+function aboutStreams(words: ClaimInfo, { check, fine }: StreamRules): Claim {
   return {
     ...words,
-    memory: { looksAt: ['begin', 'end', 'read'] },
+    memory: { eventKinds: ['begin', 'end', 'read'] },
     monitor() {
-      const history = gatherHistory();
+      const history = createHistoryRecorder();
       const versions = new Map<string, number>();
       const changes = new Map<string, number>();
       const tally = { pieces: 0, conflicts: 0 };
-      let broken: Judgement | null = null;
+      let violation: Judgement | null = null;
       return {
         see(event) {
-          if (isFact(event, 'read')) versions.set(event.request, versionOf(event));
-          if (isFact(event, 'committed')) changes.set(fieldOf(event, 'key'), event.index);
+          if (isFact(event, 'read')) versions.set(event.request, getVersion(event));
+          if (isFact(event, 'committed')) changes.set(getField(event, 'key'), event.index);
           const call = history.see(event);
           if (call?.name !== 'get_stream') return;
           if (call.outcome === 'ok') tally.pieces++;
           if (call.error === 'conflict') tally.conflicts++;
           const version = versions.get(call.request) ?? 0;
-          broken ??= looks({ call, version, changed: changes.get(call.key) ?? -1 });
+          violation ??= check({ call, version, changed: changes.get(call.key) ?? -1 });
         },
-        kept: () => keptUntil(broken, [history, versions]),
-        verdict: () => broken ?? fine(tally),
+        state: () => stateUntilDecided(violation, [history, versions]),
+        verdict: () => violation ?? fine(tally),
       };
     },
   };
 }
 
-/** In a run in which nothing changed there was nothing to open again. */
+/** Holds vacuously if nothing changed, because no stream had to be reopened. */
 export function reopenCompletes(): Claim {
   return {
     ...REOPEN_COMPLETES,
-    memory: { looksAt: ['begin', 'believes'] },
+    memory: { eventKinds: ['begin', 'believes'] },
     monitor() {
       const opened: number[] = [];
       let found: Judgement | null = null;
@@ -154,16 +157,16 @@ export function reopenCompletes(): Claim {
         see(event) {
           if (event.kind === 'begin' && event.type === 'open_stream') opened.push(event.index);
           if (!isFact(event, 'believes')) return;
-          const sentence = `${event.node} came to the end with ${count(opened.length, 'stream')}.`;
+          const sentence = `${event.node} reached the end with ${count(opened.length, 'stream')}.`;
           found ??= holds(sentence, opened.length - 1, [event.index]);
         },
-        kept: () => keptUntil(found, Math.min(opened.length, 2)),
+        state: () => stateUntilDecided(found, Math.min(opened.length, 2)),
         verdict(run) {
           if (found) return found;
           const again = opened.slice(1);
-          if (again.length === 0) return holds('No stream was opened again.', 0);
-          const sentence = 'No stream came to its end.';
-          return notYet(sentence, run, { witness: again, premises: again.length });
+          if (again.length === 0) return holds('No stream was reopened.', 0);
+          const sentence = 'No stream reached its end.';
+          return judgeMissingEvent(sentence, run, { witness: again, premises: again.length });
         },
       };
     },
@@ -171,9 +174,9 @@ export function reopenCompletes(): Claim {
 }
 
 export function streamEnds(): Claim {
-  const shown = atEach(['believes', 'noticed'], (event) => {
+  const evidence = statelessObserver(['believes', 'noticed'], (event) => {
     const isEnd = isFact(event, 'believes') || isFact(event, 'noticed');
     return isEnd ? holds(`${event.node} knows how its stream ended.`, 1, [event.index]) : null;
   });
-  return eventually(STREAM_ENDS, shown, 'No client knows how its stream ended.');
+  return eventually(STREAM_ENDS, evidence, 'No client knows how its stream ended.');
 }

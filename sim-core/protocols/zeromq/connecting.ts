@@ -1,17 +1,26 @@
 /**
- * How connections are made, break and end. The socket that connects greets (`zmtp.ready`), the one
- * that binds greets back or refuses. A broken connection is tried again after `RECONNECT_IVL`.
+ * Connection lifecycle. The connecting socket sends a greeting (`zmtp.ready`), and the binding
+ * socket replies with its own or rejects it. A broken connection is retried after `RECONNECT_IVL`.
  */
 import { parseAddress, type NodeId } from '../../base/names.ts';
 import type { KeyedTimer, Outgoing, ReplyEffect } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import { checkGreeting, describeSocket, hasInvalidType } from './handshake.ts';
-import type { ConnectCall, Fin, LinkChange, Ready, Refused, TimerOver } from './messages.ts';
-import { broken, changed, isOpen, type Pipe } from './pipe.ts';
-import { eachPipe, option, withPipe, type Socket } from './socket.ts';
+import type {
+  ConnectCall,
+  Fin,
+  LinkChange,
+  ReadyMessage,
+  RejectionMessage,
+  TimerFired,
+} from './messages.ts';
+import { breakPipe, updatePipe, isOpen, type Pipe } from './pipe.ts';
+import { mapPipes, option, withPipe, type Socket } from './socket.ts';
 
-/** The connection that a message came on; none if it was closed meanwhile. */
-export function pipeOf(
+/**
+ * Finds the connection on which a message arrived. Returns undefined if it has since been closed.
+ */
+export function findPipe(
   { pipes }: Socket,
   { connection, replyTo }: { readonly connection: string; readonly replyTo: string },
 ): Pipe | undefined {
@@ -20,21 +29,21 @@ export function pipeOf(
   );
 }
 
-// The socket that connects.
+// The connecting side.
 
-/** A first greeting on every connection that does not stand. */
+/** Sends the first greeting on every connection that is not established yet. */
 export function greet(socket: Socket): readonly Outgoing[] {
   return socket.pipes.filter(isConnecting).map((pipe) => greeting(socket, pipe));
 }
 
-/** The same, for the peer whose turn it is. */
-export function greetAgain(socket: Socket, { key }: TimerOver): readonly Outgoing[] {
+/** Sends the greeting again to the peer whose reconnect timer fired. */
+export function greetAgain(socket: Socket, { key }: TimerFired): readonly Outgoing[] {
   return socket.pipes
     .filter((pipe) => isConnecting(pipe) && pipe.peer === key)
     .map((pipe) => greeting(socket, pipe));
 }
 
-export function countTry({ tries }: Socket): Partial<Socket> {
+export function countAttempt({ tries }: Socket): Partial<Socket> {
   return { tries: tries + 1 };
 }
 
@@ -46,46 +55,58 @@ function greeting(socket: Socket, { peer, connection }: Pipe): Outgoing {
   return { to: peer, type: 'zmtp.ready', payload: { connection, ...describeSocket(socket) } };
 }
 
-/** The peer's node can be reached again: its sockets are tried when the interval is over. */
-export function isAwaited({ pipes }: Socket, { peer }: LinkChange): boolean {
-  return pipes.some((pipe) => isConnecting(pipe) && isOn(pipe, peer));
+/**
+ * True if a pending connection leads to the node that has become reachable again. That connection
+ * is retried after the reconnect interval.
+ */
+export function isWaitingForPeer({ pipes }: Socket, { peer }: LinkChange): boolean {
+  return pipes.some((pipe) => isConnecting(pipe) && isToNode(pipe, peer));
 }
 
-export function retry({ pipes }: Socket, { peer }: LinkChange): KeyedTimer {
-  const awaited = pipes.find((pipe) => isConnecting(pipe) && isOn(pipe, peer));
+export function reconnectTimer({ pipes }: Socket, { peer }: LinkChange): KeyedTimer {
+  const awaited = pipes.find((pipe) => isConnecting(pipe) && isToNode(pipe, peer));
   return { name: 'reconnect', key: awaited?.peer ?? '' };
 }
 
-export function triesAgain(_socket: Socket, { again }: Refused): boolean {
+export function isRetryable(_socket: Socket, { again }: RejectionMessage): boolean {
   return again;
 }
 
-/** The one that said no, or has closed its socket, is greeted again when the interval is over. */
-export function retryAt(_socket: Socket, { replyTo }: Refused | Fin): KeyedTimer {
+/** Sets the reconnect timer for a peer that rejected the greeting or closed its socket. */
+export function reconnectTimerForSender(
+  _socket: Socket,
+  { replyTo }: RejectionMessage | Fin,
+): KeyedTimer {
   return { name: 'reconnect', key: replyTo };
 }
 
-/** A greeting that is refused for good leaves a connection that will never stand. */
-export function giveUp(socket: Socket, refused: Refused | Ready): Partial<Socket> {
-  const pipe = pipeOf(socket, refused);
+/** Marks a permanently rejected connection, which will never be established. */
+export function giveUp(socket: Socket, refused: RejectionMessage | ReadyMessage): Partial<Socket> {
+  const pipe = findPipe(socket, refused);
   if (pipe === undefined) return {};
   return { pipes: withPipe(socket.pipes, pipe, { ...pipe, state: 'refused' }) };
 }
 
-/** The socket that binds could not check the types, because this one did not announce its own. */
-export function isInvalidPeer(socket: Socket, ready: Ready): boolean {
+/**
+ * True if the peer's type is incompatible. The binding side could not check, because this socket
+ * did not announce its own type.
+ */
+export function isInvalidPeer(socket: Socket, ready: ReadyMessage): boolean {
   return ready.back === true && hasInvalidType(socket, ready);
 }
 
-export function hangUp(_socket: Socket, { connection }: Ready): ReplyEffect {
+export function hangUp(_socket: Socket, { connection }: ReadyMessage): ReplyEffect {
   return { type: 'tcp.fin', payload: { connection } };
 }
 
-export function monitored({ self }: Socket, { event, replyTo }: Refused): string {
+export function describeMonitorEvent(
+  { self }: Socket,
+  { event, replyTo }: RejectionMessage,
+): string {
   return `${event}: ${self} to ${replyTo}`;
 }
 
-export function connectAlso(socket: Socket, { to: peer }: ConnectCall): Partial<Socket> {
+export function addConnection(socket: Socket, { to: peer }: ConnectCall): Partial<Socket> {
   let connection = `${socket.self} ${socket.opened}`;
   // An earlier connection to this address may still linger.
   const lingering = socket.pipes.filter((one) => one.closing && one.peer === peer);
@@ -99,18 +120,20 @@ export function greetOne(socket: Socket, { to }: ConnectCall): readonly Outgoing
   return greetAgain({ ...socket, pipes }, { type: 'reconnect', key: to });
 }
 
-/** Like `close`, for one address: queued messages are still sent, as long as `LINGER` allows. */
+/**
+ * Like `close`, but for one address. Queued messages are still sent for as long as `LINGER` allows.
+ */
 export function disconnectFrom(socket: Socket, { to }: ConnectCall): Partial<Socket> {
-  return eachPipe(socket, (pipe) => {
+  return mapPipes(socket, (pipe) => {
     if (pipe.peer !== to) return pipe;
-    return outlivesDisconnect(socket, pipe) ? changed(pipe, { closing: true, inbox: [] }) : null;
+    return outlivesDisconnect(socket, pipe) ? updatePipe(pipe, { closing: true, inbox: [] }) : null;
   });
 }
 
-export function finTo(socket: Socket, { to }: ConnectCall): readonly Outgoing[] {
+export function sendFinTo(socket: Socket, { to }: ConnectCall): readonly Outgoing[] {
   return socket.pipes
     .filter((pipe) => pipe.peer === to && pipe.state === 'up' && !outlivesDisconnect(socket, pipe))
-    .map(finOf);
+    .map(createFin);
 }
 
 export function needsLingerTimer(socket: Socket, { to }: ConnectCall): boolean {
@@ -123,54 +146,60 @@ export function lingerTimer(_socket: Socket, { to }: ConnectCall): KeyedTimer {
 }
 
 function outlivesDisconnect(socket: Socket, pipe: Pipe): boolean {
-  return option(socket, 'linger') !== 0 && isToLinger(pipe);
+  return option(socket, 'linger') !== 0 && shouldLinger(pipe);
 }
 
-// The socket that binds.
+// The binding side.
 
-export function isRefused(socket: Socket, ready: Ready): boolean {
+export function shouldReject(socket: Socket, ready: ReadyMessage): boolean {
   return !ready.back && checkGreeting(socket, ready) !== null;
 }
 
-export function refuse(socket: Socket, ready: Ready): ReplyEffect {
+export function rejectGreeting(socket: Socket, ready: ReadyMessage): ReplyEffect {
   const { connection } = ready;
   return { type: 'zmtp.error', payload: { connection, ...checkGreeting(socket, ready) } };
 }
 
-/** No socket is open here. To the other end that is a TCP connection that was refused. */
-export function refuseClosed(_socket: Socket, { connection }: Ready): ReplyEffect {
+/** Rejects a greeting because no socket is open here. The peer sees a refused TCP connection. */
+export function refuseConnection(_socket: Socket, { connection }: ReadyMessage): ReplyEffect {
   return { type: 'zmtp.error', payload: { connection, event: 'CONNECT_RETRIED', again: true } };
 }
 
-export function greetBack(socket: Socket, { connection, back }: Ready): readonly ReplyEffect[] {
+export function greetBack(
+  socket: Socket,
+  { connection, back }: ReadyMessage,
+): readonly ReplyEffect[] {
   const payload = { connection, back: true, ...describeSocket(socket) };
   return back ? [] : [{ type: 'zmtp.ready', payload }];
 }
 
-/** A greeting has come, first or back: the connection stands. */
-export function connect(socket: Socket, ready: Ready): Partial<Socket> {
+/** Establishes the connection when a greeting or its reply arrives. */
+export function connect(socket: Socket, ready: ReadyMessage): Partial<Socket> {
   const { pipes } = socket;
   const { connection, replyTo: peer, identity, marks } = ready;
-  const stands = {
+  const established = {
     state: 'up',
     ...(identity === undefined ? {} : { identity }),
     ...(marks === undefined ? {} : { marks }),
   } as const;
-  const known = pipeOf(socket, ready);
-  if (known) {
+  const existing = findPipe(socket, ready);
+  if (existing) {
     // A ROUTER that connects names its peer once, and keeps that name (libzmq#1575).
-    const isNamedOnce = socket.type === 'ROUTER' && known.connects;
-    const name = isNamedOnce ? { identity: known.identity ?? identity ?? connection } : {};
-    return { tries: 0, pipes: withPipe(pipes, known, changed(known, { ...stands, ...name })) };
+    const isNamedOnce = socket.type === 'ROUTER' && existing.connects;
+    const name = isNamedOnce ? { identity: existing.identity ?? identity ?? connection } : {};
+    return {
+      tries: 0,
+      pipes: withPipe(pipes, existing, updatePipe(existing, { ...established, ...name })),
+    };
   }
   const silent = socket.type === 'SUB' ? ({ silent: true } as const) : {};
-  const named = { ...newName(socket, connection), ...stands, ...silent };
-  return ready.back ? {} : { pipes: admitted(socket, { connection, peer, ...named }) };
+  const named = { ...newName(socket, connection), ...established, ...silent };
+  return ready.back ? {} : { pipes: admitPipe(socket, { connection, peer, ...named }) };
 }
 
 /**
- * A ROUTER gives a peer without an identity a new name at each connection, so that an answer to the
- * old one finds no peer. The first is the connection's own.
+ * Returns the identity that a ROUTER gives an anonymous peer. It changes with each connection, so a
+ * reply to the old identity finds no peer. The first identity is the connection's name.
  */
 function newName({ type, opened, breaks }: Socket, connection: string) {
   const before = opened - 1 + breaks;
@@ -178,10 +207,10 @@ function newName({ type, opened, breaks }: Socket, connection: string) {
 }
 
 /**
- * Of two peers with one identity a ROUTER hears the first, or the last if it allows `HANDOVER`. A
- * peer that has left holds its identity until its last message is read (libzmq#2010).
+ * If two peers have the same identity, a ROUTER accepts the first, or the last with `HANDOVER`. A
+ * disconnected peer keeps its identity until its last message is read (libzmq#2010).
  */
-function admitted(socket: Socket, pipe: Pipe): readonly Pipe[] {
+function admitPipe(socket: Socket, pipe: Pipe): readonly Pipe[] {
   const { pipes, type } = socket;
   const { identity } = pipe;
   const holdsIdentity = ({ state }: Pipe) => state === 'up' || state === 'gone';
@@ -195,118 +224,130 @@ function admitted(socket: Socket, pipe: Pipe): readonly Pipe[] {
   return [...withPipe(pipes, other, replaced), pipe];
 }
 
-// A connection breaks, or ends.
+// Broken and closed connections.
 
-/** The node at the other end cannot be reached any more. */
+/** Handles the peer's node becoming unreachable. */
 export function disconnect(socket: Socket, { peer }: LinkChange): Partial<Socket> {
-  return { breaks: socket.breaks + 1, ...breakPipes(socket, (pipe) => isOn(pipe, peer)) };
+  return { breaks: socket.breaks + 1, ...breakPipes(socket, (pipe) => isToNode(pipe, peer)) };
 }
 
-/** What a connection's end takes with it: nothing where this side connects. */
-export function lost({ pipes }: Socket, { peer }: LinkChange): readonly Fact[] {
-  return pipes.filter((pipe) => isOn(pipe, peer) && !pipe.connects).flatMap(lostWith);
+/**
+ * Reports the queued messages that are dropped with a connection. The connecting side drops none.
+ */
+export function droppedByLinkDown({ pipes }: Socket, { peer }: LinkChange): readonly Fact[] {
+  return pipes.filter((pipe) => isToNode(pipe, peer) && !pipe.connects).flatMap(droppedWithPipe);
 }
 
-/** The other socket was closed. */
-export function finish(socket: Socket, fin: Fin): Partial<Socket> {
-  const pipe = pipeOf(socket, fin);
+/** Handles the peer closing its socket. */
+export function handleFin(socket: Socket, fin: Fin): Partial<Socket> {
+  const pipe = findPipe(socket, fin);
   return breakPipes(socket, (one) => one === pipe);
 }
 
-export function lostByFin(socket: Socket, fin: Fin): readonly Fact[] {
-  const pipe = pipeOf(socket, fin);
-  return pipe && !pipe.connects ? lostWith(pipe) : [];
+export function droppedByFin(socket: Socket, fin: Fin): readonly Fact[] {
+  const pipe = findPipe(socket, fin);
+  return pipe && !pipe.connects ? droppedWithPipe(pipe) : [];
 }
 
-/** The socket that connects tries again, whatever became of the other. */
-export function isToRetry(socket: Socket, fin: Fin): boolean {
-  const pipe = pipeOf(socket, fin);
+/** The connecting side always retries, whatever happened to its peer. */
+export function shouldReconnect(socket: Socket, fin: Fin): boolean {
+  const pipe = findPipe(socket, fin);
   return pipe?.connects === true && isOpen(pipe);
 }
 
-function lostWith({ out = [], peer }: Pipe): readonly Fact[] {
+function droppedWithPipe({ out = [], peer }: Pipe): readonly Fact[] {
   return out.map(({ about }) => ({ fact: 'dropped', to: peer, why: 'peer left', for: about }));
 }
 
-/** With `IMMEDIATE` each reconnection has a new pipe, and the old one ends like a bound one. */
+/**
+ * Breaks the selected pipes. With `IMMEDIATE`, each reconnection gets a new pipe. The old pipe then
+ * keeps only its unread messages, like a pipe on the binding side.
+ */
 function breakPipes(socket: Socket, isBroken: (pipe: Pipe) => boolean): Partial<Socket> {
-  const rest = eachPipe(socket, (pipe) => (isBroken(pipe) ? left(socket, pipe) : pipe));
+  const rest = mapPipes(socket, (pipe) => (isBroken(pipe) ? afterPeerLeft(socket, pipe) : pipe));
   if (!option(socket, 'immediate')) return rest;
   const unread = socket.pipes
     .filter((pipe) => isBroken(pipe) && pipe.connects && pipe.state === 'up' && pipe.inbox)
-    .map(gone);
+    .map(markGone);
   return { ...rest, pipes: [...rest.pipes, ...unread] };
 }
 
 /** libzmq discards the old pipes of `IMMEDIATE`, with their unread messages, at the next `send`. */
 export function discardOldPipes(socket: Socket): Partial<Socket> {
   if (!option(socket, 'immediate')) return {};
-  return eachPipe(socket, (pipe) => (pipe.connects && pipe.state === 'gone' ? null : pipe));
+  return mapPipes(socket, (pipe) => (pipe.connects && pipe.state === 'gone' ? null : pipe));
 }
 
-function gone(pipe: Pipe): Pipe {
-  return changed(pipe, { state: 'gone', out: [], unread: 0, topics: [] });
+function markGone(pipe: Pipe): Pipe {
+  return updatePipe(pipe, { state: 'gone', out: [], unread: 0, topics: [] });
 }
 
 /**
- * The side that connects keeps what waits, unless it is `IMMEDIATE`; the side that binds keeps only
- * what has come.
+ * Returns the pipe after its peer has left. The connecting side keeps its outgoing queue, unless it
+ * is `IMMEDIATE`. The binding side keeps only received messages.
  */
-function left(socket: Socket, pipe: Pipe): Pipe | null {
+function afterPeerLeft(socket: Socket, pipe: Pipe): Pipe | null {
   const { connection, peer, connects, state, inbox, closing, out } = pipe;
   if (state === 'refused' || state === 'gone') return pipe;
   if (!connects) {
-    return inbox ? gone(pipe) : null;
+    return inbox ? markGone(pipe) : null;
   }
   if (closing && !out) return null;
-  if (!option(socket, 'immediate')) return broken(pipe);
+  if (!option(socket, 'immediate')) return breakPipe(pipe);
   return closing ? null : { connection, peer, state: 'connecting', connects };
 }
 
-function isOn({ peer }: Pipe, node: NodeId): boolean {
+function isToNode({ peer }: Pipe, node: NodeId): boolean {
   return parseAddress(peer).node === node;
 }
 
 // Closing.
 
-/** A greeting back, for a connection that lingers. */
-export function isBack(_socket: Socket, { back }: Ready): boolean {
+/** True for the reply to a greeting, which a lingering connection still needs. */
+export function isGreetingReply(_socket: Socket, { back }: ReadyMessage): boolean {
   return back === true;
 }
 
 /**
- * The program has closed the socket. What came and was not read is gone; what waits to be sent is
- * still sent, as long as `LINGER` says.
+ * Closes the socket. Unread messages are discarded. Queued outgoing messages are still sent for as
+ * long as `LINGER` allows.
  */
 export function close(socket: Socket): Partial<Socket> {
-  const staying = option(socket, 'linger') === 0 ? [] : socket.pipes.filter(isToLinger);
+  const staying = option(socket, 'linger') === 0 ? [] : socket.pipes.filter(shouldLinger);
   return {
-    pipes: staying.map((pipe) => changed(pipe, { closing: true, inbox: [] })),
-    ...{ writer: null, reader: null, talksTo: '', envelope: [], about: '', topics: [] },
+    pipes: staying.map((pipe) => updatePipe(pipe, { closing: true, inbox: [] })),
+    writer: null,
+    reader: null,
+    talksTo: '',
+    envelope: [],
+    about: '',
+    topics: [],
   };
 }
 
-export function lingersForAWhile(socket: Socket): boolean {
-  return option(socket, 'linger') > 0 && socket.pipes.some(isToLinger);
+export function hasTimedLinger(socket: Socket): boolean {
+  return option(socket, 'linger') > 0 && socket.pipes.some(shouldLinger);
 }
 
-export function fins(socket: Socket): readonly Outgoing[] {
-  const isPatient = option(socket, 'linger') !== 0;
+export function sendFins(socket: Socket): readonly Outgoing[] {
+  const mayLinger = option(socket, 'linger') !== 0;
   return socket.pipes
-    .filter((pipe) => pipe.state === 'up' && !(isPatient && isToLinger(pipe)))
-    .map(finOf);
+    .filter((pipe) => pipe.state === 'up' && !(mayLinger && shouldLinger(pipe)))
+    .map(createFin);
 }
 
-export function finOf({ peer, connection }: Pipe): Outgoing {
+export function createFin({ peer, connection }: Pipe): Outgoing {
   return { to: peer, type: 'tcp.fin', payload: { connection } };
 }
 
-function isToLinger({ state, out, closing }: Pipe): boolean {
+function shouldLinger({ state, out, closing }: Pipe): boolean {
   return closing === true || (out !== undefined && (state === 'up' || state === 'connecting'));
 }
 
-/** `LINGER` is over: what has not been sent will not be. After `disconnect` the key is the peer. */
-export function stopLingering(socket: Socket, { key }: TimerOver): Partial<Socket> {
-  const isOver = ({ closing, peer }: Pipe) => closing && (key === '' || key === peer);
-  return eachPipe(socket, (pipe) => (isOver(pipe) ? null : pipe));
+/**
+ * Discards unsent messages when `LINGER` expires. After `disconnect`, the timer's key is the peer.
+ */
+export function stopLingering(socket: Socket, { key }: TimerFired): Partial<Socket> {
+  const hasExpired = ({ closing, peer }: Pipe) => closing && (key === '' || key === peer);
+  return mapPipes(socket, (pipe) => (hasExpired(pipe) ? null : pipe));
 }

@@ -1,105 +1,112 @@
 /**
- * Which connections get a message, by the socket's type, and what becomes of one that finds no room
- * or no peer (RFC 28 to 30, and "Summary of characteristics" in the manual page `zmq_socket`).
+ * Routing by socket type. Selects the connections that get a message, and handles a full queue or a
+ * missing peer (RFC 28 to 30, and "Summary of characteristics" in the manual page `zmq_socket`).
  *
- *     REQ PUSH DEALER   one after the other, full ones left out; waits if there is none
- *     PUB XPUB          all that subscribed to a prefix of it; drops it for those that are full
- *     ROUTER            the one that it names; drops it, or says so if `MANDATORY`
- *     REP               the one that it answers; drops it
+ *     REQ PUSH DEALER   round-robin, skipping full queues; blocks if there is none
+ *     PUB XPUB          all subscribers to a prefix of the topic; drops for full queues
+ *     ROUTER            the peer named in the envelope; drops, or reports it if `MANDATORY`
+ *     REP               the sender of the request; drops
  */
 import type { Fact } from '../../kernel/facts.ts';
 import type { Message, SocketError } from './messages.ts';
 import { isFull, isOpen, type Pipe } from './pipe.ts';
-import { marksOf, option, type Socket, type SocketType } from './socket.ts';
+import { getMarks, option, type Socket, type SocketType } from './socket.ts';
 
-/** What becomes of a message that is sent now. */
+/** The outcome of sending a message now. */
 export interface Route {
   readonly to: readonly Pipe[];
-  /** As it travels. */
+  /** The message as it is sent, with its final envelope. */
   readonly message: Message;
   readonly drops: readonly Drop[];
-  /** There is no room, and the type waits for it. */
+  /** True if there is no room and this socket type blocks. */
   readonly blocks: boolean;
   readonly error: SocketError;
 }
 
 type Drop = Pick<Extract<Fact, { readonly fact: 'dropped' }>, 'to' | 'why'>;
 
-type Way = (socket: Socket, message: Message) => Partial<Route>;
+type RoutingRule = (socket: Socket, message: Message) => Partial<Route>;
 
-const WAYS: Readonly<Record<SocketType, Way>> = {
-  REQ: (socket, message) => ({ ...inTurn(socket), message: asRequest(socket, message) }),
-  REP: back,
-  DEALER: inTurn,
-  ROUTER: toTheNamed,
-  PUSH: inTurn,
-  PULL: never,
+const ROUTING_RULES: Readonly<Record<SocketType, RoutingRule>> = {
+  REQ: (socket, message) => ({ ...roundRobin(socket), message: asRequest(socket, message) }),
+  REP: toRequester,
+  DEALER: roundRobin,
+  ROUTER: toIdentity,
+  PUSH: roundRobin,
+  PULL: unsupported,
   PUB: toSubscribers,
   XPUB: toSubscribers,
-  SUB: never,
+  SUB: unsupported,
 };
 
-export function routeOf(socket: Socket, message: Message): Route {
-  const usual = { to: [], message, drops: [], blocks: false, error: '' } as const;
-  return { ...usual, ...WAYS[socket.type](socket, message) };
+export function computeRoute(socket: Socket, message: Message): Route {
+  const defaults = { to: [], message, drops: [], blocks: false, error: '' } as const;
+  return { ...defaults, ...ROUTING_RULES[socket.type](socket, message) };
 }
 
-function never(): Partial<Route> {
+function unsupported(): Partial<Route> {
   return { error: 'ENOTSUP' };
 }
 
-function inTurn(socket: Socket): Partial<Route> {
+function roundRobin(socket: Socket): Partial<Route> {
   const { pipes, toSend } = socket;
-  const marks = marksOf(socket);
-  const onlyWhereItStands = option(socket, 'immediate');
-  const mayGet = (pipe: Pipe) =>
-    isOpen(pipe) && !isFull(pipe, marks) && (pipe.state === 'up' || !onlyWhereItStands);
-  const pipe = pipes.find((one, place) => place >= toSend && mayGet(one)) ?? pipes.find(mayGet);
+  const marks = getMarks(socket);
+  const needsConnection = option(socket, 'immediate');
+  const canAccept = (pipe: Pipe) =>
+    isOpen(pipe) && !isFull(pipe, marks) && (pipe.state === 'up' || !needsConnection);
+  const pipe =
+    pipes.find((one, index) => index >= toSend && canAccept(one)) ?? pipes.find(canAccept);
   return pipe ? { to: [pipe] } : { blocks: true };
 }
 
-/** An empty frame before the body, and before it the request's number if it is to be correlated. */
+/** Prepends an empty frame, preceded by the request number if `CORRELATE` is set. */
 function asRequest(socket: Socket, message: Message): Message {
   const numbered = option(socket, 'correlate') ? [String(socket.number + 1)] : [];
   return { ...message, envelope: [...numbered, '', ...message.envelope] };
 }
 
-function back(socket: Socket, message: Message): Partial<Route> {
+function toRequester(socket: Socket, message: Message): Partial<Route> {
   const { pipes, talksTo, envelope, about } = socket;
-  const asker = pipes.find(({ connection }) => connection === talksTo);
-  const pipe = asker?.state === 'up' ? asker : undefined;
-  const answer = { ...message, envelope: [...envelope, ...message.envelope], about };
-  return { ...toOne(socket, pipe, talksTo), message: answer };
+  const requester = pipes.find(({ connection }) => connection === talksTo);
+  const pipe = requester?.state === 'up' ? requester : undefined;
+  const reply = { ...message, envelope: [...envelope, ...message.envelope], about };
+  return { ...toOne(socket, pipe, talksTo), message: reply };
 }
 
-function toTheNamed(socket: Socket, message: Message): Partial<Route> {
+function toIdentity(socket: Socket, message: Message): Partial<Route> {
   const [name = '', ...envelope] = message.envelope;
-  const pipe = socket.pipes.find((one) => nameOf(one) === name && isRoutable(one));
+  const pipe = socket.pipes.find((one) => getIdentity(one) === name && isRoutable(one));
   const rest = { message: { ...message, envelope } };
   if (!option(socket, 'mandatory')) return { ...toOne(socket, pipe, name), ...rest };
   if (!pipe) return { error: 'EHOSTUNREACH' };
-  return isFull(pipe, marksOf(socket)) ? { blocks: true } : { to: [pipe], ...rest };
+  return isFull(pipe, getMarks(socket)) ? { blocks: true } : { to: [pipe], ...rest };
 }
 
-/** A ROUTER that connects queues for a peer that it has named, also while that peer is away. */
+/**
+ * A connecting ROUTER queues messages for a peer whose identity it knows, even while that peer is
+ * disconnected.
+ */
 function isRoutable({ state, identity, closing }: Pipe): boolean {
   return !closing && (state === 'up' || (state === 'connecting' && identity !== undefined));
 }
 
-/** What a ROUTER calls a connection by. */
-export function nameOf({ identity, connection }: Pipe): string {
+/** Returns a connection's identity at a ROUTER. */
+export function getIdentity({ identity, connection }: Pipe): string {
   return identity ?? connection;
 }
 
-/** Sending succeeds in any case. */
+/**
+ * Routes to a single connection. The send succeeds even if the message is dropped because the peer
+ * is missing or its queue is full.
+ */
 function toOne(socket: Socket, pipe: Pipe | undefined, name: string): Partial<Route> {
   if (!pipe) return { drops: [{ to: name, why: 'no peer' }] };
-  if (isFull(pipe, marksOf(socket))) return { drops: [{ to: pipe.peer, why: 'full' }] };
+  if (isFull(pipe, getMarks(socket))) return { drops: [{ to: pipe.peer, why: 'full' }] };
   return { to: [pipe] };
 }
 
 function toSubscribers(socket: Socket, { envelope: [topic = ''] }: Message): Partial<Route> {
-  const marks = marksOf(socket);
+  const marks = getMarks(socket);
   const subscribed = socket.pipes.filter(
     (pipe) => isOpen(pipe) && pipe.topics?.some((prefix) => topic.startsWith(prefix)),
   );

@@ -1,5 +1,6 @@
 /**
- * ZeroMQ's sockets. REQ and REP take turns, and refuse any other call with `EFSM`:
+ * ZeroMQ socket state machines. REQ and REP alternate between send and recv, and reject any other
+ * call with `EFSM`:
  *
  *            send                               recv
  *   ready ---------> waiting          ready ---------> working
@@ -7,14 +8,14 @@
  *     +-----------------+               +-----------------+
  *            recv                               send
  *
- * All others send and read as they like: they are `open`. A call that finds no room, or nothing to
- * read, waits; `always` ends it as soon as it can. Whatever an application sends comes under a name
- * of its own, so any input that has no name here is a message.
+ * The other types have the single state `open`, and send and receive in any order. A call blocks if
+ * it finds no room or no message, and an `always` transition completes it as soon as possible.
+ * Applications choose their own message types, so any input that is not named here is a message.
  */
 import type { AnyStateMachine } from 'xstate';
 import {
   call,
-  chartOf,
+  defineMachine,
   clearTimer,
   fact,
   note,
@@ -23,25 +24,32 @@ import {
   setTimer,
   update,
   when,
-} from '../../kernel/chart.ts';
+} from '../../kernel/machine.ts';
 import type { PartInput } from '../../kernel/part.ts';
 import * as connecting from './connecting.ts';
-import * as ending from './ending.ts';
-import type { Data } from './messages.ts';
+import * as ending from './termination.ts';
+import type { DataMessage } from './messages.ts';
 import * as receiving from './receiving.ts';
 import * as sending from './sending.ts';
-import { newSocket, open, opensAtOnce, set, type Socket, type SocketType } from './socket.ts';
+import {
+  newSocket,
+  open,
+  opensAtOnce,
+  setOptions,
+  type Socket,
+  type SocketType,
+} from './socket.ts';
 import * as topics from './topics.ts';
 
-const { createMachine } = chartOf<Socket, Data>()();
+const { createMachine } = defineMachine<Socket, DataMessage>()();
 
-/** XState has no type for what `*` stands for; the rules have theirs. */
-const socketMachine = createMachine as unknown as (chart: object) => AnyStateMachine;
+/** XState cannot type the inputs that `*` matches. The rule functions declare their own types. */
+const socketMachine = createMachine as unknown as (config: object) => AnyStateMachine;
 
 /** A socket has one timer of each name. */
 const timer = (name: string) => () => ({ name, key: '' });
 
-/** Puts these actions before those of a transition. */
+/** Prepends these actions to a transition's actions. */
 function startingWith(...first: readonly object[]) {
   return <Transition extends { readonly actions: object }>(transition: Transition) => ({
     ...transition,
@@ -49,111 +57,134 @@ function startingWith(...first: readonly object[]) {
   });
 }
 
-/** The connections take what waits for them. */
-const leave = [send(sending.outbox), update(sending.afterOutbox)];
+/** Flushes queued messages to the connections. */
+const flush = [send(sending.flushQueues), update(sending.afterFlush)];
 
-/** The call of `send` that waits has room: its message is on its way, or dropped. */
+/** Completes a pending `send` once there is room. Its message is sent or dropped. */
 const write = {
-  guard: when(sending.mayWrite),
+  guard: when(sending.canWrite),
   actions: [
-    ...[fact(sending.drops), call(sending.sent), send(sending.straight), update(sending.queue)],
+    fact(sending.drops),
+    call(sending.sent),
+    send(sending.sendImmediately),
+    update(sending.enqueue),
     clearTimer(timer('sndtimeo')),
   ],
 };
 
-/** The call of `recv` that waits gets a message. */
+/** Completes a pending `recv` with a message. */
 const read = {
-  guard: when(receiving.mayRead),
+  guard: when(receiving.canRead),
   actions: [
-    ...[fact(receiving.resumes), call(receiving.received)],
-    ...[send(receiving.report), update(receiving.afterRead)],
+    fact(receiving.resumes),
+    call(receiving.received),
+    send(receiving.sendWindowUpdate),
+    update(receiving.afterRead),
     clearTimer(timer('rcvtimeo')),
   ],
 };
 
 const onSend = [
-  { guard: when(sending.isPart), actions: [update(sending.keepPart), call(sending.sayPart)] },
-  { guard: when(sending.isImpossible), actions: call(sending.impossible) },
-  { guard: when(sending.wouldBlock), actions: call(sending.tryAgain) },
   {
-    guard: when(sending.isTimed),
+    guard: when(sending.isPartial),
+    actions: [update(sending.bufferFrames), call(sending.acknowledgeFrames)],
+  },
+  { guard: when(sending.isUnroutable), actions: call(sending.failUnroutable) },
+  { guard: when(sending.wouldBlock), actions: call(sending.failWouldBlock) },
+  {
+    guard: when(sending.blocksWithTimeout),
     actions: [update(sending.write), setTimer(timer('sndtimeo'))],
   },
   { actions: update(sending.write) },
 ].map(startingWith(update(connecting.discardOldPipes)));
 
-const findNothing = [fact(receiving.resumes), update(receiving.stop), call(receiving.nothingThere)];
+const returnNoMessage = [
+  fact(receiving.resumes),
+  update(receiving.stop),
+  call(receiving.failWouldBlock),
+];
 
 const onRecv = [
-  { guard: when(receiving.cannotRead), actions: call(receiving.noSuchCall) },
-  { guard: when(receiving.hasSome), actions: update(receiving.read) },
-  { guard: when(receiving.mustNotWait), actions: findNothing },
+  { guard: when(receiving.cannotRead), actions: call(receiving.failUnsupported) },
+  { guard: when(receiving.hasMessage), actions: update(receiving.read) },
+  { guard: when(receiving.isNonBlocking), actions: returnNoMessage },
   {
-    guard: when(receiving.isTimed),
+    guard: when(receiving.hasTimeout),
     actions: [update(receiving.wait), fact(receiving.awaits), setTimer(timer('rcvtimeo'))],
   },
   { actions: [update(receiving.wait), fact(receiving.awaits)] },
 ];
 
-const noSend = { actions: call(sending.wrongState) };
+const noSend = { actions: call(sending.failWrongState) };
 
-const noRecv = { actions: call(receiving.wrongState) };
+const noRecv = { actions: call(receiving.failWrongState) };
 
-/** What befalls the connections, even of a closed socket that still has something to send. */
-const breaks = {
-  'link.up': { guard: when(connecting.isAwaited), actions: setTimer(connecting.retry) },
+/** Connection events. They also apply to a closed socket that still has messages to send. */
+const connectionEvents = {
+  'link.up': {
+    guard: when(connecting.isWaitingForPeer),
+    actions: setTimer(connecting.reconnectTimer),
+  },
   'link.down': {
     actions: [
-      fact(connecting.lost),
+      fact(connecting.droppedByLinkDown),
       update(topics.cancelAfterLinkDown),
       update(connecting.disconnect),
     ],
   },
-  reconnect: { actions: [update(connecting.countTry), send(connecting.greetAgain)] },
+  reconnect: { actions: [update(connecting.countAttempt), send(connecting.greetAgain)] },
   'zmtp.error': [
     {
-      guard: when(connecting.triesAgain),
-      actions: [note(connecting.monitored), setTimer(connecting.retryAt)],
+      guard: when(connecting.isRetryable),
+      actions: [
+        note(connecting.describeMonitorEvent),
+        setTimer(connecting.reconnectTimerForSender),
+      ],
     },
-    { actions: [note(connecting.monitored), update(connecting.giveUp)] },
+    { actions: [note(connecting.describeMonitorEvent), update(connecting.giveUp)] },
   ],
-  'tcp.window': { actions: [update(sending.makeRoom), ...leave] },
+  'tcp.window': { actions: [update(sending.makeRoom), ...flush] },
   'tcp.fin': [
     {
-      guard: when(connecting.isToRetry),
-      actions: [setTimer(connecting.retryAt), update(connecting.finish)],
+      guard: when(connecting.shouldReconnect),
+      actions: [setTimer(connecting.reconnectTimerForSender), update(connecting.handleFin)],
     },
-    { actions: [fact(connecting.lostByFin), update(connecting.finish)] },
+    { actions: [fact(connecting.droppedByFin), update(connecting.handleFin)] },
   ].map(startingWith(update(topics.cancelAfterFin))),
   linger: { actions: update(connecting.stopLingering) },
 };
 
-const stands = [
-  ...[reply(connecting.greetBack), update(connecting.connect)],
-  ...[send(topics.subscribeAnew), ...leave],
+const establish = [
+  reply(connecting.greetBack),
+  update(connecting.connect),
+  send(topics.resubscribe),
+  ...flush,
 ];
 
 const close = [
-  ...[fact(receiving.resumes), send(connecting.fins), update(connecting.close)],
-  ...[clearTimer(timer('rcvtimeo')), clearTimer(timer('sndtimeo'))],
+  fact(receiving.resumes),
+  send(connecting.sendFins),
+  update(connecting.close),
+  clearTimer(timer('rcvtimeo')),
+  clearTimer(timer('sndtimeo')),
 ];
 
-const disconnect = [send(connecting.finTo), update(connecting.disconnectFrom)];
+const disconnect = [send(connecting.sendFinTo), update(connecting.disconnectFrom)];
 
-/** What every open socket does, whatever its state. */
+/** Transitions of every open socket, in any state. */
 const always = {
-  ...breaks,
+  ...connectionEvents,
   'zmtp.ready': [
-    { guard: when(connecting.isRefused), actions: reply(connecting.refuse) },
+    { guard: when(connecting.shouldReject), actions: reply(connecting.rejectGreeting) },
     {
       guard: when(connecting.isInvalidPeer),
       actions: [reply(connecting.hangUp), update(connecting.giveUp)],
     },
-    { actions: stands },
+    { actions: establish },
   ],
-  'zmtp.subscribe': { actions: update(topics.follow) },
-  'zmtp.cancel': { actions: update(topics.unfollow) },
-  connect: { actions: [update(connecting.connectAlso), send(connecting.greetOne)] },
+  'zmtp.subscribe': { actions: update(topics.addSubscription) },
+  'zmtp.cancel': { actions: update(topics.removeSubscription) },
+  connect: { actions: [update(connecting.addConnection), send(connecting.greetOne)] },
   disconnect: [
     {
       guard: when(connecting.needsLingerTimer),
@@ -161,15 +192,15 @@ const always = {
     },
     { actions: disconnect },
   ],
-  subscribe: { actions: [send(topics.tellSubscribed), update(topics.subscribe)] },
-  unsubscribe: { actions: [send(topics.tellCancelled), update(topics.unsubscribe)] },
+  subscribe: { actions: [send(topics.sendSubscribe), update(topics.subscribe)] },
+  unsubscribe: { actions: [send(topics.sendCancel), update(topics.unsubscribe)] },
   rcvtimeo: {
     actions: [fact(receiving.resumes), call(receiving.timedOut), update(receiving.stop)],
   },
   sndtimeo: { actions: [call(sending.timedOut), update(sending.stop)] },
   close: [
     {
-      guard: when(connecting.lingersForAWhile),
+      guard: when(connecting.hasTimedLinger),
       target: 'closed',
       actions: [...close, setTimer(timer('linger'))],
     },
@@ -178,68 +209,83 @@ const always = {
   term: {
     target: 'ending',
     actions: [
-      ...[fact(receiving.resumes), call(ending.interrupt), update(ending.end)],
-      ...[clearTimer(timer('rcvtimeo')), clearTimer(timer('sndtimeo'))],
+      fact(receiving.resumes),
+      call(ending.interrupt),
+      update(ending.beginTermination),
+      clearTimer(timer('rcvtimeo')),
+      clearTimer(timer('sndtimeo')),
     ],
   },
   '*': { actions: update(receiving.arrive) },
 };
 
-/** The context ends: every call fails, until the program closes the socket. */
-const over = {
+/** While the context terminates, every call fails until the program closes the socket. */
+const terminating = {
   on: {
     ...always,
-    send: { actions: call(ending.refuseSend) },
-    recv: { actions: call(ending.refuseRecv) },
+    send: { actions: call(ending.rejectSend) },
+    recv: { actions: call(ending.rejectRecv) },
   },
 };
 
-/** What waits to be sent still is (`LINGER`); the end of the context waits for it. */
-const closedThenOpen = (first: string) => ({
+/**
+ * A closed socket still sends its queued messages (`LINGER`), and context termination waits for
+ * that.
+ */
+const closedState = (first: string) => ({
   always: [
     {
       guard: when(opensAtOnce),
       target: first,
       actions: [update(open), send(connecting.greet)],
     },
-    { guard: when(ending.isOver), actions: [call(ending.terminated), update(ending.forget)] },
+    {
+      guard: when(ending.isTerminated),
+      actions: [call(ending.terminated), update(ending.clearTerminator)],
+    },
   ],
   on: {
-    ...breaks,
-    open: { target: first, actions: [update(set), update(open), send(connecting.greet)] },
+    ...connectionEvents,
+    open: { target: first, actions: [update(setOptions), update(open), send(connecting.greet)] },
     'zmtp.ready': [
-      { guard: when(connecting.isBack), actions: stands },
-      { actions: reply(connecting.refuseClosed) },
+      { guard: when(connecting.isGreetingReply), actions: establish },
+      { actions: reply(connecting.refuseConnection) },
     ],
-    send: { actions: call(ending.refuseClosedSend) },
-    recv: { actions: call(ending.refuseClosedRecv) },
-    term: { actions: update(ending.end) },
+    send: { actions: call(ending.rejectClosedSend) },
+    recv: { actions: call(ending.rejectClosedRecv) },
+    term: { actions: update(ending.beginTermination) },
   },
 });
 
 type States = Readonly<Record<string, object>>;
 
-/** An instance gets its options when it is opened, so the chart says whether it is simplified. */
-function createCharts(states: States) {
-  return { full: socketOf(states, false), simplified: socketOf(states, true) };
+/**
+ * Creates a full and a simplified state machine. `simplified` cannot be an option, because a socket
+ * instance gets its options only when it is opened.
+ */
+function createMachines(states: States) {
+  return {
+    full: createSocketMachine(states, false),
+    simplified: createSocketMachine(states, true),
+  };
 }
 
-function socketOf(states: States, simplified: boolean): AnyStateMachine {
+function createSocketMachine(states: States, simplified: boolean): AnyStateMachine {
   const [first = ''] = Object.keys(states);
   return socketMachine({
     id: 'socket',
     context: ({ input }: { readonly input: PartInput }) => newSocket(input, simplified),
     initial: 'closed',
-    states: { ...states, ending: over, closed: closedThenOpen(first) },
+    states: { ...states, ending: terminating, closed: closedState(first) },
   });
 }
 
-const request = createCharts({
+const request = createMachines({
   ready: {
     always: {
       ...write,
       target: 'waiting',
-      actions: [update(receiving.forgetReplies), ...write.actions],
+      actions: [update(receiving.discardReplies), ...write.actions],
     },
     on: { ...always, send: onSend, recv: noRecv },
   },
@@ -249,7 +295,7 @@ const request = createCharts({
       ...always,
       send: [
         { guard: when(receiving.isStrict), ...noSend },
-        // `REQ_RELAXED` gives up on the answer, even if the new request finds no room.
+        // `REQ_RELAXED` abandons the pending reply, even if there is no room for the new request.
         ...onSend.map((transition) => ({ ...transition, target: 'ready' })),
       ],
       recv: onRecv,
@@ -257,7 +303,7 @@ const request = createCharts({
   },
 });
 
-const response = createCharts({
+const response = createMachines({
   ready: {
     always: { ...read, target: 'working' },
     on: { ...always, send: noSend, recv: onRecv },
@@ -268,17 +314,17 @@ const response = createCharts({
   },
 });
 
-const free = createCharts({
+const unordered = createMachines({
   open: { always: [write, read], on: { ...always, send: onSend, recv: onRecv } },
 });
 
-const speak = [send(topics.speak), update(topics.hasSpoken)];
+const announce = [send(topics.announceSubscriptions), update(topics.markAnnounced)];
 const discard = [send(topics.reportDiscarded), update(topics.discardUnsubscribed)];
 
-const subscriber = createCharts({
+const subscriber = createMachines({
   open: {
     always: [
-      { guard: when(topics.isToSpeak), actions: speak },
+      { guard: when(topics.mustAnnounce), actions: announce },
       { guard: when(topics.mustDiscard), actions: discard },
       write,
       read,
@@ -287,16 +333,16 @@ const subscriber = createCharts({
       ...always,
       send: onSend,
       recv: [
-        { guard: when(topics.findsOnlyUnsubscribed), actions: [...discard, ...findNothing] },
+        { guard: when(topics.findsOnlyUnsubscribed), actions: [...discard, ...returnNoMessage] },
         ...onRecv,
-      ].map(startingWith(...speak)),
+      ].map(startingWith(...announce)),
     },
   },
 });
 
-/** One chart serves all sockets of a kind: a socket's type and options are told to each. */
-export function socketChart(type: SocketType, model: 'full' | 'simplified'): AnyStateMachine {
+/** All sockets of a kind share one state machine, and get their type and options as input. */
+export function getSocketMachine(type: SocketType, model: 'full' | 'simplified'): AnyStateMachine {
   if (type === 'REQ') return request[model];
   if (type === 'REP') return response[model];
-  return type === 'SUB' ? subscriber[model] : free[model];
+  return type === 'SUB' ? subscriber[model] : unordered[model];
 }

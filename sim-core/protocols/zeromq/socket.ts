@@ -1,14 +1,14 @@
 /**
- * A socket: its type, its options under their original names, and its connections. What a program
- * asked for and has no answer to yet is part of it: a call that blocks.
+ * Socket state: its type, its options under their original names, its connections and its blocked
+ * calls.
  */
 import { ms, type Micros } from '../../base/time.ts';
 import type { Address } from '../../base/names.ts';
 import type { Range } from '../../base/integers.ts';
 import type { PartInput } from '../../kernel/part.ts';
 import { NO_KEYS, type Keys } from './keys.ts';
-import type { LifeCall, Message } from './messages.ts';
-import { USUAL_MARKS, type Marks, type Pipe } from './pipe.ts';
+import type { LifecycleCall, Message } from './messages.ts';
+import { DEFAULT_MARKS, type HighWaterMarks, type Pipe } from './pipe.ts';
 
 export type SocketType =
   | 'REQ'
@@ -21,42 +21,44 @@ export type SocketType =
   | 'SUB'
   | 'XPUB';
 
-/** As in `zmq_setsockopt`; what is usual there is usual here. */
-export type Options = Marks & {
-  /** Addresses to connect to, in this order. A socket without one binds. */
+/** Options as in `zmq_setsockopt`, with the same defaults. */
+export type Options = HighWaterMarks & {
+  /** Addresses to connect to, in order. If the list is empty, the socket binds. */
   readonly connects: readonly Address[];
-  /** How a ROUTER knows it. '': a name of its own for each connection. */
+  /** The socket's identity at a ROUTER. With '', each connection gets a generated identity. */
   readonly identity: string;
-  /** How long what waits is still sent after `close`, in microseconds. −1: for ever. */
+  /**
+   * Time for which queued messages are still sent after `close`, in microseconds. −1 means forever.
+   */
   readonly linger: Micros;
-  /** Before each further try to connect, and up to as much again by luck. */
+  /** Delay before each reconnect attempt. A random jitter of up to the same length is added. */
   readonly reconnectIvl: Micros;
-  /** The interval doubles up to this. 0: it stays. */
+  /** The interval doubles up to this limit. With 0, it stays constant. */
   readonly reconnectIvlMax: Micros;
-  /** Messages go only where a connection stands. */
+  /** Queue messages only for established connections. */
   readonly immediate: boolean;
-  /** REQ: may send before it has read the answer. */
+  /** REQ: allow a new request before the reply has been read. */
   readonly relaxed: boolean;
-  /** REQ: numbers its requests, and takes no answer to another one. */
+  /** REQ: number the requests, and drop replies to other requests. */
   readonly correlate: boolean;
-  /** ROUTER: says so where it cannot deliver a message. */
+  /** ROUTER: report an error for an unroutable message. */
   readonly mandatory: boolean;
   /** ROUTER: a new connection takes over the identity of an old one. */
   readonly handover: boolean;
-  /** XPUB: hears of every subscription, and not only of the first to a topic. */
+  /** XPUB: report every subscription, not only the first to a topic. */
   readonly verbose: boolean;
-  /** XPUB: waits where it would drop. */
+  /** XPUB: block instead of dropping. */
   readonly nodrop: boolean;
-  /** SUB: what it has subscribed to from the start. */
+  /** SUB: the initial subscriptions. */
   readonly topics: readonly string[];
   readonly keys: Keys;
-  /** Whether it is open from the start. */
+  /** True if the socket is open from the start. */
   readonly opens: boolean;
 };
 
-const USUAL: Options = {
+const DEFAULT_OPTIONS: Options = {
   connects: [],
-  ...USUAL_MARKS,
+  ...DEFAULT_MARKS,
   identity: '',
   linger: -1,
   reconnectIvl: ms(100),
@@ -78,34 +80,34 @@ export type Socket = {
   readonly type: SocketType;
   /** See `simplifiedSocket` in `index.ts`. */
   readonly simplified: boolean;
-  /** Those that are not as usual. */
+  /** The options that differ from the defaults. */
   readonly options: Partial<Options>;
-  /** How often it was opened: its connections are named by it. */
+  /** Number of times the socket has been opened. It is part of the connection names. */
   readonly opened: number;
-  /** In the order in which they were made. */
+  /** In creation order. */
   readonly pipes: readonly Pipe[];
-  /** The connection that is next to get a message, and the next to be read. */
+  /** Indexes of the next connection to send to and the next to read from. */
   readonly toSend: number;
   readonly toRead: number;
-  /** A call of `send` that waits for room, and one of `recv` that waits for a message. */
+  /** A `send` call that is waiting for room, and a `recv` call that is waiting for a message. */
   readonly writer: Writer | null;
   readonly reader: Reader | null;
-  /** Frames of a message that is not complete yet: `ZMQ_SNDMORE`. */
+  /** Frames of an incomplete message (`ZMQ_SNDMORE`). */
   readonly begun: readonly string[];
-  /** REQ: the connection that its request went to. REP: the one that it has to answer. */
+  /** REQ: the connection that its request went to. REP: the connection to reply to. */
   readonly talksTo: string;
-  /** REQ: the number of its request. */
+  /** REQ: the number of the current request. */
   readonly number: number;
-  /** REP: the envelope of what it has to answer. */
+  /** REP: the envelope of the current request. */
   readonly envelope: readonly string[];
-  /** The request that it is about: what REQ has asked, and REP answers. */
+  /** The id of the request that a REQ has sent, or that a REP is serving. */
   readonly about: string;
   readonly topics: readonly string[];
-  /** How often it has tried to connect in vain, since it last did. */
+  /** Number of connection attempts since the last successful one. */
   readonly tries: number;
-  /** How often a connection broke. */
+  /** Number of times a connection has broken. */
   readonly breaks: number;
-  /** The part that ends the socket's context, and waits until it is closed. */
+  /** The part that is terminating the context, and waiting for the socket to close. */
   readonly ender: string;
 };
 
@@ -118,15 +120,15 @@ type Writer = {
 export type Reader = {
   readonly part: string;
   readonly timeout: Micros;
-  /** REQ: the request whose answer it waits for; '' if there is something to read. */
+  /** REQ: the id of the request whose reply is awaited, or '' if a message is available. */
   readonly awaits: string;
 };
 
-/** Of a `timeout`: no end. */
-export const FOR_EVER = -1;
+/** The `timeout` value for no limit. */
+export const FOREVER = -1;
 
-/** No node opens a socket as often as this in one life. */
-const LIVES = 1000;
+/** Upper bound on the number of times a socket is opened between two restarts. */
+const MAX_OPENS_PER_RESTART = 1000;
 
 export function newSocket({ self, opened, lives = 0 }: PartInput, simplified: boolean): Socket {
   const { type, ...options } = opened as { readonly type: SocketType } & Partial<Options>;
@@ -135,8 +137,8 @@ export function newSocket({ self, opened, lives = 0 }: PartInput, simplified: bo
     type,
     simplified,
     options,
-    // A socket of an earlier life of its node had other connections.
-    opened: lives * LIVES,
+    // Keeps connection names distinct from those used before the node restarted.
+    opened: lives * MAX_OPENS_PER_RESTART,
     pipes: [],
     toSend: 0,
     toRead: 0,
@@ -154,41 +156,44 @@ export function newSocket({ self, opened, lives = 0 }: PartInput, simplified: bo
   };
 }
 
-/** As it was set, or else as usual. */
+/** Returns an option's value, or its default. */
 export function option<Name extends keyof Options>(
   { options }: Pick<Socket, 'options'>,
   name: Name,
 ): Options[Name] {
-  return options[name] ?? USUAL[name];
+  return options[name] ?? DEFAULT_OPTIONS[name];
 }
 
-export function marksOf({ options }: Pick<Socket, 'options'>): Marks {
-  const { sndhwm, rcvhwm } = USUAL_MARKS;
+export function getMarks({ options }: Pick<Socket, 'options'>): HighWaterMarks {
+  const { sndhwm, rcvhwm } = DEFAULT_MARKS;
   return { sndhwm: options.sndhwm ?? sndhwm, rcvhwm: options.rcvhwm ?? rcvhwm };
 }
 
-/** It is open from the start, unless its program opens it. */
+/** True if the socket opens at startup, without a call from its program. */
 export function opensAtOnce(socket: Socket): boolean {
-  return option(socket, 'opens') && socket.opened % LIVES === 0;
+  return option(socket, 'opens') && socket.opened % MAX_OPENS_PER_RESTART === 0;
 }
 
-/** What its program sets before it opens it anew. */
-export function set({ options }: Socket, { identity }: LifeCall): Partial<Socket> {
+/** Applies the options that the program sets when it reopens the socket. */
+export function setOptions({ options }: Socket, { identity }: LifecycleCall): Partial<Socket> {
   return identity === undefined ? {} : { options: { ...options, identity } };
 }
 
-/** New connections, beside those of the closed socket that still have something to send. */
+/** Adds new connections, and keeps the lingering ones of the closed socket. */
 export function open(socket: Socket): Partial<Socket> {
   const opened = socket.opened + 1;
-  const made = option(socket, 'connects').map((peer): Pipe => {
+  const created = option(socket, 'connects').map((peer): Pipe => {
     return { connection: `${socket.self} ${opened}`, peer, state: 'connecting', connects: true };
   });
-  const pipes = [...socket.pipes, ...made];
+  const pipes = [...socket.pipes, ...created];
   return { opened, pipes, topics: option(socket, 'topics'), tries: 0 };
 }
 
-/** `RECONNECT_IVL`, and up to as much again by luck; the interval may double each time. */
-export function reconnectsAfter(socket: Pick<Socket, 'options' | 'tries'>): Range {
+/**
+ * Returns the reconnect delay: `RECONNECT_IVL` plus a random jitter of up to the same length. The
+ * interval may double with each attempt.
+ */
+export function getReconnectDelay(socket: Pick<Socket, 'options' | 'tries'>): Range {
   const reconnectIvl = option(socket, 'reconnectIvl');
   const reconnectIvlMax = option(socket, 'reconnectIvlMax');
   let interval = reconnectIvl;
@@ -197,33 +202,35 @@ export function reconnectsAfter(socket: Pick<Socket, 'options' | 'tries'>): Rang
   return { low: interval, high: interval + Math.max(0, reconnectIvl - 1) };
 }
 
-/** The connections with this one changed. */
+/** Returns the connections with one of them replaced. */
 export function withPipe(pipes: readonly Pipe[], pipe: Pipe, next: Pipe): readonly Pipe[] {
   return pipes.with(pipes.indexOf(pipe), next);
 }
 
 /**
- * Each connection changed, or gone (null). Whose turn it is to be read, and to be sent to, stays.
+ * Maps each connection, and removes those mapped to null. Preserves the round-robin positions for
+ * reading and sending.
  */
-export function eachPipe(
+export function mapPipes(
   { pipes, toSend, toRead }: Socket,
   change: (pipe: Pipe) => Pipe | null,
 ): Pick<Socket, 'pipes' | 'toSend' | 'toRead'> {
   const next = pipes.map(change);
-  const staying = (before: number) => next.slice(0, before).filter((pipe) => pipe !== null).length;
+  const countRemaining = (before: number) =>
+    next.slice(0, before).filter((pipe) => pipe !== null).length;
   return {
     pipes: next.filter((pipe) => pipe !== null),
-    toSend: staying(toSend),
-    toRead: staying(toRead),
+    toSend: countRemaining(toSend),
+    toRead: countRemaining(toRead),
   };
 }
 
-/** As long as the call that waits wants to. */
-export function waits({ timeout }: Pick<Reader, 'timeout'>): Range {
+/** Returns the timer duration for a blocked call. */
+export function getCallTimeout({ timeout }: Pick<Reader, 'timeout'>): Range {
   return { low: timeout, high: timeout };
 }
 
-export function lingers(socket: Pick<Socket, 'options'>): Range {
+export function getLingerTime(socket: Pick<Socket, 'options'>): Range {
   const linger = option(socket, 'linger');
   return { low: linger, high: linger };
 }

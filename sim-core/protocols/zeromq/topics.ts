@@ -1,21 +1,21 @@
 /**
- * Subscriptions: prefixes of a message's first frame, kept by the publisher. Until one has arrived,
- * the publisher does not know its subscriber, and sends it nothing.
+ * Subscriptions. A subscription is a prefix of a message's first frame, and the publisher stores
+ * it. Until a subscription arrives, the publisher sends that subscriber nothing.
  */
 import { parseAddress } from '../../base/names.ts';
 import type { Outgoing } from '../../kernel/effects.ts';
-import { pipeOf } from './connecting.ts';
+import { findPipe } from './connecting.ts';
 import type {
   Fin,
   LinkChange,
   Message,
-  Ready,
+  ReadyMessage,
   RecvCall,
   TopicCall,
   TopicCommand,
 } from './messages.ts';
-import { changed, type Pipe } from './pipe.ts';
-import { eachPipe, option, withPipe, type Socket } from './socket.ts';
+import { updatePipe, type Pipe } from './pipe.ts';
+import { mapPipes, option, withPipe, type Socket } from './socket.ts';
 
 // SUB.
 
@@ -24,21 +24,25 @@ export function subscribe({ topics }: Socket, { topic }: TopicCall): Partial<Soc
 }
 
 export function unsubscribe({ topics }: Socket, { topic }: TopicCall): Partial<Socket> {
-  const place = topics.indexOf(topic);
-  return { topics: topics.filter((_, n) => n !== place) };
+  const index = topics.indexOf(topic);
+  return { topics: topics.filter((_, n) => n !== index) };
 }
 
-/** Every subscription is sent, also a repeated one; of the cancels only the last is sent. */
-export function tellSubscribed(socket: Socket, { topic }: TopicCall): readonly Outgoing[] {
-  return tell(socket, 'zmtp.subscribe', topic);
+/** Every subscription is sent, even a repeated one. Only the last cancel of a topic is sent. */
+export function sendSubscribe(socket: Socket, { topic }: TopicCall): readonly Outgoing[] {
+  return broadcastCommand(socket, 'zmtp.subscribe', topic);
 }
 
-export function tellCancelled(socket: Socket, { topic }: TopicCall): readonly Outgoing[] {
+export function sendCancel(socket: Socket, { topic }: TopicCall): readonly Outgoing[] {
   const isLast = socket.topics.filter((one) => one === topic).length === 1;
-  return isLast ? tell(socket, 'zmtp.cancel', topic) : [];
+  return isLast ? broadcastCommand(socket, 'zmtp.cancel', topic) : [];
 }
 
-function tell({ pipes }: Socket, type: TopicCommand['type'], topic: string): readonly Outgoing[] {
+function broadcastCommand(
+  { pipes }: Socket,
+  type: TopicCommand['type'],
+  topic: string,
+): readonly Outgoing[] {
   return pipes.filter(({ state }) => state === 'up').map((pipe) => command(pipe, type, topic));
 }
 
@@ -46,9 +50,9 @@ function command({ peer, connection }: Pipe, type: string, topic: string): Outgo
   return { to: peer, type, payload: { connection, topic } };
 }
 
-/** On every connection that stands anew, all that it has subscribed to. */
-export function subscribeAnew(socket: Socket, ready: Ready): readonly Outgoing[] {
-  const pipe = pipeOf(socket, ready);
+/** Sends all subscriptions on a newly established connection. */
+export function resubscribe(socket: Socket, ready: ReadyMessage): readonly Outgoing[] {
+  const pipe = findPipe(socket, ready);
   return socket.type !== 'SUB' || !pipe || pipe.silent ? [] : subscriptions(socket, pipe);
 }
 
@@ -56,33 +60,38 @@ function subscriptions({ topics }: Socket, pipe: Pipe): readonly Outgoing[] {
   return [...new Set(topics)].map((topic) => command(pipe, 'zmtp.subscribe', topic));
 }
 
-/** The program calls `recv`: those that have connected to it meanwhile are told. */
-export function isToSpeak({ reader, pipes }: Socket): boolean {
+/**
+ * True if the program has called `recv` and some newly connected publishers still lack the
+ * subscriptions.
+ */
+export function mustAnnounce({ reader, pipes }: Socket): boolean {
   return reader !== null && pipes.some(({ silent }) => silent);
 }
 
-export function speak(socket: Socket): readonly Outgoing[] {
+export function announceSubscriptions(socket: Socket): readonly Outgoing[] {
   return socket.pipes
     .filter(({ silent, state }) => silent && state === 'up')
     .flatMap((pipe) => subscriptions(socket, pipe));
 }
 
-export function hasSpoken({ pipes }: Socket): Partial<Socket> {
+export function markAnnounced({ pipes }: Socket): Partial<Socket> {
   if (!pipes.some(({ silent }) => silent)) return {};
   return { pipes: pipes.map(({ silent: _silent, ...pipe }) => pipe) };
 }
 
-/** A SUB filters too, when its program reads: it discards messages up to the first that matches. */
+/**
+ * A SUB also filters when its program reads. It discards messages up to the first one that matches.
+ */
 export function discardUnsubscribed(socket: Socket): Partial<Socket> {
-  return eachPipe(socket, (pipe) => {
+  return mapPipes(socket, (pipe) => {
     const count = countUnsubscribed(socket, pipe);
     if (count === 0) return pipe;
-    const rest = changed(pipe, { inbox: pipe.inbox?.slice(count) ?? [], read: 0 });
+    const rest = updatePipe(pipe, { inbox: pipe.inbox?.slice(count) ?? [], read: 0 });
     return rest.state === 'gone' && !rest.inbox ? null : rest;
   });
 }
 
-/** Discarded messages free their places in the publisher's queue. */
+/** Discarded messages free their slots in the publisher's queue. */
 export function reportDiscarded(socket: Socket): readonly Outgoing[] {
   return socket.pipes.flatMap((pipe) => {
     const { state, peer, connection, read = 0 } = pipe;
@@ -96,7 +105,10 @@ export function mustDiscard(socket: Socket): boolean {
   return socket.reader !== null && hasUnsubscribed(socket);
 }
 
-/** A `recv` that must not wait discards them too. */
+/**
+ * True if a non-blocking `recv` finds only messages that match no subscription. That call discards
+ * them too.
+ */
 export function findsOnlyUnsubscribed(socket: Socket, { timeout }: RecvCall): boolean {
   return timeout === 0 && hasUnsubscribed(socket) && !hasMatch(socket);
 }
@@ -120,26 +132,32 @@ function matches({ topics }: Socket, { envelope: [topic = ''] }: Message): boole
 
 // PUB and XPUB. An XPUB reads the first subscription to a topic and the last cancel as messages.
 
-/** With `XPUB_VERBOSE` it reads every subscription. */
-export function follow(socket: Socket, { topic, ...on }: TopicCommand): Partial<Socket> {
-  const pipe = pipeOf(socket, on);
+/**
+ * Records a subscription. With `XPUB_VERBOSE`, an XPUB reads every subscription, not only the
+ * first.
+ */
+export function addSubscription(socket: Socket, { topic, ...on }: TopicCommand): Partial<Socket> {
+  const pipe = findPipe(socket, on);
   if (pipe === undefined) return {};
   const isRepeated = pipe.topics?.includes(topic) === true;
   if (isRepeated && socket.simplified) return {};
-  const followed = isRepeated ? pipe : { ...pipe, topics: [...(pipe.topics ?? []), topic] };
+  const updated = isRepeated ? pipe : { ...pipe, topics: [...(pipe.topics ?? []), topic] };
   const isFirst = !socket.pipes.some(({ topics }) => topics?.includes(topic));
-  const isNews = isFirst || option(socket, 'verbose');
-  return { pipes: notify(socket, pipe, followed, isNews ? { subscribes: topic } : null) };
+  const shouldNotify = isFirst || option(socket, 'verbose');
+  return { pipes: notify(socket, pipe, updated, shouldNotify ? { subscribes: topic } : null) };
 }
 
-export function unfollow(socket: Socket, { topic, ...on }: TopicCommand): Partial<Socket> {
-  const pipe = pipeOf(socket, on);
+export function removeSubscription(
+  socket: Socket,
+  { topic, ...on }: TopicCommand,
+): Partial<Socket> {
+  const pipe = findPipe(socket, on);
   return pipe === undefined ? {} : { pipes: cancel(socket, pipe, topic) };
 }
 
 /** A subscriber has closed its socket, which cancels its subscriptions. */
 export function cancelAfterFin(socket: Socket, fin: Fin): Partial<Socket> {
-  const closed = pipeOf(socket, fin);
+  const closed = findPipe(socket, fin);
   return cancelAll(socket, (pipe) => pipe === closed);
 }
 
@@ -147,14 +165,17 @@ export function cancelAfterLinkDown(socket: Socket, { peer }: LinkChange): Parti
   return cancelAll(socket, (pipe) => parseAddress(pipe.peer).node === peer);
 }
 
-/** A pipe that connects outlives its connection and keeps its topics, unless it is `IMMEDIATE`. */
+/**
+ * Cancels the subscriptions on broken pipes. A connecting pipe outlives its connection and keeps
+ * its topics, unless `IMMEDIATE` is set.
+ */
 function cancelAll(socket: Socket, isBroken: (pipe: Pipe) => boolean): Partial<Socket> {
   if (socket.type !== 'XPUB' || socket.simplified) return {};
   let { pipes } = socket;
-  for (const [place, pipe] of socket.pipes.entries()) {
+  for (const [index, pipe] of socket.pipes.entries()) {
     if (!isBroken(pipe) || (pipe.connects && !option(socket, 'immediate'))) continue;
     for (const topic of pipe.topics ?? []) {
-      pipes = cancel({ ...socket, pipes }, pipes[place] ?? pipe, topic);
+      pipes = cancel({ ...socket, pipes }, pipes[index] ?? pipe, topic);
     }
   }
   return { pipes };
@@ -163,7 +184,7 @@ function cancelAll(socket: Socket, isBroken: (pipe: Pipe) => boolean): Partial<S
 function cancel(socket: Socket, pipe: Pipe, topic: string): readonly Pipe[] {
   const topics = (pipe.topics ?? []).filter((one) => one !== topic);
   const isLast = !socket.pipes.some((one) => one !== pipe && one.topics?.includes(topic));
-  return notify(socket, pipe, changed(pipe, { topics }), isLast ? { cancels: topic } : null);
+  return notify(socket, pipe, updatePipe(pipe, { topics }), isLast ? { cancels: topic } : null);
 }
 
 /**

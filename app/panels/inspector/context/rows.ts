@@ -1,25 +1,26 @@
 /**
- * The rows of a tree as they stand on the screen: what is open, and of a long list only its
- * beginning and what changed. So a huge context costs what is looked at.
+ * Visible rows of a tree. Only expanded branches produce rows, and a long list shows only its start
+ * and its changed items. The cost therefore depends on what is visible, not on the size of the
+ * context.
  */
-import type { DifferenceBranch } from '../../../survey/difference.ts';
-import { dataWords } from '../../../words/words.ts';
+import type { DifferenceBranch } from '../../../trace-index/difference.ts';
+import { formatData } from '../../../text/format-data.ts';
 
 export interface ContextRow {
-  /** Names from the root, each behind a slash. */
+  /** Names from the root, each preceded by a slash. */
   readonly path: string;
   readonly level: number;
   readonly branch: DifferenceBranch;
-  /** Null: there is nothing to open. */
+  /** Null if the row cannot be expanded. */
   readonly open: boolean | null;
-  /** Instead of a branch: so many more of its list are not shown. */
+  /** Number of hidden list items, in a "… more" row. Otherwise 0. */
   readonly more: number;
   readonly place: number;
   readonly of: number;
 }
 
-/** What the viewer opened and closed by hand, and how far into long lists they asked. */
-export interface Opened {
+/** Branches that the user expanded or collapsed, and how often each long list was extended. */
+export interface ExpandedPaths {
   readonly [path: string]: boolean;
 }
 
@@ -27,15 +28,15 @@ export interface ListLengths {
   readonly [path: string]: number;
 }
 
-/** So many of a list are shown at first, and so many more each time. */
-export const AT_FIRST = 40;
+/** Number of list items shown initially, and added by each extension. */
+export const INITIAL_ITEMS = 40;
 const MORE = 200;
 
-/** The branches of a tree's root, which is no row itself. */
-export function rowsOf(
+/** Returns the rows below the root. The root itself has no row. */
+export function buildRows(
   root: DifferenceBranch,
-  opened: Opened,
-  asked: ListLengths,
+  opened: ExpandedPaths,
+  lengths: ListLengths,
 ): readonly ContextRow[] {
   const rows: ContextRow[] = [];
   addBranches({ branch: root, path: '', level: 0 });
@@ -47,7 +48,7 @@ export function rowsOf(
     level,
   }: Pick<ContextRow, 'branch' | 'path' | 'level'>): void {
     const { branches } = branch;
-    const limit = AT_FIRST + MORE * (asked[path] ?? 0);
+    const limit = INITIAL_ITEMS + MORE * (lengths[path] ?? 0);
     const beginning = branches.slice(0, limit);
     const changed = branches.slice(limit).filter(({ became }) => became !== 'same');
     const listed = [...beginning, ...changed.slice(0, MORE)];
@@ -72,17 +73,20 @@ export function rowsOf(
   }
 }
 
-/** What fits on the line is not opened at all; what changed inside is open until it is closed. */
-function isOpen(path: string, branch: DifferenceBranch, opened: Opened): boolean | null {
+/**
+ * Returns whether a branch is expanded, or null if it cannot be expanded, such as a short,
+ * unchanged value. A changed value is expanded by default.
+ */
+function isOpen(path: string, branch: DifferenceBranch, opened: ExpandedPaths): boolean | null {
   if (branch.branches.length === 0) return null;
   const changed = branch.became === 'changed';
   if (!changed && isShort(branch)) return null;
   return opened[path] ?? changed;
 }
 
-/** A value in so many letters is shown whole. */
+/** Maximum length of a value that is shown on one line. */
 const SHORT = 28;
 
 function isShort({ value, branches }: DifferenceBranch): boolean {
-  return branches.length <= SHORT && dataWords(value).length <= SHORT;
+  return branches.length <= SHORT && formatData(value).length <= SHORT;
 }

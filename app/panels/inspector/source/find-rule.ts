@@ -1,71 +1,77 @@
 /**
- * Where a rule is written. A chart knows its rules by their functions' names only, and two files
- * may have a function of one name: so the chart's own file is found first, by the words that the
- * chart has in common with it, and then the name is looked up from there: where the rule is used,
- * as the language would, and else in whatever the file imports, the nearest first.
+ * Rule source lookup. A state machine knows its rules only by function name, and two files may
+ * define the same name. The lookup first finds the file that shares the most identifiers with the
+ * machine. It then resolves the name where the rule is used, as TypeScript would. If that fails, it
+ * searches the file's imports, nearest first.
  */
-import type { ChartPicture, StatePicture } from '../../../../sim-core/run/charts.ts';
-import { once } from '../../../page/once.ts';
+import type { StateDiagram, DiagramState } from '../../../../sim-core/run/inspect-machines.ts';
+import { memoize } from '../../../page/memoize.ts';
 
-/** By path below the protocols' folder. */
+/** File contents by path, relative to the protocols folder. */
 export type Files = ReadonlyMap<string, string>;
 
 export interface RuleText {
   readonly file: string;
-  /** Counted from one: where its comment begins, where it is named, where it ends. */
+  /** 1-based lines of the comment's start, the declaration and the end. */
   readonly first: number;
   readonly line: number;
   readonly last: number;
   readonly lines: readonly string[];
 }
 
-/** A rule as a chart uses it: `send` of `appendEntries`; a guard is used by `when`. */
-export interface Use {
+/**
+ * A use of a rule in a state machine, such as `send` with `appendEntries`. A guard's verb is
+ * `when`.
+ */
+export interface RuleUse {
   readonly verb: string;
   readonly rule: string;
 }
 
-/** The rule's text with its comment, or null where it cannot be told which text that is. */
+/** Returns the rule's source with its comment, or null if it cannot be identified. */
 export function findRule(
-  picture: ChartPicture,
-  { verb, rule }: Use,
+  diagram: StateDiagram,
+  { verb, rule }: RuleUse,
   files: Files,
 ): RuleText | null {
-  const chart = chartFile(picture, files);
-  const text = chart === null ? undefined : files.get(chart);
-  if (chart === null || text === undefined || !/^\w+$/.test(rule)) return null;
-  const near = reachedFrom(chart, files);
+  const root = findMachineFile(diagram, files);
+  const text = root === null ? undefined : files.get(root);
+  if (root === null || text === undefined || !/^\w+$/.test(rule)) return null;
+  const reachable = listReachable(root, files);
   const use = new RegExp(`\\b${verb}\\(\\s*(?:(\\w+(?:\\.\\w+)*)\\.)?${rule}\\b`);
-  for (const file of near) {
+  for (const file of reachable) {
     const used = use.exec(files.get(file) ?? '');
     const from =
-      used?.[1] === undefined ? null : importedFrom(used[1], file, files.get(file) ?? '');
-    const found = from === null ? null : definitionIn(files.get(from) ?? '', rule);
+      used?.[1] === undefined ? null : resolveNamespace(used[1], file, files.get(file) ?? '');
+    const found = from === null ? null : findDefinition(files.get(from) ?? '', rule);
     if (from !== null && found) return { file: from, ...found };
-    if (used && definitionIn(files.get(file) ?? '', rule)) break;
+    if (used && findDefinition(files.get(file) ?? '', rule)) break;
   }
-  for (const file of near) {
-    const found = definitionIn(files.get(file) ?? '', rule);
+  for (const file of reachable) {
+    const found = findDefinition(files.get(file) ?? '', rule);
     if (found) return { file, ...found };
   }
   return null;
 }
 
-/** The file itself, what it imports, what that imports: each once. */
-function reachedFrom(chart: string, files: Files): readonly string[] {
-  const reached = [chart];
+/** Returns a file and its transitive imports, in breadth-first order. */
+function listReachable(root: string, files: Files): readonly string[] {
+  const reached = [root];
   for (const file of reached) {
-    const imported = importsOf(file, files.get(file) ?? '').filter((one) => files.has(one));
+    const imported = listImports(file, files.get(file) ?? '').filter((one) => files.has(one));
     reached.push(...new Set(imported.filter((one) => !reached.includes(one))));
   }
   return reached;
 }
 
-/** The file that a chart is written in: the one with the most of its words, and fewest others. */
-function chartFile(picture: ChartPicture, files: Files): string | null {
-  const words = wordsOf(picture);
+/**
+ * Finds the file that contains the most of the machine's identifiers. In a tie, the file with fewer
+ * distinct identifiers wins.
+ */
+function findMachineFile(diagram: StateDiagram, files: Files): string | null {
+  const words = listMachineWords(diagram);
   let best: { readonly file: string; readonly score: number; readonly size: number } | null = null;
-  for (const [file, known] of vocabularies(files)) {
+  for (const [file, known] of getVocabularies(files)) {
     const score = words.filter((word) => known.has(word)).length;
     const size = known.size;
     if (!best || score > best.score || (score === best.score && size < best.size)) {
@@ -77,54 +83,57 @@ function chartFile(picture: ChartPicture, files: Files): string | null {
 
 type Vocabularies = ReadonlyMap<string, ReadonlySet<string>>;
 
-const read = new WeakMap<Files, Vocabularies>();
+const cache = new WeakMap<Files, Vocabularies>();
 
-/** The words of every file that has a chart, read once. */
-function vocabularies(files: Files): Vocabularies {
-  return once(read, files, () => {
-    const charts = [...files].filter(([file, text]) => {
+/** Returns the cached identifiers of every file that defines a state machine. */
+function getVocabularies(files: Files): Vocabularies {
+  return memoize(cache, files, () => {
+    const machines = [...files].filter(([file, text]) => {
       return file.includes('/programs/') || /\b(?:createMachine|programPart)\b/.test(text);
     });
-    return new Map(charts.map(([file, text]) => [file, wordsIn(file, text, files)]));
+    return new Map(machines.map(([file, text]) => [file, listFileWords(file, text, files)]));
   });
 }
 
-/** A large chart is put together out of several files: they all speak its language. */
-function wordsIn(file: string, text: string, files: Files): ReadonlySet<string> {
-  const parts = importsOf(file, text)
+/**
+ * Returns the identifiers of a file and of its imports that use the state machine DSL, because a
+ * large machine spans several files.
+ */
+function listFileWords(file: string, text: string, files: Files): ReadonlySet<string> {
+  const parts = listImports(file, text)
     .map((imported) => files.get(imported) ?? '')
-    .filter((part) => part.includes("/kernel/chart.ts'"));
+    .filter((part) => /\/kernel\/(?:machine|chart)\.ts'/.test(part));
   return new Set([text, ...parts].flatMap((each) => each.match(/\w+/g) ?? []));
 }
 
-function wordsOf({ part, root, turns }: ChartPicture): readonly string[] {
+function listMachineWords({ part, root, transitions }: StateDiagram): readonly string[] {
   const words = new Set([part]);
-  const visit = (state: StatePicture): void => {
+  const visit = (state: DiagramState): void => {
     if (state.path !== '') words.add(state.name);
-    for (const act of [...state.begins, ...state.entry, ...state.exit]) words.add(act.rule);
+    for (const act of [...state.initialActions, ...state.entry, ...state.exit]) words.add(act.rule);
     for (const child of state.states) visit(child);
   };
   visit(root);
-  // Inputs are left out: where there are many alike, a chart makes them out of a list.
-  for (const { guard, acts } of turns) {
+  // Inputs are omitted, because a machine may generate similar ones from a list.
+  for (const { guard, actions } of transitions) {
     words.add(guard ?? '');
-    for (const act of acts) words.add(act.rule);
+    for (const act of actions) words.add(act.rule);
   }
   words.delete('');
   return [...words];
 }
 
-/** The file behind `rules` in `rules.vote`; null where that is no file. */
-function importedFrom(qualifier: string, file: string, text: string): string | null {
+/** Resolves `rules` in `rules.vote` to a file. Returns null if it is not a namespace import. */
+function resolveNamespace(qualifier: string, file: string, text: string): string | null {
   const match = new RegExp(`import \\* as ${qualifier} from '([^']+)'`).exec(text);
-  return match?.[1] ? joined(file, match[1]) : null;
+  return match?.[1] ? resolvePath(file, match[1]) : null;
 }
 
-function importsOf(file: string, text: string): readonly string[] {
-  return [...text.matchAll(/from '(\.[^']+)'/g)].map((match) => joined(file, match[1] ?? ''));
+function listImports(file: string, text: string): readonly string[] {
+  return [...text.matchAll(/from '(\.[^']+)'/g)].map((match) => resolvePath(file, match[1] ?? ''));
 }
 
-function joined(file: string, specifier: string): string {
+function resolvePath(file: string, specifier: string): string {
   const folders = file.split('/').slice(0, -1);
   for (const part of specifier.split('/')) {
     if (part === '..') folders.pop();
@@ -133,23 +142,23 @@ function joined(file: string, specifier: string): string {
   return folders.join('/');
 }
 
-/** A function of this name, or a field of an object that is one. Its text is formatted. */
-function definitionIn(text: string, name: string): Omit<RuleText, 'file'> | null {
+/** Finds a function or a function-valued property by name. Assumes that the text is formatted. */
+function findDefinition(text: string, name: string): Omit<RuleText, 'file'> | null {
   const lines = text.split('\n');
   const heads = [
     `(?:export )?function ${name}\\b`,
     `(?:export )?const ${name} = `,
     `${name}(?::|\\()`,
   ];
-  const at = lineOf(lines, heads);
+  const at = findLine(lines, heads);
   if (at < 0) return null;
-  const end = endOf(lines, at);
-  const begin = commentBefore(lines, at);
+  const end = findEnd(lines, at);
+  const begin = findCommentStart(lines, at);
   return { first: begin + 1, line: at + 1, last: end + 1, lines: lines.slice(begin, end + 1) };
 }
 
-/** The first line that begins as the first of these does, or else as the next. */
-function lineOf(lines: readonly string[], heads: readonly string[]): number {
+/** Finds the first line that starts with one of the patterns, trying the patterns in order. */
+function findLine(lines: readonly string[], heads: readonly string[]): number {
   for (const head of heads) {
     const begins = new RegExp(`^\\s*${head}`);
     const at = lines.findIndex((line) => begins.test(line) && !isSignature(line));
@@ -158,33 +167,36 @@ function lineOf(lines: readonly string[], heads: readonly string[]): number {
   return -1;
 }
 
-/** A member of an interface ends as no member of an object does. */
+/** True for an interface member, which ends with a semicolon, unlike an object member. */
 function isSignature(line: string): boolean {
   return line.endsWith(';') && !/^\s*(?:export )?(?:const|function) /.test(line);
 }
 
-/** The line that closes what a line begins: the next one that is not further in. */
-function endOf(lines: readonly string[], at: number): number {
-  const depth = indentOf(lines[at] ?? '');
+/**
+ * Returns the last line of a definition. The definition ends at or just before the next line that
+ * is not indented further.
+ */
+function findEnd(lines: readonly string[], at: number): number {
+  const depth = getIndent(lines[at] ?? '');
   if (/[;,]$/.test(lines[at] ?? '')) return at;
   const next = lines.findIndex(
     (line, place) =>
-      place > at && line.trim() !== '' && indentOf(line) <= depth && !/^\s*\)/.test(line),
+      place > at && line.trim() !== '' && getIndent(line) <= depth && !/^\s*\)/.test(line),
   );
-  return next < 0 ? lines.length - 1 : closes(lines[next] ?? '') ? next : next - 1;
+  return next < 0 ? lines.length - 1 : isClosing(lines[next] ?? '') ? next : next - 1;
 }
 
-function closes(line: string): boolean {
+function isClosing(line: string): boolean {
   return /^\s*[})\]]/.test(line);
 }
 
-function commentBefore(lines: readonly string[], at: number): number {
+function findCommentStart(lines: readonly string[], at: number): number {
   if (!/\*\/\s*$/.test(lines[at - 1] ?? '')) return at;
   let begin = at - 1;
   while (begin > 0 && !/\/\*\*?/.test(lines[begin] ?? '')) begin--;
   return begin;
 }
 
-function indentOf(line: string): number {
+function getIndent(line: string): number {
   return line.length - line.trimStart().length;
 }

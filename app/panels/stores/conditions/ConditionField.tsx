@@ -1,38 +1,38 @@
 /**
- * A condition to type: at once it says when that would have fired in this run, or what is wrong
- * with it. Where the lesson lets one be set, the run can be made again with it.
+ * Condition input. Shows when the typed condition would have fired in this run, or why it is
+ * invalid. If the lesson has a condition parameter, the user can rerun with the new condition.
  */
 import { useId, useMemo, useState } from 'react';
-import { wouldFire } from '../../../../sim-core/conditions/would-fire.ts';
-import { hasRecipe, type OpenRecording } from '../../../run/open-run.ts';
+import { dryRun } from '../../../../sim-core/conditions/dry-run.ts';
+import { hasSpec, type OpenRecording } from '../../../run/open-run.ts';
 import { jumpTo } from '../../../session/navigate.ts';
 import { setText } from '../../../session/visit.ts';
-import type { Pushed, TableNow } from './conditions-at.ts';
-import { sendersWords, silenceWords } from './conditions-words.ts';
+import type { PushedMessage, TableView } from './conditions-at.ts';
+import { listSenders, describeNoFiring } from './conditions-text.ts';
 import controls from '../../../style/controls.module.css';
 import styles from './conditions.module.css';
 
-/** The text of a lesson that is the condition of its runs. */
+/** Name of the lesson's text parameter that holds the condition. */
 const PARAMETER = 'condition';
 
-const MOST_SIGNS = 200;
+const MAX_LENGTH = 200;
 
 export interface ConditionFieldProps {
   readonly run: OpenRecording;
-  readonly now: TableNow;
+  readonly now: TableView;
 }
 
 export function ConditionField({ run, now }: ConditionFieldProps) {
   const id = useId();
-  const set = setIn(run);
-  const own = set || (now.events[0]?.text ?? '');
+  const set = getConditionParameter(run);
+  const currentText = set || (now.events[0]?.text ?? '');
   const [typed, setTyped] = useState<string | null>(null);
-  const [trouble, setTrouble] = useState('');
-  const text = typed ?? own;
-  const isSame = text === own || (text === '' && set === '');
+  const [trouble, setError] = useState('');
+  const text = typed ?? currentText;
+  const isSame = text === currentText || (text === '' && set === '');
   const runWith = (wanted: string) => {
-    const asked = setText(PARAMETER, wanted);
-    setTrouble(asked.ok ? '' : asked.error);
+    const result = setText(PARAMETER, wanted);
+    setError(result.ok ? '' : result.error);
   };
   return (
     <form
@@ -40,7 +40,7 @@ export function ConditionField({ run, now }: ConditionFieldProps) {
       onSubmit={(event) => {
         event.preventDefault();
         if (set === null || isSame) return;
-        // The button has done its work, and cannot keep the focus.
+        // The button is about to be disabled and would lose the focus.
         event.currentTarget.querySelector('input')?.focus();
         if (text === '') setTyped(null);
         runWith(text);
@@ -48,7 +48,7 @@ export function ConditionField({ run, now }: ConditionFieldProps) {
     >
       <p>
         <label htmlFor={id}>Condition</label>
-        <span id={`${id}-hint`}>: type another, and see when it would have fired</span>
+        <span id={`${id}-hint`}>: edit it to see when it would have fired</span>
       </p>
       <input
         id={id}
@@ -62,7 +62,7 @@ export function ConditionField({ run, now }: ConditionFieldProps) {
       />
       {set !== null && (
         <Buttons
-          isReady={!isSame && text.length <= MOST_SIGNS}
+          isReady={!isSame && text.length <= MAX_LENGTH}
           isSet={set !== ''}
           onReset={() => {
             setTyped(null);
@@ -71,7 +71,7 @@ export function ConditionField({ run, now }: ConditionFieldProps) {
         />
       )}
       {trouble !== '' && <p role="alert">{trouble}</p>}
-      <Answer run={run} now={now} text={text} />
+      <Preview run={run} now={now} text={text} />
     </form>
   );
 }
@@ -86,47 +86,50 @@ function Buttons({ isReady, isSet, onReset }: ButtonsProps) {
   return (
     <p className={styles['ways']}>
       <button type="submit" className={controls['button']} disabled={!isReady}>
-        Run with it
+        Run this condition
       </button>
       {isSet && (
         <button type="button" className={controls['button']} onClick={onReset}>
-          As it was
+          Reset
         </button>
       )}
     </p>
   );
 }
 
-/** Null: it cannot be set. '' where the run has the usual one. */
-function setIn(run: OpenRecording): string | null {
-  if (!hasRecipe(run)) return null;
+/** Returns the condition parameter: '' for the default, or null if it cannot be set. */
+function getConditionParameter(run: OpenRecording): string | null {
+  if (!hasSpec(run)) return null;
   const { lesson, spec } = run;
-  const isThere = lesson.parameters.some(({ name, unit }) => name === PARAMETER && unit === 'text');
-  return isThere ? String(spec.parameters[PARAMETER] ?? '') : null;
+  const hasParameter = lesson.parameters.some(
+    ({ name, unit }) => name === PARAMETER && unit === 'text',
+  );
+  return hasParameter ? String(spec.parameters[PARAMETER] ?? '') : null;
 }
 
-/** More are counted. */
-const MOST = 6;
+/** Maximum number of firings to list. Further firings are only counted. */
+const MAX_FIRINGS = 6;
 
-interface AnswerProps extends ConditionFieldProps {
+interface PreviewProps extends ConditionFieldProps {
   readonly text: string;
 }
 
-function Answer({ text, ...props }: AnswerProps) {
-  if (text === '') return <p role="status">Nothing is typed: the lesson’s own condition holds.</p>;
-  if (text.length <= MOST_SIGNS) return <Firings text={text} {...props} />;
+function Preview({ text, ...props }: PreviewProps) {
+  if (text === '')
+    return <p role="status">The field is empty, so the lesson’s default condition applies.</p>;
+  if (text.length <= MAX_LENGTH) return <Firings text={text} {...props} />;
   return (
     <p className={styles['wrong']} role="status">
-      A condition has at most {MOST_SIGNS} characters; this one has {text.length}.
+      A condition has at most {MAX_LENGTH} characters; this one has {text.length}.
     </p>
   );
 }
 
-function Firings({ run, now, text }: AnswerProps) {
+function Firings({ run, now, text }: PreviewProps) {
   const { pushes, table, failure } = now;
   const answer = useMemo(() => {
     const messages = pushes.map(({ message }) => message);
-    return wouldFire(text, messages, table.peers, table.rules);
+    return dryRun(text, messages, table.peers, table.rules);
   }, [text, pushes, table]);
   if (!answer.ok) {
     return (
@@ -135,43 +138,43 @@ function Firings({ run, now, text }: AnswerProps) {
       </p>
     );
   }
-  const { batches, trouble } = answer.value;
+  const { batches, warning } = answer.value;
   const [first, ...others] = batches.map(({ at, messages }) => ({
     at,
-    with: sendersWords(messages),
+    with: listSenders(messages),
   }));
-  const way = (at: number) => <Way run={run} pushed={pushes[at]} number={at + 1} />;
+  const link = (at: number) => <MessageLink run={run} pushed={pushes[at]} number={at + 1} />;
   return (
     <div className={styles['answer']} role="status">
-      {trouble !== '' && <p className={styles['wrong']}>{trouble}</p>}
+      {warning !== '' && <p className={styles['wrong']}>{warning}</p>}
       {first && (
         <p>
-          On its own, it would have fired at {way(first.at)}, with {first.with}.
+          On its own, it would have fired at {link(first.at)}, with {first.with}.
         </p>
       )}
       {others.length > 0 && (
         <ol>
-          {others.slice(0, MOST).map((one) => (
+          {others.slice(0, MAX_FIRINGS).map((one) => (
             <li key={one.at}>
-              then at {way(one.at)}, with {one.with}
+              then at {link(one.at)}, with {one.with}
             </li>
           ))}
-          {others.length > MOST && <li>and {others.length - MOST} more times</li>}
+          {others.length > MAX_FIRINGS && <li>and {others.length - MAX_FIRINGS} more times</li>}
         </ol>
       )}
-      {!first && trouble === '' && <p>{silenceWords(pushes.length, failure !== null)}</p>}
+      {!first && warning === '' && <p>{describeNoFiring(pushes.length, failure !== null)}</p>}
     </div>
   );
 }
 
-interface WayProps {
+interface MessageLinkProps {
   readonly run: OpenRecording;
-  readonly pushed: Pushed | undefined;
+  readonly pushed: PushedMessage | undefined;
   readonly number: number;
 }
 
-/** "message 3" leads to when the table got it. */
-function Way({ run: { trace }, pushed, number }: WayProps) {
+/** A link such as "message 3" to the event at which the table received that message. */
+function MessageLink({ run: { trace }, pushed, number }: MessageLinkProps) {
   return (
     <button type="button" {...jumpTo(trace, pushed?.event ?? 0)}>
       message {number}

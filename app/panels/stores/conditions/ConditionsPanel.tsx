@@ -1,37 +1,38 @@
 /**
- * A register table at the playhead: each event's condition as its tree, with the messages that wait
- * in its units. What the table does not look at is on each of them: who sent it.
+ * Register table panel. A register table queues messages until an event's condition is met, then
+ * calls the event's handler. The panel shows each condition as a tree, with the messages queued at
+ * its leaves (units). It labels each message with its sender, which the table itself ignores.
  */
 import { useMemo } from 'react';
-import type { Kept } from '../../../../sim-core/trace/guide.ts';
+import type { StateTableSpec } from '../../../../sim-core/trace/guide.ts';
 import type { OpenRecording } from '../../../run/open-run.ts';
 import { jumpTo } from '../../../session/navigate.ts';
-import { handlingOf } from '../../../survey/changes.ts';
+import { findInputRange } from '../../../trace-index/changes.ts';
 import { ConditionField } from './ConditionField.tsx';
-import { tablesAt, type EventNow, type TableNow } from './conditions-at.ts';
-import type { TreeNow, UnitNow } from './conditions-at.ts';
-import { cutWords, findingOf, timesWords } from './conditions-words.ts';
+import { computeTables, type EventView, type TableView } from './conditions-at.ts';
+import type { ConditionView, UnitView } from './conditions-at.ts';
+import { describeCap, summarizeTable, formatTimes } from './conditions-text.ts';
 import { Tokens, type Senders } from './Tokens.tsx';
 import beside from '../../../style/beside.module.css';
 import styles from './conditions.module.css';
 
 export interface ConditionsPanelProps {
   readonly run: OpenRecording;
-  /** The last that has happened; -1 before the first. */
+  /** The event at the playhead, or -1 before the first. */
   readonly event: number;
-  readonly kept: Extract<Kept, { shape: 'conditions' }>;
+  readonly table: Extract<StateTableSpec, { shape: 'conditions' }>;
 }
 
-export function ConditionsPanel({ run, event, kept }: ConditionsPanelProps) {
+export function ConditionsPanel({ run, event, table }: ConditionsPanelProps) {
   const { trace } = run;
-  const { part, title, nouns } = kept;
-  const until = event < 0 ? event : handlingOf(trace, event).last;
-  const [now] = useMemo(() => tablesAt(run, until, part), [run, until, part]);
+  const { part, title, nouns } = table;
+  const until = event < 0 ? event : findInputRange(trace, event).last;
+  const [now] = useMemo(() => computeTables(run, until, part), [run, until, part]);
   if (!now) return <p className={styles['none']}>There is no table yet.</p>;
   const senders: Senders = { trace, names: Object.values(now.table.peers).flat() };
   return (
     <section className={beside['panel']} aria-label={title}>
-      <h2>{findingOf(now, nouns)}</h2>
+      <h2>{summarizeTable(now, nouns)}</h2>
       <div className={`${beside['picture']} ${styles['events']}`} data-many={isMany(now)}>
         {now.events.map((one) => (
           <Event key={one.name} now={now} event={one} senders={senders} />
@@ -40,8 +41,8 @@ export function ConditionsPanel({ run, event, kept }: ConditionsPanelProps) {
       <div className={`${beside['told']} ${styles['told']}`}>
         {now.unwanted.length > 0 && (
           <div className={styles['unwanted']}>
-            <p>No condition takes</p>
-            <Tokens senders={senders} pushed={now.unwanted} most={6} withTags />
+            <p>No condition matches</p>
+            <Tokens senders={senders} pushed={now.unwanted} max={6} withTags />
           </div>
         )}
         <ConditionField run={run} now={now} />
@@ -50,13 +51,13 @@ export function ConditionsPanel({ run, event, kept }: ConditionsPanelProps) {
   );
 }
 
-function isMany({ events }: TableNow): true | undefined {
+function isMany({ events }: TableView): true | undefined {
   return events.length > 1 || undefined;
 }
 
 interface EventProps {
-  readonly now: TableNow;
-  readonly event: EventNow;
+  readonly now: TableView;
+  readonly event: EventView;
   readonly senders: Senders;
 }
 
@@ -69,7 +70,7 @@ function Event({ now, event: { name, text, tree, fires }, senders }: EventProps)
         <code>{name}</code>
         {last && (
           <button type="button" {...jumpTo(senders.trace, last.event)}>
-            {fires ? 'called with these' : `called ${timesWords(calls.length)}`}
+            {fires ? 'called with these' : `called ${formatTimes(calls.length)}`}
           </button>
         )}
       </h3>
@@ -79,7 +80,7 @@ function Event({ now, event: { name, text, tree, fires }, senders }: EventProps)
 }
 
 interface TreeProps {
-  readonly tree: TreeNow;
+  readonly tree: ConditionView;
   readonly senders: Senders;
 }
 
@@ -99,13 +100,13 @@ function Tree({ tree, senders }: TreeProps) {
   );
 }
 
-/** More places than these are told by the numbers alone. */
-const MOST_FREE = 4;
+/** Maximum number of empty slots to draw. */
+const MAX_EMPTY_SLOTS = 4;
 
-function Unit({ unit: one, senders }: { readonly unit: UnitNow; readonly senders: Senders }) {
+function Unit({ unit: one, senders }: { readonly unit: UnitView; readonly senders: Senders }) {
   const { unit, need, there, taken, waiting } = one;
-  const free = Math.min(MOST_FREE, Math.max(0, (need ?? 1) - there));
-  const note = cutWords(one);
+  const free = Math.min(MAX_EMPTY_SLOTS, Math.max(0, (need ?? 1) - there));
+  const note = describeCap(one);
   return (
     <div className={styles['unit']} role="group" aria-label={unit}>
       <p>

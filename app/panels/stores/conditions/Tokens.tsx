@@ -1,39 +1,39 @@
-/** Messages as their senders' names: who sent several has one look in all of them. */
+/** Message tokens, labelled by sender. All messages from one sender have the same colour. */
 import type { CSSProperties } from 'react';
-import { timeWords } from '../../../../sim-core/base/time.ts';
+import { formatTime } from '../../../../sim-core/base/time.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { jumpTo } from '../../../session/navigate.ts';
-import type { Pushed } from './conditions-at.ts';
+import type { PushedMessage } from './conditions-at.ts';
 import styles from './conditions.module.css';
 
 export interface Senders {
   readonly trace: Trace;
-  /** In the order of their looks. */
+  /** The order determines the colours. */
   readonly names: readonly string[];
 }
 
 export interface TokensProps {
   readonly senders: Senders;
-  readonly pushed: readonly Pushed[];
-  /** The handler has them. */
+  readonly pushed: readonly PushedMessage[];
+  /** True if the messages were passed to the handler. */
   readonly isTaken?: boolean;
-  /** So many places are still to be filled. */
+  /** Number of empty slots. */
   readonly free?: number;
-  readonly most?: number;
+  readonly max?: number;
   readonly withTags?: boolean;
 }
 
 export function Tokens(props: TokensProps) {
-  const { senders, pushed, isTaken = false, free = 0, most = 12, withTags = false } = props;
-  const shown = pushed.length > most ? pushed.slice(0, most - 1) : pushed;
+  const { senders, pushed, isTaken = false, free = 0, max = 12, withTags = false } = props;
+  const shown = pushed.length > max ? pushed.slice(0, max - 1) : pushed;
   return (
     <ul className={styles['tokens']} data-taken={isTaken || undefined}>
       {shown.map(({ message: { source, tag }, event, arrived }) => (
         <li key={event}>
           <button
             type="button"
-            style={lookOf(senders.names.indexOf(source))}
-            title={`${String(tag)} from ${source}, ${timeWords(senders.trace.at(arrived))}`}
+            style={getColors(senders.names.indexOf(source))}
+            title={`${String(tag)} from ${source}, ${formatTime(senders.trace.at(arrived))}`}
             {...jumpTo(senders.trace, arrived)}
           >
             {withTags ? `${source} ${String(tag)}` : source}
@@ -48,11 +48,11 @@ export function Tokens(props: TokensProps) {
   );
 }
 
-/** So many can be told apart. */
-const LOOKS = 6;
+/** Number of distinguishable colours. */
+const COLORS = 6;
 
-function lookOf(place: number): CSSProperties {
+function getColors(place: number): CSSProperties {
   if (place < 0) return {};
-  const look = `--term-${place % LOOKS}`;
-  return { color: `var(${look})`, background: `var(${look}-soft)` };
+  const color = `--term-${place % COLORS}`;
+  return { color: `var(${color})`, background: `var(${color}-soft)` };
 }

@@ -1,216 +1,232 @@
 /**
- * A register table at one moment: each event's condition as its tree of units, with what each needs
- * and what waits there. What was handed to a handler by the last push is still seen in its units.
+ * Register table at one moment. Each event's condition is a tree. Each leaf (unit) has a message
+ * queue and a required count. Messages that the last push passed to a handler are still shown in
+ * their units.
  */
 import type {
   Condition,
-  EventWritten,
+  EventExpression,
   TableError,
 } from '../../../../sim-core/conditions/condition.ts';
 import {
-  countedIn,
+  countQueued,
   isWanted,
-  needOf,
+  computeNeed,
   push,
-  type Registered,
-  type Sent,
+  type RegisteredEvent,
+  type TableMessage,
   type Table,
 } from '../../../../sim-core/conditions/register-table.ts';
-import { typedFrom } from '../../../../sim-core/conditions/typed.ts';
+import { formatEvent } from '../../../../sim-core/conditions/parse-event.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { once } from '../../../page/once.ts';
+import { memoize } from '../../../page/memoize.ts';
 import type { OpenRecording } from '../../../run/open-run.ts';
-import { keepersOf } from '../../../session/tabs.ts';
-import { arrivalOf, batchesOf } from '../../../survey/batches.ts';
-import { fieldsOf } from '../../../words/words.ts';
+import { findStorageLanes } from '../../../session/tabs.ts';
+import { findArrival, getBatches } from '../../../trace-index/batches.ts';
+import { getFields } from '../../../text/format-data.ts';
 
-interface Message extends Sent {
+interface Message extends TableMessage {
   readonly message_id: string;
 }
 
-/** A message that was handed to the table. */
-export interface Pushed {
+/** A message that was pushed to the table. */
+export interface PushedMessage {
   readonly message: Message;
   readonly lane: number;
-  /** The call with which it was. */
+  /** The `push` call. */
   readonly event: number;
-  /** Its delivery, or else that call. */
+  /** The delivery event, or the `push` call if there is none. */
   readonly arrived: number;
 }
 
-export interface TableNow {
+export interface TableView {
   readonly node: string;
   readonly lane: number;
   readonly table: Table<Message>;
-  readonly events: readonly EventNow[];
-  /** What was wrong with the last that it was asked for. */
+  readonly events: readonly EventView[];
+  /** The error from the last call to the table, if any. */
   readonly failure: TableError | null;
-  /** All that it was handed in this run, later ones too. */
-  readonly pushes: readonly Pushed[];
-  /** What no condition will ever take, of those that have come. */
-  readonly unwanted: readonly Pushed[];
-  /** So far, in order. */
-  readonly batches: readonly BatchNow[];
+  /** All pushes in the run, including later ones. */
+  readonly pushes: readonly PushedMessage[];
+  /** Received messages that no condition will ever match. */
+  readonly unwanted: readonly PushedMessage[];
+  /** Batches so far, in order. */
+  readonly batches: readonly BatchView[];
 }
 
-export interface EventNow {
-  /** Of its handler. */
+export interface EventView {
+  /** Name of the event's handler. */
   readonly name: string;
-  /** As it can be typed. */
+  /** The condition in the input field's syntax. */
   readonly text: string;
-  /** Null where it was not registered. */
-  readonly tree: TreeNow | null;
-  /** Whether the last message made it fire. */
+  /** Null if the event was not registered. */
+  readonly tree: ConditionView | null;
+  /** True if the last message fired the event. */
   readonly fires: boolean;
 }
 
-export type TreeNow = UnitNow | GroupNow;
+export type ConditionView = UnitView | GroupView;
 
-interface GroupNow {
+interface GroupView {
   readonly operation: 'AND' | 'OR';
-  readonly parts: readonly TreeNow[];
+  readonly parts: readonly ConditionView[];
 }
 
-export interface UnitNow {
+export interface UnitView {
   readonly unit: string;
-  /** Null where that cannot be told: the table fails there. */
+  /** Null if the count cannot be computed, in which case the table fails. */
   readonly need: number | null;
   readonly there: number;
-  /** As it is written, where there are fewer peers than that. */
+  /** The count as written, if it exceeds the number of peers. */
   readonly cutFrom: number | null;
-  /** Just handed to the handler. */
-  readonly taken: readonly Pushed[];
-  readonly waiting: readonly Pushed[];
+  /** Messages that were just passed to the handler. */
+  readonly taken: readonly PushedMessage[];
+  readonly waiting: readonly PushedMessage[];
 }
 
-interface BatchNow {
+interface BatchView {
   readonly handler: string;
-  /** The call of its handler. */
+  /** The handler call. */
   readonly event: number;
-  readonly messages: readonly Sent[];
+  readonly messages: readonly TableMessage[];
 }
 
-type Told = Pick<OpenRecording, 'trace' | 'spans' | 'momentAt'>;
+type RunData = Pick<OpenRecording, 'trace' | 'spans' | 'momentAt'>;
 
-/** What the part remembers. */
-type Kept = Table<Message> & {
-  readonly handlers: readonly (readonly [name: string, event: EventWritten])[];
-  /** What the last message made fire. */
+/** The part's context. */
+type TableContext = Table<Message> & {
+  readonly handlers: readonly (readonly [name: string, event: EventExpression])[];
+  /** The events that the last message fired. */
   readonly batches: readonly { readonly name: string }[];
   readonly failure: TableError | null;
 };
 
-/** @param until the last event that has happened; -1 before the first */
-export function tablesAt(run: Told, until: number, part: string): readonly TableNow[] {
-  const all = pushesOf(run, part);
-  return keepersOf(run.trace, part).flatMap((lane): TableNow[] => {
-    const kept = keptAt(run, { lane, part }, until);
-    if (!kept) return [];
-    const { peers, rules, events, failure } = kept;
+/** @param until the last event to include, or -1 before the first */
+export function computeTables(run: RunData, until: number, part: string): readonly TableView[] {
+  const allMessages = findPushes(run, part);
+  return findStorageLanes(run.trace, part).flatMap((lane): TableView[] => {
+    const context = findContext(run, { lane, part }, until);
+    if (!context) return [];
+    const { peers, rules, events, failure } = context;
     const table: Table<Message> = { peers, rules, events };
-    const pushes = all.filter((one) => one.lane === lane);
-    const come = pushes.filter(({ event }) => event <= until);
-    const last = come.at(-1);
-    const before = last ? keptAt(run, { lane, part }, last.event) : null;
+    const pushes = allMessages.filter((one) => one.lane === lane);
+    const received = pushes.filter(({ event }) => event <= until);
+    const last = received.at(-1);
+    const before = last ? findContext(run, { lane, part }, last.event) : null;
     const asked = last && before ? push(before, last.message).events : [];
-    const unwanted = events.length === 0 ? [] : come.filter((one) => !isWanted(table, one.message));
+    const unwanted =
+      events.length === 0 ? [] : received.filter((one) => !isWanted(table, one.message));
     return [
       {
-        ...{ node: run.trace.nodes[lane]?.name ?? '', lane, table, failure, pushes, unwanted },
-        events: kept.handlers.map(([name, event]) => {
-          const fires = kept.batches.some((batch) => batch.name === name);
+        node: run.trace.nodes[lane]?.name ?? '',
+        lane,
+        table,
+        failure,
+        pushes,
+        unwanted,
+        events: context.handlers.map(([name, event]) => {
+          const fires = context.batches.some((batch) => batch.name === name);
           const now = events.find((one) => one.name === name);
           const queued = fires ? asked.find((one) => one.name === name) : now;
-          const tree = now && queued ? treeOf(now.condition, { table, come, now, queued }) : null;
-          return { name, text: typedFrom(event), tree, fires };
+          const tree =
+            now && queued ? buildTree(now.condition, { table, received, now, queued }) : null;
+          return { name, text: formatEvent(event), tree, fires };
         }),
-        batches: batchesAt(run, lane, until),
+        batches: listBatches(run, lane, until),
       },
     ];
   });
 }
 
-interface Asked {
+interface TreeInput {
   readonly table: Table<Message>;
-  readonly come: readonly Pushed[];
-  readonly now: Registered<Message>;
-  /** As it was when the table was asked last. */
-  readonly queued: Registered<Message>;
+  readonly received: readonly PushedMessage[];
+  readonly now: RegisteredEvent<Message>;
+  /** The event's queues when the table was last queried. */
+  readonly queued: RegisteredEvent<Message>;
 }
 
-function treeOf(condition: Condition, asked: Asked): TreeNow {
+function buildTree(condition: Condition, asked: TreeInput): ConditionView {
   if ('parts' in condition) {
-    return { ...condition, parts: condition.parts.map((part) => treeOf(part, asked)) };
+    return { ...condition, parts: condition.parts.map((part) => buildTree(part, asked)) };
   }
-  const { table, come, now, queued } = asked;
+  const { table, received, now, queued } = asked;
   const { unit } = condition;
-  const need = needOf(table, condition);
+  const need = computeNeed(table, condition);
   const waiting = now.queues[unit] ?? [];
   const taken = without(queued.queues[unit] ?? [], waiting);
   const pushed = (message: Message) =>
-    come.findLast((one) => one.message.message_id === message.message_id) ?? [];
+    received.findLast((one) => one.message.message_id === message.message_id) ?? [];
   return {
-    ...{ unit, need: need.ok ? need.value : null },
+    unit,
+    need: need.ok ? need.value : null,
     cutFrom:
       need.ok && !condition.percent && need.value < condition.amount ? condition.amount : null,
-    there: countedIn(taken.length > 0 ? taken : waiting, table.rules.counts),
+    there: countQueued(taken.length > 0 ? taken : waiting, table.rules.counts),
     taken: taken.flatMap(pushed),
     waiting: waiting.flatMap(pushed),
   };
 }
 
-/** A message that came twice is there twice. */
-function without(all: readonly Message[], rest: readonly Message[]): readonly Message[] {
-  const left = rest.map(({ message_id }) => message_id);
-  const taken = all.toReversed().filter(({ message_id }) => {
-    const place = left.lastIndexOf(message_id);
-    if (place >= 0) left.splice(place, 1);
+/** Multiset difference. A message that arrived twice counts twice. */
+function without(allMessages: readonly Message[], rest: readonly Message[]): readonly Message[] {
+  const remainingIds = rest.map(({ message_id }) => message_id);
+  const taken = allMessages.toReversed().filter(({ message_id }) => {
+    const place = remainingIds.lastIndexOf(message_id);
+    if (place >= 0) remainingIds.splice(place, 1);
     return place < 0;
   });
   return taken.toReversed();
 }
 
-interface Place {
+interface PartLocation {
   readonly lane: number;
   readonly part: string;
 }
 
-/** Of a process that is over, what it had until then: most often the table is why. */
-function keptAt({ trace }: Told, { lane, part }: Place, event: number): Kept | null {
+/**
+ * Returns the table's context at an event. For a process that has exited, returns the last context
+ * before the exit, because the table is usually the cause.
+ */
+function findContext(
+  { trace }: RunData,
+  { lane, part }: PartLocation,
+  event: number,
+): TableContext | null {
   let last = event;
   while (last >= 0) {
     const found = trace.stateAt(lane, last)?.parts.find(({ name }) => name === part);
-    // What a family says has this shape, has it: `lessons.slow.test.ts` holds them to it.
-    if (found && 'handlers' in found.context) return found.context as unknown as Kept;
+    // The guide declares this shape, and `lessons.slow.test.ts` checks it.
+    if (found && 'handlers' in found.context) return found.context as unknown as TableContext;
     while (last >= 0 && !(trace.kind(last) === 'crash' && trace.lane(last) === lane)) last--;
     last--;
   }
   return null;
 }
 
-const known = new WeakMap<Trace, Map<string, readonly Pushed[]>>();
+const cache = new WeakMap<Trace, Map<string, readonly PushedMessage[]>>();
 
-/** All calls of `push` on this part, in order; found once per run. */
-function pushesOf(run: Told, part: string): readonly Pushed[] {
+/** Returns all calls of `push` on this part, in order. Cached per run. */
+function findPushes(run: RunData, part: string): readonly PushedMessage[] {
   const { trace } = run;
-  const ofTrace = once(known, trace, () => new Map<string, readonly Pushed[]>());
-  return once(ofTrace, part, () => {
-    const found: Pushed[] = [];
+  const ofTrace = memoize(cache, trace, () => new Map<string, readonly PushedMessage[]>());
+  return memoize(ofTrace, part, () => {
+    const found: PushedMessage[] = [];
     for (let event = 0; event < trace.length; event++) {
       if (trace.kind(event) !== 'call' || trace.type(event) !== 'push') continue;
       const { data, peerPart } = trace.event(event);
       if (peerPart !== part) continue;
-      const message = fieldsOf(data)['message'] as unknown as Message;
+      const message = getFields(data)['message'] as unknown as Message;
       const lane = trace.lane(event);
-      const arrived = arrivalOf(run, lane, message.message_id, event);
+      const arrived = findArrival(run, lane, message.message_id, event);
       found.push({ message, lane, event, arrived: arrived < 0 ? event : arrived });
     }
     return found;
   });
 }
 
-function batchesAt(run: Told, lane: number, until: number): readonly BatchNow[] {
-  return batchesOf(run).flatMap(({ operation, messages }): BatchNow[] => {
+function listBatches(run: RunData, lane: number, until: number): readonly BatchView[] {
+  return getBatches(run).flatMap(({ operation, messages }): BatchView[] => {
     const call = run.spans.operations[operation];
     if (!call || call.lane !== lane || call.begun > until) return [];
     return [{ handler: call.name, event: call.begun, messages }];

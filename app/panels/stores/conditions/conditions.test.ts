@@ -1,9 +1,9 @@
-/** The register table as the panel has it: units, queues, batches, and what its title says. */
+/** Register table panel: units, queues, batches and the title. */
 import { expect, it } from 'vitest';
-import { handlingOf } from '../../../survey/changes.ts';
+import { findInputRange } from '../../../trace-index/changes.ts';
 import { sampleRun } from '../../../testing/sample-run.ts';
-import { tablesAt } from './conditions-at.ts';
-import { batchWords, findingOf, sendersWords } from './conditions-words.ts';
+import { computeTables } from './conditions-at.ts';
+import { describeBatch, summarizeTable, listSenders } from './conditions-text.ts';
 
 function runWith(condition = '', seed = 3) {
   const parameters = condition === '' ? {} : { condition };
@@ -11,31 +11,32 @@ function runWith(condition = '', seed = 3) {
 }
 
 function tableAt(run, event = run.trace.length - 1) {
-  return tablesAt(run, event, 'table')[0];
+  return computeTables(run, event, 'table')[0];
 }
 
-/** Each picture of the run, where it differs from the one before. */
-function storyOf(run) {
+/** Returns the panel's successive distinct states during a run. */
+function listStates(run) {
   const { trace } = run;
-  const told = Array.from({ length: trace.length }, (_, event) => {
+  const states = Array.from({ length: trace.length }, (_, event) => {
     if (trace.lane(event) !== 0) return null;
-    const now = tableAt(run, handlingOf(trace, event).last);
+    const now = tableAt(run, findInputRange(trace, event).last);
     return now
-      ? `${now.events.map(({ tree }) => treeWords(tree)).join()} ${findingOf(now, ['update'])}`
+      ? `${now.events.map(({ tree }) => formatTree(tree)).join()} ` +
+          summarizeTable(now, ['update'])
       : null;
   }).filter((one) => one !== null);
-  return told.filter((one, place) => one !== told[place - 1]);
+  return states.filter((one, place) => one !== states[place - 1]);
 }
 
-function treeWords(tree) {
+function formatTree(tree) {
   if (!tree) return '-';
-  if ('parts' in tree) return `(${tree.parts.map(treeWords).join(` ${tree.operation} `)})`;
+  if ('parts' in tree) return `(${tree.parts.map(formatTree).join(` ${tree.operation} `)})`;
   const names = (all) => all.map(({ message }) => message.source.slice(-1)).join('');
   return `${tree.there}/${tree.need} [${names(tree.taken)}|${names(tree.waiting)}]`;
 }
 
-it('tells how a queue fills, and who was in each batch', () => {
-  expect(storyOf(runWith())).toMatchInlineSnapshot(`
+it('shows a queue filling up, and the senders of each batch', () => {
+  expect(listStates(runWith())).toMatchInlineSnapshot(`
     [
       "- No condition is registered yet",
       "0/3 [|] No condition has been met yet",
@@ -52,9 +53,9 @@ it('tells how a queue fills, and who was in each batch', () => {
   `);
 });
 
-it('tells of each unit of a group', () => {
+it('shows each unit of a group', () => {
   const run = runWith('(worker_1:update:2 AND worker_2:update:1) OR worker_3:update:4');
-  expect(storyOf(run)).toMatchInlineSnapshot(`
+  expect(listStates(run)).toMatchInlineSnapshot(`
     [
       "- No condition is registered yet",
       "((0/1 [|] AND 0/1 [|]) OR 0/1 [|]) No condition has been met yet",
@@ -71,7 +72,7 @@ it('tells of each unit of a group', () => {
   `);
 });
 
-it('names what no condition takes', () => {
+it('lists messages that no condition matches', () => {
   const { unwanted, events } = tableAt(runWith('worker_1:update:2'));
   expect(unwanted).toHaveLength(6);
   expect(new Set(unwanted.map(({ message }) => message.source))).toEqual(
@@ -86,15 +87,15 @@ it.each([
     '“workers” is not a type of peer; the types are worker_1, worker_2 and worker_3',
   ],
   ['worker_1:update:2/3', '“2/3” is neither a whole number nor a percentage'],
-])('still says why a process is over that had %s', (condition, finding) => {
-  expect(findingOf(tableAt(runWith(condition)))).toBe(finding);
+])('still shows the error after the process exits on %s', (condition, finding) => {
+  expect(summarizeTable(tableAt(runWith(condition)))).toBe(finding);
 });
 
-it('says how many there are of what, and from whom', () => {
+it('describes the size, tag and senders of a batch', () => {
   const from = (...sources) => sources.map((source) => ({ source, tag: 'update' }));
-  expect(batchWords(from('A', 'A', 'A'), ['update'])).toBe('Three updates, all from A');
-  expect(batchWords(from('A', 'B', 'A'), [])).toBe('Three messages, 2 of them from A');
-  expect(batchWords(from('A'), ['update'])).toBe('One update, from A');
-  expect(sendersWords(from('A', 'A'))).toBe('A only');
-  expect(sendersWords(from('A', 'B', 'A'))).toBe('A twice and B');
+  expect(describeBatch(from('A', 'A', 'A'), ['update'])).toBe('Three updates, all from A');
+  expect(describeBatch(from('A', 'B', 'A'), [])).toBe('Three messages, 2 of them from A');
+  expect(describeBatch(from('A'), ['update'])).toBe('One update, from A');
+  expect(listSenders(from('A', 'A'))).toBe('A only');
+  expect(listSenders(from('A', 'B', 'A'))).toBe('A twice and B');
 });

@@ -1,57 +1,63 @@
 /**
- * A ring that runs jobs: its clock with members, lists and jobs at their places, and a row for each
- * member. Where two lists disagree, and only there, is colour.
+ * Job ring panel. Draws members, member lists and jobs on a clock face, next to a table of members.
+ * Colour is used only where two member lists assign different owners.
  */
 import { useMemo, type CSSProperties } from 'react';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { OpenRecording } from '../../../run/open-run.ts';
 import { jumpTo } from '../../../session/navigate.ts';
-import { handlingOf } from '../../../survey/changes.ts';
-import { lastChange } from '../../../survey/field-steps.ts';
+import { findInputRange } from '../../../trace-index/changes.ts';
+import { findLastChange } from '../../../trace-index/field-steps.ts';
 import type { CirclePoint } from '../circle/circle.ts';
-import { BAND, DIAL, layOutDial, stateOf, type Dial, type JobState } from './dial.ts';
-import { jobRingAt, type JobRing, type MemberNow, type RingParts } from './job-ring.ts';
-import { findingOf, jobSentence, masterWords, memberSentence, nowWords } from './ring-words.ts';
+import { BAND, DIAL, layOutDial, getJobState, type Dial, type JobState } from './dial.ts';
+import { computeJobRing, type JobRing, type MemberView, type RingParts } from './job-ring.ts';
+import {
+  summarizeRing,
+  describeJob,
+  formatMaster,
+  describeMember,
+  formatStatus,
+} from './ring-text.ts';
 import beside from '../../../style/beside.module.css';
 import styles from './job-ring.module.css';
 
 export interface JobRingPanelProps {
   readonly run: OpenRecording;
-  /** The last that has happened; -1 before the first. */
+  /** The event at the playhead, or -1 before the first. */
   readonly event: number;
-  readonly kept: RingParts;
+  readonly table: RingParts;
 }
 
-export function JobRingPanel({ run: { trace, momentAt }, event, kept }: JobRingPanelProps) {
-  const until = event < 0 ? event : handlingOf(trace, event).last;
+export function JobRingPanel({ run: { trace, momentAt }, event, table }: JobRingPanelProps) {
+  const until = event < 0 ? event : findInputRange(trace, event).last;
   const ring = useMemo(
-    () => jobRingAt(trace, momentAt(until), kept),
-    [trace, momentAt, until, kept],
+    () => computeJobRing(trace, momentAt(until), table),
+    [trace, momentAt, until, table],
   );
   if (ring === null) return null;
-  const at: Place = { trace, until, ring, kept };
+  const context: RingContext = { trace, until, ring, table };
   const dial = layOutDial(ring);
   return (
     <section className={beside['panel']} aria-label="Ring">
-      <h2>{findingOf(ring)}</h2>
-      <Clock at={at} dial={dial} />
+      <h2>{summarizeRing(ring)}</h2>
+      <Clock at={context} dial={dial} />
       <div className={beside['told']}>
-        <Members at={at} />
-        <Signs ring={ring} isOfBars={dial.bars.length > 0} />
+        <Members at={context} />
+        <Legend ring={ring} hasBars={dial.bars.length > 0} />
       </div>
     </section>
   );
 }
 
-/** Where in the run the viewer is, and what is there. */
-interface Place {
+/** The playhead position and the ring's state there. */
+interface RingContext {
   readonly trace: Trace;
   readonly until: number;
   readonly ring: JobRing;
-  readonly kept: RingParts;
+  readonly table: RingParts;
 }
 
-function Clock({ at, dial }: { readonly at: Place; readonly dial: Dial }) {
+function Clock({ at, dial }: { readonly at: RingContext; readonly dial: Dial }) {
   const { ring } = at;
   return (
     <div className={`${beside['picture']} ${styles['dial']}`}>
@@ -62,10 +68,10 @@ function Clock({ at, dial }: { readonly at: Place; readonly dial: Dial }) {
           type="button"
           className={styles['job']}
           style={placeAt({ x, y })}
-          data-state={stateOf(job)}
-          aria-label={jobSentence(job)}
+          data-state={getJobState(job)}
+          aria-label={describeJob(job)}
           disabled={job.event < 0 && job.runs === ''}
-          {...jumpTo(at.trace, () => lastOfJob(at, job.number))}
+          {...jumpTo(at.trace, () => findJobEvent(at, job.number))}
         >
           {job.number}
         </button>
@@ -76,11 +82,11 @@ function Clock({ at, dial }: { readonly at: Place; readonly dial: Dial }) {
           type="button"
           className={styles['member']}
           style={placeAt({ x, y })}
-          data-standing={member.standing}
+          data-standing={member.status}
           data-dot={!dial.isNamed || undefined}
           title={dial.isNamed ? undefined : member.name}
-          aria-label={memberSentence(member, ring)}
-          {...jumpTo(at.trace, () => lastOfMember(at, member))}
+          aria-label={describeMember(member, ring)}
+          {...jumpTo(at.trace, () => findMemberEvent(at, member))}
         >
           {dial.isNamed && member.name}
         </button>
@@ -90,7 +96,7 @@ function Clock({ at, dial }: { readonly at: Place; readonly dial: Dial }) {
   );
 }
 
-function Bands({ dial: { sectors, bars, wide } }: { readonly dial: Dial }) {
+function Bands({ dial: { sectors, bars, barWidth } }: { readonly dial: Dial }) {
   return (
     <svg viewBox={`0 0 ${DIAL.width} ${DIAL.height}`} aria-hidden>
       {sectors.map(({ owner, list, isDisputed, path, label }) => (
@@ -110,7 +116,7 @@ function Bands({ dial: { sectors, bars, wide } }: { readonly dial: Dial }) {
             className={styles['bar']}
             data-state={state}
             d={path}
-            strokeWidth={wide}
+            strokeWidth={barWidth}
           />
         )),
       )}
@@ -118,45 +124,45 @@ function Bands({ dial: { sectors, bars, wide } }: { readonly dial: Dial }) {
   );
 }
 
-function Master({ at }: { readonly at: Place }) {
-  const { trace, until, ring, kept } = at;
+function Master({ at }: { readonly at: RingContext }) {
+  const { trace, until, ring, table } = at;
   const { master } = ring;
   if (!master) return <span className={styles['master']}>no Master</span>;
-  const place = { lane: master.lane, part: kept.master };
+  const place = { lane: master.lane, part: table.master };
   return (
     <button
       type="button"
       className={styles['master']}
-      {...jumpTo(trace, () => lastChange(trace, place, 'phase', until))}
+      {...jumpTo(trace, () => findLastChange(trace, place, 'phase', until))}
     >
       <b>{master.name}</b>
-      <span>{masterWords(master)}</span>
+      <span>{formatMaster(master)}</span>
     </button>
   );
 }
 
-function Members({ at }: { readonly at: Place }) {
+function Members({ at }: { readonly at: RingContext }) {
   const { ring } = at;
   const newest = ring.lists.at(-1)?.members.join();
-  // While the ring is resized, each is behind for a while.
+  // During a resize, every member briefly has the old list.
   const isOver = ring.master?.phase === 0 && ring.master.next === null;
-  const isBehind = ({ members, standing }: MemberNow) =>
-    isOver && standing !== 'down' && members.join() !== newest;
+  const isBehind = ({ members, status }: MemberView) =>
+    isOver && status !== 'down' && members.join() !== newest;
   return (
     <table className={styles['members']} aria-label="Members of the ring">
       <thead>
         <tr>
           <th scope="col">Member</th>
-          <th scope="col">Works by</th>
-          <th scope="col">Now</th>
+          <th scope="col">List in use</th>
+          <th scope="col">Status</th>
         </tr>
       </thead>
       <tbody>
         {ring.members.map((member) => (
-          <tr key={member.name} data-standing={member.standing}>
+          <tr key={member.name} data-standing={member.status}>
             <th scope="row">{member.name}</th>
-            <td data-old={isBehind(member) || undefined}>{listWords(member)}</td>
-            <td>{nowWords(member, ring)}</td>
+            <td data-old={isBehind(member) || undefined}>{formatList(member)}</td>
+            <td>{formatStatus(member, ring)}</td>
           </tr>
         ))}
       </tbody>
@@ -164,51 +170,58 @@ function Members({ at }: { readonly at: Place }) {
   );
 }
 
-/** More names than these are counted. */
-const MOST_NAMES = 8;
+/** Longer lists are only counted. */
+const MAX_NAMES = 8;
 
-function listWords({ members }: MemberNow): string {
-  return members.length > MOST_NAMES ? `${members.length} members` : members.join(' ') || 'no list';
+function formatList({ members }: MemberView): string {
+  return members.length > MAX_NAMES ? `${members.length} members` : members.join(' ') || 'no list';
 }
 
-interface SignsProps {
+interface LegendProps {
   readonly ring: JobRing;
-  readonly isOfBars: boolean;
+  readonly hasBars: boolean;
 }
 
-function Signs({ ring, isOfBars }: SignsProps) {
+function Legend({ ring, hasBars }: LegendProps) {
   const states = new Map<JobState, number>();
-  for (const job of ring.jobs) states.set(stateOf(job), (states.get(stateOf(job)) ?? 0) + 1);
+  for (const job of ring.jobs)
+    states.set(getJobState(job), (states.get(getJobState(job)) ?? 0) + 1);
   return (
-    <ul className={styles['signs']} data-bars={isOfBars || undefined}>
+    <ul className={styles['signs']} data-bars={hasBars || undefined}>
       {[...states].map(([state, jobs]) => (
         <li key={state} data-state={state}>
           <i />
-          {jobs} {WORDS[state]}
+          {jobs} {STATE_LABELS[state]}
         </li>
       ))}
-      {ring.lists.length > 1 && <li>outer band: the old list, inner band: the new one</li>}
+      {ring.lists.length > 1 && <li>outer band: old list, inner band: new list</li>}
     </ul>
   );
 }
 
-const WORDS: Readonly<Record<JobState, string>> = {
-  ...{ done: 'done', runs: 'in hand', waits: 'to do', twice: 'run twice' },
+const STATE_LABELS: Readonly<Record<JobState, string>> = {
+  done: 'done',
+  runs: 'running',
+  waits: 'pending',
+  twice: 'run twice',
 };
 
-/** As shares of the picture, which is as large as there is room. */
+/** Uses percentages, because the diagram scales to the available space. */
 function placeAt({ x, y }: CirclePoint): CSSProperties {
   return { left: `${(100 * x) / DIAL.width}%`, top: `${(100 * y) / DIAL.height}%` };
 }
 
-/** Where it was run last, or taken up. */
-function lastOfJob({ trace, until, ring, kept }: Place, number: number): number | null {
+/** Returns the event at which the job was last started or completed. */
+function findJobEvent({ trace, until, ring, table }: RingContext, number: number): number | null {
   const job = ring.jobs[number - 1];
   const member = ring.members.find(({ name }) => name === job?.runs);
   if (!member) return job && job.event >= 0 ? job.event : null;
-  return lastChange(trace, { lane: member.lane, part: kept.member }, 'job', until);
+  return findLastChange(trace, { lane: member.lane, part: table.member }, 'job', until);
 }
 
-function lastOfMember({ trace, until, kept }: Place, { lane }: MemberNow): number | null {
-  return lastChange(trace, { lane, part: kept.member }, '', until);
+function findMemberEvent(
+  { trace, until, table }: RingContext,
+  { lane }: MemberView,
+): number | null {
+  return findLastChange(trace, { lane, part: table.member }, '', until);
 }

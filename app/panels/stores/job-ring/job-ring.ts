@@ -1,6 +1,6 @@
 /**
- * A ring that runs jobs, at one moment: where jobs and members have their places on its clock, who
- * owns what by which list, and what has become of each job.
+ * Job ring at one moment: the positions of jobs and members on the clock, ownership according to
+ * each member list, and the status of each job.
  *
  *           12 A       a job belongs to the first member at its hour or after it
  *      8 C      4 B    a newcomer at 10 takes the hours 9 and 10 from A, and no others
@@ -9,63 +9,63 @@ import type { Json } from '../../../../sim-core/base/json.ts';
 import type { Moment } from '../../../../sim-core/trace/moment.ts';
 import type { PartSnapshot } from '../../../../sim-core/trace/states.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { executionsOf } from '../../../survey/executions.ts';
-import { changesOf } from '../../../survey/field-steps.ts';
-import type { DataFields } from '../../../words/words.ts';
+import { getExecutions } from '../../../trace-index/executions.ts';
+import { getFieldChanges } from '../../../trace-index/field-steps.ts';
+import type { DataFields } from '../../../text/format-data.ts';
 
 export interface JobRing {
   readonly hours: number;
-  /** The lists that are in use, the older first: one, or two while they differ. */
+  /** Member lists in use, the older first. There are two while they differ. */
   readonly lists: readonly MemberList[];
-  readonly master: MasterNow | null;
-  /** All that have a place, in the order of their nodes. */
-  readonly members: readonly MemberNow[];
+  readonly master: MasterView | null;
+  /** All members that have a position, in node order. */
+  readonly members: readonly MemberView[];
   readonly jobs: readonly Job[];
 }
 
 interface MemberList {
   readonly members: readonly string[];
-  /** By hour, from 1 (place 0 is left out): who owns it. */
+  /** Owner by hour. Hours start at 1, so index 0 is unused. */
   readonly owners: readonly string[];
 }
 
-export interface MasterNow {
+export interface MasterView {
   readonly name: string;
   readonly lane: number;
-  /** 0: the ring is at work. 1: all stop. 2: all catch up. 3: all go on. */
+  /** 0: normal operation. 1: members stop. 2: members catch up. 3: members resume. */
   readonly phase: number;
-  /** Who has answered in this phase. */
+  /** Members that have replied in this phase. */
   readonly heard: readonly string[];
-  /** In force, and what it is to be while the ring is resized; null while it is not. */
+  /** The current list, and the next list during a resize (otherwise null). */
   readonly members: readonly string[];
   readonly next: readonly string[] | null;
-  /** Up to this job the old list holds, while the ring is resized. */
+  /** During a resize, the old list applies up to this job. */
   readonly syncTo: number;
 }
 
-export interface MemberNow {
+export interface MemberView {
   readonly name: string;
   readonly lane: number;
   readonly hour: number;
   readonly phase: number;
-  /** `works` by its list, `stands` still, is `out` of the list, or `down`. */
-  readonly standing: 'works' | 'stands' | 'out' | 'down';
-  /** The list by which it works. */
+  /** `works`: active. `stands`: blocked by a resize. `out`: not in the list. `down`: crashed. */
+  readonly status: 'works' | 'stands' | 'out' | 'down';
+  /** The list that this member uses. */
   readonly members: readonly string[];
-  /** In hand; 0 if none. */
+  /** The running job, or 0. */
   readonly job: number;
-  /** A message is on its way to it, or from it. */
-  readonly isTold: boolean;
+  /** True if a message to or from this member is in flight. */
+  readonly hasMessageInFlight: boolean;
 }
 
 export interface Job {
   readonly number: number;
   readonly hour: number;
-  /** Who runs it now; '' for none. */
+  /** The member that is running the job, or ''. */
   readonly runs: string;
-  /** Who has run it, as often as they have. */
+  /** For each completed execution, the member that ran it. */
   readonly done: readonly string[];
-  /** The last that was said of it; -1 for nothing. */
+  /** The latest event that reported an execution, or -1. */
   readonly event: number;
 }
 
@@ -74,27 +74,27 @@ export interface RingParts {
   readonly member: string;
 }
 
-export function jobRingAt(trace: Trace, moment: Moment, parts: RingParts): JobRing | null {
-  const first = clockOf(trace, parts);
+export function computeJobRing(trace: Trace, moment: Moment, parts: RingParts): JobRing | null {
+  const first = findClock(trace, parts);
   if (first === null) return null;
-  const clock = { ...first, jobs: Math.max(first.jobs, ...jobsKnown(moment, parts)) };
+  const clock = { ...first, jobs: Math.max(first.jobs, ...listJobCounts(moment, parts)) };
   const { hours, places } = clock;
-  const members = Object.entries(places).flatMap(([name, hour]): MemberNow[] => {
+  const members = Object.entries(places).flatMap(([name, hour]): MemberView[] => {
     const lane = trace.nodes.findIndex((node) => node.name === name);
     if (lane < 0) return [];
-    const isTold = moment.underway.some(({ sent }) => {
+    const hasMessageInFlight = moment.inFlight.some(({ sent }) => {
       return trace.peerLane(sent) === lane || trace.lane(sent) === lane;
     });
-    return [{ ...memberAt(moment, lane, parts.member, { name, hour }), isTold }];
+    return [memberAt(moment, lane, parts.member, { name, hour, hasMessageInFlight })];
   });
   members.sort((a, b) => a.lane - b.lane);
   const master = masterAt(moment, parts.master);
-  const lists = listsIn(members, master);
+  const lists = findLists(members, master);
   return {
     hours,
     master,
     members,
-    lists: lists.map((list) => ({ members: list, owners: ownersBy(list, clock) })),
+    lists: lists.map((list) => ({ members: list, owners: computeOwners(list, clock) })),
     jobs: jobsAt(trace, moment, clock, members),
   };
 }
@@ -106,18 +106,23 @@ interface Clock {
   readonly places: { readonly [member: string]: number };
 }
 
-/** Every node has the clock; only its number of jobs grows. */
-function clockOf(trace: Trace, { master }: RingParts): Clock | null {
+/**
+ * Returns the clock's configuration. Every node has the same one, and only its job count changes
+ * during a run.
+ */
+function findClock(trace: Trace, { master }: RingParts): Clock | null {
   for (const [lane, { parts }] of trace.nodes.entries()) {
-    const [first] = parts.includes(master) ? changesOf(trace, { lane, part: master }, 'clock') : [];
-    // As the ring's own protocol has it: a test compares the two.
+    const [first] = parts.includes(master)
+      ? getFieldChanges(trace, { lane, part: master }, 'clock')
+      : [];
+    // The shape matches the ring protocol's. A test compares the two.
     if (first) return first.value as unknown as Clock;
   }
   return null;
 }
 
-/** To each node: clients may hand in more while the ring runs. */
-function jobsKnown(moment: Moment, { master, member }: RingParts): readonly number[] {
+/** Returns the job count known to each node. Clients may submit more jobs during the run. */
+function listJobCounts(moment: Moment, { master, member }: RingParts): readonly number[] {
   return moment.nodes.flatMap((_node, lane) =>
     [master, member].flatMap((part) => {
       const clock = partAt(moment, lane, part)?.context['clock'] as unknown as Clock | undefined;
@@ -132,8 +137,8 @@ function partAt({ nodes }: Moment, lane: number, name: string): PartSnapshot | u
   return part?.value === null ? undefined : part;
 }
 
-/** Of several the one that acts: others are its deputies. */
-function masterAt(moment: Moment, part: string): MasterNow | null {
+/** Returns the active Master. Any others are standbys. */
+function masterAt(moment: Moment, part: string): MasterView | null {
   const acting = moment.nodes.flatMap(({ name }, lane) => {
     const { context } = partAt(moment, lane, part) ?? {};
     return context && context['acts'] !== false ? [{ name, lane, context }] : [];
@@ -143,9 +148,13 @@ function masterAt(moment: Moment, part: string): MasterNow | null {
   if (!master) return null;
   const { phase, heard, syncTo, members, next = null } = master.context;
   return {
-    ...{ name: master.name, lane: master.lane },
-    ...{ phase: Number(phase), heard: namesIn(heard), syncTo: Number(syncTo) },
-    ...{ members: namesIn(members), next: next === null ? null : namesIn(next) },
+    name: master.name,
+    lane: master.lane,
+    phase: Number(phase),
+    heard: readNames(heard),
+    syncTo: Number(syncTo),
+    members: readNames(members),
+    next: next === null ? null : readNames(next),
   };
 }
 
@@ -153,39 +162,42 @@ function memberAt(
   moment: Moment,
   lane: number,
   part: string,
-  place: Pick<MemberNow, 'name' | 'hour'>,
-): Omit<MemberNow, 'isTold'> {
+  place: Pick<MemberView, 'name' | 'hour' | 'hasMessageInFlight'>,
+): MemberView {
   const { phase = 0, job = 0, members } = partAt(moment, lane, part)?.context ?? {};
-  const known = { ...place, lane, phase: Number(phase), members: namesIn(members) };
+  const known = { ...place, lane, phase: Number(phase), members: readNames(members) };
   const isDown = moment.nodes[lane]?.down === true;
-  return { ...known, job: Number(job), standing: isDown ? 'down' : standingOf(known) };
+  return { ...known, job: Number(job), status: isDown ? 'down' : getStatus(known) };
 }
 
-/** One that has not started is in no list yet. */
-function standingOf({ phase, members, name }: Pick<MemberNow, 'phase' | 'members' | 'name'>) {
+/** A member that has not started is not in a list yet. */
+function getStatus({ phase, members, name }: Pick<MemberView, 'phase' | 'members' | 'name'>) {
   if (phase > 0) return 'stands';
   return members.includes(name) ? 'works' : 'out';
 }
 
-/** What the Master wants, and before it another one by which members still go. */
-function listsIn(
-  members: readonly MemberNow[],
-  master: MasterNow | null,
+/**
+ * Returns the Master's newest list, preceded by an older list if some members still use the older
+ * one.
+ */
+function findLists(
+  members: readonly MemberView[],
+  master: MasterView | null,
 ): readonly (readonly string[])[] {
-  const inUse = members.filter(({ standing }) => standing === 'works' || standing === 'stands');
+  const inUse = members.filter(({ status }) => status === 'works' || status === 'stands');
   const known = [...inUse, ...(master ? [master] : [])].map((one) => one.members);
   const newest = master?.next ?? master?.members ?? known[0] ?? [];
-  // A newcomer has no list yet, and disputes none.
+  // A newcomer has no list yet, so it causes no conflict.
   const older = known.find((list) => list.length > 0 && list.join() !== newest.join());
   return older ? [older, newest] : [newest];
 }
 
-/** By hour: the first member at it or after it. */
-function ownersBy(members: readonly string[], { hours, places }: Clock): readonly string[] {
+/** Returns the owner of each hour: the first member at or after it. */
+function computeOwners(members: readonly string[], { hours, places }: Clock): readonly string[] {
   const byHour = new Map(members.map((member) => [places[member] ?? 0, member]));
   const owners = Array.from({ length: hours + 1 }, () => '');
   let next = '';
-  // Twice round: what is after the last member belongs to the first.
+  // Two passes handle the wrap-around: hours after the last member belong to the first.
   for (let hour = 2 * hours; hour > 0; hour--) {
     const place = hour > hours ? hour - hours : hour;
     next = byHour.get(place) ?? next;
@@ -198,25 +210,25 @@ function jobsAt(
   trace: Trace,
   { event }: Moment,
   { hours, step, jobs }: Clock,
-  members: readonly MemberNow[],
+  members: readonly MemberView[],
 ): readonly Job[] {
-  const told = new Map<string, Pick<Job, 'done' | 'event'>>();
-  for (const one of executionsOf(trace)) {
+  const executions = new Map<string, Pick<Job, 'done' | 'event'>>();
+  for (const one of getExecutions(trace)) {
     if (one.event > event) break;
     if (one.kind === 'recalled') continue;
     const name = trace.nodes[trace.lane(one.event)]?.name ?? '';
-    const { done = [] } = told.get(one.request) ?? {};
-    told.set(one.request, { done: [...done, name], event: one.event });
+    const { done = [] } = executions.get(one.request) ?? {};
+    executions.set(one.request, { done: [...done, name], event: one.event });
   }
   const running = new Map(members.map(({ job, name }) => [job, name]));
   return Array.from({ length: jobs }, (_, place) => {
     const number = place + 1;
-    const { done = [], event: last = -1 } = told.get(`job ${number}`) ?? {};
+    const { done = [], event: last = -1 } = executions.get(`job ${number}`) ?? {};
     const hour = (step * number) % hours || hours;
     return { number, hour, runs: running.get(number) ?? '', done, event: last };
   });
 }
 
-function namesIn(value: Json | undefined): readonly string[] {
+function readNames(value: Json | undefined): readonly string[] {
   return Array.isArray(value) ? value.map(String) : [];
 }

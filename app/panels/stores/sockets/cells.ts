@@ -1,21 +1,25 @@
 /**
- * A queue as a strip of places, from its sender to its receiver:
+ * Queue cells, from the sender to the receiver:
  *
- *     few places       ▯▯□□□▨■■▫    to be sent, free, underway, to be read, read and not reported
- *     more than fit    ▯▯ ─ ▨ ─ ■■  what is in it, and a line for the rest
+ *     small queue      ▯▯□□□▨■■▫    to be sent, free, in flight, to be read, read but not reported
+ *     large queue      ▯▯ ─ ▨ ─ ■■  the messages, and a line for the free space
  */
-import type { Queue, Queued } from '../../../survey/sockets.ts';
+import type { Queue, QueuedMessage } from '../../../trace-index/sockets.ts';
 
-export type Cell = Queued['stage'] | 'free' | 'read';
+export type Cell = QueuedMessage['stage'] | 'free' | 'read';
 
-/** So many have room beside each other. */
-export const ROOM = 12;
+/** Maximum number of cells. */
+export const MAX_CELLS = 12;
 
-/** Of more messages than fit there are as many of each stage as their share allows. */
-export function cellsOf({ messages, taken, places }: Queue): readonly Cell[] {
+/**
+ * Returns the cells of a queue. If the messages do not fit, each stage gets a proportional number
+ * of cells.
+ */
+export function computeCells({ messages, taken, places }: Queue): readonly Cell[] {
   const stages = messages.map(({ stage }) => stage).toReversed();
-  if (places === 0 || places > ROOM) {
-    const slot = (place: number) => Math.floor((place * ROOM) / Math.max(ROOM, stages.length));
+  if (places === 0 || places > MAX_CELLS) {
+    const slot = (place: number) =>
+      Math.floor((place * MAX_CELLS) / Math.max(MAX_CELLS, stages.length));
     return stages.filter((_, place) => place === 0 || slot(place) > slot(place - 1));
   }
   const free = Array.from({ length: Math.max(0, places - taken) }, (): Cell => 'free');

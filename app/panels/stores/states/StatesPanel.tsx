@@ -1,33 +1,36 @@
-/** A machine of states with who is in which, and the slots of those who work, at the playhead. */
+/**
+ * States panel. Shows a state machine with the items in each state, and the workers' slots, at the
+ * playhead.
+ */
 import { useMemo, type CSSProperties } from 'react';
-import type { StatesKept } from '../../../../sim-core/trace/guide.ts';
+import type { StatesTableSpec } from '../../../../sim-core/trace/guide.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { timeWords } from '../../../../sim-core/base/time.ts';
+import { formatTime } from '../../../../sim-core/base/time.ts';
 import type { OpenRecording } from '../../../run/open-run.ts';
 import { jumpTo } from '../../../session/navigate.ts';
-import { handlingOf } from '../../../survey/changes.ts';
-import { lengthWords } from '../../../words/wording.ts';
-import { boxesOf, linesOf, TALL, WIDE, type Box } from './lay-out.ts';
-import { statesAt, type Slots, type StatesNow, type ThingNow } from './states-at.ts';
-import { findingOf, slotsWords } from './states-words.ts';
+import { findInputRange } from '../../../trace-index/changes.ts';
+import { formatDuration } from '../../../text/labels.ts';
+import { layOutBoxes, layOutLines, HEIGHT, WIDTH, type Box } from './layout.ts';
+import { computeStates, type Slots, type StatesView, type ItemView } from './states-at.ts';
+import { summarizeStates, formatSlots } from './states-text.ts';
 import beside from '../../../style/beside.module.css';
 import styles from './states.module.css';
 
 export interface StatesPanelProps {
   readonly run: OpenRecording;
-  /** The last that has happened; -1 before the first. */
+  /** The event at the playhead, or -1 before the first. */
   readonly event: number;
-  readonly kept: StatesKept;
+  readonly table: StatesTableSpec;
 }
 
-export function StatesPanel({ run, event, kept }: StatesPanelProps) {
+export function StatesPanel({ run, event, table }: StatesPanelProps) {
   const { trace } = run;
-  const until = event < 0 ? event : handlingOf(trace, event).last;
-  const now = useMemo(() => statesAt(run, until, kept), [run, until, kept]);
+  const until = event < 0 ? event : findInputRange(trace, event).last;
+  const now = useMemo(() => computeStates(run, until, table), [run, until, table]);
   return (
-    <section className={beside['panel']} aria-label={kept.title}>
-      <h2>{findingOf(now, kept)}</h2>
-      <Machine trace={trace} kept={kept} now={now} />
+    <section className={beside['panel']} aria-label={table.title}>
+      <h2>{summarizeStates(now, table)}</h2>
+      <Machine trace={trace} table={table} now={now} />
       <div className={`${beside['told']} ${styles['told']}`}>
         <div className={styles['rooms']}>
           {now.slots.map((slots) => (
@@ -35,9 +38,9 @@ export function StatesPanel({ run, event, kept }: StatesPanelProps) {
           ))}
         </div>
         <p className={styles['worked']}>
-          {kept.works.title}: <b>{lengthWords(now.worked)}</b>
+          {table.works.title}: <b>{formatDuration(now.worked)}</b>
         </p>
-        {now.things.length > 0 && <Movers trace={trace} kept={kept} things={now.things} />}
+        {now.things.length > 0 && <ItemTable trace={trace} table={table} things={now.things} />}
       </div>
     </section>
   );
@@ -45,14 +48,14 @@ export function StatesPanel({ run, event, kept }: StatesPanelProps) {
 
 interface MachineProps {
   readonly trace: Trace;
-  readonly kept: StatesKept;
-  readonly now: StatesNow;
+  readonly table: StatesTableSpec;
+  readonly now: StatesView;
 }
 
-function Machine({ trace, kept, now: { things } }: MachineProps) {
+function Machine({ trace, table, now: { things } }: MachineProps) {
   return (
     <div className={`${beside['picture']} ${styles['picture']}`}>
-      <svg viewBox={`0 0 ${WIDE} ${TALL}`} aria-hidden>
+      <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden>
         <defs>
           <marker
             id="moves"
@@ -66,11 +69,11 @@ function Machine({ trace, kept, now: { things } }: MachineProps) {
             <path className={styles['tip']} d="M0 0L8 4L0 8z" />
           </marker>
         </defs>
-        {linesOf(kept).map((line) => (
+        {layOutLines(table).map((line) => (
           <path key={line} className={styles['move']} d={line} markerEnd="url(#moves)" />
         ))}
       </svg>
-      {boxesOf(kept).map((box) => (
+      {layOutBoxes(table).map((box) => (
         <State
           key={box.state}
           trace={trace}
@@ -82,21 +85,21 @@ function Machine({ trace, kept, now: { things } }: MachineProps) {
   );
 }
 
-/** More do not fit into a box. */
-const MOST = 5;
+/** Maximum number of items that fit in a box. */
+const MAX_ITEMS = 5;
 
 interface StateProps {
   readonly trace: Trace;
   readonly box: Box;
-  readonly things: readonly ThingNow[];
+  readonly things: readonly ItemView[];
 }
 
 function State({ trace, box, things }: StateProps) {
-  const shown = things.length > MOST ? things.slice(0, MOST - 1) : things;
+  const shown = things.length > MAX_ITEMS ? things.slice(0, MAX_ITEMS - 1) : things;
   return (
     <div
       className={styles['state']}
-      style={placeOf(box)}
+      style={toStyle(box)}
       data-taken={things.length > 0 || undefined}
     >
       <b>{box.state}</b>
@@ -105,7 +108,7 @@ function State({ trace, box, things }: StateProps) {
           <button
             key={name}
             type="button"
-            title={`${name}: ${box.state}, says ${by}`}
+            title={`${name}: ${box.state}, set by ${by}`}
             {...jumpTo(trace, event)}
           >
             {name}
@@ -123,13 +126,13 @@ function SlotRow({ slots }: { readonly slots: Slots }) {
   return (
     <div className={styles['slots']} role="group" aria-label={`${title} of ${node}`}>
       <p>
-        {title} of {node}: <b>{slotsWords(slots)}</b>
+        {title} of {node}: <b>{formatSlots(slots)}</b>
       </p>
       <ul>
         {taken.map(({ name, waits }, place) => (
           <li key={place} data-waits={waits || undefined}>
             {name}
-            {waits && ' waits'}
+            {waits && ' (waiting)'}
           </li>
         ))}
         {Array.from({ length: free }, (_, place) => (
@@ -142,22 +145,22 @@ function SlotRow({ slots }: { readonly slots: Slots }) {
   );
 }
 
-interface MoversProps {
+interface ItemTableProps {
   readonly trace: Trace;
-  readonly kept: StatesKept;
-  readonly things: readonly ThingNow[];
+  readonly table: StatesTableSpec;
+  readonly things: readonly ItemView[];
 }
 
-/** Who said so last. */
-function Movers({ trace, kept, things }: MoversProps) {
-  const [one, many] = kept.things;
+/** Table of each item's last state change. */
+function ItemTable({ trace, table, things }: ItemTableProps) {
+  const [one, many] = table.things;
   return (
     <table className={styles['movers']} aria-label={`States of ${many}`}>
       <thead>
         <tr>
           <th scope="col">{one}</th>
           <th scope="col">state</th>
-          <th scope="col">moved by</th>
+          <th scope="col">set by</th>
           <th scope="col">at</th>
         </tr>
       </thead>
@@ -169,7 +172,7 @@ function Movers({ trace, kept, things }: MoversProps) {
             <td>{by}</td>
             <td>
               <button type="button" {...jumpTo(trace, event)}>
-                {timeWords(at)}
+                {formatTime(at)}
               </button>
             </td>
           </tr>
@@ -179,8 +182,8 @@ function Movers({ trace, kept, things }: MoversProps) {
   );
 }
 
-/** As shares of the picture, which is as large as there is room. */
-function placeOf({ x, y, width, height }: Box): CSSProperties {
-  const [left, top] = [`${(100 * x) / WIDE}%`, `${(100 * y) / TALL}%`];
-  return { left, top, width: `${(100 * width) / WIDE}%`, height: `${(100 * height) / TALL}%` };
+/** Uses percentages, because the diagram scales to the available space. */
+function toStyle({ x, y, width, height }: Box): CSSProperties {
+  const [left, top] = [`${(100 * x) / WIDTH}%`, `${(100 * y) / HEIGHT}%`];
+  return { left, top, width: `${(100 * width) / WIDTH}%`, height: `${(100 * height) / HEIGHT}%` };
 }

@@ -1,4 +1,4 @@
-/** Flux's KVS on a few ranks, with clients that call it at their times. Messages take 1 ms. */
+/** Test instance of Flux's KVS, with clients that call it at fixed times. Messages take 1 ms. */
 import { ms } from '../../../../sim-core/base/time.ts';
 import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
 import type { Part } from '../../../../sim-core/kernel/part.ts';
@@ -6,14 +6,14 @@ import type { ScriptedFault } from '../../../../sim-core/kernel/script.ts';
 import { fluxClient, fluxInstance } from '../../../../sim-core/protocols/flux/index.ts';
 import { kvsModules, type KvsOptions } from '../../../../sim-core/protocols/kvs/index.ts';
 import { programPart } from '../../../../sim-core/protocols/program/index.ts';
-import { watch } from '../../../../sim-core/testing/tiny.ts';
+import { runTiny } from '../../../../sim-core/testing/tiny.ts';
 import { openMoments } from '../../../../sim-core/trace/moment.ts';
-import { spansOf } from '../../../../sim-core/trace/spans.ts';
+import { computeSpans } from '../../../../sim-core/trace/spans.ts';
 
 export interface KvsInstance {
   readonly size: number;
   readonly options?: KvsOptions;
-  /** By name: on which rank each is, and what it calls, by the millisecond. */
+  /** Each client's rank, and its calls by time in milliseconds. */
   readonly clients: Readonly<Record<string, readonly [rank: number, calls: TimedCalls]>>;
   readonly script?: readonly ScriptedFault[];
 }
@@ -21,7 +21,7 @@ export interface KvsInstance {
 export type TimedCalls = Readonly<Record<number, PartCall>>;
 
 export function kvsRun({ size, options = {}, clients, script = [] }: KvsInstance) {
-  const { trace } = watch({
+  const { trace } = runTiny({
     nodes: [
       ...fluxInstance({ size, modules: (rank) => kvsModules(rank, options) }),
       ...Object.entries(clients).map(([name, [rank, calls]]) =>
@@ -34,8 +34,8 @@ export function kvsRun({ size, options = {}, clients, script = [] }: KvsInstance
     },
     script,
   });
-  const momentAt = openMoments(trace, spansOf(trace));
-  /** The last event by a time, in milliseconds; without one, the last of all. */
+  const momentAt = openMoments(trace, computeSpans(trace));
+  /** Returns the last event up to a time in milliseconds, or the run's last event. */
   const by = (time?: number) => trace.lastBefore(time === undefined ? trace.ends : ms(time));
   return { trace, momentAt, by };
 }

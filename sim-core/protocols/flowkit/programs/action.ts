@@ -1,9 +1,9 @@
 /**
- * An action of FlowMachine’s server (`action_handlers.py`). It looks the query up, reads its state,
- * and answers with that; *awol* is the answer for a query that is not in the look-up.
+ * An action handler of FlowMachine's server (`action_handlers.py`). It looks up the query and
+ * replies with its state, or with `awol` if the query is not in the lookup table.
  *
- * `run_query` puts a query to work that is not known, or has been cancelled. Of any other it only
- * tells the id, and starts nothing: of a failed one, too.
+ * `run_query` starts a query that is new or cancelled. For any other query, including a failed one,
+ * it only returns the id.
  */
 import type { PartCall } from '../../../kernel/effects.ts';
 import type { Part } from '../../../kernel/part.ts';
@@ -12,10 +12,10 @@ import { redis } from '../../redis/index.ts';
 import { startsWork } from '../http.ts';
 import { withDependencies, type Queries } from '../queries.ts';
 import type { Action } from './api-request.ts';
-import { look, move, stateIn, submit, type Result } from './calls.ts';
+import { readState, sendEvent, parseState, submit, type Result } from './calls.ts';
 
-export interface Acting {
-  /** Whether a failed query is begun again, as a cancelled one is. FlowKit: no. */
+export interface ActionOptions {
+  /** True if a failed query is rerun like a cancelled one. False in FlowKit. */
   readonly retriesFailed: boolean;
   readonly queries: Queries;
 }
@@ -26,34 +26,38 @@ type Memory = {
   readonly query: string;
   readonly envelope: readonly string[];
   readonly about: string;
-  /** What is still to be stored, the query itself last. */
+  /** Queries that remain to be stored. The requested query is last. */
   readonly left: readonly string[];
 };
 
-const NOTHING: Memory = {
-  ...{ key: '', action: 'poll_query', query: '', envelope: [], about: '' },
+const INITIAL_MEMORY: Memory = {
+  key: '',
+  action: 'poll_query',
+  query: '',
+  envelope: [],
+  about: '',
   left: [],
 };
 
-/** Where a query’s id is looked up. */
+/** Returns the Redis key under which a query's id is looked up. */
 function lookUpKey({ query }: Memory): string {
   return `lookup ${query}`;
 }
 
-export function action({ retriesFailed, queries }: Acting): Part {
+export function action({ retriesFailed, queries }: ActionOptions): Part {
   const toStore = ({ query }: Memory) => ({ left: withDependencies(queries, query) });
-  const first = ({ left }: Memory): string => left[0] ?? '';
+  const nextQuery = ({ left }: Memory): string => left[0] ?? '';
   const hasMore = ({ left }: Memory): boolean => left.length > 1;
-  const onwards = ({ left }: Memory) => ({ left: left.slice(1) });
+  const advance = ({ left }: Memory) => ({ left: left.slice(1) });
   const isRun = ({ action }: Memory) => action === 'run_query';
   const isMissing = (_memory: Memory, { value }: Result) => value === null;
-  const isToReset = (memory: Memory, result: Result) =>
+  const shouldReset = (memory: Memory, result: Result) =>
     isRun(memory) &&
-    (stateIn(result) === 'cancelled' || (retriesFailed && stateIn(result) === 'errored'));
-  const isToStart = (memory: Memory, result: Result) =>
-    isRun(memory) && startsWork(stateIn(result));
+    (parseState(result) === 'cancelled' || (retriesFailed && parseState(result) === 'errored'));
+  const shouldStart = (memory: Memory, result: Result) =>
+    isRun(memory) && startsWork(parseState(result));
   const part = programPart<Memory, Result>({
-    memory: NOTHING,
+    memory: INITIAL_MEMORY,
     begins: 'lookingUp',
     timers: {},
     states: {
@@ -64,31 +68,35 @@ export function action({ retriesFailed, queries }: Acting): Part {
           learns: toStore,
           go: 'queueing',
         },
-        { if: isMissing, asks: (memory) => acted(memory, 'awol'), go: 'over' },
+        { if: isMissing, asks: (memory) => reportState(memory, 'awol'), go: 'over' },
         'reading',
       ),
       reading: asks(
-        ({ query }) => look(query),
-        { if: isToReset, go: 'resetting' },
-        { if: isToStart, learns: toStore, go: 'queueing' },
-        { asks: (memory, result) => acted(memory, stateIn(result)), go: 'over' },
+        ({ query }) => readState(query),
+        { if: shouldReset, go: 'resetting' },
+        { if: shouldStart, learns: toStore, go: 'queueing' },
+        { asks: (memory, result) => reportState(memory, parseState(result)), go: 'over' },
       ),
-      resetting: asks<Memory, Result>(({ query }) => move('reset', query), 'finishingReset'),
-      finishingReset: asks<Memory, Result>(({ query }) => move('finish_resetting', query), {
+      resetting: asks<Memory, Result>(({ query }) => sendEvent('reset', query), 'finishingReset'),
+      finishingReset: asks<Memory, Result>(({ query }) => sendEvent('finish_resetting', query), {
         learns: toStore,
         go: 'queueing',
       }),
-      // What it needs comes first.
-      queueing: asks<Memory, Result>((memory) => move('queue', first(memory)), 'submitting'),
+      // Dependencies are queued first.
+      queueing: asks<Memory, Result>(
+        (memory) => sendEvent('queue', nextQuery(memory)),
+        'submitting',
+      ),
       submitting: asks<Memory, Result>(
-        (memory) => submit(first(memory)),
-        { if: hasMore, learns: onwards, go: 'queueing' },
+        (memory) => submit(nextQuery(memory)),
+        { if: hasMore, learns: advance, go: 'queueing' },
         'entering',
       ),
-      // The look-up is written last: an equal request that comes before has a job of its own.
+      // The lookup entry is written last, so an identical request that arrives before this write
+      // gets its own job.
       entering: asks<Memory, Result>(
         (memory) => redis({ type: 'SET', key: lookUpKey(memory), value: memory.query }),
-        { asks: (memory) => acted(memory, 'queued'), go: 'over' },
+        { asks: (memory) => reportState(memory, 'queued'), go: 'over' },
       ),
       over: {},
     },
@@ -96,6 +104,6 @@ export function action({ retriesFailed, queries }: Acting): Part {
   return { ...part, name: 'action', instances: true };
 }
 
-function acted({ key, envelope, about }: Memory, state: string): PartCall {
+function reportState({ key, envelope, about }: Memory, state: string): PartCall {
   return { part: 'server', type: 'acted', payload: { key, envelope, about, state } };
 }

@@ -1,20 +1,21 @@
 /**
- * One HTTP request in FlowAPI (`query_endpoints.py`). `poll` and `get` ask FlowMachine twice over
- * one socket: for the query’s parameters, to see whether the user may, and then for what they want.
+ * Handler of one HTTP request in FlowAPI (`query_endpoints.py`). `poll` and `get` send FlowMachine
+ * two requests over one socket. The first fetches the query's parameters for the permission check,
+ * and the second is the action itself.
  *
  *   asking --sent--> waiting --reply--> asking (the action itself) --> waiting --> answered
- *                       | patience, if it has one: a new socket, and the same again
+ *                       | timeout, if set: retry over a new socket
  */
 import type { Range } from '../../../base/integers.ts';
 import type { Address } from '../../../base/names.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { programPart, type ProgramState } from '../../program/index.ts';
-import { callSocket, recvFrom, sendTo, type Received, type Sent } from '../../zeromq/index.ts';
+import { callSocket, recvFrom, sendTo, type Received, type SentInput } from '../../zeromq/index.ts';
 import type { Endpoint } from '../http.machine.ts';
-import { getAnswer, pollAnswer, RUN_ANSWER, type Known } from '../http.ts';
+import { getStatus, pollStatus, RUN_STATUS, type ReportedState } from '../http.ts';
 
-/** What FlowMachine’s actions are called. */
+/** The names of FlowMachine's actions. */
 export type Action = 'run_query' | 'poll_query' | 'get_query_params' | 'get_sql_for_query_result';
 
 type Memory = {
@@ -26,43 +27,47 @@ type Memory = {
   readonly isAllowed: boolean;
 };
 
-const NOTHING: Memory = {
-  ...{ key: '', endpoint: 'POST run', query: '', to: '' as Address, about: '' },
+const INITIAL_MEMORY: Memory = {
+  key: '',
+  endpoint: 'POST run',
+  query: '',
+  to: '' as Address,
+  about: '',
   isAllowed: false,
 };
 
-/** Who may see a query’s result depends on what it is about: so that is asked first. */
-function needsLeave({ endpoint, isAllowed }: Memory, received: Received | Sent): boolean {
-  const isKnown = received.type === 'received' && stateIn(received) !== 'awol';
+/** Permission to see a result depends on the query's parameters, so they are fetched first. */
+function needsPermission({ endpoint, isAllowed }: Memory, received: Received | SentInput): boolean {
+  const isKnown = received.type === 'received' && readState(received) !== 'awol';
   return endpoint !== 'POST run' && !isAllowed && isKnown;
 }
 
-/** @param patience how long it waits for FlowMachine; null: for ever, as FlowAPI does */
-export function apiRequest(patience: Range | null): Part {
-  const waiting: ProgramState<Memory, Received | Sent> = {
+/** @param timeout the timeout for FlowMachine's reply, or null to wait forever as FlowAPI does */
+export function apiRequest(timeout: Range | null): Part {
+  const waiting: ProgramState<Memory, Received | SentInput> = {
     asks: ({ key }) => recvFrom(`req#${key}`),
     on: {
       received: [
-        { if: needsLeave, learns: () => ({ isAllowed: true }), go: 'asking' },
-        { go: 'answered', asks: answer },
+        { if: needsPermission, learns: () => ({ isAllowed: true }), go: 'asking' },
+        { go: 'answered', asks: respond },
       ],
     },
-    ...(patience ? { waits: { patience: 'renewing' } } : {}),
+    ...(timeout ? { waits: { patience: 'renewing' } } : {}),
   };
-  const part = programPart<Memory, Received | Sent>({
-    memory: NOTHING,
+  const part = programPart<Memory, Received | SentInput>({
+    memory: INITIAL_MEMORY,
     begins: 'asking',
-    timers: patience ? { patience } : {},
+    timers: timeout ? { patience: timeout } : {},
     states: {
-      asking: { asks: ask, on: { sent: 'waiting' } },
+      asking: { asks: sendAction, on: { sent: 'waiting' } },
       waiting,
-      ...(patience
+      ...(timeout
         ? {
             renewing: {
               asks: [
                 ({ key }: Memory) => callSocket(`req#${key}`, 'close'),
                 ({ key }: Memory) => callSocket(`req#${key}`, 'open'),
-                ask,
+                sendAction,
               ],
               on: { sent: 'waiting' },
             },
@@ -80,23 +85,23 @@ const ACTIONS: Readonly<Record<Endpoint, Action>> = {
   'GET get': 'get_sql_for_query_result',
 };
 
-function ask({ key, endpoint, query, isAllowed, about }: Memory): PartCall {
+function sendAction({ key, endpoint, query, isAllowed, about }: Memory): PartCall {
   const as = endpoint === 'POST run' || isAllowed ? ACTIONS[endpoint] : 'get_query_params';
   return sendTo(`req#${key}`, { as, body: { query }, about });
 }
 
-/** FlowMachine answers with the query’s state; *awol* where it has never heard of it. */
-function stateIn({ body }: Received): Known {
-  return (body as { readonly state: Known }).state;
+/** Returns the query state in FlowMachine's reply, or `awol` for an unknown query. */
+function readState({ body }: Received): ReportedState {
+  return (body as { readonly state: ReportedState }).state;
 }
 
-function answer({ key, endpoint, to, about }: Memory, received: Received): PartCall {
-  const state = stateIn(received);
+function respond({ key, endpoint, to, about }: Memory, received: Received): PartCall {
+  const state = readState(received);
   const status =
     endpoint === 'POST run'
-      ? RUN_ANSWER
+      ? RUN_STATUS
       : endpoint === 'GET poll'
-        ? pollAnswer(state)
-        : getAnswer(state);
+        ? pollStatus(state)
+        : getStatus(state);
   return { part: 'api', type: 'answer', payload: { key, status, to, about } };
 }

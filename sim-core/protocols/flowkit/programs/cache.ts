@@ -1,22 +1,24 @@
 /**
- * What is done to the cache as a whole: a result is cleared, what is underway is taken for left
- * behind, and an emptied Redis learns again what there is.
+ * Cache maintenance: clearing a result, resetting orphaned queries and resyncing an emptied Redis.
  */
 import { execute } from '../../postgres/index.ts';
 import { asks, type Path } from '../../program/index.ts';
 import { redis } from '../../redis/index.ts';
-import { hasFailed, hasMoved, move, type Result } from './calls.ts';
+import { hasFailed, wasAccepted, sendEvent, type Result } from './calls.ts';
 import type { Memory, States } from './user.ts';
 
-/** The one whose `reset` is accepted drops the table; the query is in its hands meanwhile. */
-export function clearing(
+/**
+ * States that clear a result. The caller whose `reset` is accepted owns the query until it has
+ * dropped the table.
+ */
+export function clearStates(
   name: string,
-  queryOf: (memory: Memory) => string,
+  getQueryName: (memory: Memory) => string,
   done: readonly Path<Memory, Result>[],
 ): States {
-  const share = (memory: Memory) => {
+  const resource = (memory: Memory) => {
     return {
-      resource: `query ${queryOf(memory)}`,
+      resource: `query ${getQueryName(memory)}`,
       mode: 'exclusive',
       by: name,
       in: 'Redis',
@@ -24,76 +26,86 @@ export function clearing(
   };
   return {
     claimingReset: asks(
-      (memory) => move('reset', queryOf(memory)),
+      (memory) => sendEvent('reset', getQueryName(memory)),
       {
-        if: hasMoved,
-        states: (memory: Memory) => ({ fact: 'holds', ...share(memory) }) as const,
+        if: wasAccepted,
+        states: (memory: Memory) => ({ fact: 'holds', ...resource(memory) }) as const,
         go: 'dropping',
       },
       ...done,
     ),
     dropping: asks<Memory, Result>(
-      (memory) => execute(name, { type: 'DROP TABLE', table: queryOf(memory) }),
+      (memory) => execute(name, { type: 'DROP TABLE', table: getQueryName(memory) }),
       { if: hasFailed, go: 'done' },
       'forgetting',
     ),
-    // Its record goes as well: else it could not be stored again.
+    // Deletes the cache record too. Otherwise the query could not be stored again.
     forgetting: asks<Memory, Result>(
-      (memory) => execute(name, { type: 'DELETE', row: `cached ${queryOf(memory)}` }),
+      (memory) => execute(name, { type: 'DELETE', row: `cached ${getQueryName(memory)}` }),
       'letting',
     ),
     letting: asks<Memory, Result>(
-      (memory) => move('finish_resetting', queryOf(memory)),
-      ...done.map((way) => ({
-        ...way,
-        states: (memory: Memory) => ({ fact: 'releases', ...share(memory) }) as const,
+      (memory) => sendEvent('finish_resetting', getQueryName(memory)),
+      ...done.map((path) => ({
+        ...path,
+        states: (memory: Memory) => ({ fact: 'releases', ...resource(memory) }) as const,
       })),
     ),
   };
 }
 
-/** `redis_resync`: for each table that is there, the events that lead to *completed*. */
-export function resyncing(
+/**
+ * States for `tidy` and for FlowKit's `redis_resync`. The resync empties Redis and then, for each
+ * existing table, replays the events that lead to `completed`.
+ */
+export function resyncStates(
   name: string,
-  all: readonly string[],
+  queryNames: readonly string[],
   done: readonly Path<Memory, Result>[],
 ): States {
-  const first = ({ left }: Memory) => left[0] ?? '';
-  const onwards = ({ left }: Memory) => ({ left: left.slice(1) });
+  const nextQuery = ({ left }: Memory) => left[0] ?? '';
+  const advance = ({ left }: Memory) => ({ left: left.slice(1) });
   const isLast = ({ left }: Memory) => left.length < 2;
   const isMissing = (_memory: Memory, { value }: Result) => value !== true;
   const isLastMissing = (memory: Memory, result: Result) =>
     isLast(memory) && isMissing(memory, result);
-  const next = { learns: onwards, go: 'isItThere' };
-  const ends = done.map((way) => ({
-    ...way,
-    if: (memory: Memory, result: Result) => isLast(memory) && (way.if?.(memory, result) ?? true),
+  const next = { learns: advance, go: 'isItThere' };
+  const ends = done.map((path) => ({
+    ...path,
+    if: (memory: Memory, result: Result) => isLast(memory) && (path.if?.(memory, result) ?? true),
   }));
-  const endsMissing = done.map((way) => ({
-    ...way,
+  const endsMissing = done.map((path) => ({
+    ...path,
     if: (memory: Memory, result: Result) =>
-      isLastMissing(memory, result) && (way.if?.(memory, result) ?? true),
+      isLastMissing(memory, result) && (path.if?.(memory, result) ?? true),
   }));
   return {
-    tidying: asks(() => redis({ type: 'EVAL', script: 'tidy', keys: all, args: [] }), ...done),
+    tidying: asks(
+      () => redis({ type: 'EVAL', script: 'tidy', keys: queryNames, args: [] }),
+      ...done,
+    ),
     emptying: asks<Memory, Result>(() => redis({ type: 'FLUSHDB' }), {
-      learns: () => ({ left: all }),
+      learns: () => ({ left: queryNames }),
       go: 'isItThere',
     }),
     isItThere: asks<Memory, Result>(
-      (memory) => execute(name, { type: 'SELECT EXISTS', table: first(memory) }),
+      (memory) => execute(name, { type: 'SELECT EXISTS', table: nextQuery(memory) }),
       ...endsMissing,
       { ...next, if: isMissing },
       'enteringQueue',
     ),
     enteringQueue: asks<Memory, Result>(
-      (memory) => move('queue', first(memory)),
+      (memory) => sendEvent('queue', nextQuery(memory)),
       'enteringExecute',
     ),
     enteringExecute: asks<Memory, Result>(
-      (memory) => move('execute', first(memory)),
+      (memory) => sendEvent('execute', nextQuery(memory)),
       'enteringFinish',
     ),
-    enteringFinish: asks<Memory, Result>((memory) => move('finish', first(memory)), ...ends, next),
+    enteringFinish: asks<Memory, Result>(
+      (memory) => sendEvent('finish', nextQuery(memory)),
+      ...ends,
+      next,
+    ),
   };
 }

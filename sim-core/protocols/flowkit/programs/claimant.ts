@@ -1,11 +1,10 @@
 /**
- * FlowMachine before its state machine: one who wants a result looks for its table, and has the
- * query worked out if there is none. What keeps two from doing so at a time is tried in several
- * places:
+ * FlowMachine before it had a query state machine. A user checks for the result's table and runs
+ * the query if there is none. One of these locks can stop two users from doing so at the same time:
  *
- *   an RLock      of the process. It has to look for the table again once it has the lock
- *   a row         in the database, in the transaction that makes the table: a second one waits
- *   a key         in Redis: it is seen at once, and removed when the table is there
+ *   an RLock      in the process. The holder must check for the table again
+ *   a row         in the transaction that creates the table. A second insert blocks
+ *   a key         in Redis. It is visible at once, and is removed when the table exists
  */
 import type { Range } from '../../../base/integers.ts';
 import type { End } from '../../../kernel/effects.ts';
@@ -14,30 +13,31 @@ import { acquire, release } from '../../locks/index.ts';
 import { connect, disconnect, execute } from '../../postgres/index.ts';
 import { asks, programPart, waits, type Path, type ProgramState } from '../../program/index.ts';
 import { redis } from '../../redis/index.ts';
+import { COMPUTED } from '../claim-words.ts';
 import type { Query } from '../queries.ts';
 import { hasFailed, type Result } from './calls.ts';
 
-export interface Claiming {
+export interface ClaimantOptions {
   readonly query: string;
   readonly takes: Query['takes'];
-  /** What it claims the query with; null: with nothing. */
+  /** The kind of lock, or null for none. */
   readonly by: 'an RLock' | 'a row' | 'a key' | null;
-  /** Whether it looks for the table again when it has the lock. */
+  /** True if the user checks for the table again after acquiring the lock. */
   readonly looksAgain: boolean;
 }
 
-/** Before it begins; until it looks again for a key that is taken. */
-export type ClaimingPace = Readonly<Record<'rest' | 'poll', Range>>;
+/** `rest` is the delay before starting. `poll` is the polling interval while the key is taken. */
+export type ClaimantTiming = Readonly<Record<'rest' | 'poll', Range>>;
 
 type Memory = { readonly found: boolean };
 
 type States = Readonly<Record<string, ProgramState<Memory, Result>>>;
 
-/** The lock of a query, as a part of its process. */
+/** Name of the part that implements a query's in-process lock. */
 export const QUERY_LOCK = 'RLock';
 
-export function claimant(name: string, claiming: Claiming, timers: ClaimingPace): Part {
-  const { query, by, looksAgain } = claiming;
+export function claimant(name: string, options: ClaimantOptions, timers: ClaimantTiming): Part {
+  const { query, by, looksAgain } = options;
   const begins = () => ({ operation: 'get', key: query, args: { key: query } });
   const part = programPart<Memory, Result>({
     memory: { found: false },
@@ -48,24 +48,24 @@ export function claimant(name: string, claiming: Claiming, timers: ClaimingPace)
       connecting: asks<Memory, Result>(() => connect(name), 'looking'),
       looking: asks(
         () => execute(name, { type: 'SELECT EXISTS', table: query }),
-        { if: isThere, learns: () => ({ found: true }), go: 'committing' },
+        { if: tableExists, learns: () => ({ found: true }), go: 'committing' },
         by === null ? 'working' : 'claiming',
       ),
-      ...claimed(name, claiming, looksAgain ? 'lookingAgain' : 'working'),
+      ...lockStates(name, options, looksAgain ? 'lookingAgain' : 'working'),
       lookingAgain: asks(
         () => execute(name, { type: 'SELECT EXISTS', table: query }),
-        { if: isThere, learns: () => ({ found: true }), go: 'committing' },
+        { if: tableExists, learns: () => ({ found: true }), go: 'committing' },
         'working',
       ),
-      ...making(name, claiming),
+      ...createTableStates(name, options),
       done: {},
     },
   });
   return { ...part, name };
 }
 
-/** Whatever it claims the query with, it waits until it has it, or the table is there. */
-function claimed(name: string, { query, by }: Claiming, next: string): States {
+/** States that wait until the lock is acquired or the table exists. */
+function lockStates(name: string, { query, by }: ClaimantOptions, next: string): States {
   switch (by) {
     case 'an RLock':
       return { claiming: asks(() => acquire(QUERY_LOCK), next) };
@@ -73,7 +73,7 @@ function claimed(name: string, { query, by }: Claiming, next: string): States {
       return {
         claiming: asks(
           () => execute(name, { type: 'INSERT', row: `running ${query}` }),
-          // The other one has committed: the table is there.
+          // The other user has committed, so the table exists.
           { if: hasFailed, learns: () => ({ found: true }), go: 'committing' },
           next,
         ),
@@ -83,14 +83,14 @@ function claimed(name: string, { query, by }: Claiming, next: string): States {
         claiming: asks(
           () => redis({ type: 'SETNX', key: `running ${query}`, value: name }),
           { if: (_memory, { value }) => value === 1, go: next },
-          { states: () => share(name, query, 'wants'), go: 'waiting' },
+          { states: () => resultFact(name, query, 'wants'), go: 'waiting' },
         ),
         waiting: waits('poll', 'lookingForTable'),
         lookingForTable: asks(
           () => execute(name, { type: 'SELECT EXISTS', table: query }),
           {
-            if: isThere,
-            states: () => share(name, query, 'releases'),
+            if: tableExists,
+            states: () => resultFact(name, query, 'releases'),
             learns: () => ({ found: true }),
             go: 'committing',
           },
@@ -102,18 +102,18 @@ function claimed(name: string, { query, by }: Claiming, next: string): States {
   }
 }
 
-function share(by: string, query: string, fact: 'wants' | 'releases') {
+function resultFact(by: string, query: string, fact: 'wants' | 'releases') {
   return { fact, resource: `the result of ${query}`, mode: 'shared', by } as const;
 }
 
-/** The table is made in the transaction: others see it at the commit. */
-function making(name: string, { query, takes, by }: Claiming): States {
+/** States that create the table in a transaction. Others see it after the commit. */
+function createTableStates(name: string, { query, takes, by }: ClaimantOptions): States {
   const isLocked = by === 'an RLock';
   const ends = ({ found }: Memory): End => {
-    return { outcome: 'ok', value: found ? 'from its table' : 'worked out' };
+    return { outcome: 'ok', value: found ? 'from its table' : COMPUTED };
   };
-  const over: Path<Memory, Result> = { ends, asks: () => disconnect(name), go: 'done' };
-  const moment = { low: 0, high: 1000 };
+  const finish: Path<Memory, Result> = { ends, asks: () => disconnect(name), go: 'done' };
+  const instant = { low: 0, high: 1000 };
   return {
     working: asks<Memory, Result>(() => execute(name, { type: 'SELECT', query, takes }), 'storing'),
     storing: asks<Memory, Result>(
@@ -121,7 +121,7 @@ function making(name: string, { query, takes, by }: Claiming): States {
         execute(name, {
           type: 'CREATE TABLE',
           query,
-          takes: moment,
+          takes: instant,
           ifNotExists: true,
           isWorkedOut: true,
         }),
@@ -129,18 +129,18 @@ function making(name: string, { query, takes, by }: Claiming): States {
     ),
     committing: asks<Memory, Result>(
       () => execute(name, { type: 'COMMIT' }),
-      ...(by === 'a key' ? [{ if: hasMade, go: 'removingKey' }] : []),
-      ...(isLocked ? ['releasing'] : [over]),
+      ...(by === 'a key' ? [{ if: createdTable, go: 'removingKey' }] : []),
+      ...(isLocked ? ['releasing'] : [finish]),
     ),
-    removingKey: asks(() => redis({ type: 'DEL', key: `running ${query}` }), over),
-    releasing: asks(() => release(QUERY_LOCK), over),
+    removingKey: asks(() => redis({ type: 'DEL', key: `running ${query}` }), finish),
+    releasing: asks(() => release(QUERY_LOCK), finish),
   };
 }
 
-function hasMade({ found }: Memory): boolean {
+function createdTable({ found }: Memory): boolean {
   return !found;
 }
 
-function isThere(_memory: Memory, { value }: Result): boolean {
+function tableExists(_memory: Memory, { value }: Result): boolean {
   return value === true;
 }

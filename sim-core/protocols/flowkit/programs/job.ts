@@ -1,81 +1,94 @@
 /**
- * A job of the query pool (`write_query_to_cache`): the one whose `execute` was accepted makes the
- * table, all others wait until it is there.
+ * A job in the query pool (`write_query_to_cache`). The job whose `execute` is accepted creates the
+ * table. All other jobs for that query wait until the table exists.
  *
  *   claiming --accepted--> getting what it needs --> connecting --> running --> recording
  *      |                        (may wait)                                          |
- *      +--refused--> awaiting the owner --> over <-- finishing <-- committing <-----+
+ *      +--rejected--> awaiting the owner --> over <-- finishing <-- committing <----+
  */
 import type { Part } from '../../../kernel/part.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
 import { connect, disconnect, execute } from '../../postgres/index.ts';
 import { asks, programPart, waits, type Path, type ProgramState } from '../../program/index.ts';
 import type { Range } from '../../../base/integers.ts';
-import { takesOf, together, type Queries, type Query } from '../queries.ts';
-import { isUnderway } from '../query-state.ts';
-import { hasFailed, hasMoved, look, move, numberIn, stateIn, type Result } from './calls.ts';
-import { getQuery, type Reads } from './get-query.ts';
+import { getDuration, addDurations, type Queries, type Query } from '../queries.ts';
+import { isInProgress } from '../query-state.ts';
+import {
+  hasFailed,
+  wasAccepted,
+  readState,
+  sendEvent,
+  parseNumber,
+  parseState,
+  type Result,
+} from './calls.ts';
+import { getQuery, type ReadMode } from './get-query.ts';
 
-export interface Working {
+export interface JobOptions {
   readonly queries: Queries;
-  /** Whether `queue` is said by the caller, or only when the job begins. */
+  /** The sender of `queue`: the caller, or the job when it starts. */
   readonly queues: 'caller' | 'job';
-  readonly reads: Reads;
-  /** Over which connection it writes its record: a second one, as FlowKit does, or its own. */
+  readonly reads: ReadMode;
+  /** The connection for the cache record: a second one, as in FlowKit, or the job's own. */
   readonly records: 'over a second connection' | 'over its own';
-  /** For its record it builds its SQL once more, and so asks for what it needs once more. */
+  /** True if the job rebuilds its SQL for the record, which checks its dependencies again. */
   readonly buildsAgain: boolean;
-  /** `IF NOT EXISTS`: a table that another one has made meanwhile is as good. */
+  /** Use `IF NOT EXISTS`, so a table that another job has created in the meantime is accepted. */
   readonly ifNotExists: boolean;
-  /** How long its `execute` counts unless it is renewed, in milliseconds; null: without end. */
+  /** Lease that `execute` takes, in milliseconds, or null for no expiry. */
   readonly lease: number | null;
 }
 
 type Memory = {
   readonly query: string;
-  /** What it is called in facts: where several processes make tables, with the process. */
+  /** The job's name in facts. It includes the process if several processes create tables. */
   readonly by: string;
-  /** Which execution this is; '' where they are not numbered. */
+  /** The execution number, or '' if executions are not numbered. */
   readonly number: string;
-  /** What it still has to ask for, and what it can read from tables. */
+  /** Dependencies that remain to be checked, and those that can be read from tables. */
   readonly needs: readonly string[];
   readonly reads: readonly string[];
-  /** What it works out itself, since there is no table. */
+  /** Dependencies without a table, which the job computes itself. */
   readonly includes: readonly string[];
-  /** How long it will run: with what it has to work out itself. */
+  /** Running time, including the dependencies that the job computes itself. */
   readonly takes: Query['takes'];
 };
 
 type States = Readonly<Record<string, ProgramState<Memory, Result>>>;
 
-const NOTHING: Memory = {
-  ...{ query: '', by: '', number: '', needs: [], reads: [], includes: [] },
+const INITIAL_MEMORY: Memory = {
+  query: '',
+  by: '',
+  number: '',
+  needs: [],
+  reads: [],
+  includes: [],
   takes: { low: 0, high: 0 },
 };
 
-/** How long until a waiter looks again, and how long it takes to make the text of its SQL. */
-export type WorkingPace = Readonly<Record<'poll' | 'builds', Range>>;
+/** The polling interval and the time to build the SQL text. */
+export type JobTiming = Readonly<Record<'poll' | 'builds', Range>>;
 
-export function job(working: Working, { poll, builds }: WorkingPace): Part {
+export function job(options: JobOptions, { poll, builds }: JobTiming): Part {
   const part = programPart<Memory, Result>({
-    memory: NOTHING,
-    begins: working.queues === 'caller' ? 'claiming' : 'queueing',
+    memory: INITIAL_MEMORY,
+    begins: options.queues === 'caller' ? 'claiming' : 'queueing',
     timers: { poll, poll2: poll, builds },
     states: {
-      ...claiming(working),
-      ...getting(working),
-      ...storing(working),
-      over: { asks: working.lease === null ? isOver : [drop, isOver] },
+      ...claimStates(options),
+      ...dependencyStates(options),
+      ...storeStates(options),
+      over: { asks: options.lease === null ? reportJobEnded : [drop, reportJobEnded] },
     },
   });
   return { ...part, name: 'job', instances: true };
 }
 
-function isOver(): PartCall {
+function reportJobEnded(): PartCall {
   return { part: 'pool', type: 'over' };
 }
 
-/** What it owns is kept for it, until it is over. */
+/** Asks the keeper to renew the job's lease until the job ends. */
 function keep({ query, number }: Memory): PartCall {
   return { part: 'keeper', type: 'keep', payload: { query, number } };
 }
@@ -84,50 +97,53 @@ function drop({ query }: Memory): PartCall {
   return { part: 'keeper', type: 'drop', payload: { query } };
 }
 
-function claiming({ queries, lease }: Working): States {
-  const owns = ({ query }: Memory, result: Result): Partial<Memory> => {
+function claimStates({ queries, lease }: JobOptions): States {
+  const takeOwnership = ({ query }: Memory, result: Result): Partial<Memory> => {
     const { needs = [] } = queries[query] ?? {};
-    return { number: numberIn(result), needs, takes: takesOf(queries, query) };
+    return { number: parseNumber(result), needs, takes: getDuration(queries, query) };
   };
   const keeps = lease === null ? {} : { asks: keep };
   const hasNeeds = (memory: Memory, result: Result) =>
-    hasMoved(memory, result) && (queries[memory.query]?.needs.length ?? 0) > 0;
-  const isBusy = (_memory: Memory, result: Result) => isUnderway(stateIn(result));
+    wasAccepted(memory, result) && (queries[memory.query]?.needs.length ?? 0) > 0;
+  const isBusy = (_memory: Memory, result: Result) => isInProgress(parseState(result));
   return {
-    queueing: asks<Memory, Result>(({ query }) => move('queue', query), 'claiming'),
-    // It makes the text of its SQL, and only then asks for what that reads.
+    queueing: asks<Memory, Result>(({ query }) => sendEvent('queue', query), 'claiming'),
+    // The job builds its SQL text before it checks its dependencies.
     building: waits('builds', 'getting'),
     claiming: asks(
-      ({ query }) => move('execute', query, '', lease),
+      ({ query }) => sendEvent('execute', query, '', lease),
       { if: hasFailed, go: 'over' },
-      { if: hasNeeds, learns: owns, ...keeps, go: 'building' },
-      { if: hasMoved, learns: owns, ...keeps, go: 'connecting' },
+      { if: hasNeeds, learns: takeOwnership, ...keeps, go: 'building' },
+      { if: wasAccepted, learns: takeOwnership, ...keeps, go: 'connecting' },
       { if: isBusy, go: 'awaiting' },
       'over',
     ),
     awaiting: waits('poll2', 'lookingForOwner'),
     lookingForOwner: asks<Memory, Result>(
-      ({ query }) => look(query),
+      ({ query }) => readState(query),
       { if: isBusy, go: 'awaiting' },
       'over',
     ),
   };
 }
 
-/** `get_query()` of each query that it needs, one after the other. */
-function getting({ queries, reads }: Working): States {
+/** States that call `get_query()` for each dependency in turn. */
+function dependencyStates({ queries, reads }: JobOptions): States {
   const isLast = ({ needs }: Memory) => needs.length < 2;
-  const has = ({ needs: [first = '', ...rest], reads: read }: Memory): Partial<Memory> => {
+  const readFromTable = ({
+    needs: [first = '', ...rest],
+    reads: read,
+  }: Memory): Partial<Memory> => {
     return { needs: rest, reads: [...read, first] };
   };
   const includes = ({ needs: [first = '', ...rest], takes, ...memory }: Memory) => {
     return {
       needs: rest,
       includes: [...memory.includes, first],
-      takes: together(takes, takesOf(queries, first)),
+      takes: addDurations(takes, getDuration(queries, first)),
     };
   };
-  const onwards = (learns: Path<Memory, Result>['learns'] & object) => [
+  const advance = (learns: Path<Memory, Result>['learns'] & object) => [
     { if: isLast, learns, go: 'connecting' },
     { learns, go: 'getting' },
   ];
@@ -135,13 +151,16 @@ function getting({ queries, reads }: Working): States {
     of: ({ needs }) => needs[0] ?? '',
     by: ({ by }) => by,
     reads,
-    found: onwards(has),
-    missing: onwards(includes),
+    found: advance(readFromTable),
+    missing: advance(includes),
   });
 }
 
-/** One transaction: the table, and a row that says so. Others see both at the commit. */
-function storing({ records, buildsAgain, ifNotExists }: Working): States {
+/**
+ * States that write the table and its cache record in one transaction. Others see both after the
+ * commit.
+ */
+function storeStates({ records, buildsAgain, ifNotExists }: JobOptions): States {
   const isSecond = records === 'over a second connection';
   const record = isSecond ? 'connectingAgain' : 'recording';
   const failed = { if: hasFailed, go: 'failing' };
@@ -150,11 +169,11 @@ function storing({ records, buildsAgain, ifNotExists }: Working): States {
     execute(by, { type: 'INSERT', row: `cached ${query}` }, isSecond);
   return {
     connecting: asks<Memory, Result>(({ by }) => connect(by), 'isItThere'),
-    // Where the table is there, there is no SQL to run.
+    // If the table exists, there is no SQL to run.
     isItThere: asks(
       ({ by, query }) => execute(by, { type: 'SELECT EXISTS', table: query }),
       failed,
-      { if: isThere, go: 'committing' },
+      { if: tableExists, go: 'committing' },
       'running',
     ),
     running: asks(
@@ -168,28 +187,28 @@ function storing({ records, buildsAgain, ifNotExists }: Working): States {
           ...(ifNotExists ? { ifNotExists } : {}),
         }),
       failed,
-      { if: isThere, go: 'committing' },
+      { if: tableExists, go: 'committing' },
       ...(buildsAgain ? [{ if: hasRead, go: 'buildingAgain' }] : []),
       record,
     ),
-    ...(buildsAgain ? buildingAgain(record) : {}),
+    ...(buildsAgain ? rebuildStates(record) : {}),
     connectingAgain: asks<Memory, Result>(({ by }) => connect(by), 'recording'),
     recording: asks(insert, failed, isSecond ? 'givingSecondBack' : 'committing'),
     givingSecondBack: asks<Memory, Result>(({ by }) => execute(by, { type: 'COMMIT' }, true), {
       asks: ({ by }) => disconnect(by),
       go: 'committing',
     }),
-    // An exception at the commit itself says nothing to Redis: the query goes on executing.
+    // An exception during the commit is not reported to Redis, so the query stays `executing`.
     committing: asks<Memory, Result>(
       ({ by }) => execute(by, { type: 'COMMIT' }),
       { if: hasFailed, asks: ({ by }) => disconnect(by), go: 'over' },
       'finishing',
     ),
-    finishing: asks(({ query, number }) => move('finish', query, number), {
+    finishing: asks(({ query, number }) => sendEvent('finish', query, number), {
       asks: ({ by }) => disconnect(by),
       go: 'over',
     }),
-    failing: asks(({ query, number }) => move('error', query, number), 'rollingBack'),
+    failing: asks(({ query, number }) => sendEvent('error', query, number), 'rollingBack'),
     rollingBack: asks<Memory, Result>(({ by }) => execute(by, { type: 'ROLLBACK' }), {
       asks: ({ by }) => disconnect(by),
       go: 'over',
@@ -197,15 +216,18 @@ function storing({ records, buildsAgain, ifNotExists }: Working): States {
   };
 }
 
-function isThere(_memory: Memory, { value }: Result): boolean {
+function tableExists(_memory: Memory, { value }: Result): boolean {
   return value === true;
 }
 
-/** The text of its SQL says which tables it reads, so it asks for the first of them once more. */
-function buildingAgain(next: string): States {
-  const isResetting = (_memory: Memory, result: Result) => isUnderway(stateIn(result));
+/**
+ * States that rebuild the SQL text. The text names the tables that the query reads, so the job
+ * checks the state of the first such dependency again.
+ */
+function rebuildStates(next: string): States {
+  const isResetting = (_memory: Memory, result: Result) => isInProgress(parseState(result));
   const first = ({ reads }: Memory) => reads[0] ?? '';
-  const share = (memory: Memory) => {
+  const resource = (memory: Memory) => {
     return {
       resource: `query ${first(memory)}`,
       mode: 'shared',
@@ -215,19 +237,19 @@ function buildingAgain(next: string): States {
   };
   return {
     buildingAgain: asks(
-      (memory) => look(first(memory)),
+      (memory) => readState(first(memory)),
       {
         if: isResetting,
-        states: (memory) => ({ fact: 'wants', ...share(memory) }),
+        states: (memory) => ({ fact: 'wants', ...resource(memory) }),
         go: 'waitingAgain',
       },
       next,
     ),
     waitingAgain: waits('poll', 'lookingOnceMore'),
     lookingOnceMore: asks(
-      (memory) => look(first(memory)),
+      (memory) => readState(first(memory)),
       { if: isResetting, go: 'waitingAgain' },
-      { states: (memory) => ({ fact: 'releases', ...share(memory) }), go: next },
+      { states: (memory) => ({ fact: 'releases', ...resource(memory) }), go: next },
     ),
   };
 }

@@ -1,12 +1,12 @@
 /**
- * How FlowKit makes a query’s machine in Redis, command by command: the state, then a hash for each
- * event. It does so whenever it looks at a query, if only to say how far it is.
+ * Non-atomic creation of a query's state machine in Redis, as in FlowKit: first the state, then one
+ * hash per event. FlowKit does this whenever it accesses a query, even just to report its status.
  *
  *     GET state      there is none
  *     SETNX state known
  *     HSET queue known queued
  *     HSET execute queued executing
- *     …                                 a look in between finds a state, and takes it for all
+ *     …                                 a concurrent reader finds a state and assumes the rest
  */
 import type { Range } from '../../../base/integers.ts';
 import type { Part } from '../../../kernel/part.ts';
@@ -14,28 +14,31 @@ import { asks, programPart, type Path } from '../../program/index.ts';
 import { redis, type Command } from '../../redis/index.ts';
 import { EVENTS, TRANSITIONS, type QueryEvent } from '../query-state.ts';
 import { eventKey, stateKey } from '../scripts.ts';
-import { move, submit, type Result } from './calls.ts';
+import { sendEvent, submit, type Result } from './calls.ts';
 
-export interface Making {
+export interface MakerOptions {
   readonly query: string;
-  /** Whether it only looks, or also puts the query to work. */
+  /** `look` only reads the query. `store` also submits it. */
   readonly does: 'look' | 'store';
-  readonly order: 'state first' | 'table first' | readonly Piece[];
+  readonly order: 'state first' | 'table first' | readonly MachinePiece[];
 }
 
-/** Of a machine: its state, the hashes for these events, and those for all others. */
-export type Piece = 'state' | 'queue' | 'execute' | 'others';
+/**
+ * A piece of the machine: its state, the hash for `queue` or `execute`, or the hashes for all other
+ * events.
+ */
+export type MachinePiece = 'state' | 'queue' | 'execute' | 'others';
 
 type Memory = { readonly sent: number };
 
-export function maker(name: string, { query, does, order }: Making, rest: Range): Part {
-  const all = commandsFor(query, order);
+export function maker(name: string, { query, does, order }: MakerOptions, rest: Range): Part {
+  const commands = commandsFor(query, order);
   const key = stateKey(query);
-  const isMade = (_memory: Memory, { value }: Result) => value !== null;
-  const hasMore = ({ sent }: Memory) => sent + 1 < all.length;
+  const exists = (_memory: Memory, { value }: Result) => value !== null;
+  const hasMore = ({ sent }: Memory) => sent + 1 < commands.length;
   const next = ({ sent }: Memory) => ({ sent: sent + 1 });
-  const over: Path<Memory, Result> = { ends: () => ({ outcome: 'ok' }), go: 'done' };
-  const onwards = does === 'store' ? { go: 'queueing' } : over;
+  const finish: Path<Memory, Result> = { ends: () => ({ outcome: 'ok' }), go: 'done' };
+  const afterCreation = does === 'store' ? { go: 'queueing' } : finish;
   const part = programPart<Memory, Result>({
     memory: { sent: 0 },
     begins: 'resting',
@@ -49,43 +52,43 @@ export function maker(name: string, { query, does, order }: Making, rest: Range)
           },
         },
       },
-      looking: asks(() => redis({ type: 'GET', key }), { if: isMade, ...onwards }, 'making'),
+      looking: asks(() => redis({ type: 'GET', key }), { if: exists, ...afterCreation }, 'making'),
       making: asks<Memory, Result>(
-        ({ sent }) => redis(all[sent] ?? { type: 'GET', key }),
+        ({ sent }) => redis(commands[sent] ?? { type: 'GET', key }),
         { if: hasMore, learns: next, go: 'making' },
-        onwards,
+        afterCreation,
       ),
-      queueing: asks(() => move('queue', query), 'submitting'),
-      // Whatever `queue` was answered, a job is submitted and the user told that it is accepted.
-      submitting: asks(() => submit(query), over),
+      queueing: asks(() => sendEvent('queue', query), 'submitting'),
+      // The job is submitted and reported as accepted, whatever `queue` returned.
+      submitting: asks(() => submit(query), finish),
       done: {},
     },
   });
   return { ...part, name };
 }
 
-const STATE_FIRST: readonly Piece[] = ['state', 'queue', 'execute', 'others'];
-const TABLE_FIRST: readonly Piece[] = ['queue', 'execute', 'others', 'state'];
+const STATE_FIRST: readonly MachinePiece[] = ['state', 'queue', 'execute', 'others'];
+const TABLE_FIRST: readonly MachinePiece[] = ['queue', 'execute', 'others', 'state'];
 
-function commandsFor(query: string, order: Making['order']): readonly Command[] {
-  const usual = order === 'state first' ? STATE_FIRST : TABLE_FIRST;
-  return (typeof order === 'string' ? usual : order).flatMap((piece) => {
+function commandsFor(query: string, order: MakerOptions['order']): readonly Command[] {
+  const preset = order === 'state first' ? STATE_FIRST : TABLE_FIRST;
+  return (typeof order === 'string' ? preset : order).flatMap((piece) => {
     if (piece === 'state') return [{ type: 'SETNX', key: stateKey(query), value: 'known' }];
-    return EVENTS.filter((event) => pieceOf(event) === piece).flatMap((event) =>
+    return EVENTS.filter((event) => getPiece(event) === piece).flatMap((event) =>
       hashFor(query, event),
     );
   });
 }
 
-function pieceOf(event: QueryEvent): Piece {
+function getPiece(event: QueryEvent): MachinePiece {
   return event === 'queue' || event === 'execute' ? event : 'others';
 }
 
 function hashFor(query: string, event: QueryEvent): readonly Command[] {
   return (
     Object.entries(TRANSITIONS[event])
-      // The state `reset_failed` came later.
-      .filter((way) => !way.includes('reset_failed'))
+      // The state `reset_failed` was added in a later version.
+      .filter((transition) => !transition.includes('reset_failed'))
       .map(([field, value]) => ({ type: 'HSET', key: eventKey(query, event), field, value }))
   );
 }

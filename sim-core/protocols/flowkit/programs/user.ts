@@ -1,81 +1,83 @@
 /**
- * Somebody who uses FlowMachine’s library in a process of their own: one step after the other, each
- * after a while.
+ * A user of FlowMachine's library in the same process. The user runs a list of steps in order, each
+ * after a delay.
  *
- *   store    puts a query to work, with what it needs: `queue`, then a job for the pool
- *   get      wants the result: from its table, or else worked out
- *   report   wants it as well, and has opened a transaction of its own before
- *   cancel   says so in Redis; the SQL runs on
- *   rerun    a cancelled query is reset, and stored again
- *   clear    shrinks the cache: `reset`, then the table is dropped
- *   tidy     takes all that is underway for left behind, as a process might when it starts
- *   resync   empties Redis, and enters the tables that are there
+ *   store    submits a query and its dependencies: `queue`, then a job for the pool
+ *   get      reads the result from its table, or computes it
+ *   report   is like get, but opens its own transaction first
+ *   cancel   changes the state in Redis, while the SQL keeps running
+ *   rerun    resets a cancelled query and stores it again
+ *   clear    shrinks the cache: sends `reset`, then drops the table
+ *   tidy     resets all unfinished queries as orphaned, as a process might at startup
+ *   resync   empties Redis and registers the existing tables
  */
 import type { Range } from '../../../base/integers.ts';
 import type { End } from '../../../kernel/effects.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { connect, disconnect, execute } from '../../postgres/index.ts';
 import { asks, programPart, type Path, type ProgramState } from '../../program/index.ts';
-import { takesOf, withDependencies, type Queries } from '../queries.ts';
-import { clearing, resyncing } from './cache.ts';
-import { hasFailed, look, move, stateIn, submit, type Result } from './calls.ts';
-import { getQuery, type Reads } from './get-query.ts';
+import { COMPUTED } from '../claim-words.ts';
+import { getDuration, withDependencies, type Queries } from '../queries.ts';
+import { clearStates, resyncStates } from './cache.ts';
+import { hasFailed, readState, sendEvent, parseState, submit, type Result } from './calls.ts';
+import { getQuery, type ReadMode } from './get-query.ts';
 
-type Doing = 'store' | 'get' | 'report' | 'cancel' | 'rerun' | 'clear' | 'tidy' | 'resync';
+type StepKind = 'store' | 'get' | 'report' | 'cancel' | 'rerun' | 'clear' | 'tidy' | 'resync';
 
 export interface Step {
-  readonly does: Doing;
+  readonly does: StepKind;
   readonly query: string;
-  /** Since the step before was over. */
+  /** Delay after the end of the previous step. */
   readonly after: Range;
 }
 
-export interface Using {
+export interface UserOptions {
   readonly steps: readonly Step[];
   readonly queries: Queries;
-  readonly reads: Reads;
-  /** Whether what a query needs is stored before it. */
+  readonly reads: ReadMode;
+  /** Controls whether a query's dependencies are stored before it. */
   readonly stores: 'dependencies first' | 'the query alone';
-  /** Whether it says `queue` itself, or leaves that to the job. */
+  /** The sender of `queue`: the user or the job. */
   readonly queues: 'caller' | 'job';
 }
 
 export type Memory = {
   readonly place: number;
-  /** What is still to be stored in this step. */
+  /** Queries that remain to be stored in this step. */
   readonly left: readonly string[];
-  /** Whether it has had a connection since before it asked. */
+  /** True if the user opened a connection before asking for the result. */
   readonly isOpen: boolean;
 };
 
 export type States = Readonly<Record<string, ProgramState<Memory, Result>>>;
 
-/** @param poll how long until it looks again for a result that is underway */
-export function user(name: string, using: Using, poll: Range): Part {
-  const { steps } = using;
-  const stepOf = ({ place }: Memory): Step | undefined => steps[place];
-  const after = (context: object): Range => stepOf(context as Memory)?.after ?? { low: 0, high: 0 };
-  const on = doing(name, using);
+/** @param poll the polling interval for a result that is in progress */
+export function user(name: string, options: UserOptions, poll: Range): Part {
+  const { steps } = options;
+  const currentStep = ({ place }: Memory): Step | undefined => steps[place];
+  const after = (context: object): Range =>
+    currentStep(context as Memory)?.after ?? { low: 0, high: 0 };
+  const program = stepStates(name, options);
   const begins = (memory: Memory) => {
-    const { does = 'get', query = '' } = stepOf(memory) ?? {};
+    const { does = 'get', query = '' } = currentStep(memory) ?? {};
     return { operation: does, key: query, args: { key: query } };
   };
-  const ways = (Object.keys(FIRST) as Doing[]).map((does) => ({
-    if: (memory: Memory) => stepOf(memory)?.does === does,
-    learns: (memory: Memory) => ({ left: on.toStore(memory) }),
+  const paths = (Object.keys(FIRST_STATE) as StepKind[]).map((does) => ({
+    if: (memory: Memory) => currentStep(memory)?.does === does,
+    learns: (memory: Memory) => ({ left: program.toStore(memory) }),
     begins,
-    go: does === 'store' && using.queues === 'job' ? 'submitting' : FIRST[does],
+    go: does === 'store' && options.queues === 'job' ? 'submitting' : FIRST_STATE[does],
   }));
   const part = programPart<Memory, Result>({
     memory: { place: 0, left: [], isOpen: false },
     begins: steps.length === 0 ? 'done' : 'resting',
     timers: { after, poll },
-    states: { resting: { waits: { after: ways } }, ...on.states, done: {} },
+    states: { resting: { waits: { after: paths } }, ...program.states, done: {} },
   });
   return name === 'program' ? part : { ...part, name };
 }
 
-const FIRST = {
+const FIRST_STATE = {
   store: 'queueing',
   get: 'getting',
   report: 'opening',
@@ -84,64 +86,79 @@ const FIRST = {
   clear: 'claimingReset',
   tidy: 'tidying',
   resync: 'emptying',
-} as const satisfies Record<Doing, string>;
+} as const satisfies Record<StepKind, string>;
 
-function doing(name: string, using: Using) {
-  const { steps, queries, stores, queues } = using;
-  const queryOf = ({ place }: Memory) => steps[place]?.query ?? '';
-  const first = ({ left }: Memory) => left[0] ?? '';
+function stepStates(name: string, options: UserOptions) {
+  const { steps, queries, stores, queues } = options;
+  const currentQuery = ({ place }: Memory) => steps[place]?.query ?? '';
+  const nextQuery = ({ left }: Memory) => left[0] ?? '';
   const toStore = (memory: Memory) =>
     stores === 'dependencies first'
-      ? withDependencies(queries, queryOf(memory))
-      : [queryOf(memory)];
+      ? withDependencies(queries, currentQuery(memory))
+      : [currentQuery(memory)];
   const isLastStep = ({ place }: Memory) => place + 1 >= steps.length;
-  const over: Over = (ends) => [
+  const endStep: EndStep = (ends) => [
     { if: isLastStep, ends, go: 'done' },
     { ends, learns: ({ place }) => ({ place: place + 1 }), go: 'resting' },
   ];
-  const done = over(() => ({ outcome: 'ok' }));
+  const done = endStep(() => ({ outcome: 'ok' }));
   const hasMore = ({ left }: Memory) => left.length > 1;
   const storing = queues === 'caller' ? 'queueing' : 'submitting';
   const moreToStore = ({ left }: Memory) => ({ left: left.slice(1) });
   const states: States = {
-    queueing: asks((memory) => move('queue', first(memory)), ...failing(over), 'submitting'),
-    // Whatever `queue` was answered, a job is submitted.
+    queueing: asks(
+      (memory) => sendEvent('queue', nextQuery(memory)),
+      ...failurePaths(endStep),
+      'submitting',
+    ),
+    // The job is submitted whatever `queue` returned.
     submitting: asks(
-      (memory) => submit(first(memory)),
+      (memory) => submit(nextQuery(memory)),
       { if: hasMore, learns: moreToStore, go: storing },
       ...done,
     ),
-    ...getting(name, using, { queryOf, over }),
-    cancelling: asks((memory) => move('cancel', queryOf(memory)), ...over(stateTold)),
-    // As `run_query` does: only a cancelled query is begun again.
+    ...getStates(name, options, { queryOf: currentQuery, over: endStep }),
+    cancelling: asks(
+      (memory) => sendEvent('cancel', currentQuery(memory)),
+      ...endStep(endWithState),
+    ),
+    // As in `run_query`, only a cancelled query is restarted.
     isItCancelled: asks(
-      (memory) => look(queryOf(memory)),
-      { if: (_memory, result) => stateIn(result) === 'cancelled', go: 'resetting' },
+      (memory) => readState(currentQuery(memory)),
+      { if: (_memory, result) => parseState(result) === 'cancelled', go: 'resetting' },
       ...done,
     ),
-    resetting: asks((memory) => move('reset', queryOf(memory)), 'finishingReset'),
-    finishingReset: asks((memory) => move('finish_resetting', queryOf(memory)), storing),
-    ...clearing(name, queryOf, done),
-    ...resyncing(name, Object.keys(queries), done),
+    resetting: asks((memory) => sendEvent('reset', currentQuery(memory)), 'finishingReset'),
+    finishingReset: asks((memory) => sendEvent('finish_resetting', currentQuery(memory)), storing),
+    ...clearStates(name, currentQuery, done),
+    ...resyncStates(name, Object.keys(queries), done),
   };
   return { states, toStore };
 }
 
-/** Where a step ends, and with what. */
-type Over = (ends: (memory: Memory, result: Result) => End) => readonly Path<Memory, Result>[];
+/** Builds the transitions that end a step with the given outcome. */
+type EndStep = (ends: (memory: Memory, result: Result) => End) => readonly Path<Memory, Result>[];
 
-interface Around {
+interface StepHelpers {
   readonly queryOf: (memory: Memory) => string;
-  readonly over: Over;
+  readonly over: EndStep;
 }
 
-/** A result from its table, or worked out once more where there is none. */
-function getting(name: string, { queries, reads }: Using, { queryOf, over }: Around): States {
+/** States that read a result from its table, or compute it again if there is no table. */
+function getStates(
+  name: string,
+  { queries, reads }: UserOptions,
+  { queryOf, over }: StepHelpers,
+): States {
   const isOpen = ({ isOpen }: Memory) => isOpen;
-  const letsGo = () => disconnect(name);
+  const releaseConnection = () => disconnect(name);
   const found = over(() => ({ outcome: 'ok', value: 'from its table' }));
-  const whileOpen = found.map((way) => ({ ...way, if: and(isOpen, way.if), asks: letsGo }));
-  const workedOut = over(() => ({ outcome: 'ok', value: 'worked out' }));
+  const whileOpen = found.map((path) => ({
+    ...path,
+    if: and(isOpen, path.if),
+    asks: releaseConnection,
+  }));
+  const computed = over(() => ({ outcome: 'ok', value: COMPUTED }));
   return {
     opening: asks<Memory, Result>(() => connect(name), {
       learns: () => ({ isOpen: true }),
@@ -151,35 +168,35 @@ function getting(name: string, { queries, reads }: Using, { queryOf, over }: Aro
       of: queryOf,
       by: () => name,
       reads,
-      failed: failing(over),
+      failed: failurePaths(over),
       found: [...whileOpen, ...found],
       missing: [{ if: isOpen, go: 'working' }, { go: 'connecting' }],
     }),
     connecting: asks<Memory, Result>(() => connect(name), 'working'),
     working: asks<Memory, Result>((memory) => {
       const query = queryOf(memory);
-      return execute(name, { type: 'SELECT', query, takes: takesOf(queries, query) });
+      return execute(name, { type: 'SELECT', query, takes: getDuration(queries, query) });
     }, 'givingBack'),
     givingBack: asks(
       () => execute(name, { type: 'COMMIT' }),
-      ...workedOut.map((way) => ({ ...way, asks: letsGo })),
+      ...computed.map((path) => ({ ...path, asks: releaseConnection })),
     ),
   };
 }
 
-/** An exception reaches the user. */
-function failing(over: Over): readonly Path<Memory, Result>[] {
+/** Transitions that pass an exception on to the user. */
+function failurePaths(endStep: EndStep): readonly Path<Memory, Result>[] {
   const ends = (_memory: Memory, { error }: Result): End => ({ outcome: 'fail', error });
-  return over(ends).map((way) => ({ ...way, if: and(hasFailed, way.if) }));
+  return endStep(ends).map((path) => ({ ...path, if: and(hasFailed, path.if) }));
 }
 
-type If = Path<Memory, Result>['if'];
+type Guard = Path<Memory, Result>['if'];
 
-function and(one: If, other: If) {
+function and(one: Guard, other: Guard) {
   return (memory: Memory, result: Result): boolean =>
     (one?.(memory, result) ?? true) && (other?.(memory, result) ?? true);
 }
 
-function stateTold(_memory: Memory, result: Result): End {
-  return { outcome: 'ok', value: stateIn(result) };
+function endWithState(_memory: Memory, result: Result): End {
+  return { outcome: 'ok', value: parseState(result) };
 }

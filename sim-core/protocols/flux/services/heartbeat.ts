@@ -1,19 +1,19 @@
 /**
- * The module `heartbeat` of rank 0: an event for all, again and again. Modules do their
- * housekeeping by it, so that a whole instance is woken at once and sleeps in between.
+ * The `heartbeat` module of rank 0, which publishes a periodic event. Modules do their housekeeping
+ * when the event arrives, so the whole instance wakes at once and sleeps in between.
  *
  *   beating (publishes heartbeat.pulse) --period--> beating
  */
 import type { Micros } from '../../../base/time.ts';
-import { call, chartOf } from '../../../kernel/chart.ts';
+import { call, defineMachine } from '../../../kernel/machine.ts';
 import { definePart, type Part } from '../../../kernel/part.ts';
-import { publish } from '../asking.ts';
+import { publish } from '../api.ts';
 
 export const PULSE = 'heartbeat.pulse';
 
-const chart = chartOf<Record<never, never>, { readonly type: string }>()('period');
+const heartbeatSetup = defineMachine<Record<never, never>, { readonly type: string }>()('period');
 
-const machine = chart.createMachine({
+const machine = heartbeatSetup.createMachine({
   id: 'heartbeat',
   context: {},
   initial: 'beating',

@@ -1,6 +1,6 @@
 /**
- * A service with two methods: `jobs.count` takes no time, `jobs.report` a lot. The variants are
- * where the work is done; the service hears of each heartbeat, as modules do.
+ * A service with an instant method, `jobs.count`, and a slow one, `jobs.report`. The variants
+ * differ in where the work is done. Like other modules, the service receives every heartbeat.
  *
  *   inline         ready --report: works on it--> ready
  *   in slices      ready --report--> ready --next slice--> ready ...     others come in between
@@ -9,20 +9,20 @@
 import type { AnyStateMachine } from 'xstate';
 import { address } from '../../../base/names.ts';
 import type { Micros } from '../../../base/time.ts';
-import { call, chartOf, fact, setTimer, update, when } from '../../../kernel/chart.ts';
+import { call, defineMachine, fact, setTimer, update, when } from '../../../kernel/machine.ts';
 import type { KeyedTimer, PartCall } from '../../../kernel/effects.ts';
 import type { Fact } from '../../../kernel/facts.ts';
 import { definePart, type Part, type PartInput } from '../../../kernel/part.ts';
-import { respond, rpc, subscribe } from '../asking.ts';
-import type { ModuleRequest, Msg, Published, Response } from '../messages.ts';
+import { respond, rpc, subscribe } from '../api.ts';
+import type { ModuleRequest, Msg, PublishedEvent, Response } from '../messages.ts';
 import { PULSE } from './heartbeat.ts';
 
 export type WorkingStyle = 'inline' | 'slices' | 'asynchronous';
 
-/** How long one slice takes. */
+/** Duration of one slice. */
 const SLICE = 10_000;
 
-/** Its parts, each on a thread of its own. */
+/** Creates the service's parts, each on its own thread. */
 export function workingService(working: WorkingStyle, work: Micros): readonly Part[] {
   const options = { slices: Math.max(1, Math.ceil(work / SLICE)) };
   const common = { name: 'jobs', durable: [], thread: 'jobs', options };
@@ -31,14 +31,18 @@ export function workingService(working: WorkingStyle, work: Micros): readonly Pa
     case 'inline':
       return [
         definePart({
-          ...{ ...common, machine: inline, timers: {} },
+          ...common,
+          machine: inline,
+          timers: {},
           service: { 'jobs.report': takes(work) },
         }),
       ];
     case 'slices':
       return [
         definePart({
-          ...{ ...common, machine: sliced, timers: { slice: takes(0) } },
+          ...common,
+          machine: sliced,
+          timers: { slice: takes(0) },
           service: { slice: takes(SLICE) },
         }),
       ];
@@ -46,7 +50,11 @@ export function workingService(working: WorkingStyle, work: Micros): readonly Pa
       return [
         definePart({ ...common, machine: asynchronous, timers: {} }),
         definePart({
-          ...{ name: 'worker', durable: [], thread: 'worker', machine: worker, timers: {} },
+          name: 'worker',
+          durable: [],
+          thread: 'worker',
+          machine: worker,
+          timers: {},
           service: { 'worker.report': takes(work) },
         }),
       ];
@@ -55,25 +63,28 @@ export function workingService(working: WorkingStyle, work: Micros): readonly Pa
 
 type Jobs = {
   readonly self: string;
-  /** Slices of which a report is made. */
+  /** Number of slices per report. */
   readonly slices: number;
-  /** Reports that were asked for: the next one's number, and its matchtag at the worker. */
+  /**
+   * Number of reports requested so far. A report's number is also the matchtag of its request to
+   * the worker.
+   */
   readonly asked: number;
-  /** Those that are not done yet, in the order of asking. */
+  /** Unfinished reports, in request order. */
   readonly open: readonly { readonly n: number; readonly msg: Msg }[];
-  /** Slices that the first of them still needs. */
+  /** Slices that the first unfinished report still needs. */
   readonly left: number;
 };
 
 type Request = ModuleRequest<'jobs.report' | 'jobs.count' | 'worker.report'>;
-type Pulse = Published<typeof PULSE>;
+type Pulse = PublishedEvent<typeof PULSE>;
 
-const { createMachine } = chartOf<Jobs, Request | Pulse | Response>()('slice');
+const { createMachine } = defineMachine<Jobs, Request | Pulse | Response>()('slice');
 
-/** @param on what it does with what comes */
+/** @param on transitions, by input type */
 function service(id: 'jobs' | 'worker', on: object): AnyStateMachine {
-  // XState reads a chart's type off its literal, and a table has none.
-  return (createMachine as unknown as (chart: object) => AnyStateMachine)({
+  // Cast because XState infers a machine's type from a literal, and `on` is not one.
+  return (createMachine as unknown as (definition: object) => AnyStateMachine)({
     id,
     context: ({ input: { self, opened } }: { readonly input: PartInput }): Jobs => {
       const slices = Number(opened['slices'] ?? 0);
@@ -87,7 +98,7 @@ function service(id: 'jobs' | 'worker', on: object): AnyStateMachine {
 
 const jobs = {
   'jobs.count': { actions: call(count) },
-  [PULSE]: { actions: fact(hears) },
+  [PULSE]: { actions: fact(observeHeartbeat) },
 };
 
 const inline = service('jobs', { ...jobs, 'jobs.report': { actions: call(report) } });
@@ -95,20 +106,20 @@ const inline = service('jobs', { ...jobs, 'jobs.report': { actions: call(report)
 const sliced = service('jobs', {
   ...jobs,
   'jobs.report': [
-    { guard: when(isAtWork), actions: update(keep) },
-    { actions: [update(keep), setTimer(nextSlice)] },
+    { guard: when(isBusy), actions: update(addReport) },
+    { actions: [update(addReport), setTimer(nextSlice)] },
   ],
   slice: [
-    { guard: when(isUnfinished), actions: [update(goOn), setTimer(nextSlice)] },
-    { guard: when(isLast), actions: [call(reportFirst), update(finish)] },
-    { actions: [call(reportFirst), update(finish), setTimer(nextSlice)] },
+    { guard: when(isUnfinished), actions: [update(countSlice), setTimer(nextSlice)] },
+    { guard: when(isLast), actions: [call(sendFirstReport), update(finish)] },
+    { actions: [call(sendFirstReport), update(finish), setTimer(nextSlice)] },
   ],
 });
 
 const asynchronous = service('jobs', {
   ...jobs,
-  'jobs.report': { actions: [update(keep), call(handOn)] },
-  response: { actions: [call(passBack), update(forget)] },
+  'jobs.report': { actions: [update(addReport), call(delegateToWorker)] },
+  response: { actions: [call(forwardResponse), update(removeReport)] },
 });
 
 const worker = service('worker', { 'worker.report': { actions: call(report) } });
@@ -123,18 +134,18 @@ function report(_jobs: Jobs, { msg }: Request): PartCall {
 
 const REPORT = { report: '7 jobs, in all detail' };
 
-/** As a module does its housekeeping by the heartbeat. */
-function hears({ self }: Jobs, { seq }: Pulse): Fact {
+/** Records the heartbeat, on which a real module would do its housekeeping. */
+function observeHeartbeat({ self }: Jobs, { seq }: Pulse): Fact {
   return { fact: 'observed', watcher: self, key: PULSE, version: seq, value: seq, response: seq };
 }
 
-function keep({ asked, open }: Jobs, { msg }: Request): Partial<Jobs> {
+function addReport({ asked, open }: Jobs, { msg }: Request): Partial<Jobs> {
   return { asked: asked + 1, open: [...open, { n: asked + 1, msg }] };
 }
 
-// In slices: after each the reactor takes what has come meanwhile.
+// Sliced variant. The reactor handles queued messages after each slice.
 
-function isAtWork({ open }: Jobs): boolean {
+function isBusy({ open }: Jobs): boolean {
   return open.length > 0;
 }
 
@@ -146,7 +157,7 @@ function isUnfinished({ left }: Jobs): boolean {
   return left > 1;
 }
 
-function goOn({ left }: Jobs): Partial<Jobs> {
+function countSlice({ left }: Jobs): Partial<Jobs> {
   return { left: left - 1 };
 }
 
@@ -154,7 +165,7 @@ function isLast({ open }: Jobs): boolean {
   return open.length === 1;
 }
 
-function reportFirst({ open: [first] }: Jobs): PartCall[] {
+function sendFirstReport({ open: [first] }: Jobs): PartCall[] {
   return first ? [respond(first.msg, { payload: REPORT })] : [];
 }
 
@@ -162,17 +173,17 @@ function finish({ slices, open }: Jobs): Partial<Jobs> {
   return { open: open.slice(1), left: slices };
 }
 
-// Asynchronous: another part does the work, and the answer is one more message.
+// Asynchronous variant. A worker does the work, and its response is an ordinary message.
 
-function handOn({ asked }: Jobs): PartCall {
+function delegateToWorker({ asked }: Jobs): PartCall {
   return rpc({ matchtag: asked, topic: 'worker.report' });
 }
 
-function passBack({ open }: Jobs, { matchtag, errnum, payload }: Response): PartCall[] {
+function forwardResponse({ open }: Jobs, { matchtag, errnum, payload }: Response): PartCall[] {
   const asked = open.filter(({ n }) => n === matchtag);
   return asked.map(({ msg }) => respond(msg, { errnum, payload }));
 }
 
-function forget({ open }: Jobs, { matchtag }: Response): Partial<Jobs> {
+function removeReport({ open }: Jobs, { matchtag }: Response): Partial<Jobs> {
   return { open: open.filter(({ n }) => n !== matchtag) };
 }

@@ -1,11 +1,11 @@
 /**
- * A client that writes one page of its diary after the other, and never takes one for written that
- * it was not told of: it looks first.
+ * Client that writes diary pages in sequence. If a write is not acknowledged, it reads the key to
+ * find out whether the write took effect.
  *
  *   thinking --> writing --ok--> thinking ... --> done
  *                  |                ^  ^
- *                  |  not ok        |  | it is there after all
- *                  +--> waiting --> looking --> writing     it is not, or no rank can be asked
+ *                  |  not ok        |  | the page is stored
+ *                  +--> waiting --> looking --> writing     not stored, or no rank is reachable
  */
 import type { Micros } from '../../../base/time.ts';
 import type { Fact } from '../../../kernel/facts.ts';
@@ -17,32 +17,34 @@ import * as kvs from '../calls.ts';
 export interface Diary {
   readonly key: string;
   readonly pages: number;
-  /** The most that passes before each page. */
+  /** Maximum think time before each page. */
   readonly think: Micros;
 }
 
 type Memory = { readonly page: number };
 
-/** How long it waits before it looks, or looks again. */
-const PATIENCE = { low: 20_000, high: 20_000 };
+/** Delay before each attempt to read the key. */
+const RETRY_DELAY = { low: 20_000, high: 20_000 };
 
 export function diary({ key, pages, think }: Diary): Part {
   const isLast = ({ page }: Memory): boolean => page === pages;
   const next = ({ page }: Memory): Partial<Memory> => ({ page: page + 1 });
-  const isThere = ({ page }: Memory, { value }: HandleResult): boolean => value === `page ${page}`;
-  const surprised = (_memory: Memory, { value }: HandleResult): Fact => ({
-    ...{ fact: 'noticed', about: key, value },
+  const isStored = ({ page }: Memory, { value }: HandleResult): boolean => value === `page ${page}`;
+  const reportStored = (_memory: Memory, { value }: HandleResult): Fact => ({
+    fact: 'noticed',
+    about: key,
+    value,
   });
   return connectedProgram<Memory, HandleResult>({
     memory: { page: 1 },
     begins: 'thinking',
     looks: 'waiting',
-    timers: { think: { low: 0, high: think }, patience: PATIENCE },
+    timers: { think: { low: 0, high: think }, patience: RETRY_DELAY },
     states: {
       thinking: waits('think', 'writing'),
       writing: asks(
         ({ page }) => kvs.commit([kvs.put(key, `page ${page}`)]),
-        { if: (memory, told) => told.outcome === 'ok' && isLast(memory), go: 'done' },
+        { if: (memory, result) => result.outcome === 'ok' && isLast(memory), go: 'done' },
         { if: (_memory, { outcome }) => outcome === 'ok', learns: next, go: 'thinking' },
         'waiting',
       ),
@@ -50,11 +52,11 @@ export function diary({ key, pages, think }: Diary): Part {
       looking: asks(
         () => kvs.lookup(key),
         {
-          if: (memory, told) => isThere(memory, told) && isLast(memory),
-          states: surprised,
+          if: (memory, result) => isStored(memory, result) && isLast(memory),
+          states: reportStored,
           go: 'done',
         },
-        { if: isThere, states: surprised, learns: next, go: 'thinking' },
+        { if: isStored, states: reportStored, learns: next, go: 'thinking' },
         { if: (_memory, { error }) => error === null || error === 'ENOENT', go: 'writing' },
         'waiting',
       ),

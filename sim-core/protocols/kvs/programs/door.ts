@@ -1,6 +1,6 @@
 /**
- * A door that is opened and closed, and a watchman far away who looks whenever an event says that
- * it moved. Two lookups can be underway at once; what differs is how their answers are used.
+ * A keeper that opens and closes a door, and a remote watchman that looks up its state after each
+ * event. Two lookups can be in flight at once. The variants differ in how the responses are used.
  */
 import { ms, type Micros } from '../../../base/time.ts';
 import type { Fact } from '../../../kernel/facts.ts';
@@ -16,14 +16,14 @@ import { asks, waits, type ProgramState } from '../../program/index.ts';
 import * as kvs from '../calls.ts';
 
 export const DOOR = 'door';
-export const DOOR_AT_FIRST = { [DOOR]: 'closed' };
+export const INITIAL_DOOR = { [DOOR]: 'closed' };
 export const DOOR_STATES = ['open', 'closed'];
 
 const MOVED = 'door.moved';
 
 type Moves = { readonly moves: number };
 
-/** @param open the most that it stays open */
+/** @param open maximum time that the door stays open */
 export function keeper(open: Micros): Part {
   const next = ({ moves }: Moves) => DOOR_STATES[moves] ?? '';
   return connectedProgram<Moves, HandleResult>({
@@ -31,10 +31,10 @@ export function keeper(open: Micros): Part {
     begins: open === 0 ? 'moving' : 'waiting',
     timers: { wait: { low: ms(10), high: ms(20) }, open: { low: 0, high: open } },
     states: {
-      // Until the watchman listens.
+      // Gives the watchman time to subscribe.
       waiting: waits('wait', 'moving'),
       moving: asks((door) => kvs.commit([kvs.put(DOOR, next(door))]), {
-        states: (door) => is(next(door)),
+        states: (door) => believes(next(door)),
         learns: ({ moves }) => ({ moves: moves + 1 }),
         go: 'telling',
       }),
@@ -54,53 +54,53 @@ function publishMoved() {
   return invoke({ topic: 'event.publish', nodeid: 0, payload, operation: 'publish', key: MOVED });
 }
 
-function is(value: string): Fact {
+function believes(value: string): Fact {
   return { fact: 'believes', about: DOOR, value };
 }
 
-export type AnswerOrder =
-  /** The answer that comes last is the one that counts. */
+export type ResponseOrder =
+  /** The last response to arrive wins. */
   | 'as they come'
-  /** It does not ask again before it was answered. */
+  /** Sends the next lookup only after the previous response. */
   | 'one by one'
-  /** It numbers its lookups. An answer to an older one than the last that was answered is old. */
+  /** Numbers the lookups, and ignores a response that is older than the last one accepted. */
   | 'by number';
 
 type Watchman = {
-  /** Lookups so far, and the latest that was answered. */
+  /** Number of lookups so far. `answered` is the number of the last accepted response. */
   readonly asked: number;
   readonly answered: number;
-  /** Events that came while it waited for an answer. */
+  /** Number of events received while waiting for a response. */
   readonly missed: number;
 };
 
-type Told = Response & { readonly future: string };
-type Input = Told | HandleResult | { readonly type: typeof MOVED };
+type FutureResponse = Response & { readonly future: string };
+type Input = FutureResponse | HandleResult | { readonly type: typeof MOVED };
 
-export function watchman(taking: AnswerOrder): Part {
+export function watchman(order: ResponseOrder): Part {
   return connectedProgram<Watchman, Input>({
     memory: { asked: 0, answered: 0, missed: 0 },
     begins: 'listening',
-    // The door may have moved while it was cut off.
+    // The door may have moved while the watchman was disconnected.
     opens: 'returning',
     learns: ({ asked }) => ({ asked: asked + 1, missed: 0 }),
     timers: {},
-    states: taking === 'one by one' ? ONE_BY_ONE : asItGoes(taking),
+    states: order === 'one by one' ? ONE_BY_ONE : createConcurrentStates(order),
   });
 }
 
 type States = Readonly<Record<string, ProgramState<Watchman, Input>>>;
 
-function asItGoes(taking: 'as they come' | 'by number'): States {
-  const takes = {
-    states: (_memory: Watchman, told: Told) => is(kvs.textIn(told)),
-    learns: (_memory: Watchman, { future }: Told) => ({ answered: Number(future) }),
+function createConcurrentStates(order: 'as they come' | 'by number'): States {
+  const accept = {
+    states: (_memory: Watchman, response: FutureResponse) => believes(kvs.getText(response)),
+    learns: (_memory: Watchman, { future }: FutureResponse) => ({ answered: Number(future) }),
   };
-  const isNew = ({ answered }: Watchman, { future }: Told) => Number(future) > answered;
+  const isNew = ({ answered }: Watchman, { future }: FutureResponse) => Number(future) > answered;
   const look = ({ asked }: Watchman) => kvs.startLookup(String(asked), DOOR);
   const on: States[string]['on'] = {
     [MOVED]: { learns: ({ asked }) => ({ asked: asked + 1 }), asks: look },
-    response: taking === 'by number' ? { ...takes, if: isNew } : takes,
+    response: order === 'by number' ? { ...accept, if: isNew } : accept,
   };
   return {
     listening: { asks: () => listen(MOVED), on },
@@ -113,11 +113,11 @@ const whileLooking: States[string]['on'] = {
   result: [
     {
       if: ({ missed }) => missed > 0,
-      states: saw,
+      states: reportValue,
       learns: () => ({ missed: 0 }),
       go: 'looking',
     },
-    { states: saw, go: 'idle' },
+    { states: reportValue, go: 'idle' },
   ],
 };
 
@@ -128,6 +128,9 @@ const ONE_BY_ONE: States = {
   returning: { asks: [() => listen(MOVED), () => kvs.lookup(DOOR)], on: whileLooking },
 };
 
-function saw(_memory: Watchman, { value }: HandleResult): Fact {
-  return is(String(value));
+function reportValue(_memory: Watchman, { value }: HandleResult): Fact {
+  return believes(String(value));
 }
+
+/** @deprecated Former names, kept for third-party code. @public */
+export { type ResponseOrder as AnswerOrder, INITIAL_DOOR as DOOR_AT_FIRST };

@@ -1,6 +1,6 @@
 /**
- * An admin who changes a limit, a governor that has to keep to it, and others that write other
- * things: what it takes for one version to be lost and the next to arrive.
+ * An admin that changes a limit, a governor that watches it, and a logger that writes other keys.
+ * The logger's writes create a later version, which can arrive after the admin's version is lost.
  */
 import type { Range } from '../../../base/integers.ts';
 import { ms } from '../../../base/time.ts';
@@ -13,14 +13,14 @@ import type { Op } from '../transaction.ts';
 import type { WatchFlag } from '../watch-messages.ts';
 
 export const LIMIT = 'power.limit';
-export const LIMIT_AT_FIRST = { [LIMIT]: '300' };
+export const INITIAL_LIMIT = { [LIMIT]: '300' };
 const NEW_LIMIT = '200';
 
 export function admin(after: Range): Part {
   return committer([{ op: kvs.put(LIMIT, NEW_LIMIT), after }]);
 }
 
-/** One line at the beginning, and one when it has something to say again. */
+/** Writes one line at the start and another one later. */
 export function logger(first: Range, second: Range): Part {
   return committer([
     { op: kvs.put('log.1', 'all well'), after: first },
@@ -28,18 +28,19 @@ export function logger(first: Range, second: Range): Part {
   ]);
 }
 
-type Done = { readonly done: number };
+type Progress = { readonly done: number };
 
 interface TimedCommit {
   readonly op: Op;
-  /** How long it waits before. */
+  /** Delay before the commit. */
   readonly after: Range;
 }
 
 function committer(commits: readonly TimedCommit[]): Part {
-  const isLast = ({ done }: Done) => done === commits.length - 1;
-  const after = (context: object) => commits[(context as Done).done]?.after ?? { low: 0, high: 0 };
-  return connectedProgram<Done, HandleResult>({
+  const isLast = ({ done }: Progress) => done === commits.length - 1;
+  const after = (context: object) =>
+    commits[(context as Progress).done]?.after ?? { low: 0, high: 0 };
+  return connectedProgram<Progress, HandleResult>({
     memory: { done: 0 },
     begins: 'waiting',
     timers: { after },
@@ -55,23 +56,23 @@ function committer(commits: readonly TimedCommit[]): Part {
   });
 }
 
-/** A way to rank 0 that is broken may stand again by then. */
-const PATIENCE = { low: ms(5), high: ms(10) };
+/** Delay before watching again, which gives a broken path to rank 0 time to recover. */
+const RETRY_DELAY = { low: ms(5), high: ms(10) };
 
-/** Takes the limit to be what it was last told. A watch that ends with an error it sets anew. */
+/** Client that tracks the limit. It restarts a watch that ends with an error. */
 export function governor(flags: readonly WatchFlag[]): Part {
   return connectedProgram<Record<never, never>, Response>({
     memory: {},
     begins: 'watching',
     opens: 'watching',
-    timers: { patience: PATIENCE },
+    timers: { patience: RETRY_DELAY },
     states: {
       watching: {
         asks: () => kvs.watch(LIMIT, LIMIT, flags),
         on: {
           response: [
             { if: (_memory, { errnum }) => errnum !== 0, go: 'leftAlone' },
-            { states: (_memory, told) => is(kvs.textIn(told)) },
+            { states: (_memory, response) => believes(kvs.getText(response)) },
           ],
         },
       },
@@ -80,6 +81,9 @@ export function governor(flags: readonly WatchFlag[]): Part {
   });
 }
 
-function is(value: string): Fact {
+function believes(value: string): Fact {
   return { fact: 'believes', about: LIMIT, value };
 }
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { INITIAL_LIMIT as LIMIT_AT_FIRST };

@@ -1,9 +1,9 @@
 /**
- * An operator announces maintenance, and all workers are to be told: by an event, or by a key that
- * they watch. On every rank a module `agent` waits for it, or clients do, which may come late.
+ * An operator announces maintenance to all workers, by an event or by a watched key. The workers
+ * are either an `agent` module on every rank, or clients that may join late.
  */
 import type { Micros } from '../../../base/time.ts';
-import { call, chartOf, fact, when } from '../../../kernel/chart.ts';
+import { call, defineMachine, fact, when } from '../../../kernel/machine.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
 import type { Fact } from '../../../kernel/facts.ts';
 import { definePart, type Part } from '../../../kernel/part.ts';
@@ -14,19 +14,19 @@ import {
   rpc,
   subscribe,
   type HandleResult,
-  type Published,
+  type PublishedEvent,
   type Response,
 } from '../../flux/index.ts';
 import { asks, waits } from '../../program/index.ts';
 import * as kvs from '../calls.ts';
 import type { WatchFlag } from '../watch-messages.ts';
 
-/** The event's topic, and the key. */
+/** Used as both the event topic and the key. */
 const MAINTENANCE = 'maintenance';
 
 export type Announcement = 'event' | 'key';
 
-/** @param think the most that passes before it is announced */
+/** @param think maximum delay before the announcement */
 export function operator(by: Announcement, think: Micros): Part {
   return connectedProgram<Record<never, never>, HandleResult>({
     memory: {},
@@ -34,44 +34,50 @@ export function operator(by: Announcement, think: Micros): Part {
     timers: { think: { low: 0, high: think } },
     states: {
       thinking: waits('think', 'announcing'),
-      announcing: asks(() => (by === 'event' ? publishing() : writing()), 'done'),
+      announcing: asks(
+        () => (by === 'event' ? publishAnnouncement() : writeAnnouncement()),
+        'done',
+      ),
       done: {},
     },
   });
 }
 
-function publishing(): PartCall {
+function publishAnnouncement(): PartCall {
   return invoke({
     topic: 'event.publish',
     nodeid: 0,
     payload: { topic: MAINTENANCE, payload: { value: 'tonight' } },
-    ...{ operation: 'publish', key: MAINTENANCE, args: { value: 'tonight' }, returns: 'seq' },
+    operation: 'publish',
+    key: MAINTENANCE,
+    args: { value: 'tonight' },
+    returns: 'seq',
   });
 }
 
-function writing(): PartCall {
+function writeAnnouncement(): PartCall {
   return kvs.commit([kvs.put(MAINTENANCE, 'tonight')]);
 }
 
-type News = Published<typeof MAINTENANCE> | Response;
+type Notification = PublishedEvent<typeof MAINTENANCE> | Response;
 
-/** A key may say that there is none. */
-function isNews(_state: unknown, told: Response): boolean {
-  return kvs.textIn(told) === 'tonight';
+/** The key may also hold a value that means no maintenance. */
+function isAnnouncement(_state: unknown, response: Response): boolean {
+  return kvs.getText(response) === 'tonight';
 }
 
-function knows(): Fact {
+function reportKnown(): Fact {
   return { fact: 'believes', about: MAINTENANCE, value: 'tonight' };
 }
 
-const agent = chartOf<Record<never, never>, News>()();
+const agent = defineMachine<Record<never, never>, Notification>()();
 
 const listening = agent.createMachine({
   id: 'agent',
   context: {},
   entry: call(() => subscribe(MAINTENANCE)),
   initial: 'waiting',
-  states: { waiting: { on: { [MAINTENANCE]: { actions: fact(knows) } } } },
+  states: { waiting: { on: { [MAINTENANCE]: { actions: fact(reportKnown) } } } },
 });
 
 const watching = agent.createMachine({
@@ -79,12 +85,16 @@ const watching = agent.createMachine({
   context: {},
   entry: call(() =>
     rpc({
-      ...{ matchtag: 1, topic: 'kvs-watch.lookup', flags: ['streaming'] },
+      matchtag: 1,
+      topic: 'kvs-watch.lookup',
+      flags: ['streaming'],
       payload: { key: MAINTENANCE, flags: ['WATCH'], namespace: 'primary' },
     }),
   ),
   initial: 'waiting',
-  states: { waiting: { on: { response: { guard: when(isNews), actions: fact(knows) } } } },
+  states: {
+    waiting: { on: { response: { guard: when(isAnnouncement), actions: fact(reportKnown) } } },
+  },
 });
 
 const common = { name: 'agent', timers: {}, durable: [] };
@@ -94,19 +104,19 @@ const AGENTS: Readonly<Record<Announcement, Part>> = {
   key: definePart({ ...common, machine: watching }),
 };
 
-/** The module of a rank that is to know. */
+/** Returns the module that waits for the announcement on a rank. */
 export function agentModule(by: Announcement): Part {
   return AGENTS[by];
 }
 
 /**
- * A client that is to know.
+ * Client that waits for the announcement.
  *
- * @param flags of its watch, if it watches the key
- * @param late when it begins to listen, at the latest
+ * @param flags flags of its watch, if it watches the key
+ * @param late latest time at which it starts listening
  */
 export function worker(by: Announcement, flags: readonly WatchFlag[], late: Micros): Part {
-  return connectedProgram<Record<never, never>, News>({
+  return connectedProgram<Record<never, never>, Notification>({
     memory: {},
     begins: 'away',
     opens: 'listening',
@@ -117,9 +127,9 @@ export function worker(by: Announcement, flags: readonly WatchFlag[], late: Micr
         asks: () =>
           by === 'event' ? listen(MAINTENANCE) : kvs.watch(MAINTENANCE, MAINTENANCE, flags),
         on: {
-          [MAINTENANCE]: { states: knows, go: 'knowing' },
+          [MAINTENANCE]: { states: reportKnown, go: 'knowing' },
           response: [
-            { if: isNews, states: knows, go: 'knowing' },
+            { if: isAnnouncement, states: reportKnown, go: 'knowing' },
             { if: (_memory, { errnum }) => errnum !== 0, go: 'deaf' },
           ],
         },

@@ -1,6 +1,6 @@
 /**
- * Requests and responses by way of the KVS: what clients do. They write what they want and wait
- * for the response of a clerk (`clerk.ts`).
+ * Client side of requests and responses through the KVS. A client writes its request and waits for
+ * the clerk's response (`clerk.ts`).
  */
 import { ms, type Micros } from '../../../base/time.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
@@ -10,25 +10,31 @@ import { asks, waits } from '../../program/index.ts';
 import * as kvs from '../calls.ts';
 import type { Op } from '../transaction.ts';
 
-export type Touching =
-  /** Each client has a key for its request, and the clerk watches them all. */
+export type RequestTrigger =
+  /** Each client has its own request key, and the clerk watches all of them. */
   | 'scattered'
   /** All requests and responses are appended to one key, which the clerk watches. */
   | 'touch-point'
-  /** The same key, but the clerk reads it when there is an event. */
+  /** Uses the `touch-point` key, but the clerk reads it when an event arrives. */
   | 'event'
-  /** Or when it is called; it answers when nothing is left to be served. */
+  /**
+   * Uses the `touch-point` key, but the clerk reads it on an RPC, and responds once all requests
+   * are served.
+   */
   | 'rpc';
 
-/** The touch-point. Its lines: `A request`, and later `A response`. */
+/**
+ * Key of the shared log (the touch-point). It has lines such as `A request` and, later, `A
+ * response`.
+ */
 export const LOG = 'requests';
 
 export const LOOK = 'clerk.look';
 
-/** How often a client calls a clerk that does not answer. */
-const PATIENCE = 100;
+/** Maximum number of retries if the clerk does not respond. */
+const MAX_RETRIES = 100;
 
-/** Where a client finds the response. */
+/** Returns the key of a client's response. */
 export function responseKey(client: string): string {
   return `${client}.response`;
 }
@@ -37,22 +43,22 @@ export function requestKey(client: string): string {
   return `${client}.request`;
 }
 
-export function logged(client: string, what: 'request' | 'response'): Op {
-  return kvs.append(LOG, `${client} ${what}\n`);
+export function appendToLog(client: string, kind: 'request' | 'response'): Op {
+  return kvs.append(LOG, `${client} ${kind}\n`);
 }
 
-// A client.
+// The client.
 
 export interface Requester {
   readonly name: string;
-  readonly by: Touching;
-  /** The most that passes before it asks; 0: it asks at once. */
+  readonly by: RequestTrigger;
+  /** Maximum delay before the request. With 0 it is sent immediately. */
   readonly think: Micros;
 }
 
 type Calls = { readonly calls: number };
 
-const AFTER_WRITING: Readonly<Record<Touching, string>> = {
+const AFTER_WRITING: Readonly<Record<RequestTrigger, string>> = {
   scattered: 'awaiting',
   'touch-point': 'awaiting',
   event: 'publishing',
@@ -60,7 +66,8 @@ const AFTER_WRITING: Readonly<Record<Touching, string>> = {
 };
 
 export function requester({ name, by, think }: Requester): Part {
-  const request = by === 'scattered' ? kvs.put(requestKey(name), 'yes') : logged(name, 'request');
+  const request =
+    by === 'scattered' ? kvs.put(requestKey(name), 'yes') : appendToLog(name, 'request');
   return connectedProgram<Calls, HandleResult>({
     memory: { calls: 0 },
     begins: think === 0 ? 'writing' : 'thinking',
@@ -68,15 +75,15 @@ export function requester({ name, by, think }: Requester): Part {
     states: {
       thinking: waits('think', 'writing'),
       writing: asks(() => kvs.commit([request]), AFTER_WRITING[by]),
-      publishing: asks(publishLook, 'awaiting'),
+      publishing: asks(publishTrigger, 'awaiting'),
       awaiting: asks(() => kvs.lookupWaitcreate(responseKey(name)), 'served'),
       calling: asks<Calls, HandleResult>(
         callClerk,
         { if: isOk, go: 'served' },
-        { if: ({ calls }) => calls === PATIENCE, go: 'unserved' },
+        { if: ({ calls }) => calls === MAX_RETRIES, go: 'unserved' },
         { learns: ({ calls }) => ({ calls: calls + 1 }), go: 'pausing' },
       ),
-      // It was told that there is no clerk, or that the outcome is unknown: it asks again.
+      // Retries if the clerk is not registered or the outcome is unknown.
       pausing: waits('again', 'calling'),
       served: {},
       unserved: {},
@@ -84,7 +91,7 @@ export function requester({ name, by, think }: Requester): Part {
   });
 }
 
-function publishLook(): PartCall {
+function publishTrigger(): PartCall {
   const payload = { topic: LOOK, payload: {} };
   return invoke({ topic: 'event.publish', nodeid: 0, payload, operation: 'publish', key: LOOK });
 }
@@ -96,3 +103,6 @@ function callClerk(): PartCall {
 function isOk(_memory: unknown, { outcome }: HandleResult): boolean {
   return outcome === 'ok';
 }
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { type RequestTrigger as Touching };

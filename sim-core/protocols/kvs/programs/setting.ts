@@ -1,6 +1,6 @@
 /**
- * A setting that an admin changes, and clients that watch it: `queue.limit`. What differs is how it
- * is changed, and with which flag it is watched.
+ * An admin that changes the setting `queue.limit`, and clients that watch it. The variants differ
+ * in how it is changed and in the watch flags.
  */
 import { ms, type Micros } from '../../../base/time.ts';
 import type { Fact } from '../../../kernel/facts.ts';
@@ -15,20 +15,20 @@ import type { WatchFlag } from '../watch-messages.ts';
 const DIRECTORY = 'queue';
 
 export const SETTING = 'queue.limit';
-export const SETTING_AT_FIRST = { [SETTING]: '10' };
+export const INITIAL_SETTING = { [SETTING]: '10' };
 
-/** Its last value. */
+/** The setting's final value. */
 export const NEW_VALUE = '20';
 
 export type Change =
-  /** With the value that it has, then with another one. */
+  /** Writes the existing value, then the new one. */
   | 'written'
-  /** As part of the whole directory, which was made ready elsewhere. */
+  /** Replaces the whole directory with one prepared elsewhere. */
   | 'directory replaced'
-  /** Removed first, and then put there again. */
+  /** Unlinks the key, then recreates it. */
   | 'made again';
 
-/** Commits, one after the other. */
+/** Operations for each kind of change, committed one at a time. */
 const CHANGES: Readonly<Record<Change, readonly Op[]>> = {
   written: [kvs.put(SETTING, '10'), kvs.put(SETTING, NEW_VALUE)],
   'directory replaced': [
@@ -39,7 +39,7 @@ const CHANGES: Readonly<Record<Change, readonly Op[]>> = {
 
 type Changes = { readonly done: number };
 
-/** @param think the most that passes before it begins */
+/** @param think maximum delay before the first commit */
 export function admin(change: Change, think: Micros): Part {
   const ops = CHANGES[change];
   const isLast = ({ done }: Changes) => done === ops.length - 1;
@@ -51,7 +51,7 @@ export function admin(change: Change, think: Micros): Part {
       thinking: waits('think', 'changing'),
       changing: asks(
         ({ done }) => kvs.commit(ops.slice(done, done + 1)),
-        { if: isLast, states: () => is(NEW_VALUE), go: 'done' },
+        { if: isLast, states: () => believes(NEW_VALUE), go: 'done' },
         { learns: ({ done }) => ({ done: done + 1 }), go: 'pausing' },
       ),
       pausing: waits('pause', 'changing'),
@@ -60,12 +60,12 @@ export function admin(change: Change, think: Micros): Part {
   });
 }
 
-function is(value: string): Fact {
+function believes(value: string): Fact {
   return { fact: 'believes', about: SETTING, value };
 }
 
-/** @param late the most that passes before it begins to watch */
-export function watcherOf(flags: readonly WatchFlag[], late: Micros): Part {
+/** @param late maximum delay before the watch starts */
+export function settingWatcher(flags: readonly WatchFlag[], late: Micros): Part {
   return connectedProgram<Record<never, never>, Response>({
     memory: {},
     begins: late === 0 ? 'watching' : 'away',
@@ -77,8 +77,8 @@ export function watcherOf(flags: readonly WatchFlag[], late: Micros): Part {
         asks: () => kvs.watch(SETTING, SETTING, flags),
         on: {
           response: [
-            { if: (_memory, { errnum }) => errnum !== 0, states: isLeftAlone, go: 'over' },
-            { states: (_memory, told) => is(kvs.textIn(told)) },
+            { if: (_memory, { errnum }) => errnum !== 0, states: reportWatchEnd, go: 'over' },
+            { states: (_memory, response) => believes(kvs.getText(response)) },
           ],
         },
       },
@@ -87,35 +87,38 @@ export function watcherOf(flags: readonly WatchFlag[], late: Micros): Part {
   });
 }
 
-type Told = HandleResult | Response;
+type Input = HandleResult | Response;
 
 /**
- * Changes the setting, and then watches it itself.
+ * Client that changes the setting and then watches it.
  *
- * @param pause the most that passes between the two
+ * @param pause maximum delay between the write and the watch
  */
 export function selfWatcher(pause: Micros): Part {
-  return connectedProgram<Record<never, never>, Told>({
+  return connectedProgram<Record<never, never>, Input>({
     memory: {},
     begins: 'waiting',
     opens: 'changing',
     timers: { wait: { low: ms(10), high: ms(20) }, pause: { low: 0, high: pause } },
     states: {
-      // Until another client watches.
+      // Gives another client time to start watching.
       waiting: waits('wait', 'changing'),
       changing: {
         asks: () => kvs.commit([kvs.put(SETTING, NEW_VALUE)]),
-        on: { result: { states: () => is(NEW_VALUE), go: 'pausing' } },
+        on: { result: { states: () => believes(NEW_VALUE), go: 'pausing' } },
       },
       pausing: waits('pause', 'watching'),
       watching: {
         asks: () => kvs.watch(SETTING, SETTING, []),
-        on: { response: { states: (_memory, told) => is(kvs.textIn(told)) } },
+        on: { response: { states: (_memory, response) => believes(kvs.getText(response)) } },
       },
     },
   });
 }
 
-function isLeftAlone(_memory: unknown, { errnum }: Response): Fact {
+function reportWatchEnd(_memory: unknown, { errnum }: Response): Fact {
   return { fact: 'noticed', about: `watch of ${SETTING}`, value: errorName(errnum) };
 }
+
+/** @deprecated Former names, kept for third-party code. @public */
+export { INITIAL_SETTING as SETTING_AT_FIRST, settingWatcher as watcherOf };

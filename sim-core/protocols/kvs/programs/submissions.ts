@@ -1,6 +1,6 @@
 /**
- * Clients who submit jobs by writing one key, and a scheduler who watches it and starts a job for
- * each value: a stream of events in place of one value.
+ * Clients that submit jobs by writing one key, and a scheduler that watches it and starts a job for
+ * each value. The key is used as an event stream.
  */
 import type { Micros } from '../../../base/time.ts';
 import type { Fact } from '../../../kernel/facts.ts';
@@ -13,72 +13,75 @@ import type { WatchFlag } from '../watch-messages.ts';
 
 export const SUBMITTED = 'sched.submitted';
 
-/** What it holds before the first submission. */
+/** Contents before the first submission. */
 export const NOTHING_SUBMITTED = { [SUBMITTED]: '0\n' };
 
 export interface Submission {
   readonly value: string;
-  /** Whether it is appended to those before it. */
+  /** True if the value is appended instead of replacing the previous one. */
   readonly appends: boolean;
   readonly flags: readonly CommitFlag[];
 }
 
-/** @param think the most that passes before it submits */
+/** @param think maximum delay before the submission */
 export function submitter({ value, appends, flags }: Submission, think: Micros): Part {
   const op = appends ? kvs.append(SUBMITTED, `${value}\n`) : kvs.put(SUBMITTED, value);
-  return connectedProgram<Nothing, HandleResult>({
+  return connectedProgram<NoMemory, HandleResult>({
     memory: {},
     begins: think === 0 ? 'submitting' : 'thinking',
     timers: { think: { low: 0, high: think } },
     states: {
       thinking: waits('think', 'submitting'),
-      submitting: asks(() => kvs.commit([op], flags), { states: () => is(value), go: 'over' }),
+      submitting: asks(() => kvs.commit([op], flags), {
+        states: () => believes(value),
+        go: 'over',
+      }),
       over: {},
     },
   });
 }
 
-type Nothing = Record<never, never>;
+type NoMemory = Record<never, never>;
 
 /**
- * Counts what it has submitted, and writes the sum, again and again. It does not wait for answers:
- * only so can its commits be merged with each other.
+ * Client that repeatedly writes its running total of jobs. It does not wait for responses, because
+ * otherwise its commits could not be merged with each other.
  *
- * @param step the most that passes between two of them
+ * @param step maximum time between two writes
  */
-export function counting(sums: readonly number[], step: Micros): Part {
-  const isLast = ({ done }: Counted) => done === sums.length;
-  return connectedProgram<Counted, Response & { readonly future: string }>({
+export function counter(sums: readonly number[], step: Micros): Part {
+  const isLast = ({ done }: Progress) => done === sums.length;
+  return connectedProgram<Progress, Response & { readonly future: string }>({
     memory: { done: 0 },
     begins: 'thinking',
     timers: { step: { low: 0, high: step } },
     states: {
-      thinking: { waits: { step: { learns: oneMore, go: 'writing' } } },
+      thinking: { waits: { step: { learns: advance, go: 'writing' } } },
       writing: {
         asks: ({ done }) =>
           kvs.startCommit(`${sums[done - 1]}`, kvs.put(SUBMITTED, `${sums[done - 1]}`)),
         waits: {
           step: [
             { if: isLast, go: 'over' },
-            { learns: oneMore, go: 'writing' },
+            { learns: advance, go: 'writing' },
           ],
         },
       },
       over: {},
     },
-    always: { response: { states: (_memory, { future }) => is(future) } },
+    always: { response: { states: (_memory, { future }) => believes(future) } },
   });
 }
 
-type Counted = { readonly done: number };
+type Progress = { readonly done: number };
 
-function oneMore({ done }: Counted): Counted {
+function advance({ done }: Progress): Progress {
   return { done: done + 1 };
 }
 
-/** After a crash it watches again, without what it had been told before. */
+/** Watches the key. After a crash it watches again, and remembers no earlier values. */
 export function scheduler(flags: readonly WatchFlag[]): Part {
-  return connectedProgram<Nothing, Response>({
+  return connectedProgram<NoMemory, Response>({
     memory: {},
     begins: 'starting',
     opens: 'watching',
@@ -87,17 +90,20 @@ export function scheduler(flags: readonly WatchFlag[]): Part {
       starting: waits('start', 'watching'),
       watching: {
         asks: () => kvs.watch('submitted', SUBMITTED, flags),
-        on: { response: { states: hears } },
+        on: { response: { states: reportValues } },
       },
     },
   });
 }
 
-/** One value, or all lines that there are. */
-function hears(_memory: Nothing, told: Response): readonly Fact[] {
-  return kvs.textIn(told).split('\n').map(is);
+/** Reports one belief per line of the response. */
+function reportValues(_memory: NoMemory, response: Response): readonly Fact[] {
+  return kvs.getText(response).split('\n').map(believes);
 }
 
-function is(value: string): Fact {
+function believes(value: string): Fact {
   return { fact: 'believes', about: SUBMITTED, value };
 }
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { counter as counting };

@@ -1,17 +1,17 @@
 /**
- * The KVS as plain code, for one client at a time: a nested map, and a list of what it was. No
- * hashes, no ranks, no events. What the real one answers a client who waits for each answer has to
- * be the same.
+ * Reference model of the KVS for a single client: a nested map and a list of snapshots, without
+ * hashes, ranks or events. A client that waits for each response must get the same results from the
+ * real KVS.
  */
 export type Step =
   | Write
   | { readonly do: 'unlink' | 'get'; readonly key: string }
-  /** Remembers the version that there is, for later. */
+  /** Saves the current version for later reads. */
   | { readonly do: 'version' }
-  /** In one of those that it remembers. */
+  /** Reads from a saved version. */
   | { readonly do: 'get then'; readonly key: string; readonly which: number };
 
-type Plain = string | Map<string, Plain>;
+type PlainNode = string | Map<string, PlainNode>;
 
 interface Write {
   readonly do: 'put' | 'append';
@@ -19,38 +19,38 @@ interface Write {
   readonly value: string;
 }
 
-/** What a client is told: a value, or an error's name. */
-export type Told = { readonly value: string | number | null } | { readonly error: string };
+/** Result of a step: a value or an error name. */
+export type StepResult = { readonly value: string | number | null } | { readonly error: string };
 
-const OK: Told = { value: null };
+const OK: StepResult = { value: null };
 
 export function plainStore() {
-  let root = new Map<string, Plain>();
+  let root = new Map<string, PlainNode>();
   let commits = 0;
-  const remembered: Map<string, Plain>[] = [];
+  const remembered: Map<string, PlainNode>[] = [];
 
-  function commit(change: (copy: Map<string, Plain>) => Told): Told {
-    const copy = copyOf(root);
-    const told = change(copy);
-    if ('error' in told) return told;
+  function commit(change: (copy: Map<string, PlainNode>) => StepResult): StepResult {
+    const copy = copyTree(root);
+    const result = change(copy);
+    if ('error' in result) return result;
     root = copy;
     commits++;
-    return told;
+    return result;
   }
-  return (step: Step): Told => {
+  return (step: Step): StepResult => {
     switch (step.do) {
       case 'put':
       case 'append':
         return commit((copy) => write(copy, step));
       case 'unlink':
         return commit((copy) => {
-          directoryOf(copy, step.key, false)?.delete(nameOf(step.key));
+          findDirectory(copy, step.key, false)?.delete(getBaseName(step.key));
           return OK;
         });
       case 'get':
         return read(root, step.key);
       case 'version':
-        remembered.push(copyOf(root));
+        remembered.push(copyTree(root));
         return { value: commits };
       case 'get then':
         return read(remembered[step.which % remembered.length] ?? root, step.key);
@@ -58,28 +58,31 @@ export function plainStore() {
   };
 }
 
-function copyOf(directory: ReadonlyMap<string, Plain>): Map<string, Plain> {
+function copyTree(directory: ReadonlyMap<string, PlainNode>): Map<string, PlainNode> {
   return new Map(
-    [...directory].map(([name, held]) => [name, held instanceof Map ? copyOf(held) : held]),
+    [...directory].map(([name, held]) => [name, held instanceof Map ? copyTree(held) : held]),
   );
 }
 
-function write(copy: Map<string, Plain>, { do: how, key, value }: Write): Told {
-  const directory = directoryOf(copy, key, true);
-  const before = directory?.get(nameOf(key));
-  if (how === 'append' && before instanceof Map) return { error: 'EISDIR' };
-  directory?.set(nameOf(key), how === 'append' ? `${before ?? ''}${value}` : value);
+function write(copy: Map<string, PlainNode>, { do: operation, key, value }: Write): StepResult {
+  const directory = findDirectory(copy, key, true);
+  const before = directory?.get(getBaseName(key));
+  if (operation === 'append' && before instanceof Map) return { error: 'EISDIR' };
+  directory?.set(getBaseName(key), operation === 'append' ? `${before ?? ''}${value}` : value);
   return OK;
 }
 
-function read(root: Map<string, Plain>, key: string): Told {
-  const found = directoryOf(root, key, false)?.get(nameOf(key));
+function read(root: Map<string, PlainNode>, key: string): StepResult {
+  const found = findDirectory(root, key, false)?.get(getBaseName(key));
   if (found === undefined) return { error: 'ENOENT' };
   return found instanceof Map ? { error: 'EISDIR' } : { value: found };
 }
 
-/** The directory that a key is in; made, over a value if there is one, if it is to be written. */
-function directoryOf(root: Map<string, Plain>, key: string, makes: boolean) {
+/**
+ * Returns a key's parent directory. With `create`, missing directories are created and replace any
+ * value on the path.
+ */
+function findDirectory(root: Map<string, PlainNode>, key: string, create: boolean) {
   let directory = root;
   for (const name of key.split('.').slice(0, -1)) {
     const next = directory.get(name);
@@ -87,14 +90,14 @@ function directoryOf(root: Map<string, Plain>, key: string, makes: boolean) {
       directory = next;
       continue;
     }
-    if (!makes) return undefined;
-    const made = new Map<string, Plain>();
-    directory.set(name, made);
-    directory = made;
+    if (!create) return undefined;
+    const created = new Map<string, PlainNode>();
+    directory.set(name, created);
+    directory = created;
   }
   return directory;
 }
 
-function nameOf(key: string): string {
+function getBaseName(key: string): string {
   return key.split('.').at(-1) ?? '';
 }

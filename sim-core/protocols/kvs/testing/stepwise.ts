@@ -1,4 +1,4 @@
-/** A client that makes one call after the other, and waits for each answer. */
+/** Client that makes calls in sequence and waits for each response. */
 import type { Micros } from '../../../base/time.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
 import type { Part } from '../../../kernel/part.ts';
@@ -10,14 +10,14 @@ import type { Step } from './plain-store.ts';
 
 type Memory = { readonly done: number; readonly versions: readonly Version[] };
 
-/** Besides, it can wait for a version that it does not know of yet, or for a key. */
+/** A step, or a wait for the next version or for a key. */
 export type StepOrWait =
   | Step
   | { readonly do: 'wait' }
   | { readonly do: 'wait for'; readonly key: string };
 
-/** @param pause the most that passes before each step */
-export function stepwise(steps: readonly StepOrWait[], pause: Micros): Part {
+/** @param pause maximum delay before each step */
+export function sequentialClient(steps: readonly StepOrWait[], pause: Micros): Part {
   const isLast = ({ done }: Memory) => done === steps.length - 1;
   return programPart<Memory, HandleResult>({
     memory: { done: 0, versions: [] },
@@ -26,16 +26,16 @@ export function stepwise(steps: readonly StepOrWait[], pause: Micros): Part {
     states: {
       pausing: waits('pause', 'asking'),
       asking: asks(
-        (memory) => callFor(steps[memory.done] ?? { do: 'version' }, memory),
+        (memory) => createCall(steps[memory.done] ?? { do: 'version' }, memory),
         { if: isLast, go: 'over' },
-        { learns: oneMore, go: 'pausing' },
+        { learns: advance, go: 'pausing' },
       ),
       over: {},
     },
   });
 }
 
-function callFor(step: StepOrWait, { versions }: Memory): PartCall {
+function createCall(step: StepOrWait, { versions }: Memory): PartCall {
   switch (step.do) {
     case 'put':
       return kvs.commit([kvs.put(step.key, step.value)]);
@@ -56,7 +56,7 @@ function callFor(step: StepOrWait, { versions }: Memory): PartCall {
   }
 }
 
-function oneMore({ done, versions }: Memory, { operation, value }: HandleResult): Memory {
+function advance({ done, versions }: Memory, { operation, value }: HandleResult): Memory {
   const known = operation === 'getroot' ? [...versions, value as unknown as Version] : versions;
   return { done: done + 1, versions: known };
 }

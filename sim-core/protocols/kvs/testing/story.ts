@@ -1,30 +1,30 @@
 /**
- * Stories about the KVS: commands, and after each what came of it. Between brokers a message takes
- * a millisecond, to a client no time; every command has a second to itself.
+ * Data-driven KVS tests. Each command is followed by its effects. A message takes one millisecond
+ * between brokers and no time to a client. Every command gets its own second.
  *
- *     ranks 3 test=1            how many, and what the store holds
- *     ranks 1 busy=10           rank 0 works so long on a commit
+ *     ranks 3 test=1            rank count and initial contents
+ *     ranks 1 busy=10           time that rank 0 takes per commit
  *     ranks 2 namespaces=x,y    besides the primary one
- *     ranks 1 behind=5          kvs-watch hears of roots so much later, and begins with its own
- *     ranks 2 breaks=unnoticed  a connection breaks, and no broker starts again for it
+ *     ranks 1 behind=5          kvs-watch lags by this time, and starts from its own root
+ *     ranks 2 breaks=unnoticed  a connection breaks, and no broker restarts
  *     client A 2                a client of rank 2
  *     A put test 2              append, unlink, get; version, wait 3; pause, unpause, dropcache
  *     A put test 2 SYNC         with this flag
  *     A create x                remove, list; A put test 2 namespace=x
  *     A watch test WATCH_UNIQ   with these flags; cancel test
- *     A stream test             piece by piece, once; with these flags as well
- *     A fence up 3 a 1          its part of a commit that three make together
- *     A reconnect               when its broker was gone
+ *     A stream test             chunk by chunk, once; also takes flags
+ *     A fence up 3 a 1          one part of a commit shared by three clients
+ *     A reconnect               after its broker was down
  *     A link test a             a symlink to `a`, in a directory that is put as a whole
  *     A put a 1 & B put a 2 @4  two in one second, the second 4 ms later
- *     A start one test          a lookup for which it does not wait, under a name
+ *     A start one test          a named asynchronous lookup
  *
- * and those of `story-faults.ts`.
+ * The commands of `story-faults.ts` are also available.
  */
 import { assert } from '../../../base/assert.ts';
 import { ms } from '../../../base/time.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
-import { tellBySecond, type Chapter, type StoryWorld } from '../../../testing/chapters.ts';
+import { runStoryBySecond, type Chapter, type StoryWorld } from '../../../testing/chapters.ts';
 import { parseOffset } from '../../../testing/story-faults.ts';
 import { timedProgram } from '../../../testing/timed.ts';
 import {
@@ -41,11 +41,11 @@ import { kvsModules, type KvsOptions, type WatchFlag } from '../index.ts';
 import { PRIMARY } from '../messages.ts';
 import type { CommitFlag } from '../transaction.ts';
 import type { TreeObj } from '../treeobj.ts';
-import { lineOf } from './telling.ts';
+import { formatLine } from './transcript.ts';
 
-/** A story with what happens in it: the text that its file should have. */
-export function tell(story: string): string {
-  return tellBySecond(story, buildWorld, lineOf);
+/** Runs a story and returns the expected text of its file. */
+export function runStory(story: string): string {
+  return runStoryBySecond(story, buildWorld, formatLine);
 }
 
 function buildWorld(chapters: readonly Chapter[]): StoryWorld {
@@ -53,7 +53,7 @@ function buildWorld(chapters: readonly Chapter[]): StoryWorld {
   const instance = commands.find((command) => command.startsWith('ranks ')) ?? 'ranks 1';
   const clients = commands.filter((command) => command.startsWith('client '));
   const [, size, ...settings] = instance.split(' ');
-  const options = optionsOf(settings.filter((one) => one !== UNNOTICED));
+  const options = parseOptions(settings.filter((one) => one !== UNNOTICED));
   const noticesBreaks = !settings.includes(UNNOTICED);
   const names = clients.map((command) => command.split(' ')[1] ?? '');
   return {
@@ -65,7 +65,7 @@ function buildWorld(chapters: readonly Chapter[]): StoryWorld {
       }),
       ...clients.map((command) => {
         const [, name = '', rank] = command.split(' ');
-        const program = timedProgram(chapters.flatMap((chapter) => callsOf(name, chapter)));
+        const program = timedProgram(chapters.flatMap((chapter) => parseCalls(name, chapter)));
         return fluxClient(name, { rank: Number(rank), program });
       }),
     ],
@@ -80,7 +80,7 @@ function instant(between: { readonly from?: string; readonly to?: string }) {
   return { type: 'latency', latency: { shape: 'fixed', micros: 0 }, ...between } as const;
 }
 
-function optionsOf(settings: readonly string[]): KvsOptions {
+function parseOptions(settings: readonly string[]): KvsOptions {
   const pairs = settings.map((setting) => setting.split('=') as [string, string]);
   const { busy, behind, namespaces, ...contents } = Object.fromEntries(pairs);
   const exactly = (time: string) => ({ low: ms(Number(time)), high: ms(Number(time)) });
@@ -92,11 +92,11 @@ function optionsOf(settings: readonly string[]): KvsOptions {
   };
 }
 
-function callsOf(client: string, { command, from }: Chapter) {
+function parseCalls(client: string, { command, from }: Chapter) {
   return command.split(' & ').flatMap((one) => {
-    const [name, how = '', ...words] = one.split(' ').filter((word) => !word.startsWith('@'));
+    const [name, verb = '', ...words] = one.split(' ').filter((word) => !word.startsWith('@'));
     if (name !== client) return [];
-    return [{ at: from + parseOffset(one), call: callFor(how, words) }];
+    return [{ at: from + parseOffset(one), call: parseCall(verb, words) }];
   });
 }
 
@@ -105,7 +105,7 @@ const CALLS: Readonly<Record<string, (...words: string[]) => PartCall>> = {
   append: (key = '', value = '') => kvs.commit([kvs.append(key, value)]),
   fence: (name = '', of = '', key = '', value = '') =>
     kvs.fence(name, Number(of), [kvs.put(key, value)]),
-  link: (key = '', target = '') => kvs.commit([{ key, flags: [], dirent: linked(target) }]),
+  link: (key = '', target = '') => kvs.commit([{ key, flags: [], dirent: dirWithSymlink(target) }]),
   unlink: (key = '') => kvs.commit([kvs.unlink(key)]),
   get: (key = '') => kvs.lookup(key),
   start: (future = '', key = '') => kvs.startLookup(future, key),
@@ -114,42 +114,45 @@ const CALLS: Readonly<Record<string, (...words: string[]) => PartCall>> = {
   pause: () => kvs.pause(),
   unpause: () => kvs.unpause(),
   dropcache: () => invoke({ topic: 'kvs.dropcache', operation: 'dropcache', key: '.' }),
-  create: (namespace = '') => ofNamespace('create', namespace),
-  remove: (namespace = '') => ofNamespace('remove', namespace),
-  list: () => ofNamespace('list', '.'),
+  create: (namespace = '') => namespaceCall('create', namespace),
+  remove: (namespace = '') => namespaceCall('remove', namespace),
+  list: () => namespaceCall('list', '.'),
   watch: (key = '', ...flags) => kvs.watch(key, key, flags as WatchFlag[]),
   stream: (key = '', ...flags) =>
     start(key, {
-      ...{ topic: 'kvs-watch.lookup', flags: ['streaming'] },
+      topic: 'kvs-watch.lookup',
+      flags: ['streaming'],
       payload: { key, flags: ['STREAM', ...flags], namespace: PRIMARY },
     }),
   cancel: (key = '') => cancel(key),
   reconnect,
 };
 
-function ofNamespace(operation: string, namespace: string): PartCall {
+function namespaceCall(operation: string, namespace: string): PartCall {
   const payload = { namespace };
   return invoke({ topic: `kvs.namespace-${operation}`, payload, operation, key: namespace });
 }
 
-/** RFC 11 has such objects, and `TreeObj` does not. */
-function linked(target: string): TreeObj {
+/** RFC 11 has symlink objects, but `TreeObj` does not. */
+function dirWithSymlink(target: string): TreeObj {
   const symlink = { type: 'symlink', data: { target } } as unknown as TreeObj;
   return { type: 'dir', data: { link: symlink } };
 }
 
-const WHERE = 'namespace=';
+const NAMESPACE_PREFIX = 'namespace=';
 
-function callFor(how: string, words: readonly string[]): PartCall {
-  const call = CALLS[how];
-  assert(call !== undefined, `a story knows the call: ${how}`);
-  const asked = call(...words.filter((word) => !word.startsWith(WHERE)));
-  const where = words.find((word) => word.startsWith(WHERE));
-  return where === undefined ? asked : within(where.slice(WHERE.length), asked);
+function parseCall(verb: string, words: readonly string[]): PartCall {
+  const call = CALLS[verb];
+  assert(call !== undefined, `the story call ${verb} exists`);
+  const partCall = call(...words.filter((word) => !word.startsWith(NAMESPACE_PREFIX)));
+  const where = words.find((word) => word.startsWith(NAMESPACE_PREFIX));
+  return where === undefined
+    ? partCall
+    : inNamespace(where.slice(NAMESPACE_PREFIX.length), partCall);
 }
 
-/** The same call, in another namespace. */
-function within(namespace: string, { payload }: PartCall): PartCall {
+/** Returns the same call for another namespace. */
+function inNamespace(namespace: string, { payload }: PartCall): PartCall {
   const { invocation } = payload as unknown as { readonly invocation: Invocation };
   return invoke({ ...invocation, payload: { ...invocation.payload, namespace } });
 }

@@ -1,6 +1,6 @@
 /**
- * A function that holds a lock calls another one that acquires it, too. The decision record's
- * example:
+ * Nested locking: a function holds a lock and calls a second function, which acquires the same
+ * lock. The example comes from FlowKit's decision record:
  *
  *     with lock:
  *         print("Got the lock once.")
@@ -13,20 +13,20 @@ import { waits } from '../../program/index.ts';
 import { acquire, release } from '../calls.ts';
 import { blocksFor, thread } from './thread.ts';
 
-export interface Nesting {
+export interface NestingConfig {
   readonly lock: string;
-  /** How often it acquires the lock, and how often it releases it. */
+  /** Number of times the thread acquires and releases the lock. */
   readonly acquires: 1 | 2;
   readonly releases: 1 | 2;
 }
 
-/** Before it begins; while it works. */
-export type NestingPace = Readonly<Record<'rest' | 'work', Range>>;
+/** Delays before the thread starts and while it works. */
+export type NestingTimings = Readonly<Record<'rest' | 'work', Range>>;
 
-export function nested(
+export function nestedThread(
   name: string,
-  { lock, acquires, releases }: Nesting,
-  timers: NestingPace,
+  { lock, acquires, releases }: NestingConfig,
+  timers: NestingTimings,
 ): Part {
   return thread<object>(name, {
     memory: {},

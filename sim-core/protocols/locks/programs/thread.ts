@@ -1,21 +1,27 @@
-/** A thread of a process: a program that has a lane of its own, and blocks where it waits. */
+/** Thread: a program that has its own lane and is shown as blocked while it waits. */
 import type { Json } from '../../../base/json.ts';
 import type { Part } from '../../../kernel/part.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
 import { asks, programPart, type Program, type Target } from '../../program/index.ts';
-import type { Loaded } from '../memory.machine.ts';
-import type { Result } from '../messages.ts';
+import type { MemoryResult } from '../memory.machine.ts';
+import type { LockResult } from '../messages.ts';
 
-/** What a lock returns, and what memory holds. */
-export type Told = Result & Loaded;
+/** Result of a call to a lock or to shared memory. */
+export type CallResult = LockResult & MemoryResult;
 
-export function thread<Memory extends object>(name: string, program: Program<Memory, Told>): Part {
+export function thread<Memory extends object>(
+  name: string,
+  program: Program<Memory, CallResult>,
+): Part {
   return { ...programPart(program), name, thread: name };
 }
 
-/** A call that returns when the thread has the lock. Until then it does nothing else. */
-export function blocksFor<Memory>(call: PartCall, ...ways: readonly Target<Memory, Told>[]) {
-  return { ...asks(() => call, ...ways), blocks: true } as const;
+/** A call that blocks the thread until it gets the lock. */
+export function blocksFor<Memory>(
+  call: PartCall,
+  ...targets: readonly Target<Memory, CallResult>[]
+) {
+  return { ...asks(() => call, ...targets), blocks: true } as const;
 }
 
 export function read(memory: string, place: string): PartCall {

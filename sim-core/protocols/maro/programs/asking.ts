@@ -1,5 +1,5 @@
 /**
- * A program that works, and then asks another one that may ask it, too.
+ * Calling program. It works, then sends a request to a peer that may be calling it too.
  *
  *   send    working --> looking --none--> asking, which waits --> serving ...
  *                        ^     | a question
@@ -27,25 +27,25 @@ import {
   type Result,
 } from '../calls.ts';
 
-export type Manner = 'send' | 'serve one' | 'serve until quiet';
+export type WaitStrategy = 'send' | 'serve one' | 'serve until quiet';
 
-export interface Asking {
+export interface AskingOptions {
   readonly other: NodeId;
-  readonly manner: Manner;
-  /** How long it works before it asks. */
+  readonly manner: WaitStrategy;
+  /** Time spent working before sending the request. */
   readonly before: Range;
-  /** How long it thinks about a question. */
+  /** Time spent processing a request. */
   readonly work: Range;
 }
 
 type Memory = { readonly message: Message | null; readonly ids: Json };
 type State = ProgramState<Memory, Result>;
 
-/** What is there is there at once; and after such a silence nothing more will come. */
-const AT_ONCE = ms(1);
-const QUIET = ms(50);
+/** Receive timeouts: a quick check for queued messages, and the silence that counts as idle. */
+const POLL_TIMEOUT = ms(1);
+const IDLE_TIMEOUT = ms(50);
 
-export function asking({ other, manner, before, work }: Asking): Part {
+export function asking({ other, manner, before, work }: AskingOptions): Part {
   const question = { tag: 'question', destination: other } as const;
   return programPart<Memory, Result>({
     memory: { message: null, ids: null },
@@ -55,59 +55,62 @@ export function asking({ other, manner, before, work }: Asking): Part {
       joining: asks(makeProxy, 'working'),
       working: { waits: { before: manner === 'send' ? 'looking' : 'sending' } },
       ...(manner === 'send'
-        ? waiting(() => send(question))
-        : collectingLater(() => isend(question), manner)),
-      serving: asks(() => receive(), { learns: taken, go: 'thinking' }),
-      thinking: { waits: { work: { states: executed, go: 'answering' } } },
-      answering: asks(answer, 'serving'),
+        ? blockingStates(() => send(question))
+        : nonBlockingStates(() => isend(question), manner)),
+      serving: asks(() => receive(), { learns: storeMessage, go: 'thinking' }),
+      thinking: { waits: { work: { states: executedFact, go: 'answering' } } },
+      answering: asks(sendReply, 'serving'),
     },
   });
 }
 
-/** What was asked before it asks itself is answered first. */
-function waiting(ask: () => PartCall): Readonly<Record<string, State>> {
+/** States for `send`. The program serves any queued requests before it sends its own. */
+function blockingStates(ask: () => PartCall): Readonly<Record<string, State>> {
   return {
     looking: asks(
-      () => receive(AT_ONCE),
+      () => receive(POLL_TIMEOUT),
       { if: isQuiet, go: 'asking' },
-      { learns: taken, go: 'thinkingFirst' },
+      { learns: storeMessage, go: 'thinkingFirst' },
     ),
-    thinkingFirst: { waits: { work: { states: executed, go: 'answeringFirst' } } },
-    answeringFirst: asks(answer, 'looking'),
+    thinkingFirst: { waits: { work: { states: executedFact, go: 'answeringFirst' } } },
+    answeringFirst: asks(sendReply, 'looking'),
     asking: asks(ask, 'serving'),
   };
 }
 
-/** Between the question and the wait for its answer it listens to the other one. */
-function collectingLater(ask: () => PartCall, manner: Manner): Readonly<Record<string, State>> {
+/** States for `isend`. The program serves its peer before it waits for its own reply. */
+function nonBlockingStates(
+  ask: () => PartCall,
+  manner: WaitStrategy,
+): Readonly<Record<string, State>> {
   const isOne = manner === 'serve one';
   return {
-    sending: asks(ask, { learns: noted, go: 'hearing' }),
+    sending: asks(ask, { learns: storeIds, go: 'hearing' }),
     hearing: asks(
-      () => receive(isOne ? 0 : QUIET),
+      () => receive(isOne ? 0 : IDLE_TIMEOUT),
       { if: isQuiet, go: 'collecting' },
       { if: isReply, go: 'hearing' },
-      { learns: taken, go: 'thinkingMeanwhile' },
+      { learns: storeMessage, go: 'thinkingMeanwhile' },
     ),
-    thinkingMeanwhile: { waits: { work: { states: executed, go: 'answeringMeanwhile' } } },
-    answeringMeanwhile: asks(answer, isOne ? 'collecting' : 'hearing'),
+    thinkingMeanwhile: { waits: { work: { states: executedFact, go: 'answeringMeanwhile' } } },
+    answeringMeanwhile: asks(sendReply, isOne ? 'collecting' : 'hearing'),
     collecting: asks(({ ids }: Memory) => receiveById(ids), 'serving'),
   };
 }
 
-function taken(_memory: Memory, { value }: Result): Partial<Memory> {
+function storeMessage(_memory: Memory, { value }: Result): Partial<Memory> {
   return { message: value as Message };
 }
 
-function noted(_memory: Memory, { value }: Result): Partial<Memory> {
+function storeIds(_memory: Memory, { value }: Result): Partial<Memory> {
   return { ids: value };
 }
 
-function executed({ message }: Memory): Fact {
+function executedFact({ message }: Memory): Fact {
   return { fact: 'executed', request: message?.session_id ?? '' };
 }
 
-function answer({ message }: Memory): PartCall {
+function sendReply({ message }: Memory): PartCall {
   return reply(message as Message, { tag: 'answer' });
 }
 
@@ -115,7 +118,10 @@ function isQuiet(_memory: Memory, { value }: Result): boolean {
   return value === null;
 }
 
-/** It is for the call that was made before, and the loop has taken it away. */
+/** True if the message is the reply to the earlier call, which the loop has now consumed. */
 function isReply(_memory: Memory, { value }: Result): boolean {
   return (value as Message).tag === 'answer';
 }
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { type WaitStrategy as Manner };

@@ -1,18 +1,19 @@
 /**
- * The loop that MARO writes around a register table (`dist`, `launch`): read a message, push it,
- * ask the table, and call the handlers one after the other. While one works, nothing is read.
+ * Dispatch loop, as MARO runs it around a register table (`dist`, `launch`). It reads a message,
+ * pushes it, polls the table, and calls the handlers in turn. No message is read while a handler
+ * runs.
  *
  *   joining --> registering --> acting --> receiving --> pushing --> acting ...
  *                                  |          ^
  *                                  +--a batch--> handling --> calling ... --> acting
  *
- * There is no `try` in it: an exception ends the process.
+ * The loop has no `try`, so an exception terminates the process.
  */
 import type { AnyStateMachine } from 'xstate';
 import type { Range } from '../../../base/integers.ts';
 import type { Batch } from '../../../conditions/register-table.ts';
 import type { Micros } from '../../../base/time.ts';
-import { begin, call, chartOf, end, fact, update, when } from '../../../kernel/chart.ts';
+import { begin, call, defineMachine, end, fact, update, when } from '../../../kernel/machine.ts';
 import type { Begin, PartCall } from '../../../kernel/effects.ts';
 import type { Fact } from '../../../kernel/facts.ts';
 import { definePart, type Part } from '../../../kernel/part.ts';
@@ -27,24 +28,29 @@ import {
   type Result,
 } from '../calls.ts';
 
-export interface Dispatching {
-  /** How long a handler works on a batch. */
+export interface DispatchOptions {
+  /** Time that a handler spends on a batch. */
   readonly work: Range;
-  /** What it calls before it reads for the first time, and how long it waits before that. */
+  /** Calls to make before the first read, and the delay before them. */
   readonly first?: readonly PartCall[];
   readonly starts?: Micros;
-  /** `dist` calls its handlers wrongly: at every message, or as soon as an event is complete. */
+  /**
+   * The point at which `dist` calls its handlers incorrectly: on every message, or when an event
+   * completes.
+   */
   readonly breaks?: 'at a message' | 'at an event' | undefined;
-  /** It catches what the table raises, and goes on. Usual: its process ends. */
+  /**
+   * True if the loop catches the table's exceptions and continues. By default the process exits.
+   */
   readonly catches?: boolean;
-  /** What a handler calls when it has worked: one after the other. */
-  readonly calls?: (handled: Handled) => readonly PartCall[];
+  /** Calls that a handler makes, in order, after its work. */
+  readonly calls?: (handled: HandlerInput) => readonly PartCall[];
 }
 
-interface Handled {
+interface HandlerInput {
   readonly handler: string;
   readonly messages: readonly Message[];
-  /** How many batches were handled before this one. */
+  /** Number of batches handled before this one. */
   readonly before: number;
 }
 
@@ -55,11 +61,11 @@ type Loop = {
   readonly handled: number;
 };
 
-const { createMachine } = chartOf<Loop, Result>()('work', 'start');
+const { createMachine } = defineMachine<Loop, Result>()('work', 'start');
 
-export function dispatching(how: Dispatching): Part {
-  const { work, first = [], calls = () => [], catches = false, breaks, starts = 0 } = how;
-  const typeError = (_loop: Loop, { value }: Result): boolean =>
+export function dispatching(options: DispatchOptions): Part {
+  const { work, first = [], calls = () => [], catches = false, breaks, starts = 0 } = options;
+  const raisesTypeError = (_loop: Loop, { value }: Result): boolean =>
     breaks === 'at a message' ||
     (breaks === 'at an event' && (value as readonly unknown[]).length > 0);
   const onError = catches ? 'receiving' : 'failed';
@@ -70,8 +76,9 @@ export function dispatching(how: Dispatching): Part {
     const todo = calls({ handler, messages, before: handled });
     return { batches: others, handled: handled + 1, todo };
   };
-  // Its type is read off a literal, and the rules above are not known to it.
-  const machine = (createMachine as unknown as (chart: object) => AnyStateMachine)({
+  // The cast is needed because XState infers the machine's type from a literal, and cannot type the
+  // functions defined above.
+  const machine = (createMachine as unknown as (config: object) => AnyStateMachine)({
     id: 'loop',
     context: { message: null, batches: [], todo: [], handled: 0 },
     initial: 'joining',
@@ -81,7 +88,7 @@ export function dispatching(how: Dispatching): Part {
         entry: call(registerAll),
         on: {
           result: [
-            { guard: when(fails), target: 'failed', actions: fact(noticed) },
+            { guard: when(isError), target: 'failed', actions: fact(reportError) },
             { target: starts > 0 ? 'starting' : 'acting', actions: update(start) },
           ],
         },
@@ -89,14 +96,14 @@ export function dispatching(how: Dispatching): Part {
       ...(starts > 0 ? { starting: { after: { start: 'acting' } } } : {}),
       acting: {
         always: [
-          { guard: when(hasToCall), target: 'calling' },
-          { guard: when(hasBatch), target: 'handling', actions: begin(handling) },
+          { guard: when(hasPendingCall), target: 'calling' },
+          { guard: when(hasBatch), target: 'handling', actions: begin(handlerOperation) },
           { target: 'receiving' },
         ],
       },
       calling: {
-        entry: call(next),
-        on: { result: { target: 'acting', actions: update(called) } },
+        entry: call(nextCall),
+        on: { result: { target: 'acting', actions: update(popCall) } },
       },
       handling: {
         after: {
@@ -108,15 +115,15 @@ export function dispatching(how: Dispatching): Part {
       },
       receiving: {
         entry: call(() => receive()),
-        on: { result: { target: 'pushing', actions: update(taken) } },
+        on: { result: { target: 'pushing', actions: update(storeMessage) } },
       },
       pushing: {
-        entry: call(pushed),
+        entry: call(pushToTable),
         on: {
           result: [
-            { guard: when(fails), target: onError, actions: fact(noticed) },
-            { guard: when(typeError), target: 'failed' },
-            { target: 'acting', actions: update(toHandle) },
+            { guard: when(isError), target: onError, actions: fact(reportError) },
+            { guard: when(raisesTypeError), target: 'failed' },
+            { target: 'acting', actions: update(storeBatches) },
           ],
         },
       },
@@ -127,24 +134,24 @@ export function dispatching(how: Dispatching): Part {
   return definePart({ name: 'program', machine, timers, durable: [] });
 }
 
-function fails(_loop: Loop, { error }: Result): boolean {
+function isError(_loop: Loop, { error }: Result): boolean {
   return error !== '';
 }
 
-/** What an exception says before the process ends. */
-function noticed(_loop: Loop, { error, code }: Result): Fact {
+/** Reports an exception before the process exits. */
+function reportError(_loop: Loop, { error, code }: Result): Fact {
   return { fact: 'noticed', about: TABLE_ERROR, value: code === 0 ? error : `${error} ${code}` };
 }
 
-function hasToCall({ todo }: Loop): boolean {
+function hasPendingCall({ todo }: Loop): boolean {
   return todo.length > 0;
 }
 
-function next({ todo }: Loop): readonly PartCall[] {
+function nextCall({ todo }: Loop): readonly PartCall[] {
   return todo.slice(0, 1);
 }
 
-function called({ todo }: Loop): Partial<Loop> {
+function popCall({ todo }: Loop): Partial<Loop> {
   return { todo: todo.slice(1) };
 }
 
@@ -152,22 +159,25 @@ function hasBatch({ batches }: Loop): boolean {
   return batches.length > 0;
 }
 
-/** Of a handler: whose messages it gets. */
-function handling({ batches: [batch] }: Loop): Begin {
+/** Describes a handler call as an operation, with the messages that it receives. */
+function handlerOperation({ batches: [batch] }: Loop): Begin {
   const messages = (batch?.messages ?? []).map(({ source, tag, message_id: id, payload }) => {
     return { source, tag, id, payload };
   });
   return { operation: batch?.name ?? '', key: '', args: { messages } };
 }
 
-function taken(_loop: Loop, { value }: Result): Partial<Loop> {
+function storeMessage(_loop: Loop, { value }: Result): Partial<Loop> {
   return { message: value as Message };
 }
 
-function pushed({ message }: Loop): PartCall {
+function pushToTable({ message }: Loop): PartCall {
   return pushMessage(message as Message);
 }
 
-function toHandle(_loop: Loop, { value }: Result): Partial<Loop> {
+function storeBatches(_loop: Loop, { value }: Result): Partial<Loop> {
   return { batches: value as unknown as readonly Batch<Message>[] };
 }
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { type DispatchOptions as Dispatching };

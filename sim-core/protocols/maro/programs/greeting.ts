@@ -1,6 +1,6 @@
 /**
- * A master that says hello to all until each worker has answered. Only one that has subscribed can
- * have heard it.
+ * Handshaking master. It broadcasts a hello until every worker has replied. A worker can only
+ * receive the hello once it has subscribed.
  *
  *   starting --> joining --> greeting --> hearing --all--> telling --> done
  *                               ^            |
@@ -13,22 +13,25 @@ import type { Part } from '../../../kernel/part.ts';
 import { asks, programPart } from '../../program/index.ts';
 import { ibroadcast, makeProxy, receive, type Message, type Result } from '../calls.ts';
 
-export interface Greeting {
+export interface GreetingOptions {
   readonly starts: Range;
-  /** How many it waits for. */
+  /** Number of workers to wait for. */
   readonly workers: number;
   readonly tells: () => PartCall;
 }
 
-/** Those that have answered, by the name that they give: their source is only a type. */
+/**
+ * Workers that have replied. The names come from the payloads, because the source of a reply to a
+ * broadcast is only a type.
+ */
 type Memory = { readonly there: readonly string[] };
 
-/** How long it listens before it says hello again. */
-const PATIENCE = ms(200);
+/** Time to wait for replies before repeating the hello. */
+const HELLO_TIMEOUT = ms(200);
 
-export function greeting({ starts, workers, tells }: Greeting): Part {
+export function greeting({ starts, workers, tells }: GreetingOptions): Part {
   const hello = { component_type: 'worker', tag: 'hello', session_type: 'notification' } as const;
-  const withThis = ({ there }: Memory, { value }: Result): readonly string[] => {
+  const addSender = ({ there }: Memory, { value }: Result): readonly string[] => {
     const name = String((value as Message).payload);
     return there.includes(name) ? there : [...there, name];
   };
@@ -41,10 +44,10 @@ export function greeting({ starts, workers, tells }: Greeting): Part {
       joining: asks(makeProxy, 'greeting'),
       greeting: asks(() => ibroadcast(hello), 'hearing'),
       hearing: asks<Memory, Result>(
-        () => receive(PATIENCE),
+        () => receive(HELLO_TIMEOUT),
         { if: (_memory, { value }) => value === null, go: 'greeting' },
-        { if: (memory, result) => withThis(memory, result).length === workers, go: 'telling' },
-        { learns: (memory, result) => ({ there: withThis(memory, result) }), go: 'hearing' },
+        { if: (memory, result) => addSender(memory, result).length === workers, go: 'telling' },
+        { learns: (memory, result) => ({ there: addSender(memory, result) }), go: 'hearing' },
       ),
       telling: asks(() => tells(), 'done'),
       done: {},

@@ -1,5 +1,5 @@
 /**
- * A program that does one thing after the other, as a script does. What a call returned is known
+ * Sequential program. It runs its steps in order, like a script. Each call's return value is stored
  * under the name of its step.
  *
  *     inOrder({
@@ -17,20 +17,20 @@ import type { Part } from '../../../kernel/part.ts';
 import { programPart, type Path, type ProgramState } from '../../program/index.ts';
 import { makeProxy, type Result } from '../calls.ts';
 
-/** What the steps have returned so far, by name. */
-export type Known = { readonly [step: string]: Json };
+/** Return values of the steps so far, by step name. */
+export type StepResults = { readonly [step: string]: Json };
 
-export type Step = ((known: Known) => PartCall) | Pause | Repeated;
+export type Step = ((results: StepResults) => PartCall) | Pause | RepeatedCall;
 
-/** It calls again until what comes back will do. */
-interface Repeated {
-  readonly calls: (known: Known) => PartCall;
+/** A call that is repeated until its result satisfies `until`. */
+interface RepeatedCall {
+  readonly calls: (results: StepResults) => PartCall;
   readonly until: (value: Json) => boolean;
 }
 
 export interface Pause {
   readonly lasts: Range;
-  /** It works meanwhile, on this; left out: it only waits. */
+  /** The key of the work done during the pause. If omitted, the program only waits. */
   readonly on?: string;
 }
 
@@ -42,48 +42,53 @@ export function works(lasts: Range, on: string): Pause {
   return { lasts, on };
 }
 
-/** It stops at the first call that fails. Unless a step makes its proxy, that comes first. */
-export function inOrder(given: { readonly [name: string]: Step }): Part {
-  const makesOne = Object.values(given).includes(makeProxy);
-  const all: { readonly [name: string]: Step } = {
-    ...(makesOne ? {} : { joining: makeProxy }),
-    ...given,
+/**
+ * Creates the program, which stops at the first failed call. The program starts by creating its
+ * proxy, unless one of the steps is `makeProxy`.
+ */
+export function inOrder(steps: { readonly [name: string]: Step }): Part {
+  const createsProxy = Object.values(steps).includes(makeProxy);
+  const allSteps: { readonly [name: string]: Step } = {
+    ...(createsProxy ? {} : { joining: makeProxy }),
+    ...steps,
   };
-  const after = [...Object.keys(all), 'done'];
-  const states = Object.entries<Step>(all).map(([name, step], place) => {
-    const next = after[place + 1] ?? 'done';
-    return [name, stateOf(name, step, { go: next, ...begun(all[next]) })];
+  const stateNames = [...Object.keys(allSteps), 'done'];
+  const states = Object.entries<Step>(allSteps).map(([name, step], index) => {
+    const next = stateNames[index + 1] ?? 'done';
+    return [name, createState(name, step, { go: next, ...beginWork(allSteps[next]) })];
   });
-  const timers = Object.entries(all).flatMap(([name, step]) =>
+  const timers = Object.entries(allSteps).flatMap(([name, step]) =>
     'lasts' in step ? [[name, step.lasts]] : [],
   );
-  return programPart<Known, Result>({
+  return programPart<StepResults, Result>({
     memory: {},
-    begins: after[0] ?? 'done',
+    begins: stateNames[0] ?? 'done',
     timers: Object.fromEntries(timers) as Record<string, Range>,
     states: { ...Object.fromEntries(states), done: {}, failed: {} },
   });
 }
 
-type Way = Pick<Path<Known, { readonly type: string }>, 'go' | 'begins'>;
+type NextStep = Pick<Path<StepResults, { readonly type: string }>, 'go' | 'begins'>;
 
-/** On its way into a step that is work, the work begins. */
-function begun(step: Step | undefined): Omit<Way, 'go'> {
+/** Starts a `work` operation on entering a step that is work. */
+function beginWork(step: Step | undefined): Omit<NextStep, 'go'> {
   if (step === undefined || !('lasts' in step) || step.on === undefined) return {};
   const { on } = step;
   return { begins: () => ({ operation: 'work', key: on, args: {} }) };
 }
 
-function stateOf(name: string, step: Step, next: Way): ProgramState<Known, Result> {
+function createState(name: string, step: Step, next: NextStep): ProgramState<StepResults, Result> {
   if (typeof step === 'function' || 'calls' in step) {
     const { calls, until } = typeof step === 'function' ? { calls: step, until: null } : step;
     return {
-      asks: (known) => calls(known),
+      asks: (results) => calls(results),
       on: {
         result: [
-          { if: (_known, { error }) => error !== '', go: 'failed' },
-          ...(until ? [{ if: (_known: Known, { value }: Result) => !until(value), go: name }] : []),
-          { learns: (_known, { value }) => ({ [name]: value }), ...next },
+          { if: (_results, { error }) => error !== '', go: 'failed' },
+          ...(until
+            ? [{ if: (_results: StepResults, { value }: Result) => !until(value), go: name }]
+            : []),
+          { learns: (_results, { value }) => ({ [name]: value }), ...next },
         ],
       },
     };
@@ -91,3 +96,6 @@ function stateOf(name: string, step: Step, next: Way): ProgramState<Known, Resul
   const ends = step.on === undefined ? {} : { ends: () => ({ outcome: 'ok' }) as const };
   return { waits: { [name]: { ...ends, ...next } } };
 }
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { type StepResults as Known };

@@ -1,15 +1,15 @@
 /**
- * What a cluster does to a process: it tells it to end (SIGTERM), so long after it has begun. Once
- * it was started again, it is left alone.
+ * Cluster operator. It sends a process SIGTERM a given time after the process starts. A restarted
+ * process is left alone.
  */
 import type { Range } from '../../../base/integers.ts';
-import { call, chartOf, when } from '../../../kernel/chart.ts';
+import { call, defineMachine, when } from '../../../kernel/machine.ts';
 import { definePart, type Part } from '../../../kernel/part.ts';
 import { terminate } from '../calls.ts';
 
 type Operator = { readonly lives: number };
 
-const { createMachine } = chartOf<Operator, { readonly type: 'result' }>()('runs');
+const { createMachine } = defineMachine<Operator, { readonly type: 'result' }>()('runs');
 
 const operator = createMachine({
   id: 'operator',

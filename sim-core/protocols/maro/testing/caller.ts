@@ -1,14 +1,14 @@
 /**
- * A program that calls its proxy at given times, and keeps what it was given: so a message can be
- * answered twice, as it is after the first time.
+ * Test program that calls its proxy at given times and stores the messages that it gets back. If
+ * `reply` mutates a stored message, a second `reply` uses the mutated one.
  */
-import { call, chartOf, setTimer, update } from '../../../kernel/chart.ts';
+import { call, defineMachine, setTimer, update } from '../../../kernel/machine.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
 import { definePart, type Part } from '../../../kernel/part.ts';
 import { makeProxy, type Message, type Result } from '../calls.ts';
 
-/** When, in microseconds, and what; a message is named by what it came as. */
-export interface Act {
+/** A call and its time in microseconds. `about` names a message by the ID that it arrived with. */
+export interface TimedCall {
   readonly at: number;
   readonly about?: string;
   readonly asks: (message: Message) => PartCall;
@@ -20,8 +20,8 @@ type Caller = {
   readonly held: { readonly [name: string]: Message };
 };
 
-export function caller(acts: readonly Act[]): Part {
-  const { createMachine } = chartOf<Caller, Result | { readonly type: 'act' }>()();
+export function caller(acts: readonly TimedCall[]): Part {
+  const { createMachine } = defineMachine<Caller, Result | { readonly type: 'act' }>()();
   const acting = ({ next, held }: Caller): readonly PartCall[] => {
     const act = acts[next];
     return act ? [act.asks(held[act.about ?? ''] as Message)] : [];

@@ -1,13 +1,13 @@
 /**
- * A process that listens to a publisher, and has more to do than that: it sends heartbeats, and has
- * to stop when it is told to. Its variants differ in where it blocks, and for how long.
+ * Subscriber program that also sends heartbeats and has to stop on request. Its variants differ in
+ * which thread blocks, and for how long.
  *
  *   the loop      receiving (blocked) --> looking --> receiving ...
  *                                            |
  *                                            +--has to stop--> closing --> over
  *
  *   main thread   running --stop / sets the loop's flag--> joining (blocked) --ended--> over
- *   of its own    running --stop / zmq_ctx_term--> terminating (blocked) --> joining ...
+ *   or            running --stop / zmq_ctx_term--> terminating (blocked) --> joining ...
  */
 import { ms, type Micros } from '../../../base/time.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
@@ -18,29 +18,29 @@ import { closeSubscriber, openSubscriber, receive } from '../calls.ts';
 import type { Result } from '../messages.ts';
 import { NEWS } from './publishing.ts';
 
-interface Told {
-  /** `stop` by the monitor, or by the main thread. */
+interface ControlMessage {
+  /** `stop` comes from the monitor or from the main thread. */
   readonly type: 'stop' | 'ended' | 'terminated';
 }
 
 type Memory = { readonly hasToStop: boolean };
 
-/** How long it works on a message, before it looks what else there is to do. */
-const MOMENT = ms(1);
+/** Time spent on a message before the loop checks for other work. */
+const PROCESSING_TIME = ms(1);
 
-export interface Loop {
-  /** How long it blocks, in microseconds; null: for ever. */
+export interface LoopOptions {
+  /** Receive timeout in microseconds, or null to block forever. */
   readonly timeout: Micros | null;
-  /** The part that is told when it has ended. */
-  readonly tells: string;
+  /** The part to notify when the loop has ended. */
+  readonly notifies: string;
 }
 
-/** Receives, looks at a flag, receives ... */
-export function loop({ timeout, tells }: Loop): Part {
-  return programPart<Memory, Result | Told>({
+/** The receive loop. It checks the stop flag after each receive. */
+export function loop({ timeout, notifies }: LoopOptions): Part {
+  return programPart<Memory, Result | ControlMessage>({
     memory: { hasToStop: false },
     begins: 'opening',
-    timers: { moment: { low: MOMENT, high: MOMENT } },
+    timers: { moment: { low: PROCESSING_TIME, high: PROCESSING_TIME } },
     states: {
       opening: asks(openSubscriber, 'receiving'),
       receiving: asks(
@@ -48,8 +48,11 @@ export function loop({ timeout, tells }: Loop): Part {
         { if: isTerminated, go: 'closing' },
         'looking',
       ),
-      looking: { waits: { moment: [{ if: isToldToStop, go: 'closing' }, 'receiving'] } },
-      closing: asks(closeSubscriber, { asks: () => ({ part: tells, type: 'ended' }), go: 'over' }),
+      looking: { waits: { moment: [{ if: isStopRequested, go: 'closing' }, 'receiving'] } },
+      closing: asks(closeSubscriber, {
+        asks: () => ({ part: notifies, type: 'ended' }),
+        go: 'over',
+      }),
       over: {},
     },
     always: { stop: { learns: () => ({ hasToStop: true }) } },
@@ -60,14 +63,14 @@ function isTerminated(_memory: Memory, { error }: Result): boolean {
   return error === 'ETERM';
 }
 
-function isToldToStop({ hasToStop }: Memory): boolean {
+function isStopRequested({ hasToStop }: Memory): boolean {
   return hasToStop;
 }
 
-/** The main thread, where the loop has one of its own. */
+/** The main thread, for variants in which the loop has its own thread. */
 export function main(ends: 'by a flag' | 'with the context'): Part {
-  const joining = { blocks: true, on: { ended: { asks: tellHealth, go: 'over' } } } as const;
-  return programPart<Record<never, never>, Told>({
+  const joining = { blocks: true, on: { ended: { asks: notifyHealth, go: 'over' } } } as const;
+  return programPart<Record<never, never>, ControlMessage>({
     memory: {},
     begins: 'running',
     timers: {},
@@ -75,26 +78,26 @@ export function main(ends: 'by a flag' | 'with the context'): Part {
       ends === 'by a flag'
         ? {
             running: { on: { stop: 'joining' } },
-            joining: { ...joining, asks: tellLoop },
+            joining: { ...joining, asks: stopLoop },
             over: {},
           }
         : {
             running: { on: { stop: 'terminating' } },
-            terminating: { blocks: true, asks: endContext, on: { terminated: 'joining' } },
+            terminating: { blocks: true, asks: terminateContext, on: { terminated: 'joining' } },
             joining,
             over: {},
           },
   });
 }
 
-function endContext(): PartCall {
+function terminateContext(): PartCall {
   return callSocket(NEWS, 'term');
 }
 
-function tellLoop(): PartCall {
+function stopLoop(): PartCall {
   return { part: 'loop', type: 'stop' };
 }
 
-function tellHealth(): PartCall {
+function notifyHealth(): PartCall {
   return { part: 'health', type: 'ended' };
 }

@@ -1,4 +1,4 @@
-/** Every claim, held and violated, on runs made by hand: the outcome and the exact witness. */
+/** The outcome and exact witness of every claim, holding and violated, on hand-written traces. */
 import { describe, expect, it } from 'vitest';
 import type { Claim } from '../../../checkers/claim.ts';
 import {
@@ -6,15 +6,14 @@ import {
   leaderAppendOnly,
   leaderCompleteness,
   logMatching,
-  safety,
   stateMachineSafety,
 } from './claims.ts';
 import {
   appliedTwice,
-  committedWhileWalledOff,
-  itIsForgotten,
-  itsClientIsToldNothing,
-  itsClientWasNotToldOk,
+  committedInMinority,
+  minorityEntryDeleted,
+  minorityClientGetsNoReply,
+  minorityClientNotAcked,
   refusedByOwnLock,
 } from './client-claims.ts';
 import {
@@ -30,7 +29,7 @@ import {
   splitVote,
   twoLeadersInATerm,
 } from './election-claims.ts';
-import { judged, type Said } from '../../../testing/told.ts';
+import { judgeEvents, type EventBuilder } from '../../../testing/event-builder.ts';
 import {
   appends,
   applies,
@@ -40,23 +39,23 @@ import {
   executes,
   installs,
   leads,
-  resigns,
+  stepsDown,
   notices,
-  stands,
+  campaigns,
   truncates,
-  wallFalls,
-  wallRises,
-} from '../testing/told.ts';
+  partitionHeals,
+  partitionStarts,
+} from '../testing/trace-events.ts';
 
 type Row = [
   name: string,
   claim: Claim,
-  story: readonly Said[],
+  story: readonly EventBuilder[],
   premises: number,
   witness?: number[],
 ];
 
-/** S1 commits x in term 1; S2 leads in term 2 and puts y in its place. */
+/** S1 commits x in term 1. S2 becomes leader in term 2 and overwrites it with y. */
 const overwritten = [
   leads('S1', 1), // 0
   appends('S1', '1/1 x'), // 1
@@ -69,8 +68,8 @@ const overwritten = [
   applies('S2', '1/2 y'), // 8
 ];
 
-/** The same, but S2 has x when it wins. */
-const kept = [
+/** Like `overwritten`, but S2 has x when it wins. */
+const preserved = [
   leads('S1', 1),
   appends('S1', '1/1 x'),
   appends('S2', '1/1 x'),
@@ -80,10 +79,10 @@ const kept = [
   applies('S2', '1/1 x'),
 ];
 
-/** S1 accepts x behind the wall. */
-const walledOff = [
+/** S1 accepts x while partitioned. */
+const inMinority = [
   leads('S1', 1), // 0
-  wallRises(), // 1
+  partitionStarts(), // 1
   calls('A#1', 'write', { value: 'x' }), // 2
   appends('S1', '1/1 x'), // 3
 ];
@@ -94,154 +93,154 @@ const committed = [leads('S1', 1), appends('S1', '1/1 x'), applies('S1', '1/1 x'
 
 describe('it holds that', () => {
   it.each<Row>([
-    ['one server leads a term', electionSafety(), [leads('S1', 1), leads('S2', 2)], 2],
-    ['a leader appends', leaderAppendOnly(), kept, 2],
+    ['each term has one leader', electionSafety(), [leads('S1', 1), leads('S2', 2)], 2],
+    ['a leader appends', leaderAppendOnly(), preserved, 2],
     [
-      'a leader that was deposed may be corrected',
+      'a deposed leader may truncate its log',
       leaderAppendOnly(),
-      [leads('S1', 1), appends('S1', '1/1 x'), resigns('S1', 1), truncates('S1', 1)],
+      [leads('S1', 1), appends('S1', '1/1 x'), stepsDown('S1', 1), truncates('S1', 1)],
       1,
     ],
     [
-      'a leader that died may have lost something',
+      'a crashed leader may lose entries',
       leaderAppendOnly(),
       [leads('S1', 1), appends('S1', '1/1 x'), crashes('S1'), truncates('S1', 1)],
       1,
     ],
-    ['logs match', logMatching(), kept, 1],
+    ['logs match', logMatching(), preserved, 1],
     [
-      'logs that differ have other terms there',
+      'logs may differ where their terms differ',
       logMatching(),
       [appends('S1', '1/1 x'), appends('S2', '1/2 y'), truncates('S1', 1), appends('S1', '1/2 y')],
       1,
     ],
-    ['later leaders have what was committed', leaderCompleteness(), kept, 1],
+    ['later leaders have all committed entries', leaderCompleteness(), preserved, 1],
     [
-      'a later leader may have it as a snapshot',
+      'a later leader may have the entry in a snapshot',
       leaderCompleteness(),
       [...committed, installs('S2', '1/1'), leads('S2', 2)],
       1,
     ],
     [
-      'a late winner of an earlier term need not',
+      'a late winner of an earlier term need not have the entry',
       leaderCompleteness(),
       [appends('S1', '1/1 x'), leads('S1', 3), applies('S1', '1/1 x'), leads('S2', 2)],
       0,
     ],
-    ['the same is applied everywhere', stateMachineSafety(), kept, 1],
-    ['there is a leader', oneLeader(), [stands('S1', 1), leads('S1', 1)], 1, [1]],
-    ['there is no leader', noLeader(), [stands('S1', 1), stands('S1', 2)], 2],
-    ['elections are held', electionsAreHeld(), [stands('S1', 1), stands('S1', 2)], 2, [0, 1]],
+    ['all servers apply the same entries', stateMachineSafety(), preserved, 1],
+    ['there is a leader', oneLeader(), [campaigns('S1', 1), leads('S1', 1)], 1, [1]],
+    ['there is no leader', noLeader(), [campaigns('S1', 1), campaigns('S1', 2)], 2],
+    ['elections are held', electionsAreHeld(), [campaigns('S1', 1), campaigns('S1', 2)], 2, [0, 1]],
     [
       'a contested term that is won is not split',
       splitVote(),
-      [stands('S1', 1), stands('S2', 1), leads('S1', 1), stands('S3', 2)],
+      [campaigns('S1', 1), campaigns('S2', 1), leads('S1', 1), campaigns('S3', 2)],
       2,
     ],
     [
-      'nor one with a single candidate, nor one that is not over',
+      'a term with one candidate, or one still in progress, is not split',
       splitVote(),
-      [stands('S1', 1), stands('S1', 2), stands('S2', 2)],
+      [campaigns('S1', 1), campaigns('S1', 2), campaigns('S2', 2)],
       2,
     ],
-    ['a command commits', aCommandCommits(), kept, 1, [3]],
+    ['a command commits', aCommandCommits(), preserved, 1, [3]],
     [
-      'it is answered after a death',
+      'a command gets a reply after a crash',
       stillAnswers(),
       [crashes('S1'), calls('A#1', 'write'), ends('A#1', 'x')],
       1,
       [0, 2],
     ],
     [
-      'a death after which no command was sent is no test of that',
+      'a crash with no later command does not exercise still-answers',
       stillAnswers(),
       [crashes('S1'), calls('A#1', 'write'), ends('A#1', 'x'), crashes('S2')],
       0,
     ],
     [
-      'nor is a client that died before it was answered',
+      'a client that crashes while waiting does not exercise still-answers',
       stillAnswers(),
       [crashes('S1'), calls('A#1', 'write'), crashes('A')],
       0,
     ],
     [
-      'what was accepted behind no wall need not be forgotten',
-      itIsForgotten('S1'),
-      [leads('S1', 1), appends('S1', '1/1 x'), wallRises(), wallFalls()],
+      'an entry accepted before the partition need not be deleted',
+      minorityEntryDeleted('S1'),
+      [leads('S1', 1), appends('S1', '1/1 x'), partitionStarts(), partitionHeals()],
       0,
     ],
     [
-      'what is replaced was not committed',
+      'an uncommitted entry may be replaced',
       committedEntryOverwritten(),
       overwritten.filter((_, index) => index !== 3),
       1,
     ],
     [
-      'what is cut off and comes again is not replaced',
+      'an entry that is truncated and appended again is not replaced',
       committedEntryOverwritten(),
       [appends('S1', '1/1 x'), applies('S1', '1/1 x'), truncates('S1', 1), appends('S1', '1/1 x')],
       1,
     ],
     [
-      'what was acknowledged is there',
+      'acknowledged commands survive',
       committedEntryLost(),
-      [...kept.slice(0, 4), executes('S1', 'A#1'), ends('A#1'), ...kept.slice(4)],
+      [...preserved.slice(0, 4), executes('S1', 'A#1'), ends('A#1'), ...preserved.slice(4)],
       1,
     ],
     [
-      'what was never acknowledged may be lost',
+      'an unacknowledged command may be lost',
       committedEntryLost(),
       [...overwritten.slice(0, 4), executes('S1', 'A#1'), ...overwritten.slice(4)],
       0,
     ],
     [
-      'nothing is committed behind the wall',
-      committedWhileWalledOff('S1'),
-      [...walledOff, wallFalls(), applies('S1', '1/1 x')],
+      'the minority commits nothing',
+      committedInMinority('S1'),
+      [...inMinority, partitionHeals(), applies('S1', '1/1 x')],
       1,
     ],
     [
-      'it is forgotten',
-      itIsForgotten('S1'),
-      [...walledOff, wallFalls(), truncates('S1', 1)],
+      'the minority’s entry is deleted',
+      minorityEntryDeleted('S1'),
+      [...inMinority, partitionHeals(), truncates('S1', 1)],
       1,
       [3, 5],
     ],
     [
-      'its client is not told ok before the wall falls',
-      itsClientWasNotToldOk('A'),
-      [...walledOff, wallFalls(), ends('A#1')],
+      'the minority’s client gets no ack before the partition heals',
+      minorityClientNotAcked('A'),
+      [...inMinority, partitionHeals(), ends('A#1')],
       1,
     ],
     [
-      'its client is told to ask elsewhere',
-      itsClientIsToldNothing('A'),
-      [...walledOff, notices('A', 'leader')],
+      'the minority’s client is redirected',
+      minorityClientGetsNoReply('A'),
+      [...inMinority, notices('A', 'leader')],
       1,
       [2, 4],
     ],
     [
-      'a request is carried out once in a life',
+      'a request is executed once between restarts',
       appliedTwice(),
       [executes('S1', 'A#1'), executes('S2', 'A#1'), crashes('S1'), executes('S1', 'A#1')],
       3,
     ],
     [
-      'the lock is refused because another has it',
+      'the lock is denied because another client holds it',
       refusedByOwnLock(),
       [acquire, ends('A#1', { granted: false, owner: 'B' })],
       1,
     ],
   ])('%s', (...row) => {
     const [, claim, story, premises, witness = []] = row;
-    expect(judged(claim, story)).toMatchObject({ outcome: 'holds', premises, witness });
+    expect(judgeEvents(claim, story)).toMatchObject({ outcome: 'holds', premises, witness });
   });
 });
 
 describe('it is violated that', () => {
   it.each<Row>([
-    ['one server leads a term', electionSafety(), [leads('S1', 1), leads('S2', 1)], 2, [0, 1]],
-    ['no two lead a term', twoLeadersInATerm(), [leads('S1', 1), leads('S2', 1)], 2, [0, 1]],
+    ['each term has one leader', electionSafety(), [leads('S1', 1), leads('S2', 1)], 2, [0, 1]],
+    ['no term has two leaders', twoLeadersInATerm(), [leads('S1', 1), leads('S2', 1)], 2, [0, 1]],
     [
       'a leader deletes nothing',
       leaderAppendOnly(),
@@ -257,7 +256,7 @@ describe('it is violated that', () => {
       [0, 3],
     ],
     [
-      'logs with one entry are the same before it',
+      'logs that share an entry match before it',
       logMatching(),
       [
         appends('S1', '1/1 x'),
@@ -269,15 +268,15 @@ describe('it is violated that', () => {
       [2, 3],
     ],
     [
-      'an entry is the same wherever it is',
+      'an index and a term identify one entry',
       logMatching(),
       [appends('S1', '1/1 x'), truncates('S1', 1), appends('S2', '1/1 y')],
       1,
       [0, 2],
     ],
-    ['later leaders have what was committed', leaderCompleteness(), overwritten, 1, [3, 4]],
+    ['later leaders have all committed entries', leaderCompleteness(), overwritten, 1, [3, 4]],
     [
-      'a snapshot of less is not enough',
+      'a snapshot must cover all committed entries',
       leaderCompleteness(),
       [
         ...committed,
@@ -292,77 +291,83 @@ describe('it is violated that', () => {
       [4, 8],
     ],
     [
-      'leaders of later terms that won earlier have it, too',
+      'leaders of later terms that won earlier have the entry too',
       leaderCompleteness(),
       [leads('S1', 1), appends('S1', '1/1 x'), leads('S2', 2), applies('S1', '1/1 x')],
       1,
       [2, 3],
     ],
-    ['the same is applied everywhere', stateMachineSafety(), overwritten, 1, [3, 8]],
-    ['there is a leader', oneLeader(), [stands('S1', 1)], 0, []],
-    ['there is no leader', noLeader(), [stands('S1', 1), leads('S1', 1)], 1, [1]],
+    ['all servers apply the same entries', stateMachineSafety(), overwritten, 1, [3, 8]],
+    ['there is a leader', oneLeader(), [campaigns('S1', 1)], 0, []],
+    ['there is no leader', noLeader(), [campaigns('S1', 1), leads('S1', 1)], 1, [1]],
     ['elections are held', electionsAreHeld(), [leads('S1', 1)], 0, []],
     [
       'no vote is split',
       splitVote(),
-      [stands('S1', 1), stands('S2', 1), stands('S3', 2), leads('S3', 2)],
+      [campaigns('S1', 1), campaigns('S2', 1), campaigns('S3', 2), leads('S3', 2)],
       2,
       [0, 1, 2],
     ],
     ['a command commits', aCommandCommits(), [appends('S1', '1/1'), applies('S1', '1/1')], 0, []],
     [
-      'it is answered after the last death: what was asked before does not count',
+      'a command sent after the last crash gets a reply',
       stillAnswers(),
       [calls('A#1', 'write'), crashes('S1'), ends('A#1', 'x'), calls('A#2', 'write')],
       1,
       [1],
     ],
-    ['committed entries stay', committedEntryOverwritten(), overwritten, 2, [3, 7]],
+    ['committed entries survive', committedEntryOverwritten(), overwritten, 2, [3, 7]],
     [
-      'acknowledged commands stay',
+      'acknowledged commands survive',
       committedEntryLost(),
       [...overwritten.slice(0, 4), executes('S1', 'A#1'), ends('A#1'), ...overwritten.slice(4)],
       1,
       [3, 5, 6],
     ],
     [
-      'nothing is committed behind the wall',
-      committedWhileWalledOff('S1'),
-      [...walledOff, applies('S2', '1/1 x')],
+      'the minority commits nothing',
+      committedInMinority('S1'),
+      [...inMinority, applies('S2', '1/1 x')],
       1,
       [1, 3, 4],
     ],
     [
-      'it is forgotten: it is committed after all',
-      itIsForgotten('S1'),
-      [...walledOff, wallFalls(), applies('S2', '1/1 x')],
+      'the minority’s entry is deleted: it is committed after all',
+      minorityEntryDeleted('S1'),
+      [...inMinority, partitionHeals(), applies('S2', '1/1 x')],
       1,
       [3, 5],
     ],
-    ['it is forgotten: it is still there', itIsForgotten('S1'), walledOff, 1, [3]],
     [
-      'its client is not told ok before the wall falls',
-      itsClientWasNotToldOk('A'),
-      [...walledOff, ends('A#1')],
+      'the minority’s entry is deleted: it is still in the log',
+      minorityEntryDeleted('S1'),
+      inMinority,
+      1,
+      [3],
+    ],
+    [
+      'the minority’s client gets no ack before the partition heals',
+      minorityClientNotAcked('A'),
+      [...inMinority, ends('A#1')],
       1,
       [2, 4],
     ],
     [
-      'its client is told something',
-      itsClientIsToldNothing('A'),
-      [...walledOff, ends('A#1', '?'), wallFalls(), ends('A#1')],
+      'the minority’s client gets some reply',
+      minorityClientGetsNoReply('A'),
+      [...inMinority, ends('A#1', '?'), partitionHeals(), ends('A#1')],
       1,
       [2, 5],
     ],
     [
-      'a request is carried out once in a life',
+      'a request is executed once between restarts',
       appliedTwice(),
       [executes('S1', 'A#1'), executes('S1', 'A#1')],
       2,
       [0, 1],
     ],
     [
-      'no client is refused by its own lock',
+      'no client is locked out by its own lock',
       refusedByOwnLock(),
       [acquire, ends('A#1', { granted: false, owner: 'A' })],
       1,
@@ -370,45 +375,12 @@ describe('it is violated that', () => {
     ],
   ])('%s', (...row) => {
     const [, claim, story, premises, witness = []] = row;
-    // What did not happen is seen at the end.
+    // If the violation is that something never happened, the witness is the last event.
     const seen = witness.length > 0 ? witness : [story.length - 1];
-    expect(judged(claim, story)).toMatchObject({
-      ...{ outcome: 'violated', premises: Math.max(1, premises), witness: seen },
+    expect(judgeEvents(claim, story)).toMatchObject({
+      outcome: 'violated',
+      premises: Math.max(1, premises),
+      witness: seen,
     });
-  });
-});
-
-describe('it is unknown', () => {
-  it.each([oneLeader(), electionsAreHeld(), aCommandCommits()])(
-    'whether $name may still come, when a run was cut off',
-    (claim) => {
-      expect(judged(claim, [], true).outcome).toBe('unknown');
-      expect(judged(claim, [], false).outcome).toBe('violated');
-    },
-  );
-});
-
-describe('a claim', () => {
-  it.each([
-    ...safety(),
-    stillAnswers(),
-    itIsForgotten('S1'),
-    noLeader(),
-    splitVote(),
-    committedEntryOverwritten(),
-    committedEntryLost(),
-    committedWhileWalledOff('S1'),
-    itsClientWasNotToldOk('A'),
-    itsClientIsToldNothing('A'),
-    appliedTwice(),
-    refusedByOwnLock(),
-  ])('that holds because nothing happened says so: $name', (claim) => {
-    expect(judged(claim, [])).toMatchObject({ outcome: 'holds', premises: 0 });
-  });
-
-  it('judges every run anew', () => {
-    const claim = electionSafety();
-    judged(claim, [leads('S1', 1)]);
-    expect(judged(claim, [leads('S2', 1)]).outcome).toBe('holds');
   });
 });

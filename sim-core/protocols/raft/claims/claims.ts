@@ -1,6 +1,7 @@
 /**
- * The five properties of Figure 3, each over the whole run and not only over what is there at its
- * end. They see facts and crashes: what servers state about themselves, never their state.
+ * Monitors for the five safety properties of Figure 3. Each covers the whole run, not only its
+ * final state. They observe crashes and the facts that servers emit, never the servers' internal
+ * state.
  */
 import type { Json } from '../../../base/json.ts';
 import type { NodeId } from '../../../base/names.ts';
@@ -8,11 +9,16 @@ import {
   holds,
   violated,
   type Claim,
-  type ClaimWords,
+  type ClaimInfo,
   type Judgement,
   type Monitor,
 } from '../../../checkers/claim.ts';
-import { byKey, inAnyOrder, keptUntil, keysOf } from '../../../checkers/kept.ts';
+import {
+  projectMap,
+  countValues,
+  stateUntilDecided,
+  toKeySet,
+} from '../../../checkers/monitor-state.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import {
   ELECTION_SAFETY,
@@ -22,11 +28,11 @@ import {
   STATE_MACHINE_SAFETY,
 } from './claim-words.ts';
 import { COMMIT_EVENTS, Commits, type CommittedEntry } from './commits.ts';
-import { entriesOf, hasEntry, keptOf, LOG_FACTS, Logs, type Branch } from './logs.ts';
-import { count } from '../../../base/numbers-in-words.ts';
-import { entryWords, isFact, numberOf } from './stated.ts';
+import { listEntries, hasEntry, serializeLog, LOG_FACTS, Logs, type Branch } from './logs.ts';
+import { count } from '../../../base/format.ts';
+import { describeEntry, isFact, getNumber } from './facts.ts';
 
-/** What is asked of every server that keeps to the paper. */
+/** The safety properties that every correct Raft server must satisfy. */
 export function safety(): readonly Claim[] {
   return [
     electionSafety(),
@@ -37,12 +43,12 @@ export function safety(): readonly Claim[] {
   ];
 }
 
-export function electionSafety(words: ClaimWords = ELECTION_SAFETY): Claim {
-  return { ...words, memory: { looksAt: ['leads'] }, monitor: () => new ElectionSafety() };
+export function electionSafety(words: ClaimInfo = ELECTION_SAFETY): Claim {
+  return { ...words, memory: { eventKinds: ['leads'] }, monitor: () => new ElectionSafety() };
 }
 
 class ElectionSafety implements Monitor {
-  /** By term: the server that won it first, and where. */
+  /** The first winner of each term, and the event in which it won. */
   private readonly winners = new Map<number, { node: NodeId; event: number }>();
   private wins = 0;
   private broken: Judgement | null = null;
@@ -50,19 +56,19 @@ class ElectionSafety implements Monitor {
   see(event: TraceEvent): void {
     if (!isFact(event, 'leads')) return;
     this.wins++;
-    const term = numberOf(event, 'term');
+    const term = getNumber(event, 'term');
     const first = this.winners.get(term);
     if (!first) this.winners.set(term, { node: event.node, event: event.index });
     else if (first.node !== event.node) {
-      const sentence = `${first.node} and ${event.node} both lead in term ${term}.`;
+      const sentence = `${first.node} and ${event.node} are both leader in term ${term}.`;
       this.broken ??= violated(sentence, [first.event, event.index]);
     }
   }
 
-  kept(): Json {
-    return keptUntil(
+  state(): Json {
+    return stateUntilDecided(
       this.broken,
-      byKey(this.winners, ({ node }) => node),
+      projectMap(this.winners, ({ node }) => node),
     );
   }
 
@@ -70,7 +76,7 @@ class ElectionSafety implements Monitor {
     if (this.broken) return { ...this.broken, premises: this.wins };
     const terms = count(this.winners.size, 'term');
     return holds(
-      this.wins ? `${terms} won, each by one server.` : 'There was no leader.',
+      this.wins ? `${terms} had a leader, and no term had two.` : 'There was no leader.',
       this.wins,
     );
   }
@@ -79,12 +85,12 @@ class ElectionSafety implements Monitor {
 export function leaderAppendOnly(): Claim {
   return {
     ...LEADER_APPEND_ONLY,
-    memory: { looksAt: [...LOG_FACTS, 'leads', 'resigns', 'crash'] },
+    memory: { eventKinds: [...LOG_FACTS, 'leads', 'resigns', 'crash'] },
     monitor: () => new LeaderAppendOnly(),
   };
 }
 
-/** A leader is one until it crashes, or states that it has stepped down. */
+/** A server counts as leader until it crashes or reports that it has stepped down. */
 class LeaderAppendOnly implements Monitor {
   private readonly logs = new Logs();
   private readonly leaders = new Map<NodeId, { term: number; event: number }>();
@@ -102,34 +108,37 @@ class LeaderAppendOnly implements Monitor {
     if (event.type === 'appended') this.appended++;
     if (!lost) return;
     const edit = event.type === 'appended' ? 'overwrites' : 'deletes';
-    const sentence = `${event.node} leads in term ${leader.term} and ${edit} its entry`;
+    const sentence = `${event.node} is leader in term ${leader.term} and ${edit} its entry`;
     this.broken ??= violated(`${sentence} ${lost.index}.`, [leader.event, event.index]);
   }
 
-  kept(): Json {
-    return keptUntil(this.broken, [this.logs, keysOf(this.leaders)]);
+  state(): Json {
+    return stateUntilDecided(this.broken, [this.logs, toKeySet(this.leaders)]);
   }
 
   verdict(): Judgement {
     if (this.broken) return { ...this.broken, premises: this.appended };
     const entries = count(this.appended, 'entry');
-    const sentence = `Leaders appended ${entries}, and removed none.`;
+    const sentence = `Leaders appended ${entries} and removed none.`;
     return holds(this.appended ? sentence : 'No leader appended anything.', this.appended);
   }
 
   private lead(event: TraceEvent): void {
-    this.leaders.set(event.node, { term: numberOf(event, 'term'), event: event.index });
+    this.leaders.set(event.node, { term: getNumber(event, 'term'), event: event.index });
   }
 }
 
 export function logMatching(): Claim {
-  return { ...LOG_MATCHING, memory: { looksAt: LOG_FACTS }, monitor: () => new LogMatching() };
+  return { ...LOG_MATCHING, memory: { eventKinds: LOG_FACTS }, monitor: () => new LogMatching() };
 }
 
-/** Stronger than the paper's: logs are compared with all that ever were (its proof needs that). */
+/**
+ * Stronger than the paper's property: each log is compared with all past logs too, as the paper's
+ * proof requires.
+ */
 class LogMatching implements Monitor {
   private readonly logs = new Logs();
-  /** By index and term: what every log is up to there, and who showed it first. */
+  /** The first log prefix seen for each index and term, and the server that had it. */
   private readonly known = new Map<string, { log: Branch; node: NodeId; event: number }>();
   private compared = 0;
   private broken: Judgement | null = null;
@@ -139,48 +148,51 @@ class LogMatching implements Monitor {
     this.logs.see(event);
     if (event.type !== 'appended') return;
     const { node, index } = event;
-    const place = `${numberOf(event, 'index')} ${numberOf(event, 'term')}`;
+    const position = `${getNumber(event, 'index')} ${getNumber(event, 'term')}`;
     const log = this.logs.of(node);
-    const first = this.known.get(place);
+    const first = this.known.get(position);
     if (!first) {
-      this.known.set(place, { log, node, event: index });
+      this.known.set(position, { log, node, event: index });
       return;
     }
     this.compared++;
-    if (first.log !== log) this.broken ??= differ(event, first);
+    if (first.log !== log) this.broken ??= reportMismatch(event, first);
   }
 
-  kept(): Json {
-    return keptUntil(this.broken, this.logs);
+  state(): Json {
+    return stateUntilDecided(this.broken, this.logs);
   }
 
   verdict(): Judgement {
     if (this.broken) return { ...this.broken, premises: this.compared };
     const times = count(this.compared, 'time');
-    const sentence = `${times} an entry reached a further log, the same up to there.`;
+    const sentence = `An entry reached another log ${times}, and the logs always matched up to it.`;
     return holds(this.compared ? sentence : 'No entry reached a second log.', this.compared);
   }
 }
 
-function differ(event: TraceEvent, first: { log: Branch; node: NodeId; event: number }): Judgement {
+function reportMismatch(
+  event: TraceEvent,
+  first: { log: Branch; node: NodeId; event: number },
+): Judgement {
   const logs =
     event.node === first.node
       ? `${event.node} has had`
       : `${first.node} and ${event.node} both have`;
-  const sentence = `${logs} an ${entryWords(event)}, and the logs are not the same up to there.`;
+  const sentence = `${logs} an ${describeEntry(event)}, but the logs differ up to that entry.`;
   return violated(sentence, [first.event, event.index]);
 }
 
 export function leaderCompleteness(): Claim {
   return {
     ...LEADER_COMPLETENESS,
-    memory: { looksAt: [...LOG_FACTS, ...COMMIT_EVENTS] },
+    memory: { eventKinds: [...LOG_FACTS, ...COMMIT_EVENTS] },
     monitor: () => new LeaderCompleteness(),
   };
 }
 
-/** A win, and what the winner's log was. */
-interface Win {
+/** An election win, with the winner's log at that time. */
+interface ElectionWin {
   readonly term: number;
   readonly node: NodeId;
   readonly event: number;
@@ -188,13 +200,13 @@ interface Win {
 }
 
 /**
- * A win is compared with all that was committed in earlier terms. Late votes can make a leader of a
- * term that is already over: so a commit is compared with earlier wins of later terms as well.
+ * Compares each win with all entries committed in earlier terms. Late votes can elect a leader for
+ * a term that is already over, so each commit is also compared with earlier wins of later terms.
  */
 class LeaderCompleteness implements Monitor {
   private readonly logs = new Logs();
   private readonly commits = new Commits();
-  private readonly wins: Win[] = [];
+  private readonly wins: ElectionWin[] = [];
   private compared = 0;
   private broken: Judgement | null = null;
 
@@ -205,94 +217,95 @@ class LeaderCompleteness implements Monitor {
     if (isFact(event, 'leads')) this.win(event);
     if (commit) {
       for (const win of this.wins) {
-        if (win.term > commit.committedIn) this.hold(win, commit, isIn(win.log, commit));
+        if (win.term > commit.committedIn) this.hold(win, commit, hasCommit(win.log, commit));
       }
     }
   }
 
-  kept(): Json {
-    const wins = inAnyOrder(this.wins.map(({ term, log }) => [term, keptOf(log)]));
-    return keptUntil(this.broken, [this.logs, this.commits, wins]);
+  state(): Json {
+    const wins = countValues(this.wins.map(({ term, log }) => [term, serializeLog(log)]));
+    return stateUntilDecided(this.broken, [this.logs, this.commits, wins]);
   }
 
   verdict(): Judgement {
     if (this.broken) return { ...this.broken, premises: this.compared };
     const entries = count(this.compared, 'committed entry');
-    const sentence = `Later leaders were checked for ${entries}, and had them all.`;
+    const sentence = `Later leaders were checked for ${entries} and had them all.`;
     return holds(this.compared ? sentence : 'There was no leader after a commit.', this.compared);
   }
 
   private win(event: TraceEvent): void {
     const { node, index } = event;
-    const term = numberOf(event, 'term');
+    const term = getNumber(event, 'term');
     const win = { term, node, event: index, log: this.logs.of(node) };
-    const texts = new Set(entriesOf(win.log).map(({ text }) => text));
+    const texts = new Set(listEntries(win.log).map(({ text }) => text));
     for (const commit of this.commits.all) {
       if (commit.committedIn < term) this.hold(win, commit, texts.has(commit.text));
     }
     this.wins.push(win);
   }
 
-  private hold({ term, node, event }: Win, commit: CommittedEntry, has: boolean): void {
+  private hold({ term, node, event }: ElectionWin, commit: CommittedEntry, isInLog: boolean): void {
     this.compared++;
-    if (has) return;
-    const what = `entry ${commit.index} of term ${commit.term}, which ${commit.node} had applied`;
+    if (isInLog) return;
+    const entryText =
+      `entry ${commit.index} of term ${commit.term}, ` + `which ${commit.node} had applied`;
     const witness = [commit.event, event].sort((a, b) => a - b);
-    this.broken ??= violated(`${node} leads in term ${term} without ${what}.`, witness);
+    this.broken ??= violated(`${node} is leader in term ${term} without ${entryText}.`, witness);
   }
 }
 
-function isIn(log: Branch, { index, text }: CommittedEntry): boolean {
+function hasCommit(log: Branch, { index, text }: CommittedEntry): boolean {
   return hasEntry(log, index, text);
 }
 
 export function stateMachineSafety(): Claim {
   return {
     ...STATE_MACHINE_SAFETY,
-    memory: { looksAt: ['applied'] },
+    memory: { eventKinds: ['applied'] },
     monitor: () => new StateMachineSafety(),
   };
 }
 
 class StateMachineSafety implements Monitor {
-  /** By index: what was applied there first, by which server, and where. */
-  private readonly first = new Map<number, Applied>();
+  /** The first entry applied at each index, with its server and event. */
+  private readonly first = new Map<number, AppliedEntry>();
   private compared = 0;
   private broken: Judgement | null = null;
 
   see(event: TraceEvent): void {
     if (!isFact(event, 'applied')) return;
     const { node, text } = event;
-    const place = numberOf(event, 'index');
-    const first = this.first.get(place);
+    const position = getNumber(event, 'index');
+    const first = this.first.get(position);
     if (!first) {
-      const term = numberOf(event, 'term');
-      this.first.set(place, { node, text, term, event: event.index });
+      const term = getNumber(event, 'term');
+      this.first.set(position, { node, text, term, event: event.index });
       return;
     }
     this.compared++;
     if (first.text === text) return;
-    const one = `${first.node} applied entry ${place} of term ${first.term}`;
-    const sentence = `${one}, and ${node} ${entryWords(event)}.`;
+    const one = `${first.node} applied entry ${position} of term ${first.term}`;
+    const sentence = `${one}, but ${node} applied ${describeEntry(event)}.`;
     this.broken ??= violated(sentence, [first.event, event.index]);
   }
 
-  kept(): Json {
-    return keptUntil(
+  state(): Json {
+    return stateUntilDecided(
       this.broken,
-      byKey(this.first, ({ text }) => text),
+      projectMap(this.first, ({ text }) => text),
     );
   }
 
   verdict(): Judgement {
     if (this.broken) return { ...this.broken, premises: this.compared };
     const times = count(this.compared, 'time');
-    const sentence = `${times} a server applied what another had applied: the same each time.`;
+    const sentence = `Applied entries were compared ${times} and were always equal.`;
     return holds(this.compared ? sentence : 'No entry was applied by two servers.', this.compared);
   }
 }
 
-interface Applied {
+interface AppliedEntry {
   readonly node: NodeId;
   readonly text: string;
   readonly term: number;

@@ -1,4 +1,4 @@
-/** Claims about what clients are told: by a leader behind a wall, and by a lock asked twice. */
+/** Claims about replies to clients: from a partitioned leader, and for a retried lock request. */
 import type { Json } from '../../../base/json.ts';
 import type { NodeId } from '../../../base/names.ts';
 import {
@@ -10,136 +10,144 @@ import {
   type RunEnd,
 } from '../../../checkers/claim.ts';
 import { executedAtMostOnce } from '../../../checkers/exactly-once.ts';
-import { gatherHistory, type HistoryOperation } from '../../../checkers/history.ts';
-import { asData, byKey, keptUntil, keysOf } from '../../../checkers/kept.ts';
-import { notYet } from '../../../checkers/progress/eventually.ts';
+import { createHistoryRecorder, type HistoryOperation } from '../../../checkers/history.ts';
+import {
+  serializeState,
+  projectMap,
+  stateUntilDecided,
+  toKeySet,
+} from '../../../checkers/monitor-state.ts';
+import { judgeMissingEvent } from '../../../checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import {
   APPLIED_TWICE,
-  COMMITTED_WHILE_WALLED_OFF,
-  IT_IS_FORGOTTEN,
-  ITS_CLIENT_IS_TOLD_NOTHING,
-  ITS_CLIENT_WAS_NOT_TOLD_OK,
+  COMMITTED_IN_MINORITY,
+  MINORITY_ENTRY_DELETED,
+  MINORITY_CLIENT_GETS_NO_REPLY,
+  MINORITY_CLIENT_NOT_ACKED,
   REFUSED_BY_OWN_LOCK,
 } from './claim-words.ts';
 import { LOG_FACTS, Logs } from './logs.ts';
-import { count } from '../../../base/numbers-in-words.ts';
-import { entryWords, isCommand, isFact } from './stated.ts';
+import { count } from '../../../base/format.ts';
+import { describeEntry, isCommand, isFact } from './facts.ts';
 
-const WALLS = ['partition', 'heal'] as const;
+const PARTITION_EVENTS = ['partition', 'heal'] as const;
 
-/** Where the wall rose and fell: -1 if it did not. The first wall of the run is meant. */
-class Wall {
-  rose = -1;
-  fell = -1;
+/**
+ * Tracks the events at which the run's first partition started and healed. Each is -1 until it
+ * happens.
+ */
+class PartitionTracker {
+  started = -1;
+  healed = -1;
 
   see({ kind, index }: TraceEvent): void {
-    if (kind === 'partition' && this.rose < 0) this.rose = index;
-    if (kind === 'heal' && this.rose >= 0 && this.fell < 0) this.fell = index;
+    if (kind === 'partition' && this.started < 0) this.started = index;
+    if (kind === 'heal' && this.started >= 0 && this.healed < 0) this.healed = index;
   }
 
-  get stands(): boolean {
-    return this.rose >= 0 && this.fell < 0;
+  get isActive(): boolean {
+    return this.started >= 0 && this.healed < 0;
   }
 
-  kept(): Json {
-    return [this.rose >= 0, this.fell >= 0];
+  state(): Json {
+    return [this.started >= 0, this.healed >= 0];
   }
 }
 
-/** @param leader the server on the wrong side of the wall */
-export function committedWhileWalledOff(leader: NodeId): Claim {
+/** @param leader the leader on the minority side of the partition */
+export function committedInMinority(leader: NodeId): Claim {
   return {
-    ...COMMITTED_WHILE_WALLED_OFF,
-    memory: { looksAt: [...WALLS, 'appended', 'applied'] },
+    ...COMMITTED_IN_MINORITY,
+    memory: { eventKinds: [...PARTITION_EVENTS, 'appended', 'applied'] },
     monitor() {
-      const wall = new Wall();
+      const partition = new PartitionTracker();
       const accepted = new Map<string, number>();
       let broken: Judgement | null = null;
       return {
         see(event) {
-          wall.see(event);
-          if (!wall.stands || !isFact(event, event.type)) return;
+          partition.see(event);
+          if (!partition.isActive || !isFact(event, event.type)) return;
           if (isAccepted(event, leader)) accepted.set(event.text, event.index);
           const from = accepted.get(event.text);
           if (event.type !== 'applied' || from === undefined) return;
-          const sentence = `${event.node} applied ${entryWords(event)} while the wall stood.`;
-          broken ??= violated(sentence, [wall.rose, from, event.index], accepted.size);
+          const sentence = `${event.node} applied ${describeEntry(event)} during the partition.`;
+          broken ??= violated(sentence, [partition.started, from, event.index], accepted.size);
         },
-        kept: () => keptUntil(broken, [wall, keysOf(accepted)]),
-        verdict: () => broken ?? holds(acceptedWords(leader, accepted.size), accepted.size),
+        state: () => stateUntilDecided(broken, [partition, toKeySet(accepted)]),
+        verdict: () => broken ?? holds(describeAccepted(leader, accepted.size), accepted.size),
       };
     },
   };
 }
 
-function acceptedWords(leader: NodeId, accepted: number): string {
-  if (accepted === 0) return acceptedNothing(leader);
-  return `${leader} accepted ${count(accepted, 'command')} behind the wall, and committed none.`;
+function describeAccepted(leader: NodeId, accepted: number): string {
+  if (accepted === 0) return describeNoneAccepted(leader);
+  return `${leader} accepted ${count(accepted, 'command')} while partitioned and committed none.`;
 }
 
-function acceptedNothing(leader: NodeId): string {
-  return `${leader} accepted nothing behind the wall.`;
+function describeNoneAccepted(leader: NodeId): string {
+  return `${leader} accepted nothing while partitioned.`;
 }
 
 function isAccepted(event: TraceEvent, leader: NodeId): boolean {
   return event.type === 'appended' && event.node === leader && isCommand(event);
 }
 
-export function itIsForgotten(leader: NodeId): Claim {
+export function minorityEntryDeleted(leader: NodeId): Claim {
   return {
-    ...IT_IS_FORGOTTEN,
-    memory: { looksAt: [...WALLS, ...LOG_FACTS, 'applied'] },
-    monitor: () => new ItIsForgotten(leader),
+    ...MINORITY_ENTRY_DELETED,
+    memory: { eventKinds: [...PARTITION_EVENTS, ...LOG_FACTS, 'applied'] },
+    monitor: () => new MinorityEntryDeleted(leader),
   };
 }
 
-class ItIsForgotten implements Monitor {
-  private readonly wall = new Wall();
+class MinorityEntryDeleted implements Monitor {
+  private readonly partition = new PartitionTracker();
   private readonly logs = new Logs();
-  /** What was accepted behind the wall: where, and where it was deleted. */
+  /** Entries accepted during the partition, with the events that appended and deleted them. */
   private readonly accepted = new Map<string, { readonly event: number; deleted: number }>();
   private applied: { readonly words: string; readonly event: number } | null = null;
 
   constructor(private readonly leader: NodeId) {}
 
   see(event: TraceEvent): void {
-    this.wall.see(event);
+    this.partition.see(event);
     if (event.kind !== 'fact') return;
     const removed = this.logs.see(event);
     if (event.node === this.leader) {
       for (const { text } of removed) this.delete(text, event.index);
     }
-    if (this.wall.stands && isAccepted(event, this.leader)) {
+    if (this.partition.isActive && isAccepted(event, this.leader)) {
       this.accepted.set(event.text, { event: event.index, deleted: -1 });
     }
     if (event.type === 'applied' && this.accepted.has(event.text)) {
-      const words = `${event.node} applied ${entryWords(event)} after all.`;
+      const words = `${event.node} applied ${describeEntry(event)} after all.`;
       this.applied ??= { words, event: event.index };
     }
   }
 
-  kept(): Json {
+  state(): Json {
     if (this.applied) return 'violated';
-    const accepted = byKey(this.accepted, ({ deleted }) => deleted >= 0);
-    return asData([this.wall, this.logs, accepted]);
+    const accepted = projectMap(this.accepted, ({ deleted }) => deleted >= 0);
+    return serializeState([this.partition, this.logs, accepted]);
   }
 
   verdict(run: RunEnd): Judgement {
     const accepted = [...this.accepted.values()];
-    const places = accepted.map(({ event }) => event);
+    const appends = accepted.map(({ event }) => event);
     if (this.applied) {
-      const witness = [...places, this.applied.event].sort((a, b) => a - b);
+      const witness = [...appends, this.applied.event].sort((a, b) => a - b);
       return violated(this.applied.words, witness, accepted.length);
     }
-    if (accepted.length === 0) return holds(acceptedNothing(this.leader), 0);
+    if (accepted.length === 0) return holds(describeNoneAccepted(this.leader), 0);
     const deletions = accepted.map(({ deleted }) => deleted);
     if (deletions.includes(-1)) {
-      const sentence = `${this.leader} still has what it accepted behind the wall.`;
-      return notYet(sentence, run, { witness: places, premises: accepted.length });
+      const sentence = `${this.leader} still has an entry that it accepted while partitioned.`;
+      return judgeMissingEvent(sentence, run, { witness: appends, premises: accepted.length });
     }
-    const witness = [...new Set([...places, ...deletions])].sort((a, b) => a - b);
-    const sentence = `${this.leader} deleted what it had accepted behind the wall.`;
+    const witness = [...new Set([...appends, ...deletions])].sort((a, b) => a - b);
+    const sentence = `${this.leader} deleted the entries that it accepted while partitioned.`;
     return holds(sentence, accepted.length, witness);
   }
 
@@ -149,42 +157,47 @@ class ItIsForgotten implements Monitor {
   }
 }
 
-/** @param client the client on the wrong side of the wall */
-export function itsClientWasNotToldOk(client: NodeId): Claim {
+/** @param client the client on the minority side of the partition */
+export function minorityClientNotAcked(client: NodeId): Claim {
   return {
-    ...ITS_CLIENT_WAS_NOT_TOLD_OK,
-    memory: { looksAt: [...WALLS, 'begin', 'end', 'noticed'] },
+    ...MINORITY_CLIENT_NOT_ACKED,
+    memory: { eventKinds: [...PARTITION_EVENTS, 'begin', 'end', 'noticed'] },
     monitor() {
-      const behind = new Behind(client);
+      const tracker = new MinorityClient(client);
       return {
-        see: (event) => behind.see(event),
-        kept: () => behind.kept(),
+        see: (event) => tracker.see(event),
+        state: () => tracker.state(),
         verdict() {
-          const { calls, ok } = behind;
-          if (ok) return violated(`${client} was told ok behind the wall.`, ok, calls);
-          const sent = `${client} sent ${count(calls, 'command')} behind the wall`;
-          return holds(`${sent}: no ok while it stood.`, calls);
+          const { calls, ok } = tracker;
+          if (ok) return violated(`${client} got an ack during the partition.`, ok, calls);
+          const sent = `${client} sent ${count(calls, 'command')} during the partition`;
+          return holds(`${sent} and got no ack before it healed.`, calls);
         },
       };
     },
   };
 }
 
-export function itsClientIsToldNothing(client: NodeId): Claim {
+export function minorityClientGetsNoReply(client: NodeId): Claim {
   return {
-    ...ITS_CLIENT_IS_TOLD_NOTHING,
-    memory: { looksAt: [...WALLS, 'begin', 'end', 'noticed'], isAboutTheEnd: true },
+    ...MINORITY_CLIENT_GETS_NO_REPLY,
+    memory: { eventKinds: [...PARTITION_EVENTS, 'begin', 'end', 'noticed'], isAboutTheEnd: true },
     monitor() {
-      const behind = new Behind(client);
+      const tracker = new MinorityClient(client);
       return {
-        see: (event) => behind.see(event),
-        kept: () => behind.kept(),
+        see: (event) => tracker.see(event),
+        state: () => tracker.state(),
         verdict() {
-          const { calls, told, begun, until } = behind;
-          const nothing = `${client} sent a command, and waited as long as the wall stood.`;
-          if (calls > 0 && !told) return violated(nothing, [begun, until].filter(isEvent), calls);
-          const sentence = `${client} was told where it stands before the wall fell.`;
-          return holds(told ? sentence : `${client} sent nothing behind the wall.`, calls, told);
+          const { calls, replied, begun, until } = tracker;
+          const noReplyText = `${client} sent a command and waited for the rest of the partition.`;
+          if (calls > 0 && !replied)
+            return violated(noReplyText, [begun, until].filter(isEvent), calls);
+          const sentence = `${client} got a reply before the partition healed.`;
+          return holds(
+            replied ? sentence : `${client} sent nothing during the partition.`,
+            calls,
+            replied,
+          );
         },
       };
     },
@@ -195,41 +208,41 @@ function isEvent(index: number): boolean {
   return index >= 0;
 }
 
-/** What a client behind the wall sends, and is told, while the wall stands. */
-class Behind {
+/** Tracks the requests and replies of the minority's client during the partition. */
+class MinorityClient {
   calls = 0;
-  /** Where the first call began. */
+  /** The event at which the first call began. */
   begun = -1;
-  /** A call and its ok; a call and what the client was told. */
+  /** Witnesses: a call with its ack, and a call with any reply. */
   ok: readonly number[] | null = null;
-  told: readonly number[] | undefined;
-  private readonly wall = new Wall();
+  replied: readonly number[] | undefined;
+  private readonly partition = new PartitionTracker();
   private readonly open = new Map<string, number>();
 
   constructor(private readonly client: NodeId) {}
 
   get until(): number {
-    return this.wall.fell;
+    return this.partition.healed;
   }
 
   see(event: TraceEvent): void {
-    this.wall.see(event);
-    if (!this.wall.stands || event.node !== this.client) return;
+    this.partition.see(event);
+    if (!this.partition.isActive || event.node !== this.client) return;
     if (event.kind === 'begin') this.begin(event);
-    if (this.calls > 0 && isFact(event, 'noticed')) this.told ??= [this.begun, event.index];
+    if (this.calls > 0 && isFact(event, 'noticed')) this.replied ??= [this.begun, event.index];
     const begun = event.kind === 'end' ? this.open.get(event.request) : undefined;
     if (begun === undefined || event.why === 'info') return;
-    this.told ??= [begun, event.index];
+    this.replied ??= [begun, event.index];
     if (event.why === 'ok') this.ok ??= [begun, event.index];
   }
 
-  kept(): Json {
-    return asData([
-      this.wall,
+  state(): Json {
+    return serializeState([
+      this.partition,
       this.calls > 0,
       this.ok !== null,
-      this.told !== undefined,
-      keysOf(this.open),
+      this.replied !== undefined,
+      toKeySet(this.open),
     ]);
   }
 
@@ -240,7 +253,10 @@ class Behind {
   }
 }
 
-/** After a restart a server carries out its log again, and must: the claim is about one life. */
+/**
+ * Violated if a server executes a request twice. A restart resets the check, because the server
+ * must then replay its log.
+ */
 export function appliedTwice(): Claim {
   return executedAtMostOnce(APPLIED_TWICE, 'in one server’s life');
 }
@@ -248,35 +264,45 @@ export function appliedTwice(): Claim {
 export function refusedByOwnLock(): Claim {
   return {
     ...REFUSED_BY_OWN_LOCK,
-    memory: { looksAt: ['begin', 'end'] },
+    memory: { eventKinds: ['begin', 'end'] },
     monitor() {
-      const history = gatherHistory();
-      let asked = 0;
+      const history = createHistoryRecorder();
+      let responses = 0;
       let broken: Judgement | null = null;
       return {
         see(event) {
           const operation = history.see(event);
           if (operation?.name !== 'acquire' || operation.outcome !== 'ok') return;
-          asked++;
-          if (isOwnRefusal(operation)) broken ??= refusedWords(operation);
+          responses++;
+          if (isSelfLockout(operation)) broken ??= reportLockout(operation);
         },
-        kept: () => keptUntil(broken, history),
+        state: () => stateUntilDecided(broken, history),
         verdict() {
-          if (broken) return { ...broken, premises: asked };
-          const sentence = `${count(asked, 'answer')} about the lock, none a refusal by oneself.`;
-          return holds(asked ? sentence : 'There was no answer about the lock.', asked);
+          if (broken) return { ...broken, premises: responses };
+          const sentence =
+            `${count(responses, 'response')} to lock requests, and no client was locked out by ` +
+            'itself.';
+          return holds(responses ? sentence : 'No lock request got a response.', responses);
         },
       };
     },
   };
 }
 
-function isOwnRefusal({ args, value }: HistoryOperation): boolean {
-  const answer = value as { readonly granted?: Json; readonly owner?: Json } | null;
-  return answer?.granted === false && answer.owner === args['owner'];
+function isSelfLockout({ args, value }: HistoryOperation): boolean {
+  const response = value as { readonly granted?: Json; readonly owner?: Json } | null;
+  return response?.granted === false && response.owner === args['owner'];
 }
 
-function refusedWords({ node, args, begun, ended }: HistoryOperation): Judgement {
-  const sentence = `${node} asked for the lock, and was refused: ${String(args['owner'])} has it.`;
+function reportLockout({ node, args, begun, ended }: HistoryOperation): Judgement {
+  const sentence = `${node} was denied the lock because ${String(args['owner'])} holds it.`;
   return violated(sentence, [begun, ended]);
 }
+
+/** @deprecated Former names, kept for third-party code. @public */
+export {
+  committedInMinority as committedWhileWalledOff,
+  minorityEntryDeleted as itIsForgotten,
+  minorityClientGetsNoReply as itsClientIsToldNothing,
+  minorityClientNotAcked as itsClientWasNotToldOk,
+};

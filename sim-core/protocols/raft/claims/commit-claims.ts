@@ -1,4 +1,4 @@
-/** Claims about commits: that they come, that they stay, and that a client may trust an ok. */
+/** Claims about commits: commands are committed, stay committed, and survive once acknowledged. */
 import type { Json } from '../../../base/json.ts';
 import type { NodeId } from '../../../base/names.ts';
 import {
@@ -9,9 +9,9 @@ import {
   type Monitor,
   type RunEnd,
 } from '../../../checkers/claim.ts';
-import { asData, keptUntil, keysOf } from '../../../checkers/kept.ts';
-import { atEach } from '../../../checkers/look.ts';
-import { eventually, notYet } from '../../../checkers/progress/eventually.ts';
+import { serializeState, stateUntilDecided, toKeySet } from '../../../checkers/monitor-state.ts';
+import { statelessObserver } from '../../../checkers/observer.ts';
+import { eventually, judgeMissingEvent } from '../../../checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import {
   A_COMMAND_COMMITS,
@@ -20,37 +20,37 @@ import {
   STILL_ANSWERS,
 } from './claim-words.ts';
 import { COMMIT_EVENTS, Commits, type CommittedEntry } from './commits.ts';
-import { entriesOf, LOG_FACTS, Logs } from './logs.ts';
-import { count } from '../../../base/numbers-in-words.ts';
-import { entryWords, fieldOf, isCommand, isFact, numberOf } from './stated.ts';
+import { listEntries, LOG_FACTS, Logs } from './logs.ts';
+import { count } from '../../../base/format.ts';
+import { describeEntry, getField, isCommand, isFact, getNumber } from './facts.ts';
 
 export function aCommandCommits(): Claim {
   return eventually(
     A_COMMAND_COMMITS,
-    atEach(['applied'], commits),
+    statelessObserver(['applied'], commits),
     'No client’s command was ever committed.',
   );
 }
 
 function commits(event: TraceEvent): Judgement | null {
   if (!isFact(event, 'applied') || !isCommand(event)) return null;
-  const sentence = `${event.node} applied a client’s command: ${entryWords(event)}.`;
+  const sentence = `${event.node} applied a client’s command: ${describeEntry(event)}.`;
   return holds(sentence, 1, [event.index]);
 }
 
 export function stillAnswers(): Claim {
   return {
     ...STILL_ANSWERS,
-    memory: { looksAt: ['crash', 'begin', 'end'] },
+    memory: { eventKinds: ['crash', 'begin', 'end'] },
     monitor: () => new StillAnswers(),
   };
 }
 
 class StillAnswers implements Monitor {
   private readonly clients = new Set<NodeId>();
-  /** Commands that were sent after the last death of a server, and by which client. */
+  /** The client of each command sent after the last server crash. */
   private readonly sent = new Map<string, NodeId>();
-  private death: { readonly node: NodeId; readonly event: number } | null = null;
+  private lastCrash: { readonly node: NodeId; readonly event: number } | null = null;
   private found: Judgement | null = null;
 
   see(event: TraceEvent): void {
@@ -58,33 +58,33 @@ class StillAnswers implements Monitor {
     if (kind === 'crash') this.crash(node, index);
     if (kind === 'begin') {
       this.clients.add(node);
-      if (this.death) this.sent.set(request, node);
+      if (this.lastCrash) this.sent.set(request, node);
     }
-    if (kind !== 'end' || event.why !== 'ok' || !this.death || !this.sent.has(request)) return;
-    const sentence = `${node} was answered after ${this.death.node} had died.`;
-    this.found ??= holds(sentence, 1, [this.death.event, index]);
+    if (kind !== 'end' || event.why !== 'ok' || !this.lastCrash || !this.sent.has(request)) return;
+    const sentence = `${node} got a reply after ${this.lastCrash.node} crashed.`;
+    this.found ??= holds(sentence, 1, [this.lastCrash.event, index]);
   }
 
-  kept(): Json {
-    return asData([this.clients, this.sent, this.death !== null, this.found !== null]);
+  state(): Json {
+    return serializeState([this.clients, this.sent, this.lastCrash !== null, this.found !== null]);
   }
 
   verdict(run: RunEnd): Judgement {
-    if (!this.death) return holds('No server died.', 0);
-    const { node, event } = this.death;
+    if (!this.lastCrash) return holds('No server crashed.', 0);
+    const { node, event } = this.lastCrash;
     if (this.found) return this.found;
-    if (this.sent.size === 0) return holds(`No command was sent after ${node} had died.`, 0);
-    const sentence = `After ${node} had died, no new command was answered.`;
-    return notYet(sentence, run, { witness: [event], premises: this.sent.size });
+    if (this.sent.size === 0) return holds(`No command was sent after ${node} crashed.`, 0);
+    const sentence = `No new command got a reply after ${node} crashed.`;
+    return judgeMissingEvent(sentence, run, { witness: [event], premises: this.sent.size });
   }
 
-  /** A client that dies is no server less, and waits for no answer. */
+  /** A crashed client does not count as a server crash, and no longer waits for a reply. */
   private crash(node: NodeId, event: number): void {
     if (this.clients.has(node)) {
       for (const [request, by] of this.sent) if (by === node) this.sent.delete(request);
       return;
     }
-    this.death = { node, event };
+    this.lastCrash = { node, event };
     this.sent.clear();
     this.found = null;
   }
@@ -93,16 +93,19 @@ class StillAnswers implements Monitor {
 export function committedEntryOverwritten(): Claim {
   return {
     ...COMMITTED_ENTRY_OVERWRITTEN,
-    memory: { looksAt: [...LOG_FACTS, ...COMMIT_EVENTS] },
+    memory: { eventKinds: [...LOG_FACTS, ...COMMIT_EVENTS] },
     monitor: () => new CommittedEntryOverwritten(),
   };
 }
 
-/** An entry that is only cut off may come back; one with another in its place is gone. */
+/**
+ * A truncated entry may be appended again. It counts as overwritten only when another entry takes
+ * its index.
+ */
 class CommittedEntryOverwritten implements Monitor {
   private readonly logs = new Logs();
   private readonly commits = new Commits();
-  /** By server and index: the entry that was there last, while nothing is. */
+  /** The entry that was truncated at each server and index, until that index is filled again. */
   private readonly cut = new Map<string, string>();
   private broken: Judgement | null = null;
 
@@ -114,25 +117,25 @@ class CommittedEntryOverwritten implements Monitor {
     if (event.type === 'appended') this.compare(event);
   }
 
-  kept(): Json {
-    return keptUntil(this.broken, [this.logs, this.commits, this.cut]);
+  state(): Json {
+    return stateUntilDecided(this.broken, [this.logs, this.commits, this.cut]);
   }
 
   verdict(): Judgement {
     const { count: committed } = this.commits;
     if (this.broken) return { ...this.broken, premises: committed };
-    const sentence = `${count(committed, 'entry')} committed, and none of them replaced.`;
+    const sentence = `${count(committed, 'entry')} committed and none replaced.`;
     return holds(committed ? sentence : 'Nothing was committed.', committed);
   }
 
   private compare(event: TraceEvent): void {
-    const place = `${event.node} ${numberOf(event, 'index')}`;
-    const before = this.cut.get(place);
-    this.cut.delete(place);
+    const position = `${event.node} ${getNumber(event, 'index')}`;
+    const before = this.cut.get(position);
+    this.cut.delete(position);
     const commit = before === undefined ? undefined : this.commits.of(before);
     if (!commit || commit.text === event.text) return;
-    const was = `${commit.node} had applied entry ${commit.index} of term ${commit.term}`;
-    const sentence = `${was}; ${event.node} replaces it with ${entryWords(event)}.`;
+    const commitText = `${commit.node} had applied entry ${commit.index} of term ${commit.term}`;
+    const sentence = `${commitText}; ${event.node} replaces it with ${describeEntry(event)}.`;
     this.broken ??= violated(sentence, [commit.event, event.index]);
   }
 }
@@ -140,20 +143,23 @@ class CommittedEntryOverwritten implements Monitor {
 export function committedEntryLost(): Claim {
   return {
     ...COMMITTED_ENTRY_LOST,
-    memory: { looksAt: [...LOG_FACTS, ...COMMIT_EVENTS, 'executed', 'end'] },
+    memory: { eventKinds: [...LOG_FACTS, ...COMMIT_EVENTS, 'executed', 'end'] },
     monitor: () => new CommittedEntryLost(),
   };
 }
 
-/** A server states that it applied an entry, and then which request it carried out by that. */
+/**
+ * Checks that later leaders have every acknowledged command. Links a request to its entry by order:
+ * a server emits `applied` for the entry and then `executed` for the request.
+ */
 class CommittedEntryLost implements Monitor {
   private readonly logs = new Logs();
   private readonly commits = new Commits();
-  /** By server: the entry that it applied last. */
+  /** The last entry that each server applied. */
   private readonly applied = new Map<NodeId, string>();
-  /** By request: the entries that carried it out. */
+  /** The entries that executed each request. */
   private readonly entries = new Map<string, Set<string>>();
-  /** Requests that were answered ok, and where. */
+  /** The event that acknowledged each request. */
   private readonly answered = new Map<string, number>();
   private compared = 0;
   private broken: Judgement | null = null;
@@ -164,45 +170,46 @@ class CommittedEntryLost implements Monitor {
     this.logs.see(event);
     this.commits.see(event);
     if (event.type === 'applied') this.applied.set(event.node, event.text);
-    if (event.type === 'executed') this.carryOut(event);
-    if (event.type === 'leads') this.ask(event);
+    if (event.type === 'executed') this.recordExecution(event);
+    if (event.type === 'leads') this.checkLeader(event);
   }
 
-  kept(): Json {
+  state(): Json {
     const { logs, commits, applied, entries, answered } = this;
-    return keptUntil(this.broken, [logs, commits, applied, entries, keysOf(answered)]);
+    return stateUntilDecided(this.broken, [logs, commits, applied, entries, toKeySet(answered)]);
   }
 
   verdict(): Judgement {
     if (this.broken) return { ...this.broken, premises: this.compared };
     const commands = count(this.compared, 'acknowledged command');
-    const sentence = `Later leaders were asked for ${commands}, and had them all.`;
-    return holds(this.compared ? sentence : 'There was no leader after an ok.', this.compared);
+    const sentence = `Later leaders were checked for ${commands} and had them all.`;
+    return holds(this.compared ? sentence : 'No leader was elected after an ack.', this.compared);
   }
 
-  private carryOut(event: TraceEvent): void {
-    const request = String(fieldOf(event, 'request'));
+  private recordExecution(event: TraceEvent): void {
+    const request = String(getField(event, 'request'));
     const entry = this.applied.get(event.node);
     if (entry === undefined) return;
     const entries = this.entries.get(request) ?? new Set();
     this.entries.set(request, entries.add(entry));
   }
 
-  private ask(event: TraceEvent): void {
-    const term = numberOf(event, 'term');
-    const log = new Set(entriesOf(this.logs.of(event.node)).map(({ text }) => text));
-    for (const [request, told] of this.answered) {
+  private checkLeader(event: TraceEvent): void {
+    const term = getNumber(event, 'term');
+    const log = new Set(listEntries(this.logs.of(event.node)).map(({ text }) => text));
+    for (const [request, ack] of this.answered) {
       const entries = [...(this.entries.get(request) ?? [])];
       const commits = entries.map((entry) => this.commits.of(entry)).filter(isEarlier(term));
       if (commits.length === 0) continue;
       this.compared++;
       if (commits.some(({ text }) => log.has(text))) continue;
-      const what = `${request}, which had been answered ok`;
-      const sentence = `${event.node} leads in term ${term} without the command ${what}.`;
-      const [{ event: commit } = { event: told }] = commits;
+      const requestText = `${request}, which had been acknowledged`;
+      const sentence =
+        `${event.node} is leader in term ${term} ` + `without the command ${requestText}.`;
+      const [{ event: commit } = { event: ack }] = commits;
       this.broken ??= violated(
         sentence,
-        [commit, told, event.index].sort((a, b) => a - b),
+        [commit, ack, event.index].sort((a, b) => a - b),
       );
     }
   }

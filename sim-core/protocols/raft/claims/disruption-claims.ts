@@ -1,11 +1,11 @@
 /**
- * Claims about leaders that some servers do not hear: deposed though all others follow them, one
- * after the other, or never.
+ * Claims about leaders that some servers cannot hear: a healthy leader is deposed, leaders change
+ * endlessly, or a leader without a majority never steps down.
  */
 import type { Json } from '../../../base/json.ts';
 import type { NodeId } from '../../../base/names.ts';
-import { count } from '../../../base/numbers-in-words.ts';
-import { timeWords, type Micros } from '../../../base/time.ts';
+import { count } from '../../../base/format.ts';
+import { formatTime, type Micros } from '../../../base/time.ts';
 import {
   holds,
   violated,
@@ -14,39 +14,39 @@ import {
   type Monitor,
   type RunEnd,
 } from '../../../checkers/claim.ts';
-import { byKey, keptUntil, keysOf } from '../../../checkers/kept.ts';
+import { projectMap, stateUntilDecided, toKeySet } from '../../../checkers/monitor-state.ts';
 import type { Measure } from '../../../checkers/measure.ts';
 import { NEEDS_TIME } from '../../../checkers/memory.ts';
-import { notYet } from '../../../checkers/progress/eventually.ts';
+import { judgeMissingEvent } from '../../../checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import {
   COMMITS_WITH_BROKEN_CONNECTIONS,
   HEALTHY_LEADER_DEPOSED,
-  LEADS_FOR_EVER_WITHOUT_A_MAJORITY,
+  LEADS_FOREVER_WITHOUT_A_MAJORITY,
   NEW_LEADERS,
   NO_LEADER_LASTS,
 } from './claim-words.ts';
-import { fieldOf, isFact, numberOf } from './stated.ts';
+import { getField, isFact, getNumber } from './facts.ts';
 
-/** @param disturber the server that the leader has lost, or that is no member any more */
+/** @param disturber the server that lost contact with the leader or was removed */
 export function healthyLeaderDeposed(disturber: NodeId): Claim {
   return {
     ...HEALTHY_LEADER_DEPOSED,
-    memory: { looksAt: ['stands', 'leads', 'resigns', 'crash'] },
+    memory: { eventKinds: ['stands', 'leads', 'resigns', 'crash'] },
     monitor: () => new HealthyLeaderDeposed(disturber),
   };
 }
 
-interface Stated {
+interface TermEvent {
   readonly node: NodeId;
   readonly term: number;
   readonly event: number;
 }
 
 class HealthyLeaderDeposed implements Monitor {
-  private leader: Stated | null = null;
-  /** The newest election that each server has wanted. */
-  private readonly stood = new Map<NodeId, Stated>();
+  private leader: TermEvent | null = null;
+  /** The latest election that each server started. */
+  private readonly stood = new Map<NodeId, TermEvent>();
   private led = 0;
   private broken: Judgement | null = null;
 
@@ -56,18 +56,22 @@ class HealthyLeaderDeposed implements Monitor {
     if (event.kind === 'crash' && event.node === this.leader?.node) this.leader = null;
     if (event.kind !== 'fact') return;
     const { node, index } = event;
-    const stated = { node, term: numberOf(event, 'term'), event: index };
-    if (event.type === 'stands') this.stood.set(node, stated);
+    const termEvent = { node, term: getNumber(event, 'term'), event: index };
+    if (event.type === 'stands') this.stood.set(node, termEvent);
     if (event.type === 'leads' && node !== this.disturber) {
-      this.leader = stated;
+      this.leader = termEvent;
       this.led++;
     }
     if (event.type === 'resigns' && node === this.leader?.node) this.resign(this.leader, index);
   }
 
-  kept(): Json {
+  state(): Json {
     const { broken, leader, stood } = this;
-    return keptUntil(broken, [leader?.node, leader?.term, byKey(stood, ({ term }) => term)]);
+    return stateUntilDecided(broken, [
+      leader?.node,
+      leader?.term,
+      projectMap(stood, ({ term }) => term),
+    ]);
   }
 
   verdict(): Judgement {
@@ -76,25 +80,31 @@ class HealthyLeaderDeposed implements Monitor {
     return holds(this.led ? sentence : 'There was no leader.', this.led);
   }
 
-  /** Where another server wants to lead as well, not all of them were content. */
-  private resign(leader: Stated, event: number): void {
+  /**
+   * Handles a leader that steps down. This is a violation only if the disruptive server was the
+   * only candidate in a later term.
+   */
+  private resign(leader: TermEvent, event: number): void {
     this.leader = null;
     const later = [...this.stood.values()].filter(({ term }) => leader.term < term);
     const [by, ...others] = later;
     if (by?.node !== this.disturber || others.length > 0) return;
-    const sentence = `${by.node} wanted to lead in term ${by.term}, and ${leader.node} resigned.`;
+    const sentence = `${by.node} started term ${by.term}, and ${leader.node} stepped down.`;
     const witness = [leader.event, by.event, event].sort((a, b) => a - b);
     this.broken ??= violated(sentence, witness);
   }
 }
 
-/** @param longEnough a leader that leads for so long lasts */
+/** @param longEnough minimum tenure of a stable leader */
 export function noLeaderLasts(longEnough: Micros): Claim {
   return { ...NO_LEADER_LASTS, memory: NEEDS_TIME, monitor: () => new NoLeaderLasts(longEnough) };
 }
 
 class NoLeaderLasts implements Monitor {
-  /** When each leader began; those that led when connections broke begin then. */
+  /**
+   * The time at which each current leader was elected, or at which links last broke if that is
+   * later.
+   */
   private readonly since = new Map<NodeId, number>();
   private broke: number | null = null;
   private elected: number[] = [];
@@ -117,12 +127,12 @@ class NoLeaderLasts implements Monitor {
 
   verdict(): Judgement {
     for (const node of [...this.since.keys()]) this.end(node);
-    if (this.broke === null) return holds('No connection broke.', 0);
+    if (this.broke === null) return holds('No link broke.', 0);
     if (!this.hasCampaigned) return holds('No server started an election.', 0);
-    if (this.lasting) return holds(`${this.lasting} led for long enough.`, 1);
+    if (this.lasting) return holds(`${this.lasting} stayed leader for long enough.`, 1);
     const leaders = count(this.elected.length, 'new leader');
-    const sentence = `${leaders} since connections broke, and none of them lasted.`;
-    // The third is enough to see that it goes on.
+    const sentence = `${leaders} since the links broke, and none of them lasted.`;
+    // Three elections are enough to show the pattern.
     return violated(sentence, [this.broke, ...this.elected.slice(0, 3)]);
   }
 
@@ -154,21 +164,23 @@ export function newLeaders(): Measure {
   };
 }
 
-/** @param longer than any commit takes, however bad the luck */
-export function leadsForEverWithoutAMajority(longer: Micros): Claim {
+/** @param longer a duration that no commit exceeds, even in the worst case */
+export function leadsForeverWithoutAMajority(longer: Micros): Claim {
   return {
-    ...LEADS_FOR_EVER_WITHOUT_A_MAJORITY,
+    ...LEADS_FOREVER_WITHOUT_A_MAJORITY,
     memory: NEEDS_TIME,
-    monitor: () => new LeadsForEver(longer),
+    monitor: () => new LeadsForever(longer),
   };
 }
 
-interface Leadership extends Stated {
-  /** The oldest entry of its own that is not committed, by its text; and when it was taken. */
+interface Leadership extends TermEvent {
+  /**
+   * The event that appended each of the leader's uncommitted entries, by entry text, oldest first.
+   */
   readonly open: Map<string, TraceEvent>;
 }
 
-class LeadsForEver implements Monitor {
+class LeadsForever implements Monitor {
   private readonly leaders = new Map<NodeId, Leadership>();
   private led = 0;
   private last = 0;
@@ -185,7 +197,7 @@ class LeadsForEver implements Monitor {
       this.led++;
       this.leaders.set(node, {
         node,
-        term: numberOf(event, 'term'),
+        term: getNumber(event, 'term'),
         event: index,
         open: new Map(),
       });
@@ -199,23 +211,23 @@ class LeadsForEver implements Monitor {
       const [oldest] = open.values();
       const waited = oldest ? this.last - oldest.at : 0;
       if (!oldest || waited <= this.longer) continue;
-      const since = `${timeWords(waited)} for entry ${numberOf(oldest, 'index')}`;
-      const sentence = `${node} leads to the end, and has waited ${since}.`;
+      const since = `${formatTime(waited)} for entry ${getNumber(oldest, 'index')}`;
+      const sentence = `${node} is still leader at the end and has waited ${since}.`;
       return violated(sentence, [event, oldest.index], this.led);
     }
-    return holds('No leader went on without a majority.', this.led);
+    return holds('No server stayed leader without a majority.', this.led);
   }
 }
 
 export function commitsWithBrokenConnections(): Claim {
   return {
     ...COMMITS_WITH_BROKEN_CONNECTIONS,
-    memory: { looksAt: ['partition', 'begin', 'executed'] },
-    monitor: () => new Commits(),
+    memory: { eventKinds: ['partition', 'begin', 'executed'] },
+    monitor: () => new CommitsWithBrokenConnections(),
   };
 }
 
-class Commits implements Monitor {
+class CommitsWithBrokenConnections implements Monitor {
   private broke: number | null = null;
   private readonly sent = new Map<string, number>();
   private found: Judgement | null = null;
@@ -229,23 +241,27 @@ class Commits implements Monitor {
     }
     if (kind === 'begin' && this.broke !== null) this.sent.set(request, index);
     if (!isFact(event, 'executed')) return;
-    const begun = this.sent.get(String(fieldOf(event, 'request')));
+    const begun = this.sent.get(String(getField(event, 'request')));
     if (begun === undefined) return;
-    this.found ??= holds(`${event.node} carried out a command that was sent since.`, 1, [
-      begun,
-      index,
-    ]);
+    this.found ??= holds(
+      `${event.node} executed a command that was sent after the links broke.`,
+      1,
+      [begun, index],
+    );
   }
 
-  kept(): Json {
-    return keptUntil(this.found, [this.broke !== null, keysOf(this.sent)]);
+  state(): Json {
+    return stateUntilDecided(this.found, [this.broke !== null, toKeySet(this.sent)]);
   }
 
   verdict(run: RunEnd): Judgement {
     if (this.found) return { ...this.found, premises: this.sent.size };
-    if (this.sent.size === 0) return holds('No command was sent after a connection broke.', 0);
+    if (this.sent.size === 0) return holds('No command was sent after a link broke.', 0);
     const [first = 0] = this.sent.values();
-    const sentence = `${count(this.sent.size, 'command')} sent since, and none carried out.`;
-    return notYet(sentence, run, { witness: [first], premises: this.sent.size });
+    const sentence = `${count(this.sent.size, 'command')} sent after the break, none executed.`;
+    return judgeMissingEvent(sentence, run, { witness: [first], premises: this.sent.size });
   }
 }
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { leadsForeverWithoutAMajority as leadsForEverWithoutAMajority };

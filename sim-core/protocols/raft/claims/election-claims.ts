@@ -7,9 +7,9 @@ import {
   type Judgement,
   type Monitor,
 } from '../../../checkers/claim.ts';
-import { asData, byKey, keptUntil } from '../../../checkers/kept.ts';
-import { atEach } from '../../../checkers/look.ts';
-import { eventually, notYet } from '../../../checkers/progress/eventually.ts';
+import { serializeState, projectMap, stateUntilDecided } from '../../../checkers/monitor-state.ts';
+import { statelessObserver } from '../../../checkers/observer.ts';
+import { eventually, judgeMissingEvent } from '../../../checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import {
   ELECTIONS_ARE_HELD,
@@ -19,33 +19,33 @@ import {
   TWO_LEADERS_IN_A_TERM,
 } from './claim-words.ts';
 import { electionSafety } from './claims.ts';
-import { count } from '../../../base/numbers-in-words.ts';
-import { isFact, numberOf } from './stated.ts';
+import { count } from '../../../base/format.ts';
+import { isFact, getNumber } from './facts.ts';
 
-/** Election Safety, in the words of the lesson that breaks it. */
+/** Election Safety, under the name used by the lesson that violates it. */
 export function twoLeadersInATerm(): Claim {
   return electionSafety(TWO_LEADERS_IN_A_TERM);
 }
 
 export function oneLeader(): Claim {
   const wins = (event: TraceEvent) =>
-    isFact(event, 'leads') ? holds(winWords(event), 1, [event.index]) : null;
-  return eventually(ONE_LEADER, atEach(['leads'], wins), 'There was no leader.');
+    isFact(event, 'leads') ? holds(describeWin(event), 1, [event.index]) : null;
+  return eventually(ONE_LEADER, statelessObserver(['leads'], wins), 'There was no leader.');
 }
 
 export function noLeader(): Claim {
   return {
     ...NO_LEADER,
-    memory: { looksAt: ['leads'] },
+    memory: { eventKinds: ['leads'] },
     monitor() {
       let broken: Judgement | null = null;
       const terms = new Set<number>();
       return {
         see(event) {
-          if (isFact(event, 'stands')) terms.add(numberOf(event, 'term'));
-          if (isFact(event, 'leads')) broken ??= violated(winWords(event), [event.index]);
+          if (isFact(event, 'stands')) terms.add(getNumber(event, 'term'));
+          if (isFact(event, 'leads')) broken ??= violated(describeWin(event), [event.index]);
         },
-        kept: () => keptUntil(broken, null),
+        state: () => stateUntilDecided(broken, null),
         verdict: () =>
           broken ?? holds(`No server won any of ${count(terms.size, 'term')}.`, terms.size),
       };
@@ -53,26 +53,26 @@ export function noLeader(): Claim {
   };
 }
 
-function winWords(event: TraceEvent): string {
-  return `${event.node} leads in term ${numberOf(event, 'term')}.`;
+function describeWin(event: TraceEvent): string {
+  return `${event.node} is leader in term ${getNumber(event, 'term')}.`;
 }
 
 export function electionsAreHeld(): Claim {
   return {
     ...ELECTIONS_ARE_HELD,
-    memory: { looksAt: ['stands'] },
+    memory: { eventKinds: ['stands'] },
     monitor() {
       const held = new Map<number, number>();
       return {
         see(event) {
           if (!isFact(event, 'stands')) return;
-          const term = numberOf(event, 'term');
+          const term = getNumber(event, 'term');
           if (!held.has(term)) held.set(term, event.index);
         },
-        kept: () => held.size > 0,
+        state: () => held.size > 0,
         verdict(run) {
-          const sentence = `Servers stood in ${count(held.size, 'term')}.`;
-          if (held.size === 0) return notYet(sentence, run);
+          const sentence = `There were candidates in ${count(held.size, 'term')}.`;
+          if (held.size === 0) return judgeMissingEvent(sentence, run);
           return holds(sentence, held.size, [...held.values()]);
         },
       };
@@ -83,26 +83,29 @@ export function electionsAreHeld(): Claim {
 export function splitVote(): Claim {
   return {
     ...SPLIT_VOTE,
-    memory: { looksAt: ['stands', 'leads'], isAboutTheEnd: true },
+    memory: { eventKinds: ['stands', 'leads'], isAboutTheEnd: true },
     monitor: () => new SplitVote(),
   };
 }
 
-/** A term is over, won or not, once a server stands in a later one; late votes may still win it. */
+/**
+ * Detects a finished term with several candidates and no winner. A term counts as finished once a
+ * server is a candidate in a later term, although late votes may still elect a leader for it.
+ */
 class SplitVote implements Monitor {
-  /** By term: where each server stood, and whether one won. */
+  /** The candidacy events of each term, and the terms that were won. */
   private readonly stood = new Map<number, number[]>();
   private readonly won = new Set<number>();
 
   see(event: TraceEvent): void {
     if (event.kind !== 'fact') return;
-    const term = numberOf(event, 'term');
+    const term = getNumber(event, 'term');
     if (event.type === 'leads') this.won.add(term);
     if (event.type === 'stands') this.stood.set(term, [...this.candidates(term), event.index]);
   }
 
-  kept(): Json {
-    return asData([byKey(this.stood, ({ length }) => length > 1), this.won]);
+  state(): Json {
+    return serializeState([projectMap(this.stood, ({ length }) => length > 1), this.won]);
   }
 
   verdict(): Judgement {
@@ -115,7 +118,7 @@ class SplitVote implements Monitor {
       return holds(terms.length ? sentence : 'No election was held.', terms.length);
     }
     const candidates = this.candidates(split);
-    const sentence = `${candidates.length} servers stood in term ${split}, and none won it.`;
+    const sentence = `${candidates.length} servers were candidates in term ${split}, and none won.`;
     const next = terms.find((term) => term > split) ?? newest;
     const witness = [...candidates, ...this.candidates(next).slice(0, 1)];
     return violated(

@@ -1,8 +1,11 @@
-/** Claims about clusters whose members change: one majority at a time, and always one. */
+/**
+ * Claims about membership changes: there is at most one majority at a time, and always at least
+ * one.
+ */
 import type { Json } from '../../../base/json.ts';
 import type { NodeId } from '../../../base/names.ts';
-import { count } from '../../../base/numbers-in-words.ts';
-import { timeWords } from '../../../base/time.ts';
+import { count } from '../../../base/format.ts';
+import { formatTime } from '../../../base/time.ts';
 import {
   holds,
   violated,
@@ -11,131 +14,139 @@ import {
   type Monitor,
   type RunEnd,
 } from '../../../checkers/claim.ts';
-import { keptUntil, keysOf } from '../../../checkers/kept.ts';
-import { notYet } from '../../../checkers/progress/eventually.ts';
+import { stateUntilDecided, toKeySet } from '../../../checkers/monitor-state.ts';
+import { judgeMissingEvent } from '../../../checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { COMMITTED_ON_BOTH_SIDES, NOTHING_COMMITS_MEANWHILE } from './claim-words.ts';
 import { COMMIT_EVENTS, Commits } from './commits.ts';
 import { hasEntry, LOG_FACTS, Logs } from './logs.ts';
-import { entryWords, fieldOf, isCommand } from './stated.ts';
+import { describeEntry, getField, isCommand } from './facts.ts';
 
 export function committedOnBothSides(): Claim {
   return {
     ...COMMITTED_ON_BOTH_SIDES,
-    memory: { looksAt: ['partition', 'heal', ...COMMIT_EVENTS] },
+    memory: { eventKinds: ['partition', 'heal', ...COMMIT_EVENTS] },
     monitor: () => new CommittedOnBothSides(),
   };
 }
 
-/** The first to apply an entry has committed it: what others apply later is no new commit. */
+/**
+ * Violated if both sides of a partition commit a command. An entry counts as committed only by the
+ * first server that applies it.
+ */
 class CommittedOnBothSides implements Monitor {
   private readonly commits = new Commits();
-  private wall: StandingWall | null = null;
-  /** Commands that came into a log while a wall stood. */
+  private partition: ActivePartition | null = null;
+  /** Commands that were appended during a partition. */
   private readonly taken = new Set<string>();
   private broken: Judgement | null = null;
 
   see(event: TraceEvent): void {
-    if (event.kind === 'partition') this.wall = { rose: event.index, sides: sidesOf(event) };
-    if (event.kind === 'heal') this.wall = null;
+    if (event.kind === 'partition')
+      this.partition = { started: event.index, sides: getSides(event) };
+    if (event.kind === 'heal') this.partition = null;
     if (event.kind !== 'fact' && event.kind !== 'crash') return;
     const isCommitted = this.commits.see(event) !== null;
-    if (!this.wall || !isOfClient(event)) return;
+    if (!this.partition || !isClientCommand(event)) return;
     if (event.type === 'appended') this.taken.add(event.text);
-    if (isCommitted) this.commit(event, this.wall);
+    if (isCommitted) this.commit(event, this.partition);
   }
 
-  kept(): Json {
-    const sides = this.wall?.sides.map(({ nodes, first }) => [new Set(nodes), first !== null]);
-    return keptUntil(this.broken, [this.commits, sides]);
+  state(): Json {
+    const sides = this.partition?.sides.map(({ nodes, first }) => [new Set(nodes), first !== null]);
+    return stateUntilDecided(this.broken, [this.commits, sides]);
   }
 
   verdict(): Judgement {
     const taken = this.taken.size;
     if (this.broken) return { ...this.broken, premises: Math.max(1, taken) };
-    const sentence = `${count(taken, 'command')} behind a wall, committed on one side at most.`;
-    return holds(taken ? sentence : 'No server took a command behind a wall.', taken);
+    const sentence =
+      `${count(taken, 'command')} accepted during a partition, with commits on at most one ` +
+      'side.';
+    return holds(taken ? sentence : 'No server accepted a command during a partition.', taken);
   }
 
-  private commit(event: TraceEvent, { rose, sides }: StandingWall): void {
+  private commit(event: TraceEvent, { started, sides }: ActivePartition): void {
     const side = sides.find(({ nodes }) => nodes.includes(event.node));
     if (!side) return;
     side.first ??= event;
     const first = sides.find((one) => one !== side && one.first)?.first;
     if (!first) return;
-    const one = `${first.node} committed ${entryWords(first)}`;
-    const sentence = `${one}, and ${event.node} beyond the wall ${entryWords(event)}.`;
-    this.broken ??= violated(sentence, [rose, first.index, event.index]);
+    const one = `${first.node} committed ${describeEntry(first)}`;
+    const sentence =
+      `${one}, and ${event.node} committed ` + `${describeEntry(event)} on the other side.`;
+    this.broken ??= violated(sentence, [started, first.index, event.index]);
   }
 }
 
-interface StandingWall {
-  readonly rose: number;
+interface ActivePartition {
+  readonly started: number;
   readonly sides: readonly { readonly nodes: readonly NodeId[]; first: TraceEvent | null }[];
 }
 
-function sidesOf(event: TraceEvent): StandingWall['sides'] {
-  const groups = (fieldOf(event, 'groups') ?? []) as readonly (readonly NodeId[])[];
+function getSides(event: TraceEvent): ActivePartition['sides'] {
+  const groups = (getField(event, 'groups') ?? []) as readonly (readonly NodeId[])[];
   return groups.map((nodes) => ({ nodes, first: null }));
 }
 
-/** What operators ask for is in the log as well. */
-function isOfClient(event: TraceEvent): boolean {
-  return isCommand(event) && fieldOf(event, 'configuration') === null;
+/** True for a client's command. Operator requests are in the log too, but do not count. */
+function isClientCommand(event: TraceEvent): boolean {
+  return isCommand(event) && getField(event, 'configuration') === null;
 }
 
 export function nothingCommitsMeanwhile(): Claim {
   return {
     ...NOTHING_COMMITS_MEANWHILE,
-    memory: { looksAt: ['begin', ...LOG_FACTS, ...COMMIT_EVENTS] },
+    memory: { eventKinds: ['begin', ...LOG_FACTS, ...COMMIT_EVENTS] },
     monitor: () => new NothingCommitsMeanwhile(),
   };
 }
 
 /**
- * Commands are looked at that are open when a server dies, or come before the new one has the log.
+ * Violated if a commit has to wait for the new server after a crash. Checks commands that are
+ * pending at the crash, or that arrive before the new server has the log.
  */
 class NothingCommitsMeanwhile implements Monitor {
   private readonly commits = new Commits();
   private readonly logs = new Logs();
   private newServer: NodeId | null = null;
-  /** What was committed when it was added. */
+  /** The commit index when the new server was added. */
   private lacked = 0;
   private committed = 0;
-  private death: TraceEvent | null = null;
-  /** Commands by their entries: when the leader took them. */
+  private crash: TraceEvent | null = null;
+  /** The event in which the leader accepted each command, by entry text. */
   private readonly taken = new Map<string, TraceEvent>();
   private readonly open = new Set<string>();
   private without = 0;
   private broken: Judgement | null = null;
 
   see(event: TraceEvent): void {
-    if (event.kind === 'begin' && this.newServer === null) this.add(newServerOf(event));
+    if (event.kind === 'begin' && this.newServer === null) this.add(getNewServer(event));
     if (event.kind !== 'fact' && event.kind !== 'crash') return;
     this.logs.see(event);
     const commit = this.commits.see(event);
     const { newServer } = this;
-    if (event.kind === 'crash' && event.node !== newServer && this.isBehind()) this.death ??= event;
-    if (event.type === 'appended' && isOfClient(event)) this.take(event);
+    if (event.kind === 'crash' && event.node !== newServer && this.isBehind()) this.crash ??= event;
+    if (event.type === 'appended' && isClientCommand(event)) this.take(event);
     if (commit) this.commit(event, commit.index);
   }
 
-  kept(): Json {
-    const { commits, logs, newServer, lacked, committed, death, without } = this;
-    const entries = [keysOf(this.taken), this.open];
-    const since = [newServer, lacked, committed, death !== null, without > 0];
-    return keptUntil(this.broken, [commits, logs, since, entries]);
+  state(): Json {
+    const { commits, logs, newServer, lacked, committed, crash, without } = this;
+    const entries = [toKeySet(this.taken), this.open];
+    const since = [newServer, lacked, committed, crash !== null, without > 0];
+    return stateUntilDecided(this.broken, [commits, logs, since, entries]);
   }
 
   verdict(run: RunEnd): Judgement {
-    const { death, without, open } = this;
-    if (!death) return holds('No server died while a new one was without the log.', 0);
+    const { crash, without, open } = this;
+    if (!crash) return holds('No server crashed while a new one lacked the log.', 0);
     if (this.broken) return this.broken;
     const words = count(without, 'command');
-    const done = `With ${death.node} dead, ${words} went through without ${this.newServer ?? ''}.`;
+    const done = `With ${crash.node} down, ${words} committed without ${this.newServer ?? ''}.`;
     if (without > 0 || open.size === 0) return holds(done, without);
-    const sentence = `After ${death.node} had died no command was committed.`;
-    return notYet(sentence, run, { witness: [death.index], premises: open.size });
+    const sentence = `No command was committed after ${crash.node} crashed.`;
+    return judgeMissingEvent(sentence, run, { witness: [crash.index], premises: open.size });
   }
 
   private add(newServer: NodeId | null): void {
@@ -147,29 +158,29 @@ class NothingCommitsMeanwhile implements Monitor {
     return this.newServer !== null && this.logs.of(this.newServer).index < this.lacked;
   }
 
-  /** The others append it later: then it is not new. */
+  /** Records only the first append, which is the leader's. */
   private take(event: TraceEvent): void {
     if (this.taken.has(event.text)) return;
     this.taken.set(event.text, event);
-    if (!this.death || this.isBehind()) this.open.add(event.text);
+    if (!this.crash || this.isBehind()) this.open.add(event.text);
   }
 
   private commit(event: TraceEvent, index: number): void {
-    const { newServer, death } = this;
+    const { newServer, crash } = this;
     this.committed = Math.max(this.committed, index);
-    if (!this.open.delete(event.text) || !death || !newServer) return;
+    if (!this.open.delete(event.text) || !crash || !newServer) return;
     const taken = this.taken.get(event.text) ?? event;
     if (!hasEntry(this.logs.of(newServer), index, event.text)) this.without++;
     else {
-      const time = timeWords(event.at - taken.at);
-      const sentence = `${death.node} had died, and a command waited ${time} for ${newServer}.`;
-      const witness = [death.index, taken.index, event.index].sort((a, b) => a - b);
+      const time = formatTime(event.at - taken.at);
+      const sentence = `${crash.node} crashed, and a command waited ${time} for ${newServer}.`;
+      const witness = [crash.index, taken.index, event.index].sort((a, b) => a - b);
       this.broken ??= violated(sentence, witness);
     }
   }
 }
 
-function newServerOf(event: TraceEvent): NodeId | null {
-  const args = fieldOf(event, 'args') as { readonly newServer?: NodeId } | null;
+function getNewServer(event: TraceEvent): NodeId | null {
+  const args = getField(event, 'args') as { readonly newServer?: NodeId } | null;
   return args?.newServer ?? null;
 }

@@ -1,7 +1,7 @@
-/** Whether servers with the same log are in the same state: what replication is for. */
+/** Claim about replicated state: servers with the same log are in the same state. */
 import type { Json } from '../../../base/json.ts';
 import type { NodeId } from '../../../base/names.ts';
-import { count } from '../../../base/numbers-in-words.ts';
+import { count } from '../../../base/format.ts';
 import {
   holds,
   violated,
@@ -9,22 +9,22 @@ import {
   type Judgement,
   type Monitor,
 } from '../../../checkers/claim.ts';
-import { inAnyOrder, keptUntil } from '../../../checkers/kept.ts';
+import { countValues, stateUntilDecided } from '../../../checkers/monitor-state.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { SAME_LOG_OTHER_STATE } from './claim-words.ts';
-import { keptOf, LOG_FACTS, Logs, type Branch } from './logs.ts';
-import { fieldOf, isFact, numberOf } from './stated.ts';
+import { serializeLog, LOG_FACTS, Logs, type Branch } from './logs.ts';
+import { getField, isFact, getNumber } from './facts.ts';
 
 export function sameLogOtherState(): Claim {
   return {
     ...SAME_LOG_OTHER_STATE,
-    memory: { looksAt: [...LOG_FACTS, 'became'] },
+    memory: { eventKinds: [...LOG_FACTS, 'became'] },
     monitor: () => new SameLogOtherState(),
   };
 }
 
-/** The state that a server was in after an entry, as it said so. */
-interface Said {
+/** The state that a server reported after applying an entry. */
+interface ReportedState {
   readonly node: NodeId;
   readonly state: string;
   readonly event: number;
@@ -32,8 +32,8 @@ interface Said {
 
 class SameLogOtherState implements Monitor {
   private readonly logs = new Logs();
-  /** By the log up to an entry: the first state that a server was in after it. */
-  private readonly first = new Map<Branch, Said>();
+  /** The first state reported after each log prefix. */
+  private readonly first = new Map<Branch, ReportedState>();
   private compared = 0;
   private broken: Judgement | null = null;
 
@@ -42,40 +42,40 @@ class SameLogOtherState implements Monitor {
     this.logs.see(event);
     if (!isFact(event, 'became')) return;
     const { node, index } = event;
-    const place = numberOf(event, 'index');
-    const log = this.logs.upTo(node, place);
+    const position = getNumber(event, 'index');
+    const log = this.logs.upTo(node, position);
     if (log === null) return;
-    const said = { node, state: JSON.stringify(fieldOf(event, 'state')), event: index };
+    const reported = { node, state: JSON.stringify(getField(event, 'state')), event: index };
     const first = this.first.get(log);
     if (!first) {
-      this.first.set(log, said);
+      this.first.set(log, reported);
       return;
     }
     this.compared++;
-    if (first.state !== said.state) this.broken ??= differ(place, first, said);
+    if (first.state !== reported.state) this.broken ??= reportDivergence(position, first, reported);
   }
 
-  kept(): Json {
-    const said = [...this.first].map(([log, { state }]) => [keptOf(log), state]);
-    return keptUntil(this.broken, [this.logs, inAnyOrder(said)]);
+  state(): Json {
+    const reported = [...this.first].map(([log, { state }]) => [serializeLog(log), state]);
+    return stateUntilDecided(this.broken, [this.logs, countValues(reported)]);
   }
 
   verdict(): Judgement {
     if (this.broken) return { ...this.broken, premises: this.compared };
     const times = count(this.compared, 'time');
-    const sentence = `${times} servers were compared after an entry: the same state each time.`;
-    return holds(
-      this.compared ? sentence : 'No two servers carried out the same log.',
-      this.compared,
-    );
+    const sentence = `States were compared after an entry ${times} and were always equal.`;
+    return holds(this.compared ? sentence : 'No two servers applied the same log.', this.compared);
   }
 }
 
-/** A server that has restarted carries out its log again, and may end up elsewhere itself. */
-function differ(place: number, first: Said, last: Said): Judgement {
+/**
+ * Reports two different states. Both may come from one server that replayed its log after a
+ * restart.
+ */
+function reportDivergence(position: number, first: ReportedState, last: ReportedState): Judgement {
   const sentence =
     first.node === last.node
-      ? `${last.node} carried out the same log twice: after entry ${place} it had`
-      : `${first.node} and ${last.node} have the same log: after entry ${place} they have`;
+      ? `${last.node} applied the same log twice, but after entry ${position} it had`
+      : `${first.node} and ${last.node} have the same log, but after entry ${position} they have`;
   return violated(`${sentence} ${first.state} and ${last.state}.`, [first.event, last.event]);
 }

@@ -1,7 +1,7 @@
 /**
- * Jobs, as a state machine: which there are, who has each, how far it has come, and its result.
- * Each time that a job is given away its assignment grows, so a worker that was taken for dead can
- * be told from the one that has the job now.
+ * Job queue as a replicated state machine. It records each job's worker, progress and result. The
+ * assignment number increases each time a job is assigned. It is a fencing token that distinguishes
+ * a worker presumed crashed from the current owner.
  *
  *     add --> open --claim--> given, assignment 1 --finish--> has a result
  *              ^                      |
@@ -12,13 +12,13 @@ import type { NodeId } from '../../../base/names.ts';
 import type { StateMachine } from '../state-machine.ts';
 
 type Job = {
-  /** Null: it is open. */
+  /** The worker that owns the job, or null if the job is open. */
   readonly worker: NodeId | null;
-  /** How often it has been given away. */
+  /** Number of times that the job has been assigned. */
   readonly assignment: number;
-  /** Up to this step it is done, as far as its workers have said. */
+  /** The last step that a worker has reported. */
   readonly step: number;
-  /** Null as long as there is none. */
+  /** Null until the job is finished. */
   readonly result: Json;
 };
 
@@ -39,46 +39,46 @@ export type JobCommand =
       readonly assignment: number;
       readonly result: Json;
     }
-  /** The jobs of this worker are open again. */
+  /** Reopens this worker's jobs. */
   | { readonly op: 'suspect'; readonly worker: NodeId };
 
-/** To `claim`: the job that it gets, with the last step that is known to be done. */
-export type Claimed = {
+/** Response to `claim`: the assigned job and its last reported step. */
+export type ClaimResponse = {
   readonly job: string | null;
   readonly assignment?: number;
   readonly step?: number;
 };
 
-/** To `add`, `progress` and `finish`. */
-export type Accepted = { readonly accepted: boolean };
+/** Response to `add`, `progress` and `finish`. */
+export type AcceptResponse = { readonly accepted: boolean };
 
-/** To `suspect`. */
-export type Reopened = { readonly reopened: readonly string[] };
+/** Response to `suspect`. */
+export type SuspectResponse = { readonly reopened: readonly string[] };
 
 export interface JobOptions {
   /**
-   * Progress and results count only from the worker that has the job now, and only one result does.
-   * Usual: true.
+   * Accepts progress and results only from the job's current owner, and accepts only one result.
+   * Default: true.
    */
   readonly fences?: boolean;
 }
 
 export function jobs({ fences = true }: JobOptions = {}): StateMachine {
-  /** What a worker says of its job, if it is heeded. */
-  function report(state: Jobs, name: string, assignment: number, news: Partial<Job>) {
+  /** Applies a worker's report unless it is fenced off. */
+  function report(state: Jobs, name: string, assignment: number, update: Partial<Job>) {
     const job = state[name];
-    const isHeeded = job && (!fences || (job.assignment === assignment && isUnfinished(job)));
-    return isHeeded ? change(state, name, news) : refused(state);
+    const isAccepted = job && (!fences || (job.assignment === assignment && isUnfinished(job)));
+    return isAccepted ? change(state, name, update) : reject(state);
   }
 
   return {
     initial: {},
     apply(before, given) {
-      // Clients of this machine give it no other commands.
+      // Clients of this state machine send only job commands.
       const [state, command] = [before as Jobs, given as JobCommand];
       switch (command.op) {
         case 'add':
-          return state[command.job] ? refused(state) : change(state, command.job, NEW);
+          return state[command.job] ? reject(state) : change(state, command.job, NEW);
         case 'claim':
           return claim(state, command.worker);
         case 'progress':
@@ -100,16 +100,19 @@ function isUnfinished({ result }: Job): boolean {
   return result === null;
 }
 
-function change(state: Jobs, name: string, news: Partial<Job>): readonly [Jobs, Accepted] {
-  return [{ ...state, [name]: { ...(state[name] ?? NEW), ...news } }, { accepted: true }];
+function change(state: Jobs, name: string, update: Partial<Job>): readonly [Jobs, AcceptResponse] {
+  return [{ ...state, [name]: { ...(state[name] ?? NEW), ...update } }, { accepted: true }];
 }
 
-function refused(state: Jobs): readonly [Jobs, Accepted] {
+function reject(state: Jobs): readonly [Jobs, AcceptResponse] {
   return [state, { accepted: false }];
 }
 
-/** A worker that asks has no job in hand: what it had before it died, it can have again. */
-function claim(state: Jobs, worker: NodeId): readonly [Jobs, Claimed] {
+/**
+ * Assigns a job. A worker claims only when it is idle, so a job that it still owns was interrupted
+ * by a crash and may be assigned to it again.
+ */
+function claim(state: Jobs, worker: NodeId): readonly [Jobs, ClaimResponse] {
   const found = Object.entries(state).find(([, job]) => {
     return isUnfinished(job) && (job.worker === null || job.worker === worker);
   });
@@ -120,7 +123,7 @@ function claim(state: Jobs, worker: NodeId): readonly [Jobs, Claimed] {
   return [next, { job: name, assignment, step }];
 }
 
-function suspect(state: Jobs, worker: NodeId): readonly [Jobs, Reopened] {
+function suspect(state: Jobs, worker: NodeId): readonly [Jobs, SuspectResponse] {
   const reopened = Object.entries(state)
     .filter(([, job]) => isUnfinished(job) && job.worker === worker)
     .map(([name]) => name);

@@ -1,4 +1,4 @@
-/** One server's chart, driven by hand: inputs in, and what it sends and states. */
+/** Test driver for one server's state machine: feeds it inputs and returns its effects. */
 import { assert } from '../../../base/assert.ts';
 import type { Json } from '../../../base/json.ts';
 import { ms } from '../../../base/time.ts';
@@ -8,16 +8,19 @@ import { standardStepper, type Input } from '../../../kernel/stepper.ts';
 import { raftServer, register, type RaftOptions } from '../index.ts';
 import type { Server } from '../server.ts';
 
-export interface Driven {
-  /** Takes an input, and returns what it asked for. */
+export interface DrivenServer {
+  /** Handles an input and returns its effects. */
   take(input: Input): readonly Effect[];
   readonly server: Server;
   readonly state: Json;
   readonly part: Part;
 }
 
-/** S1 of three, with this on its disk. */
-export function startServer(options: Partial<RaftOptions>, disk: Payload | null = null): Driven {
+/** Starts S1 of three servers with the given disk contents. */
+export function startServer(
+  options: Partial<RaftOptions>,
+  disk: Payload | null = null,
+): DrivenServer {
   const [part] = raftServer('S1', {
     servers: ['S1', 'S2', 'S3'],
     electionTimeout: { low: ms(150), high: ms(300) },
@@ -28,14 +31,14 @@ export function startServer(options: Partial<RaftOptions>, disk: Payload | null 
   assert(part !== undefined, 'a server has one part');
   const { machine } = part;
   const stepper = standardStepper();
-  const told = {
+  const partInput = {
     self: { node: 'S1', part: 'raft' },
     peers: [],
     restored: disk,
     key: '',
     opened: {},
   };
-  let { state } = stepper.start(machine, told);
+  let { state } = stepper.start(machine, partInput);
   return {
     part,
     take(input) {
@@ -52,16 +55,16 @@ export function startServer(options: Partial<RaftOptions>, disk: Payload | null 
   };
 }
 
-/** S1 leads in term 1, with S2 and S3; its no-op is committed. */
-export function leading(options: Partial<RaftOptions>): Driven {
+/** Returns S1 as leader of S2 and S3 in term 1, with its no-op committed. */
+export function startLeader(options: Partial<RaftOptions>): DrivenServer {
   const driven = startServer(options);
   elect(driven);
-  answer(driven, { matchIndex: 1, round: driven.server.reading?.round });
+  acknowledge(driven, { matchIndex: 1, round: driven.server.reading?.round });
   return driven;
 }
 
-/** Its time is over, and S2 votes for it. */
-export function elect(driven: Driven): void {
+/** Fires the server's election timer and delivers S2's vote. */
+export function elect(driven: DrivenServer): void {
   driven.take({ type: 'electionTimeout', key: '' });
   const term = driven.server.currentTerm;
   driven.take({ type: 'PreVoteReply', from: 'S2', term, nextTerm: term + 1, voteGranted: true });
@@ -69,34 +72,34 @@ export function elect(driven: Driven): void {
   driven.take({ type: 'RequestVoteReply', ...won });
 }
 
-interface Accepted {
+interface AckFields {
   readonly from?: string;
   readonly term?: number;
   readonly matchIndex: number;
   readonly round?: number | undefined;
 }
 
-/** A follower, S2 unless it is said otherwise, has taken entries. */
-export function answer(driven: Driven, accepted: Accepted): readonly Effect[] {
-  const usual = { from: 'S2', term: 1, success: true, conflict: null };
-  return driven.take({ type: 'AppendEntriesReply', ...usual, ...accepted });
+/** Delivers a successful AppendEntries reply, by default from S2. */
+export function acknowledge(driven: DrivenServer, accepted: AckFields): readonly Effect[] {
+  const defaults = { from: 'S2', term: 1, success: true, conflict: null };
+  return driven.take({ type: 'AppendEntriesReply', ...defaults, ...accepted });
 }
 
-/** What it tells clients. */
-export function told(effects: readonly Effect[]): readonly Sent[] {
+/** Returns the replies to clients. */
+export function clientReplies(effects: readonly Effect[]): readonly SentMessage[] {
   return sentBy(effects).filter(({ type }) => type === 'ClientReply');
 }
 
-/** What it sends and answers, one after the other. */
-export function sentBy(effects: readonly Effect[]): readonly Sent[] {
-  return effects.flatMap((effect): readonly Sent[] => {
+/** Returns all sent messages and replies, in order. */
+export function sentBy(effects: readonly Effect[]): readonly SentMessage[] {
+  return effects.flatMap((effect): readonly SentMessage[] => {
     if (effect.type === 'send') return effect.params;
     if (effect.type !== 'reply') return [];
-    return [effect.params].flat().map((answer) => ({ to: '', ...answer }));
+    return [effect.params].flat().map((reply) => ({ to: '', ...reply }));
   });
 }
 
-interface Sent {
+interface SentMessage {
   readonly to: string;
   readonly type: string;
   readonly payload?: Payload;

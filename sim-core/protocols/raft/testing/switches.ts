@@ -1,6 +1,6 @@
 /**
- * What can be switched on in a Raft server beside its core, and combinations of it. All of them are
- * correct: the five properties hold with any.
+ * Optional features of a Raft server, and combinations of them. All are correct: the five safety
+ * properties hold with any combination.
  */
 import { ms } from '../../../base/time.ts';
 import type { RaftOptions } from '../index.ts';
@@ -9,87 +9,92 @@ type Options = Partial<RaftOptions>;
 
 export interface Switch {
   readonly name: string;
-  /** What it can be set to, off first. */
-  readonly ways: readonly Options[];
+  /** The feature's possible values, starting with off. */
+  readonly values: readonly Options[];
 }
 
-/** S4 comes later, where members change. */
+/** With membership changes, S4 joins later. */
 const members = ['S1', 'S2', 'S3'];
 
 export const SWITCHES: readonly Switch[] = [
-  { name: 'prevote', ways: [{}, { preVote: 'logs' }, { preVote: 'full' }] },
-  { name: 'votes', ways: [{}, { refusesVotesWhileLed: true }] },
-  { name: 'quorum', ways: [{}, { stepsDownWithoutQuorum: true }] },
+  { name: 'prevote', values: [{}, { preVote: 'logs' }, { preVote: 'full' }] },
+  { name: 'votes', values: [{}, { refusesVotesWhileLed: true }] },
+  { name: 'quorum', values: [{}, { stepsDownWithoutQuorum: true }] },
   {
     name: 'reads',
-    ways: [
+    values: [
       {},
       { reads: 'readIndex' },
       { reads: 'readIndex', followersRead: true },
       { reads: 'lease' },
     ],
   },
-  { name: 'snapshots', ways: [{}, { snapshotAfter: 3 }] },
+  { name: 'snapshots', values: [{}, { snapshotAfter: 3 }] },
   {
     name: 'members',
-    ways: [
+    values: [
       {},
       { changes: 'repaired', members },
       { changes: 'repaired', members, catchesUp: false },
       { changes: 'joint', members },
     ],
   },
-  { name: 'transfer', ways: [{}, { transfers: true }] },
-  { name: 'sessions', ways: [{}, { sessions: false }, { sessionTimeout: ms(400) }] },
+  { name: 'transfer', values: [{}, { transfers: true }] },
+  { name: 'sessions', values: [{}, { sessions: false }, { sessionTimeout: ms(400) }] },
 ];
 
-/** A way for each switch, by its place. */
+/** The index of the chosen value for each switch. */
 export type Setting = readonly number[];
 
-export function optionsOf(setting: Setting): Options {
-  return Object.assign({}, ...SWITCHES.map(({ ways }, place) => ways[setting[place] ?? 0]));
+export function getSettingOptions(setting: Setting): Options {
+  return Object.assign({}, ...SWITCHES.map(({ values }, index) => values[setting[index] ?? 0]));
 }
 
-/** Settings in which any two ways of any two switches meet at least once. */
+/** Returns settings that cover every pair of values of every two switches at least once. */
 export function everyPair(): readonly Setting[] {
-  const open = new Set(pairsOf(SWITCHES.map(({ ways }) => ways.length)));
+  const uncovered = new Set(getAllPairs(SWITCHES.map(({ values }) => values.length)));
   const settings: Setting[] = [];
-  while (open.size > 0) {
-    const [first = ''] = open;
-    const setting = SWITCHES.reduce((so: readonly number[], { ways }, place) => {
-      const given = wayIn(first, place);
-      const choices = given === null ? ways.map((_, way) => way) : [given];
-      const news = (way: number) =>
-        so.filter((other, before) => open.has(pair(before, other, place, way))).length;
-      return [...so, choices.reduce((best, way) => (news(best) < news(way) ? way : best))];
+  while (uncovered.size > 0) {
+    const [first = ''] = uncovered;
+    const setting = SWITCHES.reduce((chosen: readonly number[], { values }, index) => {
+      const given = findValue(first, index);
+      const choices = given === null ? values.map((_, value) => value) : [given];
+      const countNewPairs = (value: number) =>
+        chosen.filter((other, before) => uncovered.has(pair(before, other, index, value))).length;
+      return [
+        ...chosen,
+        choices.reduce((best, value) =>
+          countNewPairs(best) < countNewPairs(value) ? value : best,
+        ),
+      ];
     }, []);
     settings.push(setting);
-    for (const one of pairsIn(setting)) open.delete(one);
+    for (const one of getCoveredPairs(setting)) uncovered.delete(one);
   }
   return settings;
 }
 
-function pair(place: number, way: number, other: number, otherWay: number): string {
-  return `${place}=${way} ${other}=${otherWay}`;
+function pair(index: number, value: number, other: number, otherValue: number): string {
+  return `${index}=${value} ${other}=${otherValue}`;
 }
 
-function wayIn(text: string, place: number): number | null {
-  const found = text.split(' ').find((one) => one.startsWith(`${place}=`));
+function findValue(text: string, index: number): number | null {
+  const found = text.split(' ').find((one) => one.startsWith(`${index}=`));
   return found === undefined ? null : Number(found.split('=')[1]);
 }
 
-function pairsIn(setting: Setting): string[] {
-  return setting.flatMap((way, place) =>
-    setting.slice(0, place).map((earlier, before) => pair(before, earlier, place, way)),
+function getCoveredPairs(setting: Setting): string[] {
+  return setting.flatMap((value, index) =>
+    setting.slice(0, index).map((earlier, before) => pair(before, earlier, index, value)),
   );
 }
 
-function pairsOf(counts: readonly number[]): string[] {
+function getAllPairs(counts: readonly number[]): string[] {
   const upTo = (count: number) => Array.from({ length: count }, (_, n) => n);
-  return counts.flatMap((count, place) =>
-    upTo(place).flatMap((before) =>
+  return counts.flatMap((count, index) =>
+    upTo(index).flatMap((before) =>
       upTo(counts[before] ?? 0).flatMap((earlier) =>
-        upTo(count).map((way) => pair(before, earlier, place, way)),
+        upTo(count).map((value) => pair(before, earlier, index, value)),
       ),
     ),
   );

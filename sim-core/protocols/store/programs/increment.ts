@@ -1,33 +1,33 @@
-/** An application that adds one to a number in an entry, in one of three ways. */
+/** A program that increments a number in an entry, in one of three ways. */
 import type { Micros } from '../../../base/time.ts';
 import type { Fact } from '../../../kernel/facts.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { acquire, release } from '../../locks/index.ts';
 import { asks, programPart, waits } from '../../program/index.ts';
 import type { StoreRequest, StoreResult } from '../messages.ts';
-import { invoke, isOk } from './asking.ts';
+import { invoke, isOk } from './calls.ts';
 
-/** `get_update` is a swap: atomic, and no cure. It only shows what was overwritten. */
+/** `get_update` is an atomic swap. It only reveals a lost update and does not prevent it. */
 export type Increment = 'update' | 'get_update' | 'compare_and_swap';
 
 type Memory = {
-  /** The number as last read; null before. */
+  /** The last number read, or null before the first read. */
   readonly seen: string | null;
 };
 
-/** @param mutex a lock of its process that it has while it reads and writes; left out: none */
+/** @param mutex an optional process-local lock to hold while reading and writing */
 export function increment(alias: string, how: Increment, think: Micros, mutex?: string): Part {
   const get = () => invoke({ type: 'get', alias });
-  const write = ({ seen }: Memory) => invoke(requestOf(seen ?? '0'));
+  const write = ({ seen }: Memory) => invoke(createRequest(seen ?? '0'));
 
-  function requestOf(seen: string): StoreRequest {
+  function createRequest(seen: string): StoreRequest {
     const content = String(Number(seen) + 1);
     if (how === 'compare_and_swap') return { type: how, alias, content, comparand: seen };
     return { type: how, alias, content };
   }
 
-  /** A swap's answer is what was there: if that is not what it had read, another update is gone. */
-  function compared({ seen }: Memory, { content }: StoreResult): readonly Fact[] {
+  /** `get_update` returns the old value. If it differs from the one read, an update was lost. */
+  function detectLostUpdate({ seen }: Memory, { content }: StoreResult): readonly Fact[] {
     const other = how === 'get_update' && content !== seen;
     return other ? [{ fact: 'noticed', about: alias, value: content }] : [];
   }
@@ -46,11 +46,11 @@ export function increment(alias: string, how: Increment, think: Micros, mutex?: 
     states: {
       thinking: waits('think', guarded ? 'locking' : 'reading'),
       ...locking,
-      reading: asks(get, { if: isOk, learns: saw, go: 'writing' }, failed),
+      reading: asks(get, { if: isOk, learns: storeValue, go: 'writing' }, failed),
       writing: asks(
         write,
-        { if: isOk, states: compared, go: done },
-        { if: isUnmatched, learns: saw, go: 'writing' }, // Again, with what came back.
+        { if: isOk, states: detectLostUpdate, go: done },
+        { if: isUnmatched, learns: storeValue, go: 'writing' }, // Retry with the returned value.
         failed,
       ),
       done: {},
@@ -59,7 +59,7 @@ export function increment(alias: string, how: Increment, think: Micros, mutex?: 
   });
 }
 
-function saw(_memory: Memory, { content }: StoreResult): Partial<Memory> {
+function storeValue(_memory: Memory, { content }: StoreResult): Partial<Memory> {
   return { seen: content };
 }
 

@@ -1,11 +1,11 @@
 /**
- * An application that uses an entry as a lock: the client whose `put` succeeds has it, and removes
- * the entry to give it back. *wants*, *holds* and *releases* are its own facts; the store knows of
- * no lock.
+ * A program that uses an entry as a lock. The client whose `put` succeeds holds the lock, and
+ * removes the entry to release it. The program itself records the facts *wants*, *holds* and
+ * *releases*, because the store knows nothing about locks.
  *
  *   resting --> taking --ok--> working --> releasing --> resting or done
  *                ^  |                        ^  |
- *        again --+  +-- refused              +--+ no answer: again
+ *        again --+  +-- rejected             +--+ no reply: retry
  */
 import type { Range } from '../../../base/integers.ts';
 import type { Micros } from '../../../base/time.ts';
@@ -13,68 +13,74 @@ import type { Fact } from '../../../kernel/facts.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { asks, programPart, waits, type Path } from '../../program/index.ts';
 import type { StoreRequest, StoreResult } from '../messages.ts';
-import { invoke, isOk, isUnknown } from './asking.ts';
+import { invoke, isOk, isUnknown } from './calls.ts';
 
-export interface Locking {
-  /** The entry that is the lock. */
+export interface LockOptions {
+  /** Key of the lock entry. */
   readonly alias: string;
-  /** What it puts there, with the number of the turn: no other client does, nor it itself again. */
+  /** Prefix of the stored value. The turn number is appended, so every value is unique. */
   readonly token: string;
-  /** `remove_if` removes its own token only. */
+  /** `remove_if` only removes the client's own token. */
   readonly release: 'remove' | 'remove_if';
-  /** What it does when its `put` has no answer: the same again, or a look whose token is there. */
+  /** Reaction to a `put` timeout: retry it, or read the entry to see whose token it holds. */
   readonly onSilence: 'put again' | 'look';
-  /** How long the entry lasts; left out: until it is removed. */
+  /** The entry's lifetime. If omitted, it lasts until it is removed. */
   readonly expires?: Micros;
-  /** How often it takes the lock, and how often it asks for it in vain before it gives up. */
+  /** Number of times to take the lock. `tries` is the number of rejections before giving up. */
   readonly turns: number;
   readonly tries: number;
 }
 
-/** Before it wants the lock; while it has it; before it asks again. */
-export type LockPace = Readonly<Record<'rest' | 'work' | 'again', Range>>;
+/** Durations before requesting the lock, while holding it, and before a retry. */
+export type LockTiming = Readonly<Record<'rest' | 'work' | 'again', Range>>;
 
 type Memory = {
-  /** Which turn this is, from 1, and how often it was refused in it. */
+  /** The current turn, from 1. `refused` counts the rejections in this turn. */
   readonly turn: number;
   readonly refused: number;
 };
 
-export function lock(locking: Locking, pace: LockPace): Part {
+export function lock(locking: LockOptions, timing: LockTiming): Part {
   const { alias, turns, tries, expires } = locking;
-  const tokenOf = ({ turn }: Memory) => `${locking.token}${turn}`;
-  const says = (fact: 'wants' | 'holds' | 'releases') => (): Fact => {
+  const getToken = ({ turn }: Memory) => `${locking.token}${turn}`;
+  const lockFact = (fact: 'wants' | 'holds' | 'releases') => (): Fact => {
     return { fact, resource: alias, mode: 'exclusive' };
   };
 
   function put(memory: Memory) {
-    const content = tokenOf(memory);
+    const content = getToken(memory);
     return invoke({ type: 'put', alias, content, ...(expires ? { expires } : {}) });
   }
 
   function remove(memory: Memory) {
-    const plain: StoreRequest = { type: 'remove', alias };
-    if (locking.release === 'remove') return invoke(plain);
-    return invoke({ type: 'remove_if', alias, comparand: tokenOf(memory) });
+    const removeRequest: StoreRequest = { type: 'remove', alias };
+    if (locking.release === 'remove') return invoke(removeRequest);
+    return invoke({ type: 'remove_if', alias, comparand: getToken(memory) });
   }
 
   const get = () => invoke({ type: 'get', alias });
-  const has: Path<Memory, StoreResult> = { states: says('holds'), go: 'working' };
-  const isMine = (memory: Memory, { content }: StoreResult) => content === tokenOf(memory);
-  const mayAskAgain = ({ refused }: Memory) => refused + 1 < tries;
-  const refused = [{ if: mayAskAgain, learns: countsRefusal, go: 'waiting' }, 'gaveUp'];
-  const silence = { if: isUnknown, go: locking.onSilence === 'look' ? 'looking' : 'taking' };
+  const acquired: Path<Memory, StoreResult> = { states: lockFact('holds'), go: 'working' };
+  const isMine = (memory: Memory, { content }: StoreResult) => content === getToken(memory);
+  const canRetry = ({ refused }: Memory) => refused + 1 < tries;
+  const refused = [{ if: canRetry, learns: countRejection, go: 'waiting' }, 'gaveUp'];
+  const onTimeout = { if: isUnknown, go: locking.onSilence === 'look' ? 'looking' : 'taking' };
 
   return programPart<Memory, StoreResult>({
     memory: { turn: 1, refused: 0 },
     begins: 'resting',
-    timers: pace,
+    timers: timing,
     states: {
-      resting: { waits: { rest: { states: says('wants'), go: 'taking' } } },
-      taking: asks(put, { ...has, if: isOk }, silence, ...refused),
-      looking: asks(get, { ...has, if: isMine }, silence, { if: isOk, go: 'waiting' }, 'taking'),
+      resting: { waits: { rest: { states: lockFact('wants'), go: 'taking' } } },
+      taking: asks(put, { ...acquired, if: isOk }, onTimeout, ...refused),
+      looking: asks(
+        get,
+        { ...acquired, if: isMine },
+        onTimeout,
+        { if: isOk, go: 'waiting' },
+        'taking',
+      ),
       waiting: waits('again', 'taking'),
-      working: { waits: { work: { states: says('releases'), go: 'releasing' } } },
+      working: { waits: { work: { states: lockFact('releases'), go: 'releasing' } } },
       releasing: asks(
         remove,
         { if: isUnknown, go: 'releasing' },
@@ -87,10 +93,13 @@ export function lock(locking: Locking, pace: LockPace): Part {
   });
 }
 
-function countsRefusal({ refused }: Memory): Partial<Memory> {
+function countRejection({ refused }: Memory): Partial<Memory> {
   return { refused: refused + 1 };
 }
 
 function nextTurn({ turn }: Memory): Partial<Memory> {
   return { turn: turn + 1, refused: 0 };
 }
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { type LockOptions as Locking };

@@ -1,30 +1,32 @@
-/** An entry that is a mailbox: writers add letters to what is in it, its owner takes them out. */
+/**
+ * Programs for an entry used as a mailbox. Senders append letters, and the owner takes them out.
+ */
 import type { Micros } from '../../../base/time.ts';
 import type { Fact } from '../../../kernel/facts.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { asks, programPart, waits } from '../../program/index.ts';
 import type { StoreRequest, StoreResult } from '../messages.ts';
-import { invoke, isOk, isUnknown } from './asking.ts';
+import { invoke, isOk, isUnknown } from './calls.ts';
 
-/** The letters in a mailbox with this content; none in one that is empty, or not there. */
-export function lettersIn(content: string | null): readonly string[] {
+/** Splits a mailbox's content into letters. An empty or missing mailbox has none. */
+export function parseLetters(content: string | null): readonly string[] {
   return content === null || content === '' ? [] : content.split(', ');
 }
 
 type Memory = {
-  /** What was in the box when it looked; null: there was none. */
+  /** The content last read, or null if there was no mailbox. */
   readonly seen: string | null;
 };
 
-/** Adds a letter, whatever else comes in between: a swap that is refused is tried again. */
+/** Appends a letter despite concurrent changes, by retrying rejected swaps. */
 export function post(alias: string, letter: string, start: Micros): Part {
-  const look = () => invoke({ type: 'get', alias });
+  const get = () => invoke({ type: 'get', alias });
   const add = ({ seen }: Memory) => {
     if (seen === null) return invoke({ type: 'put', alias, content: letter });
-    const content = [...lettersIn(seen), letter].join(', ');
+    const content = [...parseLetters(seen), letter].join(', ');
     return invoke({ type: 'compare_and_swap', alias, content, comparand: seen });
   };
-  const isIn = (_: Memory, { content }: StoreResult) => lettersIn(content).includes(letter);
+  const hasLetter = (_: Memory, { content }: StoreResult) => parseLetters(content).includes(letter);
   const posted = (): Fact => ({ fact: 'believes', about: alias, value: letter });
 
   return programPart<Memory, StoreResult>({
@@ -33,12 +35,12 @@ export function post(alias: string, letter: string, start: Micros): Part {
     timers: { start: { low: 0, high: start } },
     states: {
       writing: waits('start', 'looking'),
-      // After a silence its letter may be there already.
+      // After a timeout the letter may already be in the box.
       looking: asks(
-        look,
-        { if: isIn, states: posted, go: 'posted' },
+        get,
+        { if: hasLetter, states: posted, go: 'posted' },
         { if: isUnknown, go: 'looking' },
-        { learns: sees, go: 'adding' },
+        { learns: storeContent, go: 'adding' },
       ),
       adding: asks(add, { if: isOk, states: posted, go: 'posted' }, 'looking'),
       posted: {},
@@ -46,20 +48,22 @@ export function post(alias: string, letter: string, start: Micros): Part {
   });
 }
 
-/** How the owner empties the box: in one call, or in two with the reading in between. */
-export type Emptying = 'get_update' | 'get_remove' | 'get, update' | 'get, remove_if';
+/**
+ * The calls that empty the box: one call, or two calls between which the owner reads the letters.
+ */
+export type EmptyStrategy = 'get_update' | 'get_remove' | 'get, update' | 'get, remove_if';
 
 export function empty(
   alias: string,
-  how: Emptying,
+  how: EmptyStrategy,
   { start, read }: { readonly start: Micros; readonly read: Micros },
 ): Part {
-  const [first, second] = callsOf(alias, how);
+  const [first, second] = getRequests(alias, how);
   const take = () => invoke(first);
   const clear = ({ seen }: Memory) => invoke(second?.(seen ?? '') ?? first);
   const isDone = () => second === null;
-  // It may have been emptied by a call that was never answered.
-  const isThere = (_: unknown, { error }: StoreResult) => error !== 'unmatched_content';
+  // The box may already have been emptied by a call whose reply was lost.
+  const isEmptied = (_: unknown, { error }: StoreResult) => error !== 'unmatched_content';
 
   return programPart<Memory, StoreResult>({
     memory: { seen: null },
@@ -70,15 +74,15 @@ export function empty(
       looking: asks(
         take,
         { if: isUnknown, go: 'looking' },
-        { if: isDone, learns: sees, go: 'done' },
-        { if: isOk, learns: sees, go: 'reading' },
+        { if: isDone, learns: storeContent, go: 'done' },
+        { if: isOk, learns: storeContent, go: 'reading' },
         'done',
       ),
       reading: waits('read', 'clearing'),
       clearing: asks(
         clear,
         { if: isUnknown, go: 'clearing' },
-        { if: isThere, go: 'done' },
+        { if: isEmptied, go: 'done' },
         'looking',
       ),
       done: {},
@@ -86,11 +90,14 @@ export function empty(
   });
 }
 
-type Second = (seen: string) => StoreRequest;
+type SecondRequest = (seen: string) => StoreRequest;
 
-function callsOf(alias: string, how: Emptying): readonly [StoreRequest, Second | null] {
-  const clear: Second = () => ({ type: 'update', alias, content: '' });
-  const clearIf: Second = (seen) => ({ type: 'remove_if', alias, comparand: seen });
+function getRequests(
+  alias: string,
+  how: EmptyStrategy,
+): readonly [StoreRequest, SecondRequest | null] {
+  const clear: SecondRequest = () => ({ type: 'update', alias, content: '' });
+  const clearIf: SecondRequest = (seen) => ({ type: 'remove_if', alias, comparand: seen });
   switch (how) {
     case 'get_update':
       return [{ type: 'get_update', alias, content: '' }, null];
@@ -103,6 +110,9 @@ function callsOf(alias: string, how: Emptying): readonly [StoreRequest, Second |
   }
 }
 
-function sees(_memory: Memory, { content }: StoreResult): Partial<Memory> {
+function storeContent(_memory: Memory, { content }: StoreResult): Partial<Memory> {
   return { seen: content };
 }
+
+/** @deprecated Former name, kept for third-party code. @public */
+export { type EmptyStrategy as Emptying };

@@ -1,32 +1,32 @@
-/** An application that makes its calls one after the other, each when the last one is over. */
+/** A program that makes its calls in sequence, each after the previous one completes. */
 import type { Micros } from '../../../base/time.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { asks, programPart, waits } from '../../program/index.ts';
 import type { StoreResult } from '../messages.ts';
-import { isUnknown } from './asking.ts';
+import { isUnknown } from './calls.ts';
 
 type Memory = {
-  /** Calls that are over. */
+  /** Number of completed calls. */
   readonly made: number;
 };
 
-export interface Manner {
-  /** It begins within this time. */
+export interface SequenceOptions {
+  /** Maximum delay before the program starts. */
   readonly think: Micros;
-  /** What it does when a call had no answer: the next one, or the same again. */
+  /** Reaction to a timeout: make the next call, or retry this one. */
   readonly onSilence: 'go on' | 'call again';
 }
 
-/** @param calls at least one; every one is answered with a `result` */
-export function oneByOne(calls: readonly PartCall[], { think, onSilence }: Manner): Part {
+/** @param calls at least one call, each of which returns a `result` */
+export function oneByOne(calls: readonly PartCall[], { think, onSilence }: SequenceOptions): Part {
   const next = ({ made }: Memory) => calls[made]!;
   const isLast = ({ made }: Memory) => made + 1 === calls.length;
   const calling = asks<Memory, StoreResult>(
     next,
     ...(onSilence === 'call again' ? [{ if: isUnknown, go: 'calling' }] : []),
     { if: isLast, go: 'done' },
-    { learns: goesOn, go: 'calling' },
+    { learns: countCall, go: 'calling' },
   );
 
   return programPart<Memory, StoreResult>({
@@ -41,6 +41,6 @@ export function oneByOne(calls: readonly PartCall[], { think, onSilence }: Manne
   });
 }
 
-function goesOn({ made }: Memory): Partial<Memory> {
+function countCall({ made }: Memory): Partial<Memory> {
   return { made: made + 1 };
 }

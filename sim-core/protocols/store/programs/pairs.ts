@@ -1,26 +1,26 @@
 /**
- * Seven ways to keep a pair, "car" and "motorbike", in a store that knows single entries only: what
- * the writer calls, in this order, and how the reader reads. Each is an agreement between clients;
- * the store knows nothing of it.
+ * Seven protocols for keeping a pair, "car" and "motorbike", in a store that only has single
+ * entries. Each defines the writer's calls and the reader's rules. They are conventions between
+ * clients and need no support from the store.
  */
 import type { StoreRequest } from '../messages.ts';
 
 export type Pair = readonly [car: string, motorbike: string];
 
-export interface PairWay {
-  /** What the entries hold before the first round. Both halves are `first`. */
+export interface PairProtocol {
+  /** Initial entries. Both halves are `first`. */
   contents(first: string): Readonly<Record<string, string>>;
-  /** The n-th round (from 1) makes both halves `content`. */
+  /** The requests of round `n` (from 1), which set both halves to `content`. */
   writes(content: string, n: number): readonly StoreRequest[];
-  readonly reads: Reading;
-  /** The writer tells the reader when a round is over. */
+  readonly reads: ReaderRules;
+  /** True if the writer notifies the reader at the end of a round. */
   readonly told?: boolean;
 }
 
-interface Reading {
-  /** What to get next, having seen these contents; null: this is enough. */
+interface ReaderRules {
+  /** Returns the next alias to read given the values so far, or null when done. */
   next(seen: readonly string[]): string | null;
-  /** The pair in what was seen; null: not to be trusted, read again. */
+  /** Returns the pair in the values read, or null if the reader must start again. */
   pair(seen: readonly string[]): Pair | null;
 }
 
@@ -29,8 +29,8 @@ const twoUpdates = (content: string): readonly StoreRequest[] => [
   { type: 'update', alias: 'motorbike', content },
 ];
 
-/** Reads, and believes. */
-export const naive: PairWay = {
+/** Reads both halves and accepts them unchecked. */
+export const naive: PairProtocol = {
   contents: (first) => ({ car: first, motorbike: first }),
   writes: twoUpdates,
   reads: {
@@ -39,8 +39,8 @@ export const naive: PairWay = {
   },
 };
 
-/** "Client B may try again later." It has to know a pair when it sees one. */
-export const untilTheyMatch: PairWay = {
+/** "Client B may try again later." The reader must be able to recognise a valid pair. */
+export const untilTheyMatch: PairProtocol = {
   ...naive,
   reads: {
     ...naive.reads,
@@ -48,8 +48,11 @@ export const untilTheyMatch: PairWay = {
   },
 };
 
-/** Plausible, and wrong: between two rounds the version stands still, and so it does within one. */
-export const versionLast: PairWay = {
+/**
+ * Plausible but wrong. The version changes only at the end of a round, so a reader can see the same
+ * version before and after a half-written pair.
+ */
+export const versionLast: PairProtocol = {
   contents: (first) => ({ ...naive.contents(first), version: '0' }),
   writes: (content, n) => [
     ...twoUpdates(content),
@@ -62,8 +65,8 @@ export const versionLast: PairWay = {
   },
 };
 
-/** Odd while the writer is at it: the sequence lock of the Linux kernel, in a store. */
-export const versionBeforeAndAfter: PairWay = {
+/** The version is odd during a write, as in the Linux kernel's sequence lock. */
+export const versionBeforeAndAfter: PairProtocol = {
   contents: versionLast.contents,
   writes: (content, n) => [
     { type: 'update', alias: 'version', content: String(2 * n - 1) },
@@ -76,8 +79,8 @@ export const versionBeforeAndAfter: PairWay = {
   },
 };
 
-/** What is written is never written again; one entry says where the newest is. */
-export const aliasesThenPointer: PairWay = {
+/** Pairs are immutable, and one entry points to the newest. */
+export const aliasesThenPointer: PairProtocol = {
   contents: (first) => ({ 'car 0': first, 'motorbike 0': first, newest: '0' }),
   writes: (content, n) => [
     { type: 'put', alias: `car ${n}`, content },
@@ -94,7 +97,7 @@ export const aliasesThenPointer: PairWay = {
 };
 
 /** "If you always need to update several entries, why have several entries?" */
-export const oneEntry: PairWay = {
+export const oneEntry: PairProtocol = {
   contents: (first) => ({ vehicles: `${first}, ${first}` }),
   writes: (content) => [{ type: 'update', alias: 'vehicles', content: `${content}, ${content}` }],
   reads: {
@@ -107,7 +110,7 @@ export const oneEntry: PairWay = {
 };
 
 /** "Shouldn't client B query the entry only once it knows they have been updated?" */
-export const onceToldSo: PairWay = { ...naive, told: true };
+export const afterNotification: PairProtocol = { ...naive, told: true };
 
 function inOrder(...aliases: readonly string[]) {
   return (seen: readonly string[]): string | null => aliases[seen.length] ?? null;
@@ -116,3 +119,6 @@ function inOrder(...aliases: readonly string[]) {
 function isOdd(version: string | undefined): boolean {
   return Number(version) % 2 === 1;
 }
+
+/** @deprecated Former names, kept for third-party code. @public */
+export { afterNotification as onceToldSo, type PairProtocol as PairWay };

@@ -1,6 +1,6 @@
 /**
- * A player: it streams a film, shows each piece as it comes, and takes what it has shown for the
- * film. What it does when it is told `conflict` is the question.
+ * A film player. It streams a film, shows each chunk as it arrives, and treats everything shown as
+ * the film. Its reaction to `conflict` is configurable.
  */
 import type { Micros } from '../../../base/time.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
@@ -12,7 +12,7 @@ import type { StreamCall, StreamResult } from '../stream.machine.ts';
 export interface Player {
   readonly alias: string;
   readonly afterConflict: AfterConflict;
-  /** How long it thinks before it opens the film, and how long it shows a piece: from 0. */
+  /** Maximum delay before opening the film. `show` is the maximum time to show a chunk. */
   readonly think: Micros;
   readonly show: Micros;
 }
@@ -24,7 +24,7 @@ export type AfterConflict =
   | 'starts over';
 
 type Memory = {
-  /** Every piece that it has shown, one behind the other. */
+  /** All chunks shown so far, concatenated. */
   readonly shown: string;
 };
 
@@ -34,11 +34,11 @@ export function play({ alias, afterConflict, think, show }: Player): Part {
   const close = () => ask({ type: 'close_stream' });
   const seek = ({ shown }: Memory) => ask({ type: 'set_stream_offset', offset: shown.length });
 
-  const thatIsIt = (memory: Memory, { content }: StreamResult): Fact => {
+  const filmComplete = (memory: Memory, { content }: StreamResult): Fact => {
     return { fact: 'believes', about: alias, value: memory.shown + (content ?? '') };
   };
   const isGone = (): Fact => ({ fact: 'noticed', about: alias, value: null });
-  const goesOn = afterConflict === 'goes on where it was';
+  const resumes = afterConflict === 'goes on where it was';
 
   return programPart<Memory, StreamResult>({
     memory: { shown: '' },
@@ -49,14 +49,14 @@ export function play({ alias, afterConflict, think, show }: Player): Part {
       opening: asks(open, { if: isOk, go: 'reading' }, 'done'),
       reading: asks(
         get,
-        { if: isAtEnd, states: thatIsIt, learns: add, go: 'closing' },
+        { if: isAtEnd, states: filmComplete, learns: add, go: 'closing' },
         { if: isOk, learns: add, go: 'showing' },
         { if: isUnknown, go: 'reading' },
         { states: isGone, go: afterConflict === 'stops' ? 'closing' : 'closingForAnother' },
       ),
       showing: waits('show', 'reading'),
       closing: asks(close, 'done'),
-      closingForAnother: asks(close, goesOn ? 'reopening' : { learns: forget, go: 'opening' }),
+      closingForAnother: asks(close, resumes ? 'reopening' : { learns: forget, go: 'opening' }),
       reopening: asks(open, { if: isOk, go: 'seeking' }, 'done'),
       seeking: asks(seek, { if: isOk, go: 'reading' }, 'closing'),
       done: {},

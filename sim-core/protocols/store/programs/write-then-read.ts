@@ -1,7 +1,7 @@
 /**
- * An application that writes an entry and later reads it back, sure that what it wrote is there. It
- * believes an answer of ok, and is told by an error. It does not compare what it reads with what it
- * wrote: the lesson is what it fails to see.
+ * A program that writes an entry and later reads it back. After an ok it believes that its value is
+ * stored, and after an error it knows otherwise. It deliberately does not compare the value it
+ * reads with the one it wrote, because the lesson is about conflicts that go unnoticed.
  */
 import { unreachable } from '../../../base/assert.ts';
 import type { Micros } from '../../../base/time.ts';
@@ -9,15 +9,15 @@ import type { Fact } from '../../../kernel/facts.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { asks, programPart, waits } from '../../program/index.ts';
 import type { StoreRequest, StoreResult } from '../messages.ts';
-import { invoke, isOk } from './asking.ts';
+import { invoke, isOk } from './calls.ts';
 
-/** How a client writes. */
+/** The call that a client writes with. */
 export type Write =
   | { readonly type: 'put' }
   | { readonly type: 'update' }
-  /** Swaps this content for its own; nothing else. */
+  /** Writes only if the entry holds `comparand`. */
   | { readonly type: 'compare_and_swap'; readonly comparand: string }
-  /** Reads first, and swaps what it read. */
+  /** Reads first, and uses that value as the comparand. */
   | { readonly type: 'get, then compare_and_swap' };
 
 export interface WriteThenRead {
@@ -26,28 +26,28 @@ export interface WriteThenRead {
   readonly write: Write;
 }
 
-/** How long a program thinks before it starts, and before it reads back: from 0 to this. */
-export interface Pace {
+/** Maximum delays before the program starts and before it reads back. */
+export interface Timing {
   readonly think: Micros;
   readonly pause: Micros;
-  /** How long it does something else before that pause; left out: no time. */
+  /** Fixed delay added to `pause`. The default is 0. */
   readonly rest?: Micros;
 }
 
 type Memory = {
-  /** What it saw when it looked first. */
+  /** The value of the initial read. */
   readonly seen: string | null;
-  /** What it read in the end. */
+  /** The value of the final read. */
   readonly read: string | null;
 };
 
-export function writeThenRead({ alias, content, write, ...pace }: WriteThenRead & Pace): Part {
-  const { think, pause, rest = 0 } = pace;
-  const looksFirst = write.type === 'get, then compare_and_swap';
+export function writeThenRead({ alias, content, write, ...timing }: WriteThenRead & Timing): Part {
+  const { think, pause, rest = 0 } = timing;
+  const readsFirst = write.type === 'get, then compare_and_swap';
   const get = () => invoke({ type: 'get', alias });
-  const writeIt = ({ seen }: Memory) => invoke(requestOf(seen));
+  const writeIt = ({ seen }: Memory) => invoke(createRequest(seen));
 
-  function requestOf(seen: string | null): StoreRequest {
+  function createRequest(seen: string | null): StoreRequest {
     switch (write.type) {
       case 'put':
       case 'update':
@@ -61,7 +61,10 @@ export function writeThenRead({ alias, content, write, ...pace }: WriteThenRead 
     }
   }
 
-  function learned(_memory: Memory, { outcome, content: returned }: StoreResult): readonly Fact[] {
+  function writeOutcome(
+    _memory: Memory,
+    { outcome, content: returned }: StoreResult,
+  ): readonly Fact[] {
     if (outcome === 'ok') return [{ fact: 'believes', about: alias, value: content }];
     return outcome === 'fail' ? [{ fact: 'noticed', about: alias, value: returned }] : [];
   }
@@ -71,9 +74,9 @@ export function writeThenRead({ alias, content, write, ...pace }: WriteThenRead 
     begins: 'thinking',
     timers: { think: { low: 0, high: think }, pause: { low: rest, high: rest + pause } },
     states: {
-      thinking: waits('think', looksFirst ? 'looking' : 'writing'),
-      looking: asks(get, { if: isOk, learns: sawFirst, go: 'writing' }, 'pausing'),
-      writing: asks(writeIt, { states: learned, go: 'pausing' }),
+      thinking: waits('think', readsFirst ? 'looking' : 'writing'),
+      looking: asks(get, { if: isOk, learns: storeFirstRead, go: 'writing' }, 'pausing'),
+      writing: asks(writeIt, { states: writeOutcome, go: 'pausing' }),
       pausing: waits('pause', 'reading'),
       reading: asks(get, { if: isOk, learns: readBack, go: 'done' }, 'done'),
       done: {},
@@ -81,7 +84,7 @@ export function writeThenRead({ alias, content, write, ...pace }: WriteThenRead 
   });
 }
 
-function sawFirst(_memory: Memory, { content }: StoreResult): Partial<Memory> {
+function storeFirstRead(_memory: Memory, { content }: StoreResult): Partial<Memory> {
   return { seen: content };
 }
 

@@ -1,14 +1,15 @@
 /**
- * A program that calls its sockets at given times, and what it was told: how libzmq was asked, too.
+ * Test puppet: a program that calls its sockets at given times and records the results. The known
+ * answers were obtained from libzmq in the same way.
  *
  *     play([
  *       puppet('C', [socket('ask', 'REQ', { connects: ['S/rep'] })], [[1, sendTo('ask', ask)]]),
  *       puppet('S', [socket('rep', 'REP')], [[9, recvFrom('rep')]]),
  *     ])
  */
-import { keyedLuck } from '../../../base/luck.ts';
+import { keyedRng } from '../../../base/rng.ts';
 import { ms } from '../../../base/time.ts';
-import { call, chartOf, setTimer, update } from '../../../kernel/chart.ts';
+import { call, defineMachine, setTimer, update } from '../../../kernel/machine.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from '../../../kernel/part.ts';
 import type { Recorder } from '../../../kernel/recorder.ts';
@@ -18,25 +19,25 @@ import { standardStepper } from '../../../kernel/stepper.ts';
 import { BOUNDS } from '../../../kernel/world.ts';
 import type { TraceEvent } from '../../../kernel/event.ts';
 
-/** A call, and when it is made, in milliseconds. */
+/** A call and its time in milliseconds. */
 export type Act = readonly [at: number, asked: PartCall];
 
 type Puppet = { readonly acts: readonly Act[]; readonly next: number };
 
-const { createMachine } = chartOf<Puppet, { readonly type: 'act' }>()('act');
+const { createMachine } = defineMachine<Puppet, { readonly type: 'act' }>()('act');
 
 export function puppet(name: string, parts: readonly Part[], acts: readonly Act[]): NodeSpec {
   return defineNode(name, 'puppets', [acting(acts), ...parts]);
 }
 
-/** A program that makes these calls. */
+/** Creates a program that makes these calls. */
 export function acting(acts: readonly Act[]): Part {
   const machine = createMachine({
     id: 'puppet',
     context: { acts, next: 0 },
     entry: acts.length > 0 ? [setTimer(act)] : [],
     on: {
-      act: { actions: [call(theNext), update(count), setTimer(act)] },
+      act: { actions: [call(nextCall), update(count), setTimer(act)] },
     },
   });
   const timers = { act: (context: object) => untilNext(context as Puppet) };
@@ -54,17 +55,17 @@ function untilNext({ acts, next }: Puppet) {
   return { low: micros, high: micros };
 }
 
-function theNext({ acts, next }: Puppet): readonly PartCall[] {
-  const [, asked] = acts[next] ?? [0, null];
-  return asked ? [asked] : [];
+function nextCall({ acts, next }: Puppet): readonly PartCall[] {
+  const [, request] = acts[next] ?? [0, null];
+  return request ? [request] : [];
 }
 
 function count({ next }: Puppet): Partial<Puppet> {
   return { next: next + 1 };
 }
 
-/** What a puppet was told: `sent` or `received`, with the error or the body. */
-interface Told {
+/** The result of a puppet's call: `sent` or `received`, with its error or body. */
+interface CallResult {
   readonly at: number;
   readonly node: string;
   readonly type: string;
@@ -74,7 +75,7 @@ interface Told {
 }
 
 export interface Play {
-  readonly told: readonly Told[];
+  readonly told: readonly CallResult[];
   readonly events: readonly TraceEvent[];
 }
 
@@ -84,13 +85,13 @@ export function play(
   ends = 20_000,
 ): Play {
   const events = playNodes(nodes, script, ends);
-  return { events, told: events.filter(isTold).map(toldBy) };
+  return { events, told: events.filter(isCallResult).map(toCallResult) };
 }
 
 /**
- * All that happens. Messages take a millisecond.
+ * Runs the nodes and returns all events. Messages take a millisecond.
  *
- * @param settled is shown each node's state after a step
+ * @param settled called with each node's state after a step
  */
 export function playNodes(
   nodes: readonly NodeSpec[],
@@ -109,18 +110,18 @@ export function playNodes(
     interventions: [],
     bounds: BOUNDS,
     ends: ms(ends),
-    choices: keyedLuck(1),
+    choices: keyedRng(1),
     stepper: standardStepper(),
     recorder: { event: (event) => void events.push(event), ...(settled && { settled }) },
   });
   return events;
 }
 
-function isTold({ kind, peerPart }: TraceEvent): boolean {
+function isCallResult({ kind, peerPart }: TraceEvent): boolean {
   return kind === 'call' && peerPart === 'program';
 }
 
-function toldBy({ at, node, type, data }: TraceEvent): Told {
-  const { error = '', body = null, envelope = [] } = data as Partial<Told>;
+function toCallResult({ at, node, type, data }: TraceEvent): CallResult {
+  const { error = '', body = null, envelope = [] } = data as Partial<CallResult>;
   return { at: at / 1000, node, type, error, body, envelope };
 }

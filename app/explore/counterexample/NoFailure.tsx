@@ -1,0 +1,47 @@
+/** Search for a violating seed, shown when the current run does not violate the claim. */
+import { useMemo } from 'react';
+import { formatNumber } from '../../../sim-core/base/format.ts';
+import type { OpenRun } from '../../run/open-run.ts';
+import { toExploreHash } from '../../session/routes.ts';
+import { labLink } from '../target.ts';
+import { Progress } from '../Finding.tsx';
+import { useSearch } from './use-search.ts';
+
+const SEEDS = 2000;
+
+/** Searches another variant if the run's own variant is not expected to fail. */
+export function NoFailure({ run, claim }: { readonly run: OpenRun; readonly claim: string }) {
+  const failing = [run.variant, ...run.lesson.variants].find(({ expect }) => {
+    return (expect[claim]?.is ?? 'holds') !== 'holds';
+  });
+  const search = useMemo(() => {
+    if (!failing) return null;
+    const spec = { ...run.spec, variant: failing.id, interventions: [] };
+    return { for: 'failure', spec, claim, seeds: SEEDS } as const;
+  }, [run, failing, claim]);
+  const { found, is, trouble, stop } = useSearch<'failure'>(search);
+  const { tried = 0, seed } = found;
+  if (!failing || !search) {
+    return (
+      <p>
+        No variant of this lesson is expected to violate this claim. Use model checking, below, to
+        find out whether any variant can.
+      </p>
+    );
+  }
+  if (is === 'running') {
+    const words = `Searching for a violating run: ${formatNumber(tried)} seeds tried.`;
+    return <Progress label={words} fraction={tried / SEEDS} onStop={stop} />;
+  }
+  const of = failing === run.variant ? '' : ` of “${failing.title}”`;
+  if (seed === undefined) {
+    return <p>{trouble ?? `None of the first ${formatNumber(tried)} seeds${of} violates it.`}</p>;
+  }
+  const link = toExploreHash(labLink({ ...search.spec, seed }, { claim }));
+  return (
+    <p>
+      {`Seed ${seed}${of} violates it. `}
+      <a href={link}>Minimal counterexample for that run</a>
+    </p>
+  );
+}

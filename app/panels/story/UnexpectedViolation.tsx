@@ -1,0 +1,25 @@
+/** Warning shown when a run violates a claim that is expected to hold. */
+import type { OpenRun } from '../../run/open-run.ts';
+import { findUnexpectedViolations } from '../../run/race.ts';
+import { formatMarkLabel } from '../../text/claim-text.ts';
+import { Prose } from './Prose.tsx';
+import styles from './story.module.css';
+
+/** Shown before the lesson's text, which describes only the lesson's own runs. */
+export function UnexpectedViolation({ run }: { readonly run: OpenRun }) {
+  const broken = findUnexpectedViolations(run).map(formatMarkLabel);
+  const isEdited = run.spec.interventions.length > 0;
+  const description = `something that the lesson says never happens: *${broken.join('*, *')}*.`;
+  return (
+    <p className={styles['broken']}>
+      <Prose
+        text={
+          isEdited
+            ? `You edited this run, and it shows ${description}`
+            : `This run shows ${description}`
+        }
+      />{' '}
+      The text below describes other runs.
+    </p>
+  );
+}

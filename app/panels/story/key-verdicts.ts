@@ -1,0 +1,30 @@
+/** Selection of the verdicts that summarise a run. */
+import { describeVerdict } from '../../text/claim-text.ts';
+import { isMarked, type DisplayVerdict } from '../../text/tone.ts';
+
+/**
+ * Returns all violations, or else the most severe conflict outcome, plus one claim that holds.
+ *
+ * Next to a violation, the holding claim is an `always` claim if possible. Otherwise it is the
+ * lesson's first claim that holds. Omits unexercised claims and verdicts that a more specific
+ * verdict subsumes.
+ */
+export function selectKeyVerdicts(verdicts: readonly DisplayVerdict[]): readonly DisplayVerdict[] {
+  const violated = verdicts.filter(({ tone }) => tone === 'violated');
+  const worst = verdicts.find((verdict) => verdict.tone !== 'holds' && isMarked(verdict));
+  const distinct = violated.filter((one) => !violated.some((other) => isMoreSpecific(other, one)));
+  const failures = distinct.length > 0 || !worst ? distinct : [worst];
+  const holding = verdicts.filter(({ tone, premises }) => tone === 'holds' && premises > 0);
+  const invariant = failures.length > 0 && holding.find(({ kind }) => kind === 'always');
+  const held = invariant || holding[0];
+  return held ? [...failures, held] : failures;
+}
+
+/**
+ * True if `verdict` subsumes `than`. For the same update, “An update was lost, and no client was
+ * told” subsumes “An update was lost”.
+ */
+function isMoreSpecific(verdict: DisplayVerdict, than: DisplayVerdict): boolean {
+  const [words, fewer] = [describeVerdict(verdict), describeVerdict(than)];
+  return verdict.sentence === than.sentence && words !== fewer && words.startsWith(fewer);
+}

@@ -1,0 +1,111 @@
+/**
+ * Text for claims and verdicts. A violation is described as an event (`guide.happened`, or else the
+ * verdict's sentence), never as a negated claim. If a `never` claim holds, its text is
+ * `guide.didNotHappen`. Other claims use `guide.claims` or their id.
+ *
+ *     never     booked-twice             The seat was booked twice
+ *               silent-conflict          Observed: a silent conflict
+ *     always    reads-the-newest         B read roadster, though a newer car had been acknowledged
+ *     holds     store-is-linearizable    store is linearizable
+ *               booked-twice             No seat was booked twice
+ *               split-decision           Not observed: split decision
+ */
+import { formatOutcome, type DisplayVerdict } from './tone.ts';
+
+type ClaimNames = Pick<DisplayVerdict, 'claim' | 'kind' | 'happened' | 'words'>;
+type VerdictText = ClaimNames &
+  Pick<DisplayVerdict, 'outcome' | 'premises' | 'sentence' | 'didNotHappen'>;
+
+/** Returns the verdict as a headline. */
+export function describeVerdict(verdict: VerdictText): string {
+  const words = formatMarkLabel(verdict);
+  const isNamed = verdict.happened !== undefined || verdict.kind === 'never';
+  const isNounPhrase = verdict.outcome === 'violated' && isNamed && /^[a-z]/.test(words);
+  return isNounPhrase ? `Observed: ${words}` : words;
+}
+
+/** Returns the verdict as a label for its mark in the diagram, without the "Observed:" prefix. */
+export function formatMarkLabel(verdict: VerdictText): string {
+  const { claim, kind, outcome, premises, sentence, happened } = verdict;
+  const name = formatClaimName(verdict);
+  if (outcome === 'unknown') return `${name}?`;
+  if (outcome === 'holds') {
+    if (premises === 0) return `not exercised in this run: ${name}`;
+    return kind === 'never' ? (verdict.didNotHappen ?? `Not observed: ${name}`) : name;
+  }
+  // This claim is built into the engine, and its id means nothing to the user.
+  if (claim === 'run-is-bounded') return 'The run was cut off';
+  return happened ?? (kind === 'never' ? name : sentence.split(/[;:] |\.(?= |$)/)[0] || name);
+}
+
+/**
+ * Returns the outcome and the claim's name, for display side by side. A `never` claim that holds is
+ * phrased positively if possible: "holds" and "no update was lost".
+ */
+export function labelVerdict(verdict: DisplayVerdict): readonly [outcome: string, claim: string] {
+  const { tone, kind, didNotHappen } = verdict;
+  if (tone !== 'holds' || kind !== 'never')
+    return [formatOutcome(verdict), formatClaimName(verdict)];
+  return didNotHappen
+    ? ['holds', uncapitalise(didNotHappen)]
+    : ['not observed', formatClaimName(verdict)];
+}
+
+/** Splits a verdict into the headline and the rest of its sentence, without repetition. */
+export function splitVerdict(words: string, verdict: VerdictText): readonly [string, string] {
+  const { sentence, outcome, kind } = verdict;
+  if (sentence.startsWith(words)) return [words, sentence.slice(words.length)];
+  if (outcome === 'holds' && words === formatClaimName(verdict)) {
+    // The sentence of an `eventually` claim often restates the claim, so it is set apart.
+    return [`Holds: ${words}.`, kind === 'eventually' ? ` (${sentence})` : ` ${sentence}`];
+  }
+  return [words.endsWith('?') ? words : `${words}.`, ` ${sentence}`];
+}
+
+/**
+ * Returns the headline and the sentence: "The seat was booked twice. A has had it since 12 ms, and
+ * B has it as well."
+ */
+export function describeVerdictFully(verdict: VerdictText): string {
+  return splitVerdict(describeVerdict(verdict), verdict).join('');
+}
+
+/**
+ * Returns "The store did nothing wrong" if the history is linearizable and only `never` claims are
+ * violated. Otherwise returns null.
+ */
+export function describeCorrectStore(verdicts: readonly DisplayVerdict[]): string | null {
+  const linearizable = verdicts.find(
+    ({ claim, tone }) => tone === 'holds' && LINEARIZABLE.test(claim),
+  );
+  const violations = verdicts.filter(({ tone }) => tone === 'violated');
+  if (!linearizable || violations.length === 0 || violations.some(({ kind }) => kind !== 'never'))
+    return null;
+  return `The ${formatClaimId(linearizable.claim.replace(LINEARIZABLE, ''))} did nothing wrong`;
+}
+
+export const LINEARIZABLE = /-is-linearizable$/;
+
+/** Lowercases the first letter for use mid-sentence. Leaves names such as `WATCH` unchanged. */
+function uncapitalise(words: string): string {
+  return words.replace(/^[A-Z](?![A-Z])/, (letter) => letter.toLowerCase());
+}
+
+/** Returns plain text such as "Solved. The vote is split." if the run solves its challenge. */
+export function describeSolution({ solved }: { readonly solved: string | null }): string | null {
+  return solved && `Solved. ${solved.replaceAll('`', '')}`;
+}
+
+/** Returns a claim's display name. A `never` claim is named after the event that it forbids. */
+export function formatClaimName({ claim, kind, happened, words }: ClaimNames): string {
+  return words ?? (happened && kind === 'never' ? uncapitalise(happened) : formatClaimId(claim));
+}
+
+export function capitalise(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
+/** Replaces the hyphens in a claim's id: "silent conflict". */
+export function formatClaimId(claim: string): string {
+  return claim.replaceAll('-', ' ');
+}

@@ -1,0 +1,74 @@
+/** Fault budgets for model checking. Without these limits the state space would be infinite. */
+import type { NodeId } from '../base/names.ts';
+import { formatList, formatTimes } from '../base/format.ts';
+
+export interface Budgets {
+  /**
+   * Maximum number of times that a timer may fire. The key is `part/timer` for a limit per node,
+   * `node/part/timer` for one node, or `*` for all other timers. A timer without a budget may fire
+   * whenever it is set.
+   */
+  readonly timeouts: { readonly [timer: string]: number };
+  /** Maximum crashes per run. A crashed node may restart at any later point. */
+  readonly crashes: number;
+  /** The nodes that may crash, or null for all nodes. */
+  readonly mortal: readonly NodeId[] | null;
+  /** Maximum lost messages per run. On an ordered link, a loss also breaks the connection. */
+  readonly losses: number;
+  /** Maximum duplicated messages per run. Ordered links never duplicate. */
+  readonly duplicates: number;
+}
+
+/** Every timer may fire, and no faults are injected. */
+export const NO_FAULTS: Budgets = {
+  timeouts: {},
+  crashes: 0,
+  mortal: null,
+  losses: 0,
+  duplicates: 0,
+};
+
+/** "at most 1 crash, no message loss, raft/electionTimeout fires at most once per node" */
+export function describeBudgets({
+  timeouts,
+  crashes,
+  mortal,
+  losses,
+  duplicates,
+}: Budgets): string {
+  const of = crashes > 0 && mortal !== null ? ` (of ${mortal.join(' or ')})` : '';
+  return [
+    `${describeLimit(crashes, 'crash', 'crashes')}${of}`,
+    describeLimit(losses, 'message loss', 'message losses'),
+    ...(duplicates > 0 ? [describeLimit(duplicates, 'duplicate', 'duplicates')] : []),
+    ...describeTimerBudgets(timeouts),
+  ].join(', ');
+}
+
+function describeLimit(max: number, singular: string, plural: string): string {
+  return max === 0 ? `no ${singular}` : `at most ${max} ${max === 1 ? singular : plural}`;
+}
+
+function describeTimerBudgets(timeouts: Budgets['timeouts']): string[] {
+  const { '*': others, ...named } = timeouts;
+  const limits = [...new Set(Object.values(named))].sort((a, b) => a - b);
+  const words = limits.map((max) => {
+    const timers = Object.keys(named).filter((timer) => named[timer] === max);
+    return describeTimerLimit(max, timers.sort());
+  });
+  if (others === undefined) return words.length > 0 ? words : ['every timer may fire'];
+  return [...words, describeDefaultLimit(others, words.length > 0 ? 'other timer' : 'timer')];
+}
+
+function describeTimerLimit(max: number, timers: readonly string[]): string {
+  const verb = timers.length === 1 ? 'fires' : 'fire';
+  if (max === 0) return `${formatList(timers)} never ${verb}`;
+  const areNodeSpecific = timers.every((timer) => timer.split('/').length === 3);
+  const each = !areNodeSpecific ? ' per node' : timers.length > 1 ? ' each' : '';
+  return `${formatList(timers)} ${verb} at most ${formatTimes(max)}${each}`;
+}
+
+function describeDefaultLimit(max: number, timer: string): string {
+  if (max === 0) return `no ${timer} fires`;
+  return `each ${timer} fires at most ${formatTimes(max)} per node`;
+}

@@ -1,0 +1,30 @@
+/**
+ * Lesson families. A family is a folder with a manifest and the lessons about one system.
+ *
+ * The manifest is plain data, so listing families is cheap. State machines are loaded only when a
+ * lesson runs.
+ */
+import type { Guide } from '../trace/guide.ts';
+import type { Lesson, ThemeInfo } from './lesson.ts';
+
+/** @public */
+export interface Family {
+  /** Folder name and prefix of the family's lesson ids: `raft`. */
+  readonly id: string;
+  /** "Raft" */
+  readonly title: string;
+  /** One-sentence description of the system. */
+  readonly about: string;
+  /** Sort position among the families, in teaching order. The lowest comes first. */
+  readonly place: number;
+  /** Source documents for the protocol rules. Each lesson's source must be one of them. */
+  readonly documents: readonly string[];
+  /** Lessons in teaching order. */
+  readonly lessons: readonly Lesson[];
+  /** Themes specific to this family. Shared themes are in `scenarios/themes.ts`. */
+  readonly themes?: readonly ThemeInfo[];
+  /** Folders of `sim-core/protocols` whose source files are shown to the user. */
+  readonly protocols: readonly string[];
+  /** Display names and hints for presenting the family's runs. */
+  readonly guide: Guide;
+}

@@ -1,0 +1,246 @@
+/**
+ * Lesson metadata. This is plain data without state machines, so the gallery, the page and the
+ * terminal can use it before anything runs.
+ */
+import type { Ratio } from '../base/integers.ts';
+import type { ClaimInfo } from '../checkers/claim.ts';
+import type { MeasureInfo } from '../checkers/measure.ts';
+import type { Pattern } from '../kernel/pattern.ts';
+
+/** A lesson's topic, independent of the system: `consensus`. */
+export type Theme = string;
+
+export interface ThemeInfo {
+  readonly theme: Theme;
+  readonly title: string;
+  /** Short subtitle. */
+  readonly about: string;
+}
+
+export interface Lesson {
+  /** `store/put-versus-update`: both the lesson's folder and its route on the page. */
+  readonly id: string;
+  readonly title: string;
+  /** Other common names for the lesson's race. They are searchable but not displayed. */
+  readonly alsoCalled?: readonly string[];
+  readonly theme: Theme;
+  /** The question that the lesson answers. */
+  readonly question: string;
+  readonly source: Source;
+  /** Paragraphs. Words in `backquotes` are identifiers. */
+  readonly text: readonly string[];
+  /** Notes errors in the source document, or omissions in the model. */
+  readonly footnote?: string;
+  /** The source document's recommendation. */
+  readonly advice: string;
+  /** True if the advice is Lightcone's own, because the document gives none. */
+  readonly isOurAdvice?: true;
+  readonly challenge: string;
+  /** Condition for solving the challenge, or null if no run can show the solution. */
+  readonly goal: Goal | null;
+  /** Default seed. */
+  readonly seed: number;
+  /** The first variant is the default. */
+  readonly variants: readonly Variant[];
+  readonly parameters: readonly Parameter[];
+  /** Diagram emphasis. If omitted, everything is drawn with equal weight. */
+  readonly picture?: DiagramOptions;
+  readonly claims: readonly ClaimInfo[];
+  /** Measurements that distinguish the variants, for lessons about cost. */
+  readonly measures?: readonly MeasureInfo[];
+  readonly pairs?: readonly PairedClaim[];
+  readonly outcomes?: OutcomeTable;
+}
+
+/**
+ * A table of violation counts for one claim, with a row per parameter choice and a column per
+ * variant.
+ */
+export interface OutcomeTable {
+  /** Name of a parameter that has `choices`. */
+  readonly parameter: string;
+  /** Name of a claim for which every variant has an expectation. */
+  readonly claim: string;
+  readonly title: string;
+}
+
+/**
+ * The messages and values that the diagram emphasises. Everything else is dimmed until the user
+ * chooses to show it.
+ */
+export interface DiagramOptions {
+  /** Message types to emphasise. Defaults to all. */
+  readonly messages?: readonly string[];
+  /** Values to write along the lanes: `car = roadster`. */
+  readonly holds?: readonly HeldValue[];
+}
+
+/** A value read from a part's state. */
+export interface HeldValue {
+  /** Label on the lane, or '' if the value needs none. */
+  readonly name: string;
+  /** The part that holds the value: `store`. */
+  readonly part: string;
+  /** Path in the part's context: `['entries', 'car', 'content']`. */
+  readonly path: readonly string[];
+  /** Nodes to show the value for. Defaults to every node with the part. */
+  readonly nodes?: readonly string[];
+}
+
+export interface Goal {
+  /** The variant that the challenge is about. */
+  readonly variant: string;
+  /**
+   * The required method: find a seed, edit a run that does not already meet the goal, type a text,
+   * or set each listed parameter within its inclusive range.
+   */
+  readonly by:
+    | 'seed'
+    | 'hand'
+    | 'text'
+    | { readonly [parameter: string]: readonly [number, number] };
+  /** Events that must all occur in the run. */
+  readonly shows?: readonly Beat['when'][];
+  /** Claims that must hold. */
+  readonly keeps?: readonly string[];
+  /** Explanation of what the solution demonstrates. */
+  readonly why: string;
+}
+
+/**
+ * A claim that compares two variants on the same seed: for every seed, the variant `less` has a
+ * lower measurement than the variant `than`.
+ */
+export interface PairedClaim {
+  /** `fewer-messages` */
+  readonly name: string;
+  readonly sentence: string;
+  readonly measure: string;
+  readonly less: string;
+  readonly than: string;
+  readonly expect: Expectation;
+}
+
+/** The subset of a lesson that the gallery and link resolution need before the lesson is loaded. */
+export interface LessonCard extends Pick<
+  Lesson,
+  'id' | 'title' | 'alsoCalled' | 'theme' | 'question' | 'source' | 'seed' | 'parameters'
+> {
+  readonly variants: readonly Pick<Variant, 'id' | 'title' | 'ends' | 'expect'>[];
+  readonly claims: readonly Pick<ClaimInfo, 'name' | 'kind' | 'sentence'>[];
+}
+
+/** A parameter as described to programs: its name and valid values. */
+export type ParameterCard = Omit<NumberParameter, 'title'> | Omit<TextParameter, 'title'>;
+
+export function toParameterCard({ title: _, ...card }: Parameter): ParameterCard {
+  return card;
+}
+
+export function toLessonCard(lesson: Lesson): LessonCard {
+  const { id, title, alsoCalled, theme, question, source, seed, parameters, variants, claims } =
+    lesson;
+  return {
+    ...(alsoCalled ? { alsoCalled } : {}),
+    id,
+    title,
+    theme,
+    question,
+    source,
+    seed,
+    parameters,
+    variants: variants.map((variant) => {
+      return { id: variant.id, title: variant.title, ends: variant.ends, expect: variant.expect };
+    }),
+    claims: claims.map(({ name, kind, sentence }) => ({ name, kind, sentence })),
+  };
+}
+
+export interface Source {
+  /** "wrpme manual, Concurrency (2012)" */
+  readonly document: string;
+  /** Lines or section. */
+  readonly where: string;
+}
+
+/** One configuration of a scenario. Variants are compared on the same seed. */
+export interface Variant {
+  readonly id: string;
+  readonly title: string;
+  /** The outcome in a few words, such as "silent" or "rejected". */
+  readonly ends: string;
+  /** Expectations by claim name. A claim without an entry is not checked in this variant. */
+  readonly expect: { readonly [claim: string]: Expectation };
+  readonly story: readonly Beat[];
+  /** Text shown instead of the story if the race does not occur in the run. */
+  readonly otherwise?: string;
+}
+
+/** The expected result of a claim over many seeds. */
+export type Expectation =
+  /** Never violated. */
+  | { readonly is: 'holds' }
+  /** Violated in about this fraction of runs. */
+  | { readonly is: 'sometimes'; readonly share: Ratio; readonly isObservation?: true }
+  /** Violated in every run. */
+  | { readonly is: 'breaks'; readonly isObservation?: true };
+
+/** One sentence of the story. It is tied to an event and not to a time. */
+export interface Beat {
+  readonly when: Pattern | Violation;
+  /** The sentence is skipped if this pattern matched earlier, because it would then be false. */
+  readonly unless?: Pattern;
+  readonly text: string;
+}
+
+/** Matches the last event of the witness of this claim's violation. */
+interface Violation {
+  readonly violated: string;
+}
+
+/** A number or text that the user can set. */
+export type Parameter = NumberParameter | TextParameter;
+
+/** An integer in the given unit. */
+export interface NumberParameter {
+  readonly name: string;
+  readonly title: string;
+  readonly unit: NumberUnit;
+  readonly least: number;
+  readonly most: number;
+  readonly usual: number;
+  /** For a `choice`: the name of each value, starting at `least`. The user sees only the names. */
+  readonly choices?: readonly string[];
+}
+
+type NumberUnit =
+  | 'ms'
+  | 'servers'
+  | 'clients'
+  | 'messages'
+  | 'entries'
+  | 'times'
+  | 'threads'
+  | 'workers'
+  | 'choice';
+
+/** Lists the choices with their values: "0 (restarts)". */
+export function describeChoices({ least, choices = [] }: NumberParameter): readonly string[] {
+  return choices.map((name, index) => `${least + index} (${name})`);
+}
+
+/** Returns "60 ms", or the name of a choice. */
+export function formatSetting({ least, unit, choices }: NumberParameter, value: number): string {
+  return choices?.[value - least] ?? `${value} ${unit}`;
+}
+
+/** A single line of text, used exactly as typed. A scenario parses it and never executes it. */
+export interface TextParameter {
+  readonly name: string;
+  readonly title: string;
+  readonly unit: 'text';
+  /** Maximum number of characters, up to `MAX_TEXT_LENGTH`. */
+  readonly most: number;
+  /** Default value. If it is empty, each variant uses its own default text. */
+  readonly usual: string;
+}

@@ -1,0 +1,57 @@
+/**
+ * Story matching. Locates the event of each story beat, using one pass over the run's events and
+ * then its verdicts.
+ */
+import type { Verdict } from '../checkers/claim.ts';
+import { createMatcher, type Pattern } from '../kernel/pattern.ts';
+import type { TraceEvent } from '../trace/event.ts';
+import type { Beat } from './lesson.ts';
+
+export interface StoryWatcher {
+  see(event: TraceEvent, entered?: readonly string[]): void;
+  /**
+   * Returns each beat's event index, or -1 if it did not occur. Call this once verdicts are known.
+   */
+  found(verdicts: readonly Verdict[]): readonly number[];
+}
+
+export function watchStory(story: readonly Beat[]): StoryWatcher {
+  const moments = story.map(({ when }) => ('violated' in when ? null : watchPattern(when)));
+  const blockers = story.map(({ unless }) => (unless ? watchPattern(unless) : null));
+  return {
+    see(event, entered) {
+      for (const moment of moments) moment?.see(event, entered);
+      for (const blocker of blockers) blocker?.see(event, entered);
+    },
+    found: (verdicts) =>
+      story.map(({ when }, beat) => {
+        const event =
+          'violated' in when
+            ? findViolationIndex(when.violated, verdicts)
+            : (moments[beat]?.event ?? -1);
+        const blockedAt = blockers[beat]?.event ?? -1;
+        return blockedAt >= 0 && blockedAt < event ? -1 : event;
+      }),
+  };
+}
+
+interface PatternMatch {
+  /** Index of the matching event, or -1 until it occurs. */
+  event: number;
+  see(event: TraceEvent, entered?: readonly string[]): void;
+}
+
+function watchPattern(pattern: Pattern): PatternMatch {
+  const watch = createMatcher(pattern);
+  return {
+    event: -1,
+    see(event, entered) {
+      if (watch(event, entered)) this.event = event.index;
+    },
+  };
+}
+
+function findViolationIndex(name: string, verdicts: readonly Verdict[]): number {
+  const verdict = verdicts.find(({ claim }) => claim === name);
+  return verdict?.outcome === 'violated' ? (verdict.witness.at(-1) ?? -1) : -1;
+}

@@ -1,0 +1,262 @@
+/**
+ * Schemas for untrusted interventions and fault scripts. Every value is bounded. The types are
+ * defined in `network/interventions.ts` and `kernel/`.
+ */
+import * as z from 'zod/mini';
+import { canonical, type Json } from '../base/json.ts';
+import { suggest } from '../base/nearest.ts';
+import { quoted } from '../base/quoted.ts';
+import type { EffectBoundary } from '../kernel/script.ts';
+import { EVENT_KINDS } from '../kernel/event.ts';
+import type { Intervention, Step } from '../kernel/interventions.ts';
+import type { Pattern } from '../kernel/pattern.ts';
+import { SWARM_KINDS } from '../network/swarm.ts';
+import {
+  MAX_MICROS,
+  sequenceNumber,
+  listOf,
+  micros,
+  name,
+  node,
+  nodes,
+  oneOf,
+  ratio,
+  record,
+  text,
+  unknownKind,
+  integer,
+} from './field-schemas.ts';
+import { fault, unsynced } from './fault-schema.ts';
+
+const MAX_COPIES = 1000;
+const MAX_INTERVENTIONS = 100;
+/** Maximum total length of all interventions, in characters of canonical JSON. */
+export const MAX_INTERVENTIONS_LENGTH = 65_536;
+const MAX_STEPS = 1000;
+/** Maximum length of a step's `take`, which can hold a node, a part, a timer and its key. */
+const MAX_STEP_LENGTH = 300;
+const MAX_TIMES = 1000;
+const MAX_FIELDS = 16;
+/** Maximum length of a chain of patterns linked by `after`. */
+const MAX_PATTERN_DEPTH = 4;
+
+const message = {
+  from: node('The sender in an intervention'),
+  to: node('The receiver in an intervention'),
+  type: name('The message type in an intervention'),
+  n: sequenceNumber('The message number in an intervention'),
+  copy: integer('The copy in an intervention', 0, MAX_COPIES),
+};
+
+const timer = {
+  node: node('The node of a timer'),
+  part: name('The part of a timer'),
+  timer: name('The name of a timer'),
+  key: text('The key of a timer', /^[^\p{Cc}\p{Cs}]*$/u, 'a string'),
+  n: sequenceNumber('The number of a timer'),
+};
+
+const PATTERN_FIELD = z.union(
+  [z.string().check(z.maxLength(200)), z.number(), z.boolean(), z.null()],
+  {
+    error: 'The data of a pattern should be numbers, booleans and strings of up to 200 characters.',
+  },
+);
+
+const patternData = z
+  .record(z.string().check(z.maxLength(64)), PATTERN_FIELD, {
+    error: 'The data of a pattern should be an object.',
+  })
+  .check(
+    z.refine((fields) => Object.keys(fields).length <= MAX_FIELDS, {
+      error: `The data of a pattern should have at most ${MAX_FIELDS} fields.`,
+    }),
+  );
+
+const pattern = createPatternSchema(MAX_PATTERN_DEPTH);
+
+function createPatternSchema(depth: number): z.ZodMiniType<Pattern> {
+  return record('A pattern', {
+    kind: z.enum(EVENT_KINDS, {
+      error: ({ input }) =>
+        `Unknown event kind ${quoted(input)} in a pattern. ` +
+        `${suggest(typeof input === 'string' ? input : '', EVENT_KINDS)}`,
+    }),
+    node: z.exactOptional(node('The node of a pattern')),
+    part: z.exactOptional(name('The part of a pattern')),
+    peer: z.exactOptional(node('The peer of a pattern')),
+    type: z.exactOptional(name('The type of a pattern')),
+    enters: z.exactOptional(name('The state that a pattern enters')),
+    why: z.exactOptional(name('The “why” of a pattern')),
+    data: z.exactOptional(patternData),
+    nth: z.exactOptional(integer('The “nth” of a pattern', 1, 1_000_000)),
+    after: z.exactOptional(
+      depth > 1
+        ? createPatternSchema(depth - 1)
+        : z.never({ error: `At most ${MAX_PATTERN_DEPTH} patterns can be chained with “after”.` }),
+    ),
+  });
+}
+
+const EFFECTS = [
+  ...(['send', 'broadcast', 'reply', 'forward', 'call', 'open', 'close', 'persist'] as const),
+  ...(['begin', 'end', 'fact', 'note', 'setTimer', 'clearTimer', 'message'] as const),
+] as const satisfies readonly EffectBoundary[];
+
+const timed = { at: micros('The time of a fault (“at”)'), fault };
+
+const triggered = {
+  when: pattern,
+  fault,
+  after: z.exactOptional(micros('The “after” of a fault')),
+  chance: z.exactOptional(ratio('The probability of a fault')),
+  times: z.exactOptional(integer('The “times” of a fault', 1, MAX_TIMES)),
+};
+
+const crashAfter = {
+  crashAfter: record('A crash point', {
+    node: node('The node of a crash'),
+    part: name('The part of a crash'),
+    effect: oneOf('The effect after which a node crashes', EFFECTS),
+    n: sequenceNumber('The number of the effect after which a node crashes'),
+  }),
+  unsynced: z.exactOptional(unsynced),
+};
+
+/** The kinds of entry in a scenario's fault script, keyed by the field that identifies each. */
+export const scripted = {
+  at: record('A timed fault', timed),
+  when: record('A triggered fault', triggered),
+  crashAfter: record('A crash after an effect', crashAfter),
+};
+
+const swarmKinds = z
+  .array(oneOf('A fault kind of a swarm', SWARM_KINDS), {
+    error: 'The fault kinds of a swarm should be a list.',
+  })
+  .check(
+    z.minLength(1, { error: 'A swarm should have at least one kind of fault.' }),
+    z.refine((kinds) => new Set(kinds).size === kinds.length, {
+      error: 'A swarm should name each kind of fault once.',
+    }),
+  );
+
+const takeError = {
+  error: ({ input }: { readonly input?: unknown }) =>
+    `The “take” of a step should be a name like A>server:put#0~0, not ${quoted(input)}.`,
+};
+
+// The refinement narrows the object to the two valid shapes of a step, which justifies the cast.
+const step = record('A step', {
+  take: z.exactOptional(
+    z
+      .string(takeError)
+      .check(z.maxLength(MAX_STEP_LENGTH, takeError), z.regex(/^[^\p{Cc}\p{Cs}]+$/u, takeError)),
+  ),
+  fate: z.exactOptional(
+    oneOf('The delivery outcome (“fate”) of a step', ['deliver', 'lose', 'duplicate']),
+  ),
+  fault: z.exactOptional(fault),
+  at: z.exactOptional(micros('The time of a step')),
+}).check(
+  z.refine(({ take, fate, fault }) => (fault ? !take && !fate : take !== undefined), {
+    error: 'A step should have either a “take” (with an optional “fate”) or a “fault”.',
+  }),
+) as z.ZodMiniType<Step>;
+
+function optionalTrue(what: string) {
+  return z.exactOptional(z.literal(true, { error: `“${what}” should be true or omitted.` }));
+}
+
+const INTERVENTION_KINDS = [
+  'drop',
+  'delay',
+  'duplicate',
+  'deliver',
+  'last',
+  'loseReplies',
+  'hurry',
+  'collide',
+  'fault',
+  'when',
+  'crashAfter',
+  'swarm',
+  'steps',
+];
+
+const intervention = z.discriminatedUnion(
+  'do',
+  [
+    record('A drop', { do: z.literal('drop'), ...message }),
+    record('A delay', {
+      do: z.literal('delay'),
+      by: integer('The delay in an intervention, in microseconds,', 1, MAX_MICROS),
+      ...message,
+    }),
+    record('A duplication', { do: z.literal('duplicate'), ...message }),
+    record('A delivery', {
+      do: z.literal('deliver'),
+      at: micros('The time of a delivery'),
+      ...message,
+    }),
+    record('A “last” intervention', { do: z.literal('last'), ...message }),
+    record('A reply loss', {
+      do: z.literal('loseReplies'),
+      from: micros('The start of a reply loss'),
+      until: micros('The end of a reply loss'),
+      to: z.exactOptional(node('The receiver of lost replies')),
+    }).check(
+      z.refine(({ from, until }) => from < until, {
+        error: 'A reply loss should end (“until”) after it starts (“from”).',
+      }),
+    ),
+    record('A “hurry” intervention', {
+      do: z.literal('hurry'),
+      at: micros('The time of a “hurry” intervention'),
+      ...timer,
+    }),
+    record('A timer collision', {
+      do: z.literal('collide'),
+      timers: z.tuple([record('A timer', timer), record('A timer', timer)], {
+        error: 'A timer collision needs two timers.',
+      }),
+    }),
+    record('A fault', { do: z.literal('fault'), ...timed }),
+    record('A triggered fault', { do: z.literal('when'), ...triggered }),
+    record('A crash after an effect', { do: z.literal('crashAfter'), ...crashAfter }),
+    record('A swarm', {
+      do: z.literal('swarm'),
+      kinds: swarmKinds,
+      on: ratio('The “on” of a swarm'),
+      nodes: z.exactOptional(nodes('The nodes of a swarm')),
+      until: micros('The end of a swarm'),
+    }),
+    record('A step-by-step run', {
+      do: z.literal('steps'),
+      steps: listOf('The steps', step, MAX_STEPS),
+      smallest: optionalTrue('smallest'),
+      goesOn: optionalTrue('goesOn'),
+    }),
+  ],
+  { error: unknownKind('An intervention', 'do', INTERVENTION_KINDS) },
+);
+
+export const interventions: z.ZodMiniType<readonly Intervention[]> = listOf(
+  'The interventions',
+  intervention,
+  MAX_INTERVENTIONS,
+).check(
+  z.refine((list) => canonical(list as unknown as Json).length <= MAX_INTERVENTIONS_LENGTH, {
+    error: `The interventions should total at most ${MAX_INTERVENTIONS_LENGTH} characters.`,
+  }),
+  z.refine(isCompatibleWithSteps, {
+    error:
+      'Steps define the whole run, so the only other intervention allowed with them is a ' +
+      'crash after an effect.',
+  }),
+);
+
+function isCompatibleWithSteps(list: readonly Intervention[]): boolean {
+  const others = list.filter((one) => one.do !== 'crashAfter');
+  return others.length === 1 || others.every((one) => one.do !== 'steps');
+}

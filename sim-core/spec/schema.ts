@@ -1,0 +1,247 @@
+/**
+ * Schemas for untrusted links and run specs. Every value is bounded. Each rule has its own error
+ * message, and only the first error is reported.
+ */
+import * as z from 'zod/mini';
+import { MAX_SEED } from '../base/rng.ts';
+import { quoted } from '../base/quoted.ts';
+import { ok, err, type Result } from '../base/result.ts';
+import type { Micros } from '../base/time.ts';
+import type { Intervention } from '../kernel/interventions.ts';
+import type { ScriptedFault } from '../kernel/script.ts';
+import { sequenceNumber, micros, text, integer, word } from './field-schemas.ts';
+import { interventions, scripted } from './intervention-schema.ts';
+import type { RunSpec, Settings } from './spec.ts';
+import { validateText } from './typed-text.ts';
+
+export { quoted } from '../base/quoted.ts';
+
+/** A run spec as written. An omitted variant or seed defaults to the lesson's. */
+export type PartialSpec = Omit<RunSpec, 'variant' | 'seed'> & {
+  readonly variant?: string;
+  readonly seed?: number;
+};
+
+/**
+ * The user's view of a run. An omitted field has the value that it has when a run is first opened.
+ */
+export interface LinkView {
+  /** Index of the event at the playhead. */
+  readonly at?: number;
+  /** Time of the playhead, if it is between two events. */
+  readonly time?: Micros;
+  readonly selected?: number;
+  /** The visible time range. */
+  readonly from?: Micros;
+  readonly until?: Micros;
+  readonly tab?: string;
+  readonly cone?: boolean;
+  /** Show bookkeeping events too. */
+  readonly all?: boolean;
+  /** The claim whose witness is highlighted. */
+  readonly claim?: string;
+  /** Playback speed factor, with at most two decimal places. */
+  readonly speed?: number;
+  readonly embed?: boolean;
+  /** The theme of an embedded run, `light` or `dark`. Defaults to the system's theme. */
+  readonly theme?: string;
+  /** Mode of the time axis. Defaults to physical time. */
+  readonly axis?: string;
+  /** Lane numbers from top to bottom, each with its flags: `2p-0-1h`. */
+  readonly lanes?: string;
+  /** The diagram to show instead of the timeline: `topology`. */
+  readonly show?: string;
+  /** Search text of the event table. */
+  readonly find?: string;
+  /**
+   * Index of the order of operations to draw, among the orders that the claim's verdict is based
+   * on.
+   */
+  readonly order?: number;
+  /** The run that this one is compared with. */
+  readonly against?: ComparedRun;
+  /** True hides the outcome until the user has predicted it. False shows it immediately. */
+  readonly ask?: boolean;
+  /** Presentation mode: a large diagram without side panels. */
+  readonly present?: boolean;
+  /** Id of the challenge being attempted: `make/lost-booking`. */
+  readonly challenge?: string;
+}
+
+/** A second run of the same scenario, given by its differences from the link's main run. */
+export interface ComparedRun {
+  readonly variant?: string;
+  readonly seed?: number;
+  /** Defaults to the main run's interventions. */
+  readonly interventions?: readonly Intervention[];
+  /** The two diagrams scroll independently. */
+  readonly apart?: boolean;
+  /** The visible time range of the compared run, if scrolling is independent. */
+  readonly from?: Micros;
+  readonly until?: Micros;
+  /** The main run is drawn below the compared run. */
+  readonly under?: boolean;
+}
+
+/** Syntax of a parameter name, in lessons and links. */
+export const PARAMETER = /^[a-z][a-z0-9-]{0,31}$/;
+
+const MAX_PARAMETERS = 32;
+
+const SCENARIO = /^[a-z0-9]+(?:[-/][a-z0-9]+)*$/;
+
+const setting = z.union(
+  [integer('A parameter', -Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER), z.string()],
+  {
+    error: ({ input }) => `A parameter should be a whole number or a string, not ${quoted(input)}.`,
+  },
+);
+
+const parameters = z
+  .record(z.string().check(z.regex(PARAMETER)), setting, {
+    error: 'Parameters should be whole numbers or strings with lower-case names.',
+  })
+  .check(
+    z.refine((settings) => findInvalidText(settings) === null, {
+      // This runs only after the input has been validated as a record of numbers and strings.
+      error: ({ input }) => findInvalidText(input as Settings) ?? '',
+    }),
+    z.refine((settings) => Object.keys(settings).length <= MAX_PARAMETERS, {
+      error: `A run can have at most ${MAX_PARAMETERS} parameters.`,
+    }),
+  );
+
+export const specSchema = z.strictObject(
+  {
+    scenario: text('The lesson', SCENARIO, 'an id like store/put-versus-update'),
+    variant: z.exactOptional(word('The variant')),
+    parameters: z._default(parameters, {}),
+    seed: z.exactOptional(integer('The seed', 0, MAX_SEED)),
+    interventions: z._default(interventions, []),
+  },
+  {
+    error:
+      'A run spec should be an object with only the fields scenario, variant, parameters, ' +
+      'seed and interventions.',
+  },
+);
+
+/**
+ * Syntax of `lanes`. Each lane appears once, with flags for hidden (h), pinned (p), folded (f) and
+ * unfolded (u).
+ */
+const LANES = /^\d{1,5}[hpfu]{0,4}(?:-\d{1,5}[hpfu]{0,4}){0,255}$/;
+
+export const MAX_SEARCH_LENGTH = 200;
+const find = { error: `The search should be a string of up to ${MAX_SEARCH_LENGTH} characters.` };
+/** Rejects lone surrogates, which a link cannot encode. */
+const WELL_FORMED = /^\P{Cs}*$/u;
+
+const against = z.strictObject(
+  {
+    variant: z.exactOptional(word('The variant of the compared run')),
+    seed: z.exactOptional(integer('The seed of the compared run', 0, MAX_SEED)),
+    interventions: z.exactOptional(interventions),
+    apart: z.exactOptional(flag('apart')),
+    from: z.exactOptional(micros('The time “with-from”')),
+    until: z.exactOptional(micros('The time “with-until”')),
+    under: z.exactOptional(flag('under')),
+  },
+  {
+    error:
+      'The compared run should be an object with only the fields variant, seed, ' +
+      'interventions, apart, from, until and under.',
+  },
+);
+
+export const viewSchema = z.strictObject(
+  {
+    at: z.exactOptional(sequenceNumber('The event “at”')),
+    time: z.exactOptional(micros('The time “time”')),
+    selected: z.exactOptional(sequenceNumber('The event “selected”')),
+    from: z.exactOptional(micros('The time “from”')),
+    until: z.exactOptional(micros('The time “until”')),
+    tab: z.exactOptional(word('The tab')),
+    cone: z.exactOptional(onOrOff('cone')),
+    all: z.exactOptional(flag('all')),
+    claim: z.exactOptional(word('The claim')),
+    speed: z.exactOptional(speed()),
+    embed: z.exactOptional(flag('embed')),
+    theme: z.exactOptional(theme()),
+    axis: z.exactOptional(word('The axis')),
+    lanes: z.exactOptional(text('The lanes', LANES, 'numbers with flags, like 2p-0-1h')),
+    show: z.exactOptional(word('The diagram “show”')),
+    find: z.exactOptional(
+      z.string().check(z.maxLength(MAX_SEARCH_LENGTH, find), z.regex(WELL_FORMED, find)),
+    ),
+    order: z.exactOptional(sequenceNumber('The order')),
+    ask: z.exactOptional(flag('ask')),
+    present: z.exactOptional(flag('present')),
+    challenge: z.exactOptional(text('The challenge', SCENARIO, 'an id like make/lost-booking')),
+    against: z.exactOptional(against),
+  },
+  {
+    error:
+      'A view should be an object with only the fields at, time, selected, from, until, tab, ' +
+      'cone, all, claim, speed, embed, theme, axis, lanes, show, find, order, ask, present, ' +
+      'challenge and against.',
+  },
+);
+
+/** Parses an untrusted run spec from a link, a command-line flag or a script on the page. */
+export function parseSpec(input: unknown): Result<PartialSpec> {
+  return parseWith(specSchema, input);
+}
+
+export function parseView(input: unknown): Result<LinkView> {
+  return parseWith(viewSchema, input);
+}
+
+export function parseInterventions(input: unknown): Result<readonly Intervention[]> {
+  return parseWith(interventions, input);
+}
+
+/** Validates one entry of a scenario's fault script. */
+export function parseScripted(input: ScriptedFault): Result<ScriptedFault> {
+  if ('when' in input) return parseWith(scripted.when, input);
+  return 'crashAfter' in input
+    ? parseWith(scripted.crashAfter, input)
+    : parseWith(scripted.at, input);
+}
+
+/** Returns an error message for the first invalid text parameter. */
+function findInvalidText(settings: Settings): string | null {
+  for (const [name, value] of Object.entries(settings)) {
+    const error = typeof value === 'string' ? validateText(value) : null;
+    if (error !== null) return `“${name}” ${error}.`;
+  }
+  return null;
+}
+
+function flag(what: string) {
+  return z.boolean({ error: `“${what}” is a flag and takes no value.` });
+}
+
+function onOrOff(what: string) {
+  return z.boolean({ error: `“${what}” is a flag and takes no value except “off”.` });
+}
+
+function theme() {
+  const error = ({ input }: { readonly input?: unknown }) =>
+    `The theme should be light or dark, not ${quoted(input)}.`;
+  return z.enum(['light', 'dark'], { error });
+}
+
+function speed() {
+  const error = ({ input }: { readonly input?: unknown }) =>
+    `The speed should be a number from 0.01 to 100, such as 0.25 or 2, not ${quoted(input)}.`;
+  const inHundredths = (value: number) => Math.round(value * 100) / 100 === value;
+  const rules = [z.minimum(0.01, { error }), z.maximum(100, { error })] as const;
+  return z.number({ error }).check(...rules, z.refine(inHundredths, { error }));
+}
+
+function parseWith<Schema extends z.ZodMiniType>(schema: Schema, input: unknown) {
+  const outcome = schema.safeParse(input);
+  if (outcome.success) return ok(outcome.data);
+  return err(outcome.error.issues[0]?.message ?? 'The input is invalid.');
+}

@@ -1,0 +1,27 @@
+/**
+ * The run spec, which is the entire input of a run: scenario, variant, parameters, seed and
+ * interventions.
+ */
+import type { Intervention } from '../kernel/interventions.ts';
+
+export interface RunSpec {
+  readonly scenario: string;
+  readonly variant: string;
+  /** Only the parameters that differ from the lesson's defaults. */
+  readonly parameters: Settings;
+  /** From 0 to 2^32 - 1. */
+  readonly seed: number;
+  readonly interventions: readonly Intervention[];
+}
+
+/** Numeric and text parameters by name. */
+export type Settings = { readonly [name: string]: number | string };
+
+/**
+ * Types used in specs and scripts, re-exported for code that does not import the kernel or network.
+ */
+export type { Intervention, Step, Steps, TimerName } from '../kernel/interventions.ts';
+export type { Fault } from '../network/faults.ts';
+export type { MessageIntervention, MessageName } from '../network/interventions.ts';
+export type { LinkFilter, LinkKind, Rule } from '../network/rules.ts';
+export { separates, type RandomPartition, type Partition } from '../network/partitions.ts';
