@@ -1,6 +1,6 @@
 /**
- * Exponentially distributed durations in integer arithmetic. `Math.log` is avoided because its last
- * bits depend on the JavaScript engine.
+ * Exponentially distributed durations in integer arithmetic. The built-in log is avoided because
+ * its last bits depend on the JavaScript engine.
  *
  * -ln(u) = ln 2 x -log2(u). For a 32-bit draw d, u = (d + 1) / 2^32. log2(d + 1) is the position of
  * the highest set bit plus the log2 of the mantissa, interpolated linearly from LOG2.
