@@ -2,12 +2,14 @@
 import { expect, test } from 'vitest';
 import { runCommand, tool } from './command.ts';
 
+const USAGE = 'Usage: npm run bench -- [kernel|checkers|explore|page|legibility]... [--json]';
+
 test.each([
   ['kernal', 'Unknown section "kernal".'],
   ['--jsno', 'The only option is --json.'],
 ])('%s is an error', async (typo, problem) => {
   expect(await runCommand(tool('tsx', 'scripts/bench.ts', 'checkers', typo))).toMatchObject({
     code: 2,
-    output: `${problem} Usage: npm run bench -- [kernel|checkers|explore|page]... [--json]\n`,
+    output: `${problem} ${USAGE}\n`,
   });
 });

@@ -11,6 +11,7 @@ import { load } from '../page/loads.ts';
 import { Caption } from './Caption.tsx';
 import { defaultArrangement } from '../run/arrangement.ts';
 import { showAllLanes } from './arranging.ts';
+import { computeGutter } from './gutter.ts';
 import { computeLayout } from './layout.ts';
 import { logsWidth } from './logs/width.ts';
 import { LaneHeads } from './LaneHeads.tsx';
@@ -19,7 +20,6 @@ import { DiagramLegend } from './DiagramLegend.tsx';
 import type { Scene } from './scene.ts';
 import { computeMinHeight } from './plot/plot.ts';
 import { Surface } from './Surface.tsx';
-import { getSockets } from '../trace-index/sockets.ts';
 import { getTraceIndex } from '../trace-index/trace-index.ts';
 import { useDisplayState } from './use-display-state.ts';
 import { useSize, type Size } from '../page/use-size.ts';
@@ -138,21 +138,6 @@ function useScene(
     scrolled,
     hasQuestion,
   ]);
-}
-
-/**
- * Width of a socket state, in characters of a lane name. "REQ waiting" needs nine in its smaller
- * font.
- */
-const SOCKET_CHARS = 9;
-
-/** Returns a gutter width that fits the longest name, within limits. */
-function computeGutter(trace: Trace, width: number): number {
-  const longest = Math.max(
-    getSockets(trace).length > 0 ? SOCKET_CHARS : 0,
-    ...trace.nodes.map(({ name, group }) => Math.max(name.length, group.length)),
-  );
-  return Math.min(width < 600 ? 92 : 172, Math.max(56, longest * 7.6 + 30));
 }
 
 /** Button that zooms out to the whole run. It sits below the names, beside the minimap. */

@@ -13,9 +13,9 @@ export function median(values: readonly number[]): number {
   return percentile(values, 0.5);
 }
 
-/** Rounds to three significant digits. The rest is noise. */
+/** Rounds to three significant digits. The rest is noise, except in a count, which stays exact. */
 export function roundFigure(value: number): number {
-  return Number(value.toPrecision(3));
+  return Number.isInteger(value) ? value : Number(value.toPrecision(3));
 }
 
 /** Sends figures from a benchmark program to `runProgram`, as one line of JSON. */

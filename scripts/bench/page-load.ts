@@ -3,11 +3,10 @@
  * measures the production build as it is, and with 100 more lessons.
  */
 import type { Browser, BrowserContext } from '@playwright/test';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { preview } from 'vite';
-import { ROOT, runCommand, tool } from '../command.ts';
+import { ROOT } from '../command.ts';
+import { withBuiltPage } from './built-page.ts';
 import { COPIES, createCopies } from './copies.ts';
 import { percentile, type Figures } from './figure.ts';
 import { measureBundleSizes } from './bundle-sizes.ts';
@@ -17,6 +16,7 @@ const VISITS = 7;
 
 /** An empty page, which measures the browser's own overhead. */
 const EMPTY = 'empty.html';
+const EMPTY_HTML = '<!doctype html><title>Empty</title><body data-idle></body>';
 
 export async function* benchPageLoad(browser: Browser): AsyncIterable<Figures> {
   yield await benchPage(browser, ROOT, 'app');
@@ -28,40 +28,21 @@ export async function* benchPageLoad(browser: Browser): AsyncIterable<Figures> {
   }
 }
 
-async function benchPage(browser: Browser, root: string, name: string): Promise<Figures> {
-  const outDir = mkdtempSync(join(tmpdir(), 'lightcone-bench-'));
-  try {
-    await buildInto(outDir, root);
-    const figures = { ...(await timePageLoad(browser, outDir)), ...measureBundleSizes(outDir) };
+function benchPage(browser: Browser, root: string, name: string): Promise<Figures> {
+  return withBuiltPage(root, async ({ outDir, home }) => {
+    writeFileSync(join(outDir, EMPTY), EMPTY_HTML);
+    const figures = { ...(await timePageLoad(browser, home)), ...measureBundleSizes(outDir) };
     return Object.fromEntries(
       Object.entries(figures).map(([figure, value]) => [`${name}.${figure}`, value]),
     );
-  } finally {
-    rmSync(outDir, { recursive: true, force: true });
-  }
-}
-
-/** Builds in a child process, because a dev server has put this process in development mode. */
-async function buildInto(outDir: string, cwd: string): Promise<void> {
-  const args = ['build', '--outDir', outDir, '--emptyOutDir', '--manifest', '--logLevel', 'error'];
-  const env = { NODE_ENV: 'production' };
-  const { code, output } = await runCommand({ ...tool('vite', ...args), env, cwd });
-  if (code !== 0) throw new Error(`The page could not be built.\n${output}`);
-  writeFileSync(join(outDir, EMPTY), '<!doctype html><title>Empty</title><body data-idle></body>');
+  });
 }
 
 /** Measures with a warm cache, as for a returning user. */
-async function timePageLoad(browser: Browser, outDir: string): Promise<Figures> {
-  const server = await preview({
-    root: ROOT,
-    logLevel: 'error',
-    build: { outDir },
-    preview: { host: '127.0.0.1', port: 0 },
-  });
+async function timePageLoad(browser: Browser, home: string): Promise<Figures> {
   const context = await browser.newContext({ reducedMotion: 'reduce' });
   await context.addInitScript(markFirstDiagram);
   try {
-    const home = server.resolvedUrls?.local[0];
     const visits: (VisitTiming & { readonly empty: number })[] = [];
     for (let visit = 0; visit <= VISITS; visit++) {
       const { rest: empty } = await timeVisit(context, new URL(EMPTY, home).href);
@@ -76,7 +57,6 @@ async function timePageLoad(browser: Browser, outDir: string): Promise<Figures> 
     };
   } finally {
     await context.close();
-    await server.close();
   }
 }
 

@@ -11,12 +11,15 @@ import { createInterface } from 'node:readline';
 import { bundle } from '../bundle.ts';
 import type { Figures } from './figure.ts';
 
-export async function* runProgram(name: string): AsyncIterable<Figures> {
+export async function* runProgram(
+  name: string,
+  ...args: readonly string[]
+): AsyncIterable<Figures> {
   const folder = mkdtempSync(join(tmpdir(), 'lightcone-bench-'));
   try {
     const script = join(folder, 'program.mjs');
     writeFileSync(script, await bundle(`scripts/bench/${name}-program.ts`, 'es'));
-    const child = spawn(process.execPath, ['--expose-gc', script], {
+    const child = spawn(process.execPath, ['--expose-gc', script, ...args], {
       env: { ...process.env, NODE_ENV: 'production' },
       stdio: ['ignore', 'pipe', 'inherit'],
     });

@@ -1,9 +1,10 @@
 /** Benchmark sections. Each takes one to three minutes on two idle cores. */
-import { chromium } from '@playwright/test';
+import { chromium, type Browser } from '@playwright/test';
 import { BROWSER_ARGS, findBrowser } from '../browser.ts';
 import { benchPageLoad } from './page-load.ts';
 import type { Figures } from './figure.ts';
 import { benchLauncher } from './launcher.ts';
+import { measureDiagramSizes } from './legibility/diagram-sizes.ts';
 import { runProgram } from './run-program.ts';
 import { benchTimeline } from './timeline.ts';
 import { benchWorker } from './worker.ts';
@@ -25,11 +26,22 @@ export const SECTIONS: Readonly<Record<string, () => AsyncIterable<Figures>>> = 
   },
   async *page() {
     yield* runProgram('layout');
-    yield* benchInBrowser();
+    yield* benchInBrowser(async function* (browser) {
+      yield* benchTimeline(browser);
+      yield* benchPageLoad(browser);
+      yield await benchWorker(browser);
+    });
+  },
+  async *legibility() {
+    yield* benchInBrowser(async function* (browser) {
+      yield* runProgram('legibility', JSON.stringify(await measureDiagramSizes(browser)));
+    });
   },
 };
 
-async function* benchInBrowser(): AsyncIterable<Figures> {
+async function* benchInBrowser(
+  bench: (browser: Browser) => AsyncIterable<Figures>,
+): AsyncIterable<Figures> {
   const { path, sentence } = await findBrowser();
   // Use stderr, so that stdout has only figures.
   process.stderr.write(`${sentence.replace('Browser tests', 'Browser benchmarks')}\n`);
@@ -39,9 +51,7 @@ async function* benchInBrowser(): AsyncIterable<Figures> {
   }
   const browser = await chromium.launch({ executablePath: path, args: BROWSER_ARGS });
   try {
-    yield* benchTimeline(browser);
-    yield* benchPageLoad(browser);
-    yield await benchWorker(browser);
+    yield* bench(browser);
   } finally {
     await browser.close();
   }

@@ -1,0 +1,35 @@
+/** The scene with which a run opens, put together as in `Diagram.tsx` and `Timeline.tsx`. */
+import { getTimeScale } from '../../../app/axis/time-scale.ts';
+import { fit } from '../../../app/axis/view.ts';
+import { getDiagramSettings } from '../../../app/run/diagram-settings.ts';
+import type { OpenRun } from '../../../app/run/open-run.ts';
+import { arriveByLink } from '../../../app/session/arrive.ts';
+import { computeGutter } from '../../../app/timeline/gutter.ts';
+import { computeLayout } from '../../../app/timeline/layout.ts';
+import { logsWidth } from '../../../app/timeline/logs/width.ts';
+import { DEFAULT_DISPLAY } from '../../../app/timeline/plot/drawing.ts';
+import type { PlotOptions } from '../../../app/timeline/plot/plot.ts';
+import type { Scene } from '../../../app/timeline/scene.ts';
+import { getTraceIndex } from '../../../app/trace-index/trace-index.ts';
+import type { DiagramSize } from './size.ts';
+
+export function layOutOpeningScene(run: OpenRun, { width, height }: DiagramSize): Scene {
+  const { trace, spans, verdicts } = run;
+  const { axis, view, lanes, all } = arriveByLink(run, {}, true).player;
+  const plot: PlotOptions = {
+    width: width - logsWidth(trace, width),
+    height,
+    view: view ?? fit(getTimeScale(trace, axis)),
+    furniture: 'whole',
+    gutter: computeGutter(trace, width),
+    arrangement: lanes,
+    axis,
+  };
+  const display = { ...DEFAULT_DISPLAY, verdicts, options: getDiagramSettings(run, all) };
+  return computeLayout(getTraceIndex(trace, spans), plot, display);
+}
+
+/** Counts the story steps that have a numbered disc. */
+export function countNumberedSteps(scene: Scene): number {
+  return 'steps' in scene && Array.isArray(scene.steps) ? scene.steps.length : 0;
+}
