@@ -27,7 +27,7 @@ const AXIS_HINTS = {
 } as const;
 
 /** Minimum toolbar width, in CSS pixels, at which each control is shown inline. */
-const MIN_WIDTH = { axis: 840, tools: 660, show: 480 } as const;
+const MIN_WIDTH = { axis: 870, tools: 660, show: 480 } as const;
 /**
  * Extra width that the two panel buttons need when both are at the start of the toolbar and have
  * text labels.

@@ -10,7 +10,7 @@ export function Drawable({ children }: { readonly children: ReactNode }) {
   return (
     <div className={styles['undrawn']} role="note">
       <p>The diagram needs canvas, which this browser does not provide.</p>
-      <p>The tables below and the story contain the same information.</p>
+      <p>The story and the tables, which open below, contain the same information.</p>
     </div>
   );
 }

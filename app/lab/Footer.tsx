@@ -1,20 +1,19 @@
-/** Lab footer: the playback controls, and the tables, which can be collapsed and resized. */
-import { useRef, type MouseEvent } from 'react';
+/** Lab footer: the playback controls, and the tables, which open on request. */
+import { useRef } from 'react';
 import { useStore } from 'zustand';
 import { Section } from '../failures/Section.tsx';
-import { player, START } from '../session/player.ts';
-import { current } from '../session/current.ts';
-import { findStoredData, getActiveTab } from '../session/tabs.ts';
+import { player } from '../session/player.ts';
+import { findStoredData, getActiveTab, tabTitle } from '../session/tabs.ts';
 import type { OpenRecording } from '../run/open-run.ts';
 import { ChevronIcon } from '../controls/icons.tsx';
 import { useSize } from '../page/use-size.ts';
 import { lazyComponent } from '../controls/lazy-component.tsx';
 import { LessonButtons } from './LessonButtons.tsx';
-import { openPanel, panels } from './keys/panels.ts';
+import { openPanel, useIsPanelOpen } from './keys/panels.ts';
 import { Splitter } from './Splitter.tsx';
 import { AfterDiagram } from '../controls/AfterDiagram.tsx';
 import { Transport } from './Transport.tsx';
-import { SMALL, useMedia } from '../page/use-media.ts';
+import { PHONE, useMedia } from '../page/use-media.ts';
 import styles from './foot.module.css';
 import controls from '../style/controls.module.css';
 
@@ -26,14 +25,7 @@ const GRAPHICAL_SHAPES: ReadonlySet<string> = new Set(['ring', 'states', 'condit
 export function Footer({ run }: { readonly run: OpenRecording }) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
-  const small = useMedia(SMALL);
-  // A link that names a table opens the panel.
-  const isTableRequested = useStore(
-    player,
-    ({ tab, find }) => tab !== START.tab || find !== START.find,
-  );
-  // A comparison needs the space for its two diagrams.
-  const isComparing = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
+  const open = useIsPanelOpen('tables');
   // Graphical tabs need more height: a ring, a wait-for graph or a state machine.
   const tall = useStore(player, (state) => {
     const tab = getActiveTab(state, run.trace);
@@ -42,10 +34,6 @@ export function Footer({ run }: { readonly run: OpenRecording }) {
       (tab === 'store' && GRAPHICAL_SHAPES.has(findStoredData(run.trace)?.shape ?? ''))
     );
   });
-  const open = useStore(
-    panels,
-    ({ tables }) => tables.open ?? (isTableRequested || !(small || isComparing)),
-  );
   return (
     <footer className={styles['foot']}>
       {open && <Splitter panel="tables" label="Height of the tables" box={box} size={size} />}
@@ -55,16 +43,10 @@ export function Footer({ run }: { readonly run: OpenRecording }) {
         </Section>
         <div className={styles['buttons']}>
           <LessonButtons run={run} />
-          <TablesToggle open={open} />
+          <TablesToggle run={run} open={open} />
         </div>
       </div>
-      <div
-        className={styles['tables']}
-        data-folded={!open || undefined}
-        data-tall={tall || undefined}
-        ref={box}
-        onClick={expandOnTabClick}
-      >
+      <div className={styles['tables']} hidden={!open} data-tall={tall || undefined} ref={box}>
         <Section name="The tables" about={run}>
           <AfterDiagram>
             <Tables run={run} />
@@ -75,22 +57,25 @@ export function Footer({ run }: { readonly run: OpenRecording }) {
   );
 }
 
-function TablesToggle({ open }: { readonly open: boolean }) {
+interface TablesToggleProps {
+  readonly run: OpenRecording;
+  readonly open: boolean;
+}
+
+/** The button names the run's own table, if it has one: "Ring and Tables". */
+function TablesToggle({ run: { trace }, open }: TablesToggleProps) {
+  const phone = useMedia(PHONE);
+  const tab = getActiveTab({ tab: null, find: '' }, trace);
   return (
     <button
       type="button"
-      className={controls['icon']}
-      aria-label="Tables"
+      className={controls['button']}
       aria-expanded={open}
       title={`${open ? 'Hide' : 'Show'} the tables`}
       onClick={() => openPanel('tables', !open)}
     >
-      <ChevronIcon down={open} />
+      {phone || tab === 'events' ? 'Tables' : `${tabTitle(tab, trace)} and Tables`}
+      {!phone && <ChevronIcon down={open} />}
     </button>
   );
-}
-
-/** Choosing a tab expands the panel. */
-function expandOnTabClick({ target }: MouseEvent): void {
-  if (target instanceof Element && target.closest('[role="tab"]')) openPanel('tables');
 }

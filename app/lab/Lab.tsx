@@ -20,6 +20,7 @@ import { Diagram } from '../diagram/Diagram.tsx';
 import { startKeys } from './keys/keys.ts';
 import { PANELS, panels, type Panels } from './keys/panels.ts';
 import { DiagramToolbar } from './DiagramToolbar.tsx';
+import { InspectorOverlay } from './InspectorOverlay.tsx';
 import { Side, SideButton } from './Side.tsx';
 import { Skeleton } from './Skeleton.tsx';
 import { NARROW, PHONE, useMedia } from '../page/use-media.ts';
@@ -60,16 +61,17 @@ function FullLab({ run }: { readonly run: OpenRecording }) {
   const inspectorButton = <SideButton side="inspector">{inspector}</SideButton>;
   return (
     <PanelLayout>
-      <Section name="The header" about={run}>
-        {hasSpec(run) ? <Header run={run} /> : <RecordingHeader recording={run} />}
-      </Section>
-      <Busy />
-      <div>
+      <div className={styles['top']}>
+        <Section name="The header" about={run}>
+          {hasSpec(run) ? <Header run={run} /> : <RecordingHeader recording={run} />}
+        </Section>
+        <Busy />
         <Banners />
         <ChallengeBanner run={run} />
       </div>
       <main className={styles['main']}>
         {story && <Side side="story">{story}</Side>}
+        {!narrow && <InspectorOverlay hasStory={hasSpec(run)}>{inspector}</InspectorOverlay>}
         <div className={styles['picture']}>
           {phone && story && <p className={styles['question']}>{run.lesson.question}</p>}
           <Section name="The toolbar" about={run}>
@@ -168,6 +170,6 @@ function Busy() {
   const pending = useStore(current, ({ pending: request, comparedSpec, against }) => {
     return request !== null || (comparedSpec !== null && against === null);
   });
-  if (!pending) return <div className={styles['idle']} />;
+  if (!pending) return null;
   return <div role="progressbar" aria-label="Running" className={styles['busy']} />;
 }

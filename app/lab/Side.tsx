@@ -1,10 +1,10 @@
 /** Side panels and their buttons. On a narrow screen a panel opens as a sheet. */
 import { Dialog } from 'radix-ui';
 import { useRef, useState, type MouseEvent, type ReactNode } from 'react';
-import { useStore } from 'zustand';
 import { SideIcon } from '../controls/icons.tsx';
 import { useSize } from '../page/use-size.ts';
-import { openPanel, panels } from './keys/panels.ts';
+import { openPanel, useIsPanelOpen } from './keys/panels.ts';
+import { player, stopInspecting } from '../session/player.ts';
 import { Splitter } from './Splitter.tsx';
 import { NARROW, useMedia } from '../page/use-media.ts';
 import { Window } from '../controls/Window.tsx';
@@ -26,12 +26,16 @@ const SIDES = { story: 'left', inspector: 'right' } as const;
 export function Side({ side, children }: SideProps) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
-  const open = useStore(panels, (state) => state[side].open ?? true);
+  const open = useIsPanelOpen(side);
   const narrow = useMedia(NARROW);
   if (narrow || !open) return null;
   return (
     <div className={styles[SIDES[side]]} ref={box}>
-      <aside aria-label={TITLES[side]} tabIndex={0}>
+      <aside
+        aria-label={TITLES[side]}
+        tabIndex={0}
+        onClick={side === 'story' ? keepStoryOnStep : undefined}
+      >
         <AfterDiagram>{children}</AfterDiagram>
       </aside>
       <Splitter
@@ -44,9 +48,14 @@ export function Side({ side, children }: SideProps) {
   );
 }
 
+/** A step selects its event, but the reader is following the story, so the inspector stays shut. */
+function keepStoryOnStep({ target }: MouseEvent): void {
+  if (target instanceof Element && target.closest('ol button')) player.setState(stopInspecting);
+}
+
 /** Toggles the panel, or opens its sheet on a narrow screen. */
 export function SideButton({ side, children }: SideProps) {
-  const open = useStore(panels, (state) => state[side].open ?? true);
+  const open = useIsPanelOpen(side);
   const narrow = useMedia(NARROW);
   if (narrow) return <SideSheet side={side}>{children}</SideSheet>;
   return (

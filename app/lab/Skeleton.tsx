@@ -17,9 +17,8 @@ export function Skeleton() {
           <i />
           <i />
         </div>
-        <div className={styles['side']} />
+        <div className={styles['foot']} />
       </div>
-      <div className={styles['foot']} aria-hidden="true" />
     </main>
   );
 }

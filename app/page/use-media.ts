@@ -6,8 +6,6 @@ export const NARROW = matchMedia('(width < 1080px)');
 /** Too narrow for text buttons beside the playback controls. */
 export const CRAMPED = matchMedia('(width < 768px)');
 export const PHONE = matchMedia('(width < 600px)');
-/** Too small to show the tables by default, as on a phone or a zoomed page. */
-export const SMALL = matchMedia('(width < 600px), (height < 600px)');
 
 export function useMedia(query: MediaQueryList): boolean {
   return useSyncExternalStore(

@@ -1,7 +1,7 @@
 /** Session store: the current route, the open run, and the notices about it. */
 import { createStore } from 'zustand/vanilla';
 import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
-import type { Link } from '../../sim-core/spec/link.ts';
+import type { Link, LinkView } from '../../sim-core/spec/link.ts';
 import type { Replay } from '../../sim-core/spec/replay.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { reportPageError } from '../failures/page-error.ts';
@@ -58,6 +58,8 @@ export interface SessionState {
    * run is open.
    */
   readonly outdated: OutdatedLink | null;
+  /** The view that the last followed link named. It decides which panels are open at first. */
+  readonly linkView: LinkView;
   /** Notices about things that the link refers to and this run does not have. */
   readonly notices: readonly string[];
   readonly history: EditHistory;
@@ -87,6 +89,7 @@ export const current = createStore<SessionState>(() => ({
   problem: null,
   replay: null,
   outdated: null,
+  linkView: {},
   notices: [],
   history: NO_HISTORY,
   previousRun: null,

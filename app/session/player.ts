@@ -38,6 +38,8 @@ export interface Player {
   readonly pauseAt: number | null;
   readonly speed: number;
   readonly selected: number | null;
+  /** True if the user has just selected an event or a verdict, which opens the inspector. */
+  readonly isInspecting: boolean;
   /**
    * The chain of events, in order, on which the user clicked "Why?" to reach the selected event.
    */
@@ -78,6 +80,7 @@ export const START: Player = {
   pauseAt: null,
   speed: 1,
   selected: null,
+  isInspecting: false,
   causes: [],
   cone: true,
   view: null,
@@ -115,7 +118,7 @@ export function seek(at: number, span: TimedRun): PlayerChange {
 export function goTo(event: number, trace: Trace): PlayerChange {
   return (before) => {
     const at = trace.at(event);
-    const chosen = { stepped: event, selected: event, causes: NO_CAUSES };
+    const chosen = { stepped: event, selected: event, isInspecting: true, causes: NO_CAUSES };
     return { at, ...chosen, playing: false, view: followPlayhead(before, at, trace) };
   };
 }
@@ -130,6 +133,11 @@ export function goToCause(cause: number, of: number, trace: Trace): PlayerChange
 
 export function clearSelection(): PlayerChange {
   return () => NOTHING_OPEN;
+}
+
+/** Closes the inspector that a selection opened, and keeps the selection. */
+export function stopInspecting(): Partial<Player> {
+  return { isInspecting: false };
 }
 
 export function showOrder(order: number): PlayerChange {
@@ -224,7 +232,8 @@ export function advance(millis: number, trace: TimedRun): PlayerChange {
 export function showWitness(claim: string, witness: readonly number[], trace: Trace): PlayerChange {
   return (before) => {
     const last = witness.at(-1);
-    return { claim, order: 0, ...(last === undefined ? NONE_SELECTED : goTo(last, trace)(before)) };
+    const selection = last === undefined ? NONE_SELECTED : goTo(last, trace)(before);
+    return { claim, order: 0, isInspecting: true, ...selection };
   };
 }
 

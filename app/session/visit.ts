@@ -333,6 +333,7 @@ function showLinkedRun(shown: RunPayload, link: Link, place: RunRoute): void {
     replay: replay.same === null ? null : replay,
     notices: [...notices, ...collectNotices(run)],
     history: NO_HISTORY,
+    linkView: link.view,
     embed: link.view.embed === true,
     asking: requested?.asking ?? null,
     challenge: link.view.challenge ?? null,

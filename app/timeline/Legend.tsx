@@ -1,8 +1,14 @@
-/** Legend: a swatch and a label for each kind of visible mark. */
+/**
+ * Legend: a swatch and a label for each kind of visible mark. One row shows the items that fit, and
+ * a button lists them all.
+ */
+import { Popover } from 'radix-ui';
+import { ChevronIcon } from '../controls/icons.tsx';
+import { Popup } from '../controls/Popup.tsx';
 import type { LegendItem } from './legend.ts';
 import { toCssProperty } from '../canvas/palette.ts';
 import type { SwatchPath } from './plot/legend-entry.ts';
-import styles from './timeline.module.css';
+import styles from './legend.module.css';
 
 export interface LegendProps {
   readonly items: readonly LegendItem[];
@@ -10,28 +16,54 @@ export interface LegendProps {
   readonly onNext: (item: LegendItem) => void;
 }
 
-export function Legend({ items, onNext }: LegendProps) {
+export function Legend(props: LegendProps) {
   return (
-    <ul className={styles.legend} aria-label="Legend">
-      {items.map((item) => (
-        <li key={item.kind}>
-          {item.findEvents ? (
-            <button
-              type="button"
-              className={styles.another}
-              aria-label={`${item.label}: go to next`}
-              title="Go to next"
-              onClick={() => onNext(item)}
-            >
-              <Entry {...item} />
-            </button>
-          ) : (
-            <Entry {...item} />
-          )}
-        </li>
-      ))}
-    </ul>
+    <>
+      {/* Tab scrolls to an item that has wrapped, so leaving the item restores the first line. */}
+      <ul
+        className={styles.row}
+        aria-label="Legend"
+        onBlur={({ currentTarget, relatedTarget }) => {
+          if (!currentTarget.contains(relatedTarget)) currentTarget.scrollTop = 0;
+        }}
+      >
+        <Items {...props} />
+      </ul>
+      <Popover.Root>
+        <Popover.Trigger className={styles.more} title="Show the full legend">
+          Legend
+          <ChevronIcon down={false} />
+        </Popover.Trigger>
+        <Popup className={styles.full} aria-label="Full legend" side="top" align="end">
+          <ul className={styles.columns}>
+            <Items {...props} />
+          </ul>
+        </Popup>
+      </Popover.Root>
+    </>
   );
+}
+
+function Items({ items, onNext }: LegendProps) {
+  return items.map((item) => (
+    <li key={item.kind}>
+      {item.findEvents ? (
+        <button
+          type="button"
+          className={styles.item}
+          aria-label={`${item.label}: go to next`}
+          title="Go to next"
+          onClick={() => onNext(item)}
+        >
+          <Entry {...item} />
+        </button>
+      ) : (
+        <span className={styles.item}>
+          <Entry {...item} />
+        </span>
+      )}
+    </li>
+  ));
 }
 
 /** A swatch and its label. */

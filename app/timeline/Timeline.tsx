@@ -30,9 +30,7 @@ import type { TimelineProps } from './props.ts';
 export function Timeline(props: TimelineProps) {
   const { trace, spans } = props;
   const plot = useRef<HTMLDivElement>(null);
-  const figure = useRef<HTMLElement>(null);
   const size = useSize(plot);
-  const figureHeight = useSize(figure)?.height ?? 0;
   const traceIndex = getTraceIndex(trace, spans);
   const lanes = useMemo(() => defaultArrangement(trace), [trace]);
   const arrangement = props.arrangement ?? lanes;
@@ -42,7 +40,7 @@ export function Timeline(props: TimelineProps) {
   const scene = useScene(props, size, { logs, scrolled: hasPinned ? scrolled : 0 });
   const minHeight = computeMinHeight(traceIndex, arrangement);
   return (
-    <figure ref={figure} className={styles.timeline}>
+    <figure className={styles.timeline}>
       {scene && props.above?.(scene.plot)}
       <div className={styles.scroller} onScroll={(event) => setScrolled(getScrollTop(event))}>
         <div ref={plot} className={styles.sheet} style={{ minHeight }}>
@@ -58,7 +56,7 @@ export function Timeline(props: TimelineProps) {
           {scene && props.view && <FitButton onFit={() => props.onView(null)} />}
         </div>
       </div>
-      <Caption trace={trace} figureHeight={figureHeight}>
+      <Caption note={scene?.leftOut} legend={scene && <DiagramLegend {...props} scene={scene} />}>
         {scene && scene.plot.hidden.length > 0 && (
           <HiddenNote
             count={scene.plot.hidden.length}
@@ -66,10 +64,6 @@ export function Timeline(props: TimelineProps) {
           />
         )}
         {props.children}
-        {scene && <DiagramLegend {...props} scene={scene} />}
-        <p className={styles.leftOut} title={scene?.leftOut}>
-          {scene?.leftOut}
-        </p>
       </Caption>
     </figure>
   );

@@ -154,6 +154,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'app/canvas',
     'app/timeline/plot',
     'app/timeline/marks',
+    'app/controls',
     'radix-ui',
     'd3-selection',
     'd3-zoom',

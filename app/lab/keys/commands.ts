@@ -2,9 +2,10 @@
 import { MAX_SEED } from '../../../sim-core/base/rng.ts';
 import { findSteps } from '../../../sim-core/run/steps.ts';
 import { KEYS, READ_ONLY_KEYS, type Key } from './keys.ts';
+import { showTable } from './panels.ts';
 import { showVerdict } from '../../session/navigate.ts';
 import { present } from '../../session/presenting.ts';
-import { openTab, player, setAxis, setViewKind, VIEW_KINDS } from '../../session/player.ts';
+import { player, setAxis, setViewKind, VIEW_KINDS } from '../../session/player.ts';
 import { listTabs, tabTitle } from '../../session/tabs.ts';
 import { describeVerdict } from '../../text/claim-text.ts';
 import { hasSpec, type OpenRecording } from '../../run/open-run.ts';
@@ -114,7 +115,7 @@ function navigationGroup(run: OpenRecording): CommandGroup {
       { title: 'Present on a projector', act: () => present(true) },
       ...listTabs(trace).map((tab) => ({
         title: `Table: ${tabTitle(tab, trace)}`,
-        act: () => player.setState(openTab(tab)),
+        act: () => showTable(tab),
       })),
     ],
   };

@@ -4,7 +4,7 @@
 import { stepDifference } from '../../session/pair.ts';
 import { openInspectedMenu } from '../../editing/apply-edit.ts';
 import { editorStore, clearTool, showCommands, typeAhead } from '../../editing/editor-state.ts';
-import { openTab, player, toggleCone } from '../../session/player.ts';
+import { player, toggleCone } from '../../session/player.ts';
 import { current, dismissPreviousRun } from '../../session/current.ts';
 import { redoLast, undo } from '../../session/visit.ts';
 import {
@@ -22,7 +22,7 @@ import {
 } from '../../session/navigate.ts';
 import { stepInStory } from '../../session/story-steps.ts';
 import { keyName } from '../../page/key-name.ts';
-import { openPanel } from './panels.ts';
+import { showTable } from './panels.ts';
 import {
   clear,
   crashNode,
@@ -228,8 +228,7 @@ function hidePreviousRun(): void {
 }
 
 function searchEvents(): void {
-  player.setState(openTab('events'));
-  openPanel('tables');
+  showTable('events');
   document.getElementById('search-events')?.focus();
 }
 

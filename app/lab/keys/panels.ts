@@ -1,10 +1,14 @@
 /**
- * Sizes and collapsed state of the panels around the diagram. The defaults depend on the screen
- * size. The user's changes are stored for the next visit.
+ * Sizes and collapsed state of the panels around the diagram. By default only the story is open,
+ * and any panel that the link refers to. The user's changes are stored for the next visit.
  */
 import { flushSync } from 'react-dom';
+import { useStore } from 'zustand';
+import type { LinkView } from '../../../sim-core/spec/link.ts';
 import { mergeFields } from '../../page/merge.ts';
 import { StoredValue } from '../../page/storage.ts';
+import { current } from '../../session/current.ts';
+import { openTab, player, stopInspecting, type Tab } from '../../session/player.ts';
 
 export const PANELS = ['story', 'inspector', 'tables'] as const;
 export type PanelName = (typeof PANELS)[number];
@@ -12,7 +16,7 @@ export type PanelName = (typeof PANELS)[number];
 interface Panel {
   /** Width or height in pixels, or null for the CSS default. */
   readonly size: number | null;
-  /** Null for the default at the current page width. */
+  /** Null for the default. An open inspector is docked beside the diagram. */
   readonly open: boolean | null;
 }
 
@@ -35,10 +39,23 @@ export const panels = new StoredValue<Panels>({
   merge: mergeFields,
 });
 
+export function useIsPanelOpen(name: PanelName): boolean {
+  const chosen = useStore(panels, (state) => state[name].open);
+  const byDefault = useStore(current, ({ linkView }) => isOpenByDefault(name, linkView));
+  return chosen ?? byDefault;
+}
+
+/** @internal */
+export function isOpenByDefault(name: PanelName, view: LinkView): boolean {
+  if (name === 'inspector') return (view.selected ?? view.claim) !== undefined;
+  if (name === 'tables') return (view.tab ?? view.find) !== undefined;
+  return true;
+}
+
 /** Resizes a panel. Dragging it below half of its minimum size collapses it. */
 export function resize(name: PanelName, size: number): void {
   const { min, max } = LIMITS[name];
-  if (size < min / 2) change(name, { open: false });
+  if (size < min / 2) setOpen(name, false);
   else change(name, { size: Math.round(Math.max(min, Math.min(max, size))), open: true });
 }
 
@@ -48,7 +65,12 @@ export function resetSize(name: PanelName): void {
 
 /** Renders synchronously, so that the caller can focus an element in the panel. */
 export function openPanel(name: PanelName, open = true): void {
-  flushSync(() => change(name, { open }));
+  flushSync(() => setOpen(name, open));
+}
+
+export function showTable(tab: Tab): void {
+  player.setState(openTab(tab));
+  openPanel('tables');
 }
 
 /**
@@ -72,6 +94,12 @@ function readPanel(name: PanelName, read: unknown): Panel | null {
   const isValidSize = size === null || (typeof size === 'number' && min <= size && size <= max);
   const isValidOpen = open === null || typeof open === 'boolean';
   return isValidSize && isValidOpen ? { ...read, size, open } : null;
+}
+
+/** An inspector that a selection opened would hide the result, so it closes. */
+function setOpen(name: PanelName, open: boolean): void {
+  if (name !== 'tables') player.setState(stopInspecting);
+  change(name, { open });
 }
 
 function change(name: PanelName, by: Partial<Panel>): void {
