@@ -36,11 +36,13 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: getRulesChunk, priority: 20 },
-            ...['start', 'cards', 'page', 'gallery', 'lab'].map((name, route) => ({
-              name: (id: string, graph: Rolldown.ChunkingContext) =>
-                getChunkName(id, graph) === name ? name : null,
-              priority: 10 - route,
-            })),
+            ...['start', 'cards', 'page', 'gallery', 'lab', 'radix-overlays'].map(
+              (name, route) => ({
+                name: (id: string, graph: Rolldown.ChunkingContext) =>
+                  getChunkName(id, graph) === name ? name : null,
+                priority: 10 - route,
+              }),
+            ),
           ],
         },
       },
@@ -67,7 +69,9 @@ function getChunkName(id: string, graph: Rolldown.ChunkingContext): string | nul
   if (id.endsWith('/scenarios/cards.ts')) return 'cards';
   if (isStartModule(id, graph)) return 'start';
   if (LAZY_MODULES.test(id)) return null;
+  if (OVERLAY_MODULES.test(id)) return 'radix-overlays';
   if (LAB_MODULES.test(id)) return 'lab';
+  if (GALLERY_MODULES.test(id)) return 'gallery';
   const [route, another] = Object.entries(ENTRY_MODULES)
     .filter(([, entry]) => isNeededBy(entry, id, graph))
     .map(([name]) => name);
@@ -97,12 +101,22 @@ function isNeededBy(entry: RegExp, id: string, graph: Rolldown.ChunkingContext):
 }
 
 /**
- * Modules that only the lab uses (`LAB_MODULES`) or only its lazy chunks use (`LAZY_MODULES`). They
- * are listed by hand because radix-ui exports all its components from one file, so every route
- * appears to need them.
+ * Modules that only one route uses, or only lazy chunks use (`LAZY_MODULES`). They are listed by
+ * hand because radix-ui exports all its components from one file, so every route appears to need
+ * them.
  */
-const LAB_MODULES = /@floating-ui\/|@radix-ui\/react-(?:popover|popper|radio-group|arrow)\//;
-const LAZY_MODULES = /@radix-ui\/react-(?:menu|dropdown-menu|tabs|slider)\//;
+const LAB_MODULES = /@radix-ui\/react-radio-group\//;
+const GALLERY_MODULES = /@radix-ui\/react-toggle(?:-group)?\//;
+const LAZY_MODULES = /@radix-ui\/(?:react-(?:menu|dropdown-menu|tabs|slider)|number)\//;
+/** Dialogs and popovers, with the packages that only they use. They share one lazy chunk. */
+const OVERLAY_MODULES = new RegExp(
+  `/node_modules/(?:${[
+    '@radix-ui/react-(?:dialog|popover|popper|arrow|portal|dismissable-layer|focus-[a-z]+)',
+    '@floating-ui/[a-z-]+',
+    'react-remove-scroll(?:-bar)?|react-style-singleton|use-callback-ref|use-sidecar',
+    'aria-hidden|get-nonce|tslib',
+  ].join('|')})/`,
+);
 
 /** Inlines the lists of lessons and challenges as data, without the modules that compute them. */
 function inlineCards(): Plugin {

@@ -34,6 +34,14 @@ test('XState is bundled only with the worker, which runs the state machines', ()
   expect(read(assets().find((file) => file.includes('/worker-')) ?? '')).toContain('xstate.');
 });
 
+test('popovers and dialogs load after the first diagram: use `OverlayButton.tsx`', () => {
+  // Radix puts focus guards around every popover, dialog and menu.
+  const hasOverlays = (file: string): boolean => read(file).includes('data-radix-focus-guard');
+  expect(findInitialScripts('lab').filter(hasOverlays)).toEqual([]);
+  const scripts = Object.values(manifest()).map(({ file }) => file);
+  expect(scripts.filter(hasOverlays)).toHaveLength(1);
+});
+
 interface Chunk {
   readonly file: string;
   readonly name?: string;

@@ -38,6 +38,21 @@ test('the page keeps working if the statechart layout fails to load', async ({
   clearErrors(browserErrors);
 });
 
+test('a failure to load the overlays is reported only when one is opened', async ({
+  page,
+  browserErrors,
+}) => {
+  await page.route(/\/overlays-.*\.js$/, (route) => route.abort());
+  await open(page, LAB);
+  await expect(page.getByRole('alert')).toHaveCount(0);
+  const button = page.getByRole('button', { name: 'Compare', exact: true });
+  await button.click();
+  await expect(page.getByRole('alert')).toContainText('failed to load');
+  await expect(button).toHaveAttribute('aria-expanded', 'false');
+  await expect(diagram(page)).toBeVisible();
+  clearErrors(browserErrors);
+});
+
 test('a menu, list or comparison that fails to load breaks nothing else', async ({
   page,
   browserErrors,

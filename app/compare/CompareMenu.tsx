@@ -1,9 +1,8 @@
 /** Button that opens the Compare menu. */
-import { Popover } from 'radix-ui';
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { lazyComponent } from '../controls/lazy-component.tsx';
-import { Popup } from '../controls/Popup.tsx';
+import { PopupButton } from '../controls/OverlayButton.tsx';
 import type { OpenRun } from '../run/open-run.ts';
 import { current } from '../session/current.ts';
 import styles from './menu.module.css';
@@ -15,13 +14,19 @@ export function CompareMenu({ run }: { readonly run: OpenRun }) {
   const [open, setOpen] = useState(false);
   const isComparing = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
   return (
-    <Popover.Root open={open} onOpenChange={setOpen}>
-      <Popover.Trigger className={controls['button'] ?? ''} data-on={isComparing || undefined}>
-        Compare
-      </Popover.Trigger>
-      <Popup className={styles['menu']} aria-label="Compare with" align="end">
-        <Choices run={run} onChosen={() => setOpen(false)} />
-      </Popup>
-    </Popover.Root>
+    <PopupButton
+      button={{
+        className: controls['button'],
+        'data-on': isComparing || undefined,
+        children: 'Compare',
+      }}
+      open={open}
+      onOpenChange={setOpen}
+      className={styles['menu']}
+      aria-label="Compare with"
+      align="end"
+    >
+      <Choices run={run} onChosen={() => setOpen(false)} />
+    </PopupButton>
   );
 }

@@ -7,12 +7,13 @@ import styles from './window.module.css';
 import controls from '../style/controls.module.css';
 
 export interface WindowProps {
+  readonly id?: string;
   readonly title: string;
   readonly side?: 'left' | 'right';
   readonly children: ReactNode;
 }
 
-export function Window({ title, side, children }: WindowProps) {
+export function Window({ title, side, children, ...content }: WindowProps) {
   return (
     <Dialog.Portal>
       {/* Radix's overlay locks scrolling with a style element, which the CSP forbids. */}
@@ -21,6 +22,7 @@ export function Window({ title, side, children }: WindowProps) {
         className={styles[side ? 'sheet' : 'window'] ?? ''}
         data-side={side}
         aria-describedby={undefined}
+        {...content}
       >
         <div className={styles['head']}>
           <Dialog.Title>{title}</Dialog.Title>

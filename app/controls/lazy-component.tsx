@@ -9,14 +9,28 @@ import { Fetching } from './Fetching.tsx';
 
 type LoadResult<Props> = { readonly part: ComponentType<Props> } | { readonly thrown: unknown };
 
+export type LazyComponent<Props> = ComponentType<Props> & {
+  /** Loads the component before it is needed. A failure is reported only when it is rendered. */
+  readonly preload: () => void;
+};
+
 /** @param fallback rendered while the component loads */
 export function lazyComponent<Props extends object>(
   fetch: () => Promise<ComponentType<Props>>,
   fallback: ReactNode = <Fetching />,
-): ComponentType<Props> {
+): LazyComponent<Props> {
   const get = load(fetch);
   let cached: LoadResult<Props> | null = null;
-  return function LazyComponent(props: Props) {
+  const preload = (): void => {
+    if (cached) return;
+    get().then(
+      (part) => (cached = { part }),
+      () => {},
+    );
+  };
+  return Object.assign(Loader, { preload });
+
+  function Loader(props: Props) {
     const [result, setResult] = useState(cached);
     useEffect(() => {
       if (result) return;
@@ -36,5 +50,5 @@ export function lazyComponent<Props extends object>(
     // The enclosing section reports the load failure.
     if ('thrown' in result) throw result.thrown;
     return <result.part {...props} />;
-  };
+  }
 }

@@ -1,7 +1,6 @@
 /** Toolbar menu. It holds a list, or controls that do not fit in the toolbar. */
-import { Popover } from 'radix-ui';
 import { Suspense, useState, type MouseEvent, type ReactNode } from 'react';
-import { Popup } from '../controls/Popup.tsx';
+import { PopupButton } from '../controls/OverlayButton.tsx';
 import { Section } from '../failures/Section.tsx';
 import { Fetching } from '../controls/Fetching.tsx';
 import styles from './diagram-bar.module.css';
@@ -27,15 +26,22 @@ export function BarMenu({
     if (closesOnChoice && target instanceof Element && target.closest('button')) setOpen(false);
   };
   return (
-    <Popover.Root open={open} onOpenChange={setOpen}>
-      <Popover.Trigger className={controls['button'] ?? ''} data-on={highlighted || undefined}>
-        {name}
-      </Popover.Trigger>
-      <Popup className={styles['menu']} aria-label={name} align="start" onClick={closeAtChoice}>
-        <Section name={`“${name}”`}>
-          <Suspense fallback={<Fetching />}>{children}</Suspense>
-        </Section>
-      </Popup>
-    </Popover.Root>
+    <PopupButton
+      button={{
+        className: controls['button'],
+        'data-on': highlighted || undefined,
+        children: name,
+      }}
+      open={open}
+      onOpenChange={setOpen}
+      className={styles['menu']}
+      aria-label={name}
+      align="start"
+      onClick={closeAtChoice}
+    >
+      <Section name={`“${name}”`}>
+        <Suspense fallback={<Fetching />}>{children}</Suspense>
+      </Section>
+    </PopupButton>
   );
 }

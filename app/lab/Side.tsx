@@ -1,5 +1,4 @@
 /** Side panels and their buttons. On a narrow screen a panel opens as a sheet. */
-import { Dialog } from 'radix-ui';
 import { useRef, useState, type MouseEvent, type ReactNode } from 'react';
 import { SideIcon } from '../controls/icons.tsx';
 import { useSize } from '../page/use-size.ts';
@@ -7,7 +6,7 @@ import { openPanel, useIsPanelOpen } from './keys/panels.ts';
 import { player, stopInspecting } from '../session/player.ts';
 import { Splitter } from './Splitter.tsx';
 import { NARROW, useMedia } from '../page/use-media.ts';
-import { Window } from '../controls/Window.tsx';
+import { WindowButton } from '../controls/OverlayButton.tsx';
 import styles from './lab.module.css';
 import controls from '../style/controls.module.css';
 import { AfterDiagram } from '../controls/AfterDiagram.tsx';
@@ -84,11 +83,14 @@ function SideSheet({ side, children }: SideProps) {
     }
   };
   return (
-    <Dialog.Root open={open} onOpenChange={setOpen}>
-      <Dialog.Trigger className={controls['button'] ?? ''}>{TITLES[side]}</Dialog.Trigger>
-      <Window title={TITLES[side]} side={SIDES[side]}>
-        <div onClick={leave}>{children}</div>
-      </Window>
-    </Dialog.Root>
+    <WindowButton
+      button={{ className: controls['button'], children: TITLES[side] }}
+      open={open}
+      onOpenChange={setOpen}
+      title={TITLES[side]}
+      side={SIDES[side]}
+    >
+      <div onClick={leave}>{children}</div>
+    </WindowButton>
   );
 }

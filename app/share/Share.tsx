@@ -1,9 +1,8 @@
 /** Share button and dialog. The dialog's content is loaded when it opens. */
-import { Dialog } from 'radix-ui';
 import { lazy, Suspense } from 'react';
 import { load } from '../page/loads.ts';
 import { Fetching } from '../controls/Fetching.tsx';
-import { Window } from '../controls/Window.tsx';
+import { WindowButton } from '../controls/OverlayButton.tsx';
 import { hasSpec, type OpenRecording } from '../run/open-run.ts';
 import styles from './share.module.css';
 import controls from '../style/controls.module.css';
@@ -13,14 +12,15 @@ const ShareTabs = lazy(load(() => import('./ShareTabs.tsx')));
 export function Share({ run }: { readonly run: OpenRecording }) {
   return (
     // The key closes the dialog when the run changes.
-    <Dialog.Root key={run.fingerprint ?? run.title}>
-      <Dialog.Trigger className={controls['primary'] ?? ''}>Share</Dialog.Trigger>
-      <Window title={hasSpec(run) ? 'Share this run' : 'Share this recording'}>
-        <Suspense fallback={<Placeholder />}>
-          <ShareTabs run={run} />
-        </Suspense>
-      </Window>
-    </Dialog.Root>
+    <WindowButton
+      key={run.fingerprint ?? run.title}
+      button={{ className: controls['primary'], children: 'Share' }}
+      title={hasSpec(run) ? 'Share this run' : 'Share this recording'}
+    >
+      <Suspense fallback={<Placeholder />}>
+        <ShareTabs run={run} />
+      </Suspense>
+    </WindowButton>
   );
 }
 

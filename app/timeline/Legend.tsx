@@ -2,9 +2,8 @@
  * Legend: a swatch and a label for each kind of visible mark. One row shows the items that fit, and
  * a button lists them all.
  */
-import { Popover } from 'radix-ui';
 import { ChevronIcon } from '../controls/icons.tsx';
-import { Popup } from '../controls/Popup.tsx';
+import { PopupButton } from '../controls/OverlayButton.tsx';
 import type { LegendItem } from './legend.ts';
 import { toCssProperty } from '../canvas/palette.ts';
 import type { SwatchPath } from './plot/legend-entry.ts';
@@ -15,6 +14,13 @@ export interface LegendProps {
   /** Called to go to the next mark of this kind. */
   readonly onNext: (item: LegendItem) => void;
 }
+
+const LEGEND_LABEL = (
+  <>
+    Legend
+    <ChevronIcon down={false} />
+  </>
+);
 
 export function Legend(props: LegendProps) {
   return (
@@ -29,17 +35,17 @@ export function Legend(props: LegendProps) {
       >
         <Items {...props} />
       </ul>
-      <Popover.Root>
-        <Popover.Trigger className={styles.more} title="Show the full legend">
-          Legend
-          <ChevronIcon down={false} />
-        </Popover.Trigger>
-        <Popup className={styles.full} aria-label="Full legend" side="top" align="end">
-          <ul className={styles.columns}>
-            <Items {...props} />
-          </ul>
-        </Popup>
-      </Popover.Root>
+      <PopupButton
+        button={{ className: styles.more, title: 'Show the full legend', children: LEGEND_LABEL }}
+        className={styles.full}
+        aria-label="Full legend"
+        side="top"
+        align="end"
+      >
+        <ul className={styles.columns}>
+          <Items {...props} />
+        </ul>
+      </PopupButton>
     </>
   );
 }

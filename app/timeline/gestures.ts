@@ -108,7 +108,8 @@ export class Gestures {
     if (this.press?.gesture === 'click') return this.zoom.transform(this.surface, lastTransform);
     const { timeScale, area } = this.scene.plot;
     const whole = createFullScale(timeScale, area.left, area.right);
-    const [from = 0, until = 0] = transform.rescaleX(whole).domain();
+    const from = whole.invert(transform.invertX(area.left));
+    const until = whole.invert(transform.invertX(area.right));
     this.lastTransform = transform;
     this.hand.look({ from: timeScale.at(from), until: timeScale.at(until) });
   }

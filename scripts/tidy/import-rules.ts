@@ -121,7 +121,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   // Wording of events, messages, claims and verdicts.
   'app/text': ENGINE,
   // Mapping between time and x: axes, idle intervals, the visible window and stepping.
-  'app/axis': ['sim-core/trace', 'app/page', 'd3-array', 'd3-scale'],
+  'app/axis': ['sim-core/trace', 'app/page', 'd3-array'],
   // Trace index, computed once: intervals, states, requests and the owner of each event.
   'app/trace-index': [...ENGINE, 'app/page', 'app/text', 'app/axis'],
   // The page's representation of a run, and comparison of two runs.

@@ -1,11 +1,10 @@
 /** Parameters button and its popover. */
-import { Popover } from 'radix-ui';
 import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { lazyComponent } from '../../controls/lazy-component.tsx';
 import { vary } from '../../session/visit.ts';
 import { SlidersIcon } from '../../controls/icons.tsx';
-import { Popup } from '../../controls/Popup.tsx';
+import { PopupButton } from '../../controls/OverlayButton.tsx';
 import headers from './header.module.css';
 import styles from './parameters.module.css';
 import controls from '../../style/controls.module.css';
@@ -21,32 +20,34 @@ export interface ParametersProps {
 
 export function Parameters({ lesson, spec }: ParametersProps) {
   const changed = Object.keys(spec.parameters).length;
+  const label = (
+    <>
+      <SlidersIcon /> <span>Parameters</span>
+      {changed > 0 && ` ${changed}`}
+    </>
+  );
   return (
-    <Popover.Root>
-      <Popover.Trigger
-        className={`${controls['button']} ${headers['parameters']}`}
-        aria-label="Parameters"
+    <PopupButton
+      button={{
+        className: `${controls['button']} ${headers['parameters']}`,
+        'aria-label': 'Parameters',
+        children: label,
+      }}
+      className={styles['popover']}
+      aria-label="Parameters"
+      align="start"
+      onEscapeKeyDown={keepOpenWhileTyping}
+    >
+      <ParameterControls lesson={lesson} spec={spec} />
+      <button
+        type="button"
+        className={controls['button']}
+        disabled={changed === 0}
+        onClick={() => void vary(() => ({ parameters: {} }))}
       >
-        <SlidersIcon /> <span>Parameters</span>
-        {changed > 0 && ` ${changed}`}
-      </Popover.Trigger>
-      <Popup
-        className={styles['popover']}
-        aria-label="Parameters"
-        align="start"
-        onEscapeKeyDown={keepOpenWhileTyping}
-      >
-        <ParameterControls lesson={lesson} spec={spec} />
-        <button
-          type="button"
-          className={controls['button']}
-          disabled={changed === 0}
-          onClick={() => void vary(() => ({ parameters: {} }))}
-        >
-          Reset
-        </button>
-      </Popup>
-    </Popover.Root>
+        Reset
+      </button>
+    </PopupButton>
   );
 }
 

@@ -1,7 +1,6 @@
 /** Help button and dialog. */
-import { Dialog } from 'radix-ui';
 import { lazyComponent } from '../../controls/lazy-component.tsx';
-import { Window } from '../../controls/Window.tsx';
+import { WindowButton } from '../../controls/OverlayButton.tsx';
 import type { Key } from './keys.ts';
 import controls from '../../style/controls.module.css';
 
@@ -10,18 +9,17 @@ const HelpContent = lazyComponent(async () => (await import('./HelpContent.tsx')
 /** @param keys the shortcuts that apply here; defaults to all */
 export function Help({ keys }: { readonly keys?: readonly Key[] }) {
   return (
-    <Dialog.Root>
-      <Dialog.Trigger
-        id="open-help"
-        className={controls['icon'] ?? ''}
-        aria-label="Help"
-        title="Diagram guide and keyboard shortcuts (?)"
-      >
-        ?
-      </Dialog.Trigger>
-      <Window title="Diagram and keyboard shortcuts">
-        <HelpContent {...(keys && { keys })} />
-      </Window>
-    </Dialog.Root>
+    <WindowButton
+      button={{
+        id: 'open-help',
+        className: controls['icon'],
+        'aria-label': 'Help',
+        title: 'Diagram guide and keyboard shortcuts (?)',
+        children: '?',
+      }}
+      title="Diagram and keyboard shortcuts"
+    >
+      <HelpContent {...(keys && { keys })} />
+    </WindowButton>
   );
 }
