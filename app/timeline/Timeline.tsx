@@ -11,7 +11,7 @@ import { load } from '../page/loads.ts';
 import { Caption } from './Caption.tsx';
 import { defaultArrangement } from '../run/arrangement.ts';
 import { showAllLanes } from './arranging.ts';
-import { computeGutter } from './gutter.ts';
+import { computeGutter } from './plot/gutter.ts';
 import { computeLayout } from './layout.ts';
 import { logsWidth } from './logs/width.ts';
 import { LaneHeads } from './LaneHeads.tsx';

@@ -4,7 +4,7 @@ import { fit } from '../../../app/axis/view.ts';
 import { getDiagramSettings } from '../../../app/run/diagram-settings.ts';
 import type { OpenRun } from '../../../app/run/open-run.ts';
 import { arriveByLink } from '../../../app/session/arrive.ts';
-import { computeGutter } from '../../../app/timeline/gutter.ts';
+import { computeGutter } from '../../../app/timeline/plot/gutter.ts';
 import { computeLayout } from '../../../app/timeline/layout.ts';
 import { logsWidth } from '../../../app/timeline/logs/width.ts';
 import { DEFAULT_DISPLAY } from '../../../app/timeline/plot/drawing.ts';

@@ -1,6 +1,6 @@
 /** Gutter: the space for lane names on the left of the diagram. */
-import type { Trace } from '../../sim-core/trace/trace.ts';
-import { getSockets } from '../trace-index/sockets.ts';
+import type { Trace } from '../../../sim-core/trace/trace.ts';
+import { getSockets } from '../../trace-index/sockets.ts';
 
 /**
  * Width of a socket state, in characters of a lane name. "REQ waiting" needs nine in its smaller
