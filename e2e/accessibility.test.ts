@@ -29,7 +29,7 @@ const ROUTES: Readonly<Record<string, string>> = {
   'an invalid embedded link': '#/store/nothing?embed',
 };
 
-/** State panels. These links open the panel even on a phone. */
+/** State panels. A link that names a tab opens the tables. */
 const STORES = [
   '#/store/migration-hole?tab=store',
   '#/kvs/watch-chaining?tab=store',
@@ -41,7 +41,7 @@ const STORES = [
 ];
 
 /** Dialogs that open over the lab. */
-const OVERLAYS = ['Share', 'Help', 'Parameters', 'Compare'];
+const OVERLAYS = ['Share', 'Help', 'Parameters', 'Compare', 'Legend'];
 
 /**
  * Two of the four combinations of theme and width are enough, because colours do not depend on the

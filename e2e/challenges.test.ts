@@ -3,14 +3,14 @@
  * points.
  */
 import { expect } from '@playwright/test';
-import { waitForIdle, open, test } from './page-actions.ts';
+import { openTables, waitForIdle, open, test } from './page-actions.ts';
 
 test('one edit breaks a run, and the edit is graded immediately', async ({ page }) => {
   await open(page, '#/challenges?play=make/lost-booking');
   await page.getByRole('link', { name: 'Open the run' }).click();
   const strip = page.getByRole('region', { name: 'Challenge: The lost booking' });
   await expect(strip).toBeVisible();
-  await page.getByRole('tab', { name: 'Events' }).click();
+  await openTables(page, 'Events');
   await page.getByRole('combobox', { name: 'Search events' }).fill('A sent get');
   const events = page.getByRole('grid', { name: 'Events' });
   await events.getByRole('row', { name: /A sent get/ }).click();

@@ -5,7 +5,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
 import { findAxeViolations } from './axe.ts';
-import { waitForIdle, currentRow, getFingerprint, open, test } from './page-actions.ts';
+import { openTables, waitForIdle, currentRow, getFingerprint, open, test } from './page-actions.ts';
 
 const PUT = '#/store/put-versus-update?variant=both-put&seed=7';
 const PAIR = `${PUT}&with-variant=compare-and-swap`;
@@ -17,9 +17,9 @@ test('a user compares two variants and finds where they diverge', async ({ page 
   await expect(half(page, 'Below').getByRole('img', { name: /^Space-time/ })).toBeVisible();
   await expect(comparisonStatus(page)).toContainText(/\d+ events only above, \d+ only below/);
   await expect(comparisonStatus(page)).toContainText('Above: 16.803 ms, B calls put');
-  // The two diagrams take the space of the tables until a table is opened.
+  // The tables stay closed until the user opens them.
   await expect(page.getByRole('grid', { name: 'Events' })).toBeHidden();
-  await page.getByRole('tab', { name: 'Events' }).click();
+  await openTables(page, 'Events');
   await page.getByRole('button', { name: 'First difference' }).click();
   await expect(currentRow(page)).toContainText('B calls put');
   await page.keyboard.press('n');

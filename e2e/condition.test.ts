@@ -4,7 +4,15 @@
  * the senders.
  */
 import { expect, type Page } from '@playwright/test';
-import { waitForIdle, getFingerprint, inspector, open, test, verdict } from './page-actions.ts';
+import {
+  openTables,
+  waitForIdle,
+  getFingerprint,
+  inspector,
+  open,
+  test,
+  verdict,
+} from './page-actions.ts';
 
 /** The first batch of this run has three updates, all from the fast worker. */
 const UNEVEN = '#/proxy/fast-worker?seed=3';
@@ -12,6 +20,7 @@ const ONE_PER_WORKER = 'worker_1:update:1 AND worker_2:update:1 AND worker_3:upd
 
 test('a user types a condition that counts no worker twice', async ({ page }) => {
   await open(page, UNEVEN);
+  await openTables(page);
   await expect(table(page).getByRole('heading', { level: 2 })).toHaveText(
     'Three updates, all from worker_1',
   );
@@ -46,6 +55,7 @@ test('a user types a condition that counts no worker twice', async ({ page }) =>
 
 test('a message in the table links to its delivery', { tag: '@smoke' }, async ({ page }) => {
   await open(page, UNEVEN);
+  await openTables(page);
   await table(page).getByRole('button', { name: 'worker_2', exact: true }).press('Enter');
   await expect(inspector(page)).toContainText('master received update');
   await expect(table(page).getByRole('group', { name: '*:update:3' })).toContainText('2 of 3');

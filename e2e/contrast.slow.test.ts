@@ -15,7 +15,7 @@ const ROUTES: Readonly<Record<string, readonly [hash: string, ...push: readonly 
   'a verdict and its order': [`${LAB}&claim=store-is-linearizable&selected=68`],
   'the topology': [`${LAB}&at=20&show=topology`],
   'two runs': [`${LAB}&with-variant=both-put&at=20`],
-  'ranks of a KVS': ['#/kvs/watch-chaining?at=60&selected=60'],
+  'ranks of a KVS': ['#/kvs/watch-chaining?at=60&selected=60&tab=store'],
   'the share dialog': [LAB, 'Share'],
 };
 

@@ -5,6 +5,7 @@
 import { expect, type CDPSession, type Locator, type Page } from '@playwright/test';
 import { findAxeViolations } from './axe.ts';
 import {
+  dockInspector,
   waitForIdle,
   getFingerprint,
   inspector,
@@ -19,6 +20,7 @@ const RAFT = '#/raft/election?seed=3';
 
 test('by mouse: crash a node, partition the network, and undo both', async ({ page }) => {
   await open(page, RACE);
+  await dockInspector(page);
   const first = await getFingerprint(page);
   await tool(page, 'Crash a node').click();
   await expect(tool(page, 'Crash a node')).toHaveAttribute('aria-pressed', 'true');
@@ -119,6 +121,7 @@ test('by keyboard alone: crash, partition, search all commands, undo and redo', 
 
 test('a tool previews its edit, and works in a table', { tag: '@smoke' }, async ({ page }) => {
   await open(page, RACE);
+  await dockInspector(page);
   await tool(page, 'Crash a node').click();
   await diagram(page).hover({ position: await findLanePoint(page, 'server', 0.6) });
   await expect(page.getByText(/^server crashes at \d+(\.\d+)? ms$/)).toBeVisible();

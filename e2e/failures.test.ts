@@ -4,7 +4,7 @@
  */
 import { expect, type Page, type Route } from '@playwright/test';
 import { getState } from './automation.ts';
-import { waitForIdle, inspector, open, pauseClock, test } from './page-actions.ts';
+import { dockInspector, waitForIdle, inspector, open, pauseClock, test } from './page-actions.ts';
 
 const LAB = '#/store/put-versus-update?seed=1';
 
@@ -13,6 +13,7 @@ test('a failing panel keeps the run', { tag: '@smoke' }, async ({ page, browserE
     fulfilScript(route, 'export default function Topology() { throw new Error("no such node"); }'),
   );
   await open(page, LAB);
+  await dockInspector(page);
   await page.getByRole('radio', { name: 'Topology' }).click();
   const alert = page.getByRole('alert');
   await expect(alert).toContainText('The topology could not be shown because of a bug');
@@ -68,6 +69,7 @@ test('a menu, list or comparison that fails to load breaks nothing else', async 
   for (const action of actions) {
     await page.goto('about:blank');
     await open(page, LAB);
+    await dockInspector(page);
     await action();
     await expect(page.getByRole('alert')).toContainText('failed to load');
     await expect(diagram(page)).toBeVisible();

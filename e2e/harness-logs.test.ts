@@ -1,6 +1,6 @@
 /** Importing logs in the formats that test harnesses write. */
 import { expect, type Page } from '@playwright/test';
-import { test } from './page-actions.ts';
+import { openTables, test } from './page-actions.ts';
 
 const LOG = [
   '{"at":1714644000123456789,"kind":"send","node":"default/client",' +
@@ -13,7 +13,7 @@ test('JSON Lines with nanoseconds and pod names are drawn', { tag: '@smoke' }, a
   await expect(page.getByRole('img', { name: /^Space-time diagram/ })).toBeVisible();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('cluster');
   await expect(page.getByText('The times were read as nanoseconds')).toBeVisible();
-  await page.getByRole('tab', { name: 'Events' }).click();
+  await openTables(page, 'Events');
   await page.getByRole('combobox', { name: 'Search events' }).fill('node=default/etcd-0');
   const rows = page.getByRole('grid', { name: 'Events' }).getByRole('row');
   await expect(rows).toHaveCount(2);

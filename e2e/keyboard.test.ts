@@ -1,6 +1,7 @@
 /** Keyboard-only use of the whole app. */
 import { expect, type Page } from '@playwright/test';
 import {
+  openTables,
   waitForIdle,
   currentRow,
   getFingerprint,
@@ -48,6 +49,9 @@ test('by keyboard alone: find a race, inspect it, change it, share it', async ({
   await press(page, 'c');
   await expect(cone).not.toBeChecked();
   await press(page, 'Escape');
+  await expect(inspector(page)).toBeHidden();
+  await tabTo(page, 'Inspector');
+  await press(page, 'Enter');
   await expect(inspector(page).getByRole('heading', { name: 'Last event' })).toBeVisible();
 
   await press(page, 'v');
@@ -94,7 +98,7 @@ test('by keyboard alone: navigate the table of events', async ({ page }) => {
 
 test('keys keep stepping after a table is chosen, and the table follows', async ({ page }) => {
   await open(page, '#/store/put-versus-update?seed=1');
-  await page.getByRole('tab', { name: 'State' }).click();
+  await openTables(page, 'State');
   const states = page.getByRole('treegrid', { name: 'States at the playhead' });
   const before = await states.textContent();
   await press(page, 'Home');
@@ -175,9 +179,11 @@ async function press(page: Page, key: string): Promise<void> {
 async function tabTo(page: Page, name: string): Promise<void> {
   for (let presses = 0; presses < 60; presses++) {
     await page.keyboard.press('Tab');
-    const focused = page.locator(':focus');
-    const labels = `${await focused.getAttribute('aria-label')}|${await focused.textContent()}`;
-    if (labels.split('|').includes(name)) return;
+    // After the last control, the focus leaves the page for one press.
+    const labels = await page
+      .locator(':focus')
+      .evaluateAll((all) => all.flatMap((one) => [one.ariaLabel, one.textContent]));
+    if (labels.includes(name)) return;
   }
   throw new Error(`Tab never reaches ${name}.`);
 }

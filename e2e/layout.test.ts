@@ -4,13 +4,24 @@
  */
 import { expect, test as plain, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
-import { waitForIdle, inspector, open, test, verdict } from './page-actions.ts';
+import {
+  dockInspector,
+  openTables,
+  tablesButton,
+  waitForIdle,
+  inspector,
+  open,
+  test,
+  verdict,
+} from './page-actions.ts';
 
 const LAB = '#/store/put-versus-update?seed=1';
 const LONG = '#/raft/forgotten-vote?seed=1';
 
 test('panels collapse and resize by key and mouse, and keep their layout', async ({ page }) => {
   await open(page, LAB);
+  await dockInspector(page);
+  await openTables(page);
   const edge = page.getByRole('separator', { name: 'Width of the inspector' });
   const before = await getInspectorWidth(page);
   await edge.focus();
@@ -23,14 +34,14 @@ test('panels collapse and resize by key and mouse, and keep their layout', async
   await page.getByRole('button', { name: 'Story', exact: true }).click();
   await expect(page.getByRole('complementary', { name: 'Story' })).toBeHidden();
   await expect(entries(page)).toBeVisible();
-  await page.getByRole('button', { name: 'Tables', exact: true }).click();
+  await tablesButton(page).click();
   await expect(entries(page)).toBeHidden();
   await page.reload();
   await waitForIdle(page);
   expect(await getInspectorWidth(page)).toBe(before + 30);
   await expect(page.getByRole('complementary', { name: 'Story' })).toBeHidden();
 
-  await page.getByRole('tab', { name: 'Verdicts' }).click();
+  await openTables(page, 'Verdicts');
   await expect(page.getByRole('grid', { name: 'Verdicts' })).toBeVisible();
   await edge.dblclick();
   expect(await getInspectorWidth(page)).toBe(before);
@@ -80,7 +91,7 @@ test('in a short window, a button or a key opens tables', { tag: '@smoke' }, asy
   await page.setViewportSize({ width: 960, height: 520 });
   await open(page, LAB);
   await expect(entries(page)).toBeHidden();
-  const fold = page.getByRole('button', { name: 'Tables', exact: true });
+  const fold = tablesButton(page);
   await fold.click();
   await expect(entries(page)).toBeVisible();
   await fold.click();
@@ -118,8 +129,9 @@ test.describe('on a phone', () => {
   test('the diagram fills most of the screen, and the rest is a tap away', async ({ page }) => {
     await open(page, LAB);
     const diagram = page.getByRole('img', { name: /^Space-time/ });
-    expect((await diagram.boundingBox())?.height).toBeGreaterThan(844 * 0.5);
+    expect((await diagram.boundingBox())?.height).toBeGreaterThan(844 * 0.65);
     await expect(page.getByRole('grid', { name: 'Events' })).toBeHidden();
+    await tablesButton(page).tap();
     await page.getByRole('tab', { name: 'Events' }).tap();
     await expect(page.getByRole('grid', { name: 'Events' })).toBeVisible();
     await page.getByRole('button', { name: 'Story', exact: true }).tap();
@@ -172,6 +184,7 @@ test('without a canvas, the lab shows a notice and the tables still work', async
   await expect(
     page.getByText('The diagram needs canvas, which this browser does not provide.'),
   ).toBeVisible();
+  await openTables(page);
   await expect(entries(page)).toBeVisible();
   await page.getByRole('tab', { name: 'Events' }).click();
   await expect(page.getByRole('grid', { name: 'Events' })).toBeVisible();
@@ -217,7 +230,7 @@ plain.describe('without JavaScript', () => {
   });
 });
 
-/** The table that is open by default. */
+/** The lesson's default table. */
 function entries(page: Page) {
   return page.getByRole('table', { name: 'Entries of the store' });
 }

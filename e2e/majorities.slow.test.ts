@@ -1,6 +1,6 @@
 /** The majorities panel, in a run that removes two servers at once. */
 import { expect } from '@playwright/test';
-import { waitForIdle, open, test, verdict } from './page-actions.ts';
+import { openTables, waitForIdle, open, test, verdict } from './page-actions.ts';
 
 test('stepping through the presented story shows the two majorities', async ({ page }) => {
   await open(page, '#/raft/membership?show&present&time=0');
@@ -15,6 +15,7 @@ test('stepping through the presented story shows the two majorities', async ({ p
 
 test('removing two servers at once gives two majorities', async ({ page }) => {
   await open(page, '#/raft/membership?show');
+  await openTables(page);
   await expect(
     verdict(page, /^Verdict: Both sides of the partition committed commands/),
   ).toBeVisible();

@@ -3,7 +3,13 @@
  * any browser error. Elements are found by role and name, and `data-idle` is the only signal to
  * wait for.
  */
-import { expect, test as base, type BrowserContext, type Page } from '@playwright/test';
+import {
+  expect,
+  test as base,
+  type BrowserContext,
+  type Locator,
+  type Page,
+} from '@playwright/test';
 
 /** A test that fails if a page logged an error, threw one, or violated its security policy. */
 export const test = base.extend<{ browserErrors: readonly string[] }>({
@@ -94,6 +100,29 @@ export function verdict(page: Page, text: string | RegExp) {
 
 export function inspector(page: Page) {
   return page.getByRole('complementary', { name: 'Inspector' });
+}
+
+/** Docks the inspector beside the diagram, where it stays open without a selection. */
+export async function dockInspector(page: Page): Promise<void> {
+  await expand(page, page.getByRole('button', { name: 'Inspector', exact: true }));
+}
+
+export function tablesButton(page: Page): Locator {
+  return page.getByRole('contentinfo').getByRole('button', { name: /Tables$/ });
+}
+
+/** Opens the tables, at the named tab or else at the run's default. */
+export async function openTables(page: Page, tab?: string): Promise<void> {
+  await expand(page, tablesButton(page));
+  if (tab !== undefined)
+    await page.getByRole('contentinfo').getByRole('tab', { name: tab }).click();
+}
+
+async function expand(page: Page, toggle: Locator): Promise<void> {
+  if ((await toggle.getAttribute('aria-expanded')) === 'false') await toggle.click();
+  // A focused button would take the Space key from the page's shortcuts.
+  await toggle.blur();
+  await waitForIdle(page);
 }
 
 /** Returns the link to the current view from the share dialog. */

@@ -4,7 +4,7 @@
  */
 import { expect, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
-import { waitForIdle, open, pauseClock, test, verdict } from './page-actions.ts';
+import { dockInspector, waitForIdle, open, pauseClock, test, verdict } from './page-actions.ts';
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1';
 const LONG = '#/raft/forgotten-vote?seed=1';
@@ -69,6 +69,7 @@ test.describe('on a short screen', () => {
 
   test('the story stays put if the user has scrolled it', async ({ page }) => {
     await open(page, `${MANY_STEPS}&at=0`);
+    await dockInspector(page);
     const turn = story(page).getByRole('heading', { name: 'Your turn' });
     await turn.scrollIntoViewIfNeeded();
     await page.keyboard.press('End');

@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { exec } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
-import { waitForIdle, getFingerprint, open, test } from './page-actions.ts';
+import { openTables, waitForIdle, getFingerprint, open, test } from './page-actions.ts';
 
 const lessons = readFileSync('docs/lessons.md', 'utf8');
 
@@ -28,7 +28,7 @@ test('the links in docs/lessons.md open as described', async ({ page }) => {
   await expect(page.getByRole('heading', shortest)).toBeVisible();
 
   await open(page, duplicated);
-  await page.getByRole('tab', { name: 'Verdicts' }).click();
+  await openTables(page, 'Verdicts');
   await page.getByRole('row', { name: /store is linearizable/ }).click();
   const text = 'B got roadster after its own update of sedan had returned';
   expect(lessons).toContain(text);

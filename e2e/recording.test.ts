@@ -1,7 +1,7 @@
 /** Imported recordings. Viewing works, and features that need a run spec are absent. */
 import { expect } from '@playwright/test';
 import { readFileSync } from 'node:fs';
-import { test } from './page-actions.ts';
+import { openTables, test } from './page-actions.ts';
 
 const FILE = 'docs/recording-etcd.json';
 
@@ -14,7 +14,7 @@ test.beforeEach(async ({ page }) => {
 test('a recording opens in the lab, with search, causes and tables', async ({ page }) => {
   const { title } = JSON.parse(readFileSync(FILE, 'utf8')) as { title: string };
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(title);
-  await page.getByRole('tab', { name: 'Events' }).click();
+  await openTables(page, 'Events');
   await page.getByRole('combobox', { name: 'Search events' }).fill('kind=deliver');
   const row = page.getByRole('grid', { name: 'Events' }).getByRole('row').nth(2);
   await row.click();

@@ -1,11 +1,22 @@
 /** The ring family's main case, in which a member crashes while the ring is resized. */
 import { expect, type Page } from '@playwright/test';
-import { waitForIdle, getFingerprint, open, getShareLink, test, verdict } from './page-actions.ts';
+import {
+  dockInspector,
+  openTables,
+  waitForIdle,
+  getFingerprint,
+  open,
+  getShareLink,
+  test,
+  verdict,
+} from './page-actions.ts';
 
 test('a user crashes a member in phase 1, in the original ring and in the fixed one', async ({
   page,
 }) => {
   await open(page, '#/ring/resize?variant=as-written&seed=5&at=40');
+  await openTables(page);
+  await dockInspector(page);
   await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:exercised )?claim holds/);
 
   // Start the resize earlier than the operator does in this run.

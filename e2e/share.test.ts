@@ -2,7 +2,7 @@
 import { expect, type Download, type Page } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
 import { findAxeViolations } from './axe.ts';
-import { waitForIdle, getFingerprint, open, test } from './page-actions.ts';
+import { openTables, waitForIdle, getFingerprint, open, test } from './page-actions.ts';
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1&claim=silent-conflict';
 
@@ -114,7 +114,7 @@ test('the share tabs and the event search pass axe', async ({ page }) => {
     await expectNoAxeViolations(page);
   }
   await dialog.getByRole('button', { name: 'Close' }).click();
-  await page.getByRole('tab', { name: 'Events' }).click();
+  await openTables(page, 'Events');
   await page.getByRole('combobox', { name: 'Search events' }).fill('node=nobody kind=');
   await expect(page.getByRole('listbox')).toBeVisible();
   await expectNoAxeViolations(page);

@@ -1,7 +1,7 @@
 /** Links that contain an explicit list of steps, opened in the lab. */
 import { expect } from '@playwright/test';
 import { findAxeViolations } from './axe.ts';
-import { waitForIdle, getFingerprint, open, test } from './page-actions.ts';
+import { dockInspector, waitForIdle, getFingerprint, open, test } from './page-actions.ts';
 
 /** An earlier output of `lightcone shrink "#/raft/forgotten-vote"`. */
 const STEPS =
@@ -22,6 +22,7 @@ test('the story lists the link’s steps, and they can be removed', async ({ pag
     'are both leader in term 1',
   );
   await expect(page.getByRole('group', { name: /^Tools|^Actions on/ })).toHaveCount(0);
+  await dockInspector(page);
   expect(await findAxeViolations(page)).toEqual([]);
 
   await page.getByRole('button', { name: 'Remove: Follow 8 steps, then stop' }).click();

@@ -1,6 +1,6 @@
 /** State panels beside the timeline. They follow the playhead and link back to the events. */
 import { expect, type Page } from '@playwright/test';
-import { waitForIdle, inspector, open, test } from './page-actions.ts';
+import { openTables, waitForIdle, inspector, open, test } from './page-actions.ts';
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1';
 /** The server is down when C sends its request. */
@@ -11,6 +11,7 @@ const CHAINED = '#/kvs/watch-chaining?variant=chained';
 
 test('an entry shows its writer and links to the write', { tag: '@smoke' }, async ({ page }) => {
   await open(page, RACE);
+  await openTables(page);
   await expect(page.getByRole('tab', { name: 'Store' })).toHaveAttribute('aria-selected', 'true');
   await expect(car(page)).toContainText('roadster');
   await page.getByRole('button', { name: 'version 1 sedan by B' }).click();
@@ -23,6 +24,7 @@ test('an entry shows its writer and links to the write', { tag: '@smoke' }, asyn
 
 test('the store panel works by keyboard, and the link stores the open table', async ({ page }) => {
   await open(page, RACE);
+  await openTables(page);
   await page.getByRole('button', { name: 'version 2 roadster by A' }).focus();
   await page.keyboard.press('Enter');
   await expect(car(page)).toHaveText(/roadster \(changed\)/);
@@ -38,6 +40,7 @@ test('the store panel works by keyboard, and the link stores the open table', as
 
 test('a user sees a watcher’s notifications and a lagging rank’s tree', async ({ page }) => {
   await open(page, CHAINED);
+  await openTables(page);
   const watcher = page.getByRole('table', { name: 'Notifications to watchers' }).getByRole('row');
   await expect(watcher.filter({ hasText: 'lwj.next-id' })).toContainText(', notified');
   await watcher
@@ -54,6 +57,7 @@ test('a user sees a watcher’s notifications and a lagging rank’s tree', asyn
 
 test('a user sees queued messages and jumps to where one was queued', async ({ page }) => {
   await open(page, LATE);
+  await openTables(page);
   const sockets = page.getByRole('region', { name: 'Sockets' });
   await expect(sockets.getByRole('heading')).toHaveText('C’s request waits for S, which is down');
   await sockets.getByRole('button', { name: /^From C to S: C#1 to be sent/ }).press('Enter');
@@ -65,6 +69,7 @@ test('a user sees queued messages and jumps to where one was queued', async ({ p
 
 test('a user sees two lists in use and jumps to a job that ran twice', async ({ page }) => {
   await open(page, RING);
+  await openTables(page);
   const ring = page.getByRole('region', { name: 'Ring' });
   await expect(ring.getByRole('heading')).toHaveText(/^Two lists are in use/);
   await expect(ring.getByRole('row', { name: /^A / })).toContainText('A B C');

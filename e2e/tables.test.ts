@@ -1,6 +1,6 @@
 /** The tables. Covers searching, selecting and copying rows, and expanding truncated text. */
 import { expect, type Page } from '@playwright/test';
-import { waitForIdle, currentRow, open, test } from './page-actions.ts';
+import { openTables, waitForIdle, currentRow, open, test } from './page-actions.ts';
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1';
 const EVENTS = `${RACE}&tab=events`;
@@ -50,7 +50,7 @@ test.describe('with a clipboard', () => {
       mimeType: 'application/json',
       buffer: Buffer.from(JSON.stringify(recording)),
     });
-    await page.getByRole('tab', { name: /Events/ }).click();
+    await openTables(page, 'Events');
     await page.getByRole('button', { name: 'Copy 3 rows' }).click();
     await expect(page.getByText('Copied 3 rows.')).toBeVisible();
     const rows = (await readClipboard(page)).split('\n').slice(1);

@@ -4,7 +4,7 @@
  * without a translator.
  */
 import { expect, type Page } from '@playwright/test';
-import { waitForIdle, open, test, verdict } from './page-actions.ts';
+import { openTables, waitForIdle, open, test, verdict } from './page-actions.ts';
 
 const LAB = '#/store/put-versus-update?variant=both-update&seed=19';
 
@@ -36,7 +36,7 @@ const ACTIONS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   'another variant': (page) => page.keyboard.press('v'),
   'another seed': (page) => page.keyboard.press('r'),
   'the new verdict': (page) => verdict(page, /^Verdict/).click(),
-  'the states': (page) => page.getByRole('tab', { name: 'State' }).click(),
+  'the states': (page) => openTables(page, 'State'),
   'the start': (page) => page.keyboard.press('Home'),
   'the topology': (page) => page.getByRole('radio', { name: 'Topology' }).click(),
   'some steps in the topology': async (page) => {

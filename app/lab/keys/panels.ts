@@ -45,8 +45,7 @@ export function useIsPanelOpen(name: PanelName): boolean {
   return chosen ?? byDefault;
 }
 
-/** @internal */
-export function isOpenByDefault(name: PanelName, view: LinkView): boolean {
+function isOpenByDefault(name: PanelName, view: LinkView): boolean {
   if (name === 'inspector') return (view.selected ?? view.claim) !== undefined;
   if (name === 'tables') return (view.tab ?? view.find) !== undefined;
   return true;
