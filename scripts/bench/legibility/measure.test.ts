@@ -74,7 +74,15 @@ test('a lesson with a step below the visible part is not legible', () => {
 });
 
 test('larger texts need more distance', () => {
-  const text = { text: 'put', x: 0, y: 0, turn: 0, width: 20, fontSize: 11 };
+  const text = {
+    text: 'put',
+    x: 0,
+    y: 0,
+    anchor: { x: 0, y: 0 },
+    turn: 0,
+    width: 20,
+    fontSize: 11,
+  };
   expect(isOverlapping(text, { ...text, y: 11 })).toBe(false);
   expect(isOverlapping(text, { ...text, y: 11, fontSize: 14 })).toBe(true);
 });

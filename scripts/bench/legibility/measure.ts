@@ -32,14 +32,14 @@ export interface Legibility {
 }
 
 /** The shares are NaN if there are no messages. */
-export interface MessageShares {
+interface MessageShares {
   readonly count: number;
   readonly steep: number;
   readonly labelled: number;
   readonly legible: number;
 }
 
-export interface IllegibleMessage {
+interface IllegibleMessage {
   /** The send event. */
   readonly sent: number;
   readonly isKey: boolean;
@@ -48,7 +48,7 @@ export interface IllegibleMessage {
 }
 
 /** Counts of the labels of all arrows. */
-export interface LabelCounts {
+interface LabelCounts {
   readonly all: number;
   readonly level: number;
   /** Level labels that another arrow in the foreground crosses. */

@@ -9,6 +9,8 @@ import { assert } from '../../../sim-core/base/assert.ts';
 /** The point is the centre of the text. */
 export interface PaintedText extends Point {
   readonly text: string;
+  /** The point that the text is aligned to. */
+  readonly anchor: Point;
   /** In radians. */
   readonly turn: number;
   readonly width: number;
@@ -37,8 +39,16 @@ export function listPaintedTexts(scene: Scene): readonly PaintedText[] {
       const advance = font.includes('Mono') ? ADVANCE.monospaced : ADVANCE.proportional;
       const width = text.length * fontSize * advance;
       const shift = textAlign === 'left' ? width / 2 : textAlign === 'right' ? -width / 2 : 0;
-      const centre = { x: transform.x + x + shift, y: transform.y + y };
-      texts.push({ ...centre, text, turn: transform.turn, width, fontSize });
+      const anchor = { x: transform.x + x, y: transform.y + y };
+      texts.push({
+        x: anchor.x + shift,
+        y: anchor.y,
+        anchor,
+        text,
+        turn: transform.turn,
+        width,
+        fontSize,
+      });
     },
   };
   // The casts are safe because the proxies supply every other method and every colour.
@@ -50,7 +60,7 @@ export function listPaintedTexts(scene: Scene): readonly PaintedText[] {
 /** Returns the nearest painted text that has the label's words. */
 export function findPaintedLabel(texts: readonly PaintedText[], label: Label): PaintedText | null {
   const same = texts.filter(({ text }) => text === label.text);
-  return same.toSorted((a, b) => distance(a, label) - distance(b, label))[0] ?? null;
+  return same.toSorted((a, b) => distance(a.anchor, label) - distance(b.anchor, label))[0] ?? null;
 }
 
 /** Two rotated boxes overlap unless one of their four axes separates them. */
