@@ -23,6 +23,7 @@ import { hasSpec, type OpenRecording } from '../run/open-run.ts';
 import { isDefaultArrangement, type Arrangement } from '../run/arrangement.ts';
 import { describeValueChange } from '../trace-index/lane-values.ts';
 import { getTraceIndex } from '../trace-index/trace-index.ts';
+import { getInset } from '../timeline/insets/inset.ts';
 import { Timeline } from '../timeline/Timeline.tsx';
 import type { TimeView } from '../axis/view.ts';
 import { showVerdict } from '../session/navigate.ts';
@@ -90,6 +91,7 @@ export function Diagram({ run, half = null }: DiagramProps) {
       axis={axis}
       timeScale={half?.pace ?? timeScale}
       covered={covered}
+      inset={covered || half ? null : getInset(run)}
       decided={decided}
       arrangement={lanes?.lanes.length === trace.nodes.length ? lanes : null}
       previousRun={before?.previousRun ?? null}

@@ -3,7 +3,8 @@ import { findCounterpart, getRunPair, type RunPair, type HalfName } from '../ses
 import { sharedTimeScale } from '../session/shared-time-scale.ts';
 import type { Player } from '../session/player.ts';
 import type { OpenRun, OpenRecording } from '../run/open-run.ts';
-import { withOffset, createImage, type RunImage, type ImageOptions } from './image.ts';
+import { createImage, type RunImage, type ImageOptions } from './image.ts';
+import { withOffset } from './offset.ts';
 
 /** Returns the image of the single run if there is no comparison. */
 export function createComparisonImage(

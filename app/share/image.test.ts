@@ -9,6 +9,7 @@ import { placeLegend } from './swatches.ts';
 
 const run = sampleRun({ seed: 1 });
 const colors = fallbackPalette();
+const BARE = { of: 'run', title: false, legend: false } as const;
 
 it('contains the nodes, calls, title and legend as text', () => {
   const svg = toSvg({ of: 'run', title: true, legend: true });
@@ -16,6 +17,20 @@ it('contains the nodes, calls, title and legend as text', () => {
     expect(svg).toContain(`>${words}</text>`);
   }
   expect(svg).toContain(`fingerprint ${run.fingerprint}`);
+});
+
+it.each([
+  ['locks/lock-order', 'unordered', 2, 'is held by'],
+  ['raft/figure-8', 'counts-old-terms', 930, '#1 was t1'],
+])('contains the inset of %s', (scenario, variant, seed, words) => {
+  const image = createImage(sampleRun({ scenario, variant, seed }), START, BARE);
+  expect(renderSvg(image, colors)).toContain(`>${words}</text>`);
+});
+
+it('contains the logs beside the lanes', () => {
+  const raft = sampleRun({ scenario: 'raft/figure-8', variant: 'counts-old-terms', seed: 930 });
+  const svg = renderSvg(createImage({ ...raft, beats: [] }, START, BARE), colors);
+  expect(svg).toMatch(/>#\d+<\/text>.*>t\d+<\/text>/s);
 });
 
 it('is shorter without title and legend', () => {

@@ -19,6 +19,10 @@ import type { Scene } from '../timeline/scene.ts';
 import { computeMinHeight } from '../timeline/plot/plot.ts';
 import { getTraceIndex } from '../trace-index/trace-index.ts';
 import { fit } from '../axis/view.ts';
+import { getInset } from '../timeline/insets/inset.ts';
+import { logsWidth } from '../timeline/logs/width.ts';
+import { layOutExtras } from './image-extras.ts';
+import { withOffset } from './offset.ts';
 import { legendHeight, paintLegend, placeLegend } from './swatches.ts';
 import type { TimeScale } from '../axis/axis.ts';
 
@@ -61,7 +65,8 @@ export function createImage(
   const head = choice.title ? HEAD : 0;
   const foot = legend.length > 0 ? legendHeight(legend) + EDGE : 0;
   const { height } = scene.plot;
-  const whole = { left: 0, right: WIDTH, top: 0, bottom: head + height + foot };
+  const extras = layOutExtras(run, scene, choice.of === 'screen' ? state : null, WIDTH);
+  const whole = { left: 0, right: WIDTH, top: 0, bottom: head + height + extras.height + foot };
   return {
     width: WIDTH,
     height: whole.bottom,
@@ -72,9 +77,10 @@ export function createImage(
       withOffset(brush, 0, head, () => {
         paint(brush, scene, palette);
         paintNames(brush, scene, palette);
+        extras.paint(brush, palette);
         if (choice.of === 'screen') paintPlayhead(brush, layOutPlayhead(scene, state.at), palette);
       });
-      withOffset(brush, EDGE, head + height + 4, () => paintLegend(brush, legend, palette));
+      withOffset(brush, EDGE, whole.bottom - foot + 4, () => paintLegend(brush, legend, palette));
     },
   };
 }
@@ -91,7 +97,7 @@ function layOutScene(
   const view = (of === 'screen' ? state.view : null) ?? fit(timeScale);
   const height = Math.max(400, Math.round(computeMinHeight(index, arrangement) * 1.6));
   const frame = {
-    width: WIDTH,
+    width: WIDTH - logsWidth(trace, WIDTH, getInset(run)),
     height,
     view,
     furniture: 'whole',
@@ -147,11 +153,4 @@ function writeAt(brush: Brush, { x, y, text, font }: Label, color: string): void
   brush.textBaseline = 'middle';
   brush.fillStyle = color;
   brush.fillText(text, x, y);
-}
-
-export function withOffset(brush: Brush, x: number, y: number, draw: () => void): void {
-  brush.save();
-  brush.translate(x, y);
-  draw();
-  brush.restore();
 }

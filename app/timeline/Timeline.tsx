@@ -12,6 +12,7 @@ import { Caption } from './Caption.tsx';
 import { defaultArrangement } from '../run/arrangement.ts';
 import { showAllLanes } from './arranging.ts';
 import { computeGutter } from './plot/gutter.ts';
+import { InsetSlot } from './insets/InsetSlot.tsx';
 import { computeLayout } from './layout.ts';
 import { logsWidth } from './logs/width.ts';
 import { LaneHeads } from './LaneHeads.tsx';
@@ -36,7 +37,7 @@ export function Timeline(props: TimelineProps) {
   const arrangement = props.arrangement ?? lanes;
   const [scrolled, setScrolled] = useState(0);
   const hasPinned = arrangement.lanes.some(({ pinned }) => pinned);
-  const logs = size && !props.isInset ? logsWidth(trace, size.width) : 0;
+  const logs = size && !props.isInset ? logsWidth(trace, size.width, props.inset) : 0;
   const scene = useScene(props, size, { logs, scrolled: hasPinned ? scrolled : 0 });
   const minHeight = computeMinHeight(traceIndex, arrangement);
   return (
@@ -55,6 +56,7 @@ export function Timeline(props: TimelineProps) {
           )}
           {scene && props.view && <FitButton onFit={() => props.onView(null)} />}
         </div>
+        {size && <InsetSlot {...props} width={size.width} />}
       </div>
       <Caption note={scene?.leftOut} legend={scene && <DiagramLegend {...props} scene={scene} />}>
         {scene && scene.plot.hidden.length > 0 && (

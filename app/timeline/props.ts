@@ -11,6 +11,7 @@ import type { Arrangement } from '../run/arrangement.ts';
 import type { DecidedEvent, PreviousRun, DiagramRace } from './plot/drawing.ts';
 import type { Plot } from './plot/plot.ts';
 import type { DiagramOptions } from '../../sim-core/lesson/lesson.ts';
+import type { Inset } from './insets/inset.ts';
 import type { TargetKind } from './aim.ts';
 
 export interface TimelineProps {
@@ -57,6 +58,8 @@ export interface TimelineProps {
    * and no playhead.
    */
   readonly isInset?: boolean;
+  /** The drawing below the lanes. */
+  readonly inset?: Inset | null;
   /** Renders content above the diagram, on the same axis. */
   readonly above?: (plot: Plot) => ReactNode;
   /** Events on which the user asked "Why?" to reach the selection, in that order. */

@@ -188,7 +188,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   // Stored data at the playhead.
   'app/panels/stores': [...PANEL, 'sim-core/conditions'],
   // Wait-for graph at the playhead.
-  'app/panels/waits': PANEL,
+  'app/panels/waits': [...PANEL, 'app/canvas'],
   // Nodes and links at the playhead, and replicated logs.
   'app/panels/topology': [...PANEL, 'app/canvas', 'app/timeline', 'app/editing'],
   // Quorum membership at the playhead.

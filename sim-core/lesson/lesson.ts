@@ -73,6 +73,15 @@ export interface DiagramOptions {
   readonly messages?: readonly string[];
   /** Values to write along the lanes: `car = roadster`. */
   readonly holds?: readonly HeldValue[];
+  /** Steps at which to draw all servers' logs, side by side. They replace the logs on the lanes. */
+  readonly logs?: readonly LogStep[];
+}
+
+/** A story step at which the replicated logs are drawn, if the step occurs in the run. */
+export interface LogStep {
+  readonly step: Beat;
+  /** A few words. Like the step's text, they must be true wherever the step occurs. */
+  readonly caption: string;
 }
 
 /** A value read from a part's state. */
@@ -188,9 +197,23 @@ export type Expectation =
 /** One sentence of the story. It is tied to an event and not to a time. */
 export interface Beat {
   readonly when: Pattern | Violation;
+  /** Narrows `when` to the events that pass this comparison. */
+  readonly where?: FieldComparison;
   /** The sentence is skipped if this pattern matched earlier, because it would then be false. */
   readonly unless?: Pattern;
   readonly text: string;
+}
+
+/**
+ * Compares a field of an event with the same field of an earlier event. For example, an
+ * entry's `term` is `lower` than that of the latest election.
+ */
+export interface FieldComparison {
+  /** `node`, or a field of the event's data. */
+  readonly field: string;
+  readonly is: 'equal' | 'lower';
+  /** The earlier event is the latest one that matches this pattern. */
+  readonly latest: Pattern;
 }
 
 /** Matches the last event of the witness of this claim's violation. */

@@ -25,3 +25,19 @@ it('skips a beat only if its unless pattern matched first', () => {
   expect(locate([crash], 'partition', 'crash', 'heal')).toEqual([1]);
   expect(locate([crash], 'partition', 'crash')).toEqual([1]);
 });
+
+it('compares a field with that of the latest matching event', () => {
+  const when = { kind: 'fact', type: 'applied' } as const;
+  const latest = { kind: 'fact', type: 'leads' } as const;
+  const watch = watchStory([
+    { when, where: { field: 'term', is: 'lower', latest }, text: '' },
+    { when, where: { field: 'term', is: 'equal', latest }, text: '' },
+    { when: { ...when, nth: 2 }, where: { field: 'term', is: 'equal', latest }, text: '' },
+  ]);
+  const facts = ['applied 1', 'leads 1', 'applied 1', 'leads 3', 'applied 1', 'applied 3'];
+  facts.forEach((fact, index) => {
+    const [type, term] = fact.split(' ');
+    watch.see({ kind: 'fact', type, index, data: { term: Number(term) } } as unknown as TraceEvent);
+  });
+  expect(watch.found([])).toEqual([4, 2, 5]);
+});

@@ -2,10 +2,16 @@
  * Story matching. Locates the event of each story beat, using one pass over the run's events and
  * then its verdicts.
  */
+import { getFields } from '../base/fields.ts';
 import type { Verdict } from '../checkers/claim.ts';
-import { createMatcher, type Pattern } from '../kernel/pattern.ts';
+import {
+  createMatcher,
+  matchesFields,
+  type Pattern,
+  type PatternMatcher,
+} from '../kernel/pattern.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import type { Beat } from './lesson.ts';
+import type { Beat, FieldComparison } from './lesson.ts';
 
 export interface StoryWatcher {
   see(event: TraceEvent, entered?: readonly string[]): void;
@@ -16,7 +22,9 @@ export interface StoryWatcher {
 }
 
 export function watchStory(story: readonly Beat[]): StoryWatcher {
-  const moments = story.map(({ when }) => ('violated' in when ? null : watchPattern(when)));
+  const moments = story.map(({ when, where }) => {
+    return 'violated' in when ? null : watchPattern(when, where);
+  });
   const blockers = story.map(({ unless }) => (unless ? watchPattern(unless) : null));
   return {
     see(event, entered) {
@@ -41,13 +49,34 @@ interface PatternMatch {
   see(event: TraceEvent, entered?: readonly string[]): void;
 }
 
-function watchPattern(pattern: Pattern): PatternMatch {
-  const watch = createMatcher(pattern);
+function watchPattern(pattern: Pattern, where?: FieldComparison): PatternMatch {
+  const watch = where ? createComparingMatcher(pattern, where) : createMatcher(pattern);
   return {
     event: -1,
     see(event, entered) {
       if (watch(event, entered)) this.event = event.index;
     },
+  };
+}
+
+/** Creates a matcher that does not count the events that fail the comparison. */
+function createComparingMatcher(
+  pattern: Pattern,
+  { field, is, latest }: FieldComparison,
+): PatternMatcher {
+  const watch = createMatcher(pattern);
+  const read = ({ node, data }: TraceEvent) => (field === 'node' ? node : getFields(data)[field]);
+  let earlier: TraceEvent | null = null;
+  const passes = (event: TraceEvent): boolean => {
+    if (!earlier) return false;
+    return is === 'equal'
+      ? read(event) === read(earlier)
+      : Number(read(event)) < Number(read(earlier));
+  };
+  return (event, entered) => {
+    const isExcluded = matchesFields(pattern, event, entered) && !passes(event);
+    if (matchesFields(latest, event, entered)) earlier = event;
+    return !isExcluded && watch(event, entered);
   };
 }
 

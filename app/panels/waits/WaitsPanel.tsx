@@ -23,8 +23,8 @@ import {
   type Arrow,
   type WaitVertex,
   type WaitsView,
-} from './waits-at.ts';
-import { summarizeWaits, describeWaits } from './waits-text.ts';
+} from '../../trace-index/waits/waits-at.ts';
+import { summarizeWaits, describeWaits } from '../../trace-index/waits/waits-text.ts';
 import beside from '../../style/beside.module.css';
 import styles from './waits.module.css';
 

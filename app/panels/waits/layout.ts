@@ -3,7 +3,8 @@
  * is drawn as a loop. Positions are fixed during playback. Sizes are CSS pixels in a diagram that
  * is 342 wide.
  */
-import type { Arrow, WaitVertex } from './waits-at.ts';
+import { findEdge } from '../../canvas/box-edge.ts';
+import type { Arrow, WaitVertex } from '../../trace-index/waits/waits-at.ts';
 
 export const WIDTH = 342;
 export const HEIGHT = 236;
@@ -65,14 +66,4 @@ export function arrowPath(
 
 function formatPoint({ x, y }: Spot): string {
   return `${x.toFixed(1)} ${y.toFixed(1)}`;
-}
-
-/** Returns the point just outside a box on the line from its centre to a target. */
-function findEdge(centre: Spot, towards: Spot, box: Box, gap: number): Spot {
-  const [dx, dy] = [towards.x - centre.x, towards.y - centre.y];
-  const length = Math.max(1, Math.sqrt(dx * dx + dy * dy));
-  const across = dx === 0 ? Infinity : box.width / 2 / Math.abs(dx);
-  const down = dy === 0 ? Infinity : box.height / 2 / Math.abs(dy);
-  const fraction = Math.min(1, Math.min(across, down) + gap / length);
-  return { x: centre.x + dx * fraction, y: centre.y + dy * fraction };
 }

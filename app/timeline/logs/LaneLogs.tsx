@@ -4,7 +4,13 @@ import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { logStepAt, type LogCell } from '../../trace-index/logs/log-table.ts';
 import type { LogLoss } from '../../trace-index/logs/losses.ts';
 import { snapshotName, describeSnapshot } from '../../trace-index/logs/snapshots.ts';
-import { layOutLaneLogs, type LaneLog, type LaneSnapshot, type LogColumn } from './lane-logs.ts';
+import {
+  layOutLaneLogs,
+  placeLaneLogs,
+  type LaneLog,
+  type LaneSnapshot,
+  type LogColumn,
+} from './lane-logs.ts';
 import type { Row } from '../plot/plot.ts';
 import styles from './lane-logs.module.css';
 import controls from '../../style/controls.module.css';
@@ -22,31 +28,20 @@ export interface LaneLogsProps {
   readonly width: number;
 }
 
-/** Entry height, which shrinks when lanes are close, and the gap between logs. In CSS pixels. */
-const ENTRY_HEIGHT = 26;
-const GAP = 2;
-
 export default function LaneLogs({ rows, trace, playhead, stepped, width }: LaneLogsProps) {
   const step = logStepAt(trace, stepped ?? trace.lastBefore(playhead));
   const table = useMemo(() => layOutLaneLogs(trace, step, width), [trace, step, width]);
   const { columns, before, logs } = table;
-  const placed = logs.flatMap((log) => {
-    const row = rows.find(({ lane, first, folded }) => lane === log.lane && first && !folded);
-    return row ? [{ log, y: row.y }] : [];
-  });
-  const top = Math.min(...placed.map(({ y }) => y));
-  const down = placed.map(({ y }) => y).sort((a, b) => a - b);
-  const gaps = down.slice(1).map((y, position) => y - (down[position] ?? 0));
-  const tall = `${Math.min(ENTRY_HEIGHT, ...gaps.map((gap) => gap - GAP))}px`;
+  const { placed, top, entryHeight } = placeLaneLogs(logs, rows);
   return (
     <section
       className={styles['logs']}
-      style={{ width, '--tall': tall } as CSSProperties}
+      style={{ width, '--tall': `${entryHeight}px` } as CSSProperties}
       aria-label="Logs at the playhead"
     >
       {placed.length > 0 && (
         <p className={styles['head']} style={{ top }} aria-hidden>
-          <span className={styles['before']}>{before > 0 ? `+${before}` : 'log'}</span>
+          <span className={styles['before']}>{before > 0 ? '…' : 'log'}</span>
           {columns.map(({ index, label, width: columnWidth }) => (
             <span key={index} style={{ width: columnWidth }}>
               {label}
@@ -116,8 +111,8 @@ function Snapshot({ last, term, width, down }: SnapshotProps) {
         {text}
         {ends};
       </span>
-      <b aria-hidden>{snapshotName(last)}</b>
-      <small aria-hidden>{term}</small>
+      <b aria-hidden>{`#${snapshotName(last)}`}</b>
+      {term !== null && <small aria-hidden>{`t${term}`}</small>}
       <small aria-hidden>snapshot</small>
     </span>
   );
@@ -130,7 +125,7 @@ interface EntryProps extends LogColumn {
 
 function Entry({ index, cell, down, width }: EntryProps) {
   if (!cell) return <span className={styles['none']} style={{ width }} />;
-  const { term, name, words, committed } = cell;
+  const { term, name, label, words, committed } = cell;
   const state = committed ? 'committed' : 'not known to be committed';
   return (
     <span
@@ -141,17 +136,18 @@ function Entry({ index, cell, down, width }: EntryProps) {
       data-committed={committed || undefined}
       data-down={down || undefined}
     >
-      <span className={controls['hidden']}>{index}: </span>
-      <b>{name}</b>
-      <span className={controls['hidden']}>, term </span>
-      <small>{term}</small>
-      <span className={controls['hidden']}>{committed ? ', committed; ' : '; '}</span>
+      <span className={controls['hidden']}>
+        {`${index}: ${name}, term ${term}${committed ? ', committed' : ''}; `}
+      </span>
+      <small aria-hidden>{`t${term}`}</small>
+      <b aria-hidden>{label}</b>
     </span>
   );
 }
 
 /** An entry that the server had at this index, and that was overwritten or removed. */
-function LostEntry({ loss: { index, term, name, committed } }: { readonly loss: LogLoss }) {
+function LostEntry({ loss }: { readonly loss: LogLoss }) {
+  const { index, term, name, label, committed } = loss;
   const was = committed ? ', which was committed' : '';
   const text = `lost ${name} (term ${term}) at index ${index}${was}`;
   return (
@@ -160,7 +156,7 @@ function LostEntry({ loss: { index, term, name, committed } }: { readonly loss: 
       title={`The server ${text}`}
       data-committed={committed || undefined}
     >
-      <s aria-hidden>{name}</s>
+      <s aria-hidden>{label}</s>
       <span className={controls['hidden']}>{text}; </span>
     </span>
   );

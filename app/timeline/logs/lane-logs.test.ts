@@ -50,21 +50,21 @@ describe('logs at the ends of lanes', () => {
     const events = [logStep(1, 'S1', '1c 1d', 0, 3), logStep(2, 'S2', '1d', 0, 4), end];
     const both = buildTrace(['S1', 'S2'], events);
     const { columns, before, logs } = layOutLaneLogs(both, 1, 2 * WIDTH);
-    expect([before, ...columns.map(({ label }) => label)]).toEqual([0, '1–2', '3', '4']);
+    expect([before, ...columns.map(({ label }) => label)]).toEqual([0, '#1–2', '#3', '#4']);
     expect(logs.map(({ snapshot }) => [snapshot?.last, snapshot?.width])).toEqual([
-      [2, 64],
-      [3, 64 + 3 + 64],
+      [2, 58],
+      [3, 58 + 3 + 58],
     ]);
     // The snapshot is omitted if the start of the log does not fit.
     expect(layOutLaneLogs(both, 1, 90).logs.map(({ snapshot }) => snapshot)).toEqual([null, null]);
     const only = buildTrace(['S1'], [logStep(1, 'S1', '', 0, 3), end]);
-    expect(layOutLaneLogs(only, 0, WIDTH).columns.map(({ label }) => label)).toEqual(['1–2']);
+    expect(layOutLaneLogs(only, 0, WIDTH).columns.map(({ label }) => label)).toEqual(['#1–2']);
   });
 
   it('give long names more space, up to a limit', () => {
     const long = buildTrace(['S1'], [logStep(1, 'S1', `1a 1${'long'.repeat(9)}`), end]);
     const widths = layOutLaneLogs(long, 0, WIDTH).columns.map(({ width }) => width);
-    expect(widths).toEqual([40, 96]);
+    expect(widths).toEqual([44, 96]);
   });
 });
 

@@ -11,6 +11,7 @@ import {
   type RowSnapshot,
 } from '../../trace-index/logs/log-table.ts';
 import { snapshotName } from '../../trace-index/logs/snapshots.ts';
+import type { Row } from '../plot/plot.ts';
 
 export interface LaneLogs {
   readonly columns: readonly LogColumn[];
@@ -21,7 +22,7 @@ export interface LaneLogs {
 
 export interface LogColumn {
   readonly index: number;
-  /** The log index (`6`), or a range (`1–5`) if every server has compacted these entries. */
+  /** The log index (`#6`), or a range (`#1–5`) if every server has compacted these entries. */
   readonly label: string;
   /** Width in CSS pixels. Fits the column's longest name, within limits. */
   readonly width: number;
@@ -50,13 +51,13 @@ export interface LaneSnapshot extends RowSnapshot {
  * Widths in CSS pixels: of an entry (minimum, maximum, per character, for its term), of the gap
  * between entries, and of the left margin.
  */
-const ENTRY = { least: 40, most: 96, letter: 9, term: 28 } as const;
-const GAP = 3;
-const LEFT_MARGIN = 10;
+const ENTRY = { least: 40, most: 96, letter: 7, term: 23 } as const;
+export const GAP = 3;
+export const LEFT_MARGIN = 10;
 /** Maximum number of lost entries shown after a log. */
 const MAX_LOST = 2;
 /** Widths of a lost entry in CSS pixels: per character, padding, and the space always reserved. */
-const LOST = { letter: 9, around: 11, least: 34 } as const;
+const LOST = { letter: 7, around: 9, least: 34 } as const;
 
 /** @param width total width available to a log */
 export function layOutLaneLogs(trace: Trace, event: number, width: number): LaneLogs {
@@ -74,7 +75,7 @@ export function layOutLaneLogs(trace: Trace, event: number, width: number): Lane
     remaining -= own + GAP;
     if (remaining < 0 && position < lastColumn) break;
     const index = indices[position] ?? 0;
-    const label = index === packed ? snapshotName(index) : String(index);
+    const label = `#${index === packed ? snapshotName(index) : index}`;
     columns.unshift({ index, label, width: own });
   }
   const first = lastColumn + 1 - columns.length;
@@ -93,6 +94,27 @@ export function layOutLaneLogs(trace: Trace, event: number, width: number): Lane
   return { columns, before, logs };
 }
 
+/** Entry height, which shrinks when lanes are close, and the gap between logs. In CSS pixels. */
+const ROW = { height: 26, gap: 2 } as const;
+
+export interface PlacedLogs {
+  readonly placed: readonly { readonly log: LaneLog; readonly y: number }[];
+  /** The y of the highest log. */
+  readonly top: number;
+  readonly entryHeight: number;
+}
+
+/** Places each log on its lane. Omits the logs of hidden and folded lanes. */
+export function placeLaneLogs(logs: readonly LaneLog[], rows: readonly Row[]): PlacedLogs {
+  const placed = logs.flatMap((log) => {
+    const row = rows.find(({ lane, first, folded }) => lane === log.lane && first && !folded);
+    return row ? [{ log, y: row.y }] : [];
+  });
+  const down = placed.map(({ y }) => y).sort((a, b) => a - b);
+  const gaps = down.slice(1).map((y, position) => y - (down[position] ?? 0) - ROW.gap);
+  return { placed, top: down[0] ?? 0, entryHeight: Math.min(ROW.height, ...gaps) };
+}
+
 function clipSnapshot(
   snapshot: RowSnapshot,
   columns: readonly LogColumn[],
@@ -109,10 +131,15 @@ function entryWidth(rows: readonly LogRow[], position: number): number {
     ...rows.map(({ cells, snapshot }) => {
       // The snapshot's last column may be its only visible one, and its border is wider.
       const isLast = position + 1 === snapshot?.columns;
-      return isLast ? snapshotName(snapshot.last).length + 1 : (cells[position]?.name.length ?? 0);
+      return isLast ? snapshotName(snapshot.last).length + 2 : countCharacters(cells[position]);
     }),
   );
   return Math.min(ENTRY.most, Math.max(ENTRY.least, longest * ENTRY.letter + ENTRY.term));
+}
+
+/** Counts the characters of an entry's label, and the digits of its term beyond the first. */
+function countCharacters(cell: LogCell | null | undefined): number {
+  return cell ? cell.label.length + String(cell.term).length - 1 : 0;
 }
 
 /** @param first the index of a log's first cell */
@@ -131,7 +158,7 @@ function findLostEntries(
 }
 
 function lossesWidth(losses: readonly LogLoss[]): number {
-  return losses.reduce((sum, { name }) => sum + name.length * LOST.letter + LOST.around, 0);
+  return losses.reduce((sum, { label }) => sum + label.length * LOST.letter + LOST.around, 0);
 }
 
 function isSameEntry(cell: LogCell | null | undefined, { term, name }: LogLoss): boolean {

@@ -21,6 +21,10 @@ export function hasCommands(trace: Trace): boolean {
   });
 }
 
+export function countLogs(trace: Trace): number {
+  return lastLogs(trace).length;
+}
+
 const cache = new WeakMap<Trace, readonly DataFields[]>();
 
 /** Returns the final state of each part that has a log. */

@@ -17,6 +17,7 @@ import {
   getFields,
   type DataFields,
 } from '../../text/format-data.ts';
+import { formatEntryLabel } from './entry-label.ts';
 import { getEntries, getPartFields, getFirstIndex, findLogPart } from './log-parts.ts';
 import { describePendingReads } from './pending-reads.ts';
 import { getSnapshot, type LogSnapshot } from './snapshots.ts';
@@ -70,6 +71,8 @@ export interface LogCell {
   readonly words: string;
   /** Short form: `3` for `write 3`. */
   readonly name: string;
+  /** The short form as it is drawn: `"3"`. */
+  readonly label: string;
   readonly committed: boolean;
   readonly changed: boolean;
 }
@@ -186,6 +189,7 @@ function buildRow(replica: Replica, leader: Replica | null, columns: readonly nu
       term: Number(entry['term']),
       words: formatMembershipChange(entry) ?? formatCommand(entry['command']),
       name: formatMembershipChange(entry) ?? formatEntryName(entry['command']),
+      label: formatEntryLabel(entry),
       committed: index <= committed,
       changed: old !== null && (!was || canonical(was) !== canonical(entry)),
     };

@@ -9,6 +9,7 @@ import { listMachineChanges } from '../../../sim-core/trace/states.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { memoize } from '../../page/memoize.ts';
 import { formatMembershipChange, formatEntryName, getFields } from '../../text/format-data.ts';
+import { formatEntryLabel } from './entry-label.ts';
 import { hasLogs } from './log-parts.ts';
 
 export interface LogLoss {
@@ -19,6 +20,8 @@ export interface LogLoss {
   readonly term: number;
   /** Short name of the command: `a`. */
   readonly name: string;
+  /** The name as it is drawn: `"a"`. */
+  readonly label: string;
   /** True if the server considered the entry committed. */
   readonly committed: boolean;
 }
@@ -97,7 +100,7 @@ function findLostEntries(trace: Trace, before: LogState, after: LogState): LostE
     if (isKept) break;
     const committed = index <= before.commitIndex;
     const name = formatMembershipChange(entry) ?? formatEntryName(entry['command']);
-    lost.unshift({ index, term, name, committed });
+    lost.unshift({ index, term, name, label: formatEntryLabel(entry), committed });
   }
   return lost;
 }
@@ -117,16 +120,16 @@ function isInSnapshot(
   );
 }
 
-const applied = new WeakMap<Trace, ReadonlySet<string>>();
+const applied = new WeakMap<Trace, ReadonlyMap<string, number>>();
 
-/** Returns `index term` for every entry that a server reported as applied. */
-function getAppliedEntries(trace: Trace): ReadonlySet<string> {
+/** Maps `index term` to the first event at which a server reported that entry as applied. */
+export function getAppliedEntries(trace: Trace): ReadonlyMap<string, number> {
   return memoize(applied, trace, () => {
-    const entries = new Set<string>();
-    for (let event = 0; event < trace.length; event++) {
+    const entries = new Map<string, number>();
+    for (let event = trace.length - 1; event >= 0; event--) {
       if (trace.kind(event) !== 'fact' || trace.type(event) !== 'applied') continue;
       const entry = readFact(trace.event(event), 'applied');
-      if (entry) entries.add(`${entry.index} ${entry.term}`);
+      if (entry) entries.set(`${entry.index} ${entry.term}`, event);
     }
     return entries;
   });

@@ -4,39 +4,9 @@ import {
   COMMITTED_ENTRY_OVERWRITTEN,
   SAFETY,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
-import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { raftPaper, safe } from '../safe.ts';
-
-const leaders: readonly Beat[] = [
-  {
-    when: { kind: 'fact', type: 'leads' },
-    text: prose`(a) A leader is elected. Its entries reach only some of the others, or none. Then it
-      crashes.`,
-  },
-  {
-    when: { kind: 'fact', type: 'leads', nth: 2 },
-    text: prose`(b) A second leader is elected in a later term. If this leader lacks the previous
-      term’s entry, it puts its own entry at the same index. This leader will crash too.`,
-  },
-  {
-    when: { kind: 'fact', type: 'leads', nth: 3 },
-    text: prose`(c) A third leader is elected, possibly one that has led before. It replicates its
-      log, including entries of older terms. These may now be on a majority. Are they committed?`,
-  },
-];
-
-const replaced: Beat = {
-  when: { violated: 'committed-entry-overwritten' },
-  text: prose`(d) An entry that had been applied is overwritten by another command. The command
-    comes from a leader that never had the first entry. That leader won anyway, because its last
-    entry had a higher term.`,
-};
-
-const settled: Beat = {
-  when: { kind: 'fact', type: 'applied' },
-  text: prose`A leader has replicated an entry of *its own* term on a majority. That commits this
-    entry and all earlier ones: a server without the entry can no longer win an election.`,
-};
+import { LOG_STEPS, NO_OP_STORY, OLD_TERMS_STORY, OWN_TERM_STORY } from './story.ts';
 
 const NOTHING_REPLACED = prose`No committed entry was overwritten this time. An overwrite happens in
   about three runs in a hundred.`;
@@ -74,7 +44,7 @@ export const lesson: Lesson = {
   },
   seed: 930,
   parameters: [],
-  picture: { messages: ['RequestVote', 'RequestVoteReply', 'AppendEntries'] },
+  picture: { messages: ['RequestVote', 'RequestVoteReply', 'AppendEntries'], logs: LOG_STEPS },
   claims: [COMMITTED_ENTRY_OVERWRITTEN, A_COMMAND_COMMITS, ...SAFETY],
   variants: [
     {
@@ -88,7 +58,7 @@ export const lesson: Lesson = {
         'committed-entry-overwritten': sometimes(3),
         'a-command-commits': holds,
       },
-      story: [...leaders, replaced],
+      story: OLD_TERMS_STORY,
       otherwise: NOTHING_REPLACED,
     },
     {
@@ -96,14 +66,14 @@ export const lesson: Lesson = {
       title: 'commits own-term entries',
       ends: 'safe',
       expect: { ...safe, 'committed-entry-overwritten': holds, 'a-command-commits': holds },
-      story: [...leaders, settled],
+      story: OWN_TERM_STORY,
     },
     {
       id: 'counts-old-terms-behind-a-no-op',
       title: 'old-term entries, with a no-op',
       ends: 'hidden',
       expect: { ...safe, 'committed-entry-overwritten': holds, 'a-command-commits': holds },
-      story: leaders,
+      story: NO_OP_STORY,
     },
   ],
 };

@@ -1,4 +1,4 @@
-/** Text for the wait-for graph panel. */
+/** Descriptions of a wait-for graph. */
 import { formatList } from '../../../sim-core/base/format.ts';
 import type { ResourceRequest } from '../../../sim-core/checkers/waiting/wait-for.ts';
 import type { WaitsView } from './waits-at.ts';

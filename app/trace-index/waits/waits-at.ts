@@ -10,7 +10,7 @@ import {
 } from '../../../sim-core/checkers/waiting/wait-for.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { memoize } from '../../page/memoize.ts';
-import { getWaitEvents, buildWaitGraph } from '../../trace-index/wait-graph.ts';
+import { getWaitEvents, buildWaitGraph } from '../wait-graph.ts';
 
 export interface WaitVertex {
   /** A resource's id starts with a space, and a party's does not. */

@@ -1,0 +1,91 @@
+/**
+ * Insets: small drawings below the lanes. This file selects a run's inset and gives its height, so
+ * that the page can reserve the space before the code that draws the inset has loaded.
+ */
+import { memoize } from '../../page/memoize.ts';
+import { hasSpec, type OpenRecording } from '../../run/open-run.ts';
+import { countLogs } from '../../trace-index/logs/log-parts.ts';
+
+export type Inset = LogsInset | DeadlockInset;
+
+/** The replicated logs at several story steps. */
+export interface LogsInset {
+  readonly kind: 'logs';
+  readonly steps: readonly InsetStep[];
+  readonly servers: number;
+}
+
+export interface InsetStep {
+  readonly event: number;
+  /** The step's number in the story, from 1. */
+  readonly number: number;
+  readonly caption: string;
+}
+
+/** The wait-for cycle of a deadlock. */
+export interface DeadlockInset {
+  readonly kind: 'deadlock';
+  /** The last event of the verdict's witness. */
+  readonly event: number;
+}
+
+/** Sizes of a log grid in CSS pixels. `key` is one line of the key below the grids. */
+export const GRID = { margin: 8, minWidth: 112, head: 27, row: 17, caption: 36, key: 18 } as const;
+
+/** Below this width, captions and keys take more lines. In CSS pixels. */
+const NARROW = { inset: 640, grid: 165 } as const;
+
+const cache = new WeakMap<OpenRecording, Inset | null>();
+
+/** An inset gives away the outcome, so show it only where verdicts are shown. */
+export function getInset(run: OpenRecording): Inset | null {
+  return memoize(cache, run, () => findLogSteps(run) ?? findDeadlock(run));
+}
+
+export function getInsetHeight(inset: Inset, width: number): number {
+  if (inset.kind === 'deadlock') return isNarrow(width) ? 156 : 116;
+  const { lines, height } = tileGrids(inset, width);
+  return lines * height + GRID.key * (isNarrow(width) ? 2 : 1);
+}
+
+export function isNarrow(width: number): boolean {
+  return width < NARROW.inset;
+}
+
+export interface GridTiling {
+  readonly perLine: number;
+  readonly lines: number;
+  /** Size of one grid with its caption. */
+  readonly width: number;
+  readonly height: number;
+}
+
+export function tileGrids({ steps, servers }: LogsInset, insetWidth: number): GridTiling {
+  const room = insetWidth - 2 * GRID.margin;
+  const lines = Math.ceil(steps.length / Math.max(1, Math.floor(room / GRID.minWidth)));
+  const perLine = Math.ceil(steps.length / lines);
+  const width = Math.min(260, Math.floor(room / perLine));
+  const caption = GRID.caption + (width < NARROW.grid ? 26 : 0);
+  return { perLine, lines, width, height: GRID.head + servers * GRID.row + caption };
+}
+
+function findLogSteps(run: OpenRecording): LogsInset | null {
+  const chosen = hasSpec(run) ? run.lesson.picture?.logs : undefined;
+  if (!chosen) return null;
+  const beats = run.beats.filter(({ event }) => event >= 0).sort((a, b) => a.event - b.event);
+  const steps = beats.flatMap(({ event, text }, position) => {
+    const caption = chosen.find(({ step }) => step.text === text)?.caption;
+    return caption === undefined ? [] : { event, number: position + 1, caption };
+  });
+  return steps.length > 0 ? { kind: 'logs', steps, servers: countLogs(run.trace) } : null;
+}
+
+/** The names under which protocols claim that the wait-for graph has no cycle. */
+const DEADLOCK_CLAIMS: readonly string[] = ['deadlock', 'waits-for-itself'];
+
+function findDeadlock({ verdicts, trace }: OpenRecording): DeadlockInset | null {
+  const event = verdicts
+    .find(({ claim, outcome }) => outcome === 'violated' && DEADLOCK_CLAIMS.includes(claim))
+    ?.witness.at(-1);
+  return event !== undefined && trace.kind(event) === 'fact' ? { kind: 'deadlock', event } : null;
+}

@@ -1,0 +1,12 @@
+/** Layout of an inset of any kind. */
+import type { Trace } from '../../../sim-core/trace/trace.ts';
+import type { InsetScene } from './inset-scene.ts';
+import type { Inset } from './inset.ts';
+import { layOutLogGrids } from './log-grids.ts';
+import { layOutWaitCycle } from './wait-cycle.ts';
+
+export function layOutInset(trace: Trace, inset: Inset, width: number): InsetScene {
+  return inset.kind === 'logs'
+    ? layOutLogGrids(trace, inset, width)
+    : layOutWaitCycle(trace, inset, width);
+}

@@ -1,0 +1,160 @@
+/** Painter of the log grids and their key. */
+import { fillBox, fillDisc, strokeBox, strokePath, type Brush } from '../../canvas/brush.ts';
+import { boxAround, line, type Box, type Point } from '../../canvas/geometry.ts';
+import type { Palette } from '../../canvas/palette.ts';
+import type { ServerLog, StepLogs } from '../../trace-index/logs/step-logs.ts';
+import { ENTRY_RADIUS, paintEntry } from './paint-entry.ts';
+import { GRID } from './inset.ts';
+import { measure, write, writeLines } from './text.ts';
+
+export interface LogGrid {
+  /** Top left corner. */
+  readonly origin: Point;
+  readonly number: number;
+  /** Lines. */
+  readonly caption: readonly string[];
+  readonly logs: StepLogs;
+  /** The first column that is drawn, and the number of columns drawn. */
+  readonly first: number;
+  readonly columns: number;
+  readonly nameWidth: number;
+  readonly columnWidth: number;
+}
+
+export function paintGrid(brush: Brush, grid: LogGrid, palette: Palette): void {
+  const { origin, logs, first, columns } = grid;
+  const { ink, soft, paper } = palette;
+  const y = origin.y + GRID.head - 11;
+  const centred = { y, align: 'center' } as const;
+  brush.fillStyle = ink;
+  fillDisc(brush, origin.x + 11, y - 1, 9);
+  const disc = { ...centred, x: origin.x + 11, y: y - 0.5 };
+  write(brush, String(grid.number), { ...disc, font: 'name', color: paper });
+  logs.headings.slice(first, first + columns).forEach((heading, column) => {
+    const isCut = column === columns - 1 && first + columns < logs.headings.length;
+    const x = getColumnCentre(grid, column);
+    write(brush, isCut ? `${heading}…` : heading, {
+      ...centred,
+      x,
+      y: y + 3,
+      font: 'words',
+      color: soft,
+    });
+  });
+  const getRowY = (row: number): number => origin.y + GRID.head + (row + 0.5) * GRID.row;
+  logs.servers.forEach((server, row) =>
+    paintRow(brush, grid, { server, y: getRowY(row) }, palette),
+  );
+  const below = { x: origin.x, y: getRowY(logs.servers.length) + 3, align: 'left' } as const;
+  writeLines(brush, grid.caption, { ...below, font: 'words', color: ink });
+}
+
+interface KeyItem {
+  readonly text: string;
+  paint?(brush: Brush, box: Box, palette: Palette): void;
+}
+
+const SAMPLE = { term: 1, label: '', isCommitted: false } as const;
+
+const KEY: readonly KeyItem[] = [
+  { text: '#1 log index' },
+  {
+    text: 'entry of term 1',
+    paint: (brush, box, palette) => paintEntry(brush, box, SAMPLE, palette),
+  },
+  {
+    text: 'committed',
+    paint: (brush, box, palette) =>
+      paintEntry(brush, box, { ...SAMPLE, isCommitted: true }, palette),
+  },
+  { text: 'leader', paint: paintLeader },
+  {
+    text: 'crashed',
+    paint: (brush, { right, top, bottom }, palette) => {
+      paintCrash(brush, { x: right - 4, y: (top + bottom) / 2 }, palette);
+    },
+  },
+];
+
+const SWATCH = { width: 20, height: 12 } as const;
+
+/** Paints the key from its left end, and wraps it at `right`. */
+export function paintKey(brush: Brush, start: Point, right: number, palette: Palette): void {
+  let { x, y } = start;
+  for (const item of KEY) {
+    const indent = item.paint ? SWATCH.width + 6 : 0;
+    const width = indent + measure(item.text, 'words');
+    if (x + width > right) [x, y] = [start.x, y + GRID.key];
+    item.paint?.(
+      brush,
+      boxAround({ x: x + SWATCH.width / 2, y }, SWATCH.width, SWATCH.height),
+      palette,
+    );
+    write(brush, item.text, {
+      x: x + indent,
+      y,
+      align: 'left',
+      font: 'words',
+      color: palette.soft,
+    });
+    x += width + 18;
+  }
+}
+
+interface GridRow {
+  readonly server: ServerLog;
+  readonly y: number;
+}
+
+function paintRow(brush: Brush, grid: LogGrid, { server, y }: GridRow, palette: Palette): void {
+  const { origin, first, columns, nameWidth, columnWidth } = grid;
+  if (server.isLeader) {
+    const right = origin.x + nameWidth + columns * columnWidth + 1;
+    const [top, bottom] = [y - GRID.row / 2, y + GRID.row / 2];
+    paintLeader(brush, { left: origin.x, right, top, bottom }, palette);
+  }
+  const color = server.isDown ? palette.soft : palette.ink;
+  write(brush, server.name, { x: origin.x + 4, y: y + 0.5, align: 'left', font: 'name', color });
+  if (server.isDown) paintCrash(brush, { x: origin.x + nameWidth - 6, y }, palette);
+  const getCell = (column: number): Box => {
+    return boxAround({ x: getColumnCentre(grid, column), y }, columnWidth - 4, GRID.row - 4);
+  };
+  const entries = server.entries.slice(first, first + columns);
+  entries.forEach((entry, column) => {
+    if (entry) return paintEntry(brush, getCell(column), entry, palette);
+    if (first + column >= server.compacted) return;
+    fillBox(brush, getCell(column), palette.lane, ENTRY_RADIUS);
+    const x = getColumnCentre(grid, column);
+    write(brush, 'snap', { x, y, align: 'center', font: 'words', color: palette.soft });
+  });
+  const overwritten = entries.findIndex((entry) => entry?.replaced);
+  const loss = entries[overwritten]?.replaced;
+  if (!loss) return;
+  const lossColor = loss.committed ? palette.bad : palette.soft;
+  // A solid outline means committed, so a harmless overwrite gets no outline.
+  if (loss.committed)
+    strokeBox(brush, getCell(overwritten), { color: lossColor, width: 2.5 }, ENTRY_RADIUS);
+  const free = entries.findLastIndex(Boolean) + 1;
+  // The note may extend into the gap between grids.
+  const room = (columns - free) * columnWidth + 8;
+  const notes = [`#${loss.index} was t${loss.term}`, `was t${loss.term}`];
+  const note = notes.find((text) => measure(text, 'words') <= room);
+  if (!note) return;
+  const after = { x: getCell(free).left, y: y + 0.5, align: 'left' } as const;
+  write(brush, note, { ...after, font: 'words', color: lossColor });
+}
+
+function getColumnCentre({ origin, nameWidth, columnWidth }: LogGrid, column: number): number {
+  return origin.x + nameWidth + (column + 0.5) * columnWidth;
+}
+
+function paintLeader(brush: Brush, box: Box, { ink, lane }: Palette): void {
+  fillBox(brush, box, lane, 4);
+  strokeBox(brush, box, { color: ink, width: 1.2 }, 4);
+}
+
+function paintCrash(brush: Brush, { x, y }: Point, { bad }: Palette): void {
+  const pen = { color: bad, width: 1.8 };
+  strokePath(brush, line(x - 3, y - 3, x + 3, y + 3), pen);
+  strokePath(brush, line(x - 3, y + 3, x + 3, y - 3), pen);
+}

@@ -1,0 +1,90 @@
+/**
+ * Story of Figure 8. The letters are those of the paper's figure. In the paper, (e) is an
+ * alternative to (d). Here it is another moment of the same run.
+ */
+import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
+import type { FieldComparison, LogStep } from '../../../sim-core/lesson/lesson.ts';
+import { prose, type Beat } from '../../vocabulary.ts';
+
+const ELECTION: Pattern = { kind: 'fact', type: 'leads' };
+const THIRD_ELECTION: Pattern = { ...ELECTION, nth: 3 };
+const APPLIED: Pattern = { kind: 'fact', type: 'applied', after: THIRD_ELECTION };
+const APPENDED: Pattern = { kind: 'fact', type: 'appended', after: THIRD_ELECTION };
+
+const THE_LEADER: FieldComparison = { field: 'node', is: 'equal', latest: ELECTION };
+const OLDER_TERM: FieldComparison = { field: 'term', is: 'lower', latest: ELECTION };
+const OWN_TERM: FieldComparison = { ...OLDER_TERM, is: 'equal' };
+
+const firstCrash: Beat = {
+  when: { kind: 'crash' },
+  where: THE_LEADER,
+  text: prose`(a) A leader can reach only some of the others with its entries. Then it crashes.`,
+};
+
+const secondCrash: Beat = {
+  when: { kind: 'crash', after: { ...ELECTION, nth: 2 } },
+  where: THE_LEADER,
+  text: prose`(b) A later leader crashes too. If it lacked the earlier entry, it put its own at the
+    same index.`,
+};
+
+const counted: Beat = {
+  when: APPLIED,
+  where: OLDER_TERM,
+  text: prose`(c) An entry of an *older* term is on a majority. In this variant that is enough: the
+    entry counts as committed, and is applied.`,
+};
+
+const replaced: Beat = {
+  when: { violated: 'committed-entry-overwritten' },
+  text: prose`(d) An applied entry is overwritten by a leader that never had it. That leader won
+    anyway, because its last entry had a higher term.`,
+};
+
+/** With the lesson's seed, copies 4 and 5 correspond to `counted` and `replaced`. */
+const copied: Beat = {
+  when: { ...APPENDED, nth: 4 },
+  where: OLDER_TERM,
+  text: prose`(c) A leader copies an entry of an *older* term. Even on a majority, that alone does
+    not commit the entry.`,
+};
+
+const copiedAgain: Beat = {
+  when: { ...APPENDED, nth: 5 },
+  where: OLDER_TERM,
+  text: prose`(d) Another old entry is copied. It overwrites any entry that conflicts with it. That
+    does no harm, because such an entry was never committed.`,
+};
+
+const settled: Beat = {
+  when: APPLIED,
+  where: OWN_TERM,
+  text: prose`(e) A leader replicates an entry of *its own* term on a majority. Now this entry and
+    all earlier ones are safe: a server without them cannot win an election.`,
+};
+
+export const OLD_TERMS_STORY: readonly Beat[] = [
+  firstCrash,
+  secondCrash,
+  counted,
+  replaced,
+  settled,
+];
+export const OWN_TERM_STORY: readonly Beat[] = [
+  firstCrash,
+  secondCrash,
+  copied,
+  copiedAgain,
+  settled,
+];
+export const NO_OP_STORY: readonly Beat[] = [firstCrash, secondCrash, settled];
+
+export const LOG_STEPS: readonly LogStep[] = [
+  { step: firstCrash, caption: '(a) A leader reaches only some servers, and crashes' },
+  { step: secondCrash, caption: '(b) So does a leader of a later term' },
+  { step: counted, caption: '(c) An old entry on a majority counts as committed' },
+  { step: replaced, caption: '(d) A committed entry is overwritten' },
+  { step: copied, caption: '(c) Copying an old entry does not commit it' },
+  { step: copiedAgain, caption: '(d) Only uncommitted entries can be overwritten' },
+  { step: settled, caption: '(e) Same run: an own-term entry makes the log safe' },
+];
