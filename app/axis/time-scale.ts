@@ -2,6 +2,7 @@
  * Time scales. A scale converts times and events to positions in axis units, and back. No other
  * code needs to know which axis is in use.
  *
+ *     story      elastic time, with room for the messages that explain the run
  *     physical   linear in time, except that an idle period that would dwarf everything else
  *                becomes a break
  *     logical    events evenly spaced in order
@@ -18,6 +19,7 @@ import { memoize } from '../page/memoize.ts';
 import { createLinearScale, type LinearScale } from './linear-scale.ts';
 import { createLogicalScale } from './logical.ts';
 import { findIdlePeriods } from './idle-periods.ts';
+import { createStoryScale } from './story.ts';
 import { createWarpedScale } from './warped.ts';
 
 /** Width of a break, as a fraction of the run's total non-idle time. */
@@ -38,6 +40,7 @@ export function getTimeScale(trace: TimedRun, axis: Axis = 'physical'): TimeScal
 }
 
 const SCALE_FACTORIES: Readonly<Record<Axis, (trace: TimedRun) => TimeScale>> = {
+  story: createStoryScale,
   physical: createPhysicalScale,
   logical: createLogicalScale,
   warped: createWarpedScale,

@@ -38,11 +38,11 @@ export interface Pen {
   readonly dash?: readonly number[];
 }
 
-const FONTS: Readonly<Record<FontFace, string>> = {
-  code: `${FONT_SIZE}px "JetBrains Mono Variable", monospace`,
-  value: `600 ${FONT_SIZE + 1}px "JetBrains Mono Variable", monospace`,
-  words: `500 ${FONT_SIZE}px "Inter Variable", sans-serif`,
-};
+function getFont(face: FontFace, size: number): string {
+  if (face === 'words') return `500 ${size}px "Inter Variable", sans-serif`;
+  const font = face === 'value' ? `600 ${size + 1}px` : `${size}px`;
+  return `${font} "JetBrains Mono Variable", monospace`;
+}
 
 function tracePath(brush: Brush, path: Polyline): void {
   brush.beginPath();
@@ -125,20 +125,11 @@ interface TextStyle {
   readonly halo?: string;
 }
 
-/** Draws a horizontal or rotated label. Does nothing if the label is null. */
+/** Does nothing if the label is null. */
 export function drawLabel(brush: Brush, label: Label | null, style: TextStyle): void {
   if (!label) return;
-  const { x, y, turn } = label;
-  if (turn === 0) return drawText(brush, label, style);
-  brush.save();
-  brush.translate(x, y);
-  brush.rotate(turn);
-  drawText(brush, { ...label, x: 0, y: 0 }, style);
-  brush.restore();
-}
-
-function drawText(brush: Brush, { text, x, y, align }: Label, style: TextStyle): void {
-  const font = FONTS[style.face];
+  const { text, x, y, align, size = FONT_SIZE } = label;
+  const font = getFont(style.face, size);
   // Setting the font costs more than drawing the text.
   if (brush.font !== font) brush.font = font;
   brush.textAlign = align;

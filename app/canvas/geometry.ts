@@ -14,11 +14,12 @@ export interface Box {
 
 export type Polyline = readonly Point[];
 
-/** Positioned text, rotated about (x, y) by `turn` radians. */
+/** Positioned text. It is always level, and vertically centred on y. */
 export interface Label extends Point {
   readonly text: string;
   readonly align: 'left' | 'center' | 'right';
-  readonly turn: number;
+  /** Font size. Defaults to `FONT_SIZE`. */
+  readonly size?: number;
 }
 
 export function line(x0: number, y0: number, x1: number, y1: number): Polyline {

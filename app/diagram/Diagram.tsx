@@ -3,7 +3,7 @@
  * user's navigation back to the store.
  *
  * A lesson names the messages and values that matter. Those values are drawn on the lanes. All
- * other messages are dimmed until the user turns on "Show all".
+ * other messages are dimmed or hidden until the user turns on "Show all".
  */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
@@ -96,12 +96,14 @@ export function Diagram({ run, half = null }: DiagramProps) {
       arrangement={lanes?.lanes.length === trace.nodes.length ? lanes : null}
       previousRun={before?.previousRun ?? null}
       options={getDiagramSettings(run, showAll)}
+      showsSteps={covered === null}
+      showsAll={showAll}
       differs={half?.differs ?? before?.comparison.differsB ?? null}
       causes={causes}
       aim={aim}
       {...handlers}
     >
-      {getDiagramSettings(run, false)?.messages && <ShowAllToggle />}
+      <ShowAllToggle />
     </Timeline>
   );
 }

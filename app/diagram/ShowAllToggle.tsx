@@ -1,4 +1,4 @@
-/** Toggle that shows background traffic at full strength. */
+/** Toggle that shows every message, including those that the figure dims or hides. */
 import { useStore } from 'zustand';
 import { player, toggleAll } from '../session/player.ts';
 import styles from './diagram.module.css';
@@ -20,4 +20,4 @@ export function ShowAllToggle() {
 }
 
 const DESCRIPTION =
-  'Messages that this lesson is not about are dimmed. Turn this on to show them normally.';
+  'Messages that the story is not about are dimmed or hidden. Turn this on to show them all.';

@@ -19,8 +19,14 @@ import { hasSpec, isEditable, type OpenRecording } from '../run/open-run.ts';
 import styles from './diagram-bar.module.css';
 
 const VIEW_LABELS = { timeline: 'Timeline', topology: 'Topology' } as const;
-const AXIS_LABELS = { physical: 'Time', logical: 'Logical', warped: 'Compact' } as const;
+const AXIS_LABELS = {
+  story: 'Story',
+  physical: 'Time',
+  logical: 'Logical',
+  warped: 'Compact',
+} as const;
 const AXIS_HINTS = {
+  story: 'Story: the deciding messages get room, and idle time is compressed',
   physical: 'Real time: an arrow’s slope shows its latency',
   logical: 'Logical time: events are evenly spaced',
   warped: 'Compressed time: idle gaps shrink and busy ones stretch, so that labels fit',

@@ -8,6 +8,7 @@ import type {
 import { openMoments } from '../../sim-core/trace/moment.ts';
 import { computeSpans } from '../../sim-core/trace/spans.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
+import { attachFigure } from '../figure/figure.ts';
 import { sortBySeverity, type Tone } from '../text/tone.ts';
 import type { OpenRecording } from './open-run.ts';
 
@@ -16,6 +17,8 @@ export function openRecording(recorded: Recorded, name: string): OpenRecording {
   const { title, links, verdicts, measured } = recorded;
   const trace = openTrace(recorded.trace);
   const spans = computeSpans(trace);
+  const toned = sortBySeverity(verdicts.map((verdict) => ({ ...verdict, tone: getTone(verdict) })));
+  attachFigure({ trace, spans, beats: [], verdicts: toned }, null);
   return {
     title: title === '' ? name : title,
     links,
@@ -24,7 +27,7 @@ export function openRecording(recorded: Recorded, name: string): OpenRecording {
     measured,
     recorded,
     momentAt: openMoments(trace, spans),
-    verdicts: sortBySeverity(verdicts.map((verdict) => ({ ...verdict, tone: getTone(verdict) }))),
+    verdicts: toned,
     claims: verdicts.flatMap(({ claim, kind, promise, source = '' }) =>
       promise === undefined ? [] : [{ name: claim, kind, sentence: promise, source }],
     ),

@@ -19,6 +19,7 @@ import { findSteps } from '../../sim-core/run/steps.ts';
 import { openMoments, type MomentAt } from '../../sim-core/trace/moment.ts';
 import { computeSpans, type Spans } from '../../sim-core/trace/spans.ts';
 import { openTrace, type Trace } from '../../sim-core/trace/trace.ts';
+import { attachFigure } from '../figure/figure.ts';
 import type { LocatedBeat, RunPayload } from '../worker/messages.ts';
 import { annotateVerdicts, type DisplayVerdict } from '../text/tone.ts';
 
@@ -90,6 +91,7 @@ export function openRun(payload: RunPayload): OpenRun {
   const momentAt = openMoments(trace, spans);
   const verdicts = annotateVerdicts(payload.verdicts, lesson, variant, payload.trace.guide);
   const conflict = classifyConflict(lesson.claims, payload.verdicts);
+  attachFigure({ trace, spans, beats, verdicts }, lesson.picture ?? null);
   return {
     title: `${lesson.title}: ${variant.title}`,
     claims: lesson.claims,

@@ -10,10 +10,12 @@ import type { PosedQuestion } from '../../sim-core/lesson/question.ts';
 import { computeSpans } from '../../sim-core/trace/spans.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
 import type { Confidence } from '../../sim-core/teaching/answer.ts';
-import type { Axis } from '../axis/axis.ts';
+import type { Axis, TimeScale } from '../axis/axis.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
-import { fitTo, type TimeView } from '../axis/view.ts';
+import { clamp, fitTo, type TimeView } from '../axis/view.ts';
+import { getFigure, shareFigure } from '../figure/figure.ts';
 import type { OpenRun } from './open-run.ts';
+import { fitWindow } from './story-view.ts';
 
 export interface QuestionState {
   readonly question: PosedQuestion;
@@ -38,6 +40,7 @@ export interface GivenChoice {
 export function truncateRun(run: OpenRun, stop: number): OpenRun {
   const trace = openTrace(cutTrace(run.trace.data, stop));
   const spans = computeSpans(trace);
+  shareFigure(trace, run.trace);
   return {
     ...run,
     trace,
@@ -52,17 +55,18 @@ export function truncateRun(run: OpenRun, stop: number): OpenRun {
   };
 }
 
-/** Returns the view, extended if necessary to show the answer. */
+/** Returns the view of the run's figure, extended if necessary to show the answer. */
 export function viewForAnswer(
   { question, whole }: QuestionState,
   view: TimeView,
   axis: Axis,
-): TimeView {
+): TimeView | null {
   const { decides, shows } = question.answer;
   const { trace } = whole;
   const [first, last] = [trace.at(decides ?? shows), trace.at(Math.max(shows, decides ?? 0))];
-  if (view.from <= first && last <= view.until) return view;
-  return fitTo([Math.min(view.from, first), last], getTimeScale(trace, axis));
+  const window = getFigure(trace)?.window ?? view;
+  const range = { from: Math.min(window.from, first), until: Math.max(window.until, last) };
+  return fitWindow(range, getTimeScale(trace, axis));
 }
 
 /** Number of events before the question that fit in a readable view. */
@@ -70,14 +74,13 @@ const EVENTS_BEFORE = 90;
 /** Space reserved for the rest of the run, as a multiple of the part before the question. */
 const RESERVED = { least: 0.45, most: 1.2 } as const;
 
-/**
- * Returns the time range to show with the question. The view stays fixed while the answer plays, so
- * that only the answer moves.
- */
+/** Returns the time range to show with the question. */
 export function viewForQuestion({ question, whole }: QuestionState, axis: Axis): TimeView {
   const { trace } = whole;
   const scale = getTimeScale(trace, axis);
   const { stop, answer } = question;
+  const figure = axis === 'story' ? getFigure(trace) : null;
+  if (figure) return viewBeforeStop(figure.window, trace.at(stop), scale);
   const first = stop <= EVENTS_BEFORE ? 0 : stop - EVENTS_BEFORE;
   const from = scale.toAxis(first === 0 ? 0 : trace.at(first));
   const now = scale.toAxis(trace.at(stop));
@@ -90,4 +93,20 @@ export function viewForQuestion({ question, whole }: QuestionState, axis: Axis):
       Math.min(spanToAnswer * 1.15, RESERVED.most * spanBefore),
     );
   return fitTo([scale.at(from), scale.at(until)], scale);
+}
+
+/** Minimum length of the part before the question, in units of the Story axis. */
+const MIN_PAST = 240;
+/** Space for the covered part, as a multiple of the part before the question. */
+const COVERED = 0.6;
+
+/** Returns a view from the start of the figure, in which the known part has most of the width. */
+function viewBeforeStop(window: TimeView, stop: number, scale: TimeScale): TimeView {
+  const now = scale.toAxis(stop);
+  const from = Math.max(0, Math.min(scale.toAxis(window.from), now - MIN_PAST));
+  const past = Math.max(now - from, MIN_PAST / 2);
+  return clamp(
+    { from: scale.at(from - past * 0.04), until: scale.at(now + past * COVERED) },
+    scale,
+  );
 }

@@ -10,7 +10,7 @@ import { readArrangement } from '../run/arrangement.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
 import { clamp, type TimeView } from '../axis/view.ts';
 import type { OpenRecording } from '../run/open-run.ts';
-import { findStoryView } from '../run/story-view.ts';
+import { findStoryView, getOpeningAxis, isStoryView } from '../run/story-view.ts';
 import { AXES, type Axis } from '../axis/axis.ts';
 
 export interface Arrival {
@@ -18,6 +18,9 @@ export interface Arrival {
   /** Notices about things that the link refers to and this run does not have. */
   readonly notices: readonly string[];
 }
+
+/** An unknown axis in a link falls back to the first. */
+const LINK_AXES = [START.axis, ...AXES.filter((axis) => axis !== START.axis)] as const;
 
 /** @param reducedMotion true if the user prefers reduced motion, which disables autoplay */
 export function arriveByLink(run: OpenRecording, view: LinkView, reducedMotion: boolean): Arrival {
@@ -35,7 +38,10 @@ export function arriveByLink(run: OpenRecording, view: LinkView, reducedMotion: 
   const claim = resolveClaim(run, view.claim, notices);
   // A link that names an event or a verdict but no time opens at that event or verdict.
   const target = view.at === undefined ? (selected ?? lastWitnessEvent(run, claim)) : stepped;
-  const axis = oneOf(AXES, view.axis, 'names the unknown axis');
+  const axis =
+    view.axis === undefined
+      ? getImpliedAxis(run, view)
+      : oneOf(LINK_AXES, view.axis, 'names the unknown axis');
   const range =
     getTimeRange(view, trace, axis) ?? (hasNoTarget(view) ? findStoryView(run, axis) : null);
   const moment: Partial<Player> | null =
@@ -94,13 +100,10 @@ export function arriveByLink(run: OpenRecording, view: LinkView, reducedMotion: 
  * Starts playing, or with reduced motion jumps to the end of the visible range. Playback pauses at
  * the end of that range, because the story does not cover the rest of the run.
  */
-function freshStart(
-  { ends }: Trace,
-  range: TimeView | null,
-  reducedMotion: boolean,
-): Partial<Player> {
+function freshStart(trace: Trace, range: TimeView | null, reducedMotion: boolean): Partial<Player> {
+  const { ends } = trace;
   const from = Math.max(0, Math.floor(range?.from ?? 0));
-  const until = Math.min(Math.ceil(range?.until ?? ends), ends);
+  const until = getViewEnd(range, trace);
   if (reducedMotion) return { at: until };
   return { at: from, playing: true, pauseAt: until < ends ? until : null };
 }
@@ -129,6 +132,12 @@ function getTimeRange({ from, until }: LinkRange, trace: Trace, axis: Axis): Tim
   return clamp({ from, until }, getTimeScale(trace, axis));
 }
 
+/** A link that says where to look and names no axis was made on true time, and opens on it. */
+function getImpliedAxis(run: OpenRecording, view: LinkView): Axis {
+  const hasWindow = view.from !== undefined || view.until !== undefined;
+  return hasNoTarget(view) && !hasWindow ? getOpeningAxis(run) : START.axis;
+}
+
 /** True if the link specifies no position, selection, claim or comparison. */
 function hasNoTarget({ at, time, selected, claim, against }: LinkView): boolean {
   return [at, time, selected, claim, against].every((requested) => requested === undefined);
@@ -148,23 +157,38 @@ function resolveClaim({ verdicts }: OpenRecording, claim: string | undefined, no
 
 /**
  * Returns the view state after a change of seed or variant. Keeps the time and the open verdict, so
- * that the runs can be compared, and clears the selection.
+ * that the runs can be compared, and clears the selection. A user who saw the whole figure of the
+ * previous run sees the whole figure of the new one.
  */
 export function arriveAfterChange(
   run: OpenRecording,
   before: Player,
   previous: OpenRecording,
 ): Player {
-  const at = isAtEnd(before, previous.trace)
-    ? run.trace.ends
-    : Math.min(Math.floor(before.at), run.trace.ends);
   const { speed, tab, cone, all, axis, show, find, apart, under } = before;
+  const wantsFigure = axis === 'story' || isStoryView(previous, before.view, axis);
+  const view = wantsFigure ? findStoryView(run, axis) : null;
+  const at = hasSeenAll(before, previous.trace)
+    ? getViewEnd(view, run.trace)
+    : Math.min(Math.floor(before.at), run.trace.ends);
   const lanes = run.trace.nodes.length === previous.trace.nodes.length ? before.lanes : null;
   const preserved = { speed, tab, cone, all, axis, show, find, lanes, apart, under };
-  return { ...START, ...preserved, at, claim: sameClaim(run, before) };
+  return { ...START, ...preserved, view, at, claim: sameClaim(run, before) };
 }
 
-/** Returns the view state after an edit. Earlier events are unchanged, so the playhead stays. */
+/** True if the playhead is at the end of the run or of the visible range. */
+function hasSeenAll(state: Player, trace: Trace): boolean {
+  return isAtEnd(state, trace) || (state.view !== null && state.at >= Math.floor(state.view.until));
+}
+
+function getViewEnd(view: TimeView | null, { ends }: Trace): number {
+  return Math.min(Math.ceil(view?.until ?? ends), ends);
+}
+
+/**
+ * Returns the view state after an edit. Earlier events are unchanged, so the playhead stays. On the
+ * Story axis, a view of the whole figure becomes the figure of the edited run.
+ */
 export function arriveAfterIntervention(
   run: OpenRecording,
   before: Player,
@@ -176,8 +200,12 @@ export function arriveAfterIntervention(
   const chosen = getUserSelection(before, previous);
   const selected = chosen === null ? null : findMatchingEvent(previous.trace, trace, chosen);
   const claim = sameClaim(run, before);
-  const at = stepped === null ? Math.min(Math.floor(before.at), trace.ends) : trace.at(stepped);
-  return { ...before, stepped, selected, causes: [], at, playing: false, claim, order: 0 };
+  const followsFigure = before.axis === 'story' && isStoryView(previous, before.view, 'story');
+  const view = followsFigure ? findStoryView(run, 'story') : before.view;
+  const seesAll = followsFigure && hasSeenAll(before, previous.trace);
+  const time = seesAll ? getViewEnd(view, trace) : Math.min(Math.floor(before.at), trace.ends);
+  const at = stepped === null ? time : trace.at(stepped);
+  return { ...before, stepped, selected, causes: [], at, view, playing: false, claim, order: 0 };
 }
 
 /** Keeps the open verdict if the new run has the same claim. */

@@ -10,6 +10,7 @@ import type { PosedQuestion } from '../../sim-core/lesson/question.ts';
 import { truncateRun, viewForQuestion, viewForAnswer } from '../run/question-state.ts';
 import type { QuestionState, GivenChoice } from '../run/question-state.ts';
 import type { OpenRun } from '../run/open-run.ts';
+import { getOpeningAxis } from '../run/story-view.ts';
 import { arriveByLink } from './arrive.ts';
 import { current } from './current.ts';
 import { noteRateGuess, notePrediction } from './notebook.ts';
@@ -26,11 +27,12 @@ export function arriveAsking(
 ): { readonly asking: QuestionState; readonly run: OpenRun; readonly player: Player } {
   const asking: QuestionState = { question, whole, given: null, isRevealed: false };
   const run = truncateRun(whole, question.stop);
-  const view = viewForQuestion(asking, START.axis);
+  const axis = getOpeningAxis(whole);
+  const view = viewForQuestion(asking, axis);
   const from = Math.max(0, Math.floor(view.from));
   const { ends } = run.trace;
   const playback = reducedMotion ? { at: ends } : { at: Math.min(from, ends), playing: true };
-  return { asking, run, player: { ...START, view, ...playback } };
+  return { asking, run, player: { ...START, axis, view, ...playback } };
 }
 
 /** Records the user's prediction, and plays the run until the answer is visible. */

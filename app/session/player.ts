@@ -6,6 +6,8 @@
 import { createStore } from 'zustand/vanilla';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Arrangement } from '../run/arrangement.ts';
+import { revealEvents } from '../run/story-view.ts';
+import { isPhone } from '../page/phone.ts';
 import { isShown } from '../axis/steps.ts';
 import type { Axis, TimedRun } from '../axis/axis.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
@@ -88,6 +90,7 @@ export const START: Player = {
   order: 0,
   tab: null,
   all: false,
+  // A link omits this axis, so it must stay the same. `getOpeningAxis` chooses a run's first axis.
   axis: 'physical',
   lanes: null,
   show: 'timeline',
@@ -225,15 +228,29 @@ export function advance(millis: number, trace: TimedRun): PlayerChange {
   };
 }
 
+/** Goes to an event and selects it, with all of `events` in view. */
+export function goToAll(event: number, events: readonly number[], trace: Trace): PlayerChange {
+  return (before) => ({ ...goTo(event, trace)(before), view: findViewOf(events, trace, before) });
+}
+
+/** Returns a view that shows these events. It is the present view if that shows them well. */
+export function findViewOf(
+  events: readonly number[],
+  trace: Trace,
+  { view, axis }: Player,
+): TimeView | null {
+  return revealEvents(trace, events, { view, axis, isNarrow: isPhone() });
+}
+
 /**
- * Highlights a verdict's witness and goes to its last event. If the witness is empty, the selection
- * is cleared so that it is not mistaken for evidence.
+ * Highlights a verdict's witness, brings it into view and goes to its last event. If the witness is
+ * empty, the selection is cleared so that it is not mistaken for evidence.
  */
 export function showWitness(claim: string, witness: readonly number[], trace: Trace): PlayerChange {
   return (before) => {
     const last = witness.at(-1);
-    const selection = last === undefined ? NONE_SELECTED : goTo(last, trace)(before);
-    return { claim, order: 0, isInspecting: true, ...selection };
+    const moved = last === undefined ? NONE_SELECTED : goToAll(last, witness, trace)(before);
+    return { claim, order: 0, isInspecting: true, ...moved };
   };
 }
 

@@ -1,10 +1,11 @@
 /** Opens a recording from a file. The recording is not in the URL, so a reload discards it. */
 import type { Result } from '../../sim-core/base/result.ts';
 import { openRecording } from '../run/open-recording.ts';
+import { arriveByLink } from './arrive.ts';
 import { requestRecording } from './client.ts';
 import { current, reportRunFailure } from './current.ts';
 import { NO_HISTORY } from './history.ts';
-import { player, START } from './player.ts';
+import { player } from './player.ts';
 import { cancelRequests } from './visit.ts';
 
 /** @returns an error message if the file is invalid */
@@ -14,8 +15,7 @@ export async function showRecording(file: File): Promise<Result<null>> {
     const read = await requestRecording(file).answer;
     if (!read.ok) return read;
     const run = openRecording(read.value, file.name.replace(/\.(?:jsonl?|ndjson)$/i, ''));
-    // Show the whole run, because a recording has no story to focus on.
-    player.setState({ ...START, at: run.trace.ends });
+    player.setState(arriveByLink(run, {}, true).player);
     current.setState({
       run,
       place: 'lab',

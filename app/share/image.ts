@@ -110,7 +110,14 @@ function layOutScene(
     ...computeHighlights(run, state),
   };
   const options = lessonPicture(run, state.all);
-  const shown = { ...DEFAULT_DISPLAY, ...highlights, differs, options };
+  const shown = {
+    ...DEFAULT_DISPLAY,
+    ...highlights,
+    differs,
+    options,
+    showsSteps: true,
+    showsAll: state.all,
+  };
   return computeLayout(index, { ...frame, gutter: gutterFor(run) }, shown);
 }
 

@@ -40,7 +40,7 @@ export function paintLegend(brush: Brush, placed: readonly PlacedItem[], palette
     brush.translate(x, y);
     const color = tone ? toneColor(tone, palette) : palette[COLORS[kind] ?? 'ink'];
     (SWATCHES[kind] ?? dot)(brush, color, palette);
-    const label = { x: SWATCH.width + 6, y: SWATCH.height / 2, align: 'left', turn: 0 } as const;
+    const label = { x: SWATCH.width + 6, y: SWATCH.height / 2, align: 'left' } as const;
     drawLabel(brush, { ...label, text: words }, { face: 'words', color: palette.soft });
     brush.restore();
   }

@@ -5,7 +5,7 @@
 import { isObject, type Fields } from '../../sim-core/base/fields.ts';
 import type { Json } from '../../sim-core/base/json.ts';
 import { count } from '../../sim-core/base/format.ts';
-import type { DisplayNames } from '../../sim-core/trace/guide.ts';
+import type { Guide } from '../../sim-core/trace/guide.ts';
 import type { Operation } from '../../sim-core/trace/spans.ts';
 import {
   formatMembershipChange,
@@ -13,6 +13,7 @@ import {
   formatEntryName,
   isAmount,
 } from './format-data.ts';
+import { fillTemplates } from './label-templates.ts';
 
 /** Longer values are truncated. The table and the inspector show them in full. */
 const MAX_VALUE_LENGTH = 22;
@@ -20,11 +21,14 @@ const MAX_SUMMARY_LENGTH = 30;
 
 /**
  * Returns an operation's labels: `put car=roadster  ok`, `put roadster  ok`, `put  ok` and `ok`.
- * There are always four, so callers can rely on the second to omit only the key.
+ * The guide's templates take precedence.
  */
-export function getOperationLabels(raw: Operation, words?: DisplayNames): string[] {
-  const operation = displayOperation(raw, words);
-  const { name, args } = operation;
+export function getOperationLabels(raw: Operation, guide: Guide = {}): string[] {
+  const operation = displayOperation(raw, guide.words);
+  const { name, args, key, value, error, ended } = operation;
+  const fields = { key, result: value, error, outcome: ended < 0 ? 'pending' : operation.outcome };
+  const custom = fillTemplates(guide.labels?.operations, raw.name, [args, raw.args, fields]);
+  if (custom.length > 0) return custom;
   const outcome = formatOutcome(operation);
   // An arrow needs only one space.
   const gap = outcome.startsWith('→') ? ' ' : '  ';
@@ -206,6 +210,7 @@ function formatIfPresent(value: Json | undefined): string | null {
 function formatOutcome({ name, outcome, error, value, args, ended }: Operation): string {
   // The run was stopped before the operation ended.
   if (ended < 0) return '';
+  if (error === 'still open at the end of the run') return 'unfinished';
   if (outcome === 'info') return error === '' ? 'unknown' : `unknown: ${error}`;
   if (outcome === 'fail') return error === '' ? 'failed' : error;
   const isEcho = name === 'write' && value === args['value'];

@@ -19,6 +19,7 @@ const PRIORITY_TESTS: readonly EventHitTest[] = [
   MARKS.drops.eventAt,
   MARKS.dots.eventAt,
   MARKS.arrows.lossAt,
+  MARKS.steps.eventAt,
   MARKS.bars.eventAt,
   MARKS.inbox.eventAt,
   MARKS.arrows.eventAt,

@@ -23,11 +23,11 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
   MARKS.partitions.paint,
   MARKS.faults.paint,
   MARKS.profiles.paint,
+  MARKS.order.paint,
+  MARKS.bars.paint,
   MARKS.requestPath.paint,
   MARKS.arrows.paint,
   MARKS.causes.paint,
-  MARKS.order.paint,
-  MARKS.bars.paint,
   MARKS.inbox.paint,
   MARKS.dots.paint,
   MARKS.batches.paint,
@@ -58,6 +58,8 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
   MARKS.attempts.paintWords,
   MARKS.decided.paintWords,
   MARKS.races.paintWords,
+  MARKS.captions.paint,
+  MARKS.steps.paint,
 ];
 
 export function paint(brush: Brush, scene: Scene, palette: Palette): void {

@@ -68,6 +68,10 @@ export interface TimelineProps {
   readonly children?: ReactNode;
   /** The messages and values that the lesson focuses on. If omitted, all are drawn the same. */
   readonly options?: DiagramOptions | null;
+  /** True to number the story's steps. */
+  readonly showsSteps?: boolean;
+  /** True to hide no message that there is time to draw. */
+  readonly showsAll?: boolean;
   readonly onSelect: (event: number | null) => void;
   readonly onView: (view: TimeView | null) => void;
   /** Microseconds. */

@@ -10,6 +10,7 @@ import { bars } from './marks/bars.ts';
 import { batches } from './marks/batches.ts';
 import { breaks } from './marks/breaks.ts';
 import { causes } from './marks/causes.ts';
+import { compressions } from './marks/compressions.ts';
 import { cones } from './marks/cones.ts';
 import { decided } from './marks/decided.ts';
 import { divergence } from './marks/divergence.ts';
@@ -32,6 +33,8 @@ import { readRounds } from './marks/strips/read-rounds.ts';
 import { requestPath } from './marks/request-path.ts';
 import { rings } from './marks/rings.ts';
 import type { Plot } from './plot/plot.ts';
+import { captions } from './marks/step-captions.ts';
+import { steps } from './marks/steps.ts';
 import { ticks } from './marks/ticks.ts';
 import { verdicts } from './marks/verdicts.ts';
 import { partitions } from './marks/partitions.ts';
@@ -44,6 +47,7 @@ import { works } from './marks/busy.ts';
 export const MARKS = {
   breaks,
   races,
+  steps,
   dots,
   profiles,
   bars,
@@ -61,15 +65,17 @@ export const MARKS = {
   readRounds,
   drops,
   attempts,
+  captions,
+  arrows,
   bands,
   works,
   cones,
-  arrows,
   requestPath,
   batches,
   previousRun,
   causes,
   lanes,
+  compressions,
   ticks,
   rings,
   verdicts,

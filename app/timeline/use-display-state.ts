@@ -8,6 +8,7 @@ const NONE: readonly never[] = [];
 export function useDisplayState(props: TimelineProps): DisplayState {
   const { selection, cone, verdicts, witness, tone, order, previousRun, differs } = props;
   const { causes = NONE, races = NONE, decided = null, options = null } = props;
+  const { showsSteps = false, showsAll = false } = props;
   return useMemo(
     () => ({
       selection,
@@ -22,6 +23,8 @@ export function useDisplayState(props: TimelineProps): DisplayState {
       decided,
       races,
       options,
+      showsSteps,
+      showsAll,
     }),
     [
       selection,
@@ -36,6 +39,8 @@ export function useDisplayState(props: TimelineProps): DisplayState {
       decided,
       races,
       options,
+      showsSteps,
+      showsAll,
     ],
   );
 }

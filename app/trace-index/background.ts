@@ -3,6 +3,7 @@
  * heartbeats. Computed once per run.
  */
 import type { DiagramOptions } from '../../sim-core/lesson/lesson.ts';
+import type { Trace } from '../../sim-core/trace/trace.ts';
 import { memoize } from '../page/memoize.ts';
 import { filterIntervals, type Intervals } from '../axis/intervals.ts';
 import type { TraceIndex } from './trace-index.ts';
@@ -31,6 +32,15 @@ export function getBackground(
     () => new WeakMap<readonly string[], Background | null>(),
   );
   return memoize(runCache, messages, () => computeBackground(traceIndex, new Set(messages)));
+}
+
+/** True if the lesson names its messages, and not the type of this call between threads. */
+export function isBackgroundCall(
+  trace: Trace,
+  settings: DiagramOptions | null,
+  call: number,
+): boolean {
+  return settings?.messages?.includes(trace.type(call)) === false;
 }
 
 function computeBackground(

@@ -156,4 +156,8 @@ export interface Grade extends Omit<AttemptResult, 'shownBy'> {
 export interface LocatedBeat {
   readonly text: string;
   readonly event: number;
+  /** Caption in the diagram. */
+  readonly label?: string;
+  /** Events of the messages that the beat names. */
+  readonly messages?: readonly number[];
 }

@@ -4,6 +4,7 @@
  */
 import { ok, type Result } from '../../sim-core/base/result.ts';
 import { assert } from '../../sim-core/base/assert.ts';
+import type { Verdict } from '../../sim-core/checkers/claim.ts';
 import { freezeStepper, freezeRecorder } from '../../sim-core/kernel/frozen.ts';
 import type { Recorder } from '../../sim-core/kernel/recorder.ts';
 import { standardStepper } from '../../sim-core/kernel/stepper.ts';
@@ -19,9 +20,10 @@ import type { PartialSpec } from '../../sim-core/spec/schema.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { describeSteps } from '../../sim-core/run/describe-steps.ts';
 import { findSteps } from '../../sim-core/run/steps.ts';
-import { watchStory } from '../../sim-core/lesson/story.ts';
+import { watchStory, type StoryWatcher } from '../../sim-core/lesson/story.ts';
 import { describeNotApplied } from '../../sim-core/lesson/describe-fault.ts';
 import type { TraceData } from '../../sim-core/trace/columns.ts';
+import type { Guide } from '../../sim-core/trace/guide.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
 import type { LocatedBeat, RunPayload } from './messages.ts';
 
@@ -56,8 +58,7 @@ export function buildRunPayload(
       : { recorder: watcher }),
   });
   assert(result.trace !== null, 'a recorded run must have a trace');
-  const trace = { ...result.trace, ...(scenario.family && { guide: scenario.family.guide }) };
-  const beatEvents = watch.found(result.verdicts);
+  const trace = { ...result.trace, ...(scenario.family && { guide: buildGuide(scenario) }) };
   const { verdicts, measured } = result;
   const parameters = getParameters(scenario, spec);
   const played = reader?.played({ variant: spec.variant, parameters, verdicts, measured });
@@ -68,9 +69,7 @@ export function buildRunPayload(
     verdicts: result.verdicts,
     measured: result.measured,
     trace,
-    beats:
-      stepsAsBeats(trace, spec) ??
-      story.map(({ text }, beat) => ({ text, event: beatEvents[beat] ?? -1 })),
+    beats: stepsAsBeats(trace, spec) ?? locateBeats(story, watch, verdicts),
     protocols: scenario.family?.protocols ?? [],
     links: cluster.network.links,
     solved:
@@ -80,6 +79,29 @@ export function buildRunPayload(
     ...(skipped.length > 0 && { skipped: skipped.map(({ sentence }) => sentence) }),
     question: question && played ? poseQuestion(question, played) : null,
   });
+}
+
+/** Returns the family's guide, with the lesson's own labels. */
+function buildGuide({ family, lesson }: Scenario): Guide {
+  const [guide = {}, own] = [family?.guide, lesson.picture?.labels];
+  if (!own) return guide;
+  const messages = { ...guide.labels?.messages, ...own.messages };
+  const operations = { ...guide.labels?.operations, ...own.operations };
+  return { ...guide, labels: { messages, operations } };
+}
+
+function locateBeats(
+  story: readonly Beat[],
+  watch: StoryWatcher,
+  verdicts: readonly Verdict[],
+): LocatedBeat[] {
+  const events = watch.found(verdicts);
+  return story.map(({ text, label, messages }, beat) => ({
+    text,
+    event: events[beat] ?? -1,
+    ...(label === undefined ? {} : { label }),
+    ...(messages ? { messages: watch.foundMessages(beat) } : {}),
+  }));
 }
 
 /** Returns the lesson's question, unless the run has edits or a text parameter. */

@@ -22,7 +22,7 @@ const ENGINE = [
 const PAGE_BASE = ['app/page', 'app/style', 'app/failures', 'react', 'zustand'];
 
 /** A run's data and its wording. */
-const RUN = ['app/text', 'app/axis', 'app/trace-index', 'app/run'];
+const RUN = ['app/text', 'app/axis', 'app/trace-index', 'app/figure', 'app/run'];
 
 /** Imports allowed for a panel, which shows information about the open run beside the diagram. */
 const PANEL = [...ENGINE, ...PAGE_BASE, ...RUN, 'app/controls', 'app/session', 'radix-ui'];
@@ -124,6 +124,15 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   'app/axis': ['sim-core/trace', 'app/page', 'd3-array'],
   // Trace index, computed once: intervals, states, requests and the owner of each event.
   'app/trace-index': [...ENGINE, 'app/page', 'app/text', 'app/axis'],
+  // A run's figure: its steps, key messages and window, and the room that they need.
+  'app/figure': [
+    ...ENGINE,
+    'app/text',
+    'app/axis',
+    'app/trace-index',
+    'app/canvas/label-placer.ts',
+    'app/worker/messages.ts',
+  ],
   // The page's representation of a run, and comparison of two runs.
   'app/run': [
     ...ENGINE,
@@ -131,6 +140,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'app/page',
     'app/text',
     'app/axis',
+    'app/figure',
     'app/worker/messages.ts',
   ],
   // Canvas drawing: brush, palette, geometry, label placement and layers.

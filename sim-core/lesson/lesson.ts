@@ -6,6 +6,7 @@ import type { Ratio } from '../base/integers.ts';
 import type { ClaimInfo } from '../checkers/claim.ts';
 import type { MeasureInfo } from '../checkers/measure.ts';
 import type { Pattern } from '../kernel/pattern.ts';
+import type { DiagramLabels } from '../trace/guide.ts';
 
 /** A lesson's topic, independent of the system: `consensus`. */
 export type Theme = string;
@@ -82,6 +83,10 @@ export interface LogStep {
   readonly step: Beat;
   /** A few words. Like the step's text, they must be true wherever the step occurs. */
   readonly caption: string;
+  /** Labels that replace those of the family's guide. */
+  readonly labels?: DiagramLabels;
+  /** Opens the lesson on true time instead of the Story axis. For lessons about durations. */
+  readonly axis?: 'physical';
 }
 
 /** A value read from a part's state. */
@@ -202,6 +207,13 @@ export interface Beat {
   /** The sentence is skipped if this pattern matched earlier, because it would then be false. */
   readonly unless?: Pattern;
   readonly text: string;
+  /** Caption of a few words beside the step's number in the diagram: `A’s lease expires`. */
+  readonly label?: string;
+  /**
+   * Messages or calls that the step is about, besides the one that caused its event. Each pattern
+   * matches the send, delivery or loss of one message. The figure always shows these messages.
+   */
+  readonly messages?: readonly Pattern[];
 }
 
 /**

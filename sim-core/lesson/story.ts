@@ -19,6 +19,8 @@ export interface StoryWatcher {
    * Returns each beat's event index, or -1 if it did not occur. Call this once verdicts are known.
    */
   found(verdicts: readonly Verdict[]): readonly number[];
+  /** Returns the events of the messages that a beat names, omitting those that did not occur. */
+  foundMessages(beat: number): readonly number[];
 }
 
 export function watchStory(story: readonly Beat[]): StoryWatcher {
@@ -26,11 +28,16 @@ export function watchStory(story: readonly Beat[]): StoryWatcher {
     return 'violated' in when ? null : watchPattern(when, where);
   });
   const blockers = story.map(({ unless }) => (unless ? watchPattern(unless) : null));
+  const messages = story.map((beat) => (beat.messages ?? []).map(watchPattern));
+  const allMessages = messages.flat();
   return {
     see(event, entered) {
+      for (const message of allMessages) message.see(event, entered);
       for (const moment of moments) moment?.see(event, entered);
       for (const blocker of blockers) blocker?.see(event, entered);
     },
+    foundMessages: (beat) =>
+      (messages[beat] ?? []).map(({ event }) => event).filter((event) => event >= 0),
     found: (verdicts) =>
       story.map(({ when }, beat) => {
         const event =

@@ -5,6 +5,7 @@
 
 export interface Guide {
   readonly words?: DisplayNames;
+  readonly labels?: DiagramLabels;
   /** State tables. The first one that applies to the run is shown. */
   readonly keeps?: readonly StateTableSpec[];
   /**
@@ -42,6 +43,31 @@ export interface Guide {
    */
   readonly steps?: { readonly sends?: Names; readonly gets?: Names };
 }
+
+/** Labels in the diagram. A type without a template that applies is labelled with its data. */
+export interface DiagramLabels {
+  /**
+   * By the type of a message or of a call between threads. A template reads the payload's displayed
+   * and raw fields, `sender`, `receiver`, the whole `payload`, and the same of the `request` that
+   * the message answers: `{request.key} is {value}`.
+   */
+  readonly messages?: LabelTemplates;
+  /**
+   * By the name of an operation. A template reads its arguments, `key`, `result`, `error` and
+   * `outcome`, which is `ok`, `fail`, `info` or, before the operation ends, `pending`.
+   */
+  readonly operations?: LabelTemplates;
+}
+
+/**
+ * Templates, from longest to shortest. The diagram uses the first that applies and fits.
+ *
+ * - `{range.upto}` inserts a value, and the template applies only if there is one. In a list, `0`
+ *   and `-1` select an item, `*` selects all items, and `length` counts them.
+ * - `{granted=yes}` inserts nothing, and the template applies only if the value reads like that.
+ *   `{error=}` requires that there is no value.
+ */
+export type LabelTemplates = { readonly [name: string]: readonly string[] };
 
 /** Display names. An empty string hides the item. An item without an entry keeps its own name. */
 export interface DisplayNames {

@@ -82,6 +82,7 @@ function fullTitle({ short, title }: Edit): string {
 
 const VIEW_LABELS = { timeline: 'Show the timeline', topology: 'Show the topology' } as const;
 const AXIS_LABELS = {
+  story: 'Axis: story',
   physical: 'Axis: real time',
   logical: 'Axis: logical time',
   warped: 'Axis: fitted time',

@@ -65,6 +65,6 @@ function createMark(world: Stage, queue: Queue, stage: QueueMark['stage']): read
 
 function placeLabel({ x, y }: Point, node: Point, text: string): Label {
   return node.x > x
-    ? { text, x: x - 9, y: y + 1, align: 'right', turn: 0 }
-    : { text, x: x + 9, y: y + 1, align: 'left', turn: 0 };
+    ? { text, x: x - 9, y: y + 1, align: 'right' }
+    : { text, x: x + 9, y: y + 1, align: 'left' };
 }

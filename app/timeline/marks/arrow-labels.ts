@@ -1,85 +1,194 @@
-/** Message labels, placed along or beside their arrows. */
-import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { memoize } from '../../page/memoize.ts';
+/**
+ * Message labels. Every label is level, beside its arrow or on it, and never overlaps other text.
+ * Each arrow first gets its shortest label. It then gets the longest and largest one that still
+ * has a clear place, so that a long label never costs a neighbour its own.
+ */
+import { between, boxAround, crossesBox, distance, longestSegment } from '../../canvas/geometry.ts';
+import type { Label, Point } from '../../canvas/geometry.ts';
+import { findFirst, FONT_SIZE, labelBox, type LabelAnchor } from '../../canvas/label-placer.ts';
+import { getDelayLabel, getLossLabel } from '../../text/labels.ts';
+import { getLabelsOfMessage } from '../../trace-index/message-labels.ts';
 import type { Drawing } from '../plot/drawing.ts';
-import { between, crossesBox, longestSegment } from '../../canvas/geometry.ts';
-import type { Box, Label, Polyline, Point } from '../../canvas/geometry.ts';
-import { findFirst, labelBox, type LabelAnchor } from '../../canvas/label-placer.ts';
-import { isErrorReply, getMessageLabels } from '../../text/labels.ts';
+import { isInFront, type ArrowLayout, type ArrowMark } from './arrow-layout.ts';
 
-/** A message to label. */
-export interface ArrowToLabel {
-  readonly sent: number;
-  readonly points: Polyline;
-  /** True if the label may go beside the arrow when the arrow is too short for it. */
-  readonly beside: boolean;
+/** A longer label would reach other arrows, and be mistaken for theirs. */
+const MAX_LENGTH = 30;
+
+/** Costs of a position. A position is clear if it costs less than one crossing. */
+const COST = { onOwnLine: 3, offMiddle: 6, crossing: 10, onLane: 26 } as const;
+const MAX_COST = { clear: 9, ordinary: 39, key: 90 } as const;
+
+/** Positions to try along the arrow: the middle first, then towards the ends. */
+const POSITIONS = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.14, 0.86, 0.07, 0.93] as const;
+
+/** Above this many arrows, labels are not enlarged, to keep a frame fast. */
+const MAX_IMPROVED = 60;
+
+/** Returns the arrows with their labels, and with the reasons for their losses and delays. */
+export function labelArrows(drawing: Drawing, layout: ArrowLayout): readonly ArrowMark[] {
+  return improveLabels(drawing, placeShortLabels(drawing, layout), layout.front);
 }
 
-/** Places a message's label. A label beside its arrow avoids all other arrows. */
-export function placeArrowLabel(
+function placeShortLabels(drawing: Drawing, { arrows, front }: ArrowLayout): ArrowMark[] {
+  const reasons = new Set<string>();
+  const labelled = arrows.map((arrow) => ({ ...arrow }));
+  for (const arrow of labelled.filter(isInFront)) {
+    arrow.reason = placeReason(drawing, arrow, reasons);
+  }
+  const { trace } = drawing.traceIndex;
+  const named = new Set<string>();
+  for (const arrow of sortByPriority(labelled).filter((one) => needsLabel(drawing, one))) {
+    const { texts, isError } = getLabelsOfMessage(trace, arrow.sent);
+    // A broadcast is labelled once.
+    const broadcast = `${trace.cause(arrow.sent)} ${texts[0]}`;
+    if (named.has(broadcast)) continue;
+    const importance = arrow.isKey || isError ? 'key' : isInFront(arrow) ? 'ordinary' : 'clear';
+    const wanted = { text: texts.at(-1) ?? '', size: FONT_SIZE, maxCost: MAX_COST[importance] };
+    arrow.label = placeLabel(drawing, arrow, front, wanted);
+    if (arrow.label) named.add(broadcast);
+  }
+  return labelled;
+}
+
+/** Replaces each label with a longer or larger one, where that has a clear place. */
+function improveLabels(
   drawing: Drawing,
-  { sent, points, beside }: ArrowToLabel,
-  arrows: readonly { readonly points: Polyline }[],
+  arrows: readonly ArrowMark[],
+  front: readonly ArrowMark[],
+): readonly ArrowMark[] {
+  if (front.length > MAX_IMPROVED) return arrows;
+  const { placer, fontSize, traceIndex } = drawing;
+  const improved = arrows.map((arrow) => ({ ...arrow }));
+  const sizes = [...new Set([fontSize, Math.ceil((fontSize + FONT_SIZE) / 2), FONT_SIZE])];
+  for (const arrow of sortByPriority(improved)) {
+    const { label } = arrow;
+    if (!label) continue;
+    const choices = getLabelsOfMessage(traceIndex.trace, arrow.sent)
+      .texts.filter((text) => text.length <= MAX_LENGTH || text === label.text)
+      .flatMap((text) => sizes.map((size) => ({ text, size, maxCost: MAX_COST.clear })));
+    placer.remove(label);
+    arrow.label =
+      findFirst(choices, (wanted) => placeLabel(drawing, arrow, front, wanted)) ??
+      placer.restore(label, 'code');
+  }
+  return improved;
+}
+
+function needsLabel({ traceIndex: { trace } }: Drawing, arrow: ArrowMark): boolean {
+  if (arrow.copy || arrow.fades !== null || arrow.isBackground) return false;
+  const { transport = [], polls } = trace.data.guide ?? {};
+  const isMinor = transport.includes(trace.type(arrow.sent)) || (polls !== undefined && arrow.idle);
+  return !isMinor || arrow.weight === 'lit' || arrow.isKey;
+}
+
+/** Highlighted and key arrows choose first. A short arrow has fewer positions, so it is next. */
+function sortByPriority<Arrow extends ArrowMark>(arrows: readonly Arrow[]): Arrow[] {
+  const getPriority = ({ weight, points, idle, isKey }: ArrowMark): number => {
+    const segment = longestSegment(points);
+    const emphasis = weight === 'lit' ? 10_000 : weight === 'dim' ? -10_000 : 0;
+    return emphasis + (isKey ? 3000 : 0) - (idle ? 5000 : 0) - (segment ? distance(...segment) : 0);
+  };
+  return arrows
+    .map((arrow) => ({ arrow, priority: getPriority(arrow) }))
+    .sort((a, b) => b.priority - a.priority)
+    .map(({ arrow }) => arrow);
+}
+
+interface WantedLabel {
+  readonly text: string;
+  readonly size: number;
+  readonly maxCost: number;
+}
+
+/** Places a label at its cheapest free position, or returns null if all cost too much. */
+function placeLabel(
+  { placer, plot }: Drawing,
+  { points }: ArrowMark,
+  front: readonly ArrowMark[],
+  { text, size, maxCost }: WantedLabel,
 ): Label | null {
   const segment = longestSegment(points);
   if (!segment) return null;
-  const { words, isError } = getCachedLabels(drawing.traceIndex.trace, sent);
-  const along = findFirst(words, (text) =>
-    findFirst(POSITIONS, (fraction) => drawing.placer.placeAlong(text, segment, fraction)),
-  );
-  if (along || !beside) return along;
-  return placeBeside(drawing, segment, words.at(-1) ?? '', (box) => {
-    // An error reply is labelled even if that crosses arrows, at the position with fewest
-    // crossings.
-    if (isError) return arrows.filter((arrow) => crossesBox(arrow.points, box)).length;
-    return arrows.some((arrow) => crossesBox(arrow.points, box)) ? null : 0;
-  });
+  let best: LabelAnchor | null = null;
+  let limit = maxCost;
+  for (const fraction of POSITIONS) {
+    const offMiddle = COST.offMiddle * Math.abs(fraction - 0.5);
+    if (offMiddle > limit) break;
+    for (const spot of listAnchors(segment, fraction, size)) {
+      const box = labelBox(text, 'code', spot);
+      const isOnLane = plot.rows.some(({ y, half }) => box.top < y + half && box.bottom > y - half);
+      const isOnLine = spot.align === 'center' && crossesBox(points, box);
+      let cost = offMiddle + (isOnLane ? COST.onLane : 0) + (isOnLine ? COST.onOwnLine : 0);
+      if (cost > limit || !placer.fits(text, 'code', spot)) continue;
+      // A label between two arrows must be nearer to its own.
+      const clearance = isOnLine ? box : { ...box, left: box.left - 5, right: box.right + 5 };
+      for (const other of front) {
+        if (other.points !== points && crossesBox(other.points, clearance)) cost += COST.crossing;
+        if (cost > limit) break;
+      }
+      if (cost <= limit) [best, limit] = [spot, cost - 0.01];
+    }
+  }
+  return best && placer.place(text, 'code', best);
 }
 
-interface MessageLabels {
-  /** Alternative labels, from longest to shortest. */
-  readonly words: readonly string[];
-  readonly isError: boolean;
+/** Returns the anchors on both sides of a point on the segment, and on the segment itself. */
+function listAnchors(
+  [a, b]: readonly [Point, Point],
+  fraction: number,
+  size: number,
+): LabelAnchor[] {
+  const { x, y } = between(a, b, fraction);
+  const onLine = { x, y, size, align: 'center' } as const;
+  const flatness = Math.abs((b.x - a.x) / (b.y - a.y));
+  // A slanted line would cut a corner of the label, so the label keeps more distance from it.
+  if (flatness < 3) {
+    const offset = 5 + (size / 2 + 1) * flatness;
+    const sides = [
+      { ...onLine, x: x + offset, align: 'left' },
+      { ...onLine, x: x - offset, align: 'right' },
+    ] as const;
+    return [...sides, onLine];
+  }
+  const down = Math.sign(b.y - a.y) * (size / 2 + 3);
+  return [
+    { x, y: y - down, size, align: 'left' },
+    { x, y: y + down, size, align: 'right' },
+    onLine,
+  ];
 }
 
-const cache = new WeakMap<Trace, Map<number, MessageLabels>>();
-
-/** Returns a message's labels. They are the same in every frame, so they are cached. */
-function getCachedLabels(trace: Trace, sent: number): MessageLabels {
-  const byEvent = memoize(cache, trace, () => new Map<number, MessageLabels>());
-  return memoize(byEvent, sent, () => {
-    const event = trace.event(sent);
-    const { type, data, short } = event.said ?? { ...event, short: undefined };
-    return { words: getMessageLabels(type, data, short), isError: isErrorReply(type, data) };
-  });
-}
-
-/** Positions to try along the arrow: the middle first, then towards the ends. */
-const POSITIONS = [0.5, 0.36, 0.64, 0.25, 0.75] as const;
+/** Horizontal distances from a ✕ to its reason. The larger ones leave room for a step's number. */
+const REASON_OFFSETS = [10, -10, 34, -34] as const;
 
 /**
- * Places a label on either side of the line, at the lowest cost. A null cost rules a position out.
+ * Places the reason for a loss or delay beside its ✕ or kink.
+ * @param given the reasons placed so far; a broadcast gives each reason once
  */
-function placeBeside(
-  { placer }: Drawing,
-  [a, b]: readonly [Point, Point],
-  text: string,
-  costOf: (box: Box) => number | null,
-): Label | null {
-  // A slanted line would cut the corners of a horizontal label, so move the label further away.
-  const offset = 5 + 7 * Math.min(2, Math.abs((b.x - a.x) / (b.y - a.y)));
-  const spots = POSITIONS.flatMap((fraction): LabelAnchor[] => {
-    const { x, y } = between(a, b, fraction);
-    return [
-      { x: x + offset, y, align: 'left' },
-      { x: x - offset, y, align: 'right' },
-    ];
+function placeReason(drawing: Drawing, arrow: ArrowMark, given: Set<string>): Label | null {
+  const { traceIndex, placer, plot, fontSize } = drawing;
+  const { trace, spans } = traceIndex;
+  const { end, delays, until } = arrow;
+  const spot = end === 'lost' ? arrow.points.at(-1) : (delays[0] ?? duplicateLabelPoint(arrow));
+  if (!spot || spot.x < plot.area.left || spot.x > plot.area.right) return null;
+  placer.block(boxAround(spot, 12, 12));
+  const event = end === 'lost' ? until : (spans.messages[arrow.message]?.delays[0] ?? -1);
+  const why = event < 0 ? '' : trace.why(event);
+  const delayed = delays.length > 0 ? getDelayLabel(why) : 'duplicated by you';
+  const text = end === 'lost' ? getLossLabel(why) : delayed;
+  const broadcast = `${trace.cause(arrow.sent)} ${text}`;
+  if (given.has(broadcast) && !arrow.isEdited) return null;
+  const size = Math.min(fontSize, FONT_SIZE + 2);
+  const label = findFirst(REASON_OFFSETS, (offset) => {
+    const align = offset > 0 ? 'left' : 'right';
+    return placer.place(text, 'words', { x: spot.x + offset, y: spot.y, align, size });
   });
-  const priced = spots.flatMap((spot) => {
-    if (!placer.fits(text, 'code', spot)) return [];
-    const cost = costOf(labelBox(text, 'code', spot));
-    return cost === null ? [] : [{ spot, cost }];
-  });
-  priced.sort((one, other) => one.cost - other.cost);
-  return findFirst(priced, ({ spot }) => placer.place(text, 'code', spot));
+  if (label) given.add(broadcast);
+  return label;
+}
+
+/** Returns the label position for a duplicate that the user created, early on its path. */
+function duplicateLabelPoint({ points, copy, isEdited }: ArrowMark): Point | undefined {
+  const segment = copy && isEdited ? longestSegment(points) : null;
+  return segment ? between(...segment, 0.3) : undefined;
 }

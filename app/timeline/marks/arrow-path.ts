@@ -21,6 +21,9 @@ export interface ArrowPath {
 /** Gap between a dot's centre and the start or tip of an arrow. */
 const DOT_CLEARANCE = 5;
 
+/** Width of a message that is lost at the moment it is sent, on the Story axis. */
+const LOST_AT_ONCE = 24;
+
 /** Returns null if the message is not visible. */
 export function computeArrowPath(drawing: Drawing, message: MessageSpan): ArrowPath | null {
   return computeStub(drawing, message) ?? computeFullPath(drawing, message);
@@ -127,7 +130,11 @@ function findEndPoint(
   const { plot, traceIndex } = drawing;
   const ahead = outcome === 'underway' && plot.stop !== null && pathToQuestion(plot, sent);
   if (ahead) return pointAtX(ahead, Math.max(start.x, plot.stop ?? 0)) ?? start;
-  if (outcome === 'lost') return findStopPoint(endpoints, until, why);
+  if (outcome === 'lost') {
+    const { x, y } = findStopPoint(endpoints, until, why);
+    // A message that is lost as it leaves would be a vertical line.
+    return { x: x === start.x && plot.timeScale.axis === 'story' ? x + LOST_AT_ONCE : x, y };
+  }
   if (outcome === 'delivered') return { x: plot.xOf(until), y: target };
   return { x: plot.x(traceIndex.trace.ends), y: start.y + (target - start.y) * 0.5 };
 }

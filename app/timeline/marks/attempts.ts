@@ -59,7 +59,7 @@ function placeInFooter({ plot, verdicts }: Drawing, text: string, first: number)
   const isFree = axis !== null && axis - area.bottom > 2.5 * LINE_HEIGHT && verdicts.length === 0;
   if (!isFree || width > area.right - area.left) return null;
   const x = Math.max(area.left, Math.min(first, area.right - width));
-  return { text, x, y: area.bottom + LINE_HEIGHT + 2, align: 'left', turn: 0 };
+  return { text, x, y: area.bottom + LINE_HEIGHT + 2, align: 'left' };
 }
 
 const TAG_OFFSET = 16;

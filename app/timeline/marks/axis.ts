@@ -8,6 +8,7 @@ import type { Plot } from '../plot/plot.ts';
 import type { TimeView } from '../../axis/view.ts';
 import { formatDuration } from '../../text/labels.ts';
 import type { TimeScale } from '../../axis/axis.ts';
+import { compressions } from './compressions.ts';
 
 /** Width needed per tick label. */
 const TICK_SPACING = 88;
@@ -20,8 +21,14 @@ export function computeTicks(drawing: Drawing): Tick[] {
   const { area, view, timeScale } = plot;
   if (timeScale.axis === 'logical') return computeLogicalTicks(drawing);
   if (timeScale.axis === 'warped') return computeWarpedTicks(drawing);
+  if (timeScale.elastic?.isLinear === false) {
+    const compressed = compressions.layOut(drawing);
+    return computeWarpedTicks(drawing).filter((tick) => !isUnderBreak(compressed, tick));
+  }
   const count = Math.max(2, Math.floor((area.right - area.left) / TICK_SPACING));
-  const length = timeScale.toAxis(view.until) - timeScale.toAxis(view.from);
+  const length = timeScale.elastic
+    ? view.until - view.from
+    : timeScale.toAxis(view.until) - timeScale.toAxis(view.from);
   const unit = chooseUnit(length / count);
   const step = tickStep(0, length / unit.micros, count);
   const digits = Math.max(0, -Math.floor(Math.log10(step)));
@@ -59,7 +66,7 @@ function computeLogicalTicks({ traceIndex, plot }: Drawing): Tick[] {
 }
 
 /**
- * Ticks of the compressed axis: the roundest time near each evenly spaced position. The precision
+ * Ticks of a non-linear axis: the roundest time near each evenly spaced position. The precision
  * depends on how much time lies to either side.
  */
 function computeWarpedTicks({ traceIndex, plot }: Drawing): Tick[] {
@@ -92,8 +99,9 @@ function findRoundestTime(from: number, until: number): number | null {
 /** Appends a tick if its label fits after the previous one. */
 function addTick({ width }: Plot, ticks: Tick[], tick: Tick): void {
   const labelWidth = textWidth(tick.text, 'code');
-  const before = ticks.at(-1)?.x ?? -Infinity;
-  if (tick.x - before >= labelWidth + 10 && tick.x + labelWidth / 2 <= width) ticks.push(tick);
+  const { x: before = -Infinity, text = '' } = ticks.at(-1) ?? {};
+  const needed = Math.max(labelWidth, (labelWidth + textWidth(text, 'code')) / 2) + 10;
+  if (tick.x - before >= needed && tick.x + labelWidth / 2 <= width) ticks.push(tick);
 }
 
 /** True if the tick's label would overlap a break's label. */
@@ -134,7 +142,7 @@ export function layOutBreaks({ plot }: Drawing): BreakMark[] {
     const middle = (within.left + within.right) / 2;
     const text = `${formatDuration(until - from)} later`;
     const fits = textWidth(text, 'words') + 8 < within.right - within.left;
-    const label = { text, x: middle, y: (plot.axis ?? 0) + 13, align: 'center', turn: 0 } as const;
+    const label = { text, x: middle, y: (plot.axis ?? 0) + 13, align: 'center' } as const;
     return [{ ...within, label: fits && plot.axis !== null ? label : null }];
   });
 }

@@ -185,14 +185,17 @@ interface BandLabels {
 function getBandLabels({ states, term, stance }: StateInterval, termName = 'term'): BandLabels {
   const [allStates, last] = [states.join(' · '), states.at(-1) ?? ''];
   if (term === null) return { inside: [allStates, last], above: last, least: STATE_RATIO };
-  if (last === '') return { inside: [String(term)], above: '', least: STATE_RATIO };
-  const short = `${last} · ${term}`;
+  // A bare number could be a value, a log index or a step.
+  const abbreviated = `${termName.charAt(0)}${term}`;
+  if (last === '')
+    return { inside: [`${termName} ${term}`, abbreviated], above: '', least: STATE_RATIO };
+  const short = `${last} · ${abbreviated}`;
   const least = stance === 'leads' ? LEADER_RATIO : TERM_RATIO;
   return {
     inside: [`${allStates} · ${termName} ${term}`, short],
     above: short,
     least,
-    shortest: String(term),
+    shortest: abbreviated,
   };
 }
 

@@ -18,7 +18,8 @@ import { order, getOccupiedRange } from './order.ts';
 import { getRoute, type Route } from './order-route.ts';
 import { BAR, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { findFirst, LINE_HEIGHT, textWidth, type LabelAnchor } from '../../canvas/label-placer.ts';
+import { findFirst, fitFontSize, LINE_HEIGHT, textWidth } from '../../canvas/label-placer.ts';
+import type { LabelAnchor } from '../../canvas/label-placer.ts';
 import { barBox } from '../plot/plot.ts';
 import { getOperationLabels } from '../../text/labels.ts';
 
@@ -53,9 +54,13 @@ export const bars = {
   },
 
   paintWords(brush: Brush, { bars }: Bars, palette: Palette): void {
-    for (const { label, outcome, weight } of bars) {
+    for (const bar of bars) {
+      const { label, outcome, weight } = bar;
+      const { line, fill } = OUTCOMES[outcome];
+      // Arrows pass over the bars, so the text needs a halo.
+      const halo = palette[label && contains(bar, label) ? fill : 'paper'];
       brush.globalAlpha = weight === 'dim' ? 0.5 : 1;
-      drawLabel(brush, label, { face: 'code', color: palette[OUTCOMES[outcome].line] });
+      drawLabel(brush, label, { face: 'code', color: palette[line], halo });
     }
     brush.globalAlpha = 1;
   },
@@ -178,12 +183,12 @@ function placeBestLabel(
 ): Label | null {
   const operation = drawing.traceIndex.spans.operations[bar.operation];
   if (!operation) return null;
-  const words = drawing.traceIndex.trace.data.guide?.words;
-  const [whole = '', ...shorter] = getOperationLabels(operation, words);
+  const labels = getOperationLabels(operation, drawing.traceIndex.trace.data.guide);
+  const [whole = '', ...shorter] = labels;
   return (
     placeInside(drawing, whole, bar, occupied) ??
     findFirst(
-      shorter,
+      shorter.length > 0 ? shorter : labels,
       (text) => placeInside(drawing, text, bar, occupied) ?? placeBeside(drawing, bar, text),
     )
   );
@@ -197,7 +202,7 @@ function placeInnerLabel(
 ): Label | null {
   const operation = drawing.traceIndex.spans.operations[bar.operation];
   if (!operation || bar.right - bar.left < 2 * LINE_HEIGHT) return null;
-  const labels = getOperationLabels(operation, drawing.traceIndex.trace.data.guide?.words);
+  const labels = getOperationLabels(operation, drawing.traceIndex.trace.data.guide);
   return findFirst(labels, (text) => placeInside(drawing, text, bar, occupied));
 }
 
@@ -210,7 +215,7 @@ const EMPTY_RANGE: OccupiedRange = { left: Infinity, right: -Infinity };
  * Places a label at the start of the bar if it fits before the occupied range, or else after it.
  */
 function placeInside(
-  { plot }: Drawing,
+  { plot, fontSize }: Drawing,
   text: string,
   bar: BarMark,
   occupied: OccupiedRange,
@@ -222,7 +227,10 @@ function placeInside(
   const behind = Math.max(left, occupied.right);
   const start = left + needed <= Math.min(right, occupied.left) ? left : behind;
   if (start + needed > right) return null;
-  return { text, x: start + PADDING, y: centreY(bar), align: 'left', turn: 0 };
+  const end = start < occupied.left ? Math.min(right, occupied.left) : right;
+  const maxSize = Math.min(fontSize, bar.bottom - bar.top - 8);
+  const size = fitFontSize(text, 'code', end - start - 2 * PADDING, maxSize);
+  return { text, x: start + PADDING, y: centreY(bar), align: 'left', size };
 }
 
 /** Tries the side without messages first, then after the bar, then before it. */

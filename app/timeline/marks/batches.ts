@@ -1,11 +1,12 @@
 /**
  * Batches: messages that were passed to a handler together. Lines lead from each arrival along the
- * lane into the handler's bar. Only the selected call's batch is shown or, during playback, the
- * latest batch.
+ * lane into the handler's bar. The diagram shows the batch of the selected call or of a violation's
+ * witness, and during playback the latest batch.
  *
  *          ┌────┬─────┬──[ on_update  ok ]
  *     ─────●────●─────●───────────────────   the lane on which they arrived
  */
+import type { Operation } from '../../../sim-core/trace/spans.ts';
 import { fillDisc, strokePath, type Brush } from '../../canvas/brush.ts';
 import type { Point, Polyline } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
@@ -13,7 +14,7 @@ import { getBatches, type Batch } from '../../trace-index/batches.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { discPath, type LegendEntry } from '../plot/legend-entry.ts';
 import { barBox } from '../plot/plot.ts';
-import { arrows } from './arrows.ts';
+import { getArrowLayout } from './arrow-layout.ts';
 
 export interface BatchMark {
   readonly isSelected: boolean;
@@ -78,7 +79,7 @@ const DISC_RADIUS = 5;
 const MIN_WIDTH = 48;
 
 function layOutBatch(drawing: Drawing, { operation, messages }: Batch): BatchMark | null {
-  const { traceIndex, plot, selection } = drawing;
+  const { traceIndex, plot } = drawing;
   const call = traceIndex.spans.operations[operation];
   const row = call && plot.rowOf(call.begun);
   if (!row || row.folded) return null;
@@ -94,9 +95,9 @@ function layOutBatch(drawing: Drawing, { operation, messages }: Batch): BatchMar
     return { x: plot.xOf(arrived), y: plot.rowOf(arrived)?.y ?? row.y };
   });
   const events = new Set(received.map(({ arrived }) => arrived));
-  const batchArrows = arrows.layOut(drawing).filter(({ until }) => events.has(until));
+  const batchArrows = getArrowLayout(drawing).arrows.filter(({ until }) => events.has(until));
   return {
-    isSelected: selection === call.begun || selection === call.ended,
+    isSelected: isAbout(drawing, call),
     left,
     right,
     arrivals,
@@ -108,4 +109,11 @@ function layOutBatch(drawing: Drawing, { operation, messages }: Batch): BatchMar
     ]),
     messages: batchArrows.map(({ points }) => points),
   };
+}
+
+/** True if the call is selected or, without a selection, if a violation's witness ends in it. */
+function isAbout({ selection, verdicts }: Drawing, { begun, ended }: Operation): boolean {
+  if (selection !== null) return selection === begun || selection === ended;
+  const last = verdicts.find(({ tone }) => tone === 'violated')?.witness.at(-1);
+  return last === begun || last === ended;
 }

@@ -2,6 +2,7 @@
 import { intervalBox, placeBandLabel, findVisibleIntervals } from './bands.ts';
 import { fillBox, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
 import { getThreadActivity, type BusyInterval } from '../../trace-index/thread-activity.ts';
+import { getLaneValues } from '../../trace-index/lane-values.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { line, type Box, type Label } from '../../canvas/geometry.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
@@ -62,7 +63,11 @@ function layOutBusyMark(drawing: Drawing, work: BusyInterval): BusyMark | null {
   if (!row) return null;
   const band = intervalBox(drawing, row, work);
   const inset = row.half * INSET;
-  const box = { ...band, top: band.top + inset, bottom: band.bottom - inset };
+  // A stored value is written along the middle of its lane, so the bar moves below it.
+  const hasValue = getLaneValues(drawing.traceIndex, drawing.options).lanes.has(row.lane);
+  const box = hasValue
+    ? { ...band, top: band.bottom + 2, bottom: band.bottom + 5 }
+    : { ...band, top: band.top + inset, bottom: band.bottom - inset };
   const names = { inside: [], above: work.type, least: 1 };
   return { ...box, event: work.event, label: placeBandLabel(drawing, row, band, names) };
 }

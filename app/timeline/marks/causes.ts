@@ -54,7 +54,7 @@ export const causes = {
       if (depth === 0) continue;
       brush.fillStyle = palette.past;
       fillDisc(brush, x, y, STYLE.disc);
-      const label = { x, y: y + 0.5, text: String(depth), align: 'center', turn: 0 } as const;
+      const label = { x, y: y + 0.5, text: String(depth), align: 'center' } as const;
       drawLabel(brush, label, { face: 'words', color: palette.paper });
     }
   },

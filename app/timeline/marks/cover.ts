@@ -92,9 +92,9 @@ export function paintCover(brush: Brush, mark: CoverMark, palette: Palette): voi
     fillDisc(brush, x, y, RADIUS);
     brush.fillStyle = palette.paper;
     fillDisc(brush, x, y, RADIUS - 1.8);
-    const mark = { text: '?', x, y: y + 0.5, align: 'center', turn: 0 } as const;
+    const mark = { text: '?', x, y: y + 0.5, align: 'center' } as const;
     drawLabel(brush, mark, { face: 'words', color: palette.ink });
   }
-  const label = { text: caption, x: right - 12, y: bottom - 16, align: 'right', turn: 0 } as const;
+  const label = { text: caption, x: right - 12, y: bottom - 16, align: 'right' } as const;
   if (caption !== '') drawLabel(brush, label, { face: 'words', color: palette.soft });
 }

@@ -13,6 +13,8 @@ import { nearest } from '../plot/nearest.ts';
 import { boxPath, discPath, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import type { Row, Plot } from '../plot/plot.ts';
+import { getFocus } from '../plot/focus.ts';
+import { isMessageHidden } from './arrow-layout.ts';
 
 export interface DotMark extends Point {
   /** The events at this point, in order. */
@@ -172,15 +174,28 @@ function mergeSorted(ranges: readonly Uint32Array[]): Uint32Array {
 
 function layOutRow(drawing: Drawing, { y }: Row, events: Uint32Array): DotMark[] {
   const spots: { readonly x: number; readonly events: number[] }[] = [];
+  const { spanByEvent, idle } = drawing.traceIndex;
+  // The Story axis hides a message with its dots. Other axes keep the dots as a sign of traffic.
+  const isStory = drawing.plot.timeScale.axis === 'story';
+  const isHidden = (event: number): boolean => {
+    const message = spanByEvent[event] ?? -1;
+    if (message >= 0) return isMessageHidden(drawing, message);
+    return idle.events[event] === 1 && getFocus(drawing).hidesBackground;
+  };
   for (const event of events) {
+    if (isStory && isHidden(event)) continue;
     const x = drawing.plot.xOf(event);
     const last = spots.at(-1);
     if (last && x - last.x < MERGE_DISTANCE) last.events.push(event);
     else spots.push({ x, events: [event] });
   }
   const background = getBackground(drawing.traceIndex, drawing.options)?.events;
-  const isIdle = (event: number): boolean => drawing.traceIndex.idle.events[event] === 1;
-  const inBackground = (event: number): boolean => background?.[event] === 1;
+  const isKey = (event: number): boolean =>
+    getFocus(drawing).key.has(
+      drawing.traceIndex.spans.messages[spanByEvent[event] ?? -1]?.sent ?? -1,
+    );
+  const isIdle = (event: number): boolean => idle.events[event] === 1 && !isKey(event);
+  const inBackground = (event: number): boolean => background?.[event] === 1 && !isKey(event);
   return spots.map(({ x, events: spotEvents }) => ({
     x,
     y,

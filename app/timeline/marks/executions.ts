@@ -116,7 +116,7 @@ function paintTag(brush: Brush, mark: ExecutionMark, palette: Palette): void {
   brush.globalAlpha = OPACITY[weight];
   fillBox(brush, box, kind === 'recalled' ? palette.paper : color, 3);
   if (kind !== 'recalled') {
-    const times = { x, y: y + 0.5, text: `${nth}×`, align: 'center', turn: 0 } as const;
+    const times = { x, y: y + 0.5, text: `${nth}×`, align: 'center' } as const;
     drawLabel(brush, times, { face: 'words', color: palette.paper });
   } else {
     strokeBox(brush, box, { color, width: 1.4 }, 3);

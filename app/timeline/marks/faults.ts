@@ -86,7 +86,7 @@ function placeLabel({ placer }: Drawing, box: Box, words: readonly string[]): La
   const text = words.find(
     (labelText) => textWidth(labelText, 'words') + 2 * PADDING <= right - left,
   );
-  if (text !== undefined) return { text, x: left + PADDING, y, align: 'left', turn: 0 };
+  if (text !== undefined) return { text, x: left + PADDING, y, align: 'left' };
   const spots: LabelAnchor[] = [
     { x: right + PADDING, y, align: 'left' },
     { x: left - PADDING, y, align: 'right' },

@@ -169,7 +169,7 @@ function placeOverflowLabel(drawing: Drawing, { wait, row, count }: Overflow): L
   const spot = { x: left, y: top < row.y ? top - 5 : bottom + 5, align: 'left' } as const;
   const text = `+${count}`;
   drawing.placer.block(labelBox(text, 'code', spot));
-  return [{ text, ...spot, turn: 0 }];
+  return [{ text, ...spot }];
 }
 
 function inset({ left, right, top, bottom }: TileMark): Box {

@@ -168,8 +168,8 @@ function numberInside({ number, x, bar, since }: RouteStop): Label | null {
   const text = String(number);
   const width = textWidth(text, 'words') + 2 * CLEARANCE;
   const y = (bar.top + bar.bottom) / 2;
-  if (x + width <= bar.right) return { text, x: x + CLEARANCE, y, align: 'left', turn: 0 };
-  if (x - width >= bar.left) return { text, x: x - CLEARANCE, y, align: 'right', turn: 0 };
+  if (x + width <= bar.right) return { text, x: x + CLEARANCE, y, align: 'left' };
+  if (x - width >= bar.left) return { text, x: x - CLEARANCE, y, align: 'right' };
   return null;
 }
 

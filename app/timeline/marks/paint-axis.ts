@@ -4,14 +4,16 @@ import { line } from '../../canvas/geometry.ts';
 import type { Tone } from '../../text/tone.ts';
 import { toneColor, type Palette } from '../../canvas/palette.ts';
 import type { AxisScene as Scene, VerdictMark } from '../plot/footer.ts';
+import { compressions } from './compressions.ts';
 
 export function paintAxis(brush: Brush, scene: Scene, palette: Palette): void {
   const { axis, area } = scene.plot;
   if (axis === null) return;
   strokePath(brush, line(area.left, axis, area.right, axis), { color: palette.faint, width: 1 });
+  compressions.paint(brush, scene, palette);
   for (const { x, text } of scene.ticks) {
     strokePath(brush, line(x, axis, x, axis + 4), { color: palette.faint, width: 1 });
-    const label = { x, y: axis + 13, text, align: 'center', turn: 0 } as const;
+    const label = { x, y: axis + 13, text, align: 'center' } as const;
     drawLabel(brush, label, { face: 'code', color: palette.soft });
   }
   for (const { label } of scene.breaks)

@@ -87,7 +87,7 @@ const THICKNESS = 12;
 const cache = new WeakMap<Drawing, readonly PartitionStrip[]>();
 
 /** Cached per drawing, because message paths also need the strips. */
-function getStrips(drawing: Drawing): readonly PartitionStrip[] {
+export function getStrips(drawing: Drawing): readonly PartitionStrip[] {
   return memoize(cache, drawing, () => findStrips(drawing));
 }
 

@@ -28,7 +28,7 @@ export interface PlayheadMark {
   /** Veil over the future. Null while a light cone or an order provides the emphasis. */
   readonly veil: Box | null;
   readonly inFlight: readonly Point[];
-  /** The batch that was just passed to a handler. Null at the end of the run. */
+  /** The batch that was just passed to a handler. Null at the end of the run or of the view. */
   readonly batch: BatchMark | null;
 }
 
@@ -55,7 +55,7 @@ export function layOutPlayhead(
     inFlight: arrows.flatMap(({ points, isBackground }) =>
       isBackground ? [] : (inFlightPoint(points, x) ?? []),
     ),
-    batch: at < scene.ends ? findBatchAt(scene, x) : null,
+    batch: at < scene.ends && x < area.right - 1 ? findBatchAt(scene, x) : null,
   };
 }
 

@@ -108,7 +108,7 @@ function layOutBracket(plot: Plot, race: DiagramRace, others: readonly Bracket[]
     { x: until, y },
     { x: until, y: end.y },
   ] as const;
-  const badge = { text: race.letter, x: (left + right) / 2, y, align: 'center', turn: 0 } as const;
+  const badge = { text: race.letter, x: (left + right) / 2, y, align: 'center' } as const;
   return [{ race, path, badge }];
 }
 

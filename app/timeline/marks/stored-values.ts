@@ -9,7 +9,7 @@
 import { fillBox, strokeBox, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
 import { line, type Box, type Label, type Point } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { findFirst, LINE_HEIGHT, textWidth } from '../../canvas/label-placer.ts';
+import { findFirst, fitFontSize, LINE_HEIGHT, textWidth } from '../../canvas/label-placer.ts';
 import { getLaneValues, type ValueInterval } from '../../trace-index/lane-values.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { BAR, type LegendEntry } from '../plot/legend-entry.ts';
@@ -110,7 +110,7 @@ const MAX_TRIES = 24;
 const STEP = 9;
 
 function placeLabel(
-  { plot, placer, furniture }: Drawing,
+  { plot, placer, furniture, fontSize }: Drawing,
   row: Row,
   box: Box,
   { text, brief }: ValueInterval,
@@ -121,8 +121,12 @@ function placeLabel(
   const y = (box.top + box.bottom) / 2;
   const within = (words: string): Label | null => {
     const last = right - textWidth(words, 'value');
+    const maxSize = Math.min(fontSize, box.bottom - box.top - 8);
     for (let x = left, tries = 0; x <= last && tries < MAX_TRIES; x += STEP, tries++) {
-      const label = placer.place(words, 'value', { x, y, align: 'left' });
+      const spot = { x, y, align: 'left' } as const;
+      const size = fitFontSize(words, 'value', right - x, maxSize);
+      const label =
+        placer.place(words, 'value', { ...spot, size }) ?? placer.place(words, 'value', spot);
       if (label) return label;
     }
     return null;

@@ -17,6 +17,8 @@ export const ticks = {
     { ticks, plot }: { readonly ticks: readonly Tick[]; readonly plot: Plot },
     palette: Palette,
   ): void {
+    // A grid would suggest that time runs evenly.
+    if (plot.timeScale.elastic?.isLinear === false) return;
     const { top, bottom } = plot.area;
     for (const { x } of ticks) {
       const pen = { color: palette.rule, width: 1 };

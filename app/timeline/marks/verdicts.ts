@@ -99,6 +99,9 @@ const MIN_DISTANCE = 12;
 /** Height of a row of labels. Rows stack upwards from the marks. */
 const ROW_HEIGHT = 17;
 
+/** The largest text that fits in a row. */
+const MAX_FONT_SIZE = 13;
+
 /** Half the width of a mark. */
 const MARK_RADIUS = 7;
 
@@ -160,7 +163,7 @@ function findFreeX({ plot }: Drawing, marks: readonly VerdictMark[], x: number):
  */
 function addLabels(drawing: Drawing, marks: readonly VerdictMark[]): VerdictMark[] {
   const { plot } = drawing;
-  const free = new LabelPlacer({ ...plot.area, top: plot.area.bottom, bottom: plot.height });
+  const free = new LabelPlacer({ ...plot.area, top: plot.area.bottom + 4, bottom: plot.height });
   for (const mark of marks) free.block(boxAround(mark, STEP, STEP));
   const named = marks.toReversed().map((mark) => {
     const others = marks.filter((other) => other !== mark);
@@ -190,7 +193,7 @@ function placeLabel(
 
 /** Tries beside the mark, then above it, then any free space in the plot area. */
 function tryLabel(
-  { placer }: Drawing,
+  { placer, fontSize }: Drawing,
   free: LabelPlacer,
   mark: VerdictMark,
   avoided: readonly VerdictMark[],
@@ -200,9 +203,11 @@ function tryLabel(
     { x: x + 11, y, align: 'left' },
     { x: x - 11, y, align: 'right' },
   ];
+  const size = Math.min(fontSize, MAX_FONT_SIZE);
+  const large = beside.map((spot) => ({ ...spot, y: y - 1, size }));
   const isClear = (spot: LabelAnchor): boolean =>
     !avoided.some((other) => isOver(other, words, spot));
-  const near = [...beside, ...anchorsAbove(mark, words, ROW_HEIGHT)].filter(isClear);
+  const near = [...large, ...beside, ...anchorsAbove(mark, words, ROW_HEIGHT)].filter(isClear);
   const high = [ROW_HEIGHT, 2 * ROW_HEIGHT]
     .flatMap((up) => anchorsAbove(mark, words, up))
     .filter(isClear);

@@ -10,6 +10,9 @@ import { relation, type LightCone } from '../../../sim-core/trace/causality.ts';
 import { getExecutions } from '../../trace-index/executions.ts';
 import { requestEvents } from '../../trace-index/requests.ts';
 import { LabelPlacer } from '../../canvas/label-placer.ts';
+import { getBackground } from '../../trace-index/background.ts';
+import { getCalls } from '../../trace-index/calls.ts';
+import { chooseFontSize } from './font-size.ts';
 import { Omissions } from './omissions.ts';
 import type { PlotDetail, Plot } from './plot.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
@@ -41,6 +44,10 @@ export interface DisplayState {
   readonly races: readonly DiagramRace[];
   /** The messages and values that the lesson focuses on. If null, all are drawn the same. */
   readonly options: DiagramOptions | null;
+  /** True to number the story's steps. */
+  readonly showsSteps: boolean;
+  /** True to hide no message that there is time to draw. */
+  readonly showsAll: boolean;
 }
 
 export interface DecidedEvent {
@@ -71,6 +78,8 @@ export interface Drawing extends DisplayState {
   readonly placer: LabelPlacer;
   readonly omissions: Omissions;
   readonly furniture: PlotDetail;
+  /** Size of the labels that may grow. */
+  readonly fontSize: number;
   /** The selected event and the witness, which are never omitted. */
   readonly marked: ReadonlySet<number>;
   /** Events of the selected request, which are highlighted and never omitted. */
@@ -94,6 +103,8 @@ export const DEFAULT_DISPLAY: DisplayState = {
   decided: null,
   races: [],
   options: null,
+  showsSteps: false,
+  showsAll: false,
 };
 
 export function createDrawing(
@@ -118,12 +129,22 @@ export function createDrawing(
     traceIndex,
     plot,
     furniture,
+    fontSize: chooseFontSize(plot, countArrows(traceIndex, plot, display)),
     marked,
     request,
     past,
     isPlain,
   };
   return { ...context, placer: new LabelPlacer(bounds), omissions: new Omissions() };
+}
+
+/** Counts the visible messages that are not background traffic, and the calls that may be drawn. */
+function countArrows(traceIndex: TraceIndex, plot: Plot, { options }: DisplayState): number {
+  const { from, until } = plot.visible;
+  const messages = getBackground(traceIndex, options)?.significant ?? traceIndex.significant;
+  const hasCalls = plot.rows.some(({ strand }) => strand !== null);
+  const calls = hasCalls ? getCalls(traceIndex).intervals.count(from, until) : 0;
+  return messages.count(from, until) + calls;
 }
 
 /**

@@ -8,6 +8,7 @@ export interface AxisScene {
   readonly plot: Plot;
   readonly ticks: readonly Tick[];
   readonly breaks: readonly BreakMark[];
+  readonly compressions: readonly BreakMark[];
   readonly verdicts: readonly VerdictMark[];
 }
 
@@ -16,7 +17,7 @@ export interface Tick {
   readonly text: string;
 }
 
-/** A period that the axis skips. */
+/** A period that the axis skips or compresses. */
 export interface BreakMark {
   readonly left: number;
   readonly right: number;

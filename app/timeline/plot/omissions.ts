@@ -10,6 +10,7 @@ export interface Omission {
 
 export class Omissions {
   private profiled = 0;
+  private hidden = 0;
   private absent: readonly Omission[] = [];
 
   /**
@@ -25,6 +26,11 @@ export class Omissions {
     this.profiled += events;
   }
 
+  /** @param messages number of messages and calls that "Show all" would draw */
+  noteHidden(messages: number): void {
+    this.hidden += Math.max(0, messages);
+  }
+
   /** Returns a summary, or '' if nothing was omitted. */
   sentence(): string {
     const { profiled, absent } = this;
@@ -35,7 +41,11 @@ export class Omissions {
         ? [`${formatListOrNone(absent.map(formatOmission))} ${isSingular ? 'is' : 'are'} not drawn`]
         : []),
     ];
-    return parts.length === 0 ? '' : `${parts.join('; ')}: zoom in`;
+    const tooMany = parts.length === 0 ? [] : [`${parts.join('; ')}: zoom in`];
+    const hidden = { number: this.hidden, noun: 'message' };
+    return [...(this.hidden > 0 ? [`${formatOmission(hidden)} hidden`] : []), ...tooMany].join(
+      '; ',
+    );
   }
 }
 

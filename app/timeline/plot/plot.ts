@@ -125,6 +125,8 @@ const FOLDED_WEIGHT = 0.45;
  * the first.
  */
 const STRAND_WEIGHT = 0.75;
+/** Across a wider gap, every message would be steep. */
+const MAX_GAP = 250;
 /** Maximum fraction of the height for bars. The rest is for messages. */
 const MAX_BAR_FRACTION = 0.5;
 
@@ -277,9 +279,10 @@ function positionRows(area: Box, specs: readonly RowSpec[], maxScale: number): R
   const scale = Math.min(1, (MAX_BAR_FRACTION * space) / Math.max(needed, 1));
   const weights = specs.map(gapWeight);
   const gaps = weights.slice(1).reduce((sum, weight) => sum + weight, 0) + 2 * EDGE_FRACTION;
-  const gap = (space - needed * scale) / Math.max(gaps, 1);
+  const evenGap = (space - needed * scale) / Math.max(gaps, 1);
+  const gap = Math.min(evenGap, MAX_GAP);
   const half = Math.max(2, Math.min(8, gap * 0.14));
-  let y = area.top + EDGE_FRACTION * gap;
+  let y = area.top + EDGE_FRACTION * gap + ((evenGap - gap) * gaps) / 2;
   const rows = specs.map((spec, row): Row => {
     const above = hasBarsBelow(row, specs.length) ? 0 : (barHeights[row] ?? 0) * scale;
     y += (row === 0 ? 0 : (weights[row] ?? 1) * gap) + above;

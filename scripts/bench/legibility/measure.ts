@@ -8,10 +8,10 @@
  */
 import { boxAround, crossesBox, type Label } from '../../../app/canvas/geometry.ts';
 import type { OpenRun } from '../../../app/run/open-run.ts';
-import type { ArrowMark } from '../../../app/timeline/marks/arrows.ts';
+import type { ArrowMark } from '../../../app/timeline/marks/arrow-layout.ts';
 import type { Scene } from '../../../app/timeline/scene.ts';
 import { findRequiredMessages, listStepEvents } from './messages.ts';
-import { countNumberedSteps, layOutOpeningScene } from './opening-scene.ts';
+import { layOutOpeningScene } from './opening-scene.ts';
 import { findOverlappingPairs, findPaintedLabel, isOverlapping } from './painted-texts.ts';
 import { listPaintedTexts, type PaintedText } from './painted-texts.ts';
 import { WINDOW, type DiagramSize } from './size.ts';
@@ -85,7 +85,7 @@ export function measureLegibility(
         reason: isHidden ? 'hidden' : isSteep ? 'steep' : 'unlabelled',
       })),
     hasAllStepsInside: steps.every((event) => isInside(event, scene, size)),
-    hasNumberedSteps: steps.length > 0 && countNumberedSteps(scene) >= new Set(steps).size,
+    hasNumberedSteps: steps.length > 0 && scene.steps.length >= new Set(steps).size,
     labels: countLabels(scene, texts),
     overlaps: findOverlappingPairs(texts),
   };
@@ -125,11 +125,11 @@ function judgeMessages(
 
 function isReadable(label: Label, texts: readonly PaintedText[]): boolean {
   const own = findPaintedLabel(texts, label);
-  if (!own || isTurned(label)) return false;
+  if (!own || isTurned(own)) return false;
   return !texts.some((other) => other !== own && isOverlapping(own, other));
 }
 
-function isTurned({ turn }: Label): boolean {
+function isTurned({ turn }: PaintedText): boolean {
   return Math.abs(turn) > MAX_TURN;
 }
 
@@ -157,12 +157,13 @@ function isInside(event: number, { plot }: Scene, { visibleHeight }: DiagramSize
 }
 
 function countLabels({ arrows }: Scene, texts: readonly PaintedText[]): LabelCounts {
-  const labelled = arrows.flatMap((arrow) => (arrow.label ? [{ arrow, label: arrow.label }] : []));
-  const level = labelled.filter(({ label }) => label.turn === 0);
+  const labelled = arrows.flatMap((arrow) => {
+    const text = arrow.label && findPaintedLabel(texts, arrow.label);
+    return text ? [{ arrow, text }] : [];
+  });
+  const level = labelled.filter(({ text }) => text.turn === 0);
   const foreground = arrows.filter(({ idle, isBackground }) => !idle && !isBackground);
-  const crossed = level.filter(({ arrow, label }) => {
-    const text = findPaintedLabel(texts, label);
-    if (!text) return false;
+  const crossed = level.filter(({ arrow, text }) => {
     const { width, height } = LABEL_PADDING;
     const box = boxAround(text, text.width + width, text.fontSize + height);
     return foreground.some((other) => other !== arrow && crossesBox(other.points, box));
@@ -171,6 +172,6 @@ function countLabels({ arrows }: Scene, texts: readonly PaintedText[]): LabelCou
     all: labelled.length,
     level: level.length,
     crossed: crossed.length,
-    turned: labelled.filter(({ label }) => isTurned(label)).length,
+    turned: labelled.filter(({ text }) => isTurned(text)).length,
   };
 }

@@ -25,11 +25,7 @@ export function layOutOpeningScene(run: OpenRun, { width, height }: DiagramSize)
     arrangement: lanes,
     axis,
   };
-  const display = { ...DEFAULT_DISPLAY, verdicts, options: getDiagramSettings(run, all) };
+  const options = getDiagramSettings(run, all);
+  const display = { ...DEFAULT_DISPLAY, verdicts, options, showsSteps: true };
   return computeLayout(getTraceIndex(trace, spans), plot, display);
-}
-
-/** Counts the story steps that have a numbered disc. */
-export function countNumberedSteps(scene: Scene): number {
-  return 'steps' in scene && Array.isArray(scene.steps) ? scene.steps.length : 0;
 }

@@ -1,0 +1,80 @@
+/**
+ * The Story axis: elastic time (`elastic.ts`), solved for a run's figure. It is the only axis that
+ * depends on more than the run's events, so whoever opens a run supplies its plan.
+ */
+import type { Break, TimeScale, TimedRun } from './axis.ts';
+import { computeEase, solveElastic, type ElasticProblem } from './elastic.ts';
+import { before } from './intervals.ts';
+import { addMargins, interpolate } from './line.ts';
+import { createWarpedScale } from './warped.ts';
+
+export interface StoryPlan extends ElasticProblem {
+  /**
+   * Times of events that are drawn earlier than their instant, by less than a microsecond. A call
+   * between threads takes no time, and this gives its arrow a slope.
+   */
+  readonly earlyTimes: ReadonlyMap<number, number>;
+}
+
+const plans = new WeakMap<TimedRun, () => StoryPlan | null>();
+
+/** @param getPlan called when the axis is first used */
+export function setStoryPlan(run: TimedRun, getPlan: () => StoryPlan | null): void {
+  plans.set(run, getPlan);
+}
+
+/** Minimum span of a view: this many microseconds where time is most compressed. */
+const MIN_DURATION = 500;
+/** Upper limit of that span. An axis unit is one pixel of a figure of the planned width. */
+const MAX_MIN_SPAN = 20;
+
+/** Without a plan, all events matter equally, which is the compressed axis. */
+export function createStoryScale(run: TimedRun): TimeScale {
+  const plan = plans.get(run)?.();
+  if (!plan) return createWarpedScale(run);
+  const { data, length, ends } = run;
+  const times = data.at.subarray(0, length);
+  const line = solveElastic(plan, Math.max(ends, plan.window.until));
+  const { x, y } = addMargins(line);
+  const toAxis = (at: number): number => interpolate(x, y, at);
+  const at = (position: number): number => interpolate(y, x, position);
+  const rates = line.x.subarray(1).map((time, i) => {
+    return (time - line.x[i]!) / (line.y[i + 1]! - line.y[i]!);
+  });
+  const getTime = (event: number): number => plan.earlyTimes.get(event) ?? times[event] ?? ends;
+  return {
+    axis: 'story',
+    ends,
+    breaks: [],
+    minSpan: Math.min(MAX_MIN_SPAN, MIN_DURATION / Math.max(...rates)),
+    elastic: {
+      ease: computeEase(plan),
+      isLinear: line.x.length === 2,
+      compressed: findCompressed(line.x, rates),
+    },
+    toAxis,
+    at,
+    position: (event) => toAxis(getTime(event)),
+    firstEvent(position) {
+      const time = at(position);
+      let event = before(times, time);
+      while (event < length && getTime(event) < time) event++;
+      return event;
+    },
+  };
+}
+
+/** A period counts as compressed if a pixel holds this many times the median duration. */
+const COMPRESSION = 5;
+
+/** @param rates microseconds per axis unit between successive `times` */
+function findCompressed(times: Float64Array, rates: Float64Array): Break[] {
+  const median = rates.toSorted()[(rates.length - 1) >> 1] ?? 0;
+  const periods: Break[] = [];
+  rates.forEach((rate, i) => {
+    if (rate < COMPRESSION * median) return;
+    const from = periods.at(-1)?.until === times[i] ? periods.pop()!.from : times[i]!;
+    periods.push({ from, until: times[i + 1]! });
+  });
+  return periods;
+}

@@ -1,0 +1,134 @@
+/** Story steps, drawn as numbered discs. A step at which a claim is violated is a red square. */
+import { drawLabel, fillBox, fillDisc, strokePath, type Brush } from '../../canvas/brush.ts';
+import { boxAround, distance, towards, type Point, type Polyline } from '../../canvas/geometry.ts';
+import { findFirst } from '../../canvas/label-placer.ts';
+import type { Palette } from '../../canvas/palette.ts';
+import { getFigure } from '../../figure/figure.ts';
+import type { Step } from '../../figure/steps.ts';
+import { memoize } from '../../page/memoize.ts';
+import type { Drawing } from '../plot/drawing.ts';
+import { discPath, type LegendEntry } from '../plot/legend-entry.ts';
+import { nearest } from '../plot/nearest.ts';
+import { computeArrowPath, type ArrowPath } from './arrow-path.ts';
+import { getStrips } from './partitions.ts';
+
+export interface StepMark extends Point {
+  readonly step: Step;
+  /** The event's position. The disc is there, unless a fault's glyph or another disc is. */
+  readonly anchor: Point;
+}
+
+export interface StepLayer {
+  readonly steps: readonly StepMark[];
+}
+
+export const STEP_RADIUS = 9;
+const SPACING = 2 * STEP_RADIUS + 2;
+
+const cache = new WeakMap<Drawing, readonly StepMark[]>();
+
+export const steps = {
+  /** Cached per drawing, because arrows stop at the discs. */
+  layOut(drawing: Drawing): readonly StepMark[] {
+    return memoize(cache, drawing, () => layOutSteps(drawing));
+  },
+
+  paint(brush: Brush, { steps }: StepLayer, palette: Palette): void {
+    for (const mark of steps) paintStep(brush, mark, palette);
+  },
+
+  eventAt({ steps }: StepLayer, point: Point): number | null {
+    return nearest(steps, (mark) => distance(mark, point), STEP_RADIUS)?.step.event ?? null;
+  },
+
+  legend: [
+    {
+      kind: 'step',
+      label: 'story step',
+      swatch: [{ path: discPath(13, 6), color: 'ink', fill: 'ink' }],
+      isPresent: ({ steps }) => steps.length > 0,
+      findEvents: ({ trace }) => getFigure(trace)?.steps.map(({ event }) => event) ?? [],
+    },
+  ] satisfies readonly LegendEntry<StepLayer>[],
+};
+
+/** Shortens a path so that its head is at the rim of a disc, and not under it. */
+export function stopAtSteps(drawing: Drawing, { points, end }: ArrowPath): Polyline {
+  const [before, tip] = [points.at(-2), points.at(-1)];
+  if (end !== 'head' || !before || !tip) return points;
+  const disc = steps.layOut(drawing).find((mark) => distance(mark, tip) < STEP_RADIUS);
+  if (!disc) return points;
+  const length = distance(before, disc) - STEP_RADIUS - 1;
+  return [...points.slice(0, -1), towards(before, tip, Math.max(0, length))];
+}
+
+/** Positions for a disc, in units of `SPACING` from its event. */
+const OFF_LANE = [0, 1, -1, 2, -2].flatMap((x) => [
+  { x, y: -1.15 },
+  { x, y: 1.15 },
+]);
+const ON_LANE = [{ x: 0, y: 0 }, ...OFF_LANE];
+const BESIDE_LOSS = [{ x: 1, y: 0 }, { x: -1, y: 0 }, ...OFF_LANE];
+
+/** Events whose own glyph must stay visible. */
+const HAS_GLYPH = new Set(['crash', 'restart', 'pause', 'resume', 'linkDown', 'linkUp']);
+
+function layOutSteps(drawing: Drawing): StepMark[] {
+  const { traceIndex, plot, placer, showsSteps, causes, order } = drawing;
+  // "Why?" and an order of operations have numbers of their own.
+  if (!showsSteps || causes.length > 0 || order) return [];
+  const { trace, outages } = traceIndex;
+  const { left, right, bottom } = plot.area;
+  const marks: StepMark[] = [];
+  const isFree = (point: Point): boolean =>
+    point.y > STEP_RADIUS &&
+    point.y < bottom &&
+    marks.every((other) => distance(point, other) >= SPACING - 0.5);
+  for (const step of getFigure(trace)?.steps ?? []) {
+    const anchor = locateStep(drawing, step.event);
+    if (!anchor || anchor.x < left - 0.5 || anchor.x > right + 0.5) continue;
+    const [kind, lane, at] = [trace.kind(step.event), trace.lane(step.event), trace.at(step.event)];
+    const hasGlyph =
+      HAS_GLYPH.has(kind) || outages.some((one) => one.lane === lane && one.from === at);
+    const spot = findFirst(kind === 'lose' ? BESIDE_LOSS : hasGlyph ? OFF_LANE : ON_LANE, (by) => {
+      const x = Math.max(
+        left + STEP_RADIUS,
+        Math.min(right - STEP_RADIUS, anchor.x + by.x * SPACING),
+      );
+      const point = { x, y: anchor.y + by.y * SPACING };
+      return isFree(point) ? point : null;
+    });
+    const mark = { ...(spot ?? anchor), anchor, step };
+    placer.block(boxAround(mark, SPACING, SPACING));
+    marks.push(mark);
+  }
+  return marks;
+}
+
+/** A loss is at its ✕, a partition at its strip, and another network event above the lanes. */
+function locateStep(drawing: Drawing, event: number): Point | null {
+  const { plot, traceIndex } = drawing;
+  const { trace, spans, spanByEvent } = traceIndex;
+  const lost = trace.kind(event) === 'lose' && spans.messages[spanByEvent[event] ?? -1];
+  const cross = lost && computeArrowPath(drawing, lost)?.points.at(-1);
+  if (cross) return cross;
+  const x = plot.xOf(event);
+  const row = plot.rowOf(event);
+  if (row) return { x, y: row.y };
+  if (trace.lane(event) >= 0) return null;
+  const strip = getStrips(drawing).find(({ partition: { started, healed } }) => {
+    return started === event || healed === event;
+  });
+  return { x, y: strip ? (strip.top + strip.bottom) / 2 : plot.area.top + STEP_RADIUS };
+}
+
+function paintStep(brush: Brush, mark: StepMark, palette: Palette): void {
+  const { x, y, anchor, step } = mark;
+  const color = step.isViolation ? palette.bad : palette.ink;
+  if (y !== anchor.y) strokePath(brush, [mark, towards(anchor, mark, 6)], { color, width: 1.2 });
+  brush.fillStyle = color;
+  if (step.isViolation) fillBox(brush, boxAround(mark, 2 * STEP_RADIUS, 2 * STEP_RADIUS), color, 3);
+  else fillDisc(brush, x, y, STEP_RADIUS);
+  const label = { x, y: y + 0.5, text: String(step.number), align: 'center' } as const;
+  drawLabel(brush, label, { face: 'value', color: palette.paper });
+}
