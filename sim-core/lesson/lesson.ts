@@ -76,6 +76,10 @@ export interface DiagramOptions {
   readonly holds?: readonly HeldValue[];
   /** Steps at which to draw all servers' logs, side by side. They replace the logs on the lanes. */
   readonly logs?: readonly LogStep[];
+  /** Labels that replace those of the family's guide. */
+  readonly labels?: DiagramLabels;
+  /** Opens the lesson on true time instead of the Story axis. For lessons about durations. */
+  readonly axis?: 'physical';
 }
 
 /** A story step at which the replicated logs are drawn, if the step occurs in the run. */
@@ -83,10 +87,6 @@ export interface LogStep {
   readonly step: Beat;
   /** A few words. Like the step's text, they must be true wherever the step occurs. */
   readonly caption: string;
-  /** Labels that replace those of the family's guide. */
-  readonly labels?: DiagramLabels;
-  /** Opens the lesson on true time instead of the Story axis. For lessons about durations. */
-  readonly axis?: 'physical';
 }
 
 /** A value read from a part's state. */
