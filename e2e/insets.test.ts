@@ -1,0 +1,39 @@
+/** Insets below the lanes: the logs of Figure 8, and the cycle of a deadlock. */
+import { expect, type Locator, type Page } from '@playwright/test';
+import { getState } from './automation.ts';
+import { open, test } from './page-actions.ts';
+
+test('Figure 8 shows five grids, and a click on one goes to its step', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await open(page, '#/raft/figure-8?show');
+  const grids = logGrids(page).getByRole('button');
+  await expect(grids).toHaveCount(5);
+  for (const grid of await grids.all()) await expect(grid).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('region', { name: 'Logs at the playhead' })).toHaveCount(0);
+  await logGrids(page)
+    .getByRole('button', { name: /^Step 4/ })
+    .click();
+  expect(await getState(page)).toMatchObject({ selected: 936 });
+});
+
+for (const [lesson, findInset] of [
+  ['raft/figure-8', logGrids],
+  ['locks/lock-order', cycle],
+] as const) {
+  test(`the inset of ${lesson} appears only after the answer`, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await open(page, `#/${lesson}?ask`);
+    await page.getByRole('radio').first().check();
+    await expect(findInset(page)).toHaveCount(0);
+    await page.getByRole('button', { name: 'sure', exact: true }).click();
+    await expect(findInset(page)).toBeVisible();
+  });
+}
+
+function logGrids(page: Page): Locator {
+  return page.getByRole('group', { name: 'Logs at each step' });
+}
+
+function cycle(page: Page): Locator {
+  return page.getByRole('group', { name: /^Deadlock: / });
+}
