@@ -28,7 +28,7 @@ export function watchStory(story: readonly Beat[]): StoryWatcher {
     return 'violated' in when ? null : watchPattern(when, where);
   });
   const blockers = story.map(({ unless }) => (unless ? watchPattern(unless) : null));
-  const messages = story.map((beat) => (beat.messages ?? []).map(watchPattern));
+  const messages = story.map((beat) => (beat.messages ?? []).map((one) => watchPattern(one)));
   const allMessages = messages.flat();
   return {
     see(event, entered) {
