@@ -22,6 +22,7 @@ import {
 } from '../axis/steps.ts';
 import { current } from './current.ts';
 import { type OpenRecording, hasSpec } from '../run/open-run.ts';
+import { findStoryView } from '../run/story-view.ts';
 import { isMarked } from '../text/tone.ts';
 import { seedAfter } from './seeds.ts';
 import { vary } from './visit.ts';
@@ -125,13 +126,14 @@ export function panBy(fraction: number): void {
 }
 
 /**
- * Zooms from the whole run to the selected event and its message. Otherwise shows the whole run.
+ * Zooms from the whole run to the selected event and its message or, without a selection, to the
+ * run's figure. From any other view, shows the whole run.
  */
 export function fitSelection(): void {
   withRun(({ trace, spans }) => {
     const { view, selected, axis } = player.getState();
     if (view !== null || selected === null) {
-      player.setState(setView(null));
+      player.setState(setView(view === null ? findStoryView({ trace }, axis) : null));
       return;
     }
     const ends = ([-1, 1] as const).map((by) => findOtherEnd(trace, spans.messages, selected, by));

@@ -1,20 +1,37 @@
 /** Story steps. Playback pauses at each step, so that a teacher can talk. */
 import { prefersReducedMotion } from '../page/motion.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
-import { keepVisible } from '../axis/view.ts';
+import { findStepMessages, listEnds } from '../figure/plan.ts';
+import { listSteps, type Step } from '../figure/steps.ts';
+import { memoize } from '../page/memoize.ts';
 import { hasSpec, type OpenRecording } from '../run/open-run.ts';
-import type { LocatedBeat } from '../worker/messages.ts';
+import { getTraceIndex } from '../trace-index/trace-index.ts';
 import { withRun } from './navigate.ts';
-import { currentEvent, player, SCREENFUL, type Player } from './player.ts';
+import { currentEvent, findViewOf, goToAll, player, SCREENFUL } from './player.ts';
+import type { Player, PlayerChange } from './player.ts';
 
-/** Returns this run's steps in order. Of several steps at one event, only the last is kept. */
-export function getStorySteps({ beats }: Pick<OpenRecording, 'beats'>): readonly LocatedBeat[] {
-  const present = beats.filter(({ event }) => event >= 0).sort((a, b) => a.event - b.event);
-  return present.filter(({ event }, index) => present[index + 1]?.event !== event);
+const cache = new WeakMap<OpenRecording, readonly Step[]>();
+
+/** Returns this run's numbered steps. Several may be at one event. */
+export function getStorySteps(run: OpenRecording): readonly Step[] {
+  return memoize(cache, run, () => listSteps(run));
+}
+
+/** Selects a step's event and brings its messages into view. The story stays visible. */
+export function goToStep(run: OpenRecording, step: Step): PlayerChange {
+  return (state) => {
+    const moved = goToAll(step.event, listStepEvents(run, step), run.trace)(state);
+    return { ...moved, isInspecting: false };
+  };
+}
+
+/** Returns a step's event and both ends of its messages. */
+function listStepEvents({ trace, spans }: OpenRecording, step: Step): number[] {
+  return [step.event, ...listEnds(findStepMessages(getTraceIndex(trace, spans), step))];
 }
 
 /** Returns the current step, or undefined before the first. */
-export function stepAt(run: OpenRecording, state: Player): LocatedBeat | undefined {
+export function stepAt(run: OpenRecording, state: Player): Step | undefined {
   const reached = currentEvent(state, run.trace);
   return getStorySteps(run).findLast(({ event }) => event <= reached);
 }
@@ -33,7 +50,7 @@ export function stepInStory(by: -1 | 1): void {
         ? steps.find(({ event }) => event > reached)
         : steps.findLast(({ event }) => event < reached);
     if (by < 0) player.setState(backTo(run, next));
-    else if (next) player.setState(playTo(run, next.event));
+    else if (next) player.setState(playTo(run, next));
   });
 }
 
@@ -48,12 +65,14 @@ export function beginStory(): void {
  */
 const MAX_PLAY_TIME = 2500;
 
-function playTo({ trace }: OpenRecording, event: number): (state: Player) => Partial<Player> {
+function playTo(run: OpenRecording, step: Step): PlayerChange {
+  const { trace } = run;
+  const { event } = step;
   const reducedMotion = prefersReducedMotion();
   return (state) => {
     const scale = getTimeScale(trace, state.axis);
     const until = trace.at(event);
-    const view = keepVisible(state.view, until, scale);
+    const view = findViewOf(listStepEvents(run, step), trace, state);
     const open = { selected: null, causes: [], claim: null, order: 0, view } as const;
     if (reducedMotion || until <= state.at)
       return { ...open, at: until, stepped: event, playing: false };
@@ -68,12 +87,13 @@ function playTo({ trace }: OpenRecording, event: number): (state: Player) => Par
 }
 
 /** Jumps back to a step, or to the beginning. */
-function backTo({ trace }: OpenRecording, step: LocatedBeat | undefined) {
+function backTo(run: OpenRecording, step: Step | undefined): PlayerChange {
+  const { trace } = run;
   const event = step?.event ?? 0;
-  return ({ view, axis }: Player): Partial<Player> => {
+  return (state) => {
     const at = trace.at(event);
     const open = { selected: null, causes: [], claim: null, order: 0 } as const;
-    const visible = keepVisible(view, at, getTimeScale(trace, axis));
+    const visible = findViewOf(step ? listStepEvents(run, step) : [event], trace, state);
     return { ...open, at, stepped: event, playing: false, view: visible };
   };
 }

@@ -15,6 +15,7 @@ import { computeGutter } from './plot/gutter.ts';
 import { InsetSlot } from './insets/InsetSlot.tsx';
 import { computeLayout } from './layout.ts';
 import { logsWidth } from './logs/width.ts';
+import { FitButton } from './FitButton.tsx';
 import { LaneHeads } from './LaneHeads.tsx';
 import { getTimeScale } from '../axis/time-scale.ts';
 import { DiagramLegend } from './DiagramLegend.tsx';
@@ -54,7 +55,7 @@ export function Timeline(props: TimelineProps) {
               </Suspense>
             </OverlayBoundary>
           )}
-          {scene && props.view && <FitButton onFit={() => props.onView(null)} />}
+          {scene && <FitButton {...props} timeScale={scene.plot.timeScale} />}
         </div>
         {size && <InsetSlot {...props} width={size.width} />}
       </div>
@@ -134,21 +135,6 @@ function useScene(
     scrolled,
     hasQuestion,
   ]);
-}
-
-/** Button that zooms out to the whole run. It sits below the names, beside the minimap. */
-function FitButton({ onFit }: { readonly onFit: () => void }) {
-  return (
-    <button
-      type="button"
-      className={styles.fit}
-      aria-label="Fit the whole run"
-      title="Fit the whole run (F)"
-      onClick={onFit}
-    >
-      Fit
-    </button>
-  );
 }
 
 function describeDiagram({ nodes, length, ends }: Trace): string {

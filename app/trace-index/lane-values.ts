@@ -98,12 +98,11 @@ function computeLaneValues({ trace, states }: TraceIndex, holds: readonly HeldVa
   const end = (event: number): number => (event < 0 ? trace.ends : trace.at(event));
   const timed = stays.map(({ endStep, ...stay }): ValueInterval => {
     const [from, until] = [trace.at(stay.step), end(endStep)];
-    return {
-      ...stay,
-      from,
-      until,
-      look: lanesWithTerm.has(stay.lane) ? null : (styles.get(stay.text) ?? 0),
-    };
+    if (!lanesWithTerm.has(stay.lane)) {
+      return { ...stay, from, until, look: styles.get(stay.text) ?? 0 };
+    }
+    // On a lane with terms, a bare number would be mistaken for one.
+    return { ...stay, from, until, look: null, brief: /^\d+$/.test(stay.brief) ? '' : stay.brief };
   });
   return {
     stays: timed,

@@ -76,7 +76,7 @@ export const KEYS: readonly Key[] = [
   { shown: 'S', keys: ['s'], words: 'zoom out', act: () => zoomBy(2) },
   { shown: 'A', keys: ['a'], words: 'pan earlier', act: () => panBy(-0.25) },
   { shown: 'D', keys: ['d'], words: 'pan later', act: () => panBy(0.25) },
-  { shown: 'F', keys: ['f'], words: 'fit the selection, or the whole run', act: fitSelection },
+  { shown: 'F', keys: ['f'], words: 'fit the story, the selection or the run', act: fitSelection },
   { shown: '.', keys: ['.'], words: 'go to the next verdict and its witness', act: nextVerdict },
   {
     shown: 'N',

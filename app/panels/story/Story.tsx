@@ -9,8 +9,9 @@ import { showVerdict } from '../../session/navigate.ts';
 import { CRAMPED, useMedia } from '../../page/use-media.ts';
 import { ExploreButton, CounterexampleButton } from '../verdicts/ExploreButton.tsx';
 import { ToneIcon } from '../verdicts/VerdictChip.tsx';
-import { currentEvent, goTo, player } from '../../session/player.ts';
-import type { LocatedBeat } from '../../worker/messages.ts';
+import { currentEvent, player } from '../../session/player.ts';
+import { getStorySteps, goToStep } from '../../session/story-steps.ts';
+import type { Step } from '../../figure/steps.ts';
 import {
   describeCorrectStore,
   LINEARIZABLE,
@@ -22,6 +23,7 @@ import { findNewTerms } from '../../text/terms.ts';
 import { HoldsIcon } from '../../controls/icons.tsx';
 import { selectKeyVerdicts } from './key-verdicts.ts';
 import { Prose } from './Prose.tsx';
+import { StepNumber } from './StepNumber.tsx';
 import { Measures } from './Measures.tsx';
 import { useScrollToStep } from './scroll-to-step.ts';
 import { findUnexpectedViolations, findFailedClaim, explainNoRace } from '../../run/race.ts';
@@ -80,9 +82,9 @@ export function Story({ run }: { readonly run: OpenRun }) {
 }
 
 function Beats({ run }: { readonly run: OpenRun }) {
-  const { beats, variant, trace } = run;
+  const { variant, trace } = run;
   const reached = useStore(player, (state) => currentEvent(state, trace));
-  const occurred = beats.filter(({ event }) => event >= 0).sort((a, b) => a.event - b.event);
+  const occurred = getStorySteps(run);
   const now = occurred.findLast(({ event }) => event <= reached);
   const otherwise = explainNoRace(run);
   const steps = useScrollToStep(run, now);
@@ -91,7 +93,7 @@ function Beats({ run }: { readonly run: OpenRun }) {
       <h3 className={controls['heading']}>In this run: {variant.title}</h3>
       <ol className={styles['beats']} ref={steps}>
         {occurred.map((beat) => (
-          <Beat key={`${beat.event} ${beat.text}`} beat={beat} run={run} now={beat === now} />
+          <Beat key={beat.number} beat={beat} run={run} now={beat === now} />
         ))}
       </ol>
       {otherwise && (
@@ -104,12 +106,14 @@ function Beats({ run }: { readonly run: OpenRun }) {
 }
 
 interface BeatProps {
-  readonly beat: LocatedBeat;
+  readonly beat: Step;
   readonly run: OpenRun;
   readonly now: boolean;
 }
 
-function Beat({ beat: { text, event }, run: { trace }, now }: BeatProps) {
+function Beat({ beat, run, now }: BeatProps) {
+  const { text, event } = beat;
+  const { trace } = run;
   const passed = useStore(player, (state) => currentEvent(state, trace) >= event);
   return (
     <li>
@@ -118,11 +122,14 @@ function Beat({ beat: { text, event }, run: { trace }, now }: BeatProps) {
         className={styles['beat']}
         data-passed={passed || undefined}
         aria-current={now ? 'step' : undefined}
-        onClick={() => player.setState(goTo(event, trace))}
+        onClick={() => player.setState(goToStep(run, beat))}
       >
-        <Timestamp at={trace.at(event)} />
+        <StepNumber step={beat} />
         <span>
-          <Prose text={text} />
+          <Prose text={text} />{' '}
+          <small>
+            <Timestamp at={trace.at(event)} />
+          </small>
         </span>
       </button>
     </li>

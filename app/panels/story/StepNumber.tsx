@@ -1,0 +1,11 @@
+/** A step's number, in the shape and colour of its disc in the diagram. */
+import type { Step } from '../../figure/steps.ts';
+import styles from './step-number.module.css';
+
+export function StepNumber({ step }: { readonly step: Step }) {
+  return (
+    <b className={styles['number']} data-violation={step.isViolation || undefined}>
+      {step.number}
+    </b>
+  );
+}
