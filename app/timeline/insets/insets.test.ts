@@ -44,6 +44,10 @@ describe('the cycle of a deadlock', () => {
       'A waits for lock2; lock2 is held by B; B waits for lock1; lock1 is held by A',
     ],
     ['locks/reentrant', 'A waits for lock; lock is held by A'],
+    [
+      'queries/connections-run-out',
+      'Q1, Q2, Q3 wait for a connection of A; a connection of A is held by Q1, Q2, Q3',
+    ],
     ['rpc/call-cycle', 'A waits for B; B waits for A'],
     [
       'queries/pool-deadlock',

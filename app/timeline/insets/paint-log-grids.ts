@@ -136,10 +136,9 @@ function paintRow(brush: Brush, grid: LogGrid, { server, y }: GridRow, palette: 
     strokeBox(brush, getCell(overwritten), { color: lossColor, width: 2.5 }, ENTRY_RADIUS);
   const free = entries.findLastIndex(Boolean) + 1;
   // The note may extend into the gap between grids.
-  const room = (columns - free) * columnWidth + 8;
-  const notes = [`#${loss.index} was t${loss.term}`, `was t${loss.term}`];
-  const note = notes.find((text) => measure(text, 'words') <= room);
-  if (!note) return;
+  const room = (columns - free) * columnWidth + 12;
+  const note = `#${loss.index} was t${loss.term}`;
+  if (measure(note, 'words') > room) return;
   const after = { x: getCell(free).left, y: y + 0.5, align: 'left' } as const;
   write(brush, note, { ...after, font: 'words', color: lossColor });
 }

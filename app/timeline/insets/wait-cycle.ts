@@ -19,7 +19,7 @@ import { LINE, measure, wrap, write, writeLines } from './text.ts';
 
 /** Sizes in CSS pixels: of a box, an arrow in a row, the step between rows, and the caption. */
 const BOX_HEIGHT = 30;
-const ARROW_LENGTH = { wide: 130, narrow: 84 } as const;
+const ARROW_LENGTH = { wide: 130, least: 62, narrow: 84 } as const;
 const ROW_STEP = 66;
 const CAPTION_WIDTH = 300;
 const MARGIN = 12;
@@ -34,7 +34,7 @@ export function layOutWaitCycle(trace: Trace, inset: DeadlockInset, width: numbe
   const { summary, links, others } = findDeadlockCycle(trace, inset.event);
   const narrow = isNarrow(width);
   const boxWidth = Math.max(56, ...links.map(measureLink));
-  const pitch = boxWidth + ARROW_LENGTH[narrow ? 'narrow' : 'wide'];
+  const pitch = boxWidth + getArrowLength(width, boxWidth);
   const loopWidth = (countInTopRow(links.length) - 1) * pitch + boxWidth;
   // The caption is above the loop in a narrow inset, and otherwise on its left.
   const room = narrow ? width - 2 * MARGIN : Math.min(CAPTION_WIDTH, width / 3);
@@ -50,7 +50,11 @@ export function layOutWaitCycle(trace: Trace, inset: DeadlockInset, width: numbe
     from,
     to: boxes[(position + 1) % boxes.length] ?? from,
   }));
-  const heading = wrap(`Deadlock: ${summary}`, 'title', room);
+  const heading = wrap(
+    narrow && others.length > 0 ? 'Deadlock' : `Deadlock: ${summary}`,
+    'title',
+    room,
+  );
   const note = others.length > 0 ? `Also, ${others.join('; ')}.` : '';
   const notes = fitLines(note ? wrap(note, 'words', room) : [], (narrow ? 3 : 6) - heading.length);
   const x = narrow ? MARGIN : left;
@@ -71,6 +75,14 @@ export function layOutWaitCycle(trace: Trace, inset: DeadlockInset, width: numbe
       for (const box of boxes) paintBox(brush, box, palette);
     },
   };
+}
+
+/** In a narrow inset the arrows shrink, so that two boxes fit side by side. */
+function getArrowLength(width: number, boxWidth: number): number {
+  const { wide, least, narrow } = ARROW_LENGTH;
+  return isNarrow(width)
+    ? Math.max(least, Math.min(narrow, width - 2 * (MARGIN + boxWidth)))
+    : wide;
 }
 
 function fitLines(lines: readonly string[], most: number): readonly string[] {

@@ -30,8 +30,7 @@ export function findDeadlockCycle(trace: Trace, event: number): DeadlockCycle {
   // On a pool, the wait that completes the deadlock can come after the witness.
   const waits = atWitness.stuck.length > 0 ? atWitness : computeWaits(trace, trace.length - 1);
   const stuck = waits.arrows.filter(({ isStuck }) => isStuck);
-  // The arrows of the cycle come first, in order.
-  const loop = stuck.slice(0, stuck.findIndex(({ to }) => to === stuck[0]?.from) + 1);
+  const loop = findLoop(stuck);
   const hasArrow = (from: string, to: string): boolean => {
     return stuck.some((arrow) => arrow.from === from && arrow.to === to);
   };
@@ -50,6 +49,20 @@ export function findDeadlockCycle(trace: Trace, event: number): DeadlockCycle {
     .filter(({ from, to }) => !drawn.has(from) || !drawn.has(to))
     .map((arrow) => `${arrow.from.trim()} ${nameRelation(arrow, 1)} ${arrow.to.trim()}`);
   return { summary: summarizeWaits(waits), links, others };
+}
+
+/**
+ * Returns the first loop that closes, starting at a party. The arrows of the cycle come first and
+ * in order, but a cycle can pass through a pool more than once.
+ */
+function findLoop(arrows: readonly Arrow[]): readonly Arrow[] {
+  for (const [last, { to }] of arrows.entries()) {
+    const first = arrows.findIndex(({ from }) => from === to);
+    if (first < 0 || first > last) continue;
+    const loop = arrows.slice(first, last + 1);
+    return loop[0]?.relation === 'in hands' ? [...loop.slice(1), ...loop.slice(0, 1)] : loop;
+  }
+  return [];
 }
 
 function nameRelation({ relation }: Arrow, subjects: number): string {

@@ -7,6 +7,7 @@ import type { FieldComparison, LogStep } from '../../../sim-core/lesson/lesson.t
 import { prose, type Beat } from '../../vocabulary.ts';
 
 const ELECTION: Pattern = { kind: 'fact', type: 'leads' };
+const SECOND_ELECTION: Pattern = { ...ELECTION, nth: 2 };
 const THIRD_ELECTION: Pattern = { ...ELECTION, nth: 3 };
 const APPLIED: Pattern = { kind: 'fact', type: 'applied', after: THIRD_ELECTION };
 const APPENDED: Pattern = { kind: 'fact', type: 'appended', after: THIRD_ELECTION };
@@ -19,13 +20,17 @@ const firstCrash: Beat = {
   when: { kind: 'crash' },
   where: THE_LEADER,
   text: prose`(a) A leader can reach only some of the others with its entries. Then it crashes.`,
+  label: 'leader crashes',
+  messages: [findReplication(ELECTION)],
 };
 
 const secondCrash: Beat = {
-  when: { kind: 'crash', after: { ...ELECTION, nth: 2 } },
+  when: { kind: 'crash', after: SECOND_ELECTION },
   where: THE_LEADER,
   text: prose`(b) A later leader crashes too. If it lacked the earlier entry, it put its own at the
     same index.`,
+  label: 'next leader crashes',
+  messages: [findReplication(SECOND_ELECTION)],
 };
 
 const counted: Beat = {
@@ -33,12 +38,14 @@ const counted: Beat = {
   where: OLDER_TERM,
   text: prose`(c) An entry of an *older* term is on a majority. In this variant that is enough: the
     entry counts as committed, and is applied.`,
+  label: 'old entry committed',
 };
 
 const replaced: Beat = {
   when: { violated: 'committed-entry-overwritten' },
   text: prose`(d) An applied entry is overwritten by a leader that never had it. That leader won
     anyway, because its last entry had a higher term.`,
+  label: 'committed entry overwritten',
 };
 
 /** With the lesson's seed, copies 4 and 5 correspond to `counted` and `replaced`. */
@@ -47,6 +54,7 @@ const copied: Beat = {
   where: OLDER_TERM,
   text: prose`(c) A leader copies an entry of an *older* term. Even on a majority, that alone does
     not commit the entry.`,
+  label: 'old entry copied',
 };
 
 const copiedAgain: Beat = {
@@ -54,6 +62,7 @@ const copiedAgain: Beat = {
   where: OLDER_TERM,
   text: prose`(d) Another old entry is copied. It overwrites any entry that conflicts with it. That
     does no harm, because such an entry was never committed.`,
+  label: 'another old entry copied',
 };
 
 const settled: Beat = {
@@ -61,6 +70,7 @@ const settled: Beat = {
   where: OWN_TERM,
   text: prose`(e) A leader replicates an entry of *its own* term on a majority. Now this entry and
     all earlier ones are safe: a server without them cannot win an election.`,
+  label: 'own-term entry committed',
 };
 
 export const OLD_TERMS_STORY: readonly Beat[] = [
@@ -88,3 +98,8 @@ export const LOG_STEPS: readonly LogStep[] = [
   { step: copiedAgain, caption: '(d) Only uncommitted entries can be overwritten' },
   { step: settled, caption: '(e) Same run: an own-term entry makes the log safe' },
 ];
+
+/** Matches the first AppendEntries that arrives after this election's winner appends an entry. */
+function findReplication(election: Pattern): Pattern {
+  return { kind: 'deliver', type: 'AppendEntries', after: { ...APPENDED, after: election } };
+}
