@@ -2,6 +2,7 @@
 import type { Family } from '../../sim-core/lesson/family.ts';
 import { DOCUMENT } from '../ring/document.ts';
 import { RAFT_SAYS, RAFT_STEPS, RAFT_TIMERS, RAFT_VALUES } from '../raft-words.ts';
+import { LABELS } from './labels.ts';
 import { LESSONS } from './lessons.ts';
 
 export const FAMILY: Family = {
@@ -20,6 +21,7 @@ export const FAMILY: Family = {
   protocols: ['raft', 'program'],
   guide: {
     words: { of: [], says: RAFT_SAYS, timers: RAFT_TIMERS, values: RAFT_VALUES },
+    labels: LABELS,
     steps: RAFT_STEPS,
     transport: ['heartbeat', 'lease'],
     claims: {
