@@ -37,6 +37,16 @@ test('the diagram has 60% of the window, and the legend has one row', async ({ p
   }
 });
 
+test('the playback controls have one row at every width', async ({ page }) => {
+  await open(page, CROWDED);
+  const height = async () => (await page.getByRole('contentinfo').boundingBox())?.height;
+  for (const width of [320, 600, 768, 1080, 1200]) {
+    await page.setViewportSize({ width, height: 800 });
+    await expect.poll(height, `${width} pixels wide`).toBeLessThan(48);
+    await expect(tablesButton(page)).toBeInViewport({ ratio: 1 });
+  }
+});
+
 test('a button shows the full legend, and the diagram stays in place', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, CROWDED);

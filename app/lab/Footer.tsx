@@ -13,7 +13,7 @@ import { openPanel, useIsPanelOpen } from './keys/panels.ts';
 import { Splitter } from './Splitter.tsx';
 import { AfterDiagram } from '../controls/AfterDiagram.tsx';
 import { Transport } from './Transport.tsx';
-import { PHONE, useMedia } from '../page/use-media.ts';
+import { PHONE, ROOMY, useMedia } from '../page/use-media.ts';
 import styles from './foot.module.css';
 import controls from '../style/controls.module.css';
 
@@ -62,9 +62,9 @@ interface TablesToggleProps {
   readonly open: boolean;
 }
 
-/** The button names the run's own table, if it has one: "Ring and Tables". */
+/** The button names the run's own table, if it has one and the name fits: "Ring and Tables". */
 function TablesToggle({ run: { trace }, open }: TablesToggleProps) {
-  const phone = useMedia(PHONE);
+  const [phone, roomy] = [useMedia(PHONE), useMedia(ROOMY)];
   const tab = getActiveTab({ tab: null, find: '' }, trace);
   return (
     <button
@@ -74,7 +74,7 @@ function TablesToggle({ run: { trace }, open }: TablesToggleProps) {
       title={`${open ? 'Hide' : 'Show'} the tables`}
       onClick={() => openPanel('tables', !open)}
     >
-      {phone || tab === 'events' ? 'Tables' : `${tabTitle(tab, trace)} and Tables`}
+      {roomy && tab !== 'events' ? `${tabTitle(tab, trace)} and Tables` : 'Tables'}
       {!phone && <ChevronIcon down={open} />}
     </button>
   );

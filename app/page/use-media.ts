@@ -2,6 +2,8 @@
 import { useSyncExternalStore } from 'react';
 import { PHONE_QUERY } from './phone.ts';
 
+/** Wide enough for long labels beside the playback controls. */
+export const ROOMY = matchMedia('(width >= 1200px)');
 /** Too narrow for side panels. */
 export const NARROW = matchMedia('(width < 1080px)');
 /** Too narrow for text buttons beside the playback controls. */

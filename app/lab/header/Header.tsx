@@ -84,9 +84,11 @@ function computeBreakpoints(
   const variantsWidth = BUTTON * variants.length + CHARACTER * titles.length;
   const otherControlsWidth = parameters.length > 0 ? SEED + PARAMETERS : SEED;
   const firstRowWidth = FIXED_WIDTH + CHARACTER * title.length + chipsWidth;
+  const secondRowWidth = variantsWidth + otherControlsWidth;
+  const labelledWidth = secondRowWidth + (parameters.length > 0 ? PARAMETERS_LABEL : 0);
   return {
-    inOneRow: matchMedia(`(width < ${firstRowWidth + variantsWidth + otherControlsWidth}px)`),
-    sideBySide: matchMedia(`(width < ${variantsWidth + otherControlsWidth}px)`),
+    inOneRow: matchMedia(`(width < ${firstRowWidth + secondRowWidth}px)`),
+    sideBySide: matchMedia(`(width < ${secondRowWidth}px), (1080px <= width < ${labelledWidth}px)`),
   };
 }
 
@@ -99,6 +101,8 @@ const CHARACTER = 6.8;
 /** These widths include margins. */
 const SEED = 160;
 const PARAMETERS = 52;
+/** The Parameters button has a label from 1080 px. */
+const PARAMETERS_LABEL = 80;
 const CHANGES = 180;
 const REPLAYED = 110;
 const SOLVED = 56;

@@ -9,7 +9,7 @@ import type { ClientPoint, ToolTarget } from '../../timeline/props.ts';
 
 /** Selects an event and pauses playback, so that the event stays in view. */
 export function inspect(event: number): void {
-  player.setState((state) => ({ ...pause(state), selected: event }));
+  player.setState((state) => ({ ...pause(state), selected: event, isInspecting: true }));
 }
 
 export function inspectNothing(): void {
