@@ -37,6 +37,14 @@ test('the diagram has 60% of the window, and the legend has one row', async ({ p
   }
 });
 
+test('both main axes are one click away in a 1280 px window', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await open(page, CROWDED);
+  for (const name of ['Story', 'Time']) {
+    await expect(page.getByRole('radio', { name, exact: true })).toBeInViewport({ ratio: 1 });
+  }
+});
+
 test('the playback controls have one row at every width', async ({ page }) => {
   await open(page, CROWDED);
   const height = async () => (await page.getByRole('contentinfo').boundingBox())?.height;
