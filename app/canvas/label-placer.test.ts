@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { LabelPlacer, textWidth } from './label-placer.ts';
+import { fitFontSize, FONT_SIZE, LabelPlacer, textWidth } from './label-placer.ts';
 
 const PLOT = { left: 0, right: 400, top: 0, bottom: 200 };
 
@@ -18,33 +18,26 @@ it('omits a label that would leave the plot or cover a mark', () => {
   expect(placer.place('on it', 'words', { x: 52, y: 50, align: 'center' })).toBeNull();
 });
 
-it('places a label beside a line, reading left to right in either direction', () => {
-  const down = new LabelPlacer(PLOT).placeAlong(
-    'put',
-    [
-      { x: 0, y: 0 },
-      { x: 200, y: 100 },
-    ],
-    0.5,
-  );
-  const back = new LabelPlacer(PLOT).placeAlong(
-    'put',
-    [
-      { x: 200, y: 100 },
-      { x: 0, y: 0 },
-    ],
-    0.5,
-  );
-  expect(back).toMatchObject({ text: 'put', x: down?.x, y: down?.y });
-  expect(back?.turn).toBeCloseTo(down?.turn ?? 0);
-  expect(down?.turn).toBeCloseTo(Math.atan2(1, 2));
-  expect(down?.y).toBeLessThan(50);
+it('reserves more room for a larger label', () => {
+  const placer = new LabelPlacer(PLOT);
+  placer.block({ left: 100 + textWidth('commit', 'code') + 4, right: 400, top: 0, bottom: 200 });
+  const spot = { x: 100, y: 100, align: 'left' } as const;
+  expect(placer.fits('commit', 'code', spot)).toBe(true);
+  expect(placer.fits('commit', 'code', { ...spot, size: 15 })).toBe(false);
 });
 
-it('places no label along a line that is too short', () => {
-  const line = [
-    { x: 10, y: 10 },
-    { x: 10 + textWidth('put', 'code'), y: 10 },
-  ] as const;
-  expect(new LabelPlacer(PLOT).placeAlong('put', line, 0.5)).toBeNull();
+it('frees the place of a removed label, and takes it again when the label is restored', () => {
+  const placer = new LabelPlacer(PLOT);
+  const spot = { x: 60, y: 100, align: 'left' } as const;
+  const label = placer.place('a label across stripes', 'code', spot)!;
+  placer.remove(label);
+  expect(placer.fits('another label, as wide', 'code', spot)).toBe(true);
+  placer.restore(label, 'code');
+  expect(placer.fits('get', 'code', spot)).toBe(false);
+});
+
+it('fits a font size to a width, within the limits', () => {
+  const width = textWidth('commit', 'code', 13.5);
+  expect([20, 12].map((max) => fitFontSize('commit', 'code', width, max))).toEqual([13, 12]);
+  expect(fitFontSize('commit', 'code', 1, 20)).toBe(FONT_SIZE);
 });

@@ -1,4 +1,4 @@
-/** The arrows for which a figure makes room: the lesson's messages and the calls between threads. */
+/** The arrows that a figure makes room for: the lesson's messages, and calls between threads. */
 import type { DiagramOptions } from '../../sim-core/lesson/lesson.ts';
 import type { MessageSpan } from '../../sim-core/trace/spans.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';

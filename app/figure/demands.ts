@@ -1,4 +1,4 @@
-/** The horizontal room that each part of a figure needs, in pixels, as demands on the Story axis. */
+/** The width in pixels that each part of a figure needs, as demands on the Story axis. */
 import type { DiagramOptions } from '../../sim-core/lesson/lesson.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Demand } from '../axis/elastic.ts';
@@ -6,7 +6,7 @@ import type { TimeView } from '../axis/view.ts';
 import { textWidth } from '../canvas/label-placer.ts';
 import { getOperationLabels } from '../text/labels.ts';
 import { getLaneValues } from '../trace-index/lane-values.ts';
-import { getLabelsOfMessage } from '../trace-index/message-labels.ts';
+import { getLabelsOfMessage } from './message-labels.ts';
 import type { TraceIndex } from '../trace-index/trace-index.ts';
 import type { TimedArrow } from './arrows.ts';
 

@@ -1,4 +1,4 @@
-/** Views of a run's figure: the view that the run opens with, and views that reveal given events. */
+/** Views of a run's figure: the opening view, and views that reveal given events. */
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Axis, TimeScale } from '../axis/axis.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
@@ -35,7 +35,7 @@ export function fitWindow({ from, until }: TimeView, scale: TimeScale): TimeView
   return isWhole(view, scale) ? null : view;
 }
 
-/** True if the view is the one that the run opens with on this axis, to within a link's rounding. */
+/** True if this is the run's opening view on this axis, to within a link's rounding. */
 export function isStoryView(run: OpenRecording, view: TimeView | null, axis: Axis): boolean {
   const story = findStoryView(run, axis);
   if (!story || !view) return story === view;

@@ -28,7 +28,9 @@ it('uses display names in diagram labels', () => {
     return kind === 'send' && said ? getMessageLabels(said.type, said.data) : [];
   });
   expect(labels).toEqual(expect.arrayContaining(['key exists', 'put car=saloon']));
-  const bars = spans.operations.map((operation) => getOperationLabels(operation, WORDS).join('|'));
+  const bars = spans.operations.map((operation) =>
+    getOperationLabels(operation, { words: WORDS }).join('|'),
+  );
   expect(bars.join()).toMatch(/key exists/);
   expect(bars.join()).not.toMatch(/sedan|alias_already_exists/);
 });

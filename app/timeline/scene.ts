@@ -3,7 +3,7 @@
  * CSS pixels from the canvas's top left corner, and `event` is an event index. The painter, hit
  * testing and the legend all read the scene.
  */
-import { arrows } from './marks/arrows.ts';
+import { arrows } from './marks/arrows/arrows.ts';
 import { attempts } from './marks/attempts.ts';
 import { bands } from './marks/bands.ts';
 import { bars } from './marks/bars.ts';

@@ -127,6 +127,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   // A run's figure: its steps, key messages and window, and the room that they need.
   'app/figure': [
     ...ENGINE,
+    'app/page',
     'app/text',
     'app/axis',
     'app/trace-index',

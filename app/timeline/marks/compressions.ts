@@ -25,7 +25,8 @@ export const compressions = {
     return memoize(cache, drawing, () => layOutCompressions(drawing));
   },
 
-  paint(brush: Brush, { compressions, plot: { axis } }: AxisScene, palette: Palette): void {
+  /** Called by the axis painter, outside the clipped plot area. */
+  drawOnAxis(brush: Brush, { compressions, plot: { axis } }: AxisScene, palette: Palette): void {
     if (axis === null) return;
     for (const { left, right, label } of compressions) {
       const folds = 2 * Math.max(1, Math.round((right - left) / FOLD_WIDTH));

@@ -10,7 +10,7 @@ export function paintAxis(brush: Brush, scene: Scene, palette: Palette): void {
   const { axis, area } = scene.plot;
   if (axis === null) return;
   strokePath(brush, line(area.left, axis, area.right, axis), { color: palette.faint, width: 1 });
-  compressions.paint(brush, scene, palette);
+  compressions.drawOnAxis(brush, scene, palette);
   for (const { x, text } of scene.ticks) {
     strokePath(brush, line(x, axis, x, axis + 4), { color: palette.faint, width: 1 });
     const label = { x, y: axis + 13, text, align: 'center' } as const;

@@ -10,6 +10,8 @@ import { getTimeScale } from '../../axis/time-scale.ts';
 import type { Scene } from '../scene.ts';
 import { fit, type TimeView } from '../../axis/view.ts';
 import { highlightFixtures } from './highlights.ts';
+import type { Axis } from '../../axis/axis.ts';
+import { figureFixtures } from './figures.ts';
 import { faultFixtures } from './faults.ts';
 import { messageFixtures } from './messages.ts';
 import { buildIndex } from './build-trace.ts';
@@ -20,6 +22,7 @@ export interface Fixture {
   readonly trace: Trace;
   readonly shown?: Partial<DisplayState>;
   readonly view?: TimeView;
+  readonly axis?: Axis;
   readonly arrangement?: Arrangement;
 }
 
@@ -31,13 +34,16 @@ export const FIXTURES: readonly Fixture[] = [
   ...stateFixtures,
   ...faultFixtures,
   ...highlightFixtures,
+  ...figureFixtures,
 ];
 
-export function layOutFixture({ trace, shown = {}, view, arrangement }: Fixture): Scene {
+export function layOutFixture(fixture: Fixture): Scene {
+  const { trace, shown = {}, view, axis = 'physical', arrangement } = fixture;
   const traceIndex = buildIndex(trace);
   const options = {
     ...FIXTURE_SIZE,
-    view: view ?? fit(getTimeScale(trace)),
+    view: view ?? fit(getTimeScale(trace, axis)),
+    axis,
     furniture: 'whole',
   } as const;
   const display = { ...DEFAULT_DISPLAY, ...shown };

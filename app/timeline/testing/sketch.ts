@@ -40,6 +40,7 @@ export function formatScene(scene: Scene): string {
     ),
     ...(scene.order ? route(scene.order) : []),
     ...arrowLines(scene),
+    ...figureLines(scene),
     ...(scene.causes ? [`chain ${scene.causes.points.map(point).join(' -> ')}`] : []),
     ...scene.executions.map(
       (mark) => `${mark.kind} ${mark.nth} ${point(mark)} #${mark.event}${quoteLabel(mark.label)}`,
@@ -149,4 +150,14 @@ function box({ left, right, top, bottom }: Box): string {
 
 function px(value: number): string {
   return String(Math.round(value));
+}
+
+function figureLines({ steps, captions, compressions }: Scene): string[] {
+  return [
+    ...steps.map((mark) => `step ${mark.step.number} ${point(mark)} #${mark.step.event}`),
+    ...captions.map((card) => `caption ${box(card)}${card.lines.map(quoteLabel).join('')}`),
+    ...compressions.map(({ left, right, label }) => {
+      return `compressed ${px(left)}..${px(right)}${quoteLabel(label)}`;
+    }),
+  ];
 }

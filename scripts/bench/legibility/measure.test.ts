@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest';
 import { line, type Label } from '../../../app/canvas/geometry.ts';
 import { sampleRun } from '../../../app/testing/sample-run.ts';
-import type { ArrowMark } from '../../../app/timeline/marks/arrows.ts';
+import type { ArrowMark } from '../../../app/timeline/marks/arrows/layout.ts';
 import { roundFigure } from '../figure.ts';
 import { measureLegibility, type Legibility } from './measure.ts';
 import { findRequiredMessages } from './messages.ts';
 import { layOutOpeningScene } from './opening-scene.ts';
-import { isOverlapping } from './painted-texts.ts';
+import { isOverlapping, listPaintedTexts } from './painted-texts.ts';
 import { isLegible, summarise } from './summary.ts';
 
 const SIZE = { width: 1100, height: 600, visibleHeight: 600 };
@@ -20,7 +20,7 @@ const CLEAN: readonly ArrowMark[] = scene.arrows
   .filter(({ message }) => important.has(message))
   .map((arrow, row) => {
     const y = 1000 + row * 40;
-    const label: Label = { text: `message ${row}`, x: 600, y, align: 'center', turn: 0 };
+    const label: Label = { text: `message ${row}`, x: 600, y, align: 'center' };
     return { ...arrow, points: line(400, y, 412, y + 30), label, reason: null };
   });
 const [first, second] = CLEAN as readonly [ArrowMark, ArrowMark];
@@ -63,7 +63,14 @@ test('overlapping labels name neither of their messages', () => {
 });
 
 test('a label that is turned by more than 45 degrees does not count', () => {
-  const row = measureWithFirst({ label: { ...first.label!, x: 800, turn: 0.8 } });
+  const apart = {
+    ...scene,
+    arrows: [{ ...first, label: { ...first.label!, x: 800 } }, ...CLEAN.slice(1)],
+  };
+  const texts = listPaintedTexts(apart).map((one) =>
+    one.text === first.label!.text ? { ...one, turn: 0.8 } : one,
+  );
+  const row = measureLegibility(run, SIZE, apart, texts);
   expect(row.illegible).toMatchObject([{ sent: first.sent, reason: 'unlabelled' }]);
   expect(row.labels.turned).toBe(1);
 });

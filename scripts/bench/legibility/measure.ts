@@ -8,7 +8,7 @@
  */
 import { boxAround, crossesBox, type Label } from '../../../app/canvas/geometry.ts';
 import type { OpenRun } from '../../../app/run/open-run.ts';
-import type { ArrowMark } from '../../../app/timeline/marks/arrow-layout.ts';
+import type { ArrowMark } from '../../../app/timeline/marks/arrows/layout.ts';
 import type { Scene } from '../../../app/timeline/scene.ts';
 import { findRequiredMessages, listStepEvents } from './messages.ts';
 import { layOutOpeningScene } from './opening-scene.ts';
@@ -67,8 +67,8 @@ export function measureLegibility(
   run: OpenRun,
   size: DiagramSize,
   scene: Scene = layOutOpeningScene(run, size),
+  texts: readonly PaintedText[] = listPaintedTexts(scene),
 ): Legibility {
-  const texts = listPaintedTexts(scene);
   const { key, important } = findRequiredMessages(run);
   const judged = judgeMessages(run, scene, texts).filter(({ message }) => important.has(message));
   const steps = listStepEvents(run);

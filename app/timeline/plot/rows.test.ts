@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { readArrangement } from '../run/arrangement.ts';
-import { computeLayout } from './layout.ts';
-import { computeMinHeight, createPlot } from './plot/plot.ts';
-import { buildTrace, buildIndex, type EventSpec } from './testing/build-trace.ts';
-import { formatScene } from './testing/sketch.ts';
-import { fit } from '../axis/view.ts';
-import { getTimeScale } from '../axis/time-scale.ts';
+import { readArrangement } from '../../run/arrangement.ts';
+import { computeLayout } from '../layout.ts';
+import { computeMinHeight, createPlot } from './plot.ts';
+import { buildTrace, buildIndex, type EventSpec } from '../testing/build-trace.ts';
+import { formatScene } from '../testing/sketch.ts';
+import { fit } from '../../axis/view.ts';
+import { getTimeScale } from '../../axis/time-scale.ts';
 
 const traceIndex = buildIndex(talk());
 const PLOT = {
@@ -16,7 +16,7 @@ const PLOT = {
 
 it('hides, pins, folds, unfolds and reorders lanes', async () => {
   const text = formatScene(computeLayout(traceIndex, arranged('3p-0-1h-2f-4u')));
-  await expect(text).toMatchFileSnapshot('testdata/lanes.txt');
+  await expect(text).toMatchFileSnapshot('../testdata/lanes.txt');
   const lanes = ['lane S3', 'lane A', 'lane S2', 'lane S4/raft', 'lane S4/jobs'];
   expect(text.match(/^lane [\w/]+/gm)).toEqual(lanes);
 });
