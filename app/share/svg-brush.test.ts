@@ -92,7 +92,9 @@ function drawAll(brush: Brush): void {
   brush.arc(20, 80, 10, 0, Math.PI / 2);
   brush.arc(20, 80, 5, Math.PI / 2, 0, true);
   brush.stroke();
-  const label = { x: 50, y: 80, text: 'put <car> & "go"', align: 'center' } as const;
+  brush.translate(50, 80);
+  brush.rotate(0.5);
+  const label = { x: 0, y: 0, text: 'put <car> & "go"', align: 'center' } as const;
   drawLabel(brush, label, { face: 'code', color: '#3a6ea5', halo: '#fbfaf7' });
   drawLabel(brush, { ...label, align: 'right' }, { face: 'words', color: '#1d2126' });
 }

@@ -11,12 +11,15 @@ export const figureFixtures: readonly Fixture[] = [
 
 /** Two quick messages with a long wait between them. */
 function buildStory(): Trace {
-  const trace = buildTrace([
-    { ms: 1, kind: 'send', node: 'A', peer: 'S1', type: 'ask' },
-    { ms: 2, kind: 'deliver', node: 'S1', peer: 'A', type: 'ask', cause: 0 },
-    { ms: 900, kind: 'send', node: 'S1', peer: 'A', type: 'tell' },
-    { ms: 901, kind: 'deliver', node: 'A', peer: 'S1', type: 'tell', cause: 2 },
-  ]);
+  const trace = buildTrace(
+    ['A', 'S1'],
+    [
+      { ms: 1, kind: 'send', node: 'A', peer: 'S1', type: 'ask' },
+      { ms: 2, kind: 'deliver', node: 'S1', peer: 'A', type: 'ask', cause: 0 },
+      { ms: 900, kind: 'send', node: 'S1', peer: 'A', type: 'tell' },
+      { ms: 901, kind: 'deliver', node: 'A', peer: 'S1', type: 'tell', cause: 2 },
+    ],
+  );
   const beats = [
     { event: 1, text: 'S1 gets the question.', label: 'S1 waits' },
     { event: 3, text: 'A gets the answer.' },
