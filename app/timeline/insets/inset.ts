@@ -2,6 +2,7 @@
  * Insets: small drawings below the lanes. This file selects a run's inset and gives its height, so
  * that the page can reserve the space before the code that draws the inset has loaded.
  */
+import { listSteps, type Step } from '../../figure/steps.ts';
 import { memoize } from '../../page/memoize.ts';
 import { hasSpec, type OpenRecording } from '../../run/open-run.ts';
 import { countLogs } from '../../trace-index/logs/log-parts.ts';
@@ -16,9 +17,7 @@ export interface LogsInset {
 }
 
 export interface InsetStep {
-  readonly event: number;
-  /** The step's number in the story, from 1. */
-  readonly number: number;
+  readonly step: Step;
   readonly caption: string;
 }
 
@@ -72,10 +71,9 @@ export function tileGrids({ steps, servers }: LogsInset, insetWidth: number): Gr
 function findLogSteps(run: OpenRecording): LogsInset | null {
   const chosen = hasSpec(run) ? run.lesson.picture?.logs : undefined;
   if (!chosen) return null;
-  const beats = run.beats.filter(({ event }) => event >= 0).sort((a, b) => a.event - b.event);
-  const steps = beats.flatMap(({ event, text }, position) => {
-    const caption = chosen.find(({ step }) => step.text === text)?.caption;
-    return caption === undefined ? [] : { event, number: position + 1, caption };
+  const steps = listSteps(run).flatMap((step) => {
+    const caption = chosen.find((one) => one.step.text === step.text)?.caption;
+    return caption === undefined ? [] : { step, caption };
   });
   return steps.length > 0 ? { kind: 'logs', steps, servers: countLogs(run.trace) } : null;
 }

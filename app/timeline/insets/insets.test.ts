@@ -27,6 +27,10 @@ describe('the logs at each step', () => {
     expect(steps.map((text) => text.slice(0, 6))).toEqual(steps.map((_, n) => `Step ${n + 1}`));
   });
 
+  it('omit (c) if the old entry was committed in its own term', () => {
+    expect(describeInset(sampleRun({ ...run.spec, seed: 7 })).join()).not.toContain('(c)');
+  });
+
   it.each([320, 360, 700, 1280])('stay within the reserved space at %i px', (width) => {
     const boxes = layOut(run, width).regions.map(({ box }) => box);
     const height = getInsetHeight(getInset(run)!, width);

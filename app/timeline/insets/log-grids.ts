@@ -17,7 +17,7 @@ const NAME_PADDING = 18;
 
 export function layOutLogGrids(trace: Trace, inset: LogsInset, width: number): InsetScene {
   const tiling = tileGrids(inset, width);
-  const steps = inset.steps.map((step) => ({ ...step, logs: readStepLogs(trace, step.event) }));
+  const steps = inset.steps.map((one) => ({ ...one, logs: readStepLogs(trace, one.step.event) }));
   const names = steps.flatMap(({ logs }) => logs.servers.map(({ name }) => measure(name, 'name')));
   const nameWidth = Math.max(0, ...names) + NAME_PADDING;
   const room = tiling.width - GAP - nameWidth;
@@ -25,12 +25,13 @@ export function layOutLogGrids(trace: Trace, inset: LogsInset, width: number): I
   const columns = Math.max(1, Math.min(longest, Math.floor(room / COLUMN.least)));
   const columnWidth = Math.min(COLUMN.most, Math.floor(room / columns));
   const margin = (width - tiling.perLine * tiling.width) / 2;
-  const grids = steps.map(({ event, number, caption, logs }, position) => {
+  const grids = steps.map(({ step, caption, logs }, position) => {
+    const { event, number } = step;
     const left = Math.round(margin + (position % tiling.perLine) * tiling.width);
     const top = Math.floor(position / tiling.perLine) * tiling.height;
     const grid: LogGrid = {
       origin: { x: left + GAP / 2, y: top },
-      number,
+      step,
       caption: wrap(caption, 'words', tiling.width - GAP),
       logs,
       first: findFirstColumn(logs, columns),

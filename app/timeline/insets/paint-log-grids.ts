@@ -1,8 +1,10 @@
 /** Painter of the log grids and their key. */
-import { fillBox, fillDisc, strokeBox, strokePath, type Brush } from '../../canvas/brush.ts';
+import { fillBox, strokeBox, strokePath, type Brush } from '../../canvas/brush.ts';
 import { boxAround, line, type Box, type Point } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
+import type { Step } from '../../figure/steps.ts';
 import type { ServerLog, StepLogs } from '../../trace-index/logs/step-logs.ts';
+import { steps } from '../marks/steps.ts';
 import { ENTRY_RADIUS, paintEntry } from './paint-entry.ts';
 import { GRID } from './inset.ts';
 import { measure, write, writeLines } from './text.ts';
@@ -10,7 +12,7 @@ import { measure, write, writeLines } from './text.ts';
 export interface LogGrid {
   /** Top left corner. */
   readonly origin: Point;
-  readonly number: number;
+  readonly step: Step;
   /** Lines. */
   readonly caption: readonly string[];
   readonly logs: StepLogs;
@@ -23,13 +25,11 @@ export interface LogGrid {
 
 export function paintGrid(brush: Brush, grid: LogGrid, palette: Palette): void {
   const { origin, logs, first, columns } = grid;
-  const { ink, soft, paper } = palette;
+  const { ink, soft } = palette;
   const y = origin.y + GRID.head - 11;
   const centred = { y, align: 'center' } as const;
-  brush.fillStyle = ink;
-  fillDisc(brush, origin.x + 11, y - 1, 9);
-  const disc = { ...centred, x: origin.x + 11, y: y - 0.5 };
-  write(brush, String(grid.number), { ...disc, font: 'name', color: paper });
+  const disc = { x: origin.x + 11, y: y - 1 };
+  steps.paint(brush, { steps: [{ ...disc, anchor: disc, step: grid.step }] }, palette);
   logs.headings.slice(first, first + columns).forEach((heading, column) => {
     const isCut = column === columns - 1 && first + columns < logs.headings.length;
     const x = getColumnCentre(grid, column);

@@ -27,8 +27,8 @@ const firstCrash: Beat = {
 const secondCrash: Beat = {
   when: { kind: 'crash', after: SECOND_ELECTION },
   where: THE_LEADER,
-  text: prose`(b) A later leader crashes too. If it lacked the earlier entry, it put its own at the
-    same index.`,
+  text: prose`(b) A later leader crashes too. If it lacked the earlier entry, any entry of its
+    own went to the same index.`,
   label: 'next leader crashes',
   messages: [findReplication(SECOND_ELECTION)],
 };
@@ -36,6 +36,8 @@ const secondCrash: Beat = {
 const counted: Beat = {
   when: APPLIED,
   where: OLDER_TERM,
+  // Otherwise a server may only be catching up with an entry that was committed in its own term.
+  unless: { kind: 'fact', type: 'applied' },
   text: prose`(c) An entry of an *older* term is on a majority. In this variant that is enough: the
     entry counts as committed, and is applied.`,
   label: 'old entry committed',
