@@ -3,7 +3,6 @@ import { useRef, useState, type MouseEvent, type ReactNode } from 'react';
 import { SideIcon } from '../controls/icons.tsx';
 import { useSize } from '../page/use-size.ts';
 import { openPanel, useIsPanelOpen } from './keys/panels.ts';
-import { player, stopInspecting } from '../session/player.ts';
 import { Splitter } from './Splitter.tsx';
 import { NARROW, useMedia } from '../page/use-media.ts';
 import { WindowButton } from '../controls/OverlayButton.tsx';
@@ -30,11 +29,7 @@ export function Side({ side, children }: SideProps) {
   if (narrow || !open) return null;
   return (
     <div className={styles[SIDES[side]]} ref={box}>
-      <aside
-        aria-label={TITLES[side]}
-        tabIndex={0}
-        onClick={side === 'story' ? keepStoryOnStep : undefined}
-      >
+      <aside aria-label={TITLES[side]} tabIndex={0}>
         <AfterDiagram>{children}</AfterDiagram>
       </aside>
       <Splitter
@@ -45,11 +40,6 @@ export function Side({ side, children }: SideProps) {
       />
     </div>
   );
-}
-
-/** A step selects its event, but the reader is following the story, so the inspector stays shut. */
-function keepStoryOnStep({ target }: MouseEvent): void {
-  if (target instanceof Element && target.closest('ol button')) player.setState(stopInspecting);
 }
 
 /** Toggles the panel, or opens its sheet on a narrow screen. */
