@@ -4,7 +4,7 @@
  */
 import { distance, distanceTo, type Point } from '../canvas/geometry.ts';
 import { hitTest } from './hit.ts';
-import type { ArrowMark } from './marks/arrows/layout.ts';
+import type { ArrowMark } from './marks/arrow-layout.ts';
 import type { Scene } from './scene.ts';
 import type { ToolTarget } from './props.ts';
 

@@ -3,14 +3,14 @@
  * CSS pixels from the canvas's top left corner, and `event` is an event index. The painter, hit
  * testing and the legend all read the scene.
  */
-import { arrows } from './marks/arrows/arrows.ts';
+import { arrows } from './marks/arrows.ts';
 import { attempts } from './marks/attempts.ts';
 import { bands } from './marks/bands.ts';
 import { bars } from './marks/bars.ts';
 import { batches } from './marks/batches.ts';
-import { breaks } from './marks/breaks.ts';
+import { breaks } from './marks/axis/breaks.ts';
 import { causes } from './marks/causes.ts';
-import { compressions } from './marks/compressions.ts';
+import { compressions } from './marks/axis/compressions.ts';
 import { cones } from './marks/cones.ts';
 import { decided } from './marks/decided.ts';
 import { divergence } from './marks/divergence.ts';
@@ -35,7 +35,7 @@ import { rings } from './marks/rings.ts';
 import type { Plot } from './plot/plot.ts';
 import { captions } from './marks/step-captions.ts';
 import { steps } from './marks/steps.ts';
-import { ticks } from './marks/ticks.ts';
+import { ticks } from './marks/axis/ticks.ts';
 import { verdicts } from './marks/verdicts.ts';
 import { partitions } from './marks/partitions.ts';
 import { works } from './marks/busy.ts';

@@ -14,7 +14,7 @@ import { getBatches, type Batch } from '../../trace-index/batches.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { discPath, type LegendEntry } from '../plot/legend-entry.ts';
 import { barBox } from '../plot/plot.ts';
-import { getArrowLayout } from './arrows/layout.ts';
+import { getArrowLayout } from './arrow-layout.ts';
 
 export interface BatchMark {
   readonly isSelected: boolean;

@@ -2,7 +2,7 @@
  * Causal chain. Repeated "Why?" steps are drawn as one heavy line along lanes and messages, from
  * the earliest cause found to the original event.
  */
-import { arrowHead } from './arrows/path.ts';
+import { arrowHead } from './arrow-path.ts';
 import { fillDisc, fillPath, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { between, clipX, type Polyline, type Point } from '../../canvas/geometry.ts';

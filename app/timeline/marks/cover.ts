@@ -12,7 +12,7 @@ import { clipX, line, type Box, type Point, type Polyline } from '../../canvas/g
 import type { Palette } from '../../canvas/palette.ts';
 import { findFirst, textWidth } from '../../canvas/label-placer.ts';
 import type { Plot } from '../plot/plot.ts';
-import type { Arrows } from './arrows/arrows.ts';
+import type { Arrows } from './arrows.ts';
 
 export interface CoverMark {
   readonly box: Box;

@@ -14,7 +14,7 @@ import { boxPath, discPath, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import type { Row, Plot } from '../plot/plot.ts';
 import { getFocus } from '../plot/focus.ts';
-import { isMessageHidden } from './arrows/layout.ts';
+import { isMessageHidden } from './arrow-layout.ts';
 
 export interface DotMark extends Point {
   /** The events at this point, in order. */

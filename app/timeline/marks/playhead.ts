@@ -6,7 +6,7 @@ import { fillBox, fillDisc, strokePath, type Brush } from '../../canvas/brush.ts
 import { line, pointAtX, type Box, type Polyline, type Point } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { labelBox } from '../../canvas/label-placer.ts';
-import type { Arrows } from './arrows/arrows.ts';
+import type { Arrows } from './arrows.ts';
 import { findBatchAt, paintBatch, type Batches, type BatchMark } from './batches.ts';
 import type { Cones } from './cones.ts';
 import type { OrderMarks } from './order.ts';

@@ -6,7 +6,7 @@
 import { parseLocation } from '../../../sim-core/trace/locations.ts';
 import { memoize } from '../../page/memoize.ts';
 import { getTraceIndex, type TraceIndex } from '../../trace-index/trace-index.ts';
-import { arrowHead, type ArrowPath } from './arrows/path.ts';
+import { arrowHead, type ArrowPath } from './arrow-path.ts';
 import { fillPath, strokeBox, strokePath, type Brush } from '../../canvas/brush.ts';
 import type { Drawing, PreviousRun } from '../plot/drawing.ts';
 import { clipX, line, towards } from '../../canvas/geometry.ts';

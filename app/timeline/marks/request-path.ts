@@ -12,7 +12,7 @@ import { line, type Polyline } from '../../canvas/geometry.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import type { Row } from '../plot/plot.ts';
-import { arrows } from './arrows/arrows.ts';
+import { arrows } from './arrows.ts';
 
 export interface RequestPathMark {
   /** Lines along both edges of each lane, which leave the middle free for labels. */

@@ -1,5 +1,5 @@
 /** Rings around the selected event and around each witness event of the open verdict. */
-import { arrows } from './arrows/arrows.ts';
+import { arrows } from './arrows.ts';
 import type { Brush } from '../../canvas/brush.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import type { Point } from '../../canvas/geometry.ts';

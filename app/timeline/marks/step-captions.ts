@@ -5,7 +5,7 @@ import type { Box, Label, Point, Polyline } from '../../canvas/geometry.ts';
 import { FONT_SIZE, textWidth } from '../../canvas/label-placer.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import type { Drawing } from '../plot/drawing.ts';
-import { getArrowLayout } from './arrows/layout.ts';
+import { getArrowLayout } from './arrow-layout.ts';
 import { STEP_RADIUS, steps, type StepMark } from './steps.ts';
 
 export interface CaptionMark extends Box {

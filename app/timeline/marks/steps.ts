@@ -9,7 +9,7 @@ import { memoize } from '../../page/memoize.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { discPath, type LegendEntry } from '../plot/legend-entry.ts';
 import { nearest } from '../plot/nearest.ts';
-import { computeArrowPath, type ArrowPath } from './arrows/path.ts';
+import { computeArrowPath, type ArrowPath } from './arrow-path.ts';
 import { getStrips } from './partitions.ts';
 
 export interface StepMark extends Point {

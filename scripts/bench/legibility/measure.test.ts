@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { line, type Label } from '../../../app/canvas/geometry.ts';
 import { sampleRun } from '../../../app/testing/sample-run.ts';
-import type { ArrowMark } from '../../../app/timeline/marks/arrows/layout.ts';
+import type { ArrowMark } from '../../../app/timeline/marks/arrow-layout.ts';
 import { roundFigure } from '../figure.ts';
 import { measureLegibility, type Legibility } from './measure.ts';
 import { findRequiredMessages } from './messages.ts';

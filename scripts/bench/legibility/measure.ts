@@ -8,7 +8,7 @@
  */
 import { boxAround, crossesBox, type Label } from '../../../app/canvas/geometry.ts';
 import type { OpenRun } from '../../../app/run/open-run.ts';
-import type { ArrowMark } from '../../../app/timeline/marks/arrows/layout.ts';
+import type { ArrowMark } from '../../../app/timeline/marks/arrow-layout.ts';
 import type { Scene } from '../../../app/timeline/scene.ts';
 import { findRequiredMessages, listStepEvents } from './messages.ts';
 import { layOutOpeningScene } from './opening-scene.ts';

@@ -1,12 +1,12 @@
 /** Arrow painter: the line, its end, its label and the reason for a loss or delay. */
-import { drawLabel, fillBox, fillPath, strokeBox, strokePath } from '../../../canvas/brush.ts';
-import type { Brush, Pen } from '../../../canvas/brush.ts';
-import { OPACITY } from '../../../canvas/emphasis.ts';
-import { between, distance, line, type Label, type Point } from '../../../canvas/geometry.ts';
-import { labelBox } from '../../../canvas/label-placer.ts';
-import type { Palette } from '../../../canvas/palette.ts';
-import type { ArrowMark } from './layout.ts';
-import { arrowHead } from './path.ts';
+import { drawLabel, fillBox, fillPath, strokeBox, strokePath } from '../../canvas/brush.ts';
+import type { Brush, Pen } from '../../canvas/brush.ts';
+import { OPACITY } from '../../canvas/emphasis.ts';
+import { between, distance, line, type Label, type Point } from '../../canvas/geometry.ts';
+import { labelBox } from '../../canvas/label-placer.ts';
+import type { Palette } from '../../canvas/palette.ts';
+import type { ArrowMark } from './arrow-layout.ts';
+import { arrowHead } from './arrow-path.ts';
 
 /** Opacity of messages between servers, and of heartbeats. */
 const QUIET_OPACITY = 0.62;

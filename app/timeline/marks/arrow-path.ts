@@ -2,12 +2,12 @@
  * Message paths. A path runs from the sender's lane through any delays to the receiver's lane, or
  * to the point where the message was lost. If either lane is hidden, the path is a short stub.
  */
-import type { MessageSpan } from '../../../../sim-core/trace/spans.ts';
-import type { Drawing } from '../../plot/drawing.ts';
-import { clipX, distance, pointAtX, towards } from '../../../canvas/geometry.ts';
-import type { Polyline, Point } from '../../../canvas/geometry.ts';
-import { pathToQuestion } from '../cover.ts';
-import { findStripBetween, type PartitionStrip } from '../partitions.ts';
+import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
+import type { Drawing } from '../plot/drawing.ts';
+import { clipX, distance, pointAtX, towards } from '../../canvas/geometry.ts';
+import type { Polyline, Point } from '../../canvas/geometry.ts';
+import { pathToQuestion } from './cover.ts';
+import { findStripBetween, type PartitionStrip } from './partitions.ts';
 
 export interface ArrowPath {
   readonly points: Polyline;

@@ -3,18 +3,18 @@
  * delivered message has a head, a lost one ends in a cross, and a delayed one has a kink. A message
  * may also still be in flight when the run ends.
  */
-import type { Brush } from '../../../canvas/brush.ts';
-import { distance, distanceTo, type Point } from '../../../canvas/geometry.ts';
-import type { Palette } from '../../../canvas/palette.ts';
-import { memoize } from '../../../page/memoize.ts';
-import type { TraceIndex } from '../../../trace-index/trace-index.ts';
-import type { Drawing } from '../../plot/drawing.ts';
-import { boxPath, discPath, type LegendEntry } from '../../plot/legend-entry.ts';
-import { nearest } from '../../plot/nearest.ts';
-import { labelArrows } from './labels.ts';
-import { getArrowLayout, type ArrowMark } from './layout.ts';
-import type { Dots } from '../dots.ts';
-import { paintArrow, paintArrowLabel, paintReason } from './paint.ts';
+import type { Brush } from '../../canvas/brush.ts';
+import { distance, distanceTo, type Point } from '../../canvas/geometry.ts';
+import type { Palette } from '../../canvas/palette.ts';
+import { memoize } from '../../page/memoize.ts';
+import type { TraceIndex } from '../../trace-index/trace-index.ts';
+import type { Drawing } from '../plot/drawing.ts';
+import { boxPath, discPath, type LegendEntry } from '../plot/legend-entry.ts';
+import { nearest } from '../plot/nearest.ts';
+import { labelArrows } from './arrow-labels.ts';
+import { getArrowLayout, type ArrowMark } from './arrow-layout.ts';
+import type { Dots } from './dots.ts';
+import { paintArrow, paintArrowLabel, paintReason } from './paint-arrows.ts';
 
 export interface Arrows {
   readonly arrows: readonly ArrowMark[];

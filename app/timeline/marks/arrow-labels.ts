@@ -3,19 +3,13 @@
  * Each arrow first gets its shortest label. It then gets the longest and largest one that still
  * has a clear place, so that a long label never costs a neighbour its own.
  */
-import {
-  between,
-  boxAround,
-  crossesBox,
-  distance,
-  longestSegment,
-} from '../../../canvas/geometry.ts';
-import type { Label, Point } from '../../../canvas/geometry.ts';
-import { findFirst, FONT_SIZE, labelBox, type LabelAnchor } from '../../../canvas/label-placer.ts';
-import { getDelayLabel, getLossLabel } from '../../../text/labels.ts';
-import { getLabelsOfMessage } from '../../../figure/message-labels.ts';
-import type { Drawing } from '../../plot/drawing.ts';
-import { isInFront, type ArrowLayout, type ArrowMark } from './layout.ts';
+import { between, boxAround, crossesBox, distance, longestSegment } from '../../canvas/geometry.ts';
+import type { Label, Point } from '../../canvas/geometry.ts';
+import { findFirst, FONT_SIZE, labelBox, type LabelAnchor } from '../../canvas/label-placer.ts';
+import { getDelayLabel, getLossLabel } from '../../text/labels.ts';
+import { getLabelsOfMessage } from '../../figure/message-labels.ts';
+import type { Drawing } from '../plot/drawing.ts';
+import { isInFront, type ArrowLayout, type ArrowMark } from './arrow-layout.ts';
 
 /** A longer label would reach other arrows, and be mistaken for theirs. */
 const MAX_LENGTH = 30;

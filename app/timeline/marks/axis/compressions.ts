@@ -1,18 +1,18 @@
 /** Compressed periods of the Story axis, each drawn as a spring in the axis with its duration. */
-import { drawLabel, strokePath, type Brush } from '../../canvas/brush.ts';
-import { line } from '../../canvas/geometry.ts';
-import { LabelPlacer } from '../../canvas/label-placer.ts';
-import type { Palette } from '../../canvas/palette.ts';
-import { memoize } from '../../page/memoize.ts';
-import { formatDuration } from '../../text/labels.ts';
-import type { Drawing } from '../plot/drawing.ts';
-import type { AxisScene, BreakMark } from '../plot/footer.ts';
-import type { LegendEntry } from '../plot/legend-entry.ts';
+import { drawLabel, strokePath, type Brush } from '../../../canvas/brush.ts';
+import { line } from '../../../canvas/geometry.ts';
+import { LabelPlacer } from '../../../canvas/label-placer.ts';
+import type { Palette } from '../../../canvas/palette.ts';
+import { memoize } from '../../../page/memoize.ts';
+import { formatDuration } from '../../../text/labels.ts';
+import type { Drawing } from '../../plot/drawing.ts';
+import type { AxisScene, BreakMark } from '../../plot/footer.ts';
+import type { LegendEntry } from '../../plot/legend-entry.ts';
 
 /** A narrower period is not marked. */
 const MIN_WIDTH = 12;
-/** A period that fills more than this fraction of the plot has ticks of its own instead. */
-const MAX_FRACTION = 0.4;
+/** A period that fills this fraction of the plot was zoomed into, and is not marked. */
+const MAX_FRACTION = 0.75;
 /** A period shorter than this fraction of the view is not marked. */
 const MIN_DURATION = 0.02;
 const FOLD_WIDTH = 7;

@@ -1,13 +1,13 @@
 /** Axis layout: ticks and breaks. */
-import { formatNumber } from '../../../sim-core/base/format.ts';
+import { formatNumber } from '../../../../sim-core/base/format.ts';
 import { tickStep } from 'd3-array';
-import type { Drawing } from '../plot/drawing.ts';
-import { textWidth } from '../../canvas/label-placer.ts';
-import type { BreakMark, Tick } from '../plot/footer.ts';
-import type { Plot } from '../plot/plot.ts';
-import type { TimeView } from '../../axis/view.ts';
-import { formatDuration } from '../../text/labels.ts';
-import type { TimeScale } from '../../axis/axis.ts';
+import type { Drawing } from '../../plot/drawing.ts';
+import { textWidth } from '../../../canvas/label-placer.ts';
+import type { BreakMark, Tick } from '../../plot/footer.ts';
+import type { Plot } from '../../plot/plot.ts';
+import type { TimeView } from '../../../axis/view.ts';
+import { formatDuration } from '../../../text/labels.ts';
+import type { TimeScale } from '../../../axis/axis.ts';
 import { compressions } from './compressions.ts';
 
 /** Width needed per tick label. */

@@ -1,15 +1,15 @@
 /** Arrow layout: selects the messages and calls to draw, and computes their paths and styles. */
-import type { MessageSpan } from '../../../../sim-core/trace/spans.ts';
-import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import type { Emphasis } from '../../../canvas/emphasis.ts';
-import type { Label } from '../../../canvas/geometry.ts';
-import { memoize } from '../../../page/memoize.ts';
-import { getBackground, isBackgroundCall } from '../../../trace-index/background.ts';
-import { getCalls, isReturn } from '../../../trace-index/calls.ts';
-import { getEmphasis, type Drawing } from '../../plot/drawing.ts';
-import { getFocus } from '../../plot/focus.ts';
-import { computeArrowPath, type ArrowPath } from './path.ts';
-import { stopAtSteps } from '../steps.ts';
+import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
+import type { Trace } from '../../../sim-core/trace/trace.ts';
+import type { Emphasis } from '../../canvas/emphasis.ts';
+import type { Label } from '../../canvas/geometry.ts';
+import { memoize } from '../../page/memoize.ts';
+import { getBackground, isBackgroundCall } from '../../trace-index/background.ts';
+import { getCalls, isReturn } from '../../trace-index/calls.ts';
+import { getEmphasis, type Drawing } from '../plot/drawing.ts';
+import { getFocus } from '../plot/focus.ts';
+import { computeArrowPath, type ArrowPath } from './arrow-path.ts';
+import { stopAtSteps } from './steps.ts';
 
 export interface ArrowMark extends ArrowPath {
   /** Index of the message, or -1 for a call between threads. */
