@@ -63,7 +63,7 @@ test.describe('on a short screen', () => {
     await waitForIdle(page);
     await expect(currentStep(page)).toBeInViewport({ ratio: 1 });
     await page.keyboard.press('Home');
-    for (let presses = 0; presses < 60; presses++) await page.keyboard.press('ArrowRight');
+    for (let presses = 0; presses < 120; presses++) await page.keyboard.press('ArrowRight');
     await expect(currentStep(page)).toBeInViewport({ ratio: 1 });
   });
 
