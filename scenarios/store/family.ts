@@ -1,5 +1,6 @@
 /** Manifest of the `store` family: its lessons, and the guide to reading its traces. */
 import type { Family } from '../../sim-core/lesson/family.ts';
+import { LABELS } from './labels.ts';
 import { LESSONS } from './lessons.ts';
 
 export const FAMILY: Family = {
@@ -17,8 +18,16 @@ export const FAMILY: Family = {
         having: 'holds it',
         looking: 'reading',
         resting: 'waiting',
-        elsewhere: 'waiting',
-        asking: 'calling',
+        locating: 'looking up',
+        // A call's bar already shows that its client is waiting for the reply.
+        waiting: '',
+        asking: '',
+        calling: '',
+        sent: '',
+        elsewhere: '',
+        stable: '',
+        writingLast: 'writing',
+        gaveUp: 'gave up',
         closingForAnother: 'closing to reopen',
         parted: 'left the ring',
       },
@@ -33,6 +42,7 @@ export const FAMILY: Family = {
         replicated: 'replicated {versions}',
       },
     },
+    labels: LABELS,
     keeps: [{ shape: 'entries', part: 'store', ring: 'ring', title: 'Store' }],
     claims: {
       'store-is-linearizable': 'the store is linearizable',

@@ -56,23 +56,28 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', node: 'A', type: 'get', data: { value: 'roadster' } },
           text: 'A reads *roadster* and starts thinking.',
+          label: 'A reads roadster',
         },
         {
           when: { kind: 'end', node: 'A', type: 'get', data: { value: 'sedan' } },
           text: 'A reads *sedan*, which is not the car it wants.',
+          label: 'A reads sedan, does not buy',
         },
         {
           when: { kind: 'fact', type: 'committed', data: { value: 'sedan' } },
           text: 'B replaces the roadster with a *sedan*.',
+          label: 'B swaps in a sedan',
         },
         {
           when: { kind: 'fact', type: 'committed', data: { value: 'roadster' } },
           text: 'C swaps the sedan for another *roadster*.',
+          label: 'C swaps in another roadster',
         },
         {
           when: { violated: 'fooled' },
           text: prose`A’s swap compares *roadster* with *roadster* and succeeds. A has bought a car
             that it never saw.`,
+          label: 'A’s CAS misses both changes',
         },
       ],
       otherwise: 'In this run A got either the car that it saw or no car.',
@@ -86,22 +91,27 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', node: 'A', type: 'get', data: { value: 'roadster 1' } },
           text: 'A reads *roadster 1* and starts thinking.',
+          label: 'A reads roadster 1',
         },
         ...['sedan 2', 'roadster 3'].map((car) => ({
           when: { kind: 'end', node: 'A', type: 'get', data: { value: car } } as const,
           text: `A reads *${car}*, which is not the car it wants.`,
+          label: `A reads ${car}`,
         })),
         {
           when: { kind: 'fact', type: 'committed', data: { value: 'roadster 3' } },
           text: 'The entry holds a roadster again, but it is the third car.',
+          label: 'Another roadster, version 3',
         },
         {
           when: { kind: 'end', node: 'A', type: 'compare_and_swap', why: 'fail' },
           text: 'The swap is rejected with `unmatched_content`. A learns that the entry no longer holds the car that it saw.',
+          label: 'A’s CAS detects the change',
         },
         {
           when: { kind: 'end', node: 'A', type: 'compare_and_swap', why: 'ok' },
           text: 'The version matches, so A has bought the car that it saw.',
+          label: 'A buys the car that it saw',
         },
       ],
       otherwise: 'The car changed before A read the entry, so A did not try to buy.',

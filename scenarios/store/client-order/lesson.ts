@@ -27,6 +27,7 @@ const second = { kind: 'begin', node: 'A', type: 'update', nth: 2 } as const;
 const reads503: Beat = {
   when: { kind: 'end', type: 'get', data: { value: '503' } },
   text: 'A reads 503, the last price that it wrote.',
+  label: 'A reads its last price, 503',
 };
 
 export const lesson: Lesson = {
@@ -92,15 +93,24 @@ export const lesson: Lesson = {
         {
           when: second,
           text: 'A writes 502 as soon as it has the price, without waiting for the reply to 501.',
+          label: 'A sends 502 without waiting',
+        },
+        {
+          when: { kind: 'fact', type: 'committed', data: { value: '503' } },
+          unless: { kind: 'fact', type: 'committed', data: { value: '502' } },
+          text: '503 was sent after 502, on another connection, and reaches the server first.',
+          label: '503 overtakes 502',
         },
         {
           when: { violated: 'program-order' },
           text: prose`An earlier price arrives after a later one and overwrites it. The server
             executes calls in order of arrival and acknowledges both.`,
+          label: 'Older price overwrites newer',
         },
         {
           when: { violated: 'overtaken' },
           text: 'A reads the entry and does not find the last price that it wrote.',
+          label: 'A’s last price, 503, is lost',
         },
       ],
       otherwise: 'In this run the prices arrived in the order in which A sent them.',
@@ -115,6 +125,7 @@ export const lesson: Lesson = {
           when: second,
           text: prose`A writes 502 without waiting. 502 follows 501 on the same connection, so it
             cannot arrive first.`,
+          label: '502 follows 501 in order',
         },
         reads503,
       ],
@@ -128,6 +139,7 @@ export const lesson: Lesson = {
         {
           when: second,
           text: 'A writes 502 only after the reply to 501, so the two cannot be reordered.',
+          label: 'A sends 502 after the reply',
         },
         reads503,
       ],
@@ -141,10 +153,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'committed', data: { value: '602' } },
           text: prose`B writes 602 after its own 601. Where 602 falls among A’s prices is random.`,
+          label: 'B’s 602 follows its 601',
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok' },
           text: 'A client reads the last price that has reached the server so far.',
+          label: 'The latest arrival is read',
         },
       ],
     },

@@ -18,6 +18,7 @@ import { forEachClient } from '../two-clients.ts';
 const bothRead = forEachClient((client) => ({
   when: { kind: 'end', node: client, type: 'get', data: { value: '10' } },
   text: `${client} reads 10 and computes 11.`,
+  label: `${client} reads 10 and adds 1`,
 }));
 
 /** Story step for a swap that succeeds after the same client's earlier swap was rejected. */
@@ -26,6 +27,7 @@ function retryBeat(node: string): Beat {
   return {
     when: { ...swap, why: 'ok', after: { ...swap, why: 'fail' } },
     text: `${node} retries with the returned value and succeeds. Nothing is lost.`,
+    label: `${node} retries and succeeds`,
   };
 }
 
@@ -93,9 +95,16 @@ export const lesson: Lesson = {
       },
       story: [
         ...bothRead,
+        ...forEachClient((client, other) => ({
+          when: { kind: 'deliver', peer: client, type: 'update' },
+          unless: { kind: 'deliver', peer: other, type: 'update' },
+          text: `${client}’s write arrives first, and the counter becomes 11.`,
+          label: `${client} writes 11`,
+        })),
         {
           when: { kind: 'fact', type: 'committed', data: { value: '11' }, nth: 2 },
           text: 'A second write of 11 overwrites the first and succeeds. One increment is lost.',
+          label: '11 again, instead of 12',
         },
       ],
       otherwise: 'No update was lost in this run. Each client had read the value that it replaced.',
@@ -118,6 +127,7 @@ export const lesson: Lesson = {
           when: { kind: 'fact', type: 'noticed' },
           text: prose`\`get_update\` returns the value it replaced, 11, but this client had read 10.
             The other client’s increment is lost, and this client can detect the loss.`,
+          label: 'Replaced 11, but had read 10',
         },
       ],
       otherwise: 'No update was lost in this run. Each client had read the value that it replaced.',
@@ -139,6 +149,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', type: 'compare_and_swap', why: 'fail' },
           text: 'The swap is rejected with `unmatched_content`. The reply contains the current value, 11.',
+          label: 'The late CAS is rejected',
         },
         ...['A', 'B'].map(retryBeat),
       ],

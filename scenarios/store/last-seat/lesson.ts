@@ -21,10 +21,12 @@ function readBeats(free: Pick<Pattern, 'why' | 'data'>): readonly Beat[] {
     ...forEachClient((client) => ({
       when: { kind: 'end', node: client, type: 'get', ...free },
       text: `${client} reads the seat, sees that it is free, and starts thinking.`,
+      label: `${client} sees that the seat is free`,
     })),
     ...forEachClient((client, other) => ({
       when: { kind: 'end', node: client, type: 'get', data: { value: other } },
       text: `${client} reads the seat and sees that ${other} has it.`,
+      label: `${client} sees that ${other} has the seat`,
     })),
   ];
 }
@@ -40,6 +42,7 @@ const booked = forEachClient((client, other) => ({
   when: hasSeat(client),
   unless: hasSeat(other),
   text: `${client} books the seat and gets ok.`,
+  label: `${client} books the seat`,
 }));
 
 const ONE_SAW =
@@ -100,6 +103,7 @@ export const lesson: Lesson = {
           when: { ...hasSeat(client), after: hasSeat(other) },
           text: prose`${client} also books, relying on its earlier read. It gets ok too, because
             \`update\` always succeeds. The seat is booked twice, and ${other} is not notified.`,
+          label: `${client} books the same seat`,
         })),
       ],
       otherwise: ONE_SAW,
@@ -115,6 +119,7 @@ export const lesson: Lesson = {
         ...forEachClient((client) => ({
           when: { kind: 'end', node: client, type: 'put', why: 'fail' },
           text: `${client} is too late, and its \`put\` fails with \`alias_already_exists\`.`,
+          label: `${client}’s put is rejected`,
         })),
       ],
       otherwise: ONE_SAW,
@@ -131,6 +136,7 @@ export const lesson: Lesson = {
           when: { kind: 'end', node: client, type: 'compare_and_swap', why: 'fail' },
           text: prose`${client}’s swap is rejected with \`unmatched_content\` because the seat is no
             longer free. The reply says who has the seat.`,
+          label: `${client}’s CAS is rejected`,
         })),
       ],
       otherwise: ONE_SAW,
@@ -151,11 +157,13 @@ export const lesson: Lesson = {
           },
           unless: hasSeat(client),
           text: `${client} has booked the seat, but the reply is lost.`,
+          label: `${client}’s confirmation is lost`,
         })),
         {
           when: { violated: 'refused-by-own-booking' },
           text: prose`The client that booked the seat retries, and the store replies that the seat
             is taken. If the other client got the same reply, the seat stays empty.`,
+          label: 'Rejected by its own booking',
         },
       ],
       otherwise: 'In this run the client that booked the seat got its reply.',

@@ -24,15 +24,18 @@ function timeoutBeats(type: 'put' | 'update'): readonly Beat[] {
     {
       when: { kind: 'lose', node: 'server', type },
       text: `The connection breaks while A’s \`${type}\` is in flight. The store never receives it.`,
+      label: `A’s ${type} is lost`,
     },
     {
       when: { kind: 'lose', node: 'A', type: 'reply' },
       text: prose`The connection breaks while the reply is in flight. The store has already executed
         the call.`,
+      label: 'Done, but the reply is lost',
     },
     {
       when: gaveUp,
       text: 'A times out. It cannot tell whether the call was executed.',
+      label: 'A times out: outcome unknown',
     },
   ];
 }
@@ -110,6 +113,7 @@ export const lesson: Lesson = {
           when: { violated: 'told-exists-by-own-put' },
           text: prose`A retries its \`put\`, which is rejected with \`alias_already_exists\`. A
             concludes that another client has the car, but the car is A’s.`,
+          label: 'A’s own put blocks its retry',
         },
       ],
       otherwise: NO_HARM,
@@ -129,14 +133,17 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', node: 'A', type: 'get' },
           text: 'A reads the entry instead of retrying the `put`.',
+          label: 'A reads instead of retrying',
         },
         {
           when: { kind: 'fact', node: 'A', type: 'believes', after: gaveUp },
           text: 'Only A writes *roadster*, so its put was executed and the car is A’s.',
+          label: 'A learns that it has the car',
         },
         {
           when: { kind: 'fact', node: 'A', type: 'noticed', after: gaveUp },
           text: 'A reads *sedan*, so it knows that B was first.',
+          label: 'A learns that B was first',
         },
       ],
       otherwise: NO_HARM,
@@ -152,6 +159,7 @@ export const lesson: Lesson = {
           when: { violated: 'retry-undoes-another' },
           text: prose`A’s \`update\` is executed a second time. B changed the entry in between. B’s
             *sedan* is overwritten, and B is not notified.`,
+          label: 'A’s retry undoes B’s write',
         },
       ],
       otherwise: NO_HARM,

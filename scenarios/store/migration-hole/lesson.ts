@@ -17,19 +17,24 @@ const carArrives = {
   data: { alias: 'car' },
 } as const;
 
+const writtenOnN3 = { kind: 'fact', node: 'N3', type: 'committed' } as const;
+
 const joins: Beat = {
   when: { kind: 'step', node: 'N3', enters: 'migrating' },
   text: prose`N3 has joined the ring. It now owns \`car\`, and lookups of \`car\` lead to N3.`,
+  label: 'N3 joins and now owns car',
 };
 
 const copies: readonly Beat[] = [
   {
     when: { kind: 'step', node: 'N3', enters: 'copying' },
     text: 'N3 fetches its entries before it joins. Until then N1 keeps serving them.',
+    label: 'N3 copies before it joins',
   },
   {
     when: { kind: 'fact', node: 'N1', type: 'committed', after: carArrives },
     text: 'N1 executes a write after N3 has copied `car`. N3’s copy is now stale.',
+    label: 'N3’s copy is now stale',
   },
 ];
 
@@ -37,11 +42,13 @@ const retries: Beat = {
   when: { kind: 'deliver', type: 'reply', data: { error: 'try_again' } },
   text: prose`N3 replies \`try_again\` because it cannot yet know whether \`car\` exists. The client
     retries a little later.`,
+  label: 'N3 cannot answer yet',
 };
 
 const complete: Beat = {
   when: { kind: 'step', node: 'N3', enters: 'stable' },
   text: 'N3 has all its entries and serves requests like any other node.',
+  label: 'N3 has all its entries',
 };
 
 const allHold = {
@@ -127,21 +134,31 @@ export const lesson: Lesson = {
           when: { violated: 'present-entry-not-found' },
           text: prose`N3 is the right node to ask, but it replies “not found”. \`car\` is still on
             N1, because entries are sent one by one and \`car\` is the last.`,
+          label: 'N3 does not have car yet',
         },
         {
           when: { violated: 'never-two-successful-puts' },
           text: prose`B’s put of \`car\` succeeds because N3 does not have the entry yet. Two nodes
             now each have a \`car\`.`,
+          label: 'B creates a second car',
         },
         {
           when: carArrives,
+          unless: writtenOnN3,
+          text: 'The original `car` arrives at N3.',
+          label: 'car arrives at N3',
+        },
+        {
+          when: { ...carArrives, after: writtenOnN3 },
           text: prose`The original \`car\` arrives at N3 and overwrites whatever N3 has under that
             key.`,
+          label: 'Old car overwrites new write',
         },
         {
           when: { violated: 'acknowledged-update-lost' },
           text: prose`A client reads the old value. A newer write was acknowledged and has been
             lost.`,
+          label: 'The newer write is lost',
         },
       ],
       otherwise: 'No client got a wrong result for `car` in this run.',
@@ -162,6 +179,7 @@ export const lesson: Lesson = {
           when: { violated: 'acknowledged-update-lost' },
           text: prose`N3 replies with its stale copy. N1 had the new value, but deleted it when N3
             confirmed receipt of \`car\`.`,
+          label: 'N3 serves its stale copy',
         },
       ],
       otherwise: prose`In this run no client wrote between the copy and the join, or no client read
@@ -179,6 +197,7 @@ export const lesson: Lesson = {
           when: { kind: 'deliver', node: 'N1', type: 'migrate', nth: 2 },
           text: prose`N3 tells N1 which versions it has copied. N1 sends only the entries that have
             changed since, and N3 rejects requests until those entries arrive.`,
+          label: 'N3 asks for the changes',
         },
         retries,
         complete,

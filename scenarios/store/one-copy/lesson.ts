@@ -9,21 +9,31 @@ import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../v
 
 const firstCrash = { kind: 'crash', node: 'N1' } as const;
 const secondCrash = { kind: 'crash', node: 'N2' } as const;
+/** The replica that a write sends. */
+const updateCopy = { kind: 'send', node: 'N1', type: 'replicate', data: { all: false } } as const;
+/** The replica with which N2 replaces the one lost in the first crash. */
+const repair = { type: 'replicate', after: firstCrash } as const;
+const repairSent = { ...repair, kind: 'send', node: 'N2', peer: 'N3' } as const;
+const repaired = { ...repair, kind: 'deliver', node: 'N3', peer: 'N2' } as const;
 
 const written: Beat = {
   when: { kind: 'end', node: 'A', type: 'update', why: 'ok' },
   text: 'A’s update is acknowledged. `car` is now a *sedan*.',
+  label: 'A’s write is acknowledged',
+  messages: [updateCopy],
 };
 
 const gone: Beat = {
   when: { violated: 'present-entry-not-found' },
   text: prose`A gets \`alias_not_found\`. The ring has repaired itself and A asked the right node,
     but that node has no copy of \`car\`.`,
+  label: 'The acknowledged car is gone',
 };
 
 const survives: Beat = {
   when: { kind: 'end', node: 'A', type: 'get', why: 'ok' },
   text: 'A reads *sedan*. Two nodes have crashed, and nothing is lost.',
+  label: 'A still reads sedan',
 };
 
 const safe = {
@@ -75,7 +85,7 @@ export const lesson: Lesson = {
     { name: 'gap', title: 'Time between crashes', unit: 'ms', least: 0, most: 600, usual: 200 },
   ],
   picture: {
-    messages: ['update', 'get', 'reply', 'replicate'],
+    messages: ['update', 'get', 'reply'],
     holds: [
       { name: 'car', part: 'store', path: ['entries', 'car', 'content'] },
       { name: 'copy', part: 'store', path: ['copies', 'car', 'content'] },
@@ -98,13 +108,26 @@ export const lesson: Lesson = {
         {
           when: firstCrash,
           text: 'N1 crashes. It owned `car`, and the only other copy is on its successor, N2.',
+          label: 'N1 crashes: one copy is left',
         },
         {
-          when: { kind: 'deliver', node: 'N3', peer: 'N2', type: 'replicate', after: firstCrash },
-          text: prose`N2 has detected the crash and taken over. It now copies \`car\` to N3, so
-            there are two copies again.`,
+          when: repairSent,
+          text: 'N2 has detected the crash and taken over. It now copies `car` to N3.',
+          label: 'N2 starts to copy car to N3',
+          messages: [repairSent],
         },
-        { when: secondCrash, text: 'N2 crashes.' },
+        {
+          when: repaired,
+          text: 'N3 has `car`, so there are two copies again.',
+          label: 'Two copies again',
+        },
+        {
+          when: secondCrash,
+          unless: repaired,
+          text: 'N2 crashes before N3 has a copy.',
+          label: 'N2 crashes: no copy is left',
+        },
+        { when: { ...secondCrash, after: repaired }, text: 'N2 crashes.', label: 'N2 crashes too' },
         gone,
         survives,
       ],
@@ -116,7 +139,11 @@ export const lesson: Lesson = {
       expect: { ...safe, 'present-entry-not-found': breaks },
       story: [
         written,
-        { when: firstCrash, text: 'N1 crashes, and no other node has `car`.' },
+        {
+          when: firstCrash,
+          text: 'N1 crashes, and no other node has `car`.',
+          label: 'N1 crashes with the one copy',
+        },
         gone,
       ],
     },
@@ -129,10 +156,19 @@ export const lesson: Lesson = {
         {
           when: { kind: 'send', node: 'N1', peer: 'A', type: 'reply' },
           text: 'All three other nodes have the new `car`, so N1 can acknowledge A’s write.',
+          label: 'All four nodes have sedan',
+          messages: ['N2', 'N3', 'N4'].flatMap((node) => [
+            { ...updateCopy, peer: node },
+            { kind: 'send', node, peer: 'N1', type: 'replicated', data: { all: false } },
+          ]),
         },
         written,
-        { when: firstCrash, text: 'N1 crashes.' },
-        { when: secondCrash, text: 'N2 also crashes. N3 and N4 still have `car`.' },
+        { when: firstCrash, text: 'N1 crashes.', label: 'N1 crashes' },
+        {
+          when: secondCrash,
+          text: 'N2 also crashes. N3 and N4 still have `car`.',
+          label: 'N2 crashes: two copies left',
+        },
         survives,
       ],
     },
@@ -145,19 +181,24 @@ export const lesson: Lesson = {
         {
           when: secondCrash,
           text: 'N2, which has the replica, crashes. The other nodes have not noticed yet.',
+          label: 'The replica, N2, crashes',
         },
         {
           when: { kind: 'fact', node: 'N1', type: 'committed' },
           text: prose`N1 applies the update and sends a copy to N2. N2 does not reply, so A has to
             wait.`,
+          label: 'N1 waits for N2’s copy',
+          messages: [updateCopy],
         },
         {
           when: { kind: 'deliver', node: 'N3', peer: 'N1', type: 'replicate', after: secondCrash },
           text: 'N1 has given up on N2. N3 is next in the ring and gets the copy.',
+          label: 'N3 gets the copy instead',
         },
         {
           when: { kind: 'end', node: 'A', type: 'update', why: 'ok' },
           text: 'There are two copies now, so A’s write is acknowledged.',
+          label: 'A’s write returns at last',
         },
       ],
     },

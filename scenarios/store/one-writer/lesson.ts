@@ -1,4 +1,5 @@
 /** Single-writer principle. Each entry has one producer, and other clients only read it. */
+import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import {
   LOST_SILENTLY,
   STORE_IS_LINEARIZABLE,
@@ -6,7 +7,8 @@ import {
 } from '../../../sim-core/protocols/store/claim-words.ts';
 import { EVERY_CHANGE_ARRIVES } from '../../../sim-core/protocols/store/purpose-claim-words.ts';
 import { EVERYBODY_IS_ANSWERED } from '../../../sim-core/protocols/store/reply-claim-words.ts';
-import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
+import { labelReplies } from '../labels.ts';
 import { forEachClient } from '../two-clients.ts';
 
 const safe = {
@@ -17,12 +19,35 @@ const safe = {
   'store-is-linearizable': holds,
 } as const;
 
-const PRODUCERS = [
-  ['A', 'tea'],
-  ['B', 'milk'],
-] as const;
-
 const oldList = { kind: 'end', type: 'get', data: { value: 'tea 2, milk 1' } } as const;
+
+/** Matches the write of a list in which only this client's price is new. */
+function writesOwnPrice(client: string): Pattern {
+  const value = client === 'A' ? 'tea 3, milk 1' : 'tea 2, milk 2';
+  return { kind: 'fact', type: 'committed', data: { value } };
+}
+
+function getProduct(client: string): string {
+  return client === 'A' ? 'tea' : 'milk';
+}
+
+function firstListBeat(client: string, other: string): Beat {
+  return {
+    when: writesOwnPrice(client),
+    unless: writesOwnPrice(other),
+    text: `${client} writes the list back, with the new price of ${getProduct(client)}.`,
+    label: `${client} raises the ${getProduct(client)} price`,
+  };
+}
+
+function secondListBeat(client: string, other: string): Beat {
+  return {
+    when: { ...writesOwnPrice(client), after: writesOwnPrice(other) },
+    text: prose`The second list overwrites the first. It has one new price and reverts the other.
+      The write succeeds.`,
+    label: `${client} reverts ${other}’s ${getProduct(other)} price`,
+  };
+}
 
 export const lesson: Lesson = {
   id: 'store/one-writer',
@@ -54,6 +79,9 @@ export const lesson: Lesson = {
     { name: 'think', title: 'A change takes up to', unit: 'ms', least: 0, most: 1000, usual: 20 },
   ],
   picture: {
+    labels: {
+      messages: { update: ['update {content}', '{content}'], reply: labelReplies('{content}') },
+    },
     holds: [
       { name: '', part: 'store', path: ['entries', 'prices', 'content'] },
       { name: '', part: 'store', path: ['entries', 'tea', 'content'] },
@@ -82,15 +110,14 @@ export const lesson: Lesson = {
         ...forEachClient((client) => ({
           when: { ...oldList, node: client },
           text: `${client} reads the list, which has both old prices, in order to change one of them.`,
+          label: `${client} reads both old prices`,
         })),
-        {
-          when: { violated: 'lost-silently' },
-          text: prose`The second list overwrites the first. It has one new price and reverts the
-            other. The write succeeds.`,
-        },
+        ...forEachClient(firstListBeat),
+        ...forEachClient(secondListBeat),
         {
           when: { violated: 'every-change-arrives' },
           text: 'The till reads the list, and one of the prices is old.',
+          label: 'The till gets one old price',
         },
       ],
       otherwise: prose`In this run one client wrote before the other read the list, so the list has
@@ -106,10 +133,12 @@ export const lesson: Lesson = {
           when: { kind: 'fact', type: 'committed' },
           text: prose`A producer writes its entry without reading it first. No other client writes
             that entry.`,
+          label: 'Written without a read',
         },
         {
           when: { kind: 'end', node: 'till', nth: 2 },
           text: 'The till has read both entries.',
+          label: 'The till reads both entries',
         },
       ],
     },
@@ -119,16 +148,17 @@ export const lesson: Lesson = {
       ends: 'written twice, harmlessly',
       expect: safe,
       story: [
-        ...PRODUCERS.flatMap(([client, product]) => [
-          {
-            when: { kind: 'lose', node: client, type: 'reply' },
-            text: `The new price of ${product} is stored, but the reply is lost.`,
-          } as const,
-          {
-            when: { kind: 'fact', type: 'committed', data: { key: product, version: 3 } },
-            text: `${client} writes the price of ${product} again. It only overwrites its own write.`,
-          } as const,
-        ]),
+        ...forEachClient((client) => ({
+          when: { kind: 'lose', node: client, type: 'reply' },
+          text: `The new price of ${getProduct(client)} is stored, but the reply is lost.`,
+          label: `${client}’s reply is lost`,
+        })),
+        ...forEachClient((client) => ({
+          when: { kind: 'fact', type: 'committed', data: { key: getProduct(client), version: 3 } },
+          text: prose`${client} writes the price of ${getProduct(client)} again. It only overwrites its
+            own write.`,
+          label: `${client} rewrites its own price`,
+        })),
       ],
       otherwise: 'No reply was lost in this run.',
     },

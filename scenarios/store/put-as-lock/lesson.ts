@@ -38,6 +38,7 @@ const taken = forEachClient((client, other) => ({
   when: holdsLock(client),
   unless: holdsLock(other),
   text: `${client}’s \`put\` succeeds because the entry did not exist. ${client} holds the lock.`,
+  label: `${client} takes the lock`,
 }));
 
 const expired: readonly Beat[] = [
@@ -46,15 +47,18 @@ const expired: readonly Beat[] = [
     when: expires,
     text: prose`The entry expires and the store removes it. The store cannot know whether the owner
       has crashed or is just slow.`,
+    label: 'The lock expires',
   },
   ...forEachClient((owner, other) => ({
     when: { ...holdsLock(other), after: { ...expires, after: crashesWithLock(owner) } },
     text: `${owner} has crashed, and ${other} gets the lock. This is the purpose of the expiry.`,
+    label: `${other} takes over after the crash`,
   })),
   {
     when: { violated: 'two-holders' },
     text: prose`The first owner is still working, so two clients now hold the lock. Both puts
       succeeded, and neither client knows about the other.`,
+    label: 'Both clients hold the lock',
   },
 ];
 
@@ -137,12 +141,14 @@ export const lesson: Lesson = {
           unless: removed,
           text: prose`${owner} crashes. The entry remains, because the store treats it like any
             other entry.`,
+          label: `${owner} crashes, never unlocks`,
         })),
         ...forEachClient((owner, other) => ({
           when: { kind: 'step', node: other, enters: 'gaveUp', after: crashesWithLock(owner) },
           unless: removed,
           text: prose`${other} gives up after many attempts. No client is left to remove the
             entry.`,
+          label: `${other} gives up: still locked`,
         })),
       ],
       otherwise: 'In this run no client had to wait for a crashed client’s lock.',
@@ -157,14 +163,17 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', type: 'put', why: 'fail' },
           text: 'The `put` fails with `alias_already_exists` because the other client holds the lock. This client will retry.',
+          label: 'Rejected: the lock is taken',
         },
         {
           when: removed,
           text: 'The owner finishes and releases the lock.',
+          label: 'The owner releases the lock',
         },
         ...forEachClient((client, other) => ({
           when: { ...holdsLock(client), after: holdsLock(other) },
           text: `Now ${client} holds the lock.`,
+          label: `${client} takes the lock next`,
         })),
       ],
     },
@@ -184,6 +193,7 @@ export const lesson: Lesson = {
           when: { violated: 'removed-anothers-lock' },
           text: prose`The first owner finishes and removes the lock, which now belongs to the other
             client. A third client could take it.`,
+          label: 'Removes the other’s lock',
         },
       ],
       otherwise: NO_OVERLAP,
@@ -199,6 +209,7 @@ export const lesson: Lesson = {
           when: { kind: 'end', node: owner, type: 'remove_if', why: 'fail', after: expires },
           text: prose`${owner} finishes. \`remove_if\` does not find ${owner}’s token and removes
             nothing. ${owner} learns that it lost the lock only after doing its work.`,
+          label: `${owner} learns it lost the lock`,
         })),
       ],
       otherwise: NO_OVERLAP,
@@ -218,20 +229,24 @@ export const lesson: Lesson = {
         {
           when: replyLost,
           text: 'A reply is lost. The client cannot know whether its call was executed.',
+          label: 'The server’s reply is lost',
         },
         {
           when: { violated: 'refused-by-own-put' },
           text: prose`A client that got no reply retries its \`put\`, and is rejected because of its
             own lock. The client does not know that it holds the lock.`,
+          label: 'Rejected by its own lock',
         },
         {
           when: { violated: 'removed-anothers-lock' },
           text: prose`A client that got no reply retries its \`remove\`. The first \`remove\` had
             succeeded, and the lock now belongs to the other client.`,
+          label: 'Retry frees the other’s lock',
         },
         {
           when: { violated: 'two-holders' },
           text: 'The next `put` therefore succeeds, and the lock has two owners.',
+          label: 'Both clients hold the lock',
         },
       ],
       otherwise: 'No lost reply did any harm in this run.',
@@ -245,12 +260,14 @@ export const lesson: Lesson = {
         {
           when: replyLost,
           text: 'A reply is lost. The client cannot know whether its call was executed.',
+          label: 'The server’s reply is lost',
         },
         ...[1, 2].flatMap((turn) =>
           forEachClient((client) => ({
             when: { kind: 'end', node: client, type: 'get', data: { value: `${client}${turn}` } },
             text: prose`${client} reads the entry and finds its current token, so it knows that it
               holds the lock.`,
+            label: `${client} finds its own token`,
           })),
         ),
         ...forEachClient((client) => ({
@@ -263,6 +280,7 @@ export const lesson: Lesson = {
           },
           text: prose`${client} had already released the lock. Its second \`remove_if\` does not
             remove the other client’s lock.`,
+          label: `${client}’s retry removes nothing`,
         })),
       ],
     },

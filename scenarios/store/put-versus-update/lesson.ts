@@ -11,6 +11,7 @@ import {
   EXACTLY_ONCE,
 } from '../../../sim-core/protocols/store/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson, type Variant } from '../../vocabulary.ts';
+import { forEachClient } from '../two-clients.ts';
 
 type Write = 'put' | 'update' | 'compare_and_swap';
 
@@ -21,11 +22,13 @@ function readsOtherValue(a: Write, b: Write): readonly Beat[] {
       when: { ...reads('A', 'sedan'), after: returns('A', a, 'ok') },
       text: prose`A reads *sedan*. Its write of *roadster* succeeded, and no reply ever said that it
         was overwritten.`,
+      label: 'A reads sedan, not roadster',
     },
     {
       when: { ...reads('B', 'roadster'), after: returns('B', b, 'ok') },
       text: prose`B reads *roadster*. Its write of *sedan* succeeded, and no reply ever said that it
         was overwritten.`,
+      label: 'B reads roadster, not sedan',
     },
   ];
 }
@@ -35,10 +38,12 @@ const replaced: readonly Beat[] = [
   {
     when: { ...committed('sedan'), after: committed('roadster') },
     text: 'The server executes B’s `update`. It overwrites *roadster*, because *update always succeeds*.',
+    label: 'B overwrites A’s roadster',
   },
   {
     when: { ...committed('roadster'), after: committed('sedan') },
     text: 'The server executes A’s `update`. It overwrites *sedan*, because *update always succeeds*.',
+    label: 'A overwrites B’s sedan',
   },
 ];
 
@@ -91,15 +96,18 @@ function mixedVariant({ id, title, putter, updater, updated, surprise }: MixedCo
       {
         when: returns(putter, 'put', 'ok'),
         text: `${putter} is first. Its \`put\` creates the entry and succeeds.`,
+        label: `${putter} creates the entry`,
       },
       {
         when: returns(putter, 'put', 'fail'),
         text: prose`The entry exists, so this \`put\` is rejected with \`alias_already_exists\`. The
           client knows that it was too late.`,
+        label: `${putter}’s put is rejected`,
       },
       {
         when: committed(updated),
         text: `The server executes ${updater}’s \`update\`, whether or not the entry exists.`,
+        label: `${updater}’s update always succeeds`,
       },
       ...surprise,
     ],
@@ -169,10 +177,12 @@ export const lesson: Lesson = {
         'silent-conflict': sometimes(81),
       },
       story: [
-        {
-          when: { kind: 'end', type: 'update', why: 'ok' },
+        ...forEachClient((client, other) => ({
+          when: returns(client, 'update', 'ok'),
+          unless: returns(other, 'update', 'ok'),
           text: 'A client’s write succeeds, and the client now assumes that the entry holds its value.',
-        },
+          label: `${client}’s write is acknowledged`,
+        })),
         ...replaced,
         ...readsOtherValue('update', 'update'),
       ],
@@ -208,24 +218,29 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', type: 'put', why: 'ok' },
           text: prose`The first \`put\` creates the entry and succeeds. This client owns the car.`,
+          label: 'The first put wins',
         },
         {
           when: { kind: 'end', type: 'put', why: 'fail' },
           text: prose`A \`put\` is rejected with \`alias_already_exists\`. This client knows that
             the other was first.`,
+          label: 'The second put is rejected',
         },
         {
           when: { kind: 'end', type: 'put', why: 'info' },
           text: prose`A \`put\` times out after a minute. The client cannot know whether the \`put\`
             was executed.`,
+          label: 'Timeout: outcome unknown',
         },
         {
           when: { ...reads('A', 'roadster'), after: returns('A', 'put', 'ok') },
           text: 'A reads *roadster*, its own value.',
+          label: 'A reads its own roadster',
         },
         {
           when: { ...reads('A', 'sedan'), after: returns('A', 'put', 'fail') },
           text: 'A reads *sedan*. It expects that, because its `put` was rejected.',
+          label: 'A reads sedan, as expected',
         },
       ],
     },
@@ -244,15 +259,18 @@ export const lesson: Lesson = {
           when: { kind: 'end', type: 'compare_and_swap', why: 'ok' },
           text: prose`The entry was *free*, as this client expected, so the client now owns it.
             \`compare_and_swap\` needs an existing entry, so *free* was stored before the run.`,
+          label: 'The first CAS wins',
         },
         {
           when: { kind: 'end', type: 'compare_and_swap', why: 'fail' },
           text: prose`The other client’s swap is rejected with \`unmatched_content\`. The reply
             contains the current value.`,
+          label: 'The second CAS is rejected',
         },
         {
           when: { kind: 'end', type: 'get' },
           text: 'A client reads the owner’s value.',
+          label: 'The winner’s value is read',
         },
       ],
     },
@@ -270,11 +288,13 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', type: 'get', why: 'ok' },
           text: 'This client reads the current value before it swaps.',
+          label: 'The value is read before CAS',
         },
         {
           when: { kind: 'end', type: 'compare_and_swap', why: 'ok', nth: 2 },
           text: prose`The second swap also succeeds. It replaced exactly the value that its client
             had read, which was the other client’s value.`,
+          label: 'The second CAS succeeds too',
         },
         ...readsOtherValue('compare_and_swap', 'compare_and_swap'),
       ],

@@ -1,25 +1,43 @@
 /** Stale reads. A restarted replica is read before it has caught up. */
+import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import { READS_THE_NEWEST } from '../../../sim-core/protocols/store/claim-words.ts';
 import { EVERYONE_IS_ANSWERED, FOUND } from '../../../sim-core/protocols/store/hive-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const outage: readonly Beat[] = [
-  { when: { kind: 'crash', node: 'N2' }, text: 'N2, which has the replica of `car`, crashes.' },
+  {
+    when: { kind: 'crash', node: 'N2' },
+    text: 'N2, which has the replica of `car`, crashes.',
+    label: 'The replica, N2, crashes',
+  },
   {
     when: { kind: 'end', node: 'A', type: 'update', why: 'ok' },
     text: prose`The ring has repaired itself without N2. A’s update is stored on N1 and N3, and is
       acknowledged.`,
+    label: 'N2 misses the write of sedan',
+    messages: [{ kind: 'send', node: 'N1', type: 'replicate', data: { all: false } }],
   },
   {
     when: { kind: 'restart', node: 'N2' },
     text: 'N2 restarts. On its disk, `car` is still a *roadster*.',
+    label: 'N2 restarts with roadster',
   },
 ];
+
+const catchUpSent: Pattern = {
+  kind: 'send',
+  node: 'N1',
+  peer: 'N2',
+  type: 'replicate',
+  data: { all: true },
+  after: { kind: 'restart', node: 'N2' },
+};
 
 const caughtUp: Beat = {
   when: { kind: 'deliver', node: 'N2', type: 'replicate', data: { all: true } },
   text: prose`N1 sees that the ring is stable again and sends N2 the new \`car\`. The replica is now
     up to date.`,
+  label: 'N2 catches up',
 };
 
 export const lesson: Lesson = {
@@ -65,7 +83,7 @@ export const lesson: Lesson = {
     { name: 'pause', title: 'B reads again within', unit: 'ms', least: 0, most: 300, usual: 60 },
   ],
   picture: {
-    messages: ['update', 'get', 'reply', 'replicate'],
+    messages: ['update', 'get', 'reply'],
     holds: [
       { name: 'car', part: 'store', path: ['entries', 'car', 'content'] },
       { name: 'copy', part: 'store', path: ['copies', 'car', 'content'] },
@@ -85,11 +103,17 @@ export const lesson: Lesson = {
       story: [
         ...outage,
         {
+          when: catchUpSent,
+          text: 'N1 sees that the ring is stable again, and only now sends N2 the new `car`.',
+          label: 'Only now does N1 update N2',
+          messages: [catchUpSent],
+        },
+        {
           when: { violated: 'reads-the-newest' },
           text: prose`This time B asks N2 and reads *roadster*. The update was acknowledged before
             this read began.`,
+          label: 'B reads N2’s stale roadster',
         },
-        caughtUp,
       ],
       otherwise: 'In this run B did not read from N2 until N2 was up to date.',
     },
@@ -104,6 +128,7 @@ export const lesson: Lesson = {
           when: { kind: 'deliver', node: 'B', type: 'reply', data: { error: 'wrong_peer' } },
           text: prose`N2 replies \`wrong_peer\`. It has a replica, but does not yet know whether the
             replica is up to date. B asks N1 instead.`,
+          label: 'N2 refuses the read',
         },
         caughtUp,
       ],

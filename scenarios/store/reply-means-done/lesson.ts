@@ -9,10 +9,12 @@ import {
   REFUSED_WRITE_NEVER_APPEARS,
 } from '../../../sim-core/protocols/store/durability-claim-words.ts';
 import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
+import { forEachClient } from '../two-clients.ts';
 
 const acknowledged: Beat = {
   when: { kind: 'end', type: 'put', why: 'ok' },
   text: 'A client gets ok. As far as it knows, its entry is stored.',
+  label: 'The write is acknowledged',
 };
 
 const rejected = { kind: 'end', type: 'put', why: 'fail' } as const;
@@ -105,14 +107,20 @@ export const lesson: Lesson = {
         'sessions-are-kept': sometimes(21),
       },
       story: [
-        acknowledged,
+        ...forEachClient((client) => ({
+          when: { kind: 'end', node: client, type: 'put', why: 'ok' },
+          text: `${client} gets ok. As far as it knows, its entry is stored.`,
+          label: `${client}’s write is acknowledged`,
+        })),
         {
           when: { kind: 'crash' },
           text: 'The power fails. Data that was not yet synced to disk is lost.',
+          label: 'Power cut wipes write cache',
         },
         {
           when: { violated: 'acknowledged-write-lost' },
           text: 'A client reads its entry and does not find it, although the write was acknowledged.',
+          label: 'Acknowledged entry is gone',
         },
       ],
       otherwise: 'Nothing was lost in this run. Every acknowledged write was on disk.',
@@ -126,14 +134,17 @@ export const lesson: Lesson = {
         {
           when: { kind: 'synced' },
           text: 'An entry is synced to disk. The server sends the reply only now.',
+          label: 'On disk before the reply',
         },
         {
           when: { kind: 'crash' },
           text: 'The power fails. Every acknowledged entry is on disk.',
+          label: 'The power fails',
         },
         {
           when: { kind: 'end', type: 'put', why: 'info' },
           text: 'A client never got a reply. Its entry may or may not exist, so the client has to read the entry to find out.',
+          label: 'No reply: outcome unknown',
         },
       ],
     },
@@ -148,10 +159,12 @@ export const lesson: Lesson = {
           when: { kind: 'crash' },
           text: prose`The daemon is killed. The operating system keeps running and writes the
             buffered data.`,
+          label: 'Only the process is killed',
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok' },
           text: 'A client reads its entry and finds it. The daemon is the same as in the variant *write cache*, and only the failure differs.',
+          label: 'The entry has survived',
         },
       ],
     },
@@ -164,10 +177,12 @@ export const lesson: Lesson = {
         {
           when: rejected,
           text: 'The write is rejected with `no_memory`. The `car` needs more memory than the daemon has.',
+          label: 'car is too large',
         },
         {
           when: { kind: 'end', node: 'A', type: 'get', why: 'fail', after: rejected },
           text: 'A reads its entry and does not find it, which matches the rejection.',
+          label: 'car was never stored',
         },
       ],
       otherwise: 'A did not get `no_memory` in this run, because the power failed too soon.',
@@ -182,10 +197,12 @@ export const lesson: Lesson = {
           when: secondWrite,
           text: prose`A second entry is written, but only one fits in memory. The other is evicted
             and now exists only on disk.`,
+          label: 'One entry is evicted to disk',
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok', after: secondWrite },
           text: 'A client reads its entry. If the entry is not in memory, the daemon loads it from disk.',
+          label: 'The entry is still readable',
         },
       ],
       otherwise: 'There were never two entries in this run.',
@@ -206,10 +223,12 @@ export const lesson: Lesson = {
           when: secondWrite,
           text: prose`The second entry is written, but only one fits in memory. The first is
             evicted, and there is no disk to keep it.`,
+          label: 'The first entry is evicted',
         },
         {
           when: { violated: 'acknowledged-write-lost' },
           text: 'A client reads its entry and does not find it, although the power never failed.',
+          label: 'Acknowledged entry is gone',
         },
       ],
     },

@@ -1,4 +1,5 @@
 /** Ring lookup while nodes join. The client reports an error after three failed attempts. */
+import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import {
   EVERYONE_IS_ANSWERED,
   FOUND,
@@ -7,10 +8,36 @@ import {
 } from '../../../sim-core/protocols/store/hive-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
+/** Matches the request and the reply of A's n-th lookup. */
+function lookupMessages(nth: number): readonly Pattern[] {
+  return [
+    { kind: 'send', node: 'A', type: 'find_successor', nth },
+    { kind: 'deliver', node: 'A', type: 'successor', nth },
+  ];
+}
+
+function joinBeat(node: string): Beat {
+  return {
+    when: { kind: 'step', node, enters: 'migrating' },
+    text: `${node} joins the ring and takes over part of its successor’s range.`,
+    label: `${node} joins the ring`,
+  };
+}
+
+/** N1 passes A's lookup on to N2. */
+const forwardedLookup: Pattern = {
+  kind: 'send',
+  node: 'N1',
+  type: 'find_successor',
+  data: { id: 63_993 },
+};
+
 const lookup: Beat = {
   when: { kind: 'deliver', node: 'A', type: 'successor' },
   text: prose`A computes the id of \`car\` and asks the only node it knows for the successor of that
     id. The successor should have the entry.`,
+  label: 'A looks up car’s owner',
+  messages: lookupMessages(1),
 };
 
 const rejections: readonly Beat[] = [
@@ -18,22 +45,27 @@ const rejections: readonly Beat[] = [
     when: { kind: 'deliver', node: 'A', type: 'reply', data: { error: 'wrong_peer' } },
     text: prose`A gets \`wrong_peer\`. While the request was in flight, a node joined between
       \`car\` and its previous owner. A repeats the lookup.`,
+    label: 'The lookup is already stale',
+    messages: [...lookupMessages(2), forwardedLookup],
   },
   {
     when: { kind: 'deliver', node: 'A', type: 'reply', data: { error: 'unstable_hive' } },
     text: prose`A gets \`unstable_hive\`. This node is still joining and does not serve requests
       yet. A repeats the lookup.`,
+    label: 'The node is still joining',
   },
   {
     when: { kind: 'deliver', node: 'A', type: 'reply', data: { error: 'try_again' } },
     text: prose`A gets \`try_again\`. This is the right node, but \`car\` is still in flight from
       its previous owner.`,
+    label: 'car is still in transit',
   },
 ];
 
 const readsIt: Beat = {
   when: { kind: 'end', node: 'A', why: 'ok' },
   text: 'A has found the right node and reads *roadster*.',
+  label: 'A reads roadster',
 };
 
 export const lesson: Lesson = {
@@ -79,7 +111,7 @@ export const lesson: Lesson = {
     { name: 'gap', title: 'A new node joins every', unit: 'ms', least: 0, most: 100, usual: 20 },
   ],
   picture: {
-    messages: ['find_successor', 'successor', 'get', 'reply'],
+    messages: ['get', 'reply', 'migrant'],
     holds: [{ name: 'car', part: 'store', path: ['entries', 'car', 'content'] }],
   },
   claims: [GET_GIVES_UP, RIGHT_NODE_OR_ERROR, FOUND, EVERYONE_IS_ANSWERED],
@@ -95,11 +127,14 @@ export const lesson: Lesson = {
       },
       story: [
         lookup,
+        ...['N3', 'N4', 'N5'].map(joinBeat),
         ...rejections,
         {
           when: { violated: GET_GIVES_UP.name },
           text: prose`The library gives up after the third failure in a row. A’s program gets an
             error, although \`car\` existed all along.`,
+          label: 'A gives up after three tries',
+          messages: lookupMessages(3),
         },
       ],
       otherwise: 'In this run A was rejected at most twice in a row, and found the entry.',
@@ -121,6 +156,8 @@ export const lesson: Lesson = {
           when: { kind: 'step', node: 'A', enters: 'resting' },
           text: prose`A waits 10 to 30 ms before it repeats the lookup, which gives the ring time to
             stabilise.`,
+          label: 'A waits before it retries',
+          messages: lookupMessages(3),
         },
         readsIt,
       ],

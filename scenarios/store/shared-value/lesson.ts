@@ -12,21 +12,30 @@ import {
   EXACTLY_ONCE,
 } from '../../../sim-core/protocols/store/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
+import { forEachClient } from '../two-clients.ts';
 
 const story: readonly Beat[] = [
-  {
-    when: { kind: 'end', type: 'update', why: 'ok' },
+  ...forEachClient((client, other) => ({
+    when: acknowledged(client),
+    unless: acknowledged(other),
     text: 'A client writes its price for `stock3`, and the write succeeds.',
-  },
+    label: `${client}’s price is acknowledged`,
+  })),
   {
     when: { ...committed('504.5'), after: committed('503.5') },
     text: 'B overwrites A’s price: 504.5 replaces 503.5. `update` always succeeds.',
+    label: 'B overwrites A’s 503.5',
   },
   {
     when: { ...committed('503.5'), after: committed('504.5') },
     text: 'A overwrites B’s price: 503.5 replaces 504.5. `update` always succeeds.',
+    label: 'A overwrites B’s 504.5',
   },
 ];
+
+function acknowledged(node: string): Pattern {
+  return { kind: 'end', node, type: 'update', why: 'ok' };
+}
 
 function committed(value: string): Pattern {
   return { kind: 'fact', type: 'committed', data: { value } };
@@ -34,8 +43,7 @@ function committed(value: string): Pattern {
 
 /** Matches a client reading the other's value after its own write was acknowledged. */
 function readsOther(node: string, value: string): Pattern {
-  const ownWrite: Pattern = { kind: 'end', node, type: 'update', why: 'ok' };
-  return { kind: 'end', node, type: 'get', data: { value }, after: ownWrite };
+  return { kind: 'end', node, type: 'get', data: { value }, after: acknowledged(node) };
 }
 
 export const lesson: Lesson = {
@@ -95,11 +103,13 @@ export const lesson: Lesson = {
           when: readsOther('A', '504.5'),
           text: prose`A reads 504.5, although its write of 503.5 succeeded. If A expected its own
             price, this is a conflict.`,
+          label: 'A expects 503.5, reads 504.5',
         },
         {
           when: readsOther('B', '503.5'),
           text: prose`B reads 503.5, although its write of 504.5 succeeded. If B expected its own
             price, this is a conflict.`,
+          label: 'B expects 504.5, reads 503.5',
         },
       ],
       otherwise: 'In this run no client read the other’s price after a successful write.',
@@ -120,6 +130,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', type: 'get', why: 'ok' },
           text: 'A client reads the newest price, whichever client wrote it. That is what it wanted.',
+          label: 'The newest price is read',
         },
       ],
     },

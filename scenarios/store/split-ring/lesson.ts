@@ -17,9 +17,10 @@ const partitionBeat: Beat = {
   when: partitioned,
   text: prose`A partition starts. N1, N2 and client A are on one side, and N3 and client B are on
     the other. N3 owns the entry \`lock\`.`,
+  label: 'N3 and B are cut off',
 };
 
-const healBeat: Beat = { when: healed, text: 'The partition heals.' };
+const healBeat: Beat = { when: healed, text: 'The partition heals.', label: 'The partition heals' };
 
 export const lesson: Lesson = {
   id: 'store/split-ring',
@@ -97,22 +98,26 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', node: 'B', type: 'put', why: 'ok', after: partitioned },
           text: 'B’s put of `lock` succeeds on N3, which owns the entry.',
+          label: 'B gets the lock from N3',
         },
         {
           when: { kind: 'end', node: 'A', type: 'put', why: 'ok', after: partitioned },
           unless: healed,
           text: prose`A’s put of \`lock\` succeeds. N1 and N2 have given up on N3, and N1 has taken
             over its range.`,
+          label: 'A gets the lock from N1',
         },
         healBeat,
         {
           when: { kind: 'deliver', type: 'migrant', node: 'N3', after: healed },
           text: prose`The two rings have merged. N1 sends N3 the entries in N3’s range, and N1’s
             \`lock\` overwrites N3’s.`,
+          label: 'N1’s lock replaces N3’s',
         },
         {
           when: { violated: 'acknowledged-put-overwritten' },
           text: 'Two clients have been granted the lock.',
+          label: 'Both were granted the lock',
         },
       ],
       otherwise: prose`Only one client got the lock in this run. The other client’s put reached the
@@ -134,15 +139,18 @@ export const lesson: Lesson = {
           when: { kind: 'deliver', node: 'B', type: 'reply', data: { error: 'unstable_hive' } },
           text: prose`N3 is only one of three nodes, so it rejects the put. B keeps retrying while
             the partition lasts.`,
+          label: 'N3 has no majority',
         },
         {
           when: { kind: 'end', node: 'A', type: 'put', why: 'ok', after: partitioned },
           text: 'N1 asks N2, which agrees. Two of three is a majority, so A gets the lock.',
+          label: 'N1 and N2 grant A the lock',
         },
         healBeat,
         {
           when: { kind: 'end', node: 'B', type: 'put', why: 'fail', after: healed },
           text: 'B’s put is now rejected with `alias_already_exists`.',
+          label: 'B’s put is rejected',
         },
       ],
     },

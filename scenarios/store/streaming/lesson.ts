@@ -27,12 +27,20 @@ const interrupted: readonly Beat[] = [
   {
     when: { kind: 'end', type: 'get_stream', why: 'ok' },
     text: 'A shows the first scene. The other scenes are still in the store.',
+    label: 'A plays the first scene',
   },
   {
     when: { kind: 'fact', type: 'committed' },
     text: 'B replaces the film with another cut. No lock prevents that.',
+    label: 'B replaces the film',
   },
 ];
+
+/** Label templates for a `get_stream`. Each scene has eleven characters. */
+const SCENES: readonly string[] = [0, 1, 2].flatMap((n) => [
+  `{offset=${n * 11}}get scene ${n + 1}`,
+  `{offset=${n * 11}}scene ${n + 1}`,
+]);
 
 const unchanged = 'In this run the film did not change between two of A’s reads.';
 
@@ -79,7 +87,21 @@ export const lesson: Lesson = {
     { name: 'scene', title: 'A scene lasts up to', unit: 'ms', least: 0, most: 200, usual: 20 },
     { name: 'cut', title: 'Another cut within', unit: 'ms', least: 0, most: 1000, usual: 100 },
   ],
-  picture: { holds: [{ name: 'version', part: 'store', path: ['versions', 'film'] }] },
+  picture: {
+    holds: [{ name: 'film version', part: 'store', path: ['versions', 'film'] }],
+    labels: {
+      messages: {
+        get_stream: SCENES,
+        open_stream: ['open_stream', 'open'],
+        update: ['update film: another cut', 'update film'],
+      },
+      operations: {
+        get_stream: [...SCENES.map((scene) => `{outcome=ok}${scene}`), '{error=conflict}conflict'],
+        open_stream: ['{outcome=ok}open  ok'],
+        update: ['{outcome=ok}update film  ok'],
+      },
+    },
+  },
   claims: [
     MIXED_CONTENT_ACCEPTED,
     MIXED_CONTENT_WOULD_BE_SEEN,
@@ -106,11 +128,13 @@ export const lesson: Lesson = {
         {
           when: conflict,
           text: 'A gets `conflict`. It opens a new stream and seeks to the scene that it was waiting for.',
+          label: 'A resumes despite conflict',
         },
         {
           when: { violated: 'mixed-content-accepted' },
           text: prose`A reaches the end and thinks that it has seen the film. It saw the beginning
             of one cut and the end of another.`,
+          label: 'A saw parts of two films',
         },
       ],
       otherwise: unchanged,
@@ -130,6 +154,7 @@ export const lesson: Lesson = {
           when: conflict,
           text: prose`A gets \`conflict\` and closes the stream. It knows that it has seen only part
             of the film.`,
+          label: 'A stops at the conflict',
         },
       ],
       otherwise: unchanged,
@@ -149,10 +174,12 @@ export const lesson: Lesson = {
         {
           when: conflict,
           text: 'A gets `conflict`. It discards what it has read and starts from the beginning.',
+          label: 'A starts over',
         },
         {
           when: { kind: 'fact', type: 'believes', after: conflict },
           text: prose`A has seen one complete cut, after the beginning of another.`,
+          label: 'A saw one complete film',
         },
       ],
       otherwise: unchanged,

@@ -6,6 +6,7 @@ import {
   LETTER_LOST,
 } from '../../../sim-core/protocols/store/mailbox-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
+import { labelReplies } from '../labels.ts';
 import { UNMATCHED_CONTENT } from '../later-manuals.ts';
 
 const always = { 'every-letter-is-posted': holds, 'store-is-linearizable': holds };
@@ -18,6 +19,7 @@ const posted: Beat = {
   when: { kind: 'fact', type: 'believes' },
   text: prose`A sender’s write succeeds. The sender added its letter with \`compare_and_swap\`,
     which cannot overwrite another letter.`,
+  label: 'One letter is posted',
 };
 
 export const lesson: Lesson = {
@@ -62,7 +64,21 @@ export const lesson: Lesson = {
   parameters: [
     { name: 'read', title: 'A reads for up to', unit: 'ms', least: 0, most: 500, usual: 40 },
   ],
-  picture: { holds: [{ name: 'box', part: 'store', path: ['entries', 'mailbox', 'content'] }] },
+  picture: {
+    holds: [{ name: 'box', part: 'store', path: ['entries', 'mailbox', 'content'] }],
+    labels: {
+      messages: {
+        compare_and_swap: ['CAS: add {sender}’s letter', 'add letter'],
+        update: ['update: empty the box', 'empty box'],
+        get_update: ['get_update: empty the box', 'get_update'],
+        reply: labelReplies('letters {content}', '{content}', '{error=}{content=}no letters'),
+      },
+      operations: {
+        compare_and_swap: ['{outcome=ok}add letter  ok', '{outcome=fail}add letter  rejected'],
+        update: ['{outcome=ok}empty box  ok'],
+      },
+    },
+  },
   claims: [LETTER_LOST, EVERY_LETTER_IS_POSTED, STORE_IS_LINEARIZABLE],
   variants: [
     {
@@ -72,11 +88,26 @@ export const lesson: Lesson = {
       expect: { ...always, 'letter-lost': sometimes(54) },
       story: [
         posted,
-        { when: reads, text: 'A has fetched the letters and is reading them.' },
+        {
+          when: reads,
+          text: 'A has fetched the letters and is reading them.',
+          label: 'A fetches the letters',
+        },
+        {
+          when: {
+            kind: 'fact',
+            type: 'committed',
+            after: { kind: 'send', node: 'server', peer: 'A' },
+          },
+          unless: { kind: 'deliver', peer: 'A', type: 'update' },
+          text: 'A letter arrives after the store has served A’s read.',
+          label: 'Another letter arrives',
+        },
         {
           when: { violated: 'letter-lost' },
           text: prose`A empties the box. A letter that arrived after A’s read is lost, although both
             the sender and A got ok.`,
+          label: 'A wipes an unread letter',
         },
       ],
       otherwise: 'In this run no letter arrived while A was reading.',
@@ -91,6 +122,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', node: 'A', type: 'get_update', why: 'ok' },
           text: 'A has the letters, and the same call has emptied the box.',
+          label: 'A takes all in one call',
         },
       ],
     },
@@ -104,6 +136,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', node: 'A', type: 'get_remove', why: 'ok' },
           text: 'A has the letters, and the entry is removed. The next letter creates it again.',
+          label: 'A takes all in one call',
         },
       ],
     },
@@ -118,10 +151,12 @@ export const lesson: Lesson = {
           when: lost,
           text: prose`The letters had left the box and were in flight to A when the connection
             broke. They are lost.`,
+          label: 'The letters are lost',
         },
         {
           when: { kind: 'begin', node: 'A', type: 'get_remove', after: lost },
           text: 'A got no reply and retries. It only gets letters that have arrived since.',
+          label: 'A’s retry cannot get them',
         },
       ],
       otherwise: 'In this run the reply with the letters arrived.',
@@ -133,11 +168,16 @@ export const lesson: Lesson = {
       expect: safe,
       story: [
         posted,
-        { when: reads, text: 'A gets a copy. The letters stay in the box while A reads them.' },
+        {
+          when: reads,
+          text: 'A gets a copy. The letters stay in the box while A reads them.',
+          label: 'A reads, the letters stay',
+        },
         {
           when: lost,
           text: prose`A reply is lost. That is harmless, because A can retry and no unread letter
             was removed.`,
+          label: 'Only the reply is lost',
         },
         {
           when: {
@@ -148,10 +188,12 @@ export const lesson: Lesson = {
             data: { error: 'unmatched_content' },
           },
           text: 'A gets `unmatched_content` because a letter has arrived since its read. A reads again.',
+          label: 'New mail blocks the removal',
         },
         {
           when: { kind: 'end', node: 'A', type: 'remove_if', why: 'ok' },
           text: 'The box held only the letters that A had read, so `remove_if` empties the box.',
+          label: 'A removes only what it read',
         },
       ],
     },

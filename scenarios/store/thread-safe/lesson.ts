@@ -22,6 +22,7 @@ const reads10 = { kind: 'end', node: 'A', type: 'get', data: { value: '10' } } a
 const locked: Beat = {
   when: { kind: 'fact', node: 'A', type: 'holds' },
   text: 'One of A’s threads holds the mutex. The other has to wait until both calls have returned.',
+  label: 'One thread locks A’s mutex',
 };
 
 export const lesson: Lesson = {
@@ -76,15 +77,26 @@ export const lesson: Lesson = {
       ends: 'one is lost',
       expect: { ...sound, 'increment-lost': sometimes(33) },
       story: [
-        { when: reads10, text: 'A thread reads 10 and computes 11.' },
+        {
+          when: reads10,
+          text: 'A thread reads 10 and computes 11.',
+          label: 'One thread reads 10, adds 1',
+        },
         {
           when: { ...reads10, nth: 2 },
           text: 'The other thread reads 10 through the same handle and also computes 11.',
+          label: 'The other also reads 10',
+        },
+        {
+          when: { kind: 'fact', type: 'committed', data: { value: '11' } },
+          text: 'The first write arrives, and the counter becomes 11.',
+          label: 'One thread writes 11',
         },
         {
           when: { violated: 'increment-lost' },
           text: prose`11 is written a second time, and the write succeeds. Two page views were
             counted as one.`,
+          label: '11 again, instead of 12',
         },
       ],
       otherwise: 'In this run one thread wrote before the other one read.',
@@ -99,6 +111,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'committed', data: { value: '12' } },
           text: 'Both threads have incremented, and the counter is 12.',
+          label: 'The counter reaches 12',
         },
       ],
     },
@@ -112,10 +125,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', node: 'B', type: 'holds' },
           text: 'One of B’s threads also holds a mutex, but it is B’s own. A has a different mutex.',
+          label: 'B locks a different mutex',
         },
         {
           when: { violated: 'increment-lost' },
           text: 'Two processes have added one to the same number, each while holding its own mutex.',
+          label: 'An increment is lost',
         },
       ],
       otherwise: 'In this run no two threads read the same number.',
@@ -129,10 +144,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', type: 'compare_and_swap', why: 'fail' },
           text: 'The swap is rejected because the counter changed after this thread read it. The thread retries.',
+          label: 'The late CAS is rejected',
         },
         {
           when: { kind: 'fact', type: 'committed', data: { value: '14' } },
           text: 'All four threads have incremented, and the counter is 14. No mutex was needed.',
+          label: 'The counter reaches 14',
         },
       ],
       otherwise: 'No swap was rejected in this run.',

@@ -23,6 +23,7 @@ const halfWay: Beat = {
   when: committed('car', 'roadster'),
   text: prose`The server executes A’s first \`update\`. The car is now a *roadster*, but the
     motorbike is still a *tourer*.`,
+  label: 'A has changed only the car',
 };
 
 export const lesson: Lesson = {
@@ -83,9 +84,26 @@ export const lesson: Lesson = {
       story: [
         halfWay,
         {
+          when: { kind: 'end', node: 'B', type: 'get', data: { value: 'roadster' } },
+          unless: committed('motorbike', 'roadster'),
+          text: 'B reads the new car, a *roadster*.',
+          label: 'B reads the new car',
+        },
+        {
+          when: {
+            kind: 'fact',
+            type: 'read',
+            data: { key: 'motorbike', version: 1 },
+            after: committed('car', 'roadster'),
+          },
+          text: 'B’s read of the motorbike arrives before A’s second `update`, and finds a *tourer*.',
+          label: 'B reads the old motorbike',
+        },
+        {
           when: { violated: 'torn-pair-accepted' },
           text: prose`B accepts an old half and a new half as a pair. Each reply was correct when it
             was sent, but A never wrote these two values together.`,
+          label: 'B accepts a mismatched pair',
         },
       ],
       otherwise: 'In this run B read two matching halves.',
@@ -101,8 +119,13 @@ export const lesson: Lesson = {
           when: noticesMismatch,
           text: prose`The two halves do not match. B can detect that, because it knows what a valid
             pair looks like. It will read again a little later.`,
+          label: 'B sees the mismatch',
         },
-        { when: { ...believes, after: noticesMismatch }, text: 'Now the two halves match.' },
+        {
+          when: { ...believes, after: noticesMismatch },
+          text: 'Now the two halves match.',
+          label: 'B reads a matching pair',
+        },
       ],
       otherwise: 'In this run the two halves matched on the first read.',
     },
@@ -115,16 +138,19 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', node: 'B', type: 'get', data: { value: '0' } },
           text: 'B first reads the version, which is 0.',
+          label: 'B reads version 0',
         },
         halfWay,
         {
           when: { violated: 'torn-pair-accepted' },
           text: prose`The version was 0 before and after, so B trusts what it read in between. But A
             writes the version last and has not written it yet.`,
+          label: 'Same version, torn pair',
         },
         {
           when: noticesMismatch,
           text: 'The version has changed, so B discards what it read and reads again.',
+          label: 'New version: B reads again',
         },
       ],
       otherwise: prose`In this run B read two matching halves, or saw that the version had
@@ -139,16 +165,23 @@ export const lesson: Lesson = {
         {
           when: committed('version', '1'),
           text: 'A first makes the version odd, to signal that a write is in progress.',
+          label: 'Odd version: A is writing',
         },
         {
           when: noticesMismatch,
           text: prose`The version is odd or has changed, so B discards what it read and starts
             again.`,
+          label: 'B discards its read',
         },
-        { when: committed('version', '2'), text: 'The version is even again. A has finished.' },
+        {
+          when: committed('version', '2'),
+          text: 'The version is even again. A has finished.',
+          label: 'Even version: A is done',
+        },
         {
           when: believes,
           text: 'The version was even and unchanged, so A did not write in between.',
+          label: 'B accepts a stable pair',
         },
       ],
     },
@@ -162,15 +195,18 @@ export const lesson: Lesson = {
           when: committed('car 1', 'roadster'),
           text: prose`A puts the new halves into new entries, which B does not read yet. The old
             entries are unchanged.`,
+          label: 'A writes to new keys',
         },
         {
           when: committed('newest', '1'),
           text: 'A single atomic call makes this pair the newest.',
+          label: 'A switches the pointer',
         },
         {
           when: believes,
           text: prose`B first read which pair is the newest, and then its two halves. The halves
             never change, so it does not matter when B reads them.`,
+          label: 'B reads a matching pair',
         },
       ],
     },
@@ -183,8 +219,13 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'committed' },
           text: 'Both halves are in one entry and change in one call.',
+          label: 'A writes both in one call',
         },
-        { when: believes, text: 'B reads both in one call. It cannot read only one half.' },
+        {
+          when: believes,
+          text: 'B reads both in one call. It cannot read only one half.',
+          label: 'B reads both in one call',
+        },
       ],
     },
     {
@@ -197,11 +238,13 @@ export const lesson: Lesson = {
         {
           when: { kind: 'send', node: 'A', type: 'updated' },
           text: 'Both of A’s writes were acknowledged. A now sends B a direct message.',
+          label: 'A notifies B',
         },
         {
           when: believes,
           text: prose`Only now does B read, and both halves are new. This works as long as A does
             not start the next change while B is reading.`,
+          label: 'B reads the new pair',
         },
       ],
     },

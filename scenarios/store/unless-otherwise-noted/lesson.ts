@@ -10,6 +10,7 @@ const half: Beat = {
   when: { violated: 'half-done' },
   text: prose`B has already seen one entry changed, and now sees another unchanged. B sees a fleet
     in two colours, which A never asked for.`,
+  label: 'B sees a half-painted fleet',
 };
 
 export const lesson: Lesson = {
@@ -69,19 +70,28 @@ export const lesson: Lesson = {
           when: { kind: 'crash', node: 'N3' },
           text: prose`N3 goes down for a restart. It will be back shortly, with everything on its
             disk.`,
+          label: 'N3 goes down',
+        },
+        {
+          when: { kind: 'lose', node: 'N3', type: 'remove_all' },
+          text: '`remove_all` cannot reach N3 and skips it.',
+          label: 'remove_all skips N3',
         },
         {
           when: { kind: 'end', node: 'A', type: 'remove_all', why: 'ok' },
           text: '`remove_all` returns ok. Every reachable node has removed its entries.',
+          label: 'remove_all reports success',
         },
         {
           when: { kind: 'restart', node: 'N3' },
           text: 'N3 restarts with the entries that it had when it stopped.',
+          label: 'N3 restarts from its disk',
         },
         {
           when: { violated: 'ok-and-not-done' },
           text: prose`B finds the \`bike\`. The call never reached N3, yet A got ok. No other call
             will remove this entry.`,
+          label: 'bike has survived remove_all',
         },
       ],
       otherwise: 'In this run N3 was up when the call arrived, and removed its entries too.',
@@ -99,15 +109,18 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', node: 'A', type: 'run_batch' },
           text: 'A paints the whole fleet blue, with one call of four operations.',
+          label: 'A starts a batch of four',
         },
         {
           when: { kind: 'fact', type: 'committed', data: { key: 'car' } },
           text: 'The `car` is blue. The other three are not blue yet.',
+          label: 'Only car is blue so far',
         },
         half,
         {
           when: { kind: 'end', node: 'A', type: 'run_batch' },
           text: 'All four are blue now, and A gets its reply.',
+          label: 'The batch is complete',
         },
       ],
       otherwise: 'In this run B read no red entry after it had read a blue one.',
@@ -121,10 +134,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'committed', data: { key: 'fleet' } },
           text: 'The fleet turns blue in one step, because it is one entry on one node.',
+          label: 'One CAS changes the fleet',
         },
         {
           when: { kind: 'end', node: 'B', type: 'get', data: { value: 'all blue' } },
           text: 'B sees an all-blue fleet. The only other possible result was all red.',
+          label: 'B sees all blue',
         },
       ],
     },

@@ -17,12 +17,37 @@ const always = { 'everybody-is-answered': holds, 'store-is-linearizable': holds 
 const priceRead: Beat = {
   when: { kind: 'fact', type: 'read' },
   text: 'The store reads the price for A. From this moment A’s copy starts to age.',
+  label: 'A’s copy starts to age',
 };
+
+/** Story steps in which A reads this price, and B then raises it before A's order arrives. */
+function priceBeats(price: number): readonly Beat[] {
+  const data = { content: `${price}` };
+  return [
+    {
+      when: { kind: 'deliver', node: 'A', type: 'reply', data },
+      text: `A reads ${price}. Its copy has been ageing since the store sent the reply.`,
+      label: `A reads ${price}`,
+    },
+    {
+      when: {
+        kind: 'fact',
+        type: 'committed',
+        data: { value: `${price + 1}` },
+        after: { kind: 'send', peer: 'A', type: 'reply', data },
+      },
+      unless: { kind: 'deliver', peer: 'A', type: 'update' },
+      text: `B raises the price to ${price + 1}. A is not notified.`,
+      label: `B raises the price to ${price + 1}`,
+    },
+  ];
+}
 
 const boughtAtAnOldPrice: Beat = {
   when: { violated: 'acted-on-an-old-price' },
   text: prose`A buys at the price that it saw, although B has since changed the price. A’s order is
     accepted because \`update\` always succeeds. Neither client is notified.`,
+  label: 'A buys at a stale price',
 };
 
 const STILL_THE_PRICE = 'In this run the price had not changed since A read it.';
@@ -64,6 +89,7 @@ export const lesson: Lesson = {
     { name: 'gap', title: 'A new price within', unit: 'ms', least: 0, most: 1000, usual: 80 },
   ],
   picture: {
+    axis: 'physical',
     holds: [
       { name: 'offer', part: 'store', path: ['entries', 'offer', 'content'] },
       { name: 'has seen', part: 'program', path: ['price'] },
@@ -111,7 +137,7 @@ export const lesson: Lesson = {
       title: 'poll',
       ends: 'silent',
       expect: { ...always, 'acted-on-an-old-price': sometimes(46) },
-      story: [priceRead, boughtAtAnOldPrice],
+      story: [...[501, 502, 503, 504, 505].flatMap(priceBeats), boughtAtAnOldPrice],
       otherwise: STILL_THE_PRICE,
     },
     {
@@ -124,6 +150,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'get', nth: 3 },
           text: 'A polls repeatedly, and mostly gets the price that it already knows.',
+          label: 'A polls again',
         },
         boughtAtAnOldPrice,
       ],
@@ -139,6 +166,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'step', node: 'A', enters: 'checking' },
           text: 'A decides to buy and reads the price again. Then it buys immediately.',
+          label: 'A reads again before buying',
         },
         boughtAtAnOldPrice,
       ],
@@ -154,10 +182,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', type: 'compare_and_swap', why: 'fail' },
           text: 'A gets `unmatched_content` because the price has changed. The reply has the new price.',
+          label: 'Rejected: the price changed',
         },
         {
           when: { kind: 'end', type: 'compare_and_swap', why: 'ok' },
           text: 'A has bought at the current price.',
+          label: 'A buys at the current price',
         },
       ],
       otherwise: 'In this run the price had not changed since A read it, so A was not rejected.',
