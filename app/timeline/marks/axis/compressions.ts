@@ -12,7 +12,7 @@ import type { LegendEntry } from '../../plot/legend-entry.ts';
 /** A narrower period is not marked. */
 const MIN_WIDTH = 12;
 /** A period that fills this fraction of the plot was zoomed into, and is not marked. */
-const MAX_FRACTION = 0.75;
+const MAX_FRACTION = 0.9;
 /** A period shorter than this fraction of the view is not marked. */
 const MIN_DURATION = 0.02;
 const FOLD_WIDTH = 7;
