@@ -32,6 +32,7 @@ test('the links in docs/lessons.md open as described', async ({ page }) => {
   await page.getByRole('row', { name: /store is linearizable/ }).click();
   const text = 'B got roadster after its own update of sedan had returned';
   expect(lessons).toContain(text);
+  await page.getByRole('button', { name: 'Close the inspector' }).click();
   await expect(page.getByRole('complementary', { name: 'Story' })).toContainText(text);
 
   await open(page, shared);

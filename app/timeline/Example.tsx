@@ -12,7 +12,7 @@ import { fit } from '../axis/view.ts';
 import { useSize, type Size } from '../page/use-size.ts';
 import { computeLayout } from './layout.ts';
 import { buildLegend } from './legend.ts';
-import { Entry } from './caption/Legend.tsx';
+import { Entry } from './Legend.tsx';
 import { paint } from './paint.ts';
 import type { Scene } from './scene.ts';
 import { DEFAULT_DISPLAY } from './plot/drawing.ts';

@@ -2,12 +2,12 @@
  * Legend: a swatch and a label for each kind of visible mark. One row shows the items that fit, and
  * a button lists them all.
  */
-import { ChevronIcon } from '../../controls/icons.tsx';
-import { PopupButton } from '../../controls/OverlayButton.tsx';
-import type { LegendItem } from '../legend.ts';
-import { toCssProperty } from '../../canvas/palette.ts';
-import type { SwatchPath } from '../plot/legend-entry.ts';
-import styles from './legend.module.css';
+import { ChevronIcon } from '../controls/icons.tsx';
+import { PopupButton } from '../controls/OverlayButton.tsx';
+import type { LegendItem } from './legend.ts';
+import { toCssProperty } from '../canvas/palette.ts';
+import type { SwatchPath } from './plot/legend-entry.ts';
+import styles from './caption.module.css';
 
 export interface LegendProps {
   readonly items: readonly LegendItem[];

@@ -1,11 +1,11 @@
 /** The diagram's legend, with navigation to the next mark of each kind. */
 import { useMemo } from 'react';
 import { Legend } from './Legend.tsx';
-import { findNextMark, buildLegend, type LegendItem } from '../legend.ts';
-import type { Scene } from '../scene.ts';
-import { getTraceIndex } from '../../trace-index/trace-index.ts';
-import { useDisplayState } from '../use-display-state.ts';
-import type { TimelineProps } from '../props.ts';
+import { findNextMark, buildLegend, type LegendItem } from './legend.ts';
+import type { Scene } from './scene.ts';
+import { getTraceIndex } from '../trace-index/trace-index.ts';
+import { useDisplayState } from './use-display-state.ts';
+import type { TimelineProps } from './props.ts';
 
 /** Legend item for the playhead, which is painted over the scene and omitted from shared images. */
 const PLAYHEAD_ITEM: LegendItem = {
