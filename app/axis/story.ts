@@ -2,10 +2,12 @@
  * The Story axis: elastic time (`elastic.ts`), solved for a run's figure. It is the only axis that
  * depends on more than the run's events, so whoever opens a run supplies its plan.
  */
+import { sum } from 'd3-array';
 import type { Break, TimeScale, TimedRun } from './axis.ts';
 import { computeEase, solveElastic, type ElasticProblem } from './elastic.ts';
 import { before } from './intervals.ts';
-import { addMargins, interpolate } from './line.ts';
+import { addMargins, interpolate, type PiecewiseLine } from './line.ts';
+import type { TimeView } from './view.ts';
 import { createWarpedScale } from './warped.ts';
 
 export interface StoryPlan extends ElasticProblem {
@@ -50,7 +52,7 @@ export function createStoryScale(run: TimedRun): TimeScale {
     elastic: {
       ease: computeEase(plan),
       isLinear: line.x.length === 2,
-      compressed: findCompressed(line.x, rates),
+      compressed: findCompressed(line, rates, plan.window),
     },
     toAxis,
     at,
@@ -64,17 +66,29 @@ export function createStoryScale(run: TimedRun): TimeScale {
   };
 }
 
-/** A period counts as compressed if a pixel holds this many times the median duration. */
-const COMPRESSION = 5;
+/** A period is compressed if a pixel holds this many times as much time as in the usual gap. */
+const COMPRESSION = 4;
+/** The usual gap is at this fraction of the window's width, with the gaps ordered by their rate. */
+const USUAL = 0.3;
+/** Compressed periods count as one if fewer axis units than this lie between them. */
+const MIN_SEPARATION = 8;
 
-/** @param rates microseconds per axis unit between successive `times` */
-function findCompressed(times: Float64Array, rates: Float64Array): Break[] {
-  const median = rates.toSorted()[(rates.length - 1) >> 1] ?? 0;
-  const periods: Break[] = [];
-  rates.forEach((rate, i) => {
-    if (rate < COMPRESSION * median) return;
-    const from = periods.at(-1)?.until === times[i] ? periods.pop()!.from : times[i]!;
-    periods.push({ from, until: times[i + 1]! });
+/** @param rates microseconds per axis unit between successive points of the line */
+function findCompressed({ x, y }: PiecewiseLine, rates: Float64Array, window: TimeView): Break[] {
+  const gaps = Array.from(rates, (rate, i) => {
+    return { rate, from: x[i]!, until: x[i + 1]!, left: y[i]!, right: y[i + 1]! };
   });
+  const inside = gaps.filter(({ from, until }) => from >= window.from && until <= window.until);
+  let remaining = USUAL * sum(inside, ({ left, right }) => right - left);
+  const usual = inside
+    .sort((a, b) => a.rate - b.rate)
+    .find(({ left, right }) => (remaining -= right - left) <= 0);
+  const periods: Break[] = [];
+  let end = -Infinity;
+  for (const { rate, from, until, left, right } of gaps) {
+    if (!usual || rate < COMPRESSION * usual.rate) continue;
+    periods.push({ from: left - end < MIN_SEPARATION ? periods.pop()!.from : from, until });
+    end = right;
+  }
   return periods;
 }

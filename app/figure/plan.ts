@@ -25,6 +25,8 @@ export interface Figure extends StoryPlan {
   readonly near: ReadonlySet<number>;
   /** True if the axis has room only for the `near` messages. */
   readonly isCrowded: boolean;
+  /** The pairs of tracks that the figure's arrows join. */
+  readonly links: readonly TimedArrow['tracks'][];
 }
 
 /** What a figure must show. */
@@ -78,7 +80,9 @@ export function planFigure(traceIndex: TraceIndex, subject: FigureSubject): Figu
     { from: range.until, until: window.until, width: MARGIN_WIDTH.after, rank: 'text' },
   );
   if (window.until <= window.from) return null;
-  return { steps, key, near, isCrowded, demands, window, width, earlyTimes };
+  const inside = arrows.filter(({ from, until }) => until >= window.from && from <= window.until);
+  const links = [...new Map(inside.map(({ tracks }) => [tracks.join(), tracks])).values()];
+  return { steps, key, near, isCrowded, links, demands, window, width, earlyTimes };
 }
 
 /** Returns the messages that a step names, and those on which its event depends. */

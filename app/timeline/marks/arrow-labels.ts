@@ -15,8 +15,11 @@ import { isInFront, type ArrowLayout, type ArrowMark } from './arrow-layout.ts';
 const MAX_LENGTH = 30;
 
 /** Costs of a position. A position is clear if it costs less than one crossing. */
-const COST = { onOwnLine: 3, offMiddle: 6, crossing: 10, onLane: 26 } as const;
-const MAX_COST = { clear: 9, ordinary: 39, key: 90 } as const;
+const COST = { onOwnLine: 3, offMiddle: 6, neighbour: 4, crossing: 10, onLane: 26 } as const;
+const MAX_COST = { clear: 9, ordinary: 45, key: 100 } as const;
+
+/** Another arrow within this distance of a label is a neighbour. */
+const CLEARANCE = 14;
 
 /** Positions to try along the arrow: the middle first, then towards the ends. */
 const POSITIONS = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.14, 0.86, 0.07, 0.93] as const;
@@ -39,6 +42,7 @@ function placeShortLabels(drawing: Drawing, { arrows, front }: ArrowLayout): Arr
   const named = new Set<string>();
   for (const arrow of sortByPriority(labelled).filter((one) => needsLabel(drawing, one))) {
     const { texts, isError } = getLabelsOfMessage(trace, arrow.sent);
+    arrow.isError = isError;
     // A broadcast is labelled once.
     const broadcast = `${trace.cause(arrow.sent)} ${texts[0]}`;
     if (named.has(broadcast)) continue;
@@ -120,10 +124,12 @@ function placeLabel(
       const isOnLine = spot.align === 'center' && crossesBox(points, box);
       let cost = offMiddle + (isOnLane ? COST.onLane : 0) + (isOnLine ? COST.onOwnLine : 0);
       if (cost > limit || !placer.fits(text, 'code', spot)) continue;
-      // A label between two arrows must be nearer to its own.
-      const clearance = isOnLine ? box : { ...box, left: box.left - 5, right: box.right + 5 };
+      // A label beside its arrow could be taken for a neighbour's. A label on its arrow cannot.
+      const around = { ...box, left: box.left - CLEARANCE, right: box.right + CLEARANCE };
       for (const other of front) {
-        if (other.points !== points && crossesBox(other.points, clearance)) cost += COST.crossing;
+        if (other.points === points || !crossesBox(other.points, isOnLine ? box : around)) continue;
+        if (!isOnLine) cost += COST.neighbour;
+        if (crossesBox(other.points, box)) cost += COST.crossing;
         if (cost > limit) break;
       }
       if (cost <= limit) [best, limit] = [spot, cost - 0.01];

@@ -30,6 +30,8 @@ export interface ArrowMark extends ArrowPath {
   readonly weight: Emphasis;
   /** True if the user changed the delivery outcome. */
   readonly isEdited: boolean;
+  /** True for a labelled reply that reports an error. */
+  readonly isError: boolean;
   readonly label: Label | null;
   /** The reason for the loss or delay. */
   readonly reason: Label | null;
@@ -178,6 +180,7 @@ function layOutArrow(drawing: Drawing, message: MessageSpan): ArrowMark | null {
     isKey: getFocus(drawing).key.has(sent),
     weight: getEmphasis(drawing, sent, until),
     isEdited: false,
+    isError: false,
     label: null,
     reason: null,
   };

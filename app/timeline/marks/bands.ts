@@ -193,7 +193,8 @@ function getBandLabels({ states, term, stance }: StateInterval, termName = 'term
   const least = stance === 'leads' ? LEADER_RATIO : TERM_RATIO;
   return {
     inside: [`${allStates} · ${termName} ${term}`, short],
-    above: short,
+    // The legend explains a follower's band, and the space above it is better left to messages.
+    above: stance === 'follows' ? '' : short,
     least,
     shortest: abbreviated,
   };

@@ -196,7 +196,12 @@ function layOutRow(drawing: Drawing, { y }: Row, events: Uint32Array): DotMark[]
     );
   const isIdle = (event: number): boolean => idle.events[event] === 1 && !isKey(event);
   const inBackground = (event: number): boolean => background?.[event] === 1 && !isKey(event);
-  return spots.map(({ x, events: spotEvents }) => ({
+  // A timer whose message is hidden would stand alone, and explain nothing.
+  const isLoneTimer = ({ events: own }: (typeof spots)[number]): boolean =>
+    own.every((event) => drawing.traceIndex.trace.kind(event) === 'timerFired');
+  const hidesTimers = isStory && getFocus(drawing).hidesBackground;
+  const shown = hidesTimers ? spots.filter((spot) => !isLoneTimer(spot)) : spots;
+  return shown.map(({ x, events: spotEvents }) => ({
     x,
     y,
     events: spotEvents,

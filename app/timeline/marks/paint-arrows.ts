@@ -38,7 +38,8 @@ export function paintArrowLabel(brush: Brush, arrow: ArrowMark, palette: Palette
   brush.globalAlpha = 1;
 }
 
-function arrowColor({ shape }: ArrowMark, palette: Palette): string {
+function arrowColor({ shape, isError }: ArrowMark, palette: Palette): string {
+  if (isError) return palette.fail;
   return shape === 'reply' ? palette.reply : palette.message;
 }
 

@@ -2,7 +2,7 @@
 import { drawLabel, fillBox, strokeBox, strokePath, type Brush } from '../../canvas/brush.ts';
 import { boxAround, crossesBox, distance, overlaps, towards } from '../../canvas/geometry.ts';
 import type { Box, Label, Point, Polyline } from '../../canvas/geometry.ts';
-import { FONT_SIZE, textWidth } from '../../canvas/label-placer.ts';
+import { FONT_SIZE } from '../../canvas/label-placer.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { getArrowLayout } from './arrow-layout.ts';
@@ -43,7 +43,7 @@ export const captions = {
   },
 };
 
-const PADDING = { x: 4, y: 2 } as const;
+const PADDING = { x: 6, y: 2 } as const;
 /** Costs of a position, in pixels of distance from the disc. */
 const COST = { crossing: 55, keyCrossing: 85, secondLine: 9, smaller: 22, max: 290 } as const;
 /** Vertical distances from the disc's centre to the card's near edge. */
@@ -94,11 +94,18 @@ function listCards(text: string, fontSize: number): Card[] {
     [[text], ...wrapped].map((texts) => ({
       texts,
       size,
-      width: Math.max(...texts.map((line) => textWidth(line, 'words', size))) + 2 * PADDING.x,
+      width: Math.max(...texts.map((line) => measureEms(line) * size)) + 2 * PADDING.x,
       height: texts.length * (size + 3) + 2 * PADDING.y,
       cost: (texts.length - 1) * COST.secondLine + (size < fontSize ? COST.smaller : 0),
     })),
   );
+}
+
+/** Estimates the width of a text in Inter. A card's border would show the error of an average. */
+function measureEms(text: string): number {
+  const count = (letters: RegExp): number => text.match(letters)?.length ?? 0;
+  const narrow = 0.3 * count(/[ ijl.,:;’'I]/g) + 0.2 * count(/[frt1]/g);
+  return 0.585 * text.length - narrow + 0.1 * count(/[A-Z]/g) + 0.27 * count(/[mwMW]/g);
 }
 
 /** Returns the positions above and below the disc, moved inside the plot if necessary. */

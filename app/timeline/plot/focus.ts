@@ -27,7 +27,7 @@ const MIN_SLOPE_WIDTH = 9;
 /** Zoom, in pixels per axis unit, at which a crowded figure shows all of its messages. */
 const CROWDED_ZOOM = 2.2;
 /** Fraction of their demand that arrows must get for all, or for the near ones, to be shown. */
-const MIN_ROOM = { all: 0.36, near: 0.24 } as const;
+const MIN_ROOM = { all: 0.21, near: 0.15 } as const;
 
 const NONE: ReadonlySet<number> = new Set();
 

@@ -14,5 +14,6 @@ export function computeGutter(trace: Trace, width: number): number {
     getSockets(trace).length > 0 ? SOCKET_CHARS : 0,
     ...trace.nodes.map(({ name, group }) => Math.max(name.length, group.length)),
   );
-  return Math.min(width < 600 ? 92 : 172, Math.max(56, longest * 7.6 + 30));
+  const isPhone = width < 600;
+  return Math.min(isPhone ? 92 : 172, Math.max(56, longest * 7.6 + (isPhone ? 18 : 30)));
 }

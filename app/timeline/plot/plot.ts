@@ -12,6 +12,8 @@
 import type { Arrangement } from '../../run/arrangement.ts';
 import type { Box } from '../../canvas/geometry.ts';
 import { getTimeScale } from '../../axis/time-scale.ts';
+import { getFigure } from '../../figure/figure.ts';
+import { rowWeight, weighGaps } from './gaps.ts';
 import { getRowAssignment, type RowSpec, type RowAssignment } from './rows.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
 import type { TimeView } from '../../axis/view.ts';
@@ -117,14 +119,8 @@ const BARS = { fair: 0.8, least: 0.5 } as const;
 
 /** Space above the first lane and below the last, as a fraction of the gap between lanes. */
 const EDGE_FRACTION = 0.32;
-/** Half the height of a folded lane's line, and the space that it needs as a fraction of a lane. */
+/** Half the height of a folded lane's line. */
 const FOLDED = 1.5;
-const FOLDED_WEIGHT = 0.45;
-/**
- * Space for each further row of an unfolded node, as a fraction of a lane. These rows stay close to
- * the first.
- */
-const STRAND_WEIGHT = 0.75;
 /** Across a wider gap, every message would be steep. */
 const MAX_GAP = 250;
 /** Maximum fraction of the height for bars. The rest is for messages. */
@@ -144,7 +140,9 @@ export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
     bottom: Math.max(1, height - footer.height),
   };
   const minimap = { ...area, top: height - EDGE - MINIMAP, bottom: height - EDGE };
-  const { rows, half, barScale } = positionRows(area, assignment.specs, whole ? 1 : 0.5);
+  const links = timeScale.axis === 'story' ? getFigure(traceIndex.trace)?.links : undefined;
+  const weights = weighGaps(assignment, links);
+  const { rows, half, barScale } = positionRows(area, assignment.specs, weights, whole ? 1 : 0.5);
   const visibleRows = keepPinned(rows, scrolled);
   const scale = createScale(traceIndex, timeScale, view, area);
   return {
@@ -272,12 +270,16 @@ type Rows = Pick<Plot, 'half' | 'rows' | 'barScale'>;
  * Positions the rows in the height that the bars do not need. The outer margins are smaller than
  * the gaps.
  */
-function positionRows(area: Box, specs: readonly RowSpec[], maxScale: number): Rows {
+function positionRows(
+  area: Box,
+  specs: readonly RowSpec[],
+  weights: readonly number[],
+  maxScale: number,
+): Rows {
   const barHeights = specs.map(({ bars }) => headroom(bars) * maxScale);
   const needed = barHeights.reduce((sum, one) => sum + one, 0);
   const space = area.bottom - area.top;
   const scale = Math.min(1, (MAX_BAR_FRACTION * space) / Math.max(needed, 1));
-  const weights = specs.map(gapWeight);
   const gaps = weights.slice(1).reduce((sum, weight) => sum + weight, 0) + 2 * EDGE_FRACTION;
   const evenGap = (space - needed * scale) / Math.max(gaps, 1);
   const gap = Math.min(evenGap, MAX_GAP);
@@ -289,16 +291,6 @@ function positionRows(area: Box, specs: readonly RowSpec[], maxScale: number): R
     return { ...spec, row, y, half: spec.folded ? FOLDED : half, ceiling: y - above };
   });
   return { half, rows, barScale: maxScale * scale };
-}
-
-/** Returns the relative gap above a row: the mean of its weight and its neighbour's. */
-function gapWeight(spec: RowSpec, row: number, specs: readonly RowSpec[]): number {
-  return (rowWeight(spec) + rowWeight(specs[row - 1] ?? spec)) / 2;
-}
-
-/** Returns the space that a row needs, as a fraction of a lane. */
-function rowWeight({ folded, first }: RowSpec): number {
-  return folded ? FOLDED_WEIGHT : first ? 1 : STRAND_WEIGHT;
 }
 
 /** No messages pass below the last row, so its bars go there. */

@@ -11,6 +11,8 @@ import type { LegendEntry } from '../../plot/legend-entry.ts';
 
 /** A narrower period is not marked. */
 const MIN_WIDTH = 12;
+/** The same for a period that the view cuts off, such as the margin of a figure. */
+const MIN_CUT_WIDTH = 80;
 /** A period that fills this fraction of the plot was zoomed into, and is not marked. */
 const MAX_FRACTION = 0.9;
 /** A period shorter than this fraction of the view is not marked. */
@@ -66,7 +68,12 @@ function layOutCompressions({ plot, traceIndex }: Drawing): BreakMark[] {
     .flatMap(({ from, until }) => {
       const [left, right] = [plot.x(from), plot.x(until)];
       const width = right - left;
-      if (width < MIN_WIDTH || width > MAX_FRACTION * (area.right - area.left)) return [];
+      const isCut = from === view.from || until === view.until;
+      if (
+        width < (isCut ? MIN_CUT_WIDTH : MIN_WIDTH) ||
+        width > MAX_FRACTION * (area.right - area.left)
+      )
+        return [];
       const spot = { x: (left + right) / 2, y: axis + 13, align: 'center' } as const;
       const label = placer.place(`+${formatDuration(until - from)}`, 'words', spot);
       return label ? [{ left, right, label }] : [];

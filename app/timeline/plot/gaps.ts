@@ -1,0 +1,27 @@
+/** Relative heights of the gaps between rows. A gap between two ordinary lanes has weight 1. */
+import type { Figure } from '../../figure/plan.ts';
+import type { RowAssignment, RowSpec } from './rows.ts';
+
+const FOLDED_WEIGHT = 0.45;
+/** The further rows of an unfolded node stay close to its first. */
+const STRAND_WEIGHT = 0.75;
+/** Factor for a gap that none of the figure's arrows crosses. */
+const UNCROSSED = 0.6;
+
+/** Returns the weight of the gap above each row: the mean of the two rows' weights. */
+export function weighGaps(
+  { specs, rowByTrack }: RowAssignment,
+  links: Figure['links'] = [],
+): readonly number[] {
+  const isCrossed = (row: number): boolean =>
+    links.some(([from, to]) => (rowByTrack[from] ?? 0) < row !== (rowByTrack[to] ?? 0) < row);
+  return specs.map((spec, row) => {
+    const weight = (rowWeight(spec) + rowWeight(specs[row - 1] ?? spec)) / 2;
+    return links.length === 0 || isCrossed(row) ? weight : weight * UNCROSSED;
+  });
+}
+
+/** Returns the space that a row needs, as a fraction of a lane. */
+export function rowWeight({ folded, first }: RowSpec): number {
+  return folded ? FOLDED_WEIGHT : first ? 1 : STRAND_WEIGHT;
+}
