@@ -20,7 +20,13 @@ export const FAMILY: Family = {
   lessons: LESSONS,
   protocols: ['raft', 'program'],
   guide: {
-    words: { of: [], says: RAFT_SAYS, timers: RAFT_TIMERS, values: RAFT_VALUES },
+    words: {
+      of: [],
+      states: { thinking: '', done: '', preCandidate: 'pre-candidate' },
+      says: RAFT_SAYS,
+      timers: RAFT_TIMERS,
+      values: RAFT_VALUES,
+    },
     labels: LABELS,
     steps: RAFT_STEPS,
     transport: ['heartbeat', 'lease'],

@@ -19,11 +19,13 @@ const contactLost: readonly Beat[] = [
   {
     when: partitioned,
     text: 'A partition isolates S3. The leader, S1, still has a majority with S2, so they continue without S3.',
+    label: 'S3 is isolated',
   },
   {
     when: removed,
     text: prose`An operator has removed S3. The others continue without S3, which never learns that
       its removal is committed.`,
+    label: 'S3 is removed',
   },
 ];
 
@@ -33,14 +35,17 @@ const campaigns: readonly Beat[] = [
     unless: healed,
     text: prose`S3 hears from no leader, so it starts a new term and requests votes, again and
       again. The partition drops every request.`,
+    label: 'S3 keeps raising its term',
   },
   {
     when: { ...healed, after: { kind: 'fact', type: 'stands', node: 'S3', after: partitioned } },
     text: 'The partition heals. S3 rejoins with a higher term than the others.',
+    label: 'S3 rejoins',
   },
   {
     when: { kind: 'fact', type: 'stands', node: 'S3', after: removed },
     text: 'S3 hears from no leader, so it starts a new term and requests votes.',
+    label: 'S3 starts a new term',
   },
 ];
 
@@ -55,21 +60,25 @@ const rejection: Beat = {
   },
   unless: steppedDown,
   text: 'S1’s term is lower than S3’s, so S3 rejects the heartbeat and replies with its own term.',
+  label: 'S3’s term is higher',
 };
 
 const deposed: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'leads', node: 'S3', after: removed },
     text: 'S3 wins and now leads a cluster that it is not a member of.',
+    label: 'Non-member S3 is leader',
   },
   {
     when: steppedDown,
     text: prose`S1 sees the higher term and must step down, although the others never stopped
       following S1.`,
+    label: 'Healthy S1 must step down',
   },
   {
     when: { kind: 'fact', type: 'leads', after: steppedDown },
     text: 'There is a leader again. No command could be committed in the meantime.',
+    label: 'No leader until now',
   },
 ];
 
@@ -77,16 +86,19 @@ const preVotes: readonly Beat[] = [
   {
     when: { ...healed, after: partitioned },
     text: 'The partition heals. S3 rejoins with its term unchanged.',
+    label: 'S3 rejoins, same term',
   },
   {
     when: { kind: 'send', type: 'PreVoteReply', peer: 'S3', data: { voteGranted: true } },
     text: prose`S3 has asked whether it would win. The reply is yes, because S3’s log is as up to
       date as the voter’s. The voter ignores whether there is a leader.`,
+    label: 'Yes: S3’s log is up to date',
   },
   {
     when: { kind: 'send', type: 'PreVoteReply', peer: 'S3', data: { voteGranted: false } },
     unless: steppedDown,
     text: 'S3 has asked whether it would win. The reply is no, so S3 does not start a new term.',
+    label: 'No: S3 keeps its term',
   },
   {
     when: {
@@ -99,6 +111,7 @@ const preVotes: readonly Beat[] = [
     },
     unless: steppedDown,
     text: 'S3 hears from S1 again and follows it as before.',
+    label: 'S3 follows S1 again',
   },
 ];
 
@@ -170,10 +183,7 @@ export const lesson: Lesson = {
     claim: 'healthy-leader-deposed',
     title: 'How often S3 deposes the leader',
   },
-  picture: {
-    messages: ['AppendEntriesReply', 'RequestVote', 'PreVote', 'PreVoteReply'],
-    holds: [{ name: 'term', part: 'raft', path: ['currentTerm'] }],
-  },
+  picture: { messages: ['RequestVote', 'PreVote', 'PreVoteReply'] },
   claims: [HEALTHY_LEADER_DEPOSED, A_COMMAND_COMMITS, ...SAFETY],
   variants: [
     {
@@ -200,6 +210,7 @@ export const lesson: Lesson = {
           },
           unless: steppedDown,
           text: prose`A server that hears from S1 denies S3 its vote and does not adopt S3’s term.`,
+          label: 'Has a leader: denies S3',
         },
         rejection,
         ...deposed,

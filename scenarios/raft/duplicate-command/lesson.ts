@@ -12,16 +12,20 @@ const lost = { kind: 'lose', type: 'ClientReply', data: { status: 'OK' } } as co
 
 const lostReplyBeats: readonly Beat[] = [
   {
-    when: { kind: 'begin', type: 'acquire' },
-    text: 'A requests the lock. Its command carries a sequence number, which stays the same on every duplicate and retry.',
+    when: { kind: 'fact', type: 'appended', data: { index: 2, term: 1 } },
+    text: prose`The leader appends A’s request for the lock. The command carries a sequence number,
+      which stays the same on every duplicate and retry.`,
+    label: 'A’s request is logged',
   },
   {
     when: lost,
     text: 'A reply is lost. The command was executed, but A does not know that.',
+    label: 'The reply is lost',
   },
   {
     when: { kind: 'send', type: 'ClientRequest', after: lost },
     text: 'A times out and retries the same command with the same sequence number.',
+    label: 'A retries',
   },
 ];
 
@@ -29,10 +33,12 @@ const duplicateBeats: readonly Beat[] = [
   {
     when: { violated: 'applied-twice' },
     text: 'The command is in the log twice, and a server executes it a second time.',
+    label: 'The retry is executed too',
   },
   {
     when: { violated: 'refused-by-own-lock' },
     text: 'The reply tells A that the lock is taken. But the holder is A itself.',
+    label: 'Denied by its own lock',
   },
 ];
 
@@ -86,7 +92,7 @@ export const lesson: Lesson = {
   ],
   picture: {
     messages: ['ClientRequest', 'ClientReply'],
-    holds: [{ name: 'lock', part: 'raft', path: ['state'] }],
+    holds: [{ name: 'lock holder', part: 'raft', path: ['state'] }],
   },
   claims: [REFUSED_BY_OWN_LOCK, APPLIED_TWICE, A_COMMAND_COMMITS, ...SAFETY],
   variants: [
@@ -118,6 +124,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'recalled' },
           text: 'The server recognises the sequence number. It returns the cached reply and executes nothing.',
+          label: 'Duplicate: not executed',
         },
       ],
     },

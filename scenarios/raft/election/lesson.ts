@@ -15,38 +15,64 @@ import {
   type Beat,
   type Lesson,
 } from '../../vocabulary.ts';
+import { matchFirst } from '../patterns.ts';
 import { raftPaper, safe } from '../safe.ts';
+
+const granted = {
+  kind: 'send',
+  type: 'RequestVoteReply',
+  data: { term: 1, voteGranted: true },
+} as const;
 
 const campaigns: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'stands' },
     text: prose`The first election timer fires. This server moves to term 1, votes for itself and
       requests votes from the others.`,
+    label: 'Times out, votes for itself',
   },
   {
     when: { kind: 'fact', type: 'stands', data: { term: 1 }, nth: 2 },
     text: prose`A second candidate appears in the same term: its timer fired before the first
       candidate’s request arrived. The second candidate has voted for itself, and a server votes
       only once per term.`,
+    label: 'So does a second server',
+  },
+  {
+    when: granted,
+    text: 'This server has not voted yet, so it votes for the first candidate that asks.',
+    label: 'First to ask gets the vote',
+    messages: matchFirst(4, granted),
   },
   {
     when: { kind: 'send', type: 'RequestVoteReply', data: { term: 1, voteGranted: false } },
     text: 'This server denies its vote because it has already voted in term 1.',
-  },
-  {
-    when: { violated: 'split-vote' },
-    text: prose`A timer fires again and no candidate has a majority: the vote was split. Every
-      server may vote again in the next term.`,
+    label: 'Has already voted',
   },
 ];
 
-const leads: Beat = {
-  when: { kind: 'fact', type: 'leads' },
-  text: prose`A majority has voted for this server in one term. It becomes leader and notifies the
-    others at once. From now on its heartbeats reset their election timers.`,
-};
+function split(servers: number): Beat {
+  return {
+    when: { violated: 'split-vote' },
+    text: prose`A timer fires again and no candidate has a majority: the vote was split. Every
+      server may vote again in the next term.`,
+    label: `Split: nobody got ${getMajority(servers)} votes`,
+  };
+}
 
-const elected: readonly Beat[] = [...campaigns, leads];
+function elected(servers: number): readonly Beat[] {
+  const leads: Beat = {
+    when: { kind: 'fact', type: 'leads' },
+    text: prose`A majority has voted for this server in one term. It becomes leader and notifies the
+      others at once. From now on its heartbeats reset their election timers.`,
+    label: `Leader with ${getMajority(servers)} of ${servers} votes`,
+  };
+  return [...campaigns, split(servers), leads];
+}
+
+function getMajority(servers: number): number {
+  return Math.floor(servers / 2) + 1;
+}
 
 const NOT_SPLIT = 'No vote was split this time.';
 
@@ -108,7 +134,8 @@ export const lesson: Lesson = {
     },
   ],
   picture: {
-    messages: ['RequestVote', 'RequestVoteReply'],
+    // The steps name the votes. Every request and denial would bury them.
+    messages: ['AppendEntries'],
     holds: [{ name: 'votedFor', part: 'raft', path: ['votedFor'] }],
   },
   claims: [SPLIT_VOTE, ONE_LEADER, NO_LEADER, ELECTIONS_ARE_HELD, ...SAFETY],
@@ -123,7 +150,7 @@ export const lesson: Lesson = {
         'one-leader': sometimes(5),
         'elections-are-held': holds,
       },
-      story: elected,
+      story: elected(5),
       otherwise: NOT_SPLIT,
     },
     {
@@ -134,10 +161,12 @@ export const lesson: Lesson = {
       expect: { 'split-vote': breaks, 'no-leader': holds, 'elections-are-held': holds },
       story: [
         ...campaigns,
+        split(5),
         {
           when: { kind: 'fact', type: 'stands', data: { term: 3 } },
           text: prose`All servers have waited equally long again, so they all become candidates at
             once again. The same will happen in every term.`,
+          label: 'And so on, in every term',
         },
       ],
     },
@@ -146,7 +175,7 @@ export const lesson: Lesson = {
       title: 'three servers',
       ends: 'split',
       expect: { ...safe, 'split-vote': observed(sometimes(1)), 'one-leader': holds },
-      story: elected,
+      story: elected(3),
       otherwise: NOT_SPLIT,
     },
     {
@@ -154,7 +183,7 @@ export const lesson: Lesson = {
       title: 'four servers',
       ends: 'split',
       expect: { ...safe, 'split-vote': observed(sometimes(9)), 'one-leader': holds },
-      story: elected,
+      story: elected(4),
       otherwise: NOT_SPLIT,
     },
     {
@@ -162,7 +191,7 @@ export const lesson: Lesson = {
       title: 'five servers',
       ends: 'split',
       expect: { ...safe, 'split-vote': observed(sometimes(2)), 'one-leader': holds },
-      story: elected,
+      story: elected(5),
       otherwise: NOT_SPLIT,
     },
   ],

@@ -13,33 +13,34 @@ const healed = { kind: 'heal' } as const;
 
 const silence: readonly Beat[] = [
   {
-    when: { kind: 'deliver', node: 'A', type: 'ClientReply', data: { status: 'OK' } },
-    text: 'A has registered. From now on the servers remember its last command.',
-  },
-  {
     when: cutOff,
-    text: prose`A’s command has been executed, but A is now isolated. It does not get the reply and
-      keeps retrying.`,
+    text: prose`A’s command has been executed, and the servers remember it. But A is now isolated.
+      It does not get the reply and keeps retrying.`,
+    label: 'Executed, but A is cut off',
   },
   {
     when: { kind: 'restart', node: 'S3' },
     text: 'S3 has restarted. It will replay its log from the first entry.',
+    label: 'S3 restarts, replays its log',
   },
   {
     when: healed,
     text: 'A is reconnected and still waiting for its reply.',
+    label: 'A is back',
   },
 ];
 
 const remembered: Beat = {
   when: { kind: 'fact', type: 'recalled', data: { request: 'A#1' } },
   text: 'A server that remembers A’s command does not execute it again.',
+  label: 'Remembers A: skips the retry',
 };
 
 const again: Beat = {
   when: { violated: 'applied-twice' },
   text: prose`A server that has forgotten A treats A as a new client and executes the command a
     second time.`,
+  label: 'Forgot A: adds again',
 };
 
 const NOT_FORGOTTEN =
@@ -108,6 +109,7 @@ export const lesson: Lesson = {
           when: { violated: 'same-log-other-state' },
           text: prose`The logs are equal, but *x* has two values: some servers had forgotten A and
             some had not.`,
+          label: 'Same log, different x',
         },
       ],
       otherwise: NOT_FORGOTTEN,
@@ -147,6 +149,7 @@ export const lesson: Lesson = {
           },
           text: prose`A learns that its session has expired. Its command was not executed *this*
             time. A cannot know whether it was executed earlier.`,
+          label: 'Outcome unknown to A',
         },
       ],
     },

@@ -16,14 +16,33 @@ const voted: readonly Beat[] = [
   {
     when: granted,
     text: 'A server votes for a candidate. Its vote is in flight and cannot be taken back.',
+    label: 'Votes',
   },
-  { when: { ...crash, after: granted }, text: 'A server crashes right after it has voted.' },
+  {
+    when: { ...crash, after: granted },
+    text: 'A server crashes right after it has voted.',
+    label: 'Crashes',
+  },
 ];
+
+const votesAgain: Beat = {
+  when: { ...granted, data: { voteGranted: true, term: 1 }, after: { ...crash, after: granted } },
+  where: { field: 'node', is: 'equal', latest: { kind: 'restart' } },
+  text: 'The restarted server is asked again in term 1, and votes a second time.',
+  label: 'Votes again in term 1',
+};
+
+const elected: Beat = {
+  when: { kind: 'fact', type: 'leads' },
+  text: 'A candidate has two of three votes, including its own, and becomes leader.',
+  label: 'Leader with 2 of 3 votes',
+};
 
 const twice: Beat = {
   when: { violated: 'two-leaders-in-a-term' },
   text: prose`A second leader is elected in the same term. Each has a majority, because one server
     has unknowingly voted twice.`,
+  label: 'Second leader, same term',
 };
 
 export const lesson: Lesson = {
@@ -80,7 +99,10 @@ export const lesson: Lesson = {
         {
           when: { kind: 'restart' },
           text: 'The server restarts. Its disk has the term but not the vote.',
+          label: 'Restarts, vote forgotten',
         },
+        votesAgain,
+        elected,
         twice,
       ],
       otherwise: 'No term had two leaders this time: no forgotten vote decided an election.',
@@ -100,7 +122,9 @@ export const lesson: Lesson = {
         {
           when: { kind: 'restart' },
           text: 'The server restarts. Its disk has both the term and the vote.',
+          label: 'Restarts, remembers its vote',
         },
+        elected,
       ],
     },
   ],

@@ -57,6 +57,7 @@ export const lesson: Lesson = {
   picture: {
     messages: ['ClientRequest', 'ClientReply', 'TransferLeadership', 'TimeoutNow', 'RequestVote'],
     holds: [{ name: 'leader', part: 'raft', path: ['leaderId'] }],
+    axis: 'physical',
   },
   claims: [NO_LEADER_FOR_LONG, STILL_ANSWERS, A_COMMAND_COMMITS, ...SAFETY],
   measures: [LONGEST_WAIT],
@@ -77,7 +78,11 @@ export const lesson: Lesson = {
       ends: 'no leader for an election timeout',
       expect: { ...always, 'no-leader-for-long': breaks },
       story: [
-        { when: restarts, text: 'S1 stops for its restart. The others are not notified.' },
+        {
+          when: restarts,
+          text: 'S1 stops for its restart. The others are not notified.',
+          label: 'Leader stops unannounced',
+        },
         {
           when: {
             kind: 'deliver',
@@ -88,14 +93,17 @@ export const lesson: Lesson = {
           },
           unless: { kind: 'restart' },
           text: 'A has tried another server and is redirected to S1, which that server still considers the leader.',
+          label: 'Sent back to the stopped S1',
         },
         {
           when: { kind: 'fact', type: 'stands', after: restarts },
           text: 'A server has not heard from S1 for an election timeout and becomes a candidate.',
+          label: 'Election timeout at last',
         },
         {
           when: { kind: 'fact', type: 'leads', after: restarts },
           text: 'There is a leader again, and commands are executed.',
+          label: 'No leader until now',
         },
       ],
     },
@@ -105,16 +113,26 @@ export const lesson: Lesson = {
       ends: 'a new leader at once',
       expect: { ...always, 'no-leader-for-long': holds },
       story: [
-        { when: requested, text: 'The operator asks S1 to transfer leadership to S2.' },
+        {
+          when: requested,
+          text: 'The operator asks S1 to transfer leadership to S2.',
+          label: 'Transfer to S2 requested',
+        },
         {
           when: { kind: 'send', node: 'S1', type: 'TimeoutNow' },
           text: 'S2’s log is up to date with S1’s. S1 asks S2 to start an election immediately.',
+          label: 'S2 is up to date',
         },
         {
           when: { kind: 'fact', node: 'S2', type: 'leads', after: requested },
           text: 'S2 is elected, and no server had to wait for a timeout.',
+          label: 'S2 leads without a timeout',
         },
-        { when: restarts, text: 'S1 is no longer leader and can be restarted.' },
+        {
+          when: restarts,
+          text: 'S1 is no longer leader and can be restarted.',
+          label: 'S1 stops as a follower',
+        },
       ],
     },
   ],

@@ -9,6 +9,7 @@ import {
   SAFETY,
   STEPS_REDONE,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
+import type { DiagramLabels } from '../../../sim-core/trace/guide.ts';
 import { DOCUMENT } from '../../ring/document.ts';
 import { holds, observed, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { safe } from '../safe.ts';
@@ -17,15 +18,18 @@ const silence: readonly Beat[] = [
   {
     when: { kind: 'step', node: 'W1', enters: 'working' },
     text: 'W1 has claimed the job, which has ten steps.',
+    label: 'W1 starts the job',
   },
   {
     when: { kind: 'pause', node: 'W1' },
     text: 'W1 goes silent. It is only paused, but to the others that looks like a crash.',
+    label: 'W1 pauses',
   },
   {
     when: { kind: 'fact', node: 'Master', type: 'noticed', data: { about: 'W1' } },
     text: prose`The Master has not heard from W1 for 150 ms and suspects that W1 has crashed. The
       Master records its suspicion in the log, which reopens the job.`,
+    label: 'W1 presumed dead',
   },
 ];
 
@@ -34,16 +38,46 @@ const taken = { kind: 'step', node: 'W2', enters: 'working' } as const;
 const continues: Beat = {
   when: taken,
   text: 'W2 gets the job and the last reported step. It continues from there.',
+  label: 'W2 continues the job',
 };
 
 const resumed: Beat = {
   when: { kind: 'resume', node: 'W1', after: taken },
   text: 'W1 resumes. It believes that it still owns the job and carries on.',
+  label: 'W1 wakes and carries on',
 };
 
 const twice: Beat = {
   when: { violated: 'result-recorded-twice' },
   text: 'Both workers have finished, and a second result overwrites the first.',
+  label: 'Second result overwrites',
+};
+
+const LABELS: DiagramLabels = {
+  messages: {
+    work: ['job available'],
+    ClientRequest: [
+      '{command.op=claim}claim a job',
+      '{command.op=progress}step {command.step} done, token {command.assignment}',
+      '{command.op=progress}step {command.step} done',
+      '{command.op=finish}finish {command.job}, token {command.assignment}',
+      '{command.op=finish}finish {command.job}',
+    ],
+    ClientReply: [
+      '{response.job}, token {response.assignment}, {response.step} steps done',
+      '{response.job}, token {response.assignment}',
+      '{response.reopened} reopened',
+      '{response.accepted=yes}accepted',
+      '{response.accepted=no}rejected',
+      '{status=NOT_LEADER}not leader',
+    ],
+  },
+  operations: {
+    claim: ['claim → {result.job}'],
+    suspect: ['{outcome=ok}suspect {worker}'],
+    progress: ['{result.accepted=yes}step {step} done', '{result.accepted=no}rejected'],
+    finish: ['{result.accepted=yes}finish {job}', '{result.accepted=no}rejected'],
+  },
 };
 
 const IN_TIME = 'W1 resumed before the Master suspected it.';
@@ -108,10 +142,8 @@ export const lesson: Lesson = {
   ],
   picture: {
     messages: ['ClientRequest', 'ClientReply', 'work'],
-    holds: [
-      { name: 'step', part: 'work', path: ['step'] },
-      { name: 'result', part: 'raft', path: ['state', 'J1', 'result'], nodes: ['S1'] },
-    ],
+    labels: LABELS,
+    holds: [{ name: 'result', part: 'raft', path: ['state', 'J1', 'result'], nodes: ['S1'] }],
   },
   claims: [EXECUTED_TWICE, RESULT_RECORDED_TWICE, NO_JOB_IS_LOST, ...SAFETY],
   measures: [STEPS_REDONE],
@@ -149,6 +181,7 @@ export const lesson: Lesson = {
         {
           when: taken,
           text: 'W2 gets the job. Only W1 knows how far the job got, so W2 starts at step 1.',
+          label: 'W2 starts the job over',
         },
         resumed,
         twice,
@@ -186,6 +219,7 @@ export const lesson: Lesson = {
           when: { kind: 'fact', node: 'W1', type: 'noticed' },
           text: prose`The log rejects W1’s report, because the job has been reassigned and W1’s
             token is stale. W1 stops. The steps that it did in the meantime are still done twice.`,
+          label: 'Stale token: W1 stops',
         },
       ],
       otherwise: IN_TIME,

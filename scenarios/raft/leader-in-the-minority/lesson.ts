@@ -11,6 +11,7 @@ import {
   SAFETY,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
 import { breaks, holds, prose, type Beat, type Lesson } from '../../vocabulary.ts';
+import { matchAcks, matchAppends } from '../patterns.ts';
 import { raftThesis, safe } from '../safe.ts';
 
 const partitioned = { kind: 'partition' } as const;
@@ -19,55 +20,58 @@ const accepted = { kind: 'fact', type: 'appended', node: 'S1', after: partitione
 const s1StepsDown = { kind: 'fact', type: 'resigns', node: 'S1' } as const;
 const deposed = { kind: 'fact', type: 'resigns', after: healed } as const;
 
+const elected = { kind: 'fact', type: 'leads', after: partitioned } as const;
+const acceptedFromB = { kind: 'fact', type: 'appended', data: { index: 4, term: 2 } } as const;
+
 const before: readonly Beat[] = [
-  {
-    when: { kind: 'end', node: 'A', why: 'ok' },
-    text: 'A’s first write is on a majority, so it is committed and acknowledged.',
-  },
   {
     when: partitioned,
     text: prose`The network partitions. Leader S1, S2 and client A are on one side; S3, S4, S5 and
       client B are on the other. No node is notified.`,
-  },
-  {
-    when: { kind: 'begin', node: 'A', after: partitioned },
-    unless: healed,
-    text: 'A writes 2. It sends the request to S1, the last leader that it knows of.',
+    label: 'Partition: 2 and 3 servers',
   },
   {
     when: accepted,
     unless: healed,
-    text: prose`S1 appends the command to its log and replicates it. Only S2 can receive the
+    text: prose`S1 appends A’s write of 2 to its log and replicates it. Only S2 can receive the
       command, and two of five servers are not a majority.`,
+    label: 'Only 2 of 5: cannot commit',
+    messages: [...matchAppends(accepted, ['S2', 'S3']), ...matchAcks(1, 3, 1)],
   },
   {
-    when: { kind: 'fact', type: 'leads', after: partitioned },
+    when: elected,
     unless: healed,
     text: prose`S3, S4 and S5 no longer hear from S1. Three of five are a majority, so they elect
       their own leader in a higher term.`,
+    label: 'Second leader, higher term',
   },
   {
     when: { kind: 'end', node: 'B', why: 'ok' },
     text: 'B gets an ack: its write of 3 is on a majority of the servers, so the write is committed.',
+    label: '3 of 5: write 3 commits',
+    messages: [...matchAppends(acceptedFromB, ['S4', 'S5']), ...matchAcks(2, 4, 2)],
   },
 ];
 
 const after: readonly Beat[] = [
-  { when: healed, text: 'The partition heals.' },
+  { when: healed, text: 'The partition heals.', label: 'Heals' },
   {
     when: { kind: 'fact', type: 'truncated', node: 'S1', after: { ...healed, after: accepted } },
     text: prose`S1 hears from a leader with a higher term and deletes the entries that conflict with
       that leader’s log. A’s write of 2 is gone.`,
+    label: 'Write 2 is deleted',
   },
   {
     when: { kind: 'end', node: 'A', why: 'ok', after: healed },
     text: 'A gets an ack after all: now that the partition has healed, A’s write of 2 is on a majority.',
+    label: 'Write 2 commits after all',
   },
   {
     when: { kind: 'end', node: 'A', why: 'info' },
     unless: { kind: 'crash', node: 'A' },
     text: prose`A’s call is still pending when the run ends. It got neither *ok* nor *failed*, so A
       cannot know whether 2 was written. That is what *unknown* means.`,
+    label: 'Outcome unknown to A',
   },
 ];
 
@@ -77,6 +81,7 @@ const stepsDown: Beat = {
   unless: healed,
   text: prose`S1 has not heard from a majority for an election timeout. It steps down and asks A to
     try another server. S1 cannot say whether 2 will be written.`,
+  label: 'S1 stepped down, tells A',
 };
 
 const always = {
@@ -129,10 +134,7 @@ export const lesson: Lesson = {
     { name: 'wall', title: 'The partition lasts', unit: 'ms', least: 100, most: 4000, usual: 2000 },
   ],
   picture: {
-    messages: ['ClientRequest', 'ClientReply', 'AppendEntries'],
-    holds: [
-      { name: 'last value', part: 'raft', path: ['log', '-1', 'command', 'command', 'value'] },
-    ],
+    messages: ['ClientRequest', 'ClientReply'],
   },
   claims: [
     MINORITY_CLIENT_GETS_NO_REPLY,
@@ -155,6 +157,7 @@ export const lesson: Lesson = {
           when: { kind: 'fact', type: 'noticed', node: 'A', after: healed },
           text: prose`Only now is A asked to try another server. But A never retries, so it keeps
             waiting.`,
+          label: 'A hears only now',
         },
       ],
     },
@@ -171,10 +174,12 @@ export const lesson: Lesson = {
           when: { ...deposed, node },
           text: prose`${node} steps down as the majority’s leader although it was healthy. It has
             seen a higher term from a server that was in the minority.`,
+          label: 'Healthy leader is deposed',
         })),
         {
           when: { kind: 'fact', type: 'leads', after: deposed },
           text: 'A majority has elected a leader again. There was none in the meantime.',
+          label: 'A leader again',
         },
       ],
     },
@@ -197,12 +202,14 @@ export const lesson: Lesson = {
           text: prose`S1 wants to be elected again. It first asks the others whether they would vote
             for it. Only S2 receives the request, so S1 does not become a candidate and keeps its
             term.`,
+          label: 'PreVote reaches only S2',
         },
         ...after,
         {
           when: { kind: 'deliver', type: 'AppendEntries', node: 'S1', after: healed },
           text: prose`S1 hears from the majority’s leader and follows it. The minority started no
             higher term, so that leader stays in place.`,
+          label: 'S1 follows the new leader',
         },
       ],
     },

@@ -6,6 +6,7 @@ import {
   SAFETY,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
+
 import { raftThesis, safe } from '../safe.ts';
 
 const secondPartition = { kind: 'partition', nth: 2 } as const;
@@ -14,37 +15,43 @@ const healed = { kind: 'heal', nth: 2 } as const;
 
 const firstChange: Beat = {
   when: { kind: 'deliver', node: 'S1', type: 'RemoveServer' },
-  text: prose`S1 appends the new configuration to its log: S1, S3 and S4. The configuration takes
-    effect immediately, although no other server has it yet.`,
+  text: prose`Operator O asks leader S1 to remove S2. S1 appends the new configuration to its log:
+    S1, S3 and S4. The configuration takes effect immediately, although no other server has it yet.`,
+  label: 'S1 removes S2',
 };
 
 const jointChange: Beat = {
   ...firstChange,
-  text: prose`S1 appends a joint configuration that contains both the old and the new one. From now
-    on S1 needs three of the old four servers *and* two of S1, S3 and S4.`,
+  text: prose`Operator O asks leader S1 to remove S2. S1 appends a joint configuration that contains
+    both the old and the new one. From now on S1 needs three of the old four servers *and* two of
+    S1, S3 and S4.`,
+  label: 'S1 starts a joint change',
 };
 
-const isolation: readonly Beat[] = [
-  { when: { kind: 'partition' }, text: 'A partition isolates S1 from the other three servers.' },
-  { when: { kind: 'begin', node: 'O' }, text: 'Operator O asks leader S1 to remove S2.' },
-];
+const isolation: Beat = {
+  when: { kind: 'partition' },
+  text: 'A partition isolates S1 from the other three servers.',
+  label: 'S1 is cut off',
+};
 
 const elected: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'leads', node: 'S2' },
     text: prose`S2, S3 and S4 no longer hear from S1 and elect S2. None of them knows about the
       change in S1’s log.`,
+    label: 'S2 is elected',
   },
   {
     when: secondPartition,
     text: 'The partition shifts. Now S1 and S4 are on one side, and S2 and S3 on the other.',
+    label: 'S4 changes sides',
   },
-  { when: { kind: 'begin', node: 'P' }, text: 'Operator P asks leader S2 to remove S1.' },
 ];
 
 /** @param text how S2 handles the request */
-function secondChange(text: string): Beat {
-  return { when: { kind: 'deliver', node: 'S2', type: 'RemoveServer' }, text };
+function secondChange(label: string, text: string): Beat {
+  const when = { kind: 'deliver', node: 'S2', type: 'RemoveServer' } as const;
+  return { when, text: `Operator P asks leader S2 to remove S1. ${text}`, label };
 }
 
 const reelected: Beat = {
@@ -52,13 +59,15 @@ const reelected: Beat = {
   unless: healed,
   text: prose`S1 is leader again, in a higher term. S4 has nothing newer than S1’s log, so it votes
     for S1. In S1’s configuration that makes two of three.`,
+  label: 'S1 is elected by S4',
 };
 
-const heals: Beat = { when: healed, text: 'The partition heals.' };
+const heals: Beat = { when: healed, text: 'The partition heals.', label: 'Heals' };
 
 const recovers: Beat = {
   when: { kind: 'end', node: 'B', why: 'ok', after: healed },
   text: 'One leader has a majority again, and B’s write is committed.',
+  label: 'B’s write commits',
 };
 
 const always = {
@@ -121,14 +130,7 @@ export const lesson: Lesson = {
     },
   ],
   picture: {
-    messages: [
-      'RemoveServer',
-      'RequestVote',
-      'RequestVoteReply',
-      'AppendEntries',
-      'ClientRequest',
-      'ClientReply',
-    ],
+    messages: ['RemoveServer'],
     holds: [
       { name: 'voters', part: 'raft', path: ['configuration', 'voters'], nodes: ['S1', 'S2'] },
     ],
@@ -147,22 +149,26 @@ export const lesson: Lesson = {
         'state-machine-safety': sometimes(56),
       },
       story: [
-        ...isolation,
+        isolation,
         firstChange,
         ...elected,
-        secondChange(prose`S2 finds no pending change in its log and appends its own configuration:
-          S2, S3 and S4. S2 and S3 are two of these three, enough to commit the change.`),
+        secondChange(
+          'S2 removes S1',
+          prose`S2 finds no pending change in its log and appends its own configuration:
+          S2, S3 and S4. S2 and S3 are two of these three, enough to commit the change.`,
+        ),
         reelected,
         {
           when: { violated: 'committed-on-both-sides' },
           text: prose`Now both sides commit their clients’ writes: S1 with S4, and S2 with S3. Each
             side is a majority of its own configuration.`,
+          label: 'Both sides commit',
         },
-        heals,
         {
           when: { violated: 'committed-entry-overwritten' },
-          text: prose`S3 hears from S1, whose term is higher, and must adopt S1’s log. The entries
-            that S2 and S3 committed are gone.`,
+          text: prose`The partition has healed. S3 hears from S1, whose term is higher, and must
+            adopt S1’s log. The entries that S2 and S3 committed are gone.`,
+          label: 'Committed entries are lost',
         },
       ],
       otherwise: prose`S4 heard from S2 before the partition shifted. So S4 did not vote for S1, and
@@ -174,11 +180,14 @@ export const lesson: Lesson = {
       ends: 'one majority at most',
       expect: always,
       story: [
-        ...isolation,
+        isolation,
         firstChange,
         ...elected,
-        secondChange(prose`S2 makes no change until an entry of its own term is committed. That
-          needs three of the four servers.`),
+        secondChange(
+          'S2 must commit first',
+          prose`S2 makes no change until an entry of its own term is committed. That
+          needs three of the four servers.`,
+        ),
         reelected,
         heals,
         recovers,
@@ -190,11 +199,14 @@ export const lesson: Lesson = {
       ends: 'both wait',
       expect: always,
       story: [
-        ...isolation,
+        isolation,
         jointChange,
         ...elected,
-        secondChange(prose`S2 also appends a joint configuration. From now on S2 needs three of the
-          old four servers and two of S2, S3 and S4.`),
+        secondChange(
+          'S2 starts a joint change',
+          prose`S2 also appends a joint configuration. From now on S2 needs three of the
+          old four servers and two of S2, S3 and S4.`,
+        ),
         heals,
         recovers,
       ],

@@ -6,28 +6,39 @@ import {
   STILL_ANSWERS,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
 import { breaks, holds, prose, type Beat, type Lesson } from '../../vocabulary.ts';
+import { matchAcks, matchAppends } from '../patterns.ts';
 import { raftThesis, safe } from '../safe.ts';
+
+const written = { kind: 'fact', type: 'appended', node: 'S1', data: { index: 12 } } as const;
 
 const added: Beat = {
   when: { kind: 'begin', node: 'O' },
   text: 'Operator O adds S4 to the three servers. S4 has an empty disk and a slow connection.',
+  label: 'S4 joins with an empty log',
 };
 
 /** @param text what S1 does first */
-function addRequested(text: string): Beat {
-  return { when: { kind: 'deliver', node: 'S1', type: 'AddServer' }, text };
+function addRequested(label: string, text: string): Beat {
+  return { when: { kind: 'deliver', node: 'S1', type: 'AddServer' }, text, label };
 }
 
 const arrived = { kind: 'fact', type: 'appended', node: 'S4' } as const;
 
 /** @param text which servers remain while S4's log is still empty */
-function crashesEarly(text: string): Beat {
-  return { when: { kind: 'crash', node: 'S3' }, unless: arrived, text };
+function crashesEarly(label: string, text: string): Beat {
+  return { when: { kind: 'crash', node: 'S3' }, unless: arrived, text, label };
 }
+
+const logArrives: Beat = {
+  when: arrived,
+  text: 'The first entries reach S4.',
+  label: 'The log arrives slowly',
+};
 
 const crashesLate: Beat = {
   when: { kind: 'crash', node: 'S3', after: arrived },
   text: 'S3 crashes. S4 has the log by now, so three of four servers remain.',
+  label: 'S3 crashes: 3 of 4 remain',
 };
 
 const always = { ...safe, 'still-answers': holds, 'a-command-commits': holds };
@@ -74,7 +85,7 @@ export const lesson: Lesson = {
     },
   ],
   picture: {
-    messages: ['AddServer', 'AppendEntries', 'ClientRequest', 'ClientReply'],
+    messages: ['AddServer', 'ClientRequest', 'ClientReply'],
     holds: [{ name: 'voters', part: 'raft', path: ['configuration', 'voters'], nodes: ['S1'] }],
   },
   claims: [NOTHING_COMMITS_MEANWHILE, STILL_ANSWERS, A_COMMAND_COMMITS, ...SAFETY],
@@ -86,16 +97,24 @@ export const lesson: Lesson = {
       expect: { ...always, 'nothing-commits-meanwhile': breaks },
       story: [
         added,
-        addRequested(prose`S1 appends the new configuration at once. From now on there are four
-          voters, and a majority of four is three.`),
-        crashesEarly(prose`S3 crashes. Three of the four voters remain, but one of them is S4, which
-          is still waiting for the log.`),
-        { when: arrived, text: 'The first entries reach S4.' },
+        addRequested(
+          'A majority is now 3 of 4',
+          prose`S1 appends the new configuration at once. From now on there are four
+          voters, and a majority of four is three.`,
+        ),
+        crashesEarly(
+          'S3 crashes: S4 is needed',
+          prose`S3 crashes. Three of the four voters remain, but one of them is S4, which
+          is still waiting for the log.`,
+        ),
+        logArrives,
         crashesLate,
         {
           when: { violated: 'nothing-commits-meanwhile' },
           text: prose`Only now is A’s write committed. It reached S1 and S2 long ago, but had to
             wait for S4.`,
+          label: 'A’s write waited for S4',
+          messages: [...matchAppends(written, ['S2', 'S4']), ...matchAcks(2, 12, 1)],
         },
       ],
     },
@@ -106,14 +125,21 @@ export const lesson: Lesson = {
       expect: { ...always, 'nothing-commits-meanwhile': holds },
       story: [
         added,
-        addRequested(prose`S1 sends S4 the log and changes nothing else yet. There are still three
-          voters, and a majority of three is two.`),
-        crashesEarly('S3 crashes. S1 and S2 are two of three and continue without it.'),
-        { when: arrived, text: 'The first entries reach S4.' },
+        addRequested(
+          'A majority is still 2 of 3',
+          prose`S1 sends S4 the log and changes nothing else yet. There are still three
+          voters, and a majority of three is two.`,
+        ),
+        crashesEarly(
+          'S3 crashes: S1, S2 suffice',
+          'S3 crashes. S1 and S2 are two of three and continue without it.',
+        ),
+        logArrives,
         crashesLate,
         {
           when: { kind: 'end', node: 'O', why: 'ok' },
           text: 'S4 has caught up and becomes a voter.',
+          label: 'S4 caught up, now a voter',
         },
       ],
     },

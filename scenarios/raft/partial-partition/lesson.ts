@@ -20,6 +20,7 @@ const linksBreak: Beat = {
   when: broken,
   text: prose`Some links between servers break permanently; *Topology* shows which. All four servers
     keep running, and the client can still reach each of them.`,
+  label: 'Some links break for good',
 };
 
 const always = { ...safe, 'a-command-commits': holds };
@@ -85,10 +86,7 @@ export const lesson: Lesson = {
     claim: 'leads-for-ever-without-a-majority',
     title: 'How often a leader stays in office without a majority (endless elections do not count)',
   },
-  picture: {
-    messages: ['RequestVote', 'RequestVoteReply', 'ClientRequest', 'ClientReply'],
-    holds: [{ name: 'term', part: 'raft', path: ['currentTerm'] }],
-  },
+  picture: { messages: ['RequestVote'] },
   claims: [
     NO_LEADER_LASTS,
     LEADS_FOREVER_WITHOUT_A_MAJORITY,
@@ -110,17 +108,30 @@ export const lesson: Lesson = {
       story: [
         linksBreak,
         {
+          when: { kind: 'fact', type: 'stands', after: broken },
+          text: 'A server no longer hears from the leader and starts a new term.',
+          label: 'Hears no leader: new term',
+        },
+        {
           when: steppedDown,
           text: prose`The leader steps down. A server that cannot hear the leader has started a
             higher term, and that term has spread to the leader.`,
+          label: 'Leader is deposed',
         },
         {
           when: { kind: 'fact', type: 'leads', after: steppedDown },
           text: 'Another leader is elected, in a higher term.',
+          label: 'Next leader',
+        },
+        {
+          when: { ...steppedDown, nth: 2 },
+          text: 'The second leader steps down too.',
+          label: 'Deposed too',
         },
         {
           when: { ...steppedDown, nth: 3 },
           text: 'The third leader steps down for the same reason as the first.',
+          label: 'Third leader is deposed',
         },
       ],
     },
@@ -144,11 +155,13 @@ export const lesson: Lesson = {
             after: broken,
           },
           text: 'A server hears from no leader and requests votes, but is denied.',
+          label: 'Candidate is denied',
         },
         {
           when: { violated: 'leads-for-ever-without-a-majority' },
           text: prose`The leader accepts this command but can never commit it. The leader reaches
             only one other server, yet does not step down.`,
+          label: 'Leader can never commit',
         },
       ],
       otherwise: 'This time the leader reached two other servers, which gave it a majority.',
@@ -168,11 +181,13 @@ export const lesson: Lesson = {
         {
           when: { kind: 'step', type: 'quorumTimeout', enters: 'follower', after: broken },
           text: 'The leader has not heard from a majority for too long. It steps down.',
+          label: 'No majority: steps down',
         },
         {
           when: { kind: 'fact', type: 'leads', after: broken },
           text: prose`Three of four servers have voted for the next leader, so it can reach a
             majority.`,
+          label: 'Leader with 3 of 4 votes',
         },
       ],
     },

@@ -17,33 +17,45 @@ const before: readonly Beat[] = [
     when: { kind: 'begin', node: 'A' },
     text: prose`A reads *x*. Before replying, S1 asks S2 and S3 to confirm that S1 is still leader.
       One confirmation is enough.`,
+    label: 'A reads with ID A#1',
+    messages: [{ kind: 'send', node: 'A', type: 'ClientQuery' }],
   },
   {
     when: partitioned,
     text: prose`One follower has confirmed, and S1 has replied to A. Now a partition separates S1
       from both followers. Messages in flight are delayed until the partition heals.`,
+    label: 'S1 is cut off',
+    messages: [{ kind: 'deliver', node: 'S1', type: 'AppendEntriesReply', after: partitioned }],
   },
   {
     when: { kind: 'fact', type: 'leads', after: partitioned },
     unless: healed,
     text: 'S2 and S3 no longer hear from S1 and elect another leader.',
+    label: 'New leader',
   },
   {
     when: { kind: 'end', node: 'C', why: 'ok', data: { value: '2' }, after: partitioned },
     unless: healed,
     text: 'C writes 2 and gets an ack.',
+    label: 'x=2 is committed',
   },
   {
     when: { kind: 'begin', node: 'B', after: partitioned },
     unless: healed,
     text: 'B reads *x* at S1, which still believes that it is leader. S1 asks the others to confirm and waits.',
+    label: 'B reads at S1',
   },
   {
     when: { kind: 'send', node: 'A', type: 'ClientQuery', nth: 2 },
     unless: healed,
     text: 'The reply to A is slow. A retries with the same request ID: `A#1`.',
+    label: 'A retries, same ID A#1',
   },
-  { when: healed, text: 'The partition heals. The delayed messages arrive, oldest first.' },
+  {
+    when: healed,
+    text: 'The partition heals. The delayed messages arrive, oldest first.',
+    label: 'Delayed messages arrive',
+  },
 ];
 
 export const lesson: Lesson = {
@@ -91,7 +103,16 @@ export const lesson: Lesson = {
     },
   ],
   picture: {
-    messages: ['ClientQuery', 'ClientReply', 'AppendEntriesReply'],
+    messages: ['ClientQuery'],
+    labels: {
+      messages: {
+        AppendEntriesReply: [
+          '{success=yes}ack for read {round}',
+          '{success=yes}{round=}ack #{matchIndex}',
+          '{success=no}rejected: t{term}',
+        ],
+      },
+    },
     holds: [{ name: 'x', part: 'raft', path: ['state'] }],
   },
   claims: [READ_OLDER_THAN_ACKNOWLEDGED, A_COMMAND_COMMITS, ...SAFETY],
@@ -111,6 +132,7 @@ export const lesson: Lesson = {
           when: { violated: 'read-older-than-acknowledged' },
           text: prose`B reads that *x* is 1. A delayed confirmation for \`A#1\` has confirmed A’s
             retry, and with it B’s read, which had waited longer.`,
+          label: 'Old ack lets B read stale 1',
         },
       ],
       otherwise: 'B did not read a stale value this time.',
@@ -126,10 +148,12 @@ export const lesson: Lesson = {
           when: { kind: 'fact', type: 'resigns', node: 'S1', after: healed },
           text: prose`S1 sees a higher term and steps down. It asks its waiting clients to try
             another server.`,
+          label: 'S1 steps down',
         },
         {
           when: { kind: 'end', node: 'B', why: 'ok', after: healed },
           text: 'B gets a reply after all, and the value is not stale.',
+          label: 'B’s value is fresh',
         },
       ],
     },

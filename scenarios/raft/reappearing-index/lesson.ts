@@ -8,10 +8,13 @@ import {
   SAFETY,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
+import { matchAcks, matchAppends } from '../patterns.ts';
 import { safe } from '../safe.ts';
 
 const partitioned = { kind: 'partition' } as const;
 const healed = { kind: 'heal' } as const;
+
+const appendedForB: Pattern = { kind: 'fact', type: 'appended', data: { index: 2, term: 2 } };
 
 const redirect: Pattern = {
   kind: 'deliver',
@@ -26,27 +29,37 @@ const before: readonly Beat[] = [
   {
     when: partitioned,
     text: 'The network partitions: leader S1 and client A are on one side; S2, S3 and B are on the other.',
+    label: 'Leader S1 is cut off',
   },
   {
     when: { kind: 'fact', type: 'appended', node: 'S1', after: partitioned },
     unless: healed,
     text: prose`S1 appends A’s write of *2* to its log as entry 2. S1 will acknowledge the write
       when entry 2 is applied, but cannot reach any other server.`,
+    label: 'A waits for entry 2',
   },
   {
     when: { kind: 'fact', type: 'leads', after: partitioned },
     unless: healed,
     text: 'S2 and S3 no longer hear from S1 and elect their own leader.',
+    label: 'New leader',
   },
   {
     when: { kind: 'end', node: 'B', why: 'ok' },
     unless: healed,
     text: 'B’s write of *3* is on two of three servers, and B gets an ack. On those servers, B’s write is entry 2.',
+    label: 'B’s write commits as entry 2',
+    messages: [...matchAppends(appendedForB, ['S2', 'S3']), ...matchAcks(1, 2, 2)],
   },
-  { when: healed, text: 'The partition heals. The servers can reach each other again.' },
+  {
+    when: healed,
+    text: 'The partition heals. The servers can reach each other again.',
+    label: 'Heals',
+  },
   {
     when: { kind: 'fact', type: 'truncated', node: 'S1', after: partitioned },
     text: 'S1 replaces its entry 2 with the new leader’s entry 2.',
+    label: 'B’s entry replaces A’s',
   },
 ];
 
@@ -91,10 +104,8 @@ export const lesson: Lesson = {
     { name: 'wall', title: 'The partition lasts', unit: 'ms', least: 50, most: 1000, usual: 400 },
   ],
   picture: {
-    messages: ['ClientRequest', 'ClientReply', 'AppendEntries'],
-    holds: [
-      { name: 'last value', part: 'raft', path: ['log', '-1', 'command', 'command', 'value'] },
-    ],
+    messages: ['ClientRequest', 'ClientReply'],
+    holds: [{ name: 'client of entry 2', part: 'raft', path: ['log', '1', 'command', 'clientId'] }],
   },
   claims: [ANSWERED_FOR_ANOTHER_COMMAND, A_COMMAND_COMMITS, ...SAFETY],
   variants: [
@@ -112,6 +123,7 @@ export const lesson: Lesson = {
         {
           when: { violated: 'answered-for-another-command' },
           text: prose`A gets an ack, but *2* was never written: entry 2 is B’s write of *3*.`,
+          label: 'A gets the ok for B’s write',
         },
       ],
       otherwise: 'This time A’s own write was applied before it was acknowledged.',
@@ -127,10 +139,12 @@ export const lesson: Lesson = {
           when: redirect,
           text: prose`S1 is no longer leader and asks A to try another server. S1 cannot say what
             will happen to A’s write.`,
+          label: 'A is redirected',
         },
         {
           when: { kind: 'end', node: 'A', why: 'ok', after: healed },
           text: 'A’s own write is applied and acknowledged.',
+          label: 'A’s own write commits',
         },
       ],
     },

@@ -8,16 +8,27 @@ import {
   LOG_RECOVERY_TIME,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
+import { matchAcks, matchAppends } from '../patterns.ts';
 import { raftThesis, safe } from '../safe.ts';
+
+const appended = { kind: 'fact', type: 'appended', node: 'S1', data: { index: 11 } } as const;
+
+const written: Beat = {
+  when: { kind: 'send', node: 'S1', type: 'ClientReply', data: { status: 'OK', response: 'j' } },
+  text: 'A’s write of *j* is on two of three servers, so S1 acknowledges it.',
+  label: 'j is on 2 of 3: committed',
+  messages: [...matchAppends(appended, ['S2', 'S3']), ...matchAcks(1, 11, 1)],
+};
 
 const crashes: Beat = {
   when: { kind: 'crash', node: 'S2' },
   text: 'S2 crashes right after A’s write is acknowledged.',
+  label: 'S2 crashes',
 };
 
 /** @param text what S2 has on its disk */
-function restarts(text: string): Beat {
-  return { when: { kind: 'restart', node: 'S2' }, text };
+function restarts(label: string, text: string): Beat {
+  return { when: { kind: 'restart', node: 'S2' }, text, label };
 }
 
 const deposed = { kind: 'fact', type: 'resigns', node: 'S1' } as const;
@@ -26,16 +37,19 @@ const leaderCrashes: Beat = {
   when: { kind: 'crash', node: 'S1' },
   unless: deposed,
   text: 'Now leader S1 crashes. Two of three servers are up, which is enough to elect a new leader.',
+  label: 'Leader crashes',
 };
 
 const elected: Beat = {
   when: { kind: 'fact', type: 'leads', after: { kind: 'crash', node: 'S1' } },
   text: 'The new leader has A’s last write. A server without that write could not have been elected.',
+  label: 'New leader has the write',
 };
 
 const leaderRestarts: Beat = {
   when: { kind: 'restart', node: 'S1' },
   text: 'S1 restarts with its disk.',
+  label: 'S1 restarts',
 };
 
 const always = {
@@ -98,9 +112,9 @@ export const lesson: Lesson = {
     },
   ],
   picture: {
-    messages: ['ClientReply', 'RequestVote', 'RequestVoteReply', 'AppendEntries'],
+    messages: ['RequestVote', 'RequestVoteReply'],
     holds: [
-      { name: 'last value', part: 'raft', path: ['log', '-1', 'command', 'command', 'value'] },
+      { name: 'last write', part: 'raft', path: ['log', '-1', 'command', 'command', 'value'] },
     ],
   },
   measures: [LOG_RECOVERY_TIME, APPLIED_AGAIN],
@@ -135,15 +149,19 @@ export const lesson: Lesson = {
         'state-machine-safety': sometimes(17),
       },
       story: [
+        written,
         crashes,
-        restarts('S2 restarts with an empty disk. It does not know that it has lost anything.'),
+        restarts(
+          'Restarts with an empty disk',
+          'S2 restarts with an empty disk. It does not know that it has lost anything.',
+        ),
         leaderCrashes,
         {
           when: { violated: 'committed-entry-lost' },
           text: prose`S3 is elected without A’s last write. If S2 still had that write, it would
             never have voted for S3. But S2’s log is empty.`,
+          label: 'Elected without the write',
         },
-        leaderRestarts,
       ],
       otherwise: 'Nothing was lost this time: the next leader had the write too.',
     },
@@ -153,8 +171,10 @@ export const lesson: Lesson = {
       ends: 'nothing is lost',
       expect: always,
       story: [
+        written,
         crashes,
         restarts(
+          'Restarts with its log',
           'S2 restarts with its log. S2 has A’s write and will not vote for a server that lacks the write.',
         ),
         leaderCrashes,
@@ -168,8 +188,12 @@ export const lesson: Lesson = {
       ends: 'less to replay',
       expect: always,
       story: [
+        written,
         crashes,
-        restarts('S2 restarts. Its disk has a snapshot of its state and the entries after it.'),
+        restarts(
+          'Restarts from its snapshot',
+          'S2 restarts. Its disk has a snapshot of its state and the entries after it.',
+        ),
         leaderCrashes,
         elected,
         leaderRestarts,
@@ -184,16 +208,19 @@ export const lesson: Lesson = {
         {
           ...crashes,
           text: 'S2 crashes right after A’s write is acknowledged, and its disk is lost.',
+          label: 'S2 and its disk are lost',
         },
         {
           when: { kind: 'crash', node: 'S1' },
           unless: deposed,
           text: 'Now leader S1 crashes. S3 is alone and cannot be elected.',
+          label: 'Leader crashes: no majority',
         },
         {
           when: { kind: 'begin', node: 'O', type: 'AddLearner' },
           text: prose`Operator O adds S2’s machine as a learner, with a new disk and a new name:
             S4.`,
+          label: 'S4 is added as a learner',
         },
         {
           ...leaderRestarts,
@@ -202,10 +229,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', node: 'O', type: 'ChangeConfiguration' },
           text: 'O learns that S4 is now a learner. O replaces S2 with S4 in a single change.',
+          label: 'S4 is to replace S2',
         },
         {
           when: { kind: 'end', node: 'O', type: 'ChangeConfiguration', why: 'ok' },
           text: 'The cluster is now S1, S3 and S4. It can tolerate one failure again.',
+          label: 'Voters: S1, S3, S4',
         },
       ],
     },

@@ -6,30 +6,49 @@ import {
   STILL_ANSWERS,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
 import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
+import { matchAcks, matchFirst } from '../patterns.ts';
 import { raftPaper, safe } from '../safe.ts';
 
 const OK = { kind: 'send', type: 'ClientReply', data: { status: 'OK' } } as const;
 
+const secondOk = { ...OK, nth: 2 } as const;
+const secondWrite = { kind: 'deliver', type: 'ClientRequest', data: { sequenceNum: 2 } } as const;
+
 /** After its second ack, a leader reaches few of the others and crashes a moment later. */
-const cutOff = { kind: 'partition', after: { ...OK, nth: 2 } } as const;
+const cutOff = { kind: 'partition', after: secondOk } as const;
 const newLeader = { kind: 'fact', type: 'leads', after: cutOff } as const;
 
-/** @param reason why the leader may acknowledge the command */
-function leaderCrash(reason: string): readonly Beat[] {
+/**
+ * @param reason why the leader may acknowledge the command
+ * @param acks the number of followers that a leader of five servers waits for
+ */
+function leaderCrash(reason: string, label: string, acks: number): readonly Beat[] {
   return [
-    { when: OK, text: `The leader acknowledges A’s command: ${reason}` },
+    {
+      when: secondOk,
+      text: `The leader acknowledges A’s command: ${reason}`,
+      label,
+      messages: [
+        secondWrite,
+        ...matchFirst(4, { kind: 'send', type: 'AppendEntries', after: secondWrite }),
+        ...matchAcks(acks, 3, 1),
+      ],
+    },
     {
       when: cutOff,
       text: prose`The leader has just sent its second ack. From now on it reaches only some of the
         others, or none.`,
+      label: 'Its links fail',
     },
     {
       when: { kind: 'crash', after: cutOff },
       text: 'The leader crashes. Any entry that no other server had is gone.',
+      label: 'Leader crashes',
     },
     {
       when: newLeader,
       text: prose`A majority has elected a new leader. Its log is now authoritative.`,
+      label: 'New leader',
     },
   ];
 }
@@ -37,6 +56,7 @@ function leaderCrash(reason: string): readonly Beat[] {
 const repliesResume: Beat = {
   when: { kind: 'end', why: 'ok', after: newLeader },
   text: 'A gets replies again: the others continue without the crashed server.',
+  label: 'Service continues',
 };
 
 export const lesson: Lesson = {
@@ -75,7 +95,7 @@ export const lesson: Lesson = {
     { name: 'servers', title: 'Servers', unit: 'servers', least: 3, most: 7, usual: 5 },
     { name: 'deaths', title: 'Leaders that crash', unit: 'servers', least: 1, most: 3, usual: 1 },
   ],
-  picture: { messages: ['ClientRequest', 'ClientReply', 'AppendEntries'] },
+  picture: { messages: ['ClientRequest', 'ClientReply'] },
   claims: [COMMITTED_ENTRY_LOST, STILL_ANSWERS, A_COMMAND_COMMITS, ...SAFETY],
   variants: [
     {
@@ -92,13 +112,17 @@ export const lesson: Lesson = {
         'a-command-commits': holds,
       },
       story: [
-        ...leaderCrash('the leader has the command itself and does not wait for the others.'),
+        ...leaderCrash(
+          'the leader has the command itself and does not wait for the others.',
+          'Says ok with only 1 copy',
+          0,
+        ),
         {
           when: { violated: 'committed-entry-lost' },
           text: prose`The new leader lacks a command that was acknowledged to A. That command is
             lost.`,
+          label: 'Lacks the acknowledged write',
         },
-        repliesResume,
       ],
       otherwise: 'Nothing was lost this time: every acknowledged command survived.',
     },
@@ -112,7 +136,14 @@ export const lesson: Lesson = {
         'still-answers': holds,
         'a-command-commits': holds,
       },
-      story: [...leaderCrash('a majority of the servers has the command.'), repliesResume],
+      story: [
+        ...leaderCrash(
+          'a majority of the servers has the command.',
+          'Says ok: a majority has it',
+          2,
+        ),
+        repliesResume,
+      ],
     },
     {
       id: 'after-all',
@@ -125,12 +156,13 @@ export const lesson: Lesson = {
         'a-command-commits': holds,
       },
       story: [
-        ...leaderCrash('all servers have the command.'),
+        ...leaderCrash('all servers have the command.', 'Says ok: all servers have it', 4),
         {
           when: { kind: 'end', why: 'info', after: newLeader },
           unless: { kind: 'crash', node: 'A' },
           text: prose`The run ends with A still waiting. Every live server has the command. But one
             has crashed, and the leader waits for *all* of them.`,
+          label: 'No reply: one server is down',
         },
       ],
     },

@@ -18,10 +18,12 @@ const isolation: readonly Beat[] = [
     when: { kind: 'partition' },
     text: prose`S3 is isolated. The leader, S1, still has a majority with S2, so they continue
       without S3. When their logs grow long, they replace old entries with a snapshot.`,
+    label: 'S3 is cut off',
   },
   {
     when: healed,
     text: 'S3 rejoins, and now S2 is isolated. So S1 needs S3 for every command.',
+    label: 'S3 is back, S2 is cut off',
   },
   {
     when: {
@@ -33,29 +35,34 @@ const isolation: readonly Beat[] = [
       after: healed,
     },
     text: 'S3 rejects S1’s entries because S3 lacks some earlier ones.',
+    label: 'S3 lacks older entries',
   },
 ];
 
 const crashes: Beat = {
   when: crashed,
   text: 'S1 crashes and S2 rejoins. Again two of the three servers are up and can reach each other.',
+  label: 'S1 crashes, S2 is back',
 };
 
 const installed: Beat = {
   when: { kind: 'fact', type: 'installed', node: 'S3' },
   text: prose`S3 receives a snapshot: the state that the entries produced, not the entries
     themselves. S3 can follow the leader again from here.`,
+  label: 'S3 installs a snapshot',
 };
 
 const repliesResume: Beat = {
   when: { kind: 'end', why: 'ok', after: crashed },
   text: 'A client gets a reply again: the two remaining servers are enough.',
+  label: 'Service continues',
 };
 
 const retry: readonly Beat[] = [
   {
     when: replyLost,
     text: 'B’s command was executed, but the reply is lost. B will retry much later.',
+    label: 'B’s reply is lost',
   },
   {
     when: {
@@ -65,6 +72,7 @@ const retry: readonly Beat[] = [
       after: { ...crashed, after: replyLost },
     },
     text: 'B retries the same command with the same sequence number.',
+    label: 'B retries',
   },
 ];
 
@@ -118,8 +126,8 @@ export const lesson: Lesson = {
     },
   ],
   picture: {
-    messages: ['ClientRequest', 'ClientReply', 'InstallSnapshot'],
-    holds: [{ name: 'sum', part: 'raft', path: ['state'] }],
+    messages: ['ClientReply', 'InstallSnapshot'],
+    holds: [{ name: 'x', part: 'raft', path: ['state'] }],
   },
   claims: [STILL_ANSWERS, COMMITTED_ENTRY_LOST, SAME_LOG_OTHER_STATE, A_COMMAND_COMMITS, ...SAFETY],
   variants: [
@@ -142,6 +150,7 @@ export const lesson: Lesson = {
           unless: { kind: 'end', why: 'ok', after: crashed },
           text: prose`A gives up. Two of three servers are up, but no command has been executed
             since S1 crashed.`,
+          label: '2 of 3 up, nothing commits',
         },
       ],
     },
@@ -167,12 +176,14 @@ export const lesson: Lesson = {
           text: prose`Another snapshot arrives, and S3 discards its log again. Whenever such a
             snapshot is late, S3 loses the entries that it has acknowledged since the snapshot was
             sent.`,
+          label: 'S3 discards its log again',
         },
         crashes,
         {
           when: { violated: 'committed-entry-lost' },
           text: prose`The new leader lacks an acknowledged command. S1 had the command, and so did
             S3 for a while.`,
+          label: 'Lacks a committed entry',
         },
         repliesResume,
       ],
@@ -199,6 +210,7 @@ export const lesson: Lesson = {
           when: { violated: 'same-log-other-state' },
           text: prose`The same entry produces two states: one server executes B’s command a second
             time, while the other recognises the duplicate.`,
+          label: 'Same log, different x',
         },
       ],
       otherwise: prose`All states are equal this time: either B got its reply, or no remaining
@@ -225,6 +237,7 @@ export const lesson: Lesson = {
           when: { kind: 'fact', type: 'recalled', data: { request: 'B#1' } },
           text: prose`This server knows that B’s command was executed, because the snapshot includes
             the sessions. B gets the reply that was lost.`,
+          label: 'Duplicate: not executed',
         },
       ],
     },

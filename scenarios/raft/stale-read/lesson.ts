@@ -5,11 +5,13 @@ import {
   SAFETY,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
+import { matchAcks, matchAppends } from '../patterns.ts';
 import { raftThesis, safe } from '../safe.ts';
 
 const partitioned = { kind: 'partition' } as const;
 const healed = { kind: 'heal' } as const;
 const written = { kind: 'end', node: 'B', why: 'ok', data: { value: '2' } } as const;
+const appended = { kind: 'fact', type: 'appended', data: { index: 4, term: 2 } } as const;
 const leaseEnded = { kind: 'fact', type: 'releases', node: 'S1', after: partitioned } as const;
 const stale = { violated: 'read-older-than-acknowledged' } as const;
 
@@ -17,12 +19,14 @@ const readBefore: Beat = {
   when: { kind: 'end', node: 'A', why: 'ok', data: { value: '1' } },
   unless: partitioned,
   text: 'A reads *x* at leader S1 and gets 1.',
+  label: 'A reads 1',
 };
 
 const partitionStarts: Beat = {
   when: partitioned,
   text: prose`The network partitions. Leader S1 and client A are on one side; S2, S3 and client B
     are on the other. No node is notified.`,
+  label: 'Leader S1 is cut off',
 };
 
 const newLeader: readonly Beat[] = [
@@ -30,19 +34,23 @@ const newLeader: readonly Beat[] = [
     when: { kind: 'fact', type: 'leads', after: partitioned },
     unless: healed,
     text: 'The other side elects a leader in a higher term. S1 does not know that.',
+    label: 'New leader; S1 is unaware',
   },
   {
     when: { ...written, after: { kind: 'fact', type: 'leads', after: partitioned } },
     unless: healed,
     text: 'B writes 2 at the new leader and gets an ack.',
+    label: 'x=2 is committed',
+    messages: [...matchAppends(appended, ['S2', 'S3']), ...matchAcks(1, 4, 2)],
   },
 ];
 
 const after: readonly Beat[] = [
-  { when: healed, text: 'The partition heals.' },
+  { when: healed, text: 'The partition heals.', label: 'Heals' },
   {
     when: { kind: 'end', node: 'A', why: 'ok', data: { value: '2' }, after: healed },
     text: 'A reads 2.',
+    label: 'A reads 2',
   },
 ];
 
@@ -51,6 +59,7 @@ const waits: Beat = {
   unless: healed,
   text: prose`A reads *x* again. S1 must first confirm with the others that it is still leader, and
     gets no reply from them. So A gets no reply either.`,
+  label: 'S1 cannot confirm: A waits',
 };
 
 const allHold = { ...safe, 'a-command-commits': holds, 'read-older-than-acknowledged': holds };
@@ -113,7 +122,7 @@ export const lesson: Lesson = {
       'ClientQuery',
       'ClientRequest',
       'ClientReply',
-      'RequestVote',
+
       'TransferLeadership',
       'TimeoutNow',
     ],
@@ -134,8 +143,8 @@ export const lesson: Lesson = {
           when: stale,
           text: prose`A reads *x* after that write and gets 1. S1 still believed that it was leader
             and replied from its own state.`,
+          label: 'Old leader returns stale 1',
         },
-        ...after,
       ],
       otherwise: prose`A happened not to read between B’s write and the end of the partition. So 1
         was still correct when S1 returned it.`,
@@ -160,12 +169,14 @@ export const lesson: Lesson = {
           when: stale,
           text: prose`A reads *x* after that write and gets 1. S1 will step down because it hears
             nothing from the others, but they elected a new leader first.`,
+          label: 'Old leader returns stale 1',
         },
         {
           when: { kind: 'fact', type: 'resigns', node: 'S1', after: partitioned },
           unless: healed,
           text: prose`S1 has not heard from a majority for an election timeout and steps down. From
             now on it serves no reads.`,
+          label: 'S1 steps down',
         },
         ...after,
       ],
@@ -183,6 +194,7 @@ export const lesson: Lesson = {
           when: { kind: 'pause', node: 'S1' },
           text: prose`S1 holds a lease: the others have just heard from it and will elect no other
             leader for a while. Now its machine is paused, and its clock stops too.`,
+          label: 'S1 and its clock pause',
         },
         partitionStarts,
         ...newLeader,
@@ -190,10 +202,12 @@ export const lesson: Lesson = {
           when: { kind: 'resume', node: 'S1' },
           unless: healed,
           text: prose`S1 resumes. By its clock no time has passed, so its lease is still valid.`,
+          label: 'Lease still seems valid',
         },
         {
           when: stale,
           text: 'A reads *x* after B’s write and gets 1.',
+          label: 'Old leader returns stale 1',
         },
         ...after,
       ],
@@ -209,12 +223,14 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', node: 'operator' },
           text: 'An operator asks S1 to transfer leadership to S2.',
+          label: 'Transfer to S2 requested',
         },
         {
           when: { kind: 'fact', type: 'releases', node: 'S1' },
           unless: partitioned,
           text: prose`S1 gives up its lease before it asks S2 to start an election. The others will
             vote for S2 at once, although they have just heard from S1.`,
+          label: 'S1 gives up its lease',
         },
         partitionStarts,
         ...newLeader,
@@ -233,15 +249,18 @@ export const lesson: Lesson = {
           when: partitioned,
           text: prose`A partition leaves S1 with client A, and S2 with client B. Only S3 is
             reachable from both sides. With S3, S1 keeps its majority and its lease.`,
+          label: 'Only S3 reaches both sides',
         },
         {
           when: { kind: 'restart', node: 'S3' },
           text: prose`S2 becomes a candidate and requests S3’s vote. Just then S3 restarts and
             forgets that it has heard from S1.`,
+          label: 'S3 restarts, forgets S1',
         },
         {
           when: { ...partitioned, nth: 2 },
           text: 'S1 can no longer reach S3 either. Its lease is still valid for a moment.',
+          label: 'S1 loses S3 too',
         },
         {
           when: {
@@ -253,12 +272,14 @@ export const lesson: Lesson = {
           },
           text: prose`S3 denies its vote. S3 may have heard from a leader just before the crash, and
             that leader may be relying on S3.`,
+          label: 'Just restarted: no vote',
         },
         {
           when: { kind: 'end', node: 'A', why: 'ok', data: { value: '1' }, after: partitioned },
           unless: healed,
           text: prose`A reads *x*, and S1 replies 1 under its lease. That is correct: while the
             lease lasts, no other server can be elected or change *x*.`,
+          label: 'Lease valid: 1 is correct',
         },
         ...newLeader,
         { ...waits, when: { ...waits.when, after: leaseEnded } },

@@ -5,21 +5,52 @@ import {
   SAFETY,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
+import { matchAcks, matchAppends } from '../patterns.ts';
 import { raftPaper, safe } from '../safe.ts';
 
 const crashed = { kind: 'crash' } as const;
 
+const appended = { kind: 'fact', type: 'appended', node: 'S1', data: { index: 4 } } as const;
+const truncated = { kind: 'fact', type: 'truncated' } as const;
+const secondLeader = { kind: 'fact', type: 'leads', nth: 2 } as const;
+
 const written: Beat = {
-  when: { kind: 'end', node: 'A', why: 'ok' },
-  text: 'A’s write is on a majority, so it is committed and acknowledged. A keeps writing.',
+  when: { kind: 'end', node: 'A', why: 'ok', data: { value: 'c' } },
+  text: 'A’s write of *c* is on a majority, so it is committed and acknowledged. A keeps writing.',
+  label: 'c is committed',
+  messages: [...matchAppends(appended, ['S2', 'S3']), ...matchAcks(1, 4, 1)],
 };
 
 const elected: Beat = {
   when: { kind: 'fact', type: 'leads', after: crashed },
   text: 'The other two elect a new leader. Its log is now authoritative.',
+  label: 'New leader',
 };
 
-const failover: readonly Beat[] = [{ when: crashed, text: 'The leader crashes.' }, elected];
+const deletes: Beat = {
+  when: truncated,
+  unless: secondLeader,
+  text: prose`A message carries entries that this server already has. The server deletes them and
+    all later entries, and inserts those from the message. If the message is old, the newer entries
+    are now missing.`,
+  label: 'Old message cuts the log',
+};
+
+const deletesAgain: Beat = {
+  when: { ...truncated, nth: 2 },
+  unless: secondLeader,
+  text: 'Another message repeats entries, and its receiver deletes them and all later ones.',
+  label: 'So does another',
+};
+
+const leaderCrashes: Beat = { when: crashed, text: 'The leader crashes.', label: 'Leader crashes' };
+
+const lost: Beat = {
+  when: { violated: 'committed-entry-lost' },
+  text: prose`The new leader lacks one of A’s acknowledged writes: it had deleted the entry because
+    of an old message.`,
+  label: 'Lacks a committed write',
+};
 
 export const lesson: Lesson = {
   id: 'raft/truncation',
@@ -67,9 +98,9 @@ export const lesson: Lesson = {
     },
   ],
   picture: {
-    messages: ['AppendEntries', 'ClientReply'],
+    messages: ['ClientReply'],
     holds: [
-      { name: 'last value', part: 'raft', path: ['log', '-1', 'command', 'command', 'value'] },
+      { name: 'last write', part: 'raft', path: ['log', '-1', 'command', 'command', 'value'] },
     ],
   },
   claims: [COMMITTED_ENTRY_LOST, A_COMMAND_COMMITS, ...SAFETY],
@@ -85,22 +116,7 @@ export const lesson: Lesson = {
         'committed-entry-lost': sometimes(28),
         'a-command-commits': holds,
       },
-      story: [
-        written,
-        {
-          when: { kind: 'fact', type: 'truncated' },
-          unless: { kind: 'fact', type: 'leads', nth: 2 },
-          text: prose`A message carries entries that this server already has. The server deletes
-            them and all later entries, and inserts those from the message. If the message is old,
-            the newer entries are now missing.`,
-        },
-        ...failover,
-        {
-          when: { violated: 'committed-entry-lost' },
-          text: prose`The new leader lacks one of A’s acknowledged writes: it had deleted the entry
-            because of an old message.`,
-        },
-      ],
+      story: [written, deletes, deletesAgain, leaderCrashes, elected, lost],
       otherwise:
         'No write was lost this time: the new leader had kept them all or received them again.',
     },
@@ -115,6 +131,7 @@ export const lesson: Lesson = {
           when: crashed,
           text: prose`The leader crashes. However late a message arrived, it conflicted with no
             entry, so none was deleted.`,
+          label: 'Leader crashes, logs intact',
         },
         elected,
       ],
