@@ -16,8 +16,8 @@ const LATE_COPY =
   readFileSync(join(ROOT, 'docs/lessons.md'), 'utf8').match(/&(x=2\.[\w-]+)/)?.[1] ?? '';
 
 const SCREENSHOTS: Readonly<Record<string, string>> = {
-  /** The event at which A reads a value that it did not write, with its past light cone. */
-  'docs/lab.png': `${LESSON}&seed=19&at=68&selected=68&cone`,
+  /** A lesson's first screen. */
+  'docs/lab.png': '#/locks/lease?show',
   /** The longest linearizable prefix, and the call that cannot follow it. */
   'docs/verdict.png': `${LESSON}&seed=2&at=78&claim=store-is-linearizable&${LATE_COPY}`,
 };
@@ -64,7 +64,7 @@ async function takeAll(executablePath: string): Promise<void> {
 
 async function takeScreenshots(browser: Browser, address: string): Promise<void> {
   const page = await browser.newPage({
-    viewport: { width: 1520, height: 940 },
+    viewport: { width: 1360, height: 800 },
     deviceScaleFactor: 2,
     reducedMotion: 'reduce',
   });

@@ -2,12 +2,10 @@
  * The Story axis: elastic time (`elastic.ts`), solved for a run's figure. It is the only axis that
  * depends on more than the run's events, so whoever opens a run supplies its plan.
  */
-import { sum } from 'd3-array';
 import type { Break, TimeScale, TimedRun } from './axis.ts';
 import { computeEase, solveElastic, type ElasticProblem } from './elastic.ts';
 import { before } from './intervals.ts';
 import { addMargins, interpolate, type PiecewiseLine } from './line.ts';
-import type { TimeView } from './view.ts';
 import { createWarpedScale } from './warped.ts';
 
 export interface StoryPlan extends ElasticProblem {
@@ -52,7 +50,7 @@ export function createStoryScale(run: TimedRun): TimeScale {
     elastic: {
       ease: computeEase(plan),
       isLinear: line.x.length === 2,
-      compressed: findCompressed(line, rates, plan.window),
+      compressed: findCompressed(line, rates, plan),
     },
     toAxis,
     at,
@@ -66,29 +64,28 @@ export function createStoryScale(run: TimedRun): TimeScale {
   };
 }
 
-/** A period is compressed if a pixel holds this many times as much time as in the usual gap. */
+/** A period is compressed if a pixel holds this many times as much time as in a typical message. */
 const COMPRESSION = 4;
-/** The usual gap is at this fraction of the window's width, with the gaps ordered by their rate. */
-const USUAL = 0.3;
 /** Compressed periods count as one if fewer axis units than this lie between them. */
 const MIN_SEPARATION = 8;
 
 /** @param rates microseconds per axis unit between successive points of the line */
-function findCompressed({ x, y }: PiecewiseLine, rates: Float64Array, window: TimeView): Break[] {
-  const gaps = Array.from(rates, (rate, i) => {
-    return { rate, from: x[i]!, until: x[i + 1]!, left: y[i]!, right: y[i + 1]! };
-  });
-  const inside = gaps.filter(({ from, until }) => from >= window.from && until <= window.until);
-  let remaining = USUAL * sum(inside, ({ left, right }) => right - left);
-  const usual = inside
-    .sort((a, b) => a.rate - b.rate)
-    .find(({ left, right }) => (remaining -= right - left) <= 0);
+function findCompressed({ x, y }: PiecewiseLine, rates: Float64Array, plan: StoryPlan): Break[] {
+  const { demands, window } = plan;
+  const demandRates = demands
+    .filter(({ from, until }) => window.from <= from && from < until && until <= window.until)
+    .filter(({ rank }) => rank !== 'text')
+    .map(({ from, until }) => (until - from) / (interpolate(x, y, until) - interpolate(x, y, from)))
+    .sort((a, b) => a - b);
+  // Waits and the distances between steps are demands too, and slower than most messages.
+  const typical = demandRates[Math.floor(demandRates.length / 3)] ?? Infinity;
   const periods: Break[] = [];
   let end = -Infinity;
-  for (const { rate, from, until, left, right } of gaps) {
-    if (!usual || rate < COMPRESSION * usual.rate) continue;
-    periods.push({ from: left - end < MIN_SEPARATION ? periods.pop()!.from : from, until });
-    end = right;
-  }
+  rates.forEach((rate, i) => {
+    if (rate < COMPRESSION * typical) return;
+    const from = y[i]! - end < MIN_SEPARATION ? periods.pop()!.from : x[i]!;
+    periods.push({ from, until: x[i + 1]! });
+    end = y[i + 1]!;
+  });
   return periods;
 }

@@ -125,7 +125,7 @@ it('numbers two steps at one event separately, with their discs apart', () => {
   const beats = ['first', 'second'].map((text) => ({
     text,
     label: text,
-    event: payload.beats[0]!.event,
+    event: payload.beats.find(({ event }) => event >= 0)!.event,
   }));
   const { steps, captions } = layOut(openRun({ ...payload, beats }));
   expect(steps.map(({ step }) => `${step.number} ${step.text}`)).toEqual(['1 first', '2 second']);

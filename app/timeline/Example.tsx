@@ -20,7 +20,7 @@ import styles from './example.module.css';
 
 /** Explanations by legend kind, in reading order. */
 const MEANINGS: Readonly<Record<string, string>> = {
-  request: 'A message, from sender to receiver. A flatter arrow means a slower message.',
+  request: 'A message, from sender to receiver. Time runs from left to right.',
   reply: 'The reply to a message.',
   lost: 'This message never arrived.',
   ok: 'A client’s call, from invocation to response.',

@@ -4,6 +4,8 @@
  * background load affects them equally.
  */
 import { takeDeferredTime } from './deferred-work.ts';
+import type { Axis } from '../../app/axis/axis.ts';
+import { attachFigure } from '../../app/figure/figure.ts';
 import { onEveryFrame } from '../../app/page/frames.ts';
 import { fetchGestures } from '../../app/timeline/Surface.tsx';
 import { MountedDiagram, type MountedRun } from '../../app/timeline/testing/mounted.tsx';
@@ -12,6 +14,11 @@ import type { TraceData } from '../../sim-core/trace/columns.ts';
 import { openMoments } from '../../sim-core/trace/moment.ts';
 import { computeSpans } from '../../sim-core/trace/spans.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
+
+export interface RunCase {
+  readonly events: number;
+  readonly axis: Axis;
+}
 
 export interface FrameTimes {
   /** Milliseconds of work per frame: input, layout, paint and deferred tasks. */
@@ -28,9 +35,9 @@ export interface FrameResults {
 declare global {
   var bench: {
     /** Samples the milliseconds from receiving a trace to drawing its diagram. */
-    onScreen(events: number): Promise<readonly number[]>;
-    /** Pans and zooms over runs of these sizes, alternating with a bare canvas. */
-    turns(sizes: readonly number[]): Promise<FrameResults>;
+    onScreen(run: RunCase): Promise<readonly number[]>;
+    /** Pans and zooms over these runs, alternating with a bare canvas. */
+    turns(cases: readonly RunCase[]): Promise<FrameResults>;
   };
 }
 
@@ -52,9 +59,17 @@ function generateTrace(events: number): TraceData {
     : once;
 }
 
-function openRun(data: TraceData): MountedRun {
+/** The story has a step in every tenth of the run, so that the figure is as large as it can be. */
+function openRun(data: TraceData, axis: Axis): MountedRun {
   const trace = openTrace(data);
-  return { trace, spans: computeSpans(trace) };
+  const spans = computeSpans(trace);
+  if (axis === 'story') {
+    const beats = Array.from({ length: 10 }, (_, n) => {
+      return { text: '', event: Math.floor((trace.length * n) / 10) };
+    });
+    attachFigure({ trace, spans, beats, verdicts: [] }, null);
+  }
+  return { trace, spans, axis };
 }
 
 function getContainer(): Element {
@@ -63,14 +78,14 @@ function getContainer(): Element {
   return found;
 }
 
-async function onScreen(events: number): Promise<readonly number[]> {
+async function onScreen({ events, axis }: RunCase): Promise<readonly number[]> {
   const times: number[] = [];
   for (let arrival = 0; arrival < SAMPLES; arrival++) {
     const data = generateTrace(events);
     const diagram = new MountedDiagram(getContainer());
     await waitTwoFrames();
     const started = performance.now();
-    const run = openRun(data);
+    const run = openRun(data, axis);
     openMoments(run.trace, run.spans);
     diagram.show(run);
     await waitForPaint();
@@ -80,8 +95,8 @@ async function onScreen(events: number): Promise<readonly number[]> {
   return times;
 }
 
-async function turns(sizes: readonly number[]): Promise<FrameResults> {
-  const runs = sizes.map((events) => openRun(generateTrace(events)));
+async function turns(cases: readonly RunCase[]): Promise<FrameResults> {
+  const runs = cases.map(({ events, axis }) => openRun(generateTrace(events), axis));
   const timelines = runs.map(() => new FrameTimer());
   const bare = new FrameTimer();
   const diagram = new MountedDiagram(getContainer());

@@ -9,8 +9,13 @@ import { join } from 'node:path';
 import { build, preview } from 'vite';
 import { ROOT } from '../command.ts';
 import { median, percentile, type Figures } from './figure.ts';
+import type { RunCase } from './page.ts';
 
-const SIZES = { '100k': 100_000, '1m': 1_000_000 };
+const CASES: Readonly<Record<string, RunCase>> = {
+  '100k': { events: 100_000, axis: 'physical' },
+  '1m': { events: 1_000_000, axis: 'physical' },
+  '1m.story': { events: 1_000_000, axis: 'story' },
+};
 
 export async function* benchTimeline(browser: Browser): AsyncIterable<Figures> {
   const outDir = mkdtempSync(join(tmpdir(), 'lightcone-bench-'));
@@ -51,13 +56,13 @@ async function* measureBuild(browser: Browser, outDir: string): AsyncIterable<Fi
 }
 
 async function* measurePage(page: Page): AsyncIterable<Figures> {
-  for (const [name, size] of Object.entries(SIZES)) {
-    const arrivals = await page.evaluate((events) => globalThis.bench.onScreen(events), size);
+  for (const [name, run] of Object.entries(CASES)) {
+    const arrivals = await page.evaluate((one) => globalThis.bench.onScreen(one), run);
     yield { [`timeline.${name}.onScreenMilliseconds`]: median(arrivals) };
   }
-  const sizes = Object.values(SIZES);
-  const { timelines, bare } = await page.evaluate((all) => globalThis.bench.turns(all), sizes);
-  const frames = Object.keys(SIZES).flatMap((name, number) => {
+  const cases = Object.values(CASES);
+  const { timelines, bare } = await page.evaluate((all) => globalThis.bench.turns(all), cases);
+  const frames = Object.keys(CASES).flatMap((name, number) => {
     const { work = [], intervals = [] } = timelines[number] ?? {};
     return [
       [`timeline.${name}.p95WorkMilliseconds`, percentile(work, 0.95)],

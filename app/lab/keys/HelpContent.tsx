@@ -25,10 +25,15 @@ export function HelpContent({ keys = KEYS }: { readonly keys?: readonly Key[] })
         information.
       </p>
       <p className={styles['words']}>
+        The <b>Story</b> axis stretches the deciding messages and compresses idle time. The order of
+        events and the tick labels are true, but a slope is not a latency. Choose <b>Time</b> to
+        compare durations.
+      </p>
+      <p className={styles['words']}>
         A <b>claim</b> is a property that is checked in every run.
         <br />A <b>verdict</b> says whether a claim held in this run.
         <br />A <b>witness</b> is the set of events that a verdict is based on.
-        <br />A <b>story step</b> is one of the lesson’s notes on this run.
+        <br />A <b>story step</b> is a numbered note on this run, in the story and in the diagram.
       </p>
       <h3 className={controls['heading']}>Keyboard shortcuts</h3>
       <dl className={styles['keys']}>

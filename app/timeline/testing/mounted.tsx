@@ -9,12 +9,14 @@ import type { Spans } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { Section } from '../../failures/Section.tsx';
 import { Timeline } from '../Timeline.tsx';
+import type { Axis } from '../../axis/axis.ts';
 import type { TimeView } from '../../axis/view.ts';
 import type { TimelineProps } from '../props.ts';
 
 export interface MountedRun {
   readonly trace: Trace;
   readonly spans: Spans;
+  readonly axis: Axis;
 }
 
 /** Number of wheel steps from the whole run to a thousandth of it. */
@@ -79,7 +81,6 @@ const STATIC_PROPS: Omit<TimelineProps, keyof MountedRun | 'view' | 'onView'> = 
   witness: [],
   tone: null,
   order: null,
-  axis: 'physical',
   arrangement: null,
   previousRun: null,
   differs: null,
