@@ -96,18 +96,24 @@ export function pointAtX(path: Polyline, x: number): Point | null {
 }
 
 function atX(a: Point, b: Point, x: number): Point {
-  return { x, y: a.y + ((b.y - a.y) * (x - a.x)) / (b.x - a.x) };
+  return { x, y: yAt(a, b, x) };
 }
 
-/** True if the path passes through the box. */
+function yAt(a: Point, b: Point, x: number): number {
+  return a.y + ((b.y - a.y) * (x - a.x)) / (b.x - a.x);
+}
+
+/** True if the path passes through the box. It is called often, so it allocates nothing. */
 export function crossesBox(path: Polyline, { left, right, top, bottom }: Box): boolean {
-  // Fast path: this runs in every frame, and most paths are far away.
-  if ((path[0]?.x ?? right) > right || (path.at(-1)?.x ?? left) < left) return false;
-  const within = clipX(path, left, right);
-  return within.some((b, i) => {
-    const a = within[Math.max(0, i - 1)] ?? b;
-    return Math.max(a.y, b.y) > top && Math.min(a.y, b.y) < bottom;
-  });
+  for (let i = 1; i < path.length; i++) {
+    const a = path[i - 1]!;
+    const b = path[i]!;
+    if (b.x < left || a.x > right) continue;
+    const enters = a.x < left ? yAt(a, b, left) : a.y;
+    const leaves = b.x > right ? yAt(a, b, right) : b.y;
+    if (Math.max(enters, leaves) > top && Math.min(enters, leaves) < bottom) return true;
+  }
+  return false;
 }
 
 /** Returns the longest segment of a path. */

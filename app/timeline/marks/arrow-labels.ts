@@ -4,8 +4,9 @@
  * has a clear place, so that a long label never costs a neighbour its own.
  */
 import { between, boxAround, crossesBox, distance, longestSegment } from '../../canvas/geometry.ts';
-import type { Label, Point } from '../../canvas/geometry.ts';
-import { findFirst, FONT_SIZE, labelBox, type LabelAnchor } from '../../canvas/label-placer.ts';
+import type { Label, Point, Polyline } from '../../canvas/geometry.ts';
+import { findFirst, FONT_SIZE, labelBox, textWidth } from '../../canvas/label-placer.ts';
+import type { LabelAnchor } from '../../canvas/label-placer.ts';
 import { getDelayLabel, getLossLabel } from '../../text/labels.ts';
 import { getLabelsOfMessage } from '../../figure/message-labels.ts';
 import type { Drawing } from '../plot/drawing.ts';
@@ -24,7 +25,7 @@ const CLEARANCE = 14;
 /** Positions to try along the arrow: the middle first, then towards the ends. */
 const POSITIONS = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.14, 0.86, 0.07, 0.93] as const;
 
-/** Above this many arrows, labels are not enlarged, to keep a frame fast. */
+/** Above this many arrows, labels try fewer positions and are not enlarged, for speed. */
 const MAX_IMPROVED = 60;
 
 /** Returns the arrows with their labels, and with the reasons for their losses and delays. */
@@ -115,7 +116,8 @@ function placeLabel(
   if (!segment) return null;
   let best: LabelAnchor | null = null;
   let limit = maxCost;
-  for (const fraction of POSITIONS) {
+  const neighbours = findNeighbours(points, front, textWidth(text, 'code', size));
+  for (const fraction of front.length > MAX_IMPROVED ? POSITIONS.slice(0, 5) : POSITIONS) {
     const offMiddle = COST.offMiddle * Math.abs(fraction - 0.5);
     if (offMiddle > limit) break;
     for (const spot of listAnchors(segment, fraction, size)) {
@@ -123,19 +125,36 @@ function placeLabel(
       const isOnLane = plot.rows.some(({ y, half }) => box.top < y + half && box.bottom > y - half);
       const isOnLine = spot.align === 'center' && crossesBox(points, box);
       let cost = offMiddle + (isOnLane ? COST.onLane : 0) + (isOnLine ? COST.onOwnLine : 0);
-      if (cost > limit || !placer.fits(text, 'code', spot)) continue;
+      if (cost > limit || !placer.isFree(box)) continue;
       // A label beside its arrow could be taken for a neighbour's. A label on its arrow cannot.
-      const around = { ...box, left: box.left - CLEARANCE, right: box.right + CLEARANCE };
-      for (const other of front) {
-        if (other.points === points || !crossesBox(other.points, isOnLine ? box : around)) continue;
+      const { left, right, top, bottom } = box;
+      const around = { left: left - CLEARANCE, right: right + CLEARANCE, top, bottom };
+      for (const other of neighbours) {
+        if (!crossesBox(other, isOnLine ? box : around)) continue;
         if (!isOnLine) cost += COST.neighbour;
-        if (crossesBox(other.points, box)) cost += COST.crossing;
+        if (crossesBox(other, box)) cost += COST.crossing;
         if (cost > limit) break;
       }
       if (cost <= limit) [best, limit] = [spot, cost - 0.01];
     }
   }
   return best && placer.place(text, 'code', best);
+}
+
+/** Returns the paths of the other arrows that a label of this width could touch. */
+function findNeighbours(path: Polyline, front: readonly ArrowMark[], width: number): Polyline[] {
+  const [first, last] = [path[0]!, path.at(-1)!];
+  const reach = width + 3 * CLEARANCE;
+  const region = {
+    left: first.x - reach,
+    right: last.x + reach,
+    top: Math.min(first.y, last.y) - CLEARANCE,
+    bottom: Math.max(first.y, last.y) + CLEARANCE,
+  };
+  const found: Polyline[] = [];
+  for (const { points } of front)
+    if (points !== path && crossesBox(points, region)) found.push(points);
+  return found;
 }
 
 /** Returns the anchors on both sides of a point on the segment, and on the segment itself. */
@@ -150,11 +169,11 @@ function listAnchors(
   // A slanted line would cut a corner of the label, so the label keeps more distance from it.
   if (flatness < 3) {
     const offset = 5 + (size / 2 + 1) * flatness;
-    const sides = [
-      { ...onLine, x: x + offset, align: 'left' },
-      { ...onLine, x: x - offset, align: 'right' },
-    ] as const;
-    return [...sides, onLine];
+    return [
+      { x: x + offset, y, size, align: 'left' },
+      { x: x - offset, y, size, align: 'right' },
+      onLine,
+    ];
   }
   const down = Math.sign(b.y - a.y) * (size / 2 + 3);
   return [
