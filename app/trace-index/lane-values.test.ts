@@ -24,6 +24,25 @@ describe('a lane value', () => {
     ]);
   });
 
+  it('can follow the facts about one key, until the node crashes', () => {
+    const commit = (ms: number, key: string, value: string): EventSpec => {
+      return { ms, kind: 'fact', node: 'S1', type: 'committed', data: { key, value } };
+    };
+    const events: EventSpec[] = [
+      commit(2, 'car', 'van'),
+      commit(4, 'owner', 'Ann'),
+      commit(6, 'car', 'sedan'),
+      { ms: 9, kind: 'crash', node: 'S1', state: null },
+      end(20),
+    ];
+    const held = { ...CAR, path: ['value'], fact: { type: 'committed', data: { key: 'car' } } };
+    const values = getLaneValues(buildIndex(buildTrace(['S1'], events)), { holds: [held] });
+    expect(formatValues(values)).toEqual([
+      'S1 2..6 car = van (van), look 0',
+      'S1 6..9 car = sedan (sedan), look 1',
+    ]);
+  });
+
   it('has the same style on all lanes with the same value', () => {
     const events = [
       storeAt(1, { car: 'van' }),

@@ -97,6 +97,11 @@ export interface HeldValue {
   readonly part: string;
   /** Path in the part's context: `['entries', 'car', 'content']`. */
   readonly path: readonly string[];
+  /**
+   * Reads `path` in the part's latest such fact instead. For a value with no fixed place in the
+   * context, such as a key in a hash tree.
+   */
+  readonly fact?: Pick<Pattern, 'type' | 'data'>;
   /** Nodes to show the value for. Defaults to every node with the part. */
   readonly nodes?: readonly string[];
 }

@@ -1,7 +1,9 @@
 /** Intervals during which a node held each value, such as `car = roadster`. */
 import type { Json } from '../base/json.ts';
-import { listMachineChanges } from './states.ts';
+import { matchesFields, type Pattern } from '../kernel/pattern.ts';
+import { listMachineChanges, type MachineChange } from './states.ts';
 import type { TraceData } from './columns.ts';
+import { openTrace } from './trace.ts';
 
 /** The location and label of a value. */
 export interface ValueLocation {
@@ -9,6 +11,8 @@ export interface ValueLocation {
   readonly part: string;
   /** Path in the part's context. */
   readonly path: readonly string[];
+  /** If given, `path` is read in the part's latest such fact instead. */
+  readonly fact?: Pick<Pattern, 'type' | 'data'>;
   readonly nodes?: readonly string[];
 }
 
@@ -26,11 +30,14 @@ export function findValueIntervals(
   data: TraceData,
   location: ValueLocation,
 ): readonly ValueInterval[] {
-  const { part, path, nodes } = location;
+  const { part, path, fact, nodes } = location;
   const [field = '', ...inside] = path;
   const found: { -readonly [Field in keyof ValueInterval]: ValueInterval[Field] }[] = [];
   const open = new Map<number, (typeof found)[number]>();
-  for (const change of listMachineChanges(data, new Set([field]))) {
+  const changes = fact
+    ? listFactChanges(data, { ...fact, kind: 'fact', part }, field)
+    : listMachineChanges(data, new Set([field]));
+  for (const change of changes) {
     const name = data.nodes[change.lane]?.name ?? '';
     if (change.part !== part || change.field !== field || !(nodes?.includes(name) ?? true))
       continue;
@@ -45,6 +52,22 @@ export function findValueIntervals(
     found.push(interval);
   }
   return found;
+}
+
+/** Treats each matching fact as a change of `field`. A crash erases the value. */
+function listFactChanges(data: TraceData, fact: Pattern, field: string): MachineChange[] {
+  const trace = openTrace(data);
+  const changes: MachineChange[] = [];
+  const add = (step: number, value: Json): void => {
+    changes.push({ step, lane: trace.lane(step), part: fact.part ?? '', field, value });
+  };
+  for (let index = 0; index < trace.length; index++) {
+    if (trace.kind(index) === 'crash') add(index, null);
+    if (trace.kind(index) !== 'fact') continue;
+    const event = trace.event(index);
+    if (matchesFields(fact, event)) add(index, valueAt(event.data, [field]));
+  }
+  return changes;
 }
 
 /** The index `-1` selects the last item of a list. */
