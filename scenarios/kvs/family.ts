@@ -1,5 +1,6 @@
 /** The `kvs` lesson family: its description, lessons and display guide. */
 import type { Family } from '../../sim-core/lesson/family.ts';
+import { LABELS } from './labels.ts';
 import { LESSONS } from './lessons.ts';
 
 export const FAMILY: Family = {
@@ -41,12 +42,33 @@ export const FAMILY: Family = {
         leftAlone: 'watch ended',
         cutOff: 'disconnected',
         away: 'not started',
-        telling: 'notifying',
-        looking: 'reading',
-        lookingAgain: 'reading again',
         returning: 'reconnected',
         knowing: 'notified',
         gone: 'exited',
+        // A broker's normal states, and a client's states between operations.
+        online: '',
+        following: '',
+        monitoring: '',
+        prepare: '',
+        beating: '',
+        thinking: '',
+        pausing: '',
+        staying: '',
+        settled: '',
+        opening: '',
+        // An operation's bar already shows these.
+        waiting: '',
+        announcing: '',
+        awaiting: '',
+        calling: '',
+        changing: '',
+        committing: '',
+        looking: '',
+        lookingAgain: '',
+        moving: '',
+        submitting: '',
+        telling: '',
+        writing: '',
       },
       says: {
         'kvs.namespace-primary-setroot': 'setroot {rootseq}',
@@ -55,6 +77,7 @@ export const FAMILY: Family = {
       // Shows the key and value of a single operation, and only the keys of several.
       reads: { error: 'msg.errnum', key: 'ops[].key', value: 'ops[only].dirent' },
     },
+    labels: LABELS,
     keeps: [{ shape: 'tree', part: 'kvs', title: 'KVS' }],
     claims: {
       'every-state-in-order': 'a client sees every state, in order',

@@ -45,6 +45,21 @@ export const lesson: Lesson = {
   parameters: [
     { name: 'think', title: 'Think time up to', unit: 'ms', least: 0, most: 1000, usual: 200 },
   ],
+  picture: {
+    labels: {
+      messages: {
+        'jobs.submit': ['submit a job', 'submit'],
+        'nodes.drain': ['drain a node', 'drain'],
+        'nodes.free': ['ask nodes: how many free?', 'how many free?'],
+        'jobs.running': ['ask jobs: what is running?', 'what runs?'],
+        'jobs.submit response': ['{free} nodes free'],
+        'nodes.free response': ['{free} nodes free'],
+        'nodes.drain response': ['{running} running'],
+        'jobs.running response': ['{running} running'],
+      },
+      operations: { submit: ['{outcome=ok}submit ok'], drain: ['{outcome=ok}drain ok'] },
+    },
+  },
   claims: [DEADLOCK, BOTH_ANSWERED, BOTH_CALL],
   variants: [
     {
@@ -57,15 +72,22 @@ export const lesson: Lesson = {
           when: { kind: 'fact', type: 'awaits', node: 'rank1' },
           text: prose`\`jobs\` has sent its request to \`nodes\` and blocks. Its reactor now accepts
             only the response.`,
+          label: 'jobs calls nodes and blocks',
         },
         {
           when: { kind: 'fact', type: 'awaits', node: 'rank2' },
           text: prose`\`nodes\` has sent its request to \`jobs\` and blocks in the same way.`,
+          label: 'nodes calls jobs and blocks',
         },
         {
           when: { violated: 'deadlock' },
           text: prose`Both services are now blocked. Each has the other’s request in its inbox and
             could respond immediately, but each is waiting for its own response first.`,
+          label: 'Neither can answer the other',
+          messages: [
+            { kind: 'deliver', node: 'rank2', type: 'nodes.free' },
+            { kind: 'deliver', node: 'rank1', type: 'jobs.running' },
+          ],
         },
       ],
       otherwise:
@@ -81,16 +103,19 @@ export const lesson: Lesson = {
           when: { kind: 'send', node: 'rank1', type: 'nodes.free' },
           text: prose`\`jobs\` sends its request, saves A’s request for later and returns to the
             reactor.`,
+          label: 'jobs calls without blocking',
         },
         {
           when: { kind: 'send', node: 'rank1', type: 'jobs.running response' },
           text: prose`Asked what is still running, \`jobs\` responds immediately, even if it is
             waiting for a response itself.`,
+          label: 'jobs can still answer',
         },
         {
           when: { kind: 'end', node: 'A' },
           text: prose`The response from \`nodes\` is just another message. Its matchtag, a request
             ID, identifies the saved request, and \`jobs\` responds to A.`,
+          label: 'A gets its response',
         },
       ],
     },
@@ -104,15 +129,18 @@ export const lesson: Lesson = {
           when: { kind: 'open', node: 'rank1' },
           text: prose`Each request has its own handler, which reads from top to bottom: call, wait,
             respond. Only this handler waits, while the reactor keeps running.`,
+          label: 'Only this handler waits',
         },
         {
           when: { kind: 'send', node: 'rank1', type: 'jobs.running response' },
           text: prose`Asked what is still running, \`jobs\` responds immediately, even if one of its
             handlers is waiting.`,
+          label: 'jobs can still answer',
         },
         {
           when: { kind: 'close', node: 'rank1' },
           text: prose`The response arrives. The handler resumes, responds to A and exits.`,
+          label: 'The handler resumes',
         },
       ],
     },

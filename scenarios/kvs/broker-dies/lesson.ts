@@ -1,4 +1,5 @@
 /** Lesson: a broker crash cuts off its whole subtree. */
+import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import { CONTRACT } from '../../../sim-core/protocols/kvs/claim-words.ts';
 import {
   ALL_IS_WRITTEN,
@@ -7,14 +8,23 @@ import {
 } from '../../../sim-core/protocols/kvs/outage-claim-words.ts';
 import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { contractHolds } from '../instance.ts';
+import { commits } from '../patterns.ts';
 
 const alwaysHold = { ...contractHolds, 'all-is-written': holds };
+
+/** The three hops of A’s first commit. */
+const firstCommit: readonly Pattern[] = [
+  { kind: 'send', node: 'A', type: 'kvs.commit' },
+  { kind: 'send', node: 'rank3', type: 'kvs.relaycommit' },
+  { kind: 'send', node: 'rank1', type: 'kvs.relaycommit' },
+];
 
 /** A reads the page whose commit returned an error, and finds it stored. */
 const pageFound: Beat = {
   when: { kind: 'fact', type: 'noticed', node: 'A' },
   text: prose`A reads the page before retrying, and finds it there. The error did not mean that the
     commit had failed.`,
+  label: 'The page was written anyway',
 };
 
 export const lesson: Lesson = {
@@ -65,14 +75,7 @@ export const lesson: Lesson = {
     { name: 'think', title: 'Think time up to', unit: 'ms', least: 0, most: 100, usual: 60 },
   ],
   picture: {
-    messages: [
-      'kvs.commit',
-      'kvs.relaycommit',
-      'kvs.namespace-primary-setroot',
-      'kvs.commit response',
-      'kvs.lookup',
-      'kvs.lookup response',
-    ],
+    messages: ['control disconnect', 'overlay.hello', 'kvs.lookup', 'kvs.lookup response'],
   },
   claims: [OTHERS_ARE_CUT_OFF, COMMITTED_WITHOUT_ACK, ALL_IS_WRITTEN, ...CONTRACT],
   variants: [
@@ -83,35 +86,36 @@ export const lesson: Lesson = {
       expect: { ...alwaysHold, 'others-are-cut-off': breaks, 'done-and-not-told': sometimes(25) },
       story: [
         {
+          when: commits({ key: 'A', value: 'page 1' }),
+          unless: { kind: 'crash', node: 'rank1' },
+          text: 'A’s first page reaches the root and is written. The ack has to return through rank 1.',
+          label: 'Page 1 is committed',
+          messages: firstCommit,
+        },
+        {
           when: { kind: 'crash', node: 'rank1' },
           text: 'Rank 1 crashes. No client is connected to it.',
+          label: 'Rank 3’s parent crashes',
+          messages: [{ kind: 'lose', type: 'kvs.namespace-primary-setroot' }],
         },
         {
           when: { kind: 'end', node: 'C', data: { error: 'EHOSTUNREACH' } },
           text: prose`C and its broker are up, but the only path to rank 3 is down. C gets
             \`EHOSTUNREACH\`.`,
+          label: 'C cannot reach rank 3',
         },
         {
           when: { kind: 'crash', node: 'rank3' },
           text: prose`Rank 3 did not fail. But the restarted rank 1 does not recognise rank 3 and
             has ordered it to disconnect. Rank 3 restarts and loses its clients.`,
+          label: 'Healthy rank 3 must restart',
         },
         {
           when: { violated: 'others-are-cut-off' },
           text: 'A’s broker did not fail, but A still gets a connection error.',
+          label: 'A is cut off',
         },
         pageFound,
-        {
-          when: {
-            kind: 'end',
-            node: 'A',
-            type: 'commit',
-            why: 'ok',
-            after: { kind: 'restart', node: 'rank3' },
-          },
-          text: prose`Ranks 1 and 3 are running again. Their caches are empty, so they ask their
-            parents for whatever a client needs. A continues.`,
-        },
       ],
       otherwise: 'Every page that reached the root was acknowledged this time.',
     },
@@ -124,14 +128,17 @@ export const lesson: Lesson = {
         {
           when: { kind: 'crash', node: 'rank2' },
           text: 'Rank 2 crashes. It has no children.',
+          label: 'A leaf crashes',
         },
         {
           when: { kind: 'end', node: 'A', why: 'ok', after: { kind: 'crash', node: 'rank2' } },
           text: 'A keeps writing. Ranks 0, 1 and 3 are unaffected.',
+          label: 'A is unaffected',
         },
         {
           when: { kind: 'end', node: 'B', why: 'ok', after: { kind: 'restart', node: 'rank2' } },
           text: 'Rank 2 has restarted and B has reconnected. No other client was cut off.',
+          label: 'B has reconnected',
         },
       ],
     },
@@ -144,18 +151,23 @@ export const lesson: Lesson = {
         {
           when: { kind: 'send', node: 'rank1', type: 'kvs.relaycommit' },
           text: 'Rank 1 forwards A’s first page towards the root.',
+          label: 'Forwards A’s commit',
+          messages: firstCommit,
         },
         {
           when: { kind: 'crash', node: 'rank1' },
           text: 'Rank 1 crashes. No response can reach A now.',
+          label: 'Crashes before the ack',
         },
         {
           when: { violated: 'done-and-not-told' },
           text: 'The commit reaches the root, and the page is written.',
+          label: 'A’s page is committed',
         },
         {
           when: { kind: 'end', node: 'A', type: 'commit', why: 'info' },
           text: 'A gets a connection error, which does not say whether the page was written.',
+          label: 'Error: outcome unknown',
         },
         pageFound,
       ],

@@ -7,33 +7,46 @@ import {
 } from '../../../sim-core/protocols/kvs/trigger-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { contractHolds } from '../instance.ts';
+import { IS_APPEND, IS_PUT, labelCommits, showBelieved, showStored } from '../labels.ts';
+import { believes } from '../patterns.ts';
 
 const moves: Beat = {
   when: { kind: 'end', node: 'db', type: 'commit', why: 'ok' },
   text: prose`The service has moved. It writes its new host and port in one commit, so no version
     has only one of them.`,
+  label: 'Host and port in one commit',
 };
 
 const movesAgain: Beat = {
   when: { kind: 'begin', node: 'db', type: 'commit', nth: 2 },
   text: 'The service moves again. The new address replaces the old one.',
+  label: 'db moves again',
 };
 
 const missed: Beat = {
   when: { kind: 'fact', type: 'watches' },
   text: prose`A starts watching and receives the current address. It learns nothing about earlier
     addresses.`,
+  label: 'A joins, and gets no history',
 };
 
 const fullHistory: Beat = {
   when: { kind: 'fact', type: 'watches' },
   text: 'A starts watching and receives the whole history, however late it joins.',
+  label: 'A gets the whole history',
 };
 
 const tornRead: Beat = {
   when: { violated: 'stale-pair-of-triggers' },
   text: prose`A has received only one of the two updates, and connects to a new host with an old
     port, or the reverse. Nothing ever listened there.`,
+  label: 'A mixes two addresses',
+  // The update that A did not wait for.
+  messages: ['n2:7001', 'n3:7002', 'n4:7003'].map((value) => ({
+    kind: 'deliver',
+    type: 'kvs-watch.lookup response',
+    after: believes('A', { about: 'db', value }),
+  })),
 };
 
 const allHold = {
@@ -89,9 +102,20 @@ export const lesson: Lesson = {
       'kvs-watch.lookup response',
     ],
     holds: [
-      { name: 'host', part: 'program', path: ['hosts.db'], nodes: ['A'] },
-      { name: 'port', part: 'program', path: ['ports.db'], nodes: ['A'] },
+      showStored('host', 'hosts.db'),
+      showStored('port', 'ports.db'),
+      showBelieved('address', 'db', ['A']),
     ],
+    labels: {
+      messages: labelCommits([
+        '{ops.0.flags=}commit host {ops.0.dirent.data}, port {ops.1.dirent.data}',
+        '{ops.0.flags=}commit {ops.0.dirent.data}:{ops.1.dirent.data}',
+        '{ops.1.flags=APPEND}append host and port',
+        '{ops.1.flags=APPEND}append both',
+        `${IS_PUT}commit {value}`,
+        `${IS_APPEND}append {value}`,
+      ]),
+    },
   },
   claims: [STALE_PAIR, TRANSITION_MISSED, KNOWS_IN_THE_END, ...CONTRACT],
   variants: [
@@ -139,6 +163,7 @@ export const lesson: Lesson = {
             data: { about: 'db', value: 'n4:7004' },
           },
           text: 'A knows the service’s current address and all earlier ones.',
+          label: 'A knows every address',
         },
       ],
     },

@@ -7,16 +7,26 @@ import {
 } from '../../../sim-core/protocols/kvs/merge-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { contractHolds, VERSION_HELD } from '../instance.ts';
+import { IS_APPEND, IS_PUT, labelCommits } from '../labels.ts';
+import { SHARES_VERSION } from '../patterns.ts';
 
 const secondCommit: Beat = {
   when: { kind: 'begin', type: 'commit', nth: 2 },
   text: prose`A second client commits. While rank 0 stores one commit, the others wait.`,
+  label: 'A second client commits',
+};
+
+const merged: Beat = {
+  ...SHARES_VERSION,
+  text: 'Several commits are waiting, and rank 0 stores them together.',
+  label: 'Waiting commits are merged',
 };
 
 const sharedVersion: Beat = {
   when: { violated: 'number-given-twice' },
   text: prose`Two clients get an ack with the same version number. Their commits were adjacent in
     the queue, so rank 0 merged them into one version.`,
+  label: 'Two clients, one position',
 };
 
 const allHold = {
@@ -61,7 +71,28 @@ export const lesson: Lesson = {
     { name: 'think', title: 'Clients commit within', unit: 'ms', least: 0, most: 500, usual: 30 },
     { name: 'busy', title: 'Storing takes up to', unit: 'ms', least: 0, most: 100, usual: 10 },
   ],
-  picture: { holds: [VERSION_HELD] },
+  picture: {
+    holds: [VERSION_HELD],
+    labels: {
+      messages: {
+        ...labelCommits([`${IS_PUT}commit {key}`, `${IS_PUT}{key}`, `${IS_APPEND}invalid commit`]),
+        'kvs.commit response': [
+          'error {error}',
+          '{error}',
+          'ack: version {rootseq}',
+          'ack v{rootseq}',
+        ],
+      },
+      operations: {
+        commit: [
+          '{outcome=ok}join queue → position {result.rootseq}',
+          '{outcome=ok}position {result.rootseq}',
+          '{outcome=fail}rejected: {error}',
+          '{outcome=fail}rejected',
+        ],
+      },
+    },
+  },
   claims: [VALID_COMMIT_REJECTED, NUMBER_GIVEN_TWICE, BAD_COMMIT_REJECTED, ...CONTRACT],
   variants: [
     {
@@ -71,11 +102,13 @@ export const lesson: Lesson = {
       expect: { ...allHold, 'number-given-twice': sometimes(22) },
       story: [
         secondCommit,
+        merged,
         sharedVersion,
         {
           when: { kind: 'end', node: 'X', type: 'commit', why: 'fail' },
           text: prose`X gets \`EISDIR\`. Any other commits in its batch only lost some time, because
             rank 0 retried each of them separately.`,
+          label: 'X’s commit is invalid',
         },
       ],
       otherwise: 'No two valid commits were merged this time, so each client has its own number.',
@@ -91,11 +124,13 @@ export const lesson: Lesson = {
       },
       story: [
         secondCommit,
+        merged,
         sharedVersion,
         {
           when: { violated: 'refused-for-another' },
           text: prose`This client gets \`EISDIR\` although its commit was valid. It was merged with
             X’s commit.`,
+          label: 'Valid, but fails with X’s',
         },
       ],
       otherwise: prose`Each client has its own number this time, and only X was rejected.`,
@@ -112,6 +147,7 @@ export const lesson: Lesson = {
           text: prose`With \`FLUX_KVS_NO_MERGE\`, each commit costs a version, an event to all ranks
             and a turn at rank 0. The four clients get four numbers, at least here, where all are
             connected to rank 0.`,
+          label: 'Four commits, four versions',
         },
       ],
     },

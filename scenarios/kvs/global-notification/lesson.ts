@@ -42,6 +42,17 @@ export const lesson: Lesson = {
   parameters: [
     { name: 'brokers', title: 'Brokers', unit: 'servers', least: 3, most: 31, usual: 7 },
   ],
+  picture: {
+    labels: {
+      messages: {
+        'kvs.load': ['fetch the value', 'fetch'],
+        'kvs.load response': [
+          'maintenance={object.data.maintenance.data}',
+          '{object.data.maintenance.data}',
+        ],
+      },
+    },
+  },
   claims: [NOTIFIED_WITHOUT_VALUE, EVERYBODY_KNOWS, IT_IS_ANNOUNCED, ...CONTRACT],
   measures: [MESSAGES, PROPAGATION_TIME],
   pairs: [
@@ -78,16 +89,24 @@ export const lesson: Lesson = {
           when: { kind: 'fact', type: 'committed' },
           text: prose`Rank 0 has committed the key. It sends every rank the new version number and
             the names of the changed keys.`,
+          label: 'Announces the key, no value',
         },
         {
           when: { kind: 'send', type: 'kvs.load' },
           text: prose`A rank reads the new version but does not have its objects. It asks its
             parent, which may have to ask its own parent.`,
+          label: 'Must fetch the value',
         },
         {
           when: { violated: 'told-that-and-not-what' },
           text: prose`The first rank that had to fetch now has the value. The earlier notification
             said only that something had changed, which was not enough to act on.`,
+          label: 'Knows only after a fetch',
+        },
+        {
+          when: { kind: 'fact', type: 'believes', nth: 7 },
+          text: 'Seven ranks have the value. All but rank 0 needed a request and a response for it.',
+          label: 'Six ranks had to fetch it',
         },
       ],
     },
@@ -104,15 +123,18 @@ export const lesson: Lesson = {
         {
           when: { kind: 'send', node: 'operator' },
           text: 'The operator asks rank 0 to publish the event, since no other rank may publish.',
+          label: 'Asks rank 0 to publish',
         },
         {
           when: { kind: 'send', type: 'maintenance' },
           text: prose`The event carries the whole announcement. Each broker forwards it to its
             children.`,
+          label: 'The event carries the value',
         },
         {
           when: { kind: 'fact', type: 'believes', nth: 3 },
           text: 'A rank that receives the event has nothing more to fetch.',
+          label: 'Nothing to fetch',
         },
       ],
     },

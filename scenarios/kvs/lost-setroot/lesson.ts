@@ -9,6 +9,7 @@ import {
 } from '../../../sim-core/protocols/kvs/gap-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { contractHolds, VERSION_HELD } from '../instance.ts';
+import { labelCommits, showBelieved } from '../labels.ts';
 
 const alwaysHold = { ...contractHolds, 'ranks-catch-up': holds };
 
@@ -19,11 +20,13 @@ const lost: readonly Beat[] = [
     when: { kind: 'fact', type: 'committed', data: { key: 'power.limit' } },
     text: prose`The limit is now 200. Rank 0 notifies all ranks with one event, which contains the
       new version, the changed keys and the names of the commits.`,
+    label: 'The limit is now 200',
   },
   {
     when: eventLost,
     text: prose`The connection to rank 1 breaks briefly, and the event is lost. Events are not
       acknowledged, so rank 0 does not notice.`,
+    label: 'Its announcement is lost',
   },
 ];
 
@@ -79,7 +82,14 @@ export const lesson: Lesson = {
       'kvs-watch.lookup response',
       'event.resend',
     ],
-    holds: [VERSION_HELD],
+    holds: [VERSION_HELD, showBelieved('limit', 'power.limit', ['governor'])],
+    labels: {
+      messages: labelCommits([
+        '{key=power.limit}commit {key}={value}',
+        '{key=power.limit}limit={value}',
+        '{value=all well}commit {key}',
+      ]),
+    },
   },
   claims: [WATCHER_NEVER_NOTIFIED, RANKS_CATCH_UP, ...CONTRACT],
   variants: [
@@ -98,11 +108,13 @@ export const lesson: Lesson = {
           when: { kind: 'note', node: 'rank1' },
           text: prose`Rank 1 finds a gap in the event sequence numbers. It logs the gap and adopts
             the next version, which has the correct limit.`,
+          label: 'Catches up, tells no client',
         },
         {
           when: { kind: 'end', node: 'admin', type: 'commit', why: 'info' },
           text: prose`The limit was changed, but the admin never gets a response. The governor is
             never notified and keeps using 300.`,
+          label: 'No ack; governor keeps 300',
         },
       ],
       otherwise,
@@ -128,11 +140,13 @@ export const lesson: Lesson = {
           },
           text: prose`The governor checks every version, whichever keys the event lists. The
             governor finds the new limit in the next version, which changed a different key.`,
+          label: 'The governor finds 200',
         },
         {
           when: { kind: 'end', node: 'admin', type: 'commit', why: 'info' },
           text: prose`Checking every version helps only the governor. The admin still waits for an
             event that names its commit.`,
+          label: 'The admin gets no ack',
         },
       ],
       otherwise,
@@ -150,15 +164,18 @@ export const lesson: Lesson = {
           when: eventLost,
           text: prose`The limit is now 200, and the event that announces it to rank 1 is lost.
             Events are not acknowledged, so rank 0 does not notice.`,
+          label: 'The announcement is lost',
         },
         {
           when: { kind: 'send', type: 'event.resend' },
           text: prose`Rank 1 finds a gap in the event sequence numbers. It sets the next event aside
             and requests the missing one.`,
+          label: 'Rank 1 notices the gap',
         },
         {
           when: { kind: 'end', node: 'admin', type: 'commit', why: 'ok', after: eventLost },
           text: 'The event that names the admin’s commit arrives, and the admin gets its response.',
+          label: 'The admin gets its ack',
         },
       ],
       otherwise,

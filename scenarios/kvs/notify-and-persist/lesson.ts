@@ -12,7 +12,17 @@ import { contractHolds } from '../instance.ts';
 const written: Beat = {
   when: { kind: 'fact', type: 'committed' },
   text: 'The announcement is written to the KVS, where it will still be tomorrow.',
+  label: 'The key is stored',
 };
+
+function passesUnheard(rank: string, worker: string): Beat {
+  return {
+    when: { kind: 'deliver', node: rank, type: 'maintenance' },
+    unless: { kind: 'deliver', node: rank, type: 'event.subscribe' },
+    text: `The event reaches ${worker}’s rank, which has no subscription from ${worker} and drops it.`,
+    label: `Dropped: ${worker} is not subscribed`,
+  };
+}
 
 export const lesson: Lesson = {
   id: 'kvs/notify-and-persist',
@@ -81,11 +91,15 @@ export const lesson: Lesson = {
         {
           when: { kind: 'send', type: 'maintenance' },
           text: 'The event travels down the tree to all current subscribers.',
+          label: 'Sent once, and not stored',
         },
+        passesUnheard('rank1', 'A'),
+        passesUnheard('rank2', 'B'),
         {
           when: { violated: 'late-joiner-never-knows' },
           text: prose`This worker subscribes after the event has passed. Events are not stored, so
             it will never know.`,
+          label: 'Subscribes too late',
         },
       ],
       otherwise: 'Both workers received the event this time.',
@@ -106,11 +120,13 @@ export const lesson: Lesson = {
           when: { kind: 'step', enters: 'deaf' },
           text: prose`This worker tried to watch a key that its rank does not have yet. The watch
             ends immediately with \`ENOENT\`.`,
+          label: 'Too early: the watch ends',
         },
         written,
         {
           when: { kind: 'fact', type: 'believes' },
           text: 'A worker that watches the key after it was written finds it immediately.',
+          label: 'A later watch finds the key',
         },
       ],
       otherwise: prose`Both workers found the key this time. In most runs at least one of them joins
@@ -133,10 +149,12 @@ export const lesson: Lesson = {
           when: { kind: 'fact', type: 'believes' },
           text: prose`A worker that waited for the key is notified when the key is created, and a
             worker that joins later finds the key. The order does not matter.`,
+          label: 'One worker knows',
         },
         {
           when: { kind: 'fact', type: 'believes', nth: 2 },
           text: 'Both workers know.',
+          label: 'Both workers know',
         },
       ],
     },

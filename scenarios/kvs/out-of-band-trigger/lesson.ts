@@ -11,6 +11,7 @@ import { contractHolds, VERSION_HELD } from '../instance.ts';
 const committed: Beat = {
   when: { kind: 'fact', type: 'committed' },
   text: 'The new configuration is in version 1. Rank 0 notifies the other two ranks.',
+  label: 'config=new is version 1',
 };
 
 const allHold = {
@@ -103,6 +104,7 @@ export const lesson: Lesson = {
       'kvs.lookup response',
     ],
     holds: [VERSION_HELD],
+    labels: { messages: { 'config.reload': ['reload config', 'reload'] } },
   },
   claims: [ACTED_BEFORE_THE_DATA, ENDS_WITH_THE_NEW, READS_WHEN_NOTIFIED, ...CONTRACT],
   variants: [
@@ -117,10 +119,12 @@ export const lesson: Lesson = {
           when: { kind: 'send', node: 'A', type: 'updated' },
           text: prose`A’s commit has been acknowledged. A tells B to reload, with a message that
             bypasses Flux.`,
+          label: 'A tells B directly',
         },
         {
           when: { violated: 'acted-before-the-data' },
           text: prose`B reads the key. Version 1 is still in flight to rank 2, so B gets *old*.`,
+          label: 'B loads the old config',
         },
         {
           when: {
@@ -131,6 +135,7 @@ export const lesson: Lesson = {
           },
           text: prose`Now rank 2 has version 1. But B has already reloaded and believes that it is
             up to date. It got no error.`,
+          label: 'Version 1 arrives too late',
         },
       ],
       otherwise: 'B read *new* this time. A test would have passed.',
@@ -146,15 +151,18 @@ export const lesson: Lesson = {
           when: { kind: 'end', node: 'A', type: 'commit', why: 'ok' },
           text: prose`The response contains version 0. A’s rank responds as soon as it receives the
             new root and adopts the root afterwards, so it reports its previous version.`,
+          label: 'The ack says version 0',
         },
         {
           when: { kind: 'begin', node: 'B', type: 'wait_version' },
           text: 'B waits correctly, but for the wrong version. Rank 2 has had version 0 all along.',
+          label: 'B waits for version 0',
         },
         {
           when: { violated: 'acted-before-the-data' },
           text: prose`B reads *old* although it waited. If A had been at rank 0, the version number
             would have been right, so a test with A at rank 0 passes.`,
+          label: 'B loads the old config',
         },
       ],
       otherwise: 'B waited for the wrong version, but happened to read *new*.',
@@ -170,14 +178,17 @@ export const lesson: Lesson = {
           when: { kind: 'end', node: 'A', type: 'get_version' },
           text: prose`After its commit is acknowledged, A asks its rank for the version. The version
             is now 1, and A sends that number with the trigger.`,
+          label: 'A asks and gets version 1',
         },
         {
           when: { kind: 'begin', node: 'B', type: 'wait_version' },
           text: 'B waits until rank 2 has version 1, however long that takes.',
+          label: 'B waits for version 1',
         },
         {
           when: { kind: 'begin', node: 'B', type: 'lookup' },
           text: 'Then B reads the key. It gets *new*, whether the trigger or the data arrived first.',
+          label: 'B loads the new config',
         },
       ],
     },
@@ -191,11 +202,13 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', node: 'A', type: 'publish' },
           text: prose`A’s trigger is now an event. Rank 0 publishes it after the new version.`,
+          label: 'The trigger is an event',
         },
         {
           when: { kind: 'begin', node: 'B', type: 'lookup' },
           text: prose`The version and the trigger came down the same ordered connection, so rank 2
             has the data when B receives the trigger. No version number is needed.`,
+          label: 'The data arrived first',
         },
       ],
     },
@@ -211,12 +224,14 @@ export const lesson: Lesson = {
           text: prose`B has registered a service, and A calls it with a request to rank 2 through
             rank 0. The request uses the same connection as the new version, which was sent
             earlier.`,
+          label: 'The trigger follows the data',
         },
         {
           when: { kind: 'begin', node: 'B', type: 'lookup' },
           text: prose`B reads *new* without a version number, but only because one connection
             preserves order. RFC 9 asks for the version with such a trigger too, so that the trigger
             may take any path.`,
+          label: 'The data arrived first',
         },
       ],
     },

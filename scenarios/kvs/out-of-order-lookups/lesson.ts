@@ -7,16 +7,19 @@ import {
 } from '../../../sim-core/protocols/kvs/order-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { contractHolds, VERSION_HELD } from '../instance.ts';
+import { showBelieved, showStored } from '../labels.ts';
 
 const opened: Beat = {
   when: { kind: 'fact', type: 'committed', data: { value: 'open' } },
   text: 'The door is opened, and an event notifies the watchman that the door has moved.',
+  label: 'The door opens',
 };
 
 const closed: Beat = {
   when: { kind: 'fact', type: 'committed', data: { value: 'closed' } },
   text: prose`The door is closed again. The whole KVS is back in its initial state, so it has its
     initial hash.`,
+  label: 'The door closes',
 };
 
 const allHold = {
@@ -70,7 +73,20 @@ export const lesson: Lesson = {
       'kvs.load',
       'kvs.load response',
     ],
-    holds: [VERSION_HELD],
+    holds: [
+      showStored('door', 'door'),
+      { ...VERSION_HELD, nodes: ['rank1'] },
+      showBelieved('door', 'door', ['watchman']),
+    ],
+    labels: {
+      messages: {
+        'door.moved': ['door moved'],
+        'kvs.load response': [
+          'fetched door={object.data.door.data}',
+          'door={object.data.door.data}',
+        ],
+      },
+    },
   },
   claims: [OLDER_AFTER_NEWER, LEARNS_THE_LAST, IS_ANSWERED, ...CONTRACT],
   variants: [
@@ -85,15 +101,18 @@ export const lesson: Lesson = {
         {
           when: { kind: 'send', type: 'kvs.load' },
           text: 'The first lookup needs an object that rank 1 has to fetch.',
+          label: 'Cache miss: this read waits',
         },
         {
           when: { kind: 'fact', type: 'believes', node: 'watchman', data: { value: 'closed' } },
           text: 'The second lookup is served immediately from the cache: *closed*.',
+          label: 'Cache hit: answered at once',
         },
         {
           when: { violated: 'older-after-newer' },
           text: prose`Now the first lookup returns the value in its own version: *open*. This
             response arrived last, so the watchman believes it.`,
+          label: 'The older reply arrives last',
         },
       ],
       otherwise: 'The responses arrived in order this time.',
@@ -110,6 +129,7 @@ export const lesson: Lesson = {
           when: { kind: 'begin', type: 'lookup', nth: 2 },
           text: prose`The watchman sends the second lookup only after the first response. That may
             be slower, but the responses are never out of order.`,
+          label: 'Reads only after the reply',
         },
       ],
     },
@@ -125,6 +145,7 @@ export const lesson: Lesson = {
           when: { kind: 'fact', type: 'believes', node: 'watchman', data: { value: 'closed' } },
           text: prose`*closed* is the response to the second lookup. The response to the first is
             older, so it is ignored when it arrives.`,
+          label: 'The newest read wins',
         },
       ],
     },

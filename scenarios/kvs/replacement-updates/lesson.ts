@@ -7,6 +7,8 @@ import {
 } from '../../../sim-core/protocols/kvs/stream-claim-words.ts';
 import { holds, observed, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { contractHolds } from '../instance.ts';
+import { IS_APPEND, IS_PUT, labelCommits, showStored } from '../labels.ts';
+import { believes, commits, SHARES_VERSION } from '../patterns.ts';
 
 const alwaysHold = { ...contractHolds, 'latest-known': holds };
 
@@ -14,16 +16,18 @@ const submits: Beat = {
   when: { kind: 'begin', type: 'commit' },
   text: prose`A client submits a job by writing the job’s name to \`sched.submitted\`, which
     overwrites the previous value.`,
+  label: 'Submits a job in one key',
 };
 
-function missedValue(text: string): Beat {
-  return { when: { violated: 'value-never-seen' }, text };
+function missedValue(label: string, text: string): Beat {
+  return { when: { violated: 'value-never-seen' }, text, label };
 }
 
 const restarts: readonly Beat[] = [
   {
     when: { kind: 'crash', node: 'scheduler' },
     text: 'The scheduler goes down briefly, for example for an upgrade.',
+    label: 'The scheduler goes down',
   },
   {
     when: {
@@ -33,6 +37,7 @@ const restarts: readonly Beat[] = [
       after: { kind: 'restart', node: 'scheduler' },
     },
     text: 'The scheduler restarts and watches again. It does not remember earlier notifications.',
+    label: 'It watches again',
   },
 ];
 
@@ -40,6 +45,13 @@ const counts: Beat = {
   when: { kind: 'send', node: 'A', type: 'kvs.commit' },
   text: prose`A writes the number of jobs so far. It does not wait for the response before it writes
     the next number.`,
+  label: 'A writes a rising count',
+};
+
+const seesCount: Beat = {
+  when: { ...believes('scheduler'), nth: 3 },
+  text: 'The scheduler is notified of each version, and gets the number in that version.',
+  label: 'Sees one number per version',
 };
 
 export const lesson: Lesson = {
@@ -74,10 +86,15 @@ export const lesson: Lesson = {
     { name: 'busy', title: 'Storing takes up to', unit: 'ms', least: 0, most: 100, usual: 20 },
   ],
   picture: {
-    holds: [
-      { name: 'told', part: 'watcher#1', path: ['prev', 'data'] },
-      { name: 'told', part: 'watcher#2', path: ['prev', 'data'] },
-    ],
+    holds: [showStored('submitted', 'sched.submitted')],
+    labels: {
+      messages: labelCommits([
+        `${IS_PUT}commit submitted={value}`,
+        `${IS_PUT}submitted={value}`,
+        `${IS_PUT}commit {value}`,
+        `${IS_APPEND}append {value}`,
+      ]),
+    },
   },
   claims: [VALUE_NEVER_SEEN, HISTORY_INFERRED, LATEST_KNOWN, ...CONTRACT],
   variants: [
@@ -88,7 +105,19 @@ export const lesson: Lesson = {
       expect: { ...alwaysHold, 'value-never-seen': sometimes(29) },
       story: [
         submits,
+        {
+          when: { kind: 'begin', type: 'commit', nth: 2 },
+          unless: commits(),
+          text: 'A second job is submitted before rank 0 has stored the first.',
+          label: 'The next commit is queued',
+        },
+        {
+          ...SHARES_VERSION,
+          text: 'Rank 0 merges waiting commits into one version, which has only the last value.',
+          label: 'Merged: the last value wins',
+        },
         missedValue(
+          'Acknowledged, but never seen',
           prose`This job was submitted and acknowledged. But its commit was merged with a later one,
             which replaced the job’s name before the name appeared in any version. The scheduler
             never sees the job, so the job never starts.`,
@@ -106,6 +135,7 @@ export const lesson: Lesson = {
         submits,
         ...restarts,
         missedValue(
+          'This job is never seen',
           prose`Nothing was merged here, but a job is still lost. It was replaced before the
             scheduler could see it. A watch reports the current value of a key, not its history.`,
         ),
@@ -120,6 +150,7 @@ export const lesson: Lesson = {
       story: [
         submits,
         missedValue(
+          'Same value: no notification',
           prose`A and C submit the same script, *sim.sh*. With \`WATCH_UNIQ\`, the scheduler
             receives only values that differ from the previous one. It saw *sim.sh* once, and starts
             one job instead of two.`,
@@ -137,12 +168,17 @@ export const lesson: Lesson = {
           when: { kind: 'begin', type: 'commit' },
           text: prose`The first job is submitted by *appending* its name. Whether or not commits are
             merged, it does not replace the other names.`,
+          label: 'Appends a job to the key',
         },
         ...restarts,
         {
           when: { kind: 'fact', type: 'observed', after: { kind: 'restart', node: 'scheduler' } },
           text: prose`The scheduler receives the whole log, so nothing is missing. But it has to
             keep its own record of the jobs that it has already started.`,
+          label: 'It gets the whole log',
+          messages: [
+            { kind: 'send', type: 'kvs-watch.lookup response', nth: 4, after: { kind: 'restart' } },
+          ],
         },
       ],
     },
@@ -157,7 +193,9 @@ export const lesson: Lesson = {
       },
       story: [
         counts,
+        seesCount,
         missedValue(
+          'Skipped, but can be inferred',
           prose`Some numbers were merged with a later one and never got their own version. The
             scheduler sees the later number and loses no information, because a counter at 5 must
             have been at 4.`,
@@ -176,9 +214,13 @@ export const lesson: Lesson = {
       },
       story: [
         counts,
-        missedValue(prose`Some numbers never got their own version, and the scheduler cannot infer
+        seesCount,
+        missedValue(
+          'Skipped, cannot be inferred',
+          prose`Some numbers never got their own version, and the scheduler cannot infer
           what it missed. If there are five more jobs, was it two and then three, or three and then
-          two?`),
+          two?`,
+        ),
       ],
       otherwise: 'The scheduler saw every number, so there was nothing to infer.',
     },

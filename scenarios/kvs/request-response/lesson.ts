@@ -7,18 +7,37 @@ import {
 } from '../../../sim-core/protocols/kvs/request-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { contractHolds } from '../instance.ts';
+import { IS_APPEND, IS_PUT, labelCommits } from '../labels.ts';
+import { commits } from '../patterns.ts';
 
 const clerkCrash = { kind: 'crash', node: 'clerk' } as const;
 
 const response: Beat = {
   when: { kind: 'end', node: 'clerk', type: 'commit', why: 'ok' },
   text: 'The clerk has served a request and written the response to the KVS.',
+  label: 'The clerk serves a request',
+  messages: [
+    { kind: 'send', type: 'kvs.commit' },
+    { kind: 'send', type: 'kvs.relaycommit' },
+    { kind: 'deliver', node: 'clerk', type: 'kvs-watch.lookup response' },
+  ],
 };
 
 const crash: Beat = {
   when: clerkCrash,
   text: 'The clerk crashes. It loses its memory, but the data in the KVS remains.',
+  label: 'It crashes and forgets',
 };
+
+/** The restarted clerk is notified of a request that already has a response. */
+function looksNew(client: string): Beat {
+  const restart = { kind: 'restart', after: commits({ key: `${client}.response` }) } as const;
+  return {
+    when: { kind: 'fact', type: 'observed', data: { key: `${client}.request` }, after: restart },
+    text: `The restarted clerk watches ${client}’s key again and finds the old request.`,
+    label: `${client}’s old request looks new`,
+  };
+}
 
 const allHold = {
   ...contractHolds,
@@ -70,13 +89,34 @@ export const lesson: Lesson = {
     messages: [
       'kvs.commit',
       'kvs.relaycommit',
-      'kvs-watch.lookup',
       'kvs-watch.lookup response',
       'clerk.look',
       'event.publish',
       'kvs.lookup',
       'kvs.lookup response',
     ],
+    labels: {
+      messages: {
+        ...labelCommits([
+          `${IS_PUT}write {key}`,
+
+          `${IS_APPEND}append {value}`,
+          '{ops.length=2}write and log {ops.0.key}',
+          '{ops.length=2}{ops.0.key}',
+        ]),
+        'kvs-watch.lookup response': [
+          '{error}',
+          '{value=yes}{request.key} exists',
+          '{value=yes}{request.key}',
+          '{request.key=requests}log: {val.data}',
+          '{request.key=requests}{val.data}',
+          '{value=gone}end of log',
+        ],
+        'clerk.look': ['check for requests', 'check'],
+        'clerk.look response': ['{error=ENOSYS}ENOSYS: no such service', '{error}', '{error=}done'],
+      },
+      operations: { lookup: ['{outcome=ok}wait for {key}', '{outcome=ok}wait'] },
+    },
   },
   claims: [SERVED_TWICE, REQUEST_FORGOTTEN, EACH_REQUEST_WRITTEN, ...CONTRACT],
   variants: [
@@ -88,10 +128,13 @@ export const lesson: Lesson = {
       story: [
         response,
         crash,
+        looksNew('A'),
+        looksNew('B'),
         {
           when: { violated: 'served-twice' },
           text: prose`The request is still in its key and looks new to the restarted clerk, which
             serves it a second time.`,
+          label: 'Served a second time',
         },
       ],
       otherwise:
@@ -109,11 +152,13 @@ export const lesson: Lesson = {
           when: { kind: 'fact', type: 'observed', after: { kind: 'restart', node: 'clerk' } },
           text: prose`The clerk watches the log again and receives all past requests and responses.
             It serves nothing until it has read the whole log.`,
+          label: 'It replays the whole log',
         },
         {
           when: { kind: 'end', node: 'clerk', type: 'commit', why: 'ok', after: clerkCrash },
           text: prose`The clerk serves the pending requests. The response and its log entry are one
             commit, so no crash can separate them.`,
+          label: 'Serves only what is pending',
         },
       ],
     },
@@ -127,11 +172,13 @@ export const lesson: Lesson = {
         {
           when: { violated: 'request-forgotten' },
           text: 'This request is in the KVS, but the clerk never serves it.',
+          label: 'This request is never served',
         },
         {
           when: { kind: 'end', type: 'publish', why: 'ok', after: clerkCrash },
           text: prose`Rank 0 acknowledges a published event. That only means that the event has a
             sequence number, not that anyone received it.`,
+          label: 'An ack is not a delivery',
         },
       ],
       otherwise: prose`Every request was served this time.`,
@@ -147,10 +194,12 @@ export const lesson: Lesson = {
           when: { kind: 'end', type: 'call', why: 'fail' },
           text: prose`\`ENOSYS\`: the service is not registered at the moment. The request is still
             in the KVS, and the client knows that it has to retry the call.`,
+          label: 'The call fails: retry',
         },
         {
           when: { kind: 'end', type: 'call', why: 'ok', after: clerkCrash },
           text: 'The clerk has restarted. It reads the log, serves the pending requests and responds to the call.',
+          label: 'The call succeeds',
         },
       ],
     },

@@ -17,6 +17,7 @@ const allHold = {
 const counted: Beat = {
   when: { kind: 'end', node: 'B', nth: 2 },
   text: 'B has received both counts without waiting for the report.',
+  label: 'B did not have to wait',
 };
 
 export const lesson: Lesson = {
@@ -63,6 +64,18 @@ export const lesson: Lesson = {
   ],
   picture: {
     messages: ['jobs.report', 'jobs.report response', 'jobs.count', 'jobs.count response'],
+    labels: {
+      messages: {
+        'jobs.report': ['get report (slow)', 'get report'],
+        'jobs.report response': ['{error}', '{error=}report'],
+        'jobs.count': ['get count (quick)', 'get count'],
+        'jobs.count response': ['{error}', 'count={count}'],
+      },
+      operations: {
+        report: ['{outcome=ok}wait for the report', '{outcome=ok}report'],
+        count: ['{outcome=ok}wait for the count', '{outcome=ok}count'],
+      },
+    },
   },
   claims: [SHORT_REQUESTS_WAIT, HEARTBEAT_HEARD_LATE, ALL_IS_DONE],
   measures: [LONGEST_WAIT, LONGEST_SILENCE],
@@ -98,15 +111,18 @@ export const lesson: Lesson = {
         {
           when: { kind: 'take', type: 'jobs.report' },
           text: 'Work on A’s report starts. This thread handles nothing else until it is done.',
+          label: 'The report blocks the thread',
         },
         {
           when: { violated: 'short-requests-wait' },
           text: prose`B only wanted the job count. That takes no work, but the thread was busy.`,
+          label: 'B waited for A’s report',
         },
         {
           when: { violated: 'heartbeat-heard-late' },
           text: prose`The service handles a heartbeat when the next one is almost due. Any work that
             the heartbeat triggers is late too.`,
+          label: 'A heartbeat is handled late',
         },
       ],
       otherwise: prose`By chance, B sent no request while the report was being written.`,
@@ -121,11 +137,13 @@ export const lesson: Lesson = {
           when: { kind: 'take', type: 'slice' },
           text: prose`Work on A’s report starts, and yields after 10 ms. The reactor handles any
             queued messages before the next slice.`,
+          label: 'Works in 10 ms slices',
         },
         counted,
         {
           when: { kind: 'end', node: 'A' },
           text: 'A has its report. The total work was the same.',
+          label: 'A has its report',
         },
       ],
     },
@@ -139,11 +157,13 @@ export const lesson: Lesson = {
           when: { kind: 'take', type: 'worker.report' },
           text: prose`\`jobs\` has passed A’s request to a worker with its own thread, and is free
             again.`,
+          label: 'A worker writes the report',
         },
         counted,
         {
           when: { kind: 'end', node: 'A' },
           text: 'The worker’s response is forwarded to A.',
+          label: 'A has its report',
         },
       ],
     },

@@ -14,11 +14,13 @@ const written: readonly Beat[] = [
     when: { kind: 'fact', type: 'committed' },
     text: prose`Rank 0 creates version 1, in which \`config\` is *new*, and notifies the other two
       ranks. Each receives it a little later.`,
+    label: 'config=new is version 1',
   },
   {
     when: { kind: 'end', node: 'A', type: 'commit', why: 'ok' },
     text: prose`A’s commit is acknowledged, which means that rank 0 and A’s own rank have the
       commit. The ack says nothing about rank 2.`,
+    label: 'A’s write is acknowledged',
   },
 ];
 
@@ -106,18 +108,22 @@ export const lesson: Lesson = {
           when: { violated: 'read-older-than-acknowledged' },
           text: prose`Rank 2 serves B from version 0, the latest that it has. B gets *old*, with no
             indication that it is stale.`,
+          label: 'B reads old from version 0',
         },
         {
           when: { kind: 'fact', node: 'rank2', type: 'adopted', after: readOld },
           text: 'Now rank 2 has version 1 too. From now on B reads *new* there.',
+          label: 'Version 1 arrives late',
         },
         {
           when: { ...readOld, nth: 2 },
           text: 'B reads again and still gets *old*, because rank 2 is that far behind.',
+          label: 'B still reads old',
         },
         {
           when: { ...readOld, data: { value: 'new' }, after: readOld },
           text: 'B reads again and gets *new*. Nothing was lost.',
+          label: 'Only now B reads new',
         },
       ],
       otherwise: prose`Version 1 reached rank 2 before B’s lookup. The commit appears to take effect
@@ -133,15 +139,18 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', node: 'A', type: 'get_version' },
           text: 'A asks its rank for the current version, which is 1, and sends this number to B.',
+          label: 'A tells B: version 1',
         },
         {
           when: { kind: 'begin', node: 'B', type: 'wait_version' },
           text: prose`B asks rank 2 to respond once the rank has version 1 or later. If rank 2
             already has that version, it responds immediately.`,
+          label: 'B waits for version 1',
         },
         {
           when: { kind: 'begin', node: 'B', type: 'lookup' },
           text: 'Only then does B read. The result cannot be older than A’s write.',
+          label: 'Only then B reads',
         },
       ],
     },
@@ -156,15 +165,18 @@ export const lesson: Lesson = {
           when: { kind: 'end', node: 'A', type: 'getroot' },
           text: prose`A gets the root of its version and sends it to B. The root is a hash, so it
             identifies exactly this version forever.`,
+          label: 'A sends B its root hash',
         },
         {
           when: { kind: 'begin', node: 'B', type: 'lookup' },
           text: 'B asks for the value of `config` under this root, instead of its current value.',
+          label: 'B reads at that root',
         },
         {
           when: { kind: 'send', node: 'rank2', type: 'kvs.load' },
           text: prose`Rank 2 does not have that root in its cache. It fetches the root from its
             parent, whatever its own version is.`,
+          label: 'Rank 2 fetches that root',
         },
       ],
     },

@@ -13,6 +13,7 @@ import { contractHolds } from '../instance.ts';
 const written: Beat = {
   when: { kind: 'end', node: 'A', type: 'commit', why: 'ok' },
   text: 'A has changed the limit to 20 and gets an ack from `kvs`, which has the new root.',
+  label: 'A’s write of 20 is acked',
 };
 
 const allHold = {
@@ -88,9 +89,15 @@ export const lesson: Lesson = {
       story: [
         written,
         {
+          when: { kind: 'fact', type: 'observed', data: { watcher: 'A.2', version: 0 } },
+          text: 'A’s watch goes to `kvs-watch`, whose own copy of the root is still version 0.',
+          label: 'Watch cache is at version 0',
+        },
+        {
           when: { violated: 'older-after-newer' },
           text: prose`A starts watching and gets 10. \`kvs-watch\` has not received the new root
             yet, so it read the old one.`,
+          label: 'A reads 10 after writing 20',
         },
         {
           when: {
@@ -101,6 +108,7 @@ export const lesson: Lesson = {
             after: { kind: 'fact', type: 'believes', node: 'A', data: { value: '10' } },
           },
           text: 'Then `kvs-watch` receives the new root, and A gets 20.',
+          label: 'The watch cache catches up',
         },
       ],
       otherwise: '`kvs-watch` already had the new root when A started watching, so A got 20.',
@@ -116,6 +124,7 @@ export const lesson: Lesson = {
           when: { kind: 'fact', type: 'observed', data: { watcher: 'A.2' } },
           text: prose`The watch starts from the state of \`kvs\`: the value 20 and its version. The
             event that reaches \`kvs-watch\` later contains nothing new for A.`,
+          label: 'A reads its own 20',
         },
       ],
     },

@@ -6,6 +6,7 @@ import {
 } from '../../../sim-core/protocols/kvs/unheard-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { contractHolds } from '../instance.ts';
+import { IS_PUT, labelCommits, showBelieved } from '../labels.ts';
 
 const allHold = {
   ...contractHolds,
@@ -19,6 +20,7 @@ const allHold = {
 const watched: Beat = {
   when: { kind: 'fact', type: 'watches' },
   text: 'A client starts watching `queue.limit` and receives its current value.',
+  label: 'A watch on the key starts',
 };
 
 export const lesson: Lesson = {
@@ -49,6 +51,19 @@ export const lesson: Lesson = {
   parameters: [
     { name: 'think', title: 'Each starts within', unit: 'ms', least: 0, most: 500, usual: 60 },
   ],
+  picture: {
+    holds: [showBelieved('limit', 'queue.limit', ['WATCH', 'WATCH_UNIQ', 'WATCH_FULL'])],
+    labels: {
+      messages: labelCommits([
+        '{key=queue}replace queue/ (limit={ops.0.dirent.data.limit.data})',
+        '{key=queue}replace queue/',
+        '{value=gone}delete {key}',
+        '{value=gone}delete limit',
+        `${IS_PUT}commit {key}={value}`,
+        `${IS_PUT}limit={value}`,
+      ]),
+    },
+  },
   claims: [...MISSED_BY_FLAG, WATCH_ENDED, VALUE_CHANGES, ...CONTRACT],
   variants: [
     {
@@ -66,11 +81,13 @@ export const lesson: Lesson = {
           when: { kind: 'fact', type: 'committed', data: { key: 'queue' } },
           text: prose`The directory \`queue\` is replaced by a new one in which the limit is 20. The
             new version lists only one key, \`queue\`.`,
+          label: 'Its directory is replaced',
         },
         {
           when: { violated: 'unheard-by-watch' },
           text: prose`The change is committed and acknowledged. The client that uses \`WATCH\` is
             not notified and still believes that the limit is 10.`,
+          label: 'WATCH is never notified',
         },
         {
           when: {
@@ -81,6 +98,7 @@ export const lesson: Lesson = {
             after: { kind: 'fact', type: 'believes', node: 'WATCH_FULL', data: { value: '10' } },
           },
           text: '`WATCH_FULL` has checked the new version and found a different value.',
+          label: 'WATCH_FULL sees 20',
         },
       ],
       otherwise:
@@ -97,10 +115,12 @@ export const lesson: Lesson = {
           when: { kind: 'fact', type: 'noticed' },
           text: prose`The key is gone. \`ENOENT\` ends the watch, whatever its flags. At least the
             watcher learns that its watch has ended.`,
+          label: 'Key deleted: the watch ends',
         },
         {
           when: { kind: 'end', type: 'commit', why: 'ok', nth: 2 },
           text: 'The key is recreated with the value 20. A client whose watch has ended is not notified.',
+          label: 'Recreated with 20',
         },
       ],
       otherwise: 'No watch ended this time, because no client was watching while the key was gone.',
@@ -117,11 +137,13 @@ export const lesson: Lesson = {
           text: prose`First the key is written with its existing value. \`WATCH\` reports that too,
             because the key is listed. \`WATCH_UNIQ\` and \`WATCH_FULL\` compare the values and
             report nothing.`,
+          label: 'Written with the same value',
         },
         {
           when: { kind: 'end', type: 'commit', why: 'ok', nth: 2 },
           text: prose`Then the key is set to 20. This write names the key itself, so every watcher
             is notified.`,
+          label: '20: every watcher is told',
         },
       ],
     },

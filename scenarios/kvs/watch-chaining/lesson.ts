@@ -13,6 +13,7 @@ import {
 } from '../../../sim-core/protocols/kvs/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { contractHolds } from '../instance.ts';
+import { IS_APPEND, labelCommits, showStored } from '../labels.ts';
 
 const STATE = 'lwj.7.state';
 
@@ -28,6 +29,7 @@ function committed(value: string): Pattern {
 const watchesForJobs: Beat = {
   when: watches(1),
   text: 'JSC watches `lwj.next-id` to learn of every new job (`lwj`: lightweight job).',
+  label: 'JSC watches for new jobs',
 };
 
 const newJob: readonly Beat[] = [
@@ -36,21 +38,47 @@ const newJob: readonly Beat[] = [
     when: committed('7'),
     text: prose`Job 7 is created. JSC is notified immediately, but its callbacks run one at a time,
       and the job does not wait for them.`,
+    label: 'Job 7 is created',
   },
 ];
 
 /** Story step for the second watch's first response, which is the key's value at that time. */
-function firstResponse(value: string, overwritten: string): Beat {
+function firstResponse(value: string, overwritten: string, label: string): Beat {
   return {
     when: { kind: 'fact', type: 'observed', data: { key: STATE, response: 1, value } },
     text: `This watch starts with *${value}*. ${overwritten}, and a watch does not report the past.`,
+    label,
   };
 }
 
+/** Story step for a state that replaces another before JSC has asked to watch the key. */
+function overwrites(value: string, previous: string): Beat {
+  return {
+    when: committed(value),
+    unless: watches(2),
+    text: `The job is *${value}*, which overwrites *${previous}*. JSC is not watching its state yet.`,
+    label: `${value} overwrites ${previous}`,
+  };
+}
+
+const unwatchedStates: readonly Beat[] = [
+  overwrites('starting', 'reserved'),
+  overwrites('running', 'starting'),
+  overwrites('complete', 'running'),
+];
+
 const lateStarts: readonly Beat[] = [
-  firstResponse('starting', '*reserved* was overwritten'),
-  firstResponse('running', '*reserved* and *starting* were overwritten'),
-  firstResponse('complete', '*reserved*, *starting* and *running* were overwritten'),
+  firstResponse('starting', '*reserved* was overwritten', 'Too late: reserved is missed'),
+  firstResponse(
+    'running',
+    '*reserved* and *starting* were overwritten',
+    'Too late: two states missed',
+  ),
+  firstResponse(
+    'complete',
+    '*reserved*, *starting* and *running* were overwritten',
+    'Too late: three are missed',
+  ),
 ];
 
 const allHold = {
@@ -111,7 +139,29 @@ export const lesson: Lesson = {
       'kvs.lookup',
       'kvs.lookup response',
     ],
-    holds: [{ name: 'job 7', part: 'watcher#2', path: ['prev', 'data'], nodes: ['rank0'] }],
+    holds: [showStored('state', STATE)],
+    labels: {
+      messages: {
+        ...labelCommits([
+          '{key=lwj.next-id}new job {value}',
+          '{key=lwj.7.state}commit state={value}',
+          '{key=lwj.7.state}state={value}',
+          '{key=lwj.7.watched}commit watched=yes',
+          '{key=lwj.7.watched}watched=yes',
+          `${IS_APPEND}append {value}`,
+        ]),
+        'kvs-watch.lookup response': [
+          '{error=ENOENT}ENOENT: no such key',
+          '{error}',
+          '{request.key=lwj.next-id}latest job is {value}',
+          '{request.key=lwj.next-id}job {value}',
+          '{request.key=lwj.7.state}state={value}',
+          '{request.key=lwj.7.watched}watched={value}',
+          '{request.key=lwj.eventlog}log: {value}',
+        ],
+        'wreck.state': ['job 7 changed in v{rootseq}', 'changed in v{rootseq}'],
+      },
+    },
   },
   claims: [
     STATES_MISSED,
@@ -135,14 +185,17 @@ export const lesson: Lesson = {
       },
       story: [
         ...newJob,
+        ...unwatchedStates,
         {
           when: watches(2),
           text: 'The callback runs, and JSC requests a watch on `lwj.7.state`.',
+          label: 'Now JSC watches the state',
         },
         {
           when: { kind: 'fact', node: 'JSC', type: 'noticed' },
           text: prose`\`ENOENT\`: JSC was too early. Job 7 has no state yet, so the watch ends. JSC
             will not see any of the job’s states.`,
+          label: 'Too early: the watch ends',
         },
         ...lateStarts,
       ],
@@ -162,10 +215,12 @@ export const lesson: Lesson = {
       },
       story: [
         ...newJob,
+        ...unwatchedStates,
         {
           when: watches(2),
           text: prose`JSC requests a watch on \`lwj.7.state\`, which waits if the key does not exist
             yet. Being early is now harmless.`,
+          label: 'Now JSC watches the state',
         },
         ...lateStarts,
       ],
@@ -184,16 +239,19 @@ export const lesson: Lesson = {
           text: prose`Job 7 is created, but \`wreck\` does not start it yet. It waits for a key in
             which JSC confirms that it is watching. The RFC calls this “additional external
             synchronization”.`,
+          label: 'The job waits for JSC',
         },
         {
           when: { kind: 'begin', node: 'JSC', type: 'commit' },
           text: prose`JSC starts its watch and then writes the confirmation. Both messages take the
             same path, so the watch arrives first.`,
+          label: 'JSC watches, then confirms',
         },
         {
           when: committed('reserved'),
           text: prose`Only now is the job *reserved*. No state is missed, but every job has to wait
             for JSC.`,
+          label: 'Only now the first state',
         },
       ],
     },
@@ -207,16 +265,19 @@ export const lesson: Lesson = {
           when: watches(1),
           text: prose`JSC watches one key, \`lwj.eventlog\`, which exists from the start and records
             the states of every job.`,
+          label: 'JSC watches one log',
         },
         {
           when: committed('6 complete\n7 reserved\n'),
           text: prose`Job 7 is *reserved*. This line is appended, so it overwrites nothing, and JSC
             is notified.`,
+          label: 'Appended, not overwritten',
         },
         {
           when: { kind: 'fact', node: 'JSC', type: 'believes', data: { value: 'complete' } },
           text: prose`JSC may have been late, but it missed nothing, because appended lines
             remain.`,
+          label: 'JSC has seen every state',
         },
       ],
     },
@@ -230,16 +291,19 @@ export const lesson: Lesson = {
           when: { kind: 'begin', node: 'wreck', type: 'publish' },
           text: prose`Job 7 is *reserved*. \`wreck\` publishes an event that names the KVS version
             with this state.`,
+          label: 'The event names a version',
         },
         {
           when: { kind: 'send', node: 'JSC', type: 'kvs.lookup' },
           text: prose`JSC looks up \`lwj.7.state\` in that version instead of the latest one. A
             version never changes, however late it is read.`,
+          label: 'JSC reads that version',
         },
         {
           when: { kind: 'fact', node: 'JSC', type: 'believes', data: { value: 'complete' } },
           text: prose`JSC read every state in the version in which that state was written. But JSC
             had to subscribe before the first event, because events are not stored.`,
+          label: 'JSC has seen every state',
         },
       ],
     },
