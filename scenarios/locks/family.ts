@@ -1,6 +1,7 @@
 /** Family definition: title, lessons and trace guide. */
 import type { Family } from '../../sim-core/lesson/family.ts';
 import { DECISION, PYTHON, RWLOCK } from './documents.ts';
+import { LABELS } from './labels.ts';
 import { LESSONS } from './lessons.ts';
 
 export const FAMILY: Family = {
@@ -58,9 +59,15 @@ export const FAMILY: Family = {
         acquiringTheOther: 'waits for the other',
         acquiringOne: 'waits',
         working: 'holds both',
+        releasingOne: 'releasing',
+        leaving: 'releasing',
+        readingTheEnd: 'reads',
+        writingTheEnd: 'writes',
+        storing: 'writes',
         backingOff: 'backing off',
       },
     },
+    labels: LABELS,
     claims: {
       'token-grows': 'each holder has a higher token than the last',
       'writer-alone': 'a writer has exclusive access',

@@ -4,8 +4,21 @@ import {
   EVERY_THREAD_ENDS,
   UPDATE_LOST,
 } from '../../../sim-core/protocols/locks/claim-words.ts';
-import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
+import { holds, type Beat, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { RWLOCK } from '../documents.ts';
+import { LOCK_RESULTS } from '../labels.ts';
+
+const reads: readonly Beat[] = ['P1', 'P2'].map((thread) => ({
+  when: { kind: 'fact', type: 'read', part: thread, data: { version: 1 } },
+  text: `${thread} reads 10 under a read lock.`,
+  label: `${thread} reads 10`,
+}));
+
+const firstWrite: Beat = {
+  when: { kind: 'fact', type: 'committed', nth: 1 },
+  text: 'The first thread writes.',
+  label: 'Writes 10 + 1',
+};
 
 const NOT_VIOLATED = 'One thread wrote before the other read.';
 
@@ -43,7 +56,15 @@ export const lesson: Lesson = {
   seed: 3,
   parameters: [],
   picture: {
+    messages: ['read', 'write', 'promote', 'acquire_write'],
     holds: [{ name: 'counter', part: 'counter', path: ['places', 'count', 'value'] }],
+    labels: {
+      messages: {
+        read: ['read'],
+        write: ['write {value}'],
+        result: [...LOCK_RESULTS, '{request.type=read}counter={value}', '{request.type=write}ok'],
+      },
+    },
   },
   claims: [UPDATE_LOST, DEADLOCK, EVERY_THREAD_ENDS],
   variants: [
@@ -53,14 +74,18 @@ export const lesson: Lesson = {
       ends: 'an update is lost',
       expect: { 'update-lost': sometimes(47), deadlock: holds, 'every-thread-ends': holds },
       story: [
+        ...reads,
         {
-          when: { kind: 'fact', type: 'committed', nth: 1 },
-          text: 'The first thread writes.',
+          when: { kind: 'fact', type: 'wants', data: { mode: 'exclusive' } },
+          text: 'A thread has to wait for the write lock. `promote` has already released its read lock.',
+          label: 'Waits without its read lock',
         },
+        firstWrite,
         {
           when: { violated: 'update-lost' },
           text: prose`The other thread read the old value. It adds 1 to that value and writes the
             same result.`,
+          label: 'Also writes 11, not 12',
         },
       ],
       otherwise: NOT_VIOLATED,
@@ -71,10 +96,13 @@ export const lesson: Lesson = {
       ends: 'an update is lost',
       expect: { 'update-lost': sometimes(47), deadlock: holds, 'every-thread-ends': holds },
       story: [
+        ...reads,
+        firstWrite,
         {
           when: { violated: 'update-lost' },
           text: prose`The counter changed while the thread held neither lock. The thread should have
             read the counter again.`,
+          label: 'Also writes 11, not 12',
         },
       ],
       otherwise: NOT_VIOLATED,
@@ -89,6 +117,8 @@ export const lesson: Lesson = {
           when: { kind: 'step', enters: 'refused' },
           text: prose`The other thread is already waiting for promotion. This thread is rejected, so
             it releases its lock and will read again.`,
+          label: 'Rejected: must read again',
+          messages: [{ kind: 'call', type: 'result', data: { acquired: false } }],
         },
         {
           when: {
@@ -98,6 +128,7 @@ export const lesson: Lesson = {
             after: { kind: 'step', enters: 'refused' },
           },
           text: 'The rejected thread has now read the first thread’s value, and adds 1 to it.',
+          label: 'Writes 11 + 1',
         },
       ],
       otherwise: 'The reads did not overlap, so both updates were applied.',

@@ -8,16 +8,31 @@ import {
 } from '../../../sim-core/protocols/lease/claim-words.ts';
 import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { DECISION } from '../documents.ts';
-
-const paused: Beat = {
-  when: { kind: 'pause' },
-  text: prose`The lock holder is paused, by garbage collection or a busy machine. It does not notice
-    the pause.`,
-};
+import {
+  expires,
+  forEitherHolder,
+  getsToken,
+  pauses,
+  resumes,
+  takesOver,
+  writes,
+} from './story.ts';
 
 const lost: Beat = {
   when: { violated: 'update-lost' },
   text: 'A process overwrites an update that it has not read. That update is lost.',
+  label: 'Overwrites an unread update',
+};
+
+const retry = { kind: 'send', type: 'SET', after: { kind: 'crash' } } as const;
+const rejection = { kind: 'send', node: 'file', data: { error: 'number too low' } } as const;
+
+const rejected: Beat = {
+  when: { kind: 'end', type: 'add', why: 'fail' },
+  text: prose`The file has seen a higher token and rejects this process. The process now knows that
+    its lease has expired.`,
+  label: 'The stale token is rejected',
+  messages: [rejection],
 };
 
 const NOT_VIOLATED = 'Each process wrote before the next one read the file.';
@@ -68,11 +83,47 @@ export const lesson: Lesson = {
     { name: 'lease', title: 'Lease duration', unit: 'ms', least: 20, most: 1000, usual: 100 },
   ],
   picture: {
-    messages: ['SET', 'EVAL', 'read', 'write'],
+    messages: ['INCR', 'read', 'write'],
     holds: [
       { name: 'lock', part: 'redis', path: ['db', 'lock', 'value'], nodes: ['Redis'] },
-      { name: 'number', part: 'storage', path: ['value'], nodes: ['file'] },
+      { name: 'count', part: 'storage', path: ['value'], nodes: ['file'] },
+      { name: 'token', part: 'program', fact: { type: 'believes' }, path: ['value'] },
     ],
+    labels: {
+      messages: {
+        SET: ['SET lock {value} NX PX {PX}', 'SET lock {value} NX', 'SET NX'],
+        EVAL: [
+          '{script=acquire with token}acquire with token',
+          '{script=acquire with token}acquire',
+          '{script=delete if mine}release if mine',
+          '{script=delete if mine}release',
+        ],
+        INCR: ['INCR: next token', 'next token'],
+        read: ['read, token {lock}', '{lock=}read'],
+        write: [
+          'write {value}, token {lock}',
+          'token {lock} write',
+          '{lock=}write {value}, no token',
+          '{lock=}write {value}',
+        ],
+        reply: [
+          'rejected: {error}',
+          '{error}',
+          '{request.type=SET}{value=OK}granted',
+          '{sender=Redis}{value=nil}busy',
+          '{request.script=acquire with token}granted, token {payload.value}',
+          '{request.script=acquire with token}token {payload.value}',
+          '{request.type=INCR}token {value}',
+          '{request.script=delete if mine}{value=1}released',
+          '{request.script=delete if mine}{value=0}not yours',
+          '{request.type=read}count={value}',
+          '{request.type=write}{error=}accepted',
+        ],
+      },
+      operations: {
+        add: ['{outcome=ok}add {by} → {result}'],
+      },
+    },
   },
   claims: [
     UPDATE_LOST,
@@ -91,7 +142,7 @@ export const lesson: Lesson = {
         'older-token-after-newer': sometimes(38),
         'an-update-is-written': holds,
       },
-      story: [paused, lost],
+      story: [...forEitherHolder(pauses, expires, takesOver, writes, resumes), lost],
       otherwise: NOT_VIOLATED,
     },
     {
@@ -104,6 +155,8 @@ export const lesson: Lesson = {
           when: { kind: 'crash' },
           text: prose`The lock holder crashes, and its key remains. The other process keeps retrying
             and is always rejected.`,
+          label: 'Crashes with the lock',
+          messages: [retry, { kind: 'send', node: 'Redis', after: retry }],
         },
       ],
     },
@@ -117,15 +170,18 @@ export const lesson: Lesson = {
         'an-update-is-written': holds,
       },
       story: [
-        paused,
+        ...forEitherHolder(pauses, expires, getsToken(1)),
         {
           when: { violated: 'token-grows' },
           text: prose`The process fetches its token only now, and gets a higher one than the current
             lock holder.`,
+          label: 'Old holder, higher token',
         },
         {
           when: { kind: 'end', type: 'add', why: 'fail' },
           text: 'The file has seen a higher token and rejects this process.',
+          label: 'The lower token is rejected',
+          messages: [rejection],
         },
       ],
       otherwise: 'The process that got the lock later had the higher token, as intended.',
@@ -141,13 +197,15 @@ export const lesson: Lesson = {
         'an-update-is-written': holds,
       },
       story: [
-        paused,
+        ...forEitherHolder(pauses, expires, getsToken(2), writes),
         {
           when: { violated: 'update-lost' },
           text: prose`The next owner had read the file but not yet written. The file had seen no
             higher token, so it accepted the old owner’s late write. The next owner then overwrote
             that update.`,
+          label: 'The stale write was accepted',
         },
+        rejected,
       ],
       otherwise: prose`No write was late, or the late write followed the next owner’s write and was
         rejected.`,
@@ -162,14 +220,7 @@ export const lesson: Lesson = {
         'token-grows': holds,
         'an-update-is-written': holds,
       },
-      story: [
-        paused,
-        {
-          when: { kind: 'end', type: 'add', why: 'fail' },
-          text: prose`The file has seen a higher token and rejects this process. The process now
-            knows that its lease has expired.`,
-        },
-      ],
+      story: [...forEitherHolder(pauses, expires, getsToken(2), writes), rejected],
       otherwise: NOT_VIOLATED,
     },
   ],

@@ -4,8 +4,26 @@ import {
   EVERY_THREAD_ENDS,
   GETS_THE_LOCK,
 } from '../../../sim-core/protocols/locks/claim-words.ts';
-import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
+import { holds, type Beat, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { PYTHON } from '../documents.ts';
+
+function takesFirst(thread: string, lock: string): Beat {
+  return {
+    when: { kind: 'fact', type: 'holds', data: { by: thread, resource: lock } },
+    text: `${thread} acquires \`${lock}\`, the lock of its source account.`,
+    label: `${thread} takes ${lock} first`,
+  };
+}
+
+/** The first thread to block on its second lock, which the other thread holds. */
+function waitsForSecond(thread: string, lock: string, other: string): Beat {
+  return {
+    when: { kind: 'fact', type: 'wants', data: { by: thread, resource: lock } },
+    unless: { kind: 'fact', type: 'wants', data: { by: other } },
+    text: `${thread} also needs \`${lock}\`, which ${other} holds. It waits and keeps its first lock.`,
+    label: `${thread} waits for ${other}’s ${lock}`,
+  };
+}
 
 export const lesson: Lesson = {
   id: 'locks/lock-order',
@@ -51,9 +69,18 @@ export const lesson: Lesson = {
   parameters: [],
   picture: {
     holds: [
-      { name: 'lock1', part: 'lock1', path: ['holders', '0', 'thread'] },
-      { name: 'lock2', part: 'lock2', path: ['holders', '0', 'thread'] },
+      { name: 'holder', part: 'lock1', path: ['holders', '0', 'thread'] },
+      { name: 'holder', part: 'lock2', path: ['holders', '0', 'thread'] },
     ],
+    labels: {
+      operations: {
+        move: [
+          '{outcome=ok}transfer',
+          '{outcome=pending}transfer  unfinished',
+          '{outcome=info}transfer  unfinished',
+        ],
+      },
+    },
   },
   claims: [DEADLOCK, GETS_THE_LOCK, EVERY_THREAD_ENDS],
   variants: [
@@ -67,10 +94,15 @@ export const lesson: Lesson = {
         'every-thread-ends': sometimes(46),
       },
       story: [
+        takesFirst('A', 'lock1'),
+        takesFirst('B', 'lock2'),
+        waitsForSecond('A', 'lock2', 'B'),
+        waitsForSecond('B', 'lock1', 'A'),
         {
           when: { violated: 'deadlock' },
           text: prose`Each thread holds one lock and waits for the other. Neither will release the
             lock that it holds.`,
+          label: 'Each waits for the other',
         },
       ],
       otherwise: 'Neither thread took its first lock while the other held only its own first lock.',
@@ -84,6 +116,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'wants' },
           text: 'The second thread blocks, but holds no lock while it waits.',
+          label: 'Waits, but holds no lock',
         },
       ],
       otherwise: 'Neither of them had to wait.',
@@ -98,6 +131,7 @@ export const lesson: Lesson = {
           when: { kind: 'step', enters: 'lettingGo' },
           text: prose`The other thread holds the second lock. This thread releases its first lock
             and retries later.`,
+          label: 'Gives up its first lock',
         },
       ],
       otherwise: 'The second lock was free each time.',

@@ -8,6 +8,11 @@ import {
 } from '../../../sim-core/protocols/locks/claim-words.ts';
 import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { RWLOCK } from '../documents.ts';
+import { LOCK_RESULTS } from '../labels.ts';
+
+const WRITES_FIRST = { kind: 'call', type: 'write', data: { place: 'first' } } as const;
+const WRITES_SECOND = { ...WRITES_FIRST, data: { place: 'second' } } as const;
+const READS_FIRST = { ...WRITES_FIRST, type: 'read', after: WRITES_FIRST } as const;
 
 const allHold = {
   'half-a-file-read': holds,
@@ -61,10 +66,28 @@ export const lesson: Lesson = {
     },
   ],
   picture: {
+    messages: ['acquire_read', 'acquire_write'],
     holds: [
       { name: 'line 1', part: 'file', path: ['places', 'first', 'value'] },
       { name: 'line 2', part: 'file', path: ['places', 'second', 'value'] },
     ],
+    labels: {
+      messages: {
+        read: ['{place=first}read line 1', '{place=second}read line 2'],
+        write: [
+          '{place=first}write line 1 = {value}',
+          '{place=second}write line 2 = {value}',
+          '{place=first}write line 1',
+          '{place=second}write line 2',
+        ],
+        result: [
+          ...LOCK_RESULTS,
+          '{request.type=read}{request.place=first}line 1 = {value}',
+          '{request.type=read}{request.place=second}line 2 = {value}',
+          '{request.type=write}ok',
+        ],
+      },
+    },
   },
   claims: [TORN_READ, WRITER_ALONE, WRITER_STARVES, READER_STARVES, EVERY_THREAD_ENDS],
   variants: [
@@ -80,9 +103,29 @@ export const lesson: Lesson = {
       },
       story: [
         {
+          when: WRITES_FIRST,
+          text: 'A writer writes line 1. The file is now half new and half old.',
+          label: 'Writes line 1 of 2',
+        },
+        {
+          when: { ...WRITES_FIRST, nth: 2 },
+          unless: WRITES_SECOND,
+          text: 'The other writer overwrites line 1 before the first has written line 2.',
+          label: 'Overwrites line 1',
+        },
+        {
+          when: { kind: 'call', type: 'result', after: READS_FIRST },
+          unless: WRITES_SECOND,
+          text: 'Nothing makes a reader wait, so it reads line 1 of the unfinished file.',
+          label: 'Reads in mid-write',
+          messages: [READS_FIRST],
+        },
+        {
           when: { violated: 'half-a-file-read' },
           text: prose`The reader gets one line of the old file and one of the new, and cannot detect
             the mix.`,
+          label: 'Lines from different writes',
+          messages: [WRITES_SECOND],
         },
       ],
       otherwise: 'No reader read the file while a writer was between its two writes.',
@@ -96,6 +139,7 @@ export const lesson: Lesson = {
         {
           when: { violated: 'writer-starves' },
           text: 'Later requests have overtaken this writer three times.',
+          label: 'Writer overtaken three times',
         },
       ],
       otherwise: 'The lock was free often enough for the writers.',
@@ -109,6 +153,7 @@ export const lesson: Lesson = {
         {
           when: { violated: 'reader-starves' },
           text: 'Later writers have overtaken this reader three times.',
+          label: 'Reader overtaken three times',
         },
       ],
       otherwise: prose`The readers got the lock often enough, because at times no writer was
@@ -124,6 +169,7 @@ export const lesson: Lesson = {
           when: { kind: 'fact', type: 'holds', data: { mode: 'exclusive' }, nth: 2 },
           text: prose`All threads share one queue. A writer gets the lock as soon as the threads
             ahead of it finish.`,
+          label: 'A writer gets its turn',
         },
       ],
     },

@@ -10,6 +10,7 @@ import { DECISION } from '../documents.ts';
 const once: Beat = {
   when: { kind: 'step', node: 'process', part: 'A', enters: 'once' },
   text: 'A holds the lock and prints “Got the lock once.”',
+  label: 'A holds the lock',
 };
 
 export const lesson: Lesson = {
@@ -39,7 +40,7 @@ export const lesson: Lesson = {
   parameters: [],
   picture: {
     holds: [
-      { name: 'lock', part: 'lock', path: ['holders', '0', 'thread'] },
+      { name: 'holder', part: 'lock', path: ['holders', '0', 'thread'] },
       { name: 'count', part: 'lock', path: ['holders', '0', 'times'] },
     ],
   },
@@ -59,10 +60,12 @@ export const lesson: Lesson = {
         {
           when: { violated: 'waits-for-itself' },
           text: prose`A acquires the lock again and waits for its holder, which is A itself.`,
+          label: 'A waits for its own lock',
         },
         {
           when: { kind: 'fact', type: 'wants', data: { by: 'B' } },
           text: 'B also requests the lock and blocks.',
+          label: 'B waits forever too',
         },
       ],
     },
@@ -77,10 +80,12 @@ export const lesson: Lesson = {
           when: { kind: 'step', node: 'process', part: 'A', enters: 'twice' },
           text: prose`A owns the lock, so it may acquire it again: “Got the lock twice.” The count
             is 2.`,
+          label: 'A holds it twice',
         },
         {
           when: { kind: 'fact', type: 'holds', data: { by: 'B' } },
           text: 'A has released the lock twice, so the lock is free. B acquires it.',
+          label: 'Released twice: B gets it',
         },
       ],
     },
@@ -94,11 +99,13 @@ export const lesson: Lesson = {
         {
           when: { violated: 'others-wait-for-ever' },
           text: 'B requests the lock and blocks.',
+          label: 'B waits forever',
         },
         {
           when: { kind: 'step', node: 'process', part: 'A', enters: 'done' },
           text: prose`A has finished. It acquired the lock twice and released it once, so the count
             is still 1. The lock will never be free.`,
+          label: 'A ends with one release',
         },
       ],
     },
