@@ -7,7 +7,7 @@
  *     news { connection, envelope: ['news'], body: 4 }    news 4
  *     ready { connection, envelope: [''], body: '' }      ready
  */
-import type { Guide, DisplayNames } from '../sim-core/trace/guide.ts';
+import type { Guide, DisplayNames, LabelTemplates } from '../sim-core/trace/guide.ts';
 
 /** Treats the sockets' own messages as background traffic, and shows their queues as a table. */
 export const SOCKETS = {
@@ -50,3 +50,12 @@ export const ZEROMQ_WORDS: DisplayNames = {
     again: '',
   },
 };
+
+/** Diagram labels of the sockets' own messages. */
+export const ZEROMQ_LABELS: LabelTemplates = {
+  'zmtp.error': ['connection refused', 'refused'],
+  'tcp.window': ['queue has room for {read}', 'room for {read}'],
+};
+
+/** Condition in a label template: the call was still blocked when the run ended. */
+export const STILL_OPEN = '{error=still open at the end of the run}';

@@ -1,6 +1,7 @@
 /** Family definition: title, sources, lessons and display names. */
 import type { Family } from '../../sim-core/lesson/family.ts';
 import { SOCKETS, ZEROMQ_WORDS } from '../zeromq-words.ts';
+import { LABELS } from './labels.ts';
 import { LESSONS } from './lessons.ts';
 
 export const FAMILY: Family = {
@@ -13,6 +14,7 @@ export const FAMILY: Family = {
   protocols: ['pubsub', 'zeromq', 'program'],
   guide: {
     ...SOCKETS,
+    labels: LABELS,
     words: {
       ...ZEROMQ_WORDS,
       states: {
@@ -21,6 +23,8 @@ export const FAMILY: Family = {
         receiving: '',
         publishing: '',
         listening: '',
+        pausing: '',
+        counting: 'waits for subscribers',
         sending: 'blocked: queue full',
         'watching.hearing': '',
         'watching.missing': 'heartbeats missing',

@@ -2,6 +2,7 @@
 import type { Family } from '../../sim-core/lesson/family.ts';
 import { RAFT_SAYS, RAFT_STEPS } from '../raft-words.ts';
 import { DOCUMENT } from './document.ts';
+import { LABELS } from './labels.ts';
 import { LESSONS } from './lessons.ts';
 
 export const FAMILY: Family = {
@@ -15,6 +16,7 @@ export const FAMILY: Family = {
   guide: {
     keeps: [{ shape: 'ring', master: 'master', member: 'member', title: 'Ring' }],
     steps: RAFT_STEPS,
+    labels: LABELS,
     words: {
       term: 'epoch',
       // Replies from the record servers contain the whole record, so show only the status.

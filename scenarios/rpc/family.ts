@@ -2,6 +2,7 @@
 import type { Family } from '../../sim-core/lesson/family.ts';
 import { RAFT_SAYS, RAFT_STEPS } from '../raft-words.ts';
 import { SOCKETS, ZEROMQ_WORDS } from '../zeromq-words.ts';
+import { LABELS } from './labels.ts';
 import { LESSONS } from './lessons.ts';
 
 export const FAMILY: Family = {
@@ -30,6 +31,7 @@ export const FAMILY: Family = {
       ...SOCKETS.keeps,
     ],
     steps: RAFT_STEPS,
+    labels: LABELS,
     words: {
       ...ZEROMQ_WORDS,
       says: RAFT_SAYS,

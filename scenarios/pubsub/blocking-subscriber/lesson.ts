@@ -11,11 +11,15 @@ const fine = { 'heartbeat-not-sent': holds, 'shutdown-hangs': holds, 'last-is-he
 const stopped: Beat = {
   when: { kind: 'end', node: 'M', type: 'stop', why: 'ok' },
   text: 'B has stopped, and notifies M.',
+  label: 'B has stopped',
 };
 
+const heartbeat = { kind: 'deliver', node: 'M', type: 'heartbeat' } as const;
+
 const silence: Beat = {
-  when: { kind: 'deliver', node: 'M', type: 'heartbeat', nth: 6 },
+  when: { ...heartbeat, nth: 6 },
   text: prose`One thread of B waits for the next message. The other keeps sending heartbeats.`,
+  label: 'Heartbeats continue',
 };
 
 export const lesson: Lesson = {
@@ -75,20 +79,25 @@ export const lesson: Lesson = {
           when: { kind: 'end', node: 'B', type: 'receive', data: { value: 3 } },
           text: prose`B receives the third number. It sends the heartbeat that is due, and waits for
             the next message.`,
+          label: 'B’s only thread waits for P',
+          messages: [2, 3].map((nth) => ({ ...heartbeat, nth })),
         },
         {
           when: { violated: 'heartbeat-not-sent' },
           text: prose`M has had no heartbeat for 300 ms, and declares B dead. B is alive, but its
             only thread is blocked waiting for a message.`,
+          label: 'No heartbeat: B is “dead”',
         },
         {
           when: { kind: 'deliver', node: 'B', type: 'stop' },
           text: prose`M asks B to stop. The request has arrived, but B’s only thread is waiting for
             a message from P and does not read it yet.`,
+          label: 'Blocked B does not read it',
         },
         {
           when: { violated: 'shutdown-hangs' },
           text: 'M gives up. It would have to kill the process now.',
+          label: 'M gives up',
         },
       ],
     },
@@ -103,11 +112,13 @@ export const lesson: Lesson = {
           when: { kind: 'step', node: 'B', enters: 'joining' },
           text: prose`B is asked to stop. Its main thread sets a flag and waits for the other thread
             to exit. That thread will check the flag after the next message.`,
+          label: 'Main thread waits in join',
         },
         {
           when: { violated: 'shutdown-hangs' },
           text: prose`No more messages arrive, so the thread never exits. The main thread is now
             blocked too, and stops sending heartbeats.`,
+          label: 'M gives up: B never exits',
         },
       ],
     },
@@ -121,11 +132,13 @@ export const lesson: Lesson = {
         {
           when: { kind: 'step', node: 'B', enters: 'terminating' },
           text: 'B is asked to stop. Its main thread terminates the context of all its sockets.',
+          label: 'B terminates the context',
         },
         {
           when: { kind: 'end', node: 'B', type: 'receive', why: 'fail' },
           text: prose`The other thread gets an error instead of a message. It closes its socket and
             exits.`,
+          label: 'Receive fails with ETERM',
         },
         stopped,
       ],
@@ -140,6 +153,7 @@ export const lesson: Lesson = {
           when: { kind: 'end', node: 'B', type: 'receive', why: 'fail' },
           text: prose`No message arrives for 50 ms, so B’s call returns. B sends a heartbeat if one
             is due, checks whether it has to stop, and waits again.`,
+          label: 'Poll times out after 50 ms',
         },
         stopped,
       ],

@@ -23,12 +23,14 @@ const missed: Beat = {
   when: { violated: 'first-messages-missed' },
   text: prose`A subscriber has missed the first number. Nothing reports an error: all of P’s calls
     returned ok, and the subscriber cannot know what was sent earlier.`,
+  label: 'Missed the first messages',
 };
 
 const tooLate: Beat = {
   when: { kind: 'deliver', node: 'P', type: 'zmtp.subscribe', after: first },
   text: prose`The subscription reaches P only now. P did not keep its earlier messages for this
     subscriber.`,
+  label: 'Subscription arrives late',
 };
 
 export const lesson: Lesson = {
@@ -79,7 +81,6 @@ export const lesson: Lesson = {
   ],
   picture: {
     messages: ['news', 'hello', 'ready', 'zmtp.subscribe'],
-    holds: [{ name: 'published', part: 'program', path: ['said'], nodes: ['P'] }],
   },
   claims: [FIRST_MESSAGES_MISSED, NOTHING_LEFT_OUT, PUBLISHING_BEGINS, LAST_IS_HEARD],
   variants: [
@@ -92,6 +93,7 @@ export const lesson: Lesson = {
         {
           when: first,
           text: prose`P wakes up from its sleep and publishes 1.`,
+          label: 'P starts publishing',
         },
         tooLate,
         missed,
@@ -108,11 +110,13 @@ export const lesson: Lesson = {
           when: { kind: 'deliver', type: 'zmtp.error' },
           text: prose`P was not running yet, so this connection was refused. The socket will retry
             in 100 to 200 ms. Each connection picks its own random delay.`,
+          label: 'Refused: P is not up yet',
         },
         {
           when: { kind: 'deliver', node: 'P', type: 'ready', nth: 2 },
           text: prose`The second request has arrived, so A and B are running, and P starts. It does
             not know whether they have subscribed.`,
+          label: 'Both are ready: P starts',
         },
         tooLate,
         missed,
@@ -130,15 +134,18 @@ export const lesson: Lesson = {
           when: { kind: 'fact', node: 'P', type: 'dropped', data: { why: 'no subscriber' } },
           text: prose`P publishes hello but has no subscriber yet. This is harmless, because only a
             hello is lost.`,
+          label: 'No subscriber: hello is lost',
         },
         {
           when: { kind: 'deliver', type: 'hello' },
           text: prose`A hello reaches a subscriber, which proves that P has its subscription. The
             subscriber replies.`,
+          label: 'Hello proves subscription',
         },
         {
           when: { kind: 'deliver', node: 'P', type: 'ready', nth: 2 },
           text: 'Both have replied. They will receive everything that P publishes from now on.',
+          label: 'Both replied: P starts',
         },
       ],
     },
@@ -152,10 +159,12 @@ export const lesson: Lesson = {
           when: { kind: 'deliver', node: 'P', type: 'zmtp.subscribe' },
           text: prose`A subscription arrives. P’s program reads it like any other message, and
             counts one of two.`,
+          label: 'Subscription 1 of 2',
         },
         {
           when: { kind: 'deliver', node: 'P', type: 'zmtp.subscribe', nth: 2 },
           text: 'The second subscription arrives. P can start.',
+          label: 'Subscription 2 of 2',
         },
       ],
     },

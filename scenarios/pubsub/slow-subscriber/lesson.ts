@@ -75,6 +75,7 @@ export const lesson: Lesson = {
   picture: {
     messages: ['news', 'more'],
     holds: [{ name: 'published', part: 'program', path: ['said'], nodes: ['P'] }],
+    labels: { messages: { news: ['msg {body}'] } },
   },
   claims: [SLOW_READER_HAS_GAPS, FAST_READER_HAS_GAPS, ALL_WAIT_FOR_THE_SLOWEST, ALL_IS_PUBLISHED],
   measures: [PUBLISHING_TOOK, LONGEST_QUEUE],
@@ -107,15 +108,18 @@ export const lesson: Lesson = {
           when: drops('B'),
           text: prose`B’s queue is full. P’s socket drops this number for B, but P’s call still
             returns ok. A receives the number normally.`,
+          label: 'B’s queue is full: P drops',
         },
         {
           when: { kind: 'deliver', node: 'P', peer: 'B', type: 'tcp.window', after: drops('B') },
           text: 'B has read half of its queue. Only now is there room again.',
+          label: 'B’s queue has room again',
         },
         {
           when: { violated: 'slow-reader-has-gaps' },
           text: prose`B sees that a number is missing. It can tell only because these messages are
             numbered, which most messages are not.`,
+          label: 'Slow B misses a number',
         },
       ],
       otherwise: 'B’s queue was never full, so B received all the numbers.',
@@ -129,15 +133,18 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'publish' },
           text: 'P publishes all its numbers at once.',
+          label: 'P publishes in a burst',
         },
         {
           when: drops('A'),
           text: prose`A’s queue is full too. A is fast, but it has not had time to read anything
             yet.`,
+          label: 'Even A’s queue is full',
         },
         {
           when: { violated: 'fast-reader-has-gaps' },
           text: 'This is the last number that A receives. The rest were dropped.',
+          label: 'A gets nothing after this',
         },
       ],
     },
@@ -151,10 +158,12 @@ export const lesson: Lesson = {
           when: { violated: 'all-wait-for-the-slowest' },
           text: prose`B has read half of its queue, and P’s call finally returns. A was idle in the
             meantime.`,
+          label: 'P was blocked by slow B',
         },
         {
           when: hasAll('B'),
           text: 'B has all the numbers. None was dropped.',
+          label: 'B has all 20 messages',
         },
       ],
     },
@@ -168,14 +177,17 @@ export const lesson: Lesson = {
           when: { kind: 'deliver', node: 'P', peer: 'B', type: 'more' },
           text: prose`B says how many messages it will accept. It will ask for one more each time it
             reads one.`,
+          label: 'B grants credit',
         },
         {
           when: hasAll('A'),
           text: 'A has all the numbers. It did not have to wait for B.',
+          label: 'A has all 20, without delay',
         },
         {
           when: hasAll('B'),
           text: 'B has all the numbers. P stored them until B asked for them.',
+          label: 'B has all 20, later',
         },
       ],
     },

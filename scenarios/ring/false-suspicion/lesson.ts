@@ -17,19 +17,27 @@ import {
 } from '../../vocabulary.ts';
 import { masterServer } from '../document.ts';
 import { LIST } from '../diagram.ts';
+import { syncsTo } from '../patterns.ts';
 
 const partitioned: Beat = {
   when: { kind: 'partition' },
   text: prose`A partition cuts A off from the Master. A does not notice, because it has jobs and its
     results are still recorded.`,
+  label: 'A is cut off from the Master',
 };
 
 const suspected = { kind: 'fact', type: 'noticed', data: { value: 'A' } } as const;
+
+const OTHERS: readonly string[] = ['B', 'C', 'D'];
+
+const reports = { kind: 'send', node: 'A', type: 'ClientRequest', after: suspected } as const;
 
 const dropped: Beat = {
   when: suspected,
   text: prose`The Master has not heard from A for a second. The Master drops A and starts a new
     round without A.`,
+  label: 'Master declares A dead',
+  messages: syncsTo(OTHERS, 1, suspected),
 };
 
 const rejoins: Beat = {
@@ -41,6 +49,7 @@ const rejoins: Beat = {
     after: { kind: 'heal' },
   },
   text: 'The partition has healed, and A works with the others again.',
+  label: 'A rejoins',
 };
 
 export const lesson: Lesson = {
@@ -86,7 +95,7 @@ export const lesson: Lesson = {
       usual: 2500,
     },
   ],
-  picture: { holds: [LIST] },
+  picture: { messages: ['ClientRequest'], holds: [LIST] },
   claims: [
     LIVING_MEMBER_DROPPED,
     TWO_MEMBER_LISTS_AT_WORK,
@@ -110,13 +119,23 @@ export const lesson: Lesson = {
         partitioned,
         dropped,
         {
+          when: reports,
+          unless: { kind: 'heal' },
+          messages: [{ ...reports, nth: 2 }],
+          text: 'A does not know that it was dropped, and reports another result.',
+          label: 'A keeps running jobs',
+        },
+        {
           when: { violated: 'two-member-lists-at-work' },
           text: prose`The others use a list without A. A never stopped and still uses the old
             list.`,
+          label: 'Others resume without A',
+          messages: syncsTo(OTHERS, 3, suspected),
         },
         {
           when: { violated: 'result-recorded-twice' },
           text: 'Two members have run the same job, and both results are recorded.',
+          label: 'Same job is recorded twice',
         },
       ],
       otherwise: prose`A and the others never used different lists in this run.`,
@@ -139,10 +158,12 @@ export const lesson: Lesson = {
           when: { kind: 'step', node: 'A', enters: 'out', after: suspected },
           text: prose`A’s result was rejected because A is not a member in this round. A learns that
             it was dropped, and stops.`,
+          label: 'Result rejected: A stops',
         },
         {
           when: { violated: 'executed-twice' },
           text: 'Another member has run this job again.',
+          label: 'A’s job runs again',
         },
         rejoins,
       ],
@@ -165,6 +186,7 @@ export const lesson: Lesson = {
           when: { kind: 'step', node: 'A', enters: 'suspended' },
           text: prose`A has had no confirmation from the Master for 600 ms. It stops after its
             current job.`,
+          label: 'A’s lease expires: it stops',
         },
         dropped,
         rejoins,

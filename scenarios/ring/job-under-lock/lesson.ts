@@ -7,6 +7,7 @@ import {
 import { DEADLOCK, RESIZE_WAITS } from '../../../sim-core/protocols/ring/lock-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { DOCUMENT } from '../document.ts';
+import { RESIZE_STARTS } from '../patterns.ts';
 
 const wants = {
   kind: 'fact',
@@ -15,10 +16,18 @@ const wants = {
   data: { mode: 'exclusive' },
 } as const;
 
+const reads: Beat = {
+  when: { kind: 'fact', node: 'B', type: 'holds', data: { mode: 'shared' }, after: RESIZE_STARTS },
+  unless: wants,
+  text: 'B’s job thread starts a job, and takes the read lock on the list.',
+  label: 'B’s job takes the read lock',
+};
+
 const resumes: Beat = {
   when: { kind: 'deliver', node: 'B', type: 'SYNC', data: { phase: 3 } },
   text: prose`Every member has the new list, and the ring resumes. A completed job may be run
     again.`,
+  label: 'The ring resumes',
 };
 
 const NOT_VIOLATED = prose`The job did not read the list again after the new list arrived, so it
@@ -84,15 +93,18 @@ export const lesson: Lesson = {
         'the-resize-begins': holds,
       },
       story: [
+        reads,
         {
           when: wants,
           text: 'The new list has arrived. It can be written once no job is reading the old one.',
+          label: 'Writer waits for the job',
         },
         {
           when: { violated: 'deadlock' },
           text: prose`The job’s second read waits for the new list, which waits for the job. B
             therefore never replies, the Master waits for B, and the other members wait for the
             Master.`,
+          label: 'Job rereads, behind writer',
         },
       ],
       otherwise: NOT_VIOLATED,
@@ -107,10 +119,12 @@ export const lesson: Lesson = {
         'the-ring-resumes': holds,
       },
       story: [
+        reads,
         {
           when: wants,
           text: prose`The new list can be written once no job is reading the old one. No other job
             starts before then.`,
+          label: 'Writer waits for the job',
         },
         resumes,
       ],
@@ -125,10 +139,12 @@ export const lesson: Lesson = {
         'the-ring-resumes': holds,
       },
       story: [
+        reads,
         {
           when: wants,
           text: prose`The new list waits for the job. The job may read the list again, because it
             already holds the read lock.`,
+          label: 'Writer waits for the job',
         },
         resumes,
       ],

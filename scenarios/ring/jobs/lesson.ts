@@ -16,18 +16,28 @@ import {
   type Lesson,
 } from '../../vocabulary.ts';
 import { DOCUMENT } from '../document.ts';
+import { CUT_LABELS } from '../labels.ts';
+import { replyArrives, RESUMES } from '../patterns.ts';
 
 const cut = { kind: 'fact', node: 'Master', type: 'believes', data: { about: 'sync_to' } } as const;
+
+const request = { kind: 'send', node: 'Client', type: 'ClientRequest' } as const;
+const timeout = { kind: 'timerFired', node: 'Client', type: 'patience' } as const;
+const numbered = { kind: 'end', node: 'Client', type: 'submit', why: 'ok' } as const;
 
 const submits: readonly Beat[] = [
   {
     when: { kind: 'begin', node: 'Client', type: 'submit' },
     text: prose`A client submits a job. If the Master’s only thread is busy with a resize, the
       request has to wait.`,
+    label: 'Client submits a job',
+    messages: [request],
   },
   {
-    when: { kind: 'timerFired', node: 'Client', type: 'patience' },
+    when: timeout,
     text: prose`The client has had no reply for 2.5 s, so it resends its request.`,
+    label: 'Client times out and resends',
+    messages: [{ ...request, after: timeout }],
   },
 ];
 
@@ -87,6 +97,7 @@ export const lesson: Lesson = {
   picture: {
     messages: ['SYNC'],
     holds: [{ name: 'last job', part: 'member', path: ['done'] }],
+    labels: CUT_LABELS,
   },
   claims: [EXECUTED_TWICE, SUBMITTED_ONCE_RUN_TWICE, RESULT_RECORDED_TWICE, THE_RING_RESUMES],
   measures: [STOPPED_TIME],
@@ -109,14 +120,22 @@ export const lesson: Lesson = {
       expect: { ...allHold, 'executed-twice': breaks, 'result-recorded-twice': breaks },
       story: [
         {
+          when: { kind: 'send', node: 'D', type: 'SYNC', data: { phase: 1 } },
+          text: 'D is leaving. It stops and reports the last job that it has run.',
+          label: 'D stops, and will leave',
+        },
+        {
           when: cut,
           text: prose`The new list starts at the slowest member’s position. All members can resume
             immediately.`,
+          label: 'Restart from slowest member',
+          messages: [{ ...replyArrives(1), peer: 'B' }],
         },
         {
           when: { violated: 'executed-twice' },
           text: prose`D had already run this job. But D has left, and the new list assigns the job
             to A.`,
+          label: 'A reruns a job that D ran',
         },
       ],
     },
@@ -130,10 +149,12 @@ export const lesson: Lesson = {
           when: cut,
           text: prose`The new list starts at the fastest member’s position. B and C must finish
             their jobs up to there while A stays stopped.`,
+          label: 'Restart from fastest member',
         },
         {
-          when: { kind: 'fact', node: 'A', type: 'believes', data: { value: 'is at work' } },
+          when: { ...RESUMES, node: 'A' },
           text: 'They have caught up. A resumes, and also gets jobs that would have been D’s.',
+          label: 'All caught up; A resumes',
         },
       ],
     },
@@ -145,9 +166,15 @@ export const lesson: Lesson = {
       story: [
         ...submits,
         {
+          when: numbered,
+          text: 'The Master replies with a number for the job.',
+          label: 'The job gets a number',
+        },
+        {
           when: { violated: 'handed-in-once-run-twice' },
           text: prose`Both requests were accepted, and each got a number. The same job has therefore
             run twice.`,
+          label: 'One job runs twice',
         },
       ],
       otherwise: 'The client’s job ran only once in this run.',
@@ -160,8 +187,9 @@ export const lesson: Lesson = {
       story: [
         ...submits,
         {
-          when: { kind: 'end', node: 'Client', type: 'submit', why: 'ok' },
+          when: numbered,
           text: 'The client gets one number for its job, however often it retried.',
+          label: 'The job gets one number',
         },
       ],
     },
@@ -172,17 +200,25 @@ export const lesson: Lesson = {
       expect: { ...allHold, 'executed-twice': observed(sometimes(50)) },
       story: [
         {
+          when: { kind: 'deliver', node: 'A', type: 'ClientReply', data: { status: 'OK' } },
+          text: 'A has run a job. The Raft servers reply once the result is in their log.',
+          label: 'A’s result is in Raft’s log',
+        },
+        {
           when: { kind: 'partition' },
           text: prose`A has just run a job. The result is in flight when a partition cuts A off.`,
+          label: 'A is cut off',
         },
         {
           when: { kind: 'fact', type: 'noticed', data: { value: 'A' } },
           text: prose`The Master drops A. All of A’s jobs without a recorded result go to B and C.`,
+          label: 'Master drops A',
         },
         {
           when: { violated: 'executed-twice' },
           text: prose`This job has therefore run again. When A reconnects and sends its own result,
             that result is rejected, because the job already has one.`,
+          label: 'A’s job runs again',
         },
       ],
       otherwise: 'No job ran twice in this run.',

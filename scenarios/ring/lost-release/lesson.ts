@@ -7,6 +7,8 @@ import {
 } from '../../../sim-core/protocols/ring/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { masterServer } from '../document.ts';
+import { replyArrives } from '../patterns.ts';
+import { STOPS_ALL } from '../steps.ts';
 
 const released = { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 3 } } as const;
 const loss = { kind: 'lose', node: 'A', type: 'SYNC', data: { phase: 3 } } as const;
@@ -15,10 +17,12 @@ const before: readonly Beat[] = [
   {
     when: released,
     text: 'All members have stopped and have the new list. The Master sends SYNC 3 (resume).',
+    label: 'Master tells all to resume',
   },
   {
     when: loss,
     text: 'A’s connection breaks, and the SYNC 3 in flight to A is lost.',
+    label: '“Resume” to A is lost',
   },
 ];
 
@@ -85,11 +89,18 @@ export const lesson: Lesson = {
         'the-ring-resumes': sometimes(50),
       },
       story: [
+        STOPS_ALL,
         ...before,
         {
           when: { violated: 'member-stands-for-ever' },
           text: prose`A stays stopped. The Master waits for A’s reply and does not resend its
             message, so neither makes progress.`,
+          label: 'A stays stopped forever',
+        },
+        {
+          when: { ...replyArrives(3), nth: 3, after: loss },
+          text: 'B, C and D have resumed and replied. The fourth reply never comes.',
+          label: 'Waits forever for A’s ack',
         },
       ],
       otherwise: NOT_LOST,
@@ -105,11 +116,13 @@ export const lesson: Lesson = {
         'the-ring-resumes': sometimes(50),
       },
       story: [
+        STOPS_ALL,
         ...before,
         {
           when: { violated: 'master-believes-all-is-well' },
           text: prose`The Master has finished. If it had read the replies, it would have seen that
             one of the four is missing.`,
+          label: 'Master thinks all is well',
         },
       ],
       otherwise: NOT_LOST,
@@ -125,10 +138,12 @@ export const lesson: Lesson = {
           when: { ...released, peer: 'A', after: loss },
           text: prose`A has not replied. After 100 ms, the Master resends SYNC 3 with the same round
             number.`,
+          label: 'Master resends “resume”',
         },
         {
           when: { kind: 'fact', node: 'A', type: 'believes', data: { value: 'is at work' } },
           text: 'A resumes.',
+          label: 'A resumes',
         },
       ],
     },

@@ -11,21 +11,24 @@ import {
 } from '../../../sim-core/protocols/ring/claim-words.ts';
 import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { masterServer } from '../document.ts';
+import { STOPS_ALL } from '../steps.ts';
 
 const CRASH: Pattern = { kind: 'crash', node: 'Master' };
 const PARTITION: Pattern = { kind: 'partition' };
 
-const begins: Beat = {
-  when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 } },
-  text: 'The Master starts the resize and tells all members to stop.',
+const sendsList: Beat = {
+  when: { kind: 'fact', node: 'Master', type: 'believes', data: { about: 'sync_to' } },
+  text: 'All members have stopped, and the Master sends them the new list.',
+  label: 'All stopped; new list sent',
 };
 
-const crashes: Beat = { when: CRASH, text: 'The Master crashes.' };
+const crashes: Beat = { when: CRASH, text: 'The Master crashes.', label: 'Master crashes' };
 
 const partitioned: Beat = {
   when: PARTITION,
   text: prose`A partition separates the Master from its standby. The members can reach both. No
     process has crashed.`,
+  label: 'Standby cut off from Master',
 };
 
 const allHold = {
@@ -102,11 +105,13 @@ export const lesson: Lesson = {
         'the-ring-resumes': sometimes(57),
       },
       story: [
-        begins,
+        STOPS_ALL,
+        sendsList,
         crashes,
         {
           when: { violated: 'ring-stopped-for-ever' },
           text: 'All members have stopped, and only the Master could tell them to resume.',
+          label: 'No one will send “resume”',
         },
       ],
       otherwise: 'The Master told the members to resume before it crashed.',
@@ -117,12 +122,13 @@ export const lesson: Lesson = {
       ends: 'resumes',
       expect: allHold,
       story: [
-        begins,
+        STOPS_ALL,
         crashes,
         {
           when: { kind: 'fact', type: 'leads', node: 'Deputy' },
           text: prose`The standby has not heard from the Master for 300 ms. The standby takes over
             and repeats the resize to be safe.`,
+          label: 'Standby takes over',
         },
       ],
     },
@@ -142,12 +148,14 @@ export const lesson: Lesson = {
           when: { violated: 'two-masters' },
           text: prose`The standby has not heard from the Master for 300 ms. The standby takes over
             although the Master is alive.`,
+          label: 'Takes over: two Masters',
         },
         {
           when: { violated: 'sync_to-below-done' },
           text: prose`Both Masters asked the members for their progress. One Master told the members
             to resume, and they ran more jobs. The other Master now assigns some of those jobs
             again.`,
+          label: 'Finished jobs are reassigned',
         },
       ],
     },
@@ -157,12 +165,13 @@ export const lesson: Lesson = {
       ends: 'resumes',
       expect: allHold,
       story: [
-        begins,
+        STOPS_ALL,
         crashes,
         {
           when: { kind: 'fact', type: 'leads', node: 'Deputy' },
           text: prose`The Raft servers have not heard from the Master either. They let the standby
             take over and return the recorded decisions.`,
+          label: 'Raft lets standby take over',
         },
       ],
     },
@@ -177,6 +186,16 @@ export const lesson: Lesson = {
           when: { kind: 'send', node: 'Deputy', type: 'ClientRequest', after: PARTITION },
           text: prose`The standby tries to take over. The Raft servers reject the takeover, because
             the Master is still in contact with them.`,
+          label: 'Raft rejects the takeover',
+          messages: [
+            {
+              kind: 'deliver',
+              node: 'Deputy',
+              type: 'ClientReply',
+              data: { status: 'OK' },
+              after: PARTITION,
+            },
+          ],
         },
       ],
     },

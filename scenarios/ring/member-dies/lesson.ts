@@ -11,10 +11,18 @@ import {
 } from '../../../sim-core/protocols/ring/claim-words.ts';
 import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { masterServer } from '../document.ts';
+import { replyArrives, syncsTo } from '../patterns.ts';
+import { STOPS_ALL } from '../steps.ts';
 
 const CRASH: Pattern = { kind: 'crash', node: 'A' };
 
-const crashes: Beat = { when: CRASH, text: 'A crashes. No other process is notified.' };
+const OTHERS: readonly string[] = ['B', 'C', 'D'];
+
+const crashes: Beat = {
+  when: CRASH,
+  text: 'A crashes. No other process is notified.',
+  label: 'A crashes, unnoticed',
+};
 
 const noticed: Pattern = { kind: 'fact', type: 'noticed', data: { value: 'A' }, after: CRASH };
 
@@ -22,6 +30,8 @@ const dropped: Beat = {
   when: noticed,
   text: prose`A has missed several health checks. The Master drops A and starts a new round without
     A.`,
+  label: 'Master drops A',
+  messages: syncsTo(OTHERS, 1, noticed),
 };
 
 const resumes: Beat = {
@@ -34,6 +44,8 @@ const resumes: Beat = {
   },
   text: prose`The others resume and take over A’s jobs. Jobs with a recorded result are not run
     again.`,
+  label: 'B, C and D resume without A',
+  messages: [...syncsTo(OTHERS, 2, noticed), ...syncsTo(OTHERS, 3, noticed)],
 };
 
 const allHold = {
@@ -114,10 +126,18 @@ export const lesson: Lesson = {
         'the-ring-resumes': breaks,
       },
       story: [
+        STOPS_ALL,
         crashes,
         {
           when: { violated: 'ring-stopped-for-ever' },
           text: prose`B, C and D are stopped, and the Master will wait forever for A’s reply.`,
+          label: 'B, C, D stay stopped forever',
+        },
+        {
+          when: { ...replyArrives(1), peer: 'C', after: CRASH },
+          unless: { ...replyArrives(1), peer: 'A' },
+          text: 'C’s reply arrives. A’s never will, and the Master has no timeout.',
+          label: 'Waits forever for A’s reply',
         },
       ],
       otherwise: prose`A sent its last reply before it crashed, so the others keep working. Only A’s
@@ -144,6 +164,7 @@ export const lesson: Lesson = {
           when: { violated: 'living-member-dropped' },
           text: prose`This member is alive. It is running a long job and would have replied
             afterwards. The Master drops it, stops all the others, and reassigns its jobs.`,
+          label: 'A busy member is dropped',
         },
         crashes,
         dropped,

@@ -13,11 +13,13 @@ import {
 } from '../../../sim-core/protocols/ring/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { masterServer } from '../document.ts';
+import { replyArrives } from '../patterns.ts';
 
 const begins: Beat = {
   when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 } },
   text: prose`Phase 1. The Master tells the members to stop. Each has one thread, so it finishes its
     current job and then reports its progress.`,
+  label: 'Master stops all members',
 };
 
 const cuts: Beat = {
@@ -25,31 +27,40 @@ const cuts: Beat = {
   text: prose`Phase 2. All members have stopped. The old list applies up to the fastest member’s
     last job, and the new list to all later jobs. Slower members catch up while the others stay
     stopped.`,
+  label: 'Master sends the new list',
 };
 
 const resumes: Beat = {
   when: { kind: 'fact', node: 'D', type: 'believes', data: { value: 'is at work' } },
   text: 'Phase 3. All members resume, and D gets some of A’s jobs.',
+  label: 'D joins; all resume',
 };
 
-function lost(phase: number, text: string): Beat {
-  return { when: { kind: 'lose', node: 'A', type: 'SYNC', data: { phase } }, text };
+function loss(phase: number): Pattern {
+  return { kind: 'lose', node: 'A', type: 'SYNC', data: { phase } };
+}
+
+function lost(phase: number, label: string, text: string): Beat {
+  return { when: loss(phase), text, label };
 }
 
 /** At most one of these occurs, chosen at random. */
 const loses: readonly Beat[] = [
   lost(
     1,
+    '“Stop” to A is lost',
     prose`The connection between the Master and A breaks, and SYNC 1 is lost. A does not learn of
       the resize.`,
   ),
   lost(
     2,
+    'A’s new list is lost',
     prose`The connection between the Master and A breaks, and SYNC 2 is lost. A does not get the new
       list.`,
   ),
   lost(
     3,
+    '“Resume” to A is lost',
     prose`The connection between the Master and A breaks, and SYNC 3 is lost. A is not told to
       resume.`,
   ),
@@ -59,6 +70,14 @@ const staysStopped: Beat = {
   when: { violated: 'member-stands-for-ever' },
   text: prose`A member has stopped and is never told to resume. Members do not poll, and the Master
     does not resend its messages.`,
+  label: 'Never told to resume',
+};
+
+/** For variants in which the Master waits for all four replies in phase 2. */
+const waitsForA: Beat = {
+  when: { ...replyArrives(2), nth: 3, after: loss(2) },
+  text: 'B, C and D have replied. The Master waits forever for A’s reply.',
+  label: 'Waits forever for A’s ack',
 };
 
 /** Occurs only if the user crashes a member. */
@@ -66,6 +85,7 @@ const dropped: Beat = {
   when: { kind: 'fact', type: 'noticed', after: { kind: 'crash' } },
   text: prose`A member has not replied for a second. The Master drops that member and starts a new
     round. The others take over the dropped member’s jobs.`,
+  label: 'Master drops a member',
 };
 
 const stopped: Pattern = { kind: 'fact', type: 'believes', data: { value: 'stands still' } };
@@ -179,7 +199,7 @@ export const lesson: Lesson = {
         'member-stands-for-ever': sometimes(57),
         'job-never-run': sometimes(57),
       },
-      story: [begins, ...loses, staysStopped],
+      story: [begins, ...loses, staysStopped, waitsForA],
       otherwise: nothingLost,
     },
     {
@@ -199,8 +219,10 @@ export const lesson: Lesson = {
           when: { violated: 'master-believes-all-is-well' },
           text: prose`The Master does not wait for replies to SYNC 3. It believes that the ring is
             running, but A stays stopped with its jobs.`,
+          label: 'Master thinks all is well',
         },
         staysStopped,
+        waitsForA,
       ],
       otherwise: nothingLost,
     },
@@ -223,16 +245,19 @@ export const lesson: Lesson = {
         {
           when: { violated: 'resumed-meets-unsynchronised' },
           text: 'The Master tells all members to resume, although one has not caught up yet.',
+          label: '“Resume” is sent too early',
         },
         {
           when: { violated: 'two-member-lists-at-work' },
           text: prose`A member receives SYNC 3 and resumes with the old list, the only one that it
             has. The others use the new list.`,
+          label: 'Resumes with the old list',
         },
         {
           when: { violated: 'executed-twice' },
           text: prose`A’s list assigns this job to A, and the others’ list assigns it to D. Both
             have run it.`,
+          label: 'A and D ran the same job',
         },
         staysStopped,
       ],
@@ -251,12 +276,14 @@ export const lesson: Lesson = {
         {
           when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 } },
           text: 'The Master tells only A and D to stop, because jobs move from A to D.',
+          label: 'Master stops only A and D',
         },
         ...loses,
         {
           when: { violated: 'member-stands-for-ever' },
           text: prose`This member also waits forever. But B and C never stopped and are
             unaffected.`,
+          label: 'Never told to resume',
         },
       ],
       otherwise: nothingLost,
@@ -273,6 +300,7 @@ export const lesson: Lesson = {
           when: { kind: 'fact', node: 'A', type: 'believes', data: { value: 'is at work' } },
           text: prose`A has the new list and resumes. If A missed a message, the Master resent that
             message with this round’s number.`,
+          label: 'A resumes with the new list',
         },
         dropped,
       ],
@@ -303,6 +331,7 @@ export const lesson: Lesson = {
           when: { violated: 'resumed-meets-unsynchronised' },
           text: prose`The Master sends SYNC 3 while a member is still catching up. This is harmless,
             because the member handles SYNC messages one at a time, in order.`,
+          label: '“Resume” is sent too early',
         },
         resumes,
       ],
@@ -324,11 +353,13 @@ export const lesson: Lesson = {
           when: stopped,
           text: prose`Only A and D are told to stop. B and C keep working, because their jobs do not
             move.`,
+          label: 'Only A and D stop',
         },
         {
           when: { kind: 'fact', node: 'A', type: 'believes', data: { value: 'is at work' } },
           text: prose`A has reported its progress and resumes. It was stopped for only a few
             messages.`,
+          label: 'A resumes',
         },
         resumes,
       ],

@@ -10,9 +10,12 @@ import {
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { masterServer } from '../document.ts';
 
+const subscription = { kind: 'deliver', node: 'Master', type: 'SUBSCRIBE' } as const;
+
 const subscribes: Beat = {
-  when: { kind: 'deliver', node: 'Master', type: 'SUBSCRIBE' },
+  when: subscription,
   text: 'D’s subscription arrives. From now on, D receives the Master’s messages.',
+  label: 'D’s subscription arrives',
 };
 
 const begins = { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 } } as const;
@@ -78,15 +81,24 @@ export const lesson: Lesson = {
         'the-ring-resumes': sometimes(21),
       },
       story: [
+        { ...subscribes, unless: begins },
         {
           when: begins,
           text: 'The Master has slept for half a second. It now tells all members to stop.',
+          label: '“Stop” goes to subscribers',
         },
-        subscribes,
+        {
+          when: { ...subscription, peer: 'D', after: begins },
+          unless: { ...begins, peer: 'D' },
+          text: prose`D’s subscription arrives only now. D has missed SYNC 1, and no one resends
+            it.`,
+          label: 'Too late: D missed “stop”',
+        },
         {
           when: { violated: 'ring-stopped-for-ever' },
           text: prose`Three members have stopped. The Master waits for D’s reply, D waits for a
             SYNC, and the others wait for the Master.`,
+          label: 'All wait forever for D',
         },
       ],
       otherwise: 'D subscribed in time.',
@@ -98,10 +110,15 @@ export const lesson: Lesson = {
       expect: allHold,
       story: [
         subscribes,
-        { when: begins, text: 'All four have subscribed. Only now does the Master start.' },
+        {
+          when: begins,
+          text: 'All four have subscribed. Only now does the Master start.',
+          label: 'Starts with all subscribed',
+        },
         {
           when: { kind: 'fact', node: 'D', type: 'believes', data: { value: 'is at work' } },
           text: 'D works with the others.',
+          label: 'D joins the ring',
         },
       ],
     },

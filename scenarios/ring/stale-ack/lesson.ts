@@ -11,6 +11,8 @@ import {
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { masterServer } from '../document.ts';
 import { LIST } from '../diagram.ts';
+import { CUT_LABELS } from '../labels.ts';
+import { RESIZE_STARTS, syncsTo } from '../patterns.ts';
 
 const allHold = {
   'stopped-before-phase-2': holds,
@@ -26,12 +28,22 @@ const halfInstalled: readonly Beat[] = [
   {
     when: { kind: 'lose', node: 'A', type: 'SYNC', data: { phase: 2 } },
     text: prose`SYNC 2 to A is lost. A keeps the old list, and the others get the new one.`,
+    label: 'A’s new list is lost',
   },
   {
     when: { violated: 'two-member-lists-at-work' },
     text: 'The Master timed out and told all members to resume. Each uses its own list.',
+    label: 'Two lists are in use',
   },
 ];
+
+const givesUp = { kind: 'step', node: 'Master', enters: 'givingUp' } as const;
+
+const numbered: Beat = {
+  when: RESIZE_STARTS,
+  text: 'Every SYNC and every reply carries its round number.',
+  label: 'Every SYNC carries an epoch',
+};
 
 const secondRound = {
   kind: 'send',
@@ -95,7 +107,7 @@ export const lesson: Lesson = {
   },
   seed: 127,
   parameters: [],
-  picture: { messages: ['SYNC'], holds: [LIST] },
+  picture: { messages: ['SYNC'], holds: [LIST], labels: CUT_LABELS },
   claims: [
     STOPPED_BEFORE_PHASE_2,
     SYNC_TO_BELOW_DONE,
@@ -123,25 +135,36 @@ export const lesson: Lesson = {
         {
           when: { kind: 'send', node: 'A', type: 'SYNC', data: { phase: 1 } },
           text: 'A has stopped and reports its progress.',
+          label: 'A reports that it stopped',
         },
         {
-          when: { kind: 'step', node: 'Master', enters: 'givingUp' },
+          when: givesUp,
           text: prose`After a second, a reply is still missing. The Master aborts the round, tells
             all members to resume, and will retry soon.`,
+          label: 'Timeout: round aborted',
+          messages: syncsTo(['A'], 3, givesUp),
+        },
+        {
+          when: { kind: 'fact', node: 'A', type: 'executed', after: givesUp },
+          text: 'A has resumed, and completes another job.',
+          label: 'A runs another job',
         },
         {
           when: { violated: 'stopped-before-phase-2' },
           text: prose`The old reply arrives, and the Master counts it for its new request. It
             believes that all members have stopped, but A is working.`,
+          label: 'A’s old reply counts as new',
         },
         {
           when: { violated: 'sync_to-below-done' },
           text: 'The new list covers jobs that A has completed since its old reply.',
+          label: 'Finished jobs are reassigned',
         },
         ...halfInstalled,
         {
           when: { violated: 'executed-twice' },
           text: 'Two members have run the same job. Neither could know about the other.',
+          label: 'The same job runs again',
         },
       ],
       otherwise: prose`No old reply arrived at the wrong moment in this run, and no member kept an
@@ -161,16 +184,19 @@ export const lesson: Lesson = {
         {
           when: { kind: 'duplicate', node: 'Master', type: 'SYNC' },
           text: 'A reply from A is duplicated.',
+          label: 'A’s reply is duplicated',
         },
         {
           when: { violated: 'stopped-before-phase-2' },
           text: prose`The Master has counted four replies and believes that all members have
             stopped. But two of the replies are from A.`,
+          label: 'A is counted twice',
         },
         {
           when: { violated: 'resumed-meets-unsynchronised' },
           text: prose`The same happens in the next phase: the Master tells all members to resume
             before one has caught up.`,
+          label: '“Resume” is sent too early',
         },
       ],
       otherwise: 'No duplicated reply did any harm in this run.',
@@ -185,10 +211,12 @@ export const lesson: Lesson = {
         'executed-twice': sometimes(23),
       },
       story: [
+        numbered,
         ...halfInstalled,
         {
           when: { violated: 'executed-twice' },
           text: 'A’s list assigns this job to A, and D’s list assigns it to D. Both have run it.',
+          label: 'A and D ran the same job',
         },
       ],
       otherwise: 'A got the new list in time.',
@@ -204,19 +232,23 @@ export const lesson: Lesson = {
           when: { kind: 'send', node: 'A', type: 'SYNC', data: { phase: 1, epoch: 1 } },
           text: prose`A has stopped for round 1, in which D joins. This reply takes more than a
             second, so the Master resends its request and A replies again.`,
+          label: 'A’s epoch 1 reply is slow',
         },
         {
           when: secondRound,
           text: 'D leaves again, so the Master starts round 2. Its SYNC 1 to A is delayed.',
+          label: 'Master starts epoch 2',
         },
         {
           when: { ...replyArrives, data: { phase: 1, epoch: 1 }, after: secondRound },
           text: prose`A’s old reply arrives and says that A has stopped. It has epoch 1, so the
             Master does not count it for round 2.`,
+          label: 'Epoch 1 reply is ignored',
         },
         {
           when: { ...replyArrives, data: { phase: 1, epoch: 2 } },
           text: 'This reply has epoch 2, so A has now stopped for this round.',
+          label: 'Epoch 2 reply is counted',
         },
       ],
     },
@@ -226,18 +258,17 @@ export const lesson: Lesson = {
       ends: 'resized in one round',
       expect: allHold,
       story: [
-        {
-          when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 } },
-          text: 'Every SYNC and every reply carries its round number.',
-        },
+        numbered,
         {
           when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 }, nth: 5 },
           text: prose`The Master resends to members that have not replied, in the same round. A
             duplicated reply counts once.`,
+          label: 'Master resends, same epoch',
         },
         {
           when: { kind: 'fact', node: 'D', type: 'believes', data: { value: 'is at work' } },
           text: 'All members have the new list and resume.',
+          label: 'All resume with the new list',
         },
       ],
     },

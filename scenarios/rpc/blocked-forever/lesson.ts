@@ -14,11 +14,13 @@ const crashBeats: readonly Beat[] = [
   {
     when: { kind: 'deliver', node: 'S', peer: 'C', type: 'request' },
     text: 'The server receives C’s request and starts working on it.',
+    label: 'S starts on C’s request',
   },
   {
     when: { violated: 'waits-for-ever' },
     text: prose`The server crashes, and C’s request is lost. C’s socket has already sent the request
       and has no copy.`,
+    label: 'Crash: C’s request is lost',
   },
 ];
 
@@ -93,6 +95,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', node: 'D', why: 'ok' },
           text: 'The server is running, and replies to D. C is connected too, but is still waiting.',
+          label: 'D is served; C still waits',
         },
       ],
       otherwise: NO_VIOLATION,
@@ -112,11 +115,13 @@ export const lesson: Lesson = {
           text: prose`C uses a \`DEALER\` socket, which adds no frame in front of a message. The
             server’s \`REP\` socket expects an empty delimiter frame there, and drops the request
             without an error.`,
+          label: 'No delimiter: S drops it',
         },
         {
           when: { kind: 'end', node: 'D', why: 'ok' },
           text: prose`D’s \`REQ\` socket adds the empty frame automatically, so D gets a reply. No
             process crashed in this run.`,
+          label: 'D is served; C still waits',
         },
       ],
     },
@@ -130,11 +135,13 @@ export const lesson: Lesson = {
           when: retry,
           text: prose`C has had no reply for 2.5 s. It closes its socket, opens a new one and
             retries.`,
+          label: 'C times out and retries',
         },
         {
           when: { kind: 'end', node: 'C', why: 'info' },
           text: prose`C gives up after three attempts and 7.5 s. It does not know whether its
             request was executed.`,
+          label: 'C gives up',
         },
       ],
       otherwise: 'C got its reply in time, and never had to retry.',
@@ -149,6 +156,7 @@ export const lesson: Lesson = {
           when: retry,
           text: prose`C has had no reply, and retries. It now waits twice as long, plus or minus a
             random jitter, so that clients that started together do not all retry together.`,
+          label: 'C retries, and waits longer',
         },
       ],
       otherwise: 'C got its reply in time, and never had to retry.',

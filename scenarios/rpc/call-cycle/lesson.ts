@@ -12,7 +12,17 @@ const both: Beat = {
   when: { kind: 'send', type: 'g', nth: 2 },
   text: prose`Each service has now called the other’s \`g\`. Each has only one thread, which reads
     no requests while it waits.`,
+  label: 'Both have called, and block',
 };
+
+function calls(caller: string, callee: string): Beat {
+  return {
+    when: { kind: 'send', node: caller, type: 'g' },
+    text: prose`${caller} calls ${callee}’s \`g\`. ${caller} has only one thread, which reads no
+      requests while it waits.`,
+    label: `${caller} calls ${callee} and blocks`,
+  };
+}
 
 const NO_VIOLATION = 'One service had its reply before the other made its call.';
 
@@ -61,10 +71,12 @@ export const lesson: Lesson = {
       ends: 'wait for each other',
       expect: { deadlock: sometimes(52), 'waits-for-ever': sometimes(52), 'both-ask': holds },
       story: [
-        both,
+        calls('A', 'B'),
+        calls('B', 'A'),
         {
           when: { violated: 'deadlock' },
           text: 'Each waits for the other’s reply. Neither will read the other’s request.',
+          label: 'Each waits for the other',
         },
       ],
       otherwise: NO_VIOLATION,
@@ -85,10 +97,12 @@ export const lesson: Lesson = {
           when: { violated: 'client-gives-up' },
           text: prose`After 7.5 s one of them gives up. Only now does it read the other’s requests:
             three copies of the same one.`,
+          label: 'Gives up after 7.5 s',
         },
         {
           when: { violated: 'gives-up-again' },
           text: 'Both have retried, and have blocked each other again.',
+          label: 'Blocked again: gives up',
         },
       ],
       otherwise: NO_VIOLATION,
@@ -104,11 +118,16 @@ export const lesson: Lesson = {
         'waits-for-ever': holds,
       },
       story: [
-        { ...both, text: 'Each service has now called the other’s `g`.' },
+        {
+          ...both,
+          text: 'Each service has now called the other’s `g`.',
+          label: 'Both have called',
+        },
         {
           when: { kind: 'send', type: 'answer' },
           text: prose`One service reads the other’s request and replies. It can do that even while
             it waits.`,
+          label: 'Replies while it waits',
         },
       ],
     },

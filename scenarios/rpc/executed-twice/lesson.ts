@@ -10,6 +10,7 @@ import {
   WAITS_FOREVER,
 } from '../../../sim-core/protocols/rpc/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
+import { NUMBERED_LABELS } from '../labels.ts';
 
 const always = {
   'executed-if-acknowledged': holds,
@@ -21,17 +22,20 @@ const silence: readonly Beat[] = [
   {
     when: { kind: 'crash', node: 'S', after: { kind: 'fact', type: 'executed' } },
     text: 'The server crashes. The work that it has already done is not undone.',
+    label: 'S crashes after the work',
   },
   {
     when: { kind: 'timerFired', node: 'C', type: 'patience' },
     text: prose`C has had no reply for 2.5 s. It cannot tell whether a message was lost, the server
       crashed, or the server is just slow. It retries with the same request number.`,
+    label: 'C times out and retries',
   },
 ];
 
 const twice: Beat = {
   when: { violated: 'executed-twice' },
   text: 'The same request is executed a second time.',
+  label: 'S executes it again',
 };
 
 const NO_VIOLATION = 'No request was executed twice this time.';
@@ -93,10 +97,8 @@ export const lesson: Lesson = {
   ],
   picture: {
     messages: ['request', 'reply'],
-    holds: [
-      { name: 'job', part: 'client', path: ['number'], nodes: ['C'] },
-      { name: 'jobs done', part: 'server', path: ['effects'], nodes: ['S'] },
-    ],
+    holds: [{ name: 'jobs done', part: 'server', path: ['effects'], nodes: ['S'] }],
+    labels: NUMBERED_LABELS,
   },
   claims: [
     EXECUTED_TWICE,
@@ -132,6 +134,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'recalled' },
           text: 'The server finds the key on its disk, and resends the reply.',
+          label: 'Key found: reply is resent',
         },
       ],
       otherwise: 'Every reply arrived in time.',
@@ -146,11 +149,13 @@ export const lesson: Lesson = {
           when: { kind: 'crash', node: 'S' },
           text: prose`The server crashes. Its disk records which requests it had started, but not
             whether they finished.`,
+          label: 'S crashes; key is on disk',
         },
         {
           when: { kind: 'end', node: 'C', why: 'info' },
           text: prose`C has retried. The server recognises the request and will not execute it a
             second time. So C never learns whether the request was executed.`,
+          label: 'C never learns the outcome',
         },
       ],
       otherwise: 'The server did not crash in the middle of a request.',
@@ -162,9 +167,16 @@ export const lesson: Lesson = {
       expect: { ...always, 'executed-twice': sometimes(27), 'never-executed': holds },
       story: [
         {
+          when: { kind: 'open', node: 'S' },
+          text: prose`The server starts a thread for C’s request. The key is stored only with the
+            result.`,
+          label: 'A thread starts the work',
+        },
+        {
           when: { kind: 'timerFired', node: 'C', type: 'patience' },
           text: prose`The work takes longer than C’s timeout. C retries, and another thread looks up
             the key, which is not there yet.`,
+          label: 'C retries; no key yet',
         },
         twice,
       ],

@@ -69,7 +69,12 @@ export const lesson: Lesson = {
     { name: 'work', title: 'A’s request takes', unit: 'ms', least: 0, most: 2000, usual: 1000 },
     { name: 'workers', title: 'Workers', unit: 'servers', least: 1, most: 8, usual: 2 },
   ],
-  picture: { messages: ['request', 'reply'] },
+  picture: {
+    messages: ['request', 'reply'],
+    labels: {
+      messages: { request: ['{body.client=A}long request', '{body.client=B}short request'] },
+    },
+  },
   claims: [SHORT_REQUESTS_WAIT, REPLY_FOR_ANOTHER, THREE_SENDS_AT_MOST, ANSWERED_OR_GIVEN_UP],
   measures: [LONGEST_WAIT],
   pairs: [
@@ -94,11 +99,19 @@ export const lesson: Lesson = {
           when: longRequest,
           text: prose`The server receives A’s request and starts working. Its only thread accepts no
             other request until it finishes.`,
+          label: 'S’s only thread works for A',
+        },
+        {
+          when: { kind: 'deliver', node: 'S', peer: 'B', type: 'request', after: longRequest },
+          unless: { kind: 'fact', type: 'executed', data: { request: 'A#1' } },
+          text: 'B’s request arrives, and waits in the server’s socket.',
+          label: 'B’s request queues behind it',
         },
         {
           when: { violated: 'short-requests-wait' },
           text: prose`B finally gets its reply. The work for B took 20 ms. For the rest of the time,
             the server was working for A.`,
+          label: 'Late reply for 20 ms of work',
         },
       ],
       otherwise: NO_VIOLATION,
@@ -112,11 +125,13 @@ export const lesson: Lesson = {
         {
           when: longRequest,
           text: 'The proxy forwards A’s request to the next worker in turn.',
+          label: 'A’s request takes a worker',
         },
         {
           when: { violated: 'short-requests-wait' },
           text: prose`It was the turn of the worker with A’s request again. So B’s request went
             there and had to wait, whether or not another worker was idle.`,
+          label: 'B waited behind A’s request',
         },
       ],
       otherwise: prose`None of B’s requests went to the worker that was busy with A’s.`,
@@ -131,10 +146,12 @@ export const lesson: Lesson = {
           when: longRequest,
           text: prose`A’s request goes to the first worker on the list. That worker stays off the
             list until it has replied.`,
+          label: 'A’s request takes a worker',
         },
         {
           when: { kind: 'end', node: 'B', nth: 4 },
           text: 'B has all its replies. Each of its requests went to an idle worker.',
+          label: 'B never waited for A',
         },
       ],
     },
@@ -147,10 +164,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'open', node: 'S', after: longRequest },
           text: 'A’s request gets its own thread. The server keeps listening.',
+          label: 'A’s request gets a thread',
         },
         {
           when: { kind: 'end', node: 'B', nth: 4 },
           text: 'B has all its replies, and never had to wait for A.',
+          label: 'B never waited for A',
         },
       ],
     },
@@ -164,12 +183,14 @@ export const lesson: Lesson = {
           when: longRequest,
           text: prose`The thread for A’s request writes the address of its reply to the socket, and
             starts working.`,
+          label: 'A’s thread writes an address',
         },
         {
           when: { violated: 'answer-for-another' },
           text: prose`Two threads have written to the socket at the same time. ZeroMQ treated one
             thread’s result as the next frame of the other’s message, and sent it to the wrong
             client. The right client gets nothing, and will retry after 2.5 s.`,
+          label: 'Gets another client’s reply',
         },
       ],
       otherwise: 'No two threads wrote a reply at the same time.',

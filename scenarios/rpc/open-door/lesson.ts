@@ -7,9 +7,22 @@ import {
 } from '../../../sim-core/protocols/rpc/auth-claim-words.ts';
 import { breaks, holds, observed, prose, type Beat, type Lesson } from '../../vocabulary.ts';
 
+const calls: Beat = {
+  when: { kind: 'send', node: 'Stranger', type: 'request' },
+  text: 'A stranger bypasses FlowAPI, and sends a request straight to FlowMachine.',
+  label: 'Stranger bypasses FlowAPI',
+};
+
+const executes: Beat = {
+  when: { kind: 'fact', type: 'executed', data: { request: 'Stranger#1' } },
+  text: 'FlowMachine executes the request, which contains no user and no token.',
+  label: 'Runs it: no authentication',
+};
+
 const answered: Beat = {
   when: { violated: 'stranger-is-served' },
   text: 'The stranger gets a reply, just as FlowAPI does. The server did not check who sent the request.',
+  label: 'Stranger gets a reply',
 };
 
 export const lesson: Lesson = {
@@ -68,7 +81,7 @@ export const lesson: Lesson = {
         'refused-in-silence': holds,
         'flowapi-is-answered': holds,
       },
-      story: [answered],
+      story: [calls, executes, answered],
     },
     {
       id: 'keys',
@@ -80,10 +93,12 @@ export const lesson: Lesson = {
         'flowapi-is-answered': holds,
       },
       story: [
+        calls,
         {
           when: { violated: 'stranger-is-served' },
           text: prose`The stranger has generated its own key, and knows the server’s public key.
             That is enough.`,
+          label: 'Any client key is accepted',
         },
       ],
     },
@@ -100,10 +115,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'send', node: 'FlowMachine', type: 'zmtp.error' },
           text: 'The stranger’s key is not on the list. Its request is never sent.',
+          label: 'Stranger’s key is not listed',
         },
         {
           when: { kind: 'end', node: 'FlowAPI' },
           text: 'FlowAPI’s key is on the list, so it gets its reply.',
+          label: 'FlowAPI is served',
         },
       ],
     },
@@ -121,10 +138,12 @@ export const lesson: Lesson = {
           when: { kind: 'send', node: 'FlowMachine', type: 'zmtp.error' },
           text: prose`A second FlowAPI was configured with one wrong character in the server’s key.
             Its connection is refused, and its socket keeps retrying.`,
+          label: 'Wrong server key: refused',
         },
         {
           when: { violated: 'waits-for-ever' },
           text: 'Its program gets no error. It waits, just as it would for a dead server.',
+          label: 'No error: waits forever',
         },
       ],
     },

@@ -26,16 +26,22 @@ const allHold = {
 };
 
 const silence: readonly Beat[] = [
-  { when: queueCrash, text: 'The queue crashes. Both workers were on its list.' },
+  {
+    when: queueCrash,
+    text: 'The queue crashes. Both workers were on its list.',
+    label: 'Queue crashes',
+  },
   {
     when: { kind: 'step', enters: 'asleep', after: queueCrash },
     text: prose`A worker has received nothing for three seconds. It declares the queue dead, and
       sleeps for a second before it tries again. Its old socket stays open.`,
+    label: 'Worker gives up on the queue',
   },
   {
     when: { kind: 'deliver', node: 'Q', type: 'HEARTBEAT', after: queueRestart },
     text: prose`The queue restarts with an empty list. ZeroMQ has reconnected the worker’s socket
       automatically, and a heartbeat arrives. So the queue adds that socket to its list.`,
+    label: 'Old socket is listed again',
   },
 ];
 
@@ -43,6 +49,7 @@ const slowWorker: Beat = {
   when: { kind: 'timerFired', type: 'patience' },
   text: prose`A client has had no reply for 2.5 s. It opens a new socket and retries. Its worker is
     slow, not dead.`,
+  label: 'Client times out and retries',
 };
 
 export const lesson: Lesson = {
@@ -109,18 +116,27 @@ export const lesson: Lesson = {
       expect: { ...afterTheRestart, 'waits-for-ever': breaks },
       story: [
         {
+          when: { kind: 'deliver', node: 'Q', type: 'READY', nth: 2 },
+          messages: [{ kind: 'deliver', node: 'Q', type: 'READY' }],
+          text: 'Both workers have sent READY, and are on the queue’s list.',
+          label: 'Workers register, only once',
+        },
+        {
           when: queueCrash,
           text: 'A has its reply, and the queue crashes. Both workers are waiting for a job.',
+          label: 'Queue crashes, loses list',
         },
         {
           when: { kind: 'deliver', node: 'Q', type: 'request', after: queueRestart },
           text: prose`The queue has restarted, and B sends a request. But the queue’s list is empty,
             because the workers registered before the crash. They are connected and idle, and will
             wait forever.`,
+          label: 'No worker is on the list',
         },
         {
           when: { kind: 'end', node: 'B', why: 'info' },
           text: 'B gives up after three attempts.',
+          label: 'B gives up; workers are idle',
         },
       ],
     },
@@ -136,6 +152,7 @@ export const lesson: Lesson = {
           text: prose`The queue gives B’s job to an old socket, which has been on the list longest.
             The worker has closed that socket, or will close it on waking up. The job is never read,
             and B gets no reply for 2.5 s.`,
+          label: 'Job goes to a dead socket',
         },
       ],
       otherwise: prose`B’s job went to a socket that its worker still reads.`,
@@ -152,6 +169,7 @@ export const lesson: Lesson = {
           text: prose`With \`ROUTER_MANDATORY\`, the queue gets an error if a socket is gone. This
             socket still exists, because its worker is asleep. On waking up, the worker will close
             the socket, and the job will be lost.`,
+          label: 'Job goes to sleeping worker',
         },
       ],
       otherwise: prose`A worker has executed B’s job. The queue either got an error for the old
@@ -168,6 +186,7 @@ export const lesson: Lesson = {
           when: { kind: 'end', node: 'B', why: 'ok' },
           text: prose`Each worker has kept its socket. So the list has no stale identity, and a job
             that is queued in a socket is eventually read.`,
+          label: 'B gets its reply',
         },
       ],
     },
@@ -183,6 +202,7 @@ export const lesson: Lesson = {
             queue read the heartbeat later, and took it to mean *ready*. A second job now waits
             behind the first, even if the other worker is idle. If this worker crashes, both jobs
             are lost.`,
+          label: 'Job goes to a busy worker',
         },
       ],
       otherwise: prose`No worker got a job while its heartbeat was in flight, or no other request
@@ -198,6 +218,7 @@ export const lesson: Lesson = {
           when: { kind: 'deliver', node: 'Q', type: 'HEARTBEAT' },
           text: prose`A heartbeat only keeps a worker on the list for longer. A worker is added to
             the list only by its first message, READY, or by a reply.`,
+          label: 'Heartbeat only means alive',
         },
       ],
     },
@@ -212,6 +233,7 @@ export const lesson: Lesson = {
           when: { violated: 'executed-twice' },
           text: prose`The same job has been executed twice. The client has closed the socket of its
             first attempt, so the reply to that socket is dropped.`,
+          label: 'The job runs a second time',
         },
       ],
       otherwise: 'All workers were fast this time. One job in thirty takes three seconds.',
@@ -232,6 +254,7 @@ export const lesson: Lesson = {
           text: prose`The queue recognised the request by its client and number, and did not give it
             to a second worker. When the slow worker replies, the queue forwards the reply to the
             client’s new socket.`,
+          label: 'Job ran once; reply arrives',
         },
       ],
       otherwise: 'All workers were fast this time. One job in thirty takes three seconds.',

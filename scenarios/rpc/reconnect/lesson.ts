@@ -6,6 +6,7 @@ import {
   WAITS_FOREVER,
 } from '../../../sim-core/protocols/rpc/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
+import { NUMBERED_LABELS } from '../labels.ts';
 
 const always = { 'response-after-reconnect': holds, 'waits-for-ever': holds };
 
@@ -13,10 +14,12 @@ const outage: readonly Beat[] = [
   {
     when: { kind: 'crash', node: 'S' },
     text: prose`The server crashes. C does not notice, and keeps sending requests.`,
+    label: 'S crashes',
   },
   {
     when: { kind: 'end', node: 'C', why: 'info' },
     text: 'C has had no reply for 2.5 s. It abandons this request and sends the next one.',
+    label: 'C abandons its request',
   },
 ];
 
@@ -75,7 +78,7 @@ export const lesson: Lesson = {
   ],
   picture: {
     messages: ['request', 'reply'],
-    holds: [{ name: 'request', part: 'client', path: ['number'], nodes: ['C'] }],
+    labels: NUMBERED_LABELS,
   },
   claims: [LATE_REPLY_TAKEN, SENT_AFTER_GIVING_UP, RESPONSE_AFTER_RECONNECT, WAITS_FOREVER],
   variants: [
@@ -87,8 +90,14 @@ export const lesson: Lesson = {
       story: [
         ...outage,
         {
+          when: { kind: 'send', node: 'C', type: 'request', after: { kind: 'restart' } },
+          text: 'C’s socket has reconnected, and sends the requests that it has queued.',
+          label: 'Queued requests are sent',
+        },
+        {
           when: { violated: 'late-reply-taken-for-the-new-one' },
           text: 'C gets a reply, but it belongs to an earlier request. C does not notice.',
+          label: 'C takes the old reply as new',
         },
       ],
       otherwise: NO_VIOLATION,
@@ -104,6 +113,7 @@ export const lesson: Lesson = {
           when: { kind: 'fact', type: 'executed', after: { kind: 'end', node: 'C', why: 'info' } },
           text: prose`The server has restarted, and replies. C’s socket accepts only a reply with
             the number of C’s latest request.`,
+          label: 'S replies; C checks number',
         },
       ],
     },
@@ -121,6 +131,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', node: 'C', why: 'ok', after: { kind: 'restart' } },
           text: 'C has reconnected, and gets the reply to its request.',
+          label: 'C gets the right reply',
         },
       ],
     },
@@ -139,6 +150,7 @@ export const lesson: Lesson = {
           when: { violated: 'sent-after-giving-up' },
           text: prose`The server has restarted, and receives a request from a socket that C has
             closed. It will do the work, but no client will read the reply.`,
+          label: 'Abandoned request arrives',
         },
       ],
       otherwise: NO_VIOLATION,

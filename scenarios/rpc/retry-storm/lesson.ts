@@ -1,4 +1,5 @@
 /** Retry storm. Throughput collapses when clients retry against a slow server. */
+import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import {
   CLIENT_GIVES_UP,
   DONE_TOO_LATE,
@@ -16,15 +17,36 @@ const always = {
   'some-are-answered': holds,
 };
 
+const timeout: Pattern = { kind: 'timerFired', type: 'patience' };
+
+const firstRequests: readonly Pattern[] = [1, 2, 3, 4, 5, 6].map((nth) => {
+  return { kind: 'send', type: 'request', nth };
+});
+
+const retries: Beat = {
+  when: timeout,
+  text: prose`A client has waited for 2.5 s. Its request is still in the server’s queue. The client
+    closes its socket and retries, and the new request goes to the back of the queue.`,
+  label: 'Still queued: client retries',
+  messages: firstRequests,
+};
+
 const storm: readonly Beat[] = [
+  retries,
   {
-    when: { kind: 'timerFired', type: 'patience' },
-    text: prose`A client has waited for 2.5 s. Its request is still in the server’s queue. The
-      client closes its socket and retries, and the new request goes to the back of the queue.`,
+    when: { kind: 'fact', node: 'S', type: 'dropped', after: timeout },
+    text: 'The server finishes a request whose client has retried. The reply is dropped.',
+    label: 'Too late: reply is dropped',
+  },
+  {
+    when: { violated: 'client-gives-up' },
+    text: 'A client gives up after three attempts.',
+    label: 'Gives up after 3 tries',
   },
   {
     when: { violated: 'done-too-late' },
     text: 'The server has executed a request that the client had abandoned. The server had no way of knowing.',
+    label: 'S runs abandoned requests',
   },
 ];
 
@@ -117,7 +139,7 @@ export const lesson: Lesson = {
       title: 'backoff',
       ends: 'all get replies',
       expect: { ...always, 'client-gives-up': holds, 'done-too-late': holds },
-      story: storm.slice(0, 1),
+      story: [retries],
       otherwise: ALL_IN_TIME,
     },
     {
@@ -125,7 +147,7 @@ export const lesson: Lesson = {
       title: 'backoff with jitter',
       ends: 'all get replies',
       expect: { ...always, 'client-gives-up': holds, 'done-too-late': holds },
-      story: storm.slice(0, 1),
+      story: [retries],
       otherwise: ALL_IN_TIME,
     },
     {
@@ -134,12 +156,13 @@ export const lesson: Lesson = {
       ends: 'all get replies',
       expect: { ...always, 'client-gives-up': holds, 'done-too-late': holds },
       story: [
-        ...storm.slice(0, 1),
+        retries,
         {
           when: { kind: 'fact', node: 'S', type: 'noticed' },
           text: prose`The server reaches a request that would finish after its deadline. It skips
             the request and notifies the client. This leaves time for requests whose replies are
             still wanted.`,
+          label: 'Skips a request: too late',
         },
       ],
       otherwise: ALL_IN_TIME,

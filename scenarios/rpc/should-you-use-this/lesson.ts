@@ -17,6 +17,7 @@ import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../v
 const restarts: Beat = {
   when: { kind: 'crash', node: 'S' },
   text: 'Six clients have sent their requests, and the server crashes. It restarts 0.3 s later.',
+  label: 'S crashes',
 };
 
 export const lesson: Lesson = {
@@ -77,10 +78,16 @@ export const lesson: Lesson = {
       ends: 'some wait forever',
       expect: { 'waits-for-ever': breaks, 'executed-twice': holds, 'some-are-answered': holds },
       story: [
+        {
+          when: { kind: 'send', type: 'request', nth: 6 },
+          text: 'The sixth client sends its request. It has no timeout.',
+          label: 'Calls without a timeout',
+        },
         restarts,
         {
           when: { violated: 'waits-for-ever' },
           text: 'This client’s request was lost when the server crashed. The client will wait forever.',
+          label: 'A lost call waits forever',
         },
       ],
     },
@@ -98,6 +105,7 @@ export const lesson: Lesson = {
         {
           when: { violated: 'executed-twice' },
           text: 'A client had to retry, and its job is executed a second time.',
+          label: 'A retried job runs again',
         },
       ],
       otherwise: 'No job was executed twice this time.',
@@ -117,6 +125,7 @@ export const lesson: Lesson = {
           when: { kind: 'step', type: 'link.down', enters: 'refused' },
           text: prose`A client learns immediately that its connection is broken. Its program can
             decide what to do.`,
+          label: 'Client gets an error at once',
         },
       ],
       otherwise: 'No job was executed twice this time.',
@@ -130,10 +139,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'crash', node: 'S' },
           text: 'One of the three servers crashes. It restarts 0.3 s later.',
+          label: 'One of three servers crashes',
         },
         {
           when: { kind: 'fact', type: 'leads', after: { kind: 'crash' } },
           text: 'Another server is now the leader. Its log contains every committed entry.',
+          label: 'A new leader has every entry',
         },
       ],
     },
