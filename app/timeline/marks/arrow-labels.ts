@@ -184,7 +184,7 @@ function listAnchors(
 }
 
 /** Horizontal distances from a ✕ to its reason. The larger ones leave room for a step's number. */
-const REASON_OFFSETS = [10, -10, 34, -34] as const;
+const REASON_OFFSETS = [10, -10, 34, 54] as const;
 
 /**
  * Places the reason for a loss or delay beside its ✕ or kink.

@@ -2,7 +2,6 @@
 import { intervalBox, placeBandLabel, findVisibleIntervals } from './bands.ts';
 import { fillBox, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
 import { getThreadActivity, type BusyInterval } from '../../trace-index/thread-activity.ts';
-import { getLaneValues } from '../../trace-index/lane-values.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { line, type Box, type Label } from '../../canvas/geometry.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
@@ -27,7 +26,7 @@ export const works = {
     });
   },
 
-  /** Paints a solid bar along the middle of the lane. */
+  /** Paints a solid bar along the lane's lower edge, clear of the text on the lane. */
   paint(brush: Brush, { works }: BusyLayer, palette: Palette): void {
     const pen = { color: palette.soft, width: 1 };
     for (const work of works) {
@@ -55,19 +54,13 @@ export const works = {
   ] satisfies readonly LegendEntry<BusyLayer>[],
 };
 
-/** Inset of the bar, as a fraction of half the lane's height. */
-const INSET = 0.62;
+const HALF_HEIGHT = 2;
 
 function layOutBusyMark(drawing: Drawing, work: BusyInterval): BusyMark | null {
   const row = drawing.plot.rowOf(work.event);
   if (!row) return null;
   const band = intervalBox(drawing, row, work);
-  const inset = row.half * INSET;
-  // A stored value is written along the middle of its lane, so the bar moves below it.
-  const hasValue = getLaneValues(drawing.traceIndex, drawing.options).lanes.has(row.lane);
-  const box = hasValue
-    ? { ...band, top: band.bottom + 2, bottom: band.bottom + 5 }
-    : { ...band, top: band.top + inset, bottom: band.bottom - inset };
+  const box = { ...band, top: band.bottom - HALF_HEIGHT, bottom: band.bottom + HALF_HEIGHT };
   const names = { inside: [], above: work.type, least: 1 };
   return { ...box, event: work.event, label: placeBandLabel(drawing, row, band, names) };
 }

@@ -37,10 +37,13 @@ export const executions = {
       const x = plot.xOf(event);
       const row = x < left || x > right ? null : plot.rowOf(event);
       if (!row || row.folded) return [];
-      const y = row.y + getTagSide(row, plot) * (row.half + OFFSET);
+      const y = Math.max(TAG_SIZE.height / 2, row.y + getTagSide(row, plot) * (row.half + OFFSET));
       return [{ event, kind, nth, x, y, weight: getEmphasis(drawing, event), label: null }];
     });
-    const drawn = marks.slice(0, MAX_MARKS);
+    // Of tags that would cover each other, the last has the highest count.
+    const drawn = marks.slice(0, MAX_MARKS).filter((mark, i, all) => {
+      return !all.some(({ x, y }, j) => j > i && y === mark.y && x - mark.x < TAG_SIZE.width);
+    });
     for (const mark of drawn) placer.block(boxAround(mark, TAG_SIZE.width, TAG_SIZE.height));
     if (drawing.furniture === 'bare') return drawn;
     return drawn.map((mark) => ({ ...mark, label: placeLabel(drawing, mark) }));

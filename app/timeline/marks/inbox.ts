@@ -17,6 +17,7 @@ import type { Palette } from '../../canvas/palette.ts';
 import { labelBox } from '../../canvas/label-placer.ts';
 import type { Row } from '../plot/plot.ts';
 import type { Wait } from '../../trace-index/waits.ts';
+import { isMessageHidden } from './arrow-layout.ts';
 
 export interface InboxMark {
   readonly tiles: readonly TileMark[];
@@ -41,10 +42,13 @@ export const inbox = {
     const { plot, traceIndex } = drawing;
     const { waits, waitIntervals } = getThreadActivity(traceIndex);
     const found = waitIntervals.longest(plot.visible, MAX_MARKS).sort((a, b) => a - b);
+    const isHidden = ({ event }: Wait): boolean =>
+      plot.timeScale.axis === 'story' &&
+      isMessageHidden(drawing, traceIndex.spanByEvent[event] ?? -1);
     const visible = found.flatMap((number) => {
       const wait = waits[number];
       const row = wait ? plot.rowOf(wait.event) : null;
-      return wait && row && !row.folded ? [{ wait, row }] : [];
+      return wait && row && !row.folded && !isHidden(wait) ? [{ wait, row }] : [];
     });
     const tiles = visible
       .filter(({ wait }) => wait.slot < MAX_SLOTS)
@@ -100,7 +104,7 @@ const MAX_SLOTS = 5;
 const TILE_HEIGHT = 4;
 const PITCH = 5;
 /** Distance from the lane's edge to the first tile. */
-const OFFSET = 3;
+const OFFSET = 4;
 /** Minimum visible width of a tile. */
 const MIN_WIDTH = 5;
 

@@ -68,7 +68,7 @@ const OFF_LANE = [0, 1, -1, 2, -2].flatMap((x) => [
   { x, y: 1.15 },
 ]);
 const ON_LANE = [{ x: 0, y: 0 }, ...OFF_LANE];
-const BESIDE_LOSS = [{ x: 1, y: 0 }, { x: -1, y: 0 }, ...OFF_LANE];
+const BESIDE_LOSS = [{ x: 1, y: 0 }, { x: 2, y: 0 }, ...OFF_LANE];
 
 /** Events whose own glyph must stay visible. */
 const HAS_GLYPH = new Set(['crash', 'restart', 'pause', 'resume', 'linkDown', 'linkUp']);

@@ -13,6 +13,9 @@ import { isLegible } from './summary.ts';
 const DESKTOP = { width: 1150, height: 720, visibleHeight: 720 };
 const PHONE = { width: 360, height: 480, visibleHeight: 480 };
 
+/** Its story spans hundreds of messages, so its figure shows only the key ones. */
+const CROWDED = 'ring/false-suspicion';
+
 const MAX_CAPTION_LENGTH = 28;
 
 describe.each(SCENARIOS.map(({ lesson }) => lesson))('$id', (lesson) => {
@@ -21,7 +24,8 @@ describe.each(SCENARIOS.map(({ lesson }) => lesson))('$id', (lesson) => {
     const scene = layOutOpeningScene(run, DESKTOP);
     const row = measureLegibility(run, DESKTOP, scene);
     // Lessons about the threads of one process have calls and no messages.
-    expect(isLegible(row) || row.important.count === 0).toBe(true);
+    if (row.important.count > 0) expect(isLegible(row)).toBe(lesson.id !== CROWDED);
+    expect(row.key.legible).not.toBeLessThan(0.8);
     expect(scene.arrows.some(({ label }) => label !== null)).toBe(true);
     expect(scene.steps.length).toBeGreaterThanOrEqual(3);
     expect(scene.captions.map(({ number }) => number)).toEqual(
