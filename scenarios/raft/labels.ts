@@ -27,6 +27,6 @@ export const LABELS: DiagramLabels = {
       '{result.granted=no}acquire → denied',
     ],
     add: ['{outcome=ok}add {by} → x={result}', '{outcome=ok}x={result}'],
-    read: ['{outcome=ok}read → x={result}', '{outcome=ok}x={result}'],
+    read: ['{outcome=ok}read → x={result}', '{outcome=ok}read {result}'],
   },
 };

@@ -92,7 +92,7 @@ export const lesson: Lesson = {
   ],
   picture: {
     messages: ['ClientRequest', 'ClientReply'],
-    holds: [{ name: 'lock holder', part: 'raft', path: ['state'] }],
+    holds: [{ name: 'holder', part: 'raft', path: ['state'] }],
   },
   claims: [REFUSED_BY_OWN_LOCK, APPLIED_TWICE, A_COMMAND_COMMITS, ...SAFETY],
   variants: [

@@ -5,12 +5,20 @@
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import type { FieldComparison, LogStep } from '../../../sim-core/lesson/lesson.ts';
 import { prose, type Beat } from '../../vocabulary.ts';
+import { matchFirst } from '../patterns.ts';
 
 const ELECTION: Pattern = { kind: 'fact', type: 'leads' };
 const SECOND_ELECTION: Pattern = { ...ELECTION, nth: 2 };
 const THIRD_ELECTION: Pattern = { ...ELECTION, nth: 3 };
 const APPLIED: Pattern = { kind: 'fact', type: 'applied', after: THIRD_ELECTION };
 const APPENDED: Pattern = { kind: 'fact', type: 'appended', after: THIRD_ELECTION };
+
+/** With the lesson's seed, the leader of term 6 commits entry 1, which is of term 1. */
+const OLD_ENTRY_ACK: Pattern = {
+  kind: 'deliver',
+  type: 'AppendEntriesReply',
+  data: { term: 6, matchIndex: 1 },
+};
 
 const THE_LEADER: FieldComparison = { field: 'node', is: 'equal', latest: ELECTION };
 const OLDER_TERM: FieldComparison = { field: 'term', is: 'lower', latest: ELECTION };
@@ -20,7 +28,7 @@ const firstCrash: Beat = {
   when: { kind: 'crash' },
   where: THE_LEADER,
   text: prose`(a) A leader can reach only some of the others with its entries. Then it crashes.`,
-  label: 'leader crashes',
+  label: 'Leader crashes',
   messages: [findReplication(ELECTION)],
 };
 
@@ -29,7 +37,7 @@ const secondCrash: Beat = {
   where: THE_LEADER,
   text: prose`(b) A later leader crashes too. If it lacked the earlier entry, any entry of its
     own went to the same index.`,
-  label: 'next leader crashes',
+  label: 'Next leader crashes',
   messages: [findReplication(SECOND_ELECTION)],
 };
 
@@ -40,14 +48,15 @@ const counted: Beat = {
   unless: { kind: 'fact', type: 'applied' },
   text: prose`(c) An entry of an *older* term is on a majority. In this variant that is enough: the
     entry counts as committed, and is applied.`,
-  label: 'old entry committed',
+  label: 'Old entry committed',
+  messages: matchFirst(2, OLD_ENTRY_ACK),
 };
 
 const replaced: Beat = {
   when: { violated: 'committed-entry-overwritten' },
   text: prose`(d) An applied entry is overwritten by a leader that never had it. That leader won
     anyway, because its last entry had a higher term.`,
-  label: 'committed entry overwritten',
+  label: 'Committed entry overwritten',
 };
 
 /** With the lesson's seed, copies 4 and 5 correspond to `counted` and `replaced`. */
@@ -56,7 +65,7 @@ const copied: Beat = {
   where: OLDER_TERM,
   text: prose`(c) A leader copies an entry of an *older* term. Even on a majority, that alone does
     not commit the entry.`,
-  label: 'old entry copied',
+  label: 'Old entry copied',
 };
 
 const copiedAgain: Beat = {
@@ -64,7 +73,7 @@ const copiedAgain: Beat = {
   where: OLDER_TERM,
   text: prose`(d) Another old entry is copied. It overwrites any entry that conflicts with it. That
     does no harm, because such an entry was never committed.`,
-  label: 'another old entry copied',
+  label: 'Another old entry copied',
 };
 
 const settled: Beat = {
@@ -72,7 +81,7 @@ const settled: Beat = {
   where: OWN_TERM,
   text: prose`(e) A leader replicates an entry of *its own* term on a majority. Now this entry and
     all earlier ones are safe: a server without them cannot win an election.`,
-  label: 'own-term entry committed',
+  label: 'Own-term entry committed',
 };
 
 export const OLD_TERMS_STORY: readonly Beat[] = [

@@ -26,7 +26,7 @@ const voted: readonly Beat[] = [
 ];
 
 const votesAgain: Beat = {
-  when: { ...granted, data: { voteGranted: true, term: 1 }, after: { ...crash, after: granted } },
+  when: { ...granted, data: { voteGranted: true, term: 1 } },
   where: { field: 'node', is: 'equal', latest: { kind: 'restart' } },
   text: 'The restarted server is asked again in term 1, and votes a second time.',
   label: 'Votes again in term 1',

@@ -55,7 +55,7 @@ export const lesson: Lesson = {
     { name: 'down', title: 'S1 restarts within', unit: 'ms', least: 20, most: 2000, usual: 600 },
   ],
   picture: {
-    messages: ['ClientRequest', 'ClientReply', 'TransferLeadership', 'TimeoutNow', 'RequestVote'],
+    messages: ['ClientRequest', 'ClientReply', 'TransferLeadership', 'TimeoutNow'],
     holds: [{ name: 'leader', part: 'raft', path: ['leaderId'] }],
     axis: 'physical',
   },

@@ -58,14 +58,15 @@ const LABELS: DiagramLabels = {
     work: ['job available'],
     ClientRequest: [
       '{command.op=claim}claim a job',
-      '{command.op=progress}step {command.step} done, token {command.assignment}',
+
       '{command.op=progress}step {command.step} done',
-      '{command.op=finish}finish {command.job}, token {command.assignment}',
+      '{command.op=finish}finish, assignment {command.assignment}',
       '{command.op=finish}finish {command.job}',
     ],
     ClientReply: [
-      '{response.job}, token {response.assignment}, {response.step} steps done',
-      '{response.job}, token {response.assignment}',
+      '{response.job}: assignment {response.assignment}, step {response.step}',
+      '{response.job}, assignment {response.assignment}',
+      '{response.job} assigned',
       '{response.reopened} reopened',
       '{response.accepted=yes}accepted',
       '{response.accepted=no}rejected',

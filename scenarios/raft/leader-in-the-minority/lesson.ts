@@ -11,7 +11,7 @@ import {
   SAFETY,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
 import { breaks, holds, prose, type Beat, type Lesson } from '../../vocabulary.ts';
-import { matchAcks, matchAppends } from '../patterns.ts';
+import { matchReplication } from '../patterns.ts';
 import { raftThesis, safe } from '../safe.ts';
 
 const partitioned = { kind: 'partition' } as const;
@@ -19,9 +19,6 @@ const healed = { kind: 'heal' } as const;
 const accepted = { kind: 'fact', type: 'appended', node: 'S1', after: partitioned } as const;
 const s1StepsDown = { kind: 'fact', type: 'resigns', node: 'S1' } as const;
 const deposed = { kind: 'fact', type: 'resigns', after: healed } as const;
-
-const elected = { kind: 'fact', type: 'leads', after: partitioned } as const;
-const acceptedFromB = { kind: 'fact', type: 'appended', data: { index: 4, term: 2 } } as const;
 
 const before: readonly Beat[] = [
   {
@@ -36,10 +33,10 @@ const before: readonly Beat[] = [
     text: prose`S1 appends A’s write of 2 to its log and replicates it. Only S2 can receive the
       command, and two of five servers are not a majority.`,
     label: 'Only 2 of 5: cannot commit',
-    messages: [...matchAppends(accepted, ['S2', 'S3']), ...matchAcks(1, 3, 1)],
+    messages: matchReplication({ index: 3, term: 1 }, ['S2', 'S3']),
   },
   {
-    when: elected,
+    when: { kind: 'fact', type: 'leads', after: partitioned },
     unless: healed,
     text: prose`S3, S4 and S5 no longer hear from S1. Three of five are a majority, so they elect
       their own leader in a higher term.`,
@@ -48,13 +45,13 @@ const before: readonly Beat[] = [
   {
     when: { kind: 'end', node: 'B', why: 'ok' },
     text: 'B gets an ack: its write of 3 is on a majority of the servers, so the write is committed.',
-    label: '3 of 5: write 3 commits',
-    messages: [...matchAppends(acceptedFromB, ['S4', 'S5']), ...matchAcks(2, 4, 2)],
+    label: '3 of 5: committed',
+    messages: matchReplication({ index: 4, term: 2 }, ['S4', 'S5']),
   },
 ];
 
 const after: readonly Beat[] = [
-  { when: healed, text: 'The partition heals.', label: 'Heals' },
+  { when: healed, text: 'The partition heals.', label: 'Partition heals' },
   {
     when: { kind: 'fact', type: 'truncated', node: 'S1', after: { ...healed, after: accepted } },
     text: prose`S1 hears from a leader with a higher term and deletes the entries that conflict with
@@ -150,16 +147,7 @@ export const lesson: Lesson = {
       title: 'the leader stays on',
       ends: 'no reply',
       expect: { ...always, 'its-client-is-told-nothing': breaks },
-      story: [
-        ...before,
-        ...after,
-        {
-          when: { kind: 'fact', type: 'noticed', node: 'A', after: healed },
-          text: prose`Only now is A asked to try another server. But A never retries, so it keeps
-            waiting.`,
-          label: 'A hears only now',
-        },
-      ],
+      story: [...before, ...after],
     },
     {
       id: 'steps-down',

@@ -9,49 +9,40 @@ import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabular
 
 import { raftThesis, safe } from '../safe.ts';
 
-const secondPartition = { kind: 'partition', nth: 2 } as const;
 /** The final heal. The first heal only ends the first partition when the second one starts. */
 const healed = { kind: 'heal', nth: 2 } as const;
 
 const firstChange: Beat = {
   when: { kind: 'deliver', node: 'S1', type: 'RemoveServer' },
-  text: prose`Operator O asks leader S1 to remove S2. S1 appends the new configuration to its log:
+  text: prose`A partition has isolated leader S1, and operator O asks S1 to remove S2.
+    S1 appends the new configuration to its log:
     S1, S3 and S4. The configuration takes effect immediately, although no other server has it yet.`,
-  label: 'S1 removes S2',
+  label: 'S1, cut off, removes S2',
 };
 
 const jointChange: Beat = {
   ...firstChange,
-  text: prose`Operator O asks leader S1 to remove S2. S1 appends a joint configuration that contains
+  text: prose`A partition has isolated leader S1, and operator O asks S1 to remove S2.
+    S1 appends a joint configuration that contains
     both the old and the new one. From now on S1 needs three of the old four servers *and* two of
     S1, S3 and S4.`,
   label: 'S1 starts a joint change',
 };
 
-const isolation: Beat = {
-  when: { kind: 'partition' },
-  text: 'A partition isolates S1 from the other three servers.',
-  label: 'S1 is cut off',
+const elected: Beat = {
+  when: { kind: 'fact', type: 'leads', node: 'S2' },
+  text: prose`S2, S3 and S4 no longer hear from S1 and elect S2. None of them knows about the
+      change in S1’s log.`,
+  label: 'S2 is elected',
 };
 
-const elected: readonly Beat[] = [
-  {
-    when: { kind: 'fact', type: 'leads', node: 'S2' },
-    text: prose`S2, S3 and S4 no longer hear from S1 and elect S2. None of them knows about the
-      change in S1’s log.`,
-    label: 'S2 is elected',
-  },
-  {
-    when: secondPartition,
-    text: 'The partition shifts. Now S1 and S4 are on one side, and S2 and S3 on the other.',
-    label: 'S4 changes sides',
-  },
-];
+const SECOND_REQUEST = prose`The partition has shifted: S1 and S4 are on one side, and S2 and S3 on
+  the other. Operator P asks leader S2 to remove S1.`;
 
 /** @param text how S2 handles the request */
 function secondChange(label: string, text: string): Beat {
   const when = { kind: 'deliver', node: 'S2', type: 'RemoveServer' } as const;
-  return { when, text: `Operator P asks leader S2 to remove S1. ${text}`, label };
+  return { when, text: `${SECOND_REQUEST} ${text}`, label };
 }
 
 const reelected: Beat = {
@@ -131,9 +122,6 @@ export const lesson: Lesson = {
   ],
   picture: {
     messages: ['RemoveServer'],
-    holds: [
-      { name: 'voters', part: 'raft', path: ['configuration', 'voters'], nodes: ['S1', 'S2'] },
-    ],
   },
   claims: [COMMITTED_ON_BOTH_SIDES, COMMITTED_ENTRY_OVERWRITTEN, A_COMMAND_COMMITS, ...SAFETY],
   variants: [
@@ -149,9 +137,8 @@ export const lesson: Lesson = {
         'state-machine-safety': sometimes(56),
       },
       story: [
-        isolation,
         firstChange,
-        ...elected,
+        elected,
         secondChange(
           'S2 removes S1',
           prose`S2 finds no pending change in its log and appends its own configuration:
@@ -162,13 +149,13 @@ export const lesson: Lesson = {
           when: { violated: 'committed-on-both-sides' },
           text: prose`Now both sides commit their clients’ writes: S1 with S4, and S2 with S3. Each
             side is a majority of its own configuration.`,
-          label: 'Both sides commit',
+          label: 'Two majorities, both commit',
         },
         {
           when: { violated: 'committed-entry-overwritten' },
           text: prose`The partition has healed. S3 hears from S1, whose term is higher, and must
             adopt S1’s log. The entries that S2 and S3 committed are gone.`,
-          label: 'Committed entries are lost',
+          label: 'Commits are lost',
         },
       ],
       otherwise: prose`S4 heard from S2 before the partition shifted. So S4 did not vote for S1, and
@@ -180,9 +167,8 @@ export const lesson: Lesson = {
       ends: 'one majority at most',
       expect: always,
       story: [
-        isolation,
         firstChange,
-        ...elected,
+        elected,
         secondChange(
           'S2 must commit first',
           prose`S2 makes no change until an entry of its own term is committed. That
@@ -199,9 +185,8 @@ export const lesson: Lesson = {
       ends: 'both wait',
       expect: always,
       story: [
-        isolation,
         jointChange,
-        ...elected,
+        elected,
         secondChange(
           'S2 starts a joint change',
           prose`S2 also appends a joint configuration. From now on S2 needs three of the

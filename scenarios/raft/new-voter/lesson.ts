@@ -6,10 +6,8 @@ import {
   STILL_ANSWERS,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
 import { breaks, holds, prose, type Beat, type Lesson } from '../../vocabulary.ts';
-import { matchAcks, matchAppends } from '../patterns.ts';
+import { matchReplication } from '../patterns.ts';
 import { raftThesis, safe } from '../safe.ts';
-
-const written = { kind: 'fact', type: 'appended', node: 'S1', data: { index: 12 } } as const;
 
 const added: Beat = {
   when: { kind: 'begin', node: 'O' },
@@ -85,7 +83,7 @@ export const lesson: Lesson = {
     },
   ],
   picture: {
-    messages: ['AddServer', 'ClientRequest', 'ClientReply'],
+    messages: ['AddServer'],
     holds: [{ name: 'voters', part: 'raft', path: ['configuration', 'voters'], nodes: ['S1'] }],
   },
   claims: [NOTHING_COMMITS_MEANWHILE, STILL_ANSWERS, A_COMMAND_COMMITS, ...SAFETY],
@@ -114,7 +112,11 @@ export const lesson: Lesson = {
           text: prose`Only now is A’s write committed. It reached S1 and S2 long ago, but had to
             wait for S4.`,
           label: 'A’s write waited for S4',
-          messages: [...matchAppends(written, ['S2', 'S4']), ...matchAcks(2, 12, 1)],
+          messages: [
+            { kind: 'deliver', type: 'ClientRequest', after: { kind: 'begin', node: 'O' } },
+            ...matchReplication({ index: 12, term: 1 }, ['S2', 'S4']),
+            { kind: 'send', peer: 'A', type: 'ClientReply', after: arrived },
+          ],
         },
       ],
     },

@@ -20,7 +20,7 @@ const linksBreak: Beat = {
   when: broken,
   text: prose`Some links between servers break permanently; *Topology* shows which. All four servers
     keep running, and the client can still reach each of them.`,
-  label: 'Some links break for good',
+  label: 'Links break',
 };
 
 const always = { ...safe, 'a-command-commits': holds };
@@ -86,7 +86,7 @@ export const lesson: Lesson = {
     claim: 'leads-for-ever-without-a-majority',
     title: 'How often a leader stays in office without a majority (endless elections do not count)',
   },
-  picture: { messages: ['RequestVote'] },
+  picture: { messages: ['RequestVoteReply'] },
   claims: [
     NO_LEADER_LASTS,
     LEADS_FOREVER_WITHOUT_A_MAJORITY,
@@ -110,7 +110,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'stands', after: broken },
           text: 'A server no longer hears from the leader and starts a new term.',
-          label: 'Hears no leader: new term',
+          label: 'Cannot hear the leader',
         },
         {
           when: steppedDown,

@@ -7,6 +7,7 @@ import {
   SAFETY,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
+import { matchReplication } from '../patterns.ts';
 import { safe } from '../safe.ts';
 
 const partitioned = { kind: 'partition' } as const;
@@ -38,6 +39,7 @@ const before: readonly Beat[] = [
     unless: healed,
     text: 'C writes 2 and gets an ack.',
     label: 'x=2 is committed',
+    messages: matchReplication({ index: 4, term: 2 }, ['S2', 'S3']),
   },
   {
     when: { kind: 'begin', node: 'B', after: partitioned },

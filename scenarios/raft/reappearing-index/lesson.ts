@@ -8,13 +8,11 @@ import {
   SAFETY,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
-import { matchAcks, matchAppends } from '../patterns.ts';
+import { matchReplication } from '../patterns.ts';
 import { safe } from '../safe.ts';
 
 const partitioned = { kind: 'partition' } as const;
 const healed = { kind: 'heal' } as const;
-
-const appendedForB: Pattern = { kind: 'fact', type: 'appended', data: { index: 2, term: 2 } };
 
 const redirect: Pattern = {
   kind: 'deliver',
@@ -49,7 +47,7 @@ const before: readonly Beat[] = [
     unless: healed,
     text: 'B’s write of *3* is on two of three servers, and B gets an ack. On those servers, B’s write is entry 2.',
     label: 'B’s write commits as entry 2',
-    messages: [...matchAppends(appendedForB, ['S2', 'S3']), ...matchAcks(1, 2, 2)],
+    messages: matchReplication({ index: 2, term: 2 }, ['S2', 'S3']),
   },
   {
     when: healed,
@@ -105,6 +103,11 @@ export const lesson: Lesson = {
   ],
   picture: {
     messages: ['ClientRequest', 'ClientReply'],
+    labels: {
+      operations: {
+        write: ['{outcome=ok}write {value} → ok, wrote {result}', '{outcome=ok}write {value}  ok'],
+      },
+    },
     holds: [{ name: 'client of entry 2', part: 'raft', path: ['log', '1', 'command', 'clientId'] }],
   },
   claims: [ANSWERED_FOR_ANOTHER_COMMAND, A_COMMAND_COMMITS, ...SAFETY],

@@ -8,16 +8,14 @@ import {
   LOG_RECOVERY_TIME,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
-import { matchAcks, matchAppends } from '../patterns.ts';
+import { matchReplication } from '../patterns.ts';
 import { raftThesis, safe } from '../safe.ts';
-
-const appended = { kind: 'fact', type: 'appended', node: 'S1', data: { index: 11 } } as const;
 
 const written: Beat = {
   when: { kind: 'send', node: 'S1', type: 'ClientReply', data: { status: 'OK', response: 'j' } },
   text: 'A’s write of *j* is on two of three servers, so S1 acknowledges it.',
-  label: 'j is on 2 of 3: committed',
-  messages: [...matchAppends(appended, ['S2', 'S3']), ...matchAcks(1, 11, 1)],
+  label: 'Two copies: j is committed',
+  messages: matchReplication({ index: 11, term: 1 }, ['S2', 'S3']),
 };
 
 const crashes: Beat = {
@@ -112,7 +110,7 @@ export const lesson: Lesson = {
     },
   ],
   picture: {
-    messages: ['RequestVote', 'RequestVoteReply'],
+    messages: ['RequestVoteReply'],
     holds: [
       { name: 'last write', part: 'raft', path: ['log', '-1', 'command', 'command', 'value'] },
     ],

@@ -6,7 +6,7 @@ import {
   STILL_ANSWERS,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
 import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
-import { matchAcks, matchFirst } from '../patterns.ts';
+import { matchFirst } from '../patterns.ts';
 import { raftPaper, safe } from '../safe.ts';
 
 const OK = { kind: 'send', type: 'ClientReply', data: { status: 'OK' } } as const;
@@ -31,7 +31,11 @@ function leaderCrash(reason: string, label: string, acks: number): readonly Beat
       messages: [
         secondWrite,
         ...matchFirst(4, { kind: 'send', type: 'AppendEntries', after: secondWrite }),
-        ...matchAcks(acks, 3, 1),
+        ...matchFirst(acks, {
+          kind: 'deliver',
+          type: 'AppendEntriesReply',
+          data: { matchIndex: 3 },
+        }),
       ],
     },
     {
@@ -45,13 +49,14 @@ function leaderCrash(reason: string, label: string, acks: number): readonly Beat
       text: 'The leader crashes. Any entry that no other server had is gone.',
       label: 'Leader crashes',
     },
-    {
-      when: newLeader,
-      text: prose`A majority has elected a new leader. Its log is now authoritative.`,
-      label: 'New leader',
-    },
   ];
 }
+
+const elected: Beat = {
+  when: newLeader,
+  text: 'A majority has elected a new leader. Its log is now authoritative.',
+  label: 'New leader',
+};
 
 const repliesResume: Beat = {
   when: { kind: 'end', why: 'ok', after: newLeader },
@@ -114,14 +119,14 @@ export const lesson: Lesson = {
       story: [
         ...leaderCrash(
           'the leader has the command itself and does not wait for the others.',
-          'Says ok with only 1 copy',
+          'Ok with only 1 copy',
           0,
         ),
         {
           when: { violated: 'committed-entry-lost' },
           text: prose`The new leader lacks a command that was acknowledged to A. That command is
             lost.`,
-          label: 'Lacks the acknowledged write',
+          label: 'New leader lacks the write',
         },
       ],
       otherwise: 'Nothing was lost this time: every acknowledged command survived.',
@@ -142,6 +147,7 @@ export const lesson: Lesson = {
           'Says ok: a majority has it',
           2,
         ),
+        elected,
         repliesResume,
       ],
     },
@@ -157,6 +163,7 @@ export const lesson: Lesson = {
       },
       story: [
         ...leaderCrash('all servers have the command.', 'Says ok: all servers have it', 4),
+        elected,
         {
           when: { kind: 'end', why: 'info', after: newLeader },
           unless: { kind: 'crash', node: 'A' },

@@ -13,6 +13,15 @@ const healed = { kind: 'heal' } as const;
 const crashed = { kind: 'crash', node: 'S1' } as const;
 const replyLost = { kind: 'lose', node: 'B', type: 'ClientReply', data: { status: 'OK' } } as const;
 
+const rejected = {
+  kind: 'deliver',
+  node: 'S1',
+  peer: 'S3',
+  type: 'AppendEntriesReply',
+  data: { success: false },
+  after: healed,
+} as const;
+
 const isolation: readonly Beat[] = [
   {
     when: { kind: 'partition' },
@@ -25,19 +34,21 @@ const isolation: readonly Beat[] = [
     text: 'S3 rejoins, and now S2 is isolated. So S1 needs S3 for every command.',
     label: 'S3 is back, S2 is cut off',
   },
-  {
-    when: {
-      kind: 'deliver',
-      node: 'S1',
-      peer: 'S3',
-      type: 'AppendEntriesReply',
-      data: { success: false },
-      after: healed,
-    },
-    text: 'S3 rejects S1’s entries because S3 lacks some earlier ones.',
-    label: 'S3 lacks older entries',
-  },
 ];
+
+const behind: Beat = {
+  when: rejected,
+  text: 'S3 rejects S1’s entries because S3 lacks some earlier ones.',
+  label: 'S3 lacks older entries',
+};
+
+const stuck: Beat = {
+  when: { ...rejected, nth: 7 },
+  unless: { ...rejected, kind: 'send', node: 'S3', peer: 'S1', data: { success: true } },
+  text: prose`S3 keeps rejecting S1’s entries because S3 lacks some earlier ones. S1 has discarded
+    those, and sends no snapshot.`,
+  label: 'S3 needs discarded entries',
+};
 
 const crashes: Beat = {
   when: crashed,
@@ -126,8 +137,11 @@ export const lesson: Lesson = {
     },
   ],
   picture: {
-    messages: ['ClientReply', 'InstallSnapshot'],
-    holds: [{ name: 'x', part: 'raft', path: ['state'] }],
+    messages: ['InstallSnapshot', 'RequestVoteReply'],
+    holds: [
+      { name: 'x', part: 'raft', path: ['state'], nodes: ['S2', 'S3'] },
+      { name: 'first log index', part: 'raft', path: ['firstIndex'] },
+    ],
   },
   claims: [STILL_ANSWERS, COMMITTED_ENTRY_LOST, SAME_LOG_OTHER_STATE, A_COMMAND_COMMITS, ...SAFETY],
   variants: [
@@ -144,6 +158,7 @@ export const lesson: Lesson = {
       },
       story: [
         ...isolation,
+        stuck,
         crashes,
         {
           when: { kind: 'end', why: 'info', after: crashed },
@@ -169,6 +184,7 @@ export const lesson: Lesson = {
       },
       story: [
         ...isolation,
+        behind,
         installed,
         {
           when: { kind: 'fact', type: 'installed', node: 'S3', nth: 2 },
@@ -203,6 +219,7 @@ export const lesson: Lesson = {
       },
       story: [
         ...isolation,
+        behind,
         installed,
         ...retry,
         crashes,
@@ -229,6 +246,7 @@ export const lesson: Lesson = {
       },
       story: [
         ...isolation,
+        behind,
         installed,
         ...retry,
         crashes,

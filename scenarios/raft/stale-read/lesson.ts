@@ -5,13 +5,12 @@ import {
   SAFETY,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
-import { matchAcks, matchAppends } from '../patterns.ts';
+import { matchReplication } from '../patterns.ts';
 import { raftThesis, safe } from '../safe.ts';
 
 const partitioned = { kind: 'partition' } as const;
 const healed = { kind: 'heal' } as const;
 const written = { kind: 'end', node: 'B', why: 'ok', data: { value: '2' } } as const;
-const appended = { kind: 'fact', type: 'appended', data: { index: 4, term: 2 } } as const;
 const leaseEnded = { kind: 'fact', type: 'releases', node: 'S1', after: partitioned } as const;
 const stale = { violated: 'read-older-than-acknowledged' } as const;
 
@@ -41,7 +40,7 @@ const newLeader: readonly Beat[] = [
     unless: healed,
     text: 'B writes 2 at the new leader and gets an ack.',
     label: 'x=2 is committed',
-    messages: [...matchAppends(appended, ['S2', 'S3']), ...matchAcks(1, 4, 2)],
+    messages: matchReplication({ index: 4, term: 2 }, ['S2', 'S3']),
   },
 ];
 

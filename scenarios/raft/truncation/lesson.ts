@@ -5,12 +5,11 @@ import {
   SAFETY,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
-import { matchAcks, matchAppends } from '../patterns.ts';
+import { matchReplication } from '../patterns.ts';
 import { raftPaper, safe } from '../safe.ts';
 
 const crashed = { kind: 'crash' } as const;
 
-const appended = { kind: 'fact', type: 'appended', node: 'S1', data: { index: 4 } } as const;
 const truncated = { kind: 'fact', type: 'truncated' } as const;
 const secondLeader = { kind: 'fact', type: 'leads', nth: 2 } as const;
 
@@ -18,7 +17,7 @@ const written: Beat = {
   when: { kind: 'end', node: 'A', why: 'ok', data: { value: 'c' } },
   text: 'A’s write of *c* is on a majority, so it is committed and acknowledged. A keeps writing.',
   label: 'c is committed',
-  messages: [...matchAppends(appended, ['S2', 'S3']), ...matchAcks(1, 4, 1)],
+  messages: matchReplication({ index: 4, term: 1 }, ['S2', 'S3']),
 };
 
 const elected: Beat = {
@@ -49,7 +48,7 @@ const lost: Beat = {
   when: { violated: 'committed-entry-lost' },
   text: prose`The new leader lacks one of A’s acknowledged writes: it had deleted the entry because
     of an old message.`,
-  label: 'Lacks a committed write',
+  label: 'New leader lacks a write',
 };
 
 export const lesson: Lesson = {
@@ -98,7 +97,14 @@ export const lesson: Lesson = {
     },
   ],
   picture: {
-    messages: ['ClientReply'],
+    messages: ['RequestVoteReply'],
+    logs: [
+      { step: written, caption: 'c is on a majority' },
+      { step: deletes, caption: 'An old message cuts a log' },
+      { step: deletesAgain, caption: 'So does another' },
+      { step: elected, caption: 'The new leader has every committed entry' },
+      { step: lost, caption: 'The new leader lacks a committed entry' },
+    ],
     holds: [
       { name: 'last write', part: 'raft', path: ['log', '-1', 'command', 'command', 'value'] },
     ],
@@ -116,7 +122,7 @@ export const lesson: Lesson = {
         'committed-entry-lost': sometimes(28),
         'a-command-commits': holds,
       },
-      story: [written, deletes, deletesAgain, leaderCrashes, elected, lost],
+      story: [written, deletes, deletesAgain, leaderCrashes, lost],
       otherwise:
         'No write was lost this time: the new leader had kept them all or received them again.',
     },
