@@ -46,7 +46,7 @@ const before: readonly Beat[] = [
     when: { kind: 'end', node: 'B', why: 'ok' },
     text: 'B gets an ack: its write of 3 is on a majority of the servers, so the write is committed.',
     label: '3 of 5: committed',
-    messages: matchReplication({ index: 4, term: 2 }, ['S4', 'S5']),
+    messages: [2, 3].flatMap((term) => matchReplication({ index: 4, term }, ['S3', 'S4', 'S5'])),
   },
 ];
 

@@ -62,6 +62,7 @@ const repliesResume: Beat = {
   when: { kind: 'end', why: 'ok', after: newLeader },
   text: 'A gets replies again: the others continue without the crashed server.',
   label: 'Service continues',
+  messages: matchFirst(2, { kind: 'deliver', type: 'AppendEntriesReply', data: { matchIndex: 5 } }),
 };
 
 export const lesson: Lesson = {
@@ -169,7 +170,7 @@ export const lesson: Lesson = {
           unless: { kind: 'crash', node: 'A' },
           text: prose`The run ends with A still waiting. Every live server has the command. But one
             has crashed, and the leader waits for *all* of them.`,
-          label: 'No reply: one server is down',
+          label: 'No reply: a server is down',
         },
       ],
     },
