@@ -15,7 +15,9 @@ import { getFigure } from './figure.ts';
 import { findKeyMessages } from './key-messages.ts';
 
 const RAFT = { scenario: 'raft/leader-in-the-minority', variant: 'keeps-on', seed: 1 };
-const raftPayload = shownSample({ ...SAMPLE, ...RAFT });
+const shown = shownSample({ ...SAMPLE, ...RAFT });
+/** Without the lesson's choice of messages, so that the figure has many. */
+const raftPayload = { ...shown, lesson: { ...shown.lesson, picture: {} } };
 const raft = openRun(raftPayload);
 const locks = sampleRun({ scenario: 'locks/lock-order', variant: 'unordered', seed: 2 });
 

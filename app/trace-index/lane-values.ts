@@ -27,6 +27,8 @@ export interface ValueInterval {
   readonly until: number;
   /** The step that set the value. */
   readonly step: number;
+  /** The step that replaced the value, or -1. */
+  readonly endStep: number;
   /** `car = roadster`. Lists all values if there are several. */
   readonly text: string;
   /**
@@ -96,8 +98,8 @@ function computeLaneValues({ trace, states }: TraceIndex, holds: readonly HeldVa
   }
   const lanesWithTerm = new Set(states.filter(({ term }) => term !== null).map(({ lane }) => lane));
   const end = (event: number): number => (event < 0 ? trace.ends : trace.at(event));
-  const timed = stays.map(({ endStep, ...stay }): ValueInterval => {
-    const [from, until] = [trace.at(stay.step), end(endStep)];
+  const timed = stays.map((stay): ValueInterval => {
+    const [from, until] = [trace.at(stay.step), end(stay.endStep)];
     if (!lanesWithTerm.has(stay.lane)) {
       return { ...stay, from, until, look: styles.get(stay.text) ?? 0 };
     }
@@ -138,10 +140,7 @@ function getChanges(data: TraceIndex['trace']['data'], source: HeldValue, order:
   });
 }
 
-interface StepInterval extends Pick<ValueInterval, 'lane' | 'strand' | 'step' | 'text' | 'brief'> {
-  /** The step that replaced the value, or -1. */
-  readonly endStep: number;
-}
+type StepInterval = Omit<ValueInterval, 'from' | 'until' | 'look'>;
 
 /** Combines the values of one lane, and starts a new interval whenever one of them changes. */
 function toIntervals(changes: readonly Change[]): StepInterval[] {

@@ -14,6 +14,8 @@ import type { TraceIndex } from './trace-index.ts';
 export interface HoldInterval {
   /** Index of the fact that started the interval. */
   readonly event: number;
+  /** Index of the fact that ended it, or -1. */
+  readonly endEvent: number;
   readonly from: number;
   readonly until: number;
   /** In order of acquisition. */
@@ -23,6 +25,7 @@ export interface HoldInterval {
 
 export interface WaitInterval {
   readonly event: number;
+  readonly endEvent: number;
   readonly from: number;
   readonly until: number;
   readonly by: string;
@@ -80,17 +83,17 @@ class Resource {
   readonly holdings: HoldInterval[] = [];
   readonly queueings: WaitInterval[] = [];
   private readonly holders = new Map<string, ResourceFact['mode']>();
-  private readonly waiting = new Map<string, Omit<WaitInterval, 'until'>>();
-  private open: Omit<HoldInterval, 'until'> | null = null;
+  private readonly waiting = new Map<string, Omit<WaitInterval, 'until' | 'endEvent'>>();
+  private open: Omit<HoldInterval, 'until' | 'endEvent'> | null = null;
 
   see({ type, index, at }: TraceEvent, use: ResourceFact & { readonly by: string }): void {
     const { by, mode } = use;
     if (type === 'wants') this.wait(by, index, at);
     else if (type === 'holds') {
-      this.leave(by, at);
+      this.leave(by, index, at);
       this.holders.set(by, mode);
       this.change(index, at);
-    } else if (use.again || !this.holders.has(by)) this.leave(by, at);
+    } else if (use.again || !this.holders.has(by)) this.leave(by, index, at);
     else {
       this.holders.delete(by);
       this.change(index, at);
@@ -98,8 +101,8 @@ class Resource {
   }
 
   end(ends: number): void {
-    for (const by of [...this.waiting.keys()]) this.leave(by, ends);
-    this.close(ends);
+    for (const by of [...this.waiting.keys()]) this.leave(by, -1, ends);
+    this.close(-1, ends);
   }
 
   private wait(by: string, event: number, from: number): void {
@@ -110,21 +113,21 @@ class Resource {
     this.waiting.set(by, { event, from, by, slot });
   }
 
-  private leave(by: string, until: number): void {
+  private leave(by: string, endEvent: number, until: number): void {
     const waited = this.waiting.get(by);
-    if (waited && until > waited.from) this.queueings.push({ ...waited, until });
+    if (waited && until > waited.from) this.queueings.push({ ...waited, endEvent, until });
     this.waiting.delete(by);
   }
 
   private change(event: number, from: number): void {
-    this.close(from);
+    this.close(event, from);
     const holders = [...this.holders.keys()];
     const isShared = [...this.holders.values()].every((mode) => mode === 'shared');
     this.open = holders.length === 0 ? null : { event, from, holders, isShared };
   }
 
-  private close(until: number): void {
-    if (this.open && until > this.open.from) this.holdings.push({ ...this.open, until });
+  private close(endEvent: number, until: number): void {
+    if (this.open && until > this.open.from) this.holdings.push({ ...this.open, endEvent, until });
     this.open = null;
   }
 }

@@ -37,6 +37,8 @@ export interface TraceIndex {
   readonly operations: Intervals;
   /** For each operation, the row of its bar above the lane. */
   readonly rows: Uint8Array;
+  /** The same, where each track has its own lane. */
+  readonly rowsInTrack: Uint8Array;
   readonly states: readonly StateInterval[];
   readonly stateIntervals: Intervals;
   /** Intervals in which processes were down or paused. */
@@ -54,6 +56,8 @@ export interface Track {
   readonly events: Uint32Array;
   /** Number of rows needed for the track's concurrent operations, at most `MAX_ROWS`. */
   readonly bars: number;
+  /** The same, where the track has its own lane. */
+  readonly ownBars: number;
 }
 
 /** Event kinds that get a mark. Internal steps and their bookkeeping do not. */
@@ -78,9 +82,15 @@ export function findSpanByEvent(trace: Trace, spans: Spans, event: number): Mess
 
 function buildTraceIndex(trace: Trace, spans: Spans): TraceIndex {
   const stateRanges = computeStateIntervals(trace.data);
-  const rows = assignRows(spans.operations);
   const end = (event: number): number => (event < 0 ? trace.ends : trace.at(event));
   const found = buildTracks(trace);
+  const getTrack = ({ begun }: Operation): number =>
+    found.trackByPlace[trace.data.place[begun] ?? 0] ?? -1;
+  const rows = assignRows(spans.operations, ({ lane }) => lane);
+  const rowsInTrack = assignRows(spans.operations, getTrack);
+  const countBars = (levels: Uint8Array): Uint8Array =>
+    countRows(found.tracks.length, spans.operations.map(getTrack), levels);
+  const [bars, ownBars] = [countBars(rows), countBars(rowsInTrack)];
   const messageIndex = indexBy(
     spans.messages,
     ({ sent }) => trace.at(sent),
@@ -90,7 +100,7 @@ function buildTraceIndex(trace: Trace, spans: Spans): TraceIndex {
   return {
     trace,
     spans,
-    tracks: withBars(trace, found, spans.operations, rows),
+    tracks: found.tracks.map((track, n) => ({ ...track, bars: bars[n]!, ownBars: ownBars[n]! })),
     trackByPlace: found.trackByPlace,
     messages: messageIndex,
     idle,
@@ -104,6 +114,7 @@ function buildTraceIndex(trace: Trace, spans: Spans): TraceIndex {
       ({ ended }) => end(ended),
     ),
     rows,
+    rowsInTrack,
     states: stateRanges,
     stateIntervals: indexBy(
       stateRanges,
@@ -141,7 +152,7 @@ function buildTracks({ nodes, data, length }: Trace): Tracks {
   });
   const marked = groupMarkedEvents({ nodes, data, length }, trackOf, strands.length);
   const tracks = strands.map((one, track) => {
-    return { ...one, events: marked[track] ?? new Uint32Array(), bars: 0 };
+    return { ...one, events: marked[track] ?? new Uint32Array(), bars: 0, ownBars: 0 };
   });
   return { tracks, trackByPlace: trackOf };
 }
@@ -172,29 +183,28 @@ function groupMarkedEvents(
   return events;
 }
 
-function withBars(
-  { data }: Trace,
-  { tracks, trackByPlace }: Tracks,
-  operations: readonly Operation[],
-  rows: Uint8Array,
-): Track[] {
-  const bars = new Uint8Array(tracks.length);
-  operations.forEach(({ begun }, number) => {
-    const track = trackByPlace[data.place[begun] ?? 0] ?? -1;
-    if (track >= 0) bars[track] = Math.max(bars[track] ?? 0, (rows[number] ?? 0) + 1);
+/** Returns the number of rows that each track's operations use. */
+function countRows(tracks: number, trackByOperation: number[], rows: Uint8Array): Uint8Array {
+  const counts = new Uint8Array(tracks);
+  trackByOperation.forEach((track, number) => {
+    if (track >= 0) counts[track] = Math.max(counts[track] ?? 0, (rows[number] ?? 0) + 1);
   });
-  return tracks.map((track, number) => ({ ...track, bars: bars[number] ?? 0 }));
+  return counts;
 }
 
 /**
- * Assigns each operation the lowest row that is free when it begins. The last row takes any
- * overflow.
+ * Assigns each operation the lowest row of its group that is free when it begins. The last row
+ * takes any overflow.
  */
-function assignRows(operations: readonly Operation[]): Uint8Array {
+function assignRows(
+  operations: readonly Operation[],
+  getGroup: (operation: Operation) => number,
+): Uint8Array {
   const free = new Map<number, number[]>();
-  return Uint8Array.from(operations, ({ lane, begun, ended }) => {
-    const ends = free.get(lane) ?? [];
-    free.set(lane, ends);
+  return Uint8Array.from(operations, (operation) => {
+    const { begun, ended } = operation;
+    const ends = free.get(getGroup(operation)) ?? [];
+    free.set(getGroup(operation), ends);
     const found = ends.findIndex((end) => end <= begun);
     const row = Math.min(found < 0 ? ends.length : found, MAX_ROWS - 1);
     ends[row] = ended < 0 ? Infinity : ended;

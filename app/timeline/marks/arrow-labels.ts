@@ -122,7 +122,7 @@ function placeLabel(
     if (offMiddle > limit) break;
     for (const spot of listAnchors(segment, fraction, size)) {
       const box = labelBox(text, 'code', spot);
-      const isOnLane = plot.rows.some(({ y, half }) => box.top < y + half && box.bottom > y - half);
+      const isOnLane = plot.rows.some(({ y, half }) => Math.abs(spot.y - y) < half + size / 2 + 4);
       const isOnLine = spot.align === 'center' && crossesBox(points, box);
       let cost = offMiddle + (isOnLane ? COST.onLane : 0) + (isOnLine ? COST.onOwnLine : 0);
       if (cost > limit || !placer.isFree(box)) continue;

@@ -211,15 +211,21 @@ function layOutBlockedBands(drawing: Drawing, block: BlockedInterval): BandMark[
   return [{ ...box, tone: 'blocked', term: null, stance: null, label }];
 }
 
-/** Returns the box of an interval on a lane, clipped to slightly beyond the plot area. */
+/**
+ * Returns the box of an interval on a lane, clipped to slightly beyond the plot area.
+ * @param events the events at its ends, or -1; the Story axis may draw them before their instant
+ */
 export function intervalBox(
   { plot }: Drawing,
   { y, half }: Row,
   interval: { readonly from: number; readonly until: number },
+  events: readonly [start: number, end: number] = [-1, -1],
 ): Box {
-  const { area, x } = plot;
-  const left = Math.max(x(interval.from), area.left - 10);
-  const right = Math.min(x(interval.until), area.right + 10);
+  const { area, timeScale } = plot;
+  const locate = (at: number, event: number): number =>
+    event >= 0 && timeScale.axis === 'story' ? plot.xOf(event) : plot.x(at);
+  const left = Math.max(locate(interval.from, events[0]), area.left - 10);
+  const right = Math.min(locate(interval.until, events[1]), area.right + 10);
   return { left, right, top: y - half, bottom: y + half };
 }
 

@@ -20,7 +20,7 @@ import { BAR, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { findFirst, fitFontSize, LINE_HEIGHT, textWidth } from '../../canvas/label-placer.ts';
 import type { LabelAnchor } from '../../canvas/label-placer.ts';
-import { barBox } from '../plot/plot.ts';
+import { barBox, getBarLevel } from '../plot/plot.ts';
 import { getOperationLabels } from '../../text/labels.ts';
 
 export interface BarMark extends Box {
@@ -162,7 +162,7 @@ function layOutBar(drawing: Drawing, number: number, route: Route | null): BarMa
     begun,
     ended,
     outcome: ended < 0 ? 'to come' : outcome,
-    ...barBox(plot, row, traceIndex.rows[number] ?? 0),
+    ...barBox(plot, row, getBarLevel(traceIndex, row, number)),
     left: Math.max(left, plot.area.left - 10),
     right: Math.min(Math.max(right, left + 2), plot.area.right + 10),
     weight: route?.has(begun)

@@ -13,7 +13,7 @@ import type { Palette } from '../../canvas/palette.ts';
 import { getBatches, type Batch } from '../../trace-index/batches.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { discPath, type LegendEntry } from '../plot/legend-entry.ts';
-import { barBox } from '../plot/plot.ts';
+import { barBox, getBarLevel } from '../plot/plot.ts';
 import { getArrowLayout } from './arrow-layout.ts';
 
 export interface BatchMark {
@@ -88,7 +88,7 @@ function layOutBatch(drawing: Drawing, { operation, messages }: Batch): BatchMar
   const received = messages.filter(({ arrived }) => arrived >= 0 && plot.rowOf(arrived));
   const first = Math.min(left, ...received.map(({ arrived }) => plot.xOf(arrived)));
   if (right < plot.area.left || first > plot.area.right) return null;
-  const bar = barBox(plot, row, traceIndex.rows[operation] ?? 0);
+  const bar = barBox(plot, row, getBarLevel(traceIndex, row, operation));
   const edge = bar.top > row.y ? bar.top : bar.bottom;
   const aisle = (edge + row.y + Math.sign(edge - row.y) * row.half) / 2;
   const arrivals = received.map(({ arrived }) => {

@@ -61,6 +61,6 @@ function layOutBusyMark(drawing: Drawing, work: BusyInterval): BusyMark | null {
   if (!row) return null;
   const band = intervalBox(drawing, row, work);
   const box = { ...band, top: band.bottom - HALF_HEIGHT, bottom: band.bottom + HALF_HEIGHT };
-  const names = { inside: [], above: work.type, least: 1 };
+  const names = { inside: [], above: `busy: ${work.type}`, least: 1 };
   return { ...box, event: work.event, label: placeBandLabel(drawing, row, band, names) };
 }

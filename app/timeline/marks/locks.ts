@@ -126,7 +126,7 @@ function layOutHold(drawing: Drawing, holding: HoldInterval): LockHoldMark | nul
   const by = holders.join(' ');
   const row = findRow(drawing, event, by);
   if (!row) return null;
-  const box = intervalBox(drawing, row, holding);
+  const box = intervalBox(drawing, row, holding, [event, holding.endEvent]);
   // Omit the holder's name if the lock is on the holder's own lane.
   const label = by === row.name ? null : placeLabel(drawing, box, by);
   return { ...box, event, isShared, label };
@@ -151,11 +151,12 @@ const MAX_SLOTS = 3;
 function layOutWait(drawing: Drawing, queueing: WaitInterval): LockWaitMark | null {
   const row = findRow(drawing, queueing.event, '');
   if (!row || queueing.slot >= MAX_SLOTS) return null;
-  const { left, right, bottom } = intervalBox(drawing, row, queueing);
+  const { event, endEvent } = queueing;
+  const { left, right, bottom } = intervalBox(drawing, row, queueing, [event, endEvent]);
   const top = bottom + 3 + queueing.slot * PITCH;
   const box = { left, right, top, bottom: top + WAIT_HEIGHT };
   const spot = { x: left - 4, y: top + WAIT_HEIGHT / 2, align: 'right' } as const;
   const label =
     drawing.furniture === 'whole' ? drawing.placer.place(queueing.by, 'words', spot) : null;
-  return { ...box, event: queueing.event, label };
+  return { ...box, event, label };
 }

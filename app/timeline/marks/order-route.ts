@@ -20,7 +20,7 @@ import { memoize } from '../../page/memoize.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import type { Box } from '../../canvas/geometry.ts';
 import { after, before } from '../../axis/intervals.ts';
-import { barBox, type Plot } from '../plot/plot.ts';
+import { barBox, getBarLevel, type Plot } from '../plot/plot.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
 
 /** The visible steps of an order, plus one beyond each edge. */
@@ -169,7 +169,7 @@ function layOutStop(
   if (!row) return null;
   const left = plot.xOf(begun);
   const right = ended < 0 ? plot.x(traceIndex.trace.ends) : plot.xOf(ended);
-  const bar = { left, right, ...barBox(plot, row, traceIndex.rows[number] ?? 0) };
+  const bar = { left, right, ...barBox(plot, row, getBarLevel(traceIndex, row, number)) };
   const inner = bar.bottom < row.y ? 'bottom' : 'top';
   const stop = { begun, number: index + 1, inner } as const;
   if (outcome !== 'info' || x <= right) {

@@ -51,7 +51,7 @@ export const outages = {
 
   paintWords(brush: Brush, { outages }: Outages, palette: Palette): void {
     for (const { label } of outages)
-      drawLabel(brush, label, { face: 'words', color: palette.soft });
+      drawLabel(brush, label, { face: 'words', color: palette.ink, halo: palette.paper });
   },
 
   legend: [
@@ -94,12 +94,17 @@ function getExtent({ plot }: Drawing, { from, until }: Outage): Pick<Box, 'left'
   return { left: Math.max(x(from), area.left - 10), right: Math.min(x(until), area.right + 10) };
 }
 
+/** Offsets from the start of the outage. Messages that arrive meanwhile have dots on the lane. */
+const OFFSETS = [0, 12, 24, 40, 64, 96] as const;
+
 function placeLabel({ placer, plot }: Drawing, box: Box, texts: readonly string[]): Label | null {
   const x = Math.max(box.left, plot.area.left) + GLYPH_WIDTH + PADDING;
   const right = Math.min(box.right - GLYPH_WIDTH, plot.area.right);
   const y = (box.top + box.bottom) / 2;
-  return findFirst(texts, (text) => {
-    const fits = textWidth(text, 'words') <= right - x;
-    return fits ? placer.place(text, 'words', { x, y, align: 'left' }) : null;
-  });
+  return findFirst(texts, (text) =>
+    findFirst(OFFSETS, (offset) => {
+      const fits = textWidth(text, 'words') <= right - x - offset;
+      return fits ? placer.place(text, 'words', { x: x + offset, y, align: 'left' }) : null;
+    }),
+  );
 }

@@ -7,13 +7,20 @@
  * labels.
  */
 import { fillBox, strokeBox, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
-import { line, type Box, type Label, type Point } from '../../canvas/geometry.ts';
+import { crossesBox, line, type Box, type Label, type Point } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { findFirst, fitFontSize, LINE_HEIGHT, textWidth } from '../../canvas/label-placer.ts';
+import {
+  findFirst,
+  fitFontSize,
+  labelBox,
+  LINE_HEIGHT,
+  textWidth,
+} from '../../canvas/label-placer.ts';
 import { getLaneValues, type ValueInterval } from '../../trace-index/lane-values.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { BAR, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Row } from '../plot/plot.ts';
+import { getArrowLayout, type ArrowMark } from './arrow-layout.ts';
 import { intervalBox, findVisibleIntervals } from './bands.ts';
 
 export interface StoredValueMark extends Box {
@@ -89,7 +96,8 @@ function layOutValue(drawing: Drawing, interval: ValueInterval): StoredValueMark
     .rowsOf(interval.lane)
     .filter(({ strand }) => strand === interval.strand);
   return rows.map((row): StoredValueMark => {
-    const box = heighten(intervalBox(drawing, row, interval), row, drawing.plot.barScale);
+    const band = intervalBox(drawing, row, interval, [interval.step, interval.endStep]);
+    const box = heighten(band, row, drawing.plot.barScale);
     const { text, look } = interval;
     return { ...box, text, look, label: placeLabel(drawing, row, box, interval) };
   });
@@ -110,21 +118,26 @@ const MAX_TRIES = 24;
 const STEP = 9;
 
 function placeLabel(
-  { plot, placer, furniture, fontSize }: Drawing,
+  drawing: Drawing,
   row: Row,
   box: Box,
   { text, brief }: ValueInterval,
 ): Label | null {
+  const { plot, placer, furniture, fontSize } = drawing;
   if (furniture !== 'whole' || row.folded) return null;
   const left = Math.max(box.left, plot.area.left) + PADDING;
   const right = Math.min(box.right, plot.area.right) - 2;
   const y = (box.top + box.bottom) / 2;
-  const within = (words: string): Label | null => {
+  const { front, hasLabels } = getArrowLayout(drawing);
+  const crossing = hasLabels ? front.filter(({ points }) => crossesBox(points, box)) : [];
+  const within = (words: string, avoided: readonly ArrowMark[]): Label | null => {
     const last = right - textWidth(words, 'value');
     const maxSize = Math.min(fontSize, box.bottom - box.top - 8);
     for (let x = left, tries = 0; x <= last && tries < MAX_TRIES; x += STEP, tries++) {
       const spot = { x, y, align: 'left' } as const;
       const size = fitFontSize(words, 'value', right - x, maxSize);
+      const textBox = labelBox(words, 'value', { ...spot, size });
+      if (avoided.some(({ points }) => crossesBox(points, textBox))) continue;
       const label =
         placer.place(words, 'value', { ...spot, size }) ?? placer.place(words, 'value', spot);
       if (label) return label;
@@ -142,5 +155,6 @@ function placeLabel(
     return null;
   };
   const words = [...new Set([text, brief])].filter((one) => one !== '');
-  return findFirst(words, within) ?? findFirst(words, over);
+  const inside = findFirst(words, (one) => within(one, crossing) ?? within(one, []));
+  return inside ?? findFirst(words, over);
 }

@@ -302,6 +302,11 @@ function headroom(rows: number): number {
   return rows === 0 ? 0 : BAR_LIFT + rows * ROW_PITCH;
 }
 
+/** Returns the stacking level of an operation's bar on its row. */
+export function getBarLevel(traceIndex: TraceIndex, { strand }: Row, operation: number): number {
+  return (strand === null ? traceIndex.rows : traceIndex.rowsInTrack)[operation] ?? 0;
+}
+
 /** Returns the vertical extent of a bar at this stacking level. */
 export function barBox(
   { barScale, rows }: Plot,

@@ -85,7 +85,8 @@ function createRowSpecs(
   const isSplit = unfolded && !folded && getStrands(node).length > 0;
   const tracksByRow = isSplit ? laneTracks.map((track) => [track]) : [laneTracks];
   return tracksByRow.map((rowTracks, number): RowSpec => {
-    const bars = folded ? 0 : Math.max(0, ...rowTracks.map((track) => track.bars));
+    const needed = rowTracks.map((track) => (isSplit ? track.ownBars : track.bars));
+    const bars = folded ? 0 : Math.max(0, ...needed);
     const strand = isSplit ? (rowTracks[0]?.strand ?? null) : null;
     const fields = { lane, strand, name, group, folded, pinned, first: number === 0 };
     return { ...fields, bars, tracks: rowTracks };

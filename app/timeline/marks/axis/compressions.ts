@@ -16,7 +16,9 @@ const MIN_CUT_WIDTH = 80;
 /** A period that fills this fraction of the plot was zoomed into, and is not marked. */
 const MAX_FRACTION = 0.9;
 /** A period shorter than this fraction of the view is not marked. */
-const MIN_DURATION = 0.02;
+const MIN_DURATION = 0.04;
+/** More marks would leave no room for ticks. */
+const MAX_MARKS = 5;
 const FOLD_WIDTH = 7;
 
 const cache = new WeakMap<Drawing, readonly BreakMark[]>();
@@ -77,5 +79,6 @@ function layOutCompressions({ plot, traceIndex }: Drawing): BreakMark[] {
       const spot = { x: (left + right) / 2, y: axis + 13, align: 'center' } as const;
       const label = placer.place(`+${formatDuration(until - from)}`, 'words', spot);
       return label ? [{ left, right, label }] : [];
-    });
+    })
+    .slice(0, MAX_MARKS);
 }
