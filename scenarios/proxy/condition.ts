@@ -3,7 +3,7 @@ import { countRequired } from '../../sim-core/conditions/required-count.ts';
 import { parseCondition, type EventExpression } from '../../sim-core/conditions/condition.ts';
 import type { Peers } from '../../sim-core/conditions/register-table.ts';
 import { parseEvent } from '../../sim-core/conditions/parse-event.ts';
-import type { TextParameter } from '../../sim-core/lesson/lesson.ts';
+import type { HeldValue, TextParameter } from '../../sim-core/lesson/lesson.ts';
 import type { Texts } from '../../sim-core/lesson/scenario.ts';
 
 export const CONDITION: TextParameter = {
@@ -12,6 +12,13 @@ export const CONDITION: TextParameter = {
   unit: 'text',
   most: 200,
   usual: '',
+};
+
+/** The condition of the table's first handler, to show on its lane. */
+export const FIRST_RULE: HeldValue = {
+  name: 'rule',
+  part: 'table',
+  path: ['events', '0', 'condition', 'unit'],
 };
 
 /** Returns the number of messages that the typed condition requires, or the variant's number. */

@@ -2,6 +2,7 @@
 import type { Family } from '../../sim-core/lesson/family.ts';
 import { SOCKETS, ZEROMQ_WORDS } from '../zeromq-words.ts';
 import { COMMUNICATION, SOURCE } from './documents.ts';
+import { LABELS } from './labels.ts';
 import { LESSONS } from './lessons.ts';
 
 /** States hidden on the lanes, because the operation bars already show calls and work. */
@@ -34,6 +35,7 @@ export const FAMILY: Family = {
       { shape: 'conditions', part: 'table', title: 'Conditions', nouns: ['update'] },
       ...SOCKETS.keeps,
     ],
+    labels: LABELS,
     words: {
       ...ZEROMQ_WORDS,
       nothing: 'nil',

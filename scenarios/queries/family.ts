@@ -4,6 +4,7 @@ import { COMPUTED } from '../../sim-core/protocols/flowkit/claim-words.ts';
 import type { Names } from '../../sim-core/trace/guide.ts';
 import { SOCKETS, ZEROMQ_WORDS } from '../zeromq-words.ts';
 import { DECISION, FLOWKIT } from './documents.ts';
+import { LABELS } from './labels.ts';
 import { LESSONS } from './lessons.ts';
 
 const FINAL_STATES = ['completed', 'errored', 'cancelled'];
@@ -64,6 +65,7 @@ export const FAMILY: Family = {
         works: { part: 'postgres', title: 'Database time used' },
       },
     ],
+    labels: LABELS,
     polls: ['poll', 'poll2'],
     transport: SOCKETS.transport,
     words: {
@@ -96,7 +98,7 @@ export const FAMILY: Family = {
           'queueing claiming getting storing recording committing finishing givingBack',
         ),
         ...labelStates('', 'cancelling resetting claimingReset finishingReset removingKey letting'),
-        ...labelStates('', 'failing rollingBack tidying emptying'),
+        ...labelStates('', 'failing rollingBack tidying emptying lookingUp submitting'),
         ...labelStates('', 'enteringQueue enteringExecute enteringFinish'),
         ...labelStates('waiting', 'awaiting waitingAgain'),
         ...labelStates('waiting for a connection', 'connecting connectingAgain'),

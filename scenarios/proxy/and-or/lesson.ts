@@ -47,7 +47,12 @@ export const lesson: Lesson = {
   },
   seed: 1,
   parameters: [CONDITION],
-  picture: { messages: ['rollout', 'update'] },
+  picture: {
+    messages: ['rollout', 'update'],
+    holds: [
+      { name: 'rule 3', part: 'table', path: ['events', '2', 'condition', 'parts', '0', 'unit'] },
+    ],
+  },
   claims: [EVERY_MESSAGE_FAILS, HANDLER_IS_CALLED, WORK_IS_DONE],
   variants: [
     {
@@ -60,10 +65,17 @@ export const lesson: Lesson = {
           when: { violated: 'every-message-fails' },
           text: prose`The first message is a rollout, and there is a valid rule for it. But the
             check fails because another rule names \`worker_01\`.`,
+          label: 'one invalid rule throws',
         },
         {
-          when: { kind: 'fact', type: 'noticed', nth: 4 },
+          when: { kind: 'fact', type: 'noticed', data: { value: 'KeyError' }, nth: 2 },
+          text: 'The next message raises the same `KeyError`, so no rule is applied to it.',
+          label: 'again: unknown peer type',
+        },
+        {
+          when: { kind: 'fact', type: 'noticed', nth: 5 },
           text: 'The check fails in the same way for every message.',
+          label: 'the valid rules never fire',
         },
       ],
     },
@@ -76,6 +88,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'combined_event_or' },
           text: 'worker_03 has sent an update, which is enough for this rule.',
+          label: 'worker_03’s rule fires',
         },
       ],
     },

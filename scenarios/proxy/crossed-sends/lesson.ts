@@ -4,8 +4,17 @@ import {
   DEADLOCK,
   WAITS_FOREVER,
 } from '../../../sim-core/protocols/maro/call-claim-words.ts';
-import { breaks, holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
+import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { COMMUNICATION } from '../documents.ts';
+
+function sendsFirst(node: string, other: string): Beat {
+  return {
+    when: { kind: 'begin', node, type: 'send' },
+    unless: { kind: 'begin', node: other, type: 'send' },
+    text: `${node} sends its request. It serves no requests until ${other} has replied.`,
+    label: `${node} blocks until ${other} replies`,
+  };
+}
 
 export const lesson: Lesson = {
   id: 'proxy/crossed-sends',
@@ -54,14 +63,18 @@ export const lesson: Lesson = {
       ends: 'wait for each other',
       expect: { deadlock: sometimes(48), 'waits-for-ever': sometimes(48), 'all-ask': holds },
       story: [
+        sendsFirst('A', 'B'),
+        sendsFirst('B', 'A'),
         {
           when: { violated: 'deadlock' },
           text: 'Both have sent a request. Each waits for the other’s reply.',
+          label: 'both are blocked in send()',
         },
         {
           when: { kind: 'fact', type: 'dropped', nth: 2 },
           text: prose`Both requests have arrived. Each is in the cache of the process that should
             reply to it, and no call will take it out.`,
+          label: 'neither request is served',
         },
       ],
       otherwise: 'One of them replied before sending its own request.',
@@ -75,10 +88,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'deliver', type: 'answer' },
           text: 'A reply arrives. The loop reads it like any other message and continues.',
+          label: 'the loop discards a reply',
         },
         {
           when: { violated: 'waits-for-ever' },
           text: 'The program now tries to fetch its reply, but the loop has already consumed it.',
+          label: 'waits for a consumed reply',
         },
       ],
     },
@@ -91,10 +106,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'deliver', type: 'answer' },
           text: 'The process has read one message, the request, and replied to it.',
+          label: 'a reply arrives',
         },
         {
           when: { kind: 'end', type: 'receive_by_id', nth: 2 },
           text: 'Both have their replies.',
+          label: 'both have their replies',
         },
       ],
     },

@@ -63,16 +63,23 @@ export const lesson: Lesson = {
       expect: { 'task-lost': breaks, 'out-of-order': sometimes(33), 'worker-is-online': holds },
       story: [
         {
-          when: { kind: 'lose', why: 'partition' },
-          text: 'worker_1 is unreachable. Tasks sent to it now are lost.',
+          when: { kind: 'partition' },
+          text: 'worker_1 becomes unreachable.',
+          label: 'worker_1 is cut off',
+        },
+        {
+          when: { kind: 'lose', type: 'task', why: 'partition' },
+          text: 'A task is lost. Its datagram is sent only once, and `isend` reports no error.',
+          label: 'datagram lost, no error',
         },
         {
           when: { violated: 'task-lost' },
           text: prose`Some tasks never arrived. The master does not know this and does not resend
             them.`,
+          label: 'lost tasks are never resent',
         },
       ],
-      otherwise: 'Every task arrived this time.',
+      otherwise: 'The tasks that did arrive were in order.',
     },
     {
       id: 'zeromq',
@@ -83,10 +90,13 @@ export const lesson: Lesson = {
         {
           when: { kind: 'partition' },
           text: prose`worker_1 is unreachable. Tasks sent to it now wait in the master’s socket.`,
+          label: 'tasks queue at the master',
         },
         {
           when: { kind: 'heal' },
           text: 'worker_1 is reachable again, and the queued tasks arrive in order.',
+          label: 'queued tasks are now sent',
+          messages: [{ kind: 'deliver', node: 'worker_1', type: 'task', nth: 6 }],
         },
       ],
     },

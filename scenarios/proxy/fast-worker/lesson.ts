@@ -5,7 +5,7 @@ import {
 } from '../../../sim-core/protocols/maro/batch-claim-words.ts';
 import { WORK_IS_DONE } from '../../../sim-core/protocols/maro/call-claim-words.ts';
 import { breaks, holds, prose, type Lesson } from '../../vocabulary.ts';
-import { CONDITION } from '../condition.ts';
+import { CONDITION, FIRST_RULE } from '../condition.ts';
 import { COMMUNICATION } from '../documents.ts';
 
 const allHold = {
@@ -51,7 +51,7 @@ export const lesson: Lesson = {
   },
   seed: 3,
   parameters: [CONDITION],
-  picture: { messages: ['update'] },
+  picture: { messages: ['update'], holds: [FIRST_RULE] },
   claims: [FIRED_WITHOUT_EVERYONE, HANDLER_IS_CALLED, WORK_IS_DONE],
   variants: [
     {
@@ -61,9 +61,21 @@ export const lesson: Lesson = {
       expect: { ...allHold, 'fired-without-everyone': breaks },
       story: [
         {
+          when: { kind: 'deliver', node: 'master', peer: 'worker_1', type: 'update' },
+          text: 'The first update from worker_1, the fast worker, arrives.',
+          label: 'first update from worker_1',
+        },
+        {
+          when: { kind: 'deliver', node: 'master', peer: 'worker_1', type: 'update', nth: 2 },
+          unless: { kind: 'begin', type: 'on_update' },
+          text: 'A second update from worker_1 arrives before the handler has been called.',
+          label: 'worker_1 again',
+        },
+        {
           when: { violated: 'fired-without-everyone' },
           text: prose`The handler gets its updates. The fast worker sent more than one of them, and
             the batch has no update from one of the other workers.`,
+          label: 'fires with a worker missing',
         },
       ],
     },
@@ -77,6 +89,7 @@ export const lesson: Lesson = {
           when: { kind: 'begin', type: 'on_update' },
           text: prose`The handler gets one update from each worker. Further updates from the fast
             one wait for the next batch.`,
+          label: 'one update from each worker',
         },
       ],
     },
@@ -90,10 +103,12 @@ export const lesson: Lesson = {
           when: { kind: 'deliver', node: 'master', type: 'update' },
           text: prose`A reply to a broadcast arrives. It names only the sender’s type, \`worker\`,
             and not the worker itself.`,
+          label: 'sender is just “worker”',
         },
         {
           when: { kind: 'deliver', node: 'master', type: 'update', nth: 3 },
           text: 'Three replies have arrived. The table sees them all as coming from the same sender.',
+          label: '3 replies count as 1 sender',
         },
       ],
     },

@@ -13,16 +13,19 @@ const atOnce = { 'waits-for-its-turn': holds, 'waits-for-the-dead': holds, 'work
 const together: Beat = {
   when: { kind: 'begin', type: 'work', node: 'worker_3' },
   text: 'All three workers have their tasks and work in parallel.',
+  label: 'all three work in parallel',
 };
 
 const meanwhile: Beat = {
   when: { kind: 'begin', type: 'work', node: 'master' },
   text: 'The call returned immediately. The master does its own work in the meantime.',
+  label: 'the master works meanwhile',
 };
 
 const collected: Beat = {
   when: { kind: 'end', type: 'receive_by_id' },
   text: prose`The master has all the replies. The early ones were queued in its socket.`,
+  label: 'collects all three replies',
 };
 
 export const lesson: Lesson = {
@@ -63,7 +66,7 @@ export const lesson: Lesson = {
   },
   seed: 1,
   parameters: [],
-  picture: { messages: ['sum', 'done'] },
+  picture: { messages: ['sum', 'done'], axis: 'physical' },
   claims: [WAITS_FOR_ITS_TURN, WAITS_FOR_THE_DEAD, WORK_IS_DONE],
   measures: [UNTIL_THE_LAST_REPLY, PACKINGS],
   pairs: [
@@ -94,10 +97,22 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'work', node: 'worker_1' },
           text: prose`worker_1 is working. The master waits for it, and the other two are idle.`,
+          label: 'the other two are idle',
         },
         {
           when: { violated: 'waits-for-its-turn' },
           text: 'worker_2 only now gets its task. It could have finished by now.',
+          label: 'only now is worker_2 asked',
+        },
+        {
+          when: { kind: 'begin', type: 'work', node: 'worker_3' },
+          text: 'worker_3 starts after both of the others have finished.',
+          label: 'worker_3 waited for both',
+        },
+        {
+          when: { kind: 'end', type: 'send', nth: 3 },
+          text: 'The master has waited for the sum of the three working times.',
+          label: 'the three times add up',
         },
       ],
     },
@@ -118,6 +133,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', type: 'scatter' },
           text: 'The slowest worker has replied, and the call returns all three results.',
+          label: 'returns with the slowest',
         },
       ],
     },
@@ -137,15 +153,18 @@ export const lesson: Lesson = {
         {
           when: { kind: 'crash', node: 'worker_2' },
           text: 'worker_2 crashes. It is still on the master’s list.',
+          label: 'worker_2 crashes',
         },
         {
           when: { kind: 'begin', type: 'broadcast' },
           text: 'There are three workers on the list, so the call waits for three replies.',
+          label: 'waits for three replies',
         },
         {
           when: { kind: 'deliver', node: 'master', type: 'done', nth: 2 },
           text: prose`Two replies have arrived, and the third never will. There is no error, because
             the sender of a broadcast does not know who receives it.`,
+          label: 'the third reply never comes',
         },
       ],
     },

@@ -53,11 +53,18 @@ export const lesson: Lesson = {
         {
           when: { violated: 'waits-for-ever' },
           text: 'The master sends its message, and the call waits for a reply.',
+          label: 'send() waits for a reply',
+        },
+        {
+          when: { kind: 'begin', type: 'work', node: 'worker_1' },
+          text: 'The notification arrives. worker_1’s proxy does not acknowledge it.',
+          label: 'delivered, not acknowledged',
         },
         {
           when: { kind: 'end', type: 'work', node: 'worker_1' },
           text: prose`worker_1 has read the message. It is a notification, so worker_1 does not
             reply. The master never starts its own work.`,
+          label: 'no reply: master is stuck',
         },
       ],
     },
@@ -70,10 +77,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'work', node: 'master' },
           text: 'The call returned immediately. The message is still in flight.',
+          label: 'the master continues',
         },
         {
           when: { kind: 'begin', type: 'work', node: 'worker_1' },
           text: 'The message has arrived. The master will never know.',
+          label: 'the master is not told',
         },
       ],
     },
@@ -86,10 +95,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', type: 'work', node: 'worker_1' },
           text: 'worker_1 has read the message, and its program calls `reply`.',
+          label: 'worker_1 replies',
         },
         {
           when: { kind: 'end', type: 'send' },
           text: 'The master now knows that the message was read, but it had to wait.',
+          label: 'continues only now',
         },
       ],
     },
@@ -102,10 +113,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'work', node: 'master' },
           text: 'One call sent the message to all workers and returned immediately.',
+          label: 'the master continues',
         },
         {
           when: { kind: 'begin', type: 'work', node: 'worker_2' },
           text: 'worker_2 has the message, too.',
+          label: 'worker_2 gets it too',
         },
       ],
     },

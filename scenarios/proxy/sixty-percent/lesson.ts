@@ -6,7 +6,7 @@ import {
 } from '../../../sim-core/protocols/maro/batch-claim-words.ts';
 import { WORK_IS_DONE } from '../../../sim-core/protocols/maro/call-claim-words.ts';
 import { breaks, holds, prose, type Lesson } from '../../vocabulary.ts';
-import { CONDITION } from '../condition.ts';
+import { CONDITION, FIRST_RULE } from '../condition.ts';
 import { COMMUNICATION } from '../documents.ts';
 
 const allHold = { 'fires-too-early': holds, 'never-fires': holds, 'work-is-done': holds };
@@ -58,7 +58,7 @@ export const lesson: Lesson = {
       usual: 4,
     },
   ],
-  picture: { messages: ['train', 'update'] },
+  picture: { messages: ['train', 'update'], holds: [FIRST_RULE] },
   claims: [FIRES_TOO_EARLY, NEVER_FIRES, HIDES_WHAT_STANDS_AFTER_IT, WORK_IS_DONE],
   variants: [
     {
@@ -71,10 +71,24 @@ export const lesson: Lesson = {
           when: { violated: 'fires-too-early' },
           text: prose`Fewer than 60% of the workers have replied, but the handler is called because
             the number is rounded down.`,
+          label: '60% is rounded down: too few',
+        },
+        {
+          when: {
+            kind: 'deliver',
+            node: 'master',
+            type: 'update',
+            after: { kind: 'begin', type: 'on_update' },
+          },
+          // With five or more workers, the first call may have been correct.
+          unless: { kind: 'send', node: 'worker_5' },
+          text: 'Another update arrives, but the handler has already been called without it.',
+          label: 'this update missed the batch',
         },
         {
           when: { kind: 'begin', type: 'on_update', nth: 2 },
           text: 'More workers have replied, and the handler is called again.',
+          label: 'the handler runs again',
         },
       ],
       otherwise: 'Here rounding down does not make the handler act too early.',
@@ -89,6 +103,7 @@ export const lesson: Lesson = {
           when: { violated: 'never-fires' },
           text: prose`The only worker has replied. 60% of one rounds down to 0, and the handler is
             never called with 0 messages.`,
+          label: '60% of 1 rounds down to 0',
         },
       ],
     },
@@ -101,6 +116,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'on_update' },
           text: 'At least 60% of the workers have now replied, and the handler is called.',
+          label: 'at least 60% have replied',
         },
       ],
     },
@@ -113,6 +129,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'on_update' },
           text: 'The slowest worker has replied, and the handler is called.',
+          label: 'all have replied',
         },
       ],
     },
@@ -130,11 +147,13 @@ export const lesson: Lesson = {
           when: { kind: 'begin', type: 'work' },
           text: prose`The master should act when 10% of the workers send an \`alarm\`, or when all
             have sent an \`update\`. With fewer than ten workers, 10% rounds down to 0.`,
+          label: 'OR rule: 10% rounds down',
         },
         {
           when: { violated: 'hides-what-stands-after-it' },
           text: prose`All workers have sent their updates. But the table uses only the first part
             that is met. That is the alarm part, which needs 0 messages.`,
+          label: 'all replied, but no handler',
         },
       ],
     },
@@ -148,6 +167,7 @@ export const lesson: Lesson = {
           when: { kind: 'begin', type: 'on_update' },
           text: prose`The condition requires ten updates, but the handler is called with two because
             there are only two workers.`,
+          label: '10 is capped at 2',
         },
       ],
     },

@@ -1,4 +1,5 @@
 /** Lesson: every process sleeps for 3 s to let the others get ready, which does not help. */
+import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import { ALL_ASK, WAITS_FOREVER } from '../../../sim-core/protocols/maro/call-claim-words.ts';
 import { BROADCAST_IS_MISSED } from '../../../sim-core/protocols/maro/process-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
@@ -11,7 +12,34 @@ const early: Beat = {
   text: prose`The master wakes up and broadcasts. A worker that is still asleep is connected but has
     not subscribed yet, so it misses the message. The master’s call needs a reply from every worker,
     so it waits forever.`,
+  label: 'broadcasts too early',
 };
+
+const masterSleeps: Pattern = { kind: 'step', node: 'master', enters: 'sleeping' };
+
+const story: readonly Beat[] = [
+  {
+    when: masterSleeps,
+    text: 'The master has found its workers and starts to sleep.',
+    label: 'the master starts its sleep',
+  },
+  {
+    when: { kind: 'step', enters: 'sleeping', after: masterSleeps },
+    text: 'A worker finds the master only now, so its sleep will end later.',
+    label: 'the same sleep starts later',
+  },
+  early,
+  {
+    when: {
+      kind: 'deliver',
+      node: 'master',
+      type: 'zmtp.subscribe',
+      after: { kind: 'begin', type: 'broadcast' },
+    },
+    text: 'A worker’s subscription arrives after the broadcast, which is not repeated.',
+    label: 'subscription comes too late',
+  },
+];
 
 export const lesson: Lesson = {
   id: 'proxy/slow-joiner',
@@ -63,7 +91,7 @@ export const lesson: Lesson = {
       title: 'all sleep 3 s',
       ends: 'not all get it',
       expect: { ...allHold, 'broadcast-is-missed': sometimes(43), 'waits-for-ever': sometimes(43) },
-      story: [early],
+      story,
       otherwise: 'When the master woke up, all workers had subscribed.',
     },
     {
@@ -71,7 +99,7 @@ export const lesson: Lesson = {
       title: 'all sleep 10 s',
       ends: 'the same, later',
       expect: { ...allHold, 'broadcast-is-missed': sometimes(43), 'waits-for-ever': sometimes(43) },
-      story: [early],
+      story,
       otherwise: 'When the master woke up, all workers had subscribed.',
     },
     {
@@ -83,10 +111,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'deliver', node: 'master', type: 'here' },
           text: 'A worker replies. It received a hello, so it will also receive later messages.',
+          label: 'a worker has subscribed',
         },
         {
           when: { kind: 'begin', type: 'broadcast' },
           text: 'Every worker has replied. The master now sends its message.',
+          label: 'all replied: safe to send',
         },
       ],
     },

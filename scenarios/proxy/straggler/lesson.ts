@@ -5,9 +5,13 @@ import {
 } from '../../../sim-core/protocols/maro/batch-claim-words.ts';
 import { WORK_IS_DONE } from '../../../sim-core/protocols/maro/call-claim-words.ts';
 import { breaks, holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
+import { FIRST_RULE } from '../condition.ts';
 import { COMMUNICATION } from '../documents.ts';
+import { unlessFailed } from '../labels.ts';
 
 const allHold = { 'batch-mixes-rounds': holds, 'handler-is-called': holds, 'work-is-done': holds };
+
+const UPDATES = ['update', 'update.1', 'update.2', 'update.3'];
 
 export const lesson: Lesson = {
   id: 'proxy/straggler',
@@ -48,7 +52,24 @@ export const lesson: Lesson = {
   },
   seed: 3,
   parameters: [],
-  picture: { messages: ['train', 'update', 'update.1', 'update.2', 'update.3'] },
+  picture: {
+    messages: ['train', ...UPDATES],
+    holds: [FIRST_RULE],
+    labels: {
+      messages: {
+        train: ['train, round {body.payload}', 'round {body.payload}'],
+        ...Object.fromEntries(
+          UPDATES.map((type) => [type, ['update, round {body.payload}', 'update r{body.payload}']]),
+        ),
+      },
+      operations: {
+        on_update: unlessFailed(
+          'handler: rounds {messages.0.payload} and {messages.1.payload}',
+          'rounds {messages.0.payload}, {messages.1.payload}',
+        ),
+      },
+    },
+  },
   claims: [BATCH_MIXES_ROUNDS, HANDLER_IS_CALLED, WORK_IS_DONE],
   variants: [
     {
@@ -60,11 +81,19 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'on_update' },
           text: 'Two workers have replied. The master has finished round 1 and starts round 2.',
+          label: '2 of 3 replies end round 1',
+        },
+        {
+          when: { kind: 'deliver', node: 'master', type: 'update', nth: 3 },
+          unless: { kind: 'end', type: 'work', after: { kind: 'begin', data: { key: 'train 2' } } },
+          text: 'The straggler’s reply to round 1 arrives. The table keeps it for the next batch.',
+          label: 'late round 1 update is kept',
         },
         {
           when: { violated: 'batch-mixes-rounds' },
           text: prose`The handler is called with one reply from the new round and one from an
             earlier round.`,
+          label: 'stale update is counted',
         },
       ],
     },
@@ -77,10 +106,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'call', type: 'clear' },
           text: 'The table is cleared before the next round starts.',
+          label: 'the table is cleared',
         },
         {
           when: { violated: 'batch-mixes-rounds' },
           text: 'A late reply arrived after the table was cleared, and counts for the next round.',
+          label: 'stale update is counted',
         },
       ],
       otherwise: 'In every round, the third reply arrived in time to be removed.',
@@ -95,6 +126,7 @@ export const lesson: Lesson = {
           when: { kind: 'begin', type: 'on_update_2' },
           text: prose`The handler gets two replies from round 2. The late reply from round 1 is kept
             separately and does not count here.`,
+          label: 'only round 2 counts',
         },
       ],
     },

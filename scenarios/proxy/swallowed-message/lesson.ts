@@ -78,10 +78,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', node: 'master', type: 'send' },
           text: 'The handler sends worker_1 a request and waits for the reply.',
+          label: 'handler blocks in send()',
         },
         {
           when: { violated: 'arrived-and-never-handled' },
           text: 'A message from worker_2 arrives. It is not the reply, so it goes into the cache.',
+          label: 'not the reply: set aside',
         },
         {
           when: {
@@ -92,6 +94,7 @@ export const lesson: Lesson = {
           },
           text: prose`The reply has arrived, and the loop continues. The loop never checks the
             cache, so worker_2 waits forever.`,
+          label: 'check_in is never handled',
         },
       ],
       otherwise: 'worker_2’s message arrived while the master was in its loop.',
@@ -105,10 +108,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', node: 'master', type: 'on_check_in' },
           text: 'worker_2’s message has arrived, and its handler is called.',
+          label: 'check_in is handled',
         },
         {
           when: { kind: 'begin', node: 'master', type: 'on_answer' },
           text: 'worker_1’s reply goes through the same loop.',
+          label: 'the reply is handled too',
         },
       ],
     },

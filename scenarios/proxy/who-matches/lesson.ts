@@ -4,11 +4,19 @@ import {
   STRANGER_COUNTED,
 } from '../../../sim-core/protocols/maro/batch-claim-words.ts';
 import { WORK_IS_DONE } from '../../../sim-core/protocols/maro/call-claim-words.ts';
-import { breaks, holds, prose, type Lesson } from '../../vocabulary.ts';
-import { CONDITION } from '../condition.ts';
+import { breaks, holds, prose, type Beat, type Lesson } from '../../vocabulary.ts';
+import { CONDITION, FIRST_RULE } from '../condition.ts';
 import { COMMUNICATION } from '../documents.ts';
 
 const allHold = { 'stranger-counted': holds, 'handler-is-called': holds, 'work-is-done': holds };
+
+function containsWorker(peer: string): Beat {
+  return {
+    when: { kind: 'deliver', node: 'master', peer, type: 'update' },
+    text: `An update from ${peer} arrives. It is not a worker, but its name contains “worker”.`,
+    label: `“worker” is in ${peer}`,
+  };
+}
 
 export const lesson: Lesson = {
   id: 'proxy/who-matches',
@@ -42,7 +50,7 @@ export const lesson: Lesson = {
   goal: null,
   seed: 1,
   parameters: [CONDITION],
-  picture: { messages: ['update'] },
+  picture: { messages: ['update'], holds: [FIRST_RULE] },
   claims: [STRANGER_COUNTED, HANDLER_IS_CALLED, WORK_IS_DONE],
   variants: [
     {
@@ -51,9 +59,12 @@ export const lesson: Lesson = {
       ends: 'another process counts',
       expect: { ...allHold, 'stranger-counted': breaks },
       story: [
+        containsWorker('coworker_9'),
+        containsWorker('worker_eval_1'),
         {
           when: { violated: 'stranger-counted' },
-          text: 'The on_update handler gets two updates, and one of them is not from a worker.',
+          text: 'The on_update handler gets two updates, and at least one is not from a worker.',
+          label: 'counted as a worker’s update',
         },
       ],
     },
@@ -66,11 +77,13 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'on_update' },
           text: 'The handler gets two updates, from the two workers.',
+          label: 'only the two workers count',
         },
         {
           when: { kind: 'begin', type: 'on_evaluation' },
           text: prose`Both rules match worker_eval_1, and the one with the longer source gets its
             update.`,
+          label: 'the longer prefix wins',
         },
       ],
     },
@@ -83,6 +96,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'on_update' },
           text: 'The handler gets two updates, from the two processes of this type.',
+          label: 'only the two workers count',
         },
       ],
     },

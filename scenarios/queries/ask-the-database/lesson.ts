@@ -9,6 +9,7 @@ import {
 } from '../../../sim-core/protocols/flowkit/claim-words.ts';
 import { breaks, holds, prose, type Beat, type Lesson } from '../../vocabulary.ts';
 import { DECISION } from '../documents.ts';
+import { FINDS_NO_TABLE } from '../patterns.ts';
 
 const allHold = {
   'paid-twice': holds,
@@ -17,7 +18,11 @@ const allHold = {
   'a-result-is-there': holds,
 };
 
-const crashBeat: Beat = { when: { kind: 'crash' }, text: 'A crashes in the middle of its work.' };
+const crashBeat: Beat = {
+  when: { kind: 'crash' },
+  text: 'A crashes in the middle of its work.',
+  label: 'A crashes',
+};
 
 export const lesson: Lesson = {
   id: 'queries/ask-the-database',
@@ -71,12 +76,25 @@ export const lesson: Lesson = {
       expect: { ...allHold, 'paid-twice': breaks },
       story: [
         {
-          when: { kind: 'begin', type: 'SELECT', nth: 2 },
+          when: { kind: 'begin', type: 'SELECT' },
+          text: 'A finds no table and starts computing Q in a transaction.',
+          label: 'A starts Q, uncommitted',
+          messages: [FINDS_NO_TABLE],
+        },
+        {
+          when: { ...FINDS_NO_TABLE, node: 'B' },
           text: 'B finds no table, because A is still working and has not committed.',
+          label: 'B cannot see A’s work',
+        },
+        {
+          when: { kind: 'begin', type: 'SELECT', nth: 2 },
+          text: 'B starts computing Q too.',
+          label: 'B starts Q too',
         },
         {
           when: { violated: 'paid-twice' },
           text: 'The query has been computed twice.',
+          label: 'Q is computed twice',
         },
       ],
     },
@@ -89,10 +107,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'wants' },
           text: 'B inserts the same row and blocks until A’s transaction ends.',
+          label: 'B’s INSERT waits for A',
         },
         {
           when: { kind: 'end', node: 'B', type: 'get', why: 'ok' },
           text: 'A has committed. B learns that the row exists, so the table exists too.',
+          label: 'B reads A’s table',
         },
       ],
     },
@@ -107,6 +127,7 @@ export const lesson: Lesson = {
           when: { kind: 'end', node: 'B', type: 'get', why: 'ok' },
           text: prose`A’s row was removed when its connection broke. B’s insert then succeeded, and
             B did the work.`,
+          label: 'B has taken over',
         },
       ],
     },
@@ -119,6 +140,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'wants' },
           text: 'B sees the key at once and polls for the table every second.',
+          label: 'B sees A’s key and waits',
         },
       ],
     },
@@ -131,10 +153,13 @@ export const lesson: Lesson = {
         {
           when: { violated: 'waits-for-ever' },
           text: 'B sees the key and waits for the table.',
+          label: 'B waits for A’s table',
+          messages: [{ kind: 'deliver', node: 'B', peer: 'Redis', type: 'reply' }],
         },
         {
           when: { kind: 'crash' },
           text: 'A crashes in the middle of its work. Its key remains, and B will wait forever.',
+          label: 'A crashes, its key stays',
         },
       ],
     },

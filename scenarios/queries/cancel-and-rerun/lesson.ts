@@ -6,6 +6,7 @@ import {
 } from '../../../sim-core/protocols/flowkit/claim-words.ts';
 import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { FLOWKIT } from '../documents.ts';
+import { callsScript, entersState, replyToScript } from '../patterns.ts';
 
 const NO_RACE = 'A had already finished when B tried to cancel its run.';
 
@@ -56,7 +57,7 @@ export const lesson: Lesson = {
   seed: 1,
   parameters: [],
   picture: {
-    messages: ['EVAL', 'CREATE TABLE', 'COMMIT'],
+    messages: ['CREATE TABLE'],
     holds: [{ name: 'Q', part: 'redis', path: ['db', 'Q-state', 'value'], nodes: ['Redis'] }],
   },
   claims: [OLD_OWNER_ENDS_NEW_RUN, FAILED_THOUGH_THERE, A_RESULT_IS_THERE],
@@ -72,16 +73,36 @@ export const lesson: Lesson = {
       },
       story: [
         {
+          when: entersState('Q', 'executing'),
+          text: 'A starts running Q.',
+          label: 'A starts Q',
+        },
+        {
           when: { kind: 'begin', type: 'cancel' },
           text: 'B cancels the run. The database is not notified and keeps working.',
+          label: 'B cancels A’s run',
+          messages: [callsScript('B', 'cancel')],
+        },
+        {
+          when: { ...entersState('Q', 'executing'), after: callsScript('B', 'execute') },
+          text: 'B reruns Q. The state is *executing* again and does not say whose run it is.',
+          label: 'B starts a new run of Q',
+        },
+        {
+          when: { kind: 'linkDown', node: 'A', peer: 'FlowDB' },
+          text: 'A loses its connection to the database.',
+          label: 'A loses its connection',
         },
         {
           when: { violated: 'old-owner-ends-the-new-run' },
           text: 'A reports the outcome of its run. The registry applies the report to B’s run.',
+          label: 'A’s report ends B’s run',
         },
         {
           when: { violated: 'failed-though-there' },
           text: 'The table exists, but the state is *errored*, and `finish` is rejected.',
+          label: 'Q is built, but “errored”',
+          messages: [callsScript('B', 'finish'), replyToScript('B', 'finish')],
         },
       ],
       otherwise: NO_RACE,
@@ -99,6 +120,8 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'rerun' },
           text: 'B reruns the query. This run gets the next number.',
+          label: 'B reruns Q with a new number',
+          messages: [callsScript('B', 'execute')],
         },
         {
           when: {
@@ -108,6 +131,8 @@ export const lesson: Lesson = {
             after: { kind: 'begin', type: 'rerun' },
           },
           text: 'The run with the latest number has finished. Only that run may report an outcome.',
+          label: 'only the latest run counts',
+          messages: [callsScript('A', 'error'), replyToScript('A', 'error')],
         },
       ],
     },

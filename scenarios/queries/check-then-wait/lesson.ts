@@ -7,6 +7,7 @@ import {
 } from '../../../sim-core/protocols/flowkit/claim-words.ts';
 import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { FLOWKIT } from '../documents.ts';
+import { callsScript, entersState } from '../patterns.ts';
 
 export const lesson: Lesson = {
   id: 'queries/check-then-wait',
@@ -34,7 +35,7 @@ export const lesson: Lesson = {
   seed: 6,
   parameters: [],
   picture: {
-    messages: ['EVAL', 'reply', 'SELECT'],
+    messages: ['SELECT', 'CREATE TABLE'],
     holds: [{ name: 'D', part: 'redis', path: ['db', 'D-state', 'value'], nodes: ['Redis'] }],
   },
   claims: [RETURNED_WITHOUT_RESULT, PAID_TWICE, IS_ACCEPTED, A_RESULT_IS_THERE],
@@ -51,12 +52,29 @@ export const lesson: Lesson = {
       },
       story: [
         {
+          when: { kind: 'step', enters: 'isItQueued', after: callsScript('A', 'finish') },
+          text: 'A job checks whether D is executing. The reply says that it is still queued.',
+          label: 'is D executing? No',
+        },
+        {
+          when: entersState('D', 'executing'),
+          text: 'D gets the thread and starts executing.',
+          label: 'D starts',
+        },
+        {
+          when: { kind: 'step', enters: 'isItResetting' },
+          text: 'A job checks whether D is queued. It is not, because it is executing by now.',
+          label: 'is D queued? No',
+        },
+        {
           when: { kind: 'begin', type: 'SELECT' },
           text: prose`This job saw that D is neither executing nor queued, so it computes D too.`,
+          label: 'neither, so it computes D',
         },
         {
           when: { violated: 'paid-twice' },
           text: 'D has been computed a second time.',
+          label: 'D is computed twice',
         },
       ],
       otherwise: 'D did not start between two checks.',
@@ -74,6 +92,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'awaits' },
           text: 'The query is queued or executing, so the job waits for it.',
+          label: 'one read: the job waits',
         },
       ],
     },

@@ -8,6 +8,7 @@ import {
 } from '../../../sim-core/protocols/flowkit/claim-words.ts';
 import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { FLOWKIT } from '../documents.ts';
+import { entersState } from '../patterns.ts';
 
 export const lesson: Lesson = {
   id: 'queries/cleared-while-read',
@@ -48,7 +49,7 @@ export const lesson: Lesson = {
   seed: 3,
   parameters: [],
   picture: {
-    messages: ['EVAL', 'CREATE TABLE', 'COMMIT', 'DROP TABLE'],
+    messages: ['CREATE TABLE', 'DROP TABLE'],
     holds: [{ name: 'A', part: 'redis', path: ['db', 'A-state', 'value'], nodes: ['Redis'] }],
   },
   claims: [DEADLOCK, IS_ACCEPTED, A_RESULT_IS_THERE],
@@ -60,13 +61,24 @@ export const lesson: Lesson = {
       expect: { deadlock: sometimes(44), 'is-accepted': holds, 'a-result-is-there': holds },
       story: [
         {
+          when: { kind: 'fact', type: 'holds', data: { by: 'B', resource: 'table A' } },
+          text: 'B reads the table of A, and holds a shared lock on it until B commits.',
+          label: 'query B locks table A',
+        },
+        {
+          when: entersState('A', 'resetting'),
+          text: 'The cleaner marks A as *resetting*. Jobs that need A now have to wait.',
+          label: 'cleaner locks A in Redis',
+        },
+        {
           when: { kind: 'fact', type: 'wants', data: { in: 'PostgreSQL' } },
-          text: prose`The cleaner has marked A as *resetting*. The cleaner must wait for B to finish
-            reading before it can drop the table.`,
+          text: 'The cleaner must wait for B to finish reading before it can drop the table.',
+          label: 'cleaner waits for B’s lock',
         },
         {
           when: { violated: 'deadlock' },
           text: 'B checks A again. The cleaner is still *resetting* A, so B waits.',
+          label: 'B waits for the cleaner',
         },
       ],
       otherwise: 'The cleaner arrived before B started reading, or after B had finished.',
@@ -80,6 +92,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', type: 'clear', why: 'ok' },
           text: 'B has finished without checking again, and the cleaner has dropped the table.',
+          label: 'the cleaner drops table A',
         },
       ],
     },

@@ -1,4 +1,5 @@
 /** Lesson on orphaned jobs. The registry shows a query as executing after its owner has crashed. */
+import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import {
   A_RESULT_IS_THERE,
   OLD_OWNER_ENDS_NEW_RUN,
@@ -7,11 +8,15 @@ import {
 } from '../../../sim-core/protocols/flowkit/claim-words.ts';
 import { breaks, holds, prose, type Beat, type Lesson } from '../../vocabulary.ts';
 import { FLOWKIT } from '../documents.ts';
+import { callsScript, entersState, replyToScript } from '../patterns.ts';
+
+const retry: Pattern = { ...callsScript('A', 'execute'), after: { kind: 'restart', node: 'A' } };
 
 const crashBeat: Beat = {
   when: { kind: 'crash', node: 'A' },
   text: prose`A crashes while it creates the table. The database notices and removes the unfinished
     table, but the registry still says *executing*.`,
+  label: 'A crashes during Q',
 };
 
 export const lesson: Lesson = {
@@ -47,7 +52,7 @@ export const lesson: Lesson = {
   seed: 1,
   parameters: [],
   picture: {
-    messages: ['EVAL', 'CREATE TABLE', 'COMMIT'],
+    messages: ['CREATE TABLE', 'SELECT'],
     holds: [{ name: 'Q', part: 'redis', path: ['db', 'Q-state', 'value'], nodes: ['Redis'] }],
   },
   claims: [WAITS_FOR_EVER, PAID_TWICE, OLD_OWNER_ENDS_NEW_RUN, A_RESULT_IS_THERE],
@@ -62,15 +67,35 @@ export const lesson: Lesson = {
         'a-result-is-there': holds,
       },
       story: [
+        {
+          when: entersState('Q', 'executing'),
+          text: 'A marks Q as *executing*. Only A will ever change that state.',
+          label: 'A marks Q as executing',
+        },
         crashBeat,
         {
           when: { violated: 'waits-for-ever' },
           text: 'B needs the result of Q. The registry says that Q is executing, so B waits.',
+          label: 'B waits for Q',
+          messages: [callsScript('B', 'look'), replyToScript('B', 'look')],
         },
         {
           when: { kind: 'restart', node: 'A' },
           text: prose`A restarts and has forgotten that it was running Q. It needs Q too, so it
             waits for itself.`,
+          label: 'A restarts, has forgotten Q',
+          messages: [retry, { kind: 'deliver', node: 'A', type: 'reply', after: retry }],
+        },
+        {
+          when: {
+            kind: 'deliver',
+            node: 'B',
+            type: 'reply',
+            data: { value: 'executing' },
+            after: { kind: 'restart', node: 'A' },
+          },
+          text: 'B polls again. No process is running Q, but its state is still *executing*.',
+          label: 'Q stays “executing” forever',
         },
       ],
     },
@@ -85,10 +110,13 @@ export const lesson: Lesson = {
           when: { kind: 'begin', type: 'tidy', nth: 2 },
           text: prose`A restarts and resets all executing queries: its own Q, and also P, which B is
             running.`,
+          label: 'A resets B’s P as well',
+          messages: [callsScript('A', 'tidy')],
         },
         {
           when: { violated: 'paid-twice' },
           text: 'P has been computed twice.',
+          label: 'P is computed twice',
         },
       ],
     },
@@ -108,14 +136,18 @@ export const lesson: Lesson = {
           when: { kind: 'timerFired', node: 'Redis', type: 'expiry' },
           text: prose`A lease was not renewed. The state has expired, and another process may run
             the query.`,
+          label: 'a lease expires',
+          messages: [callsScript('A', 'renew')],
         },
         {
           when: { kind: 'pause', node: 'B' },
           text: prose`B is only paused. Its lease on P expires anyway, and A computes P.`,
+          label: 'B is paused',
         },
         {
           when: { kind: 'end', node: 'B', type: 'get', why: 'ok' },
           text: 'B has its result.',
+          label: 'B gets the result of Q',
         },
       ],
     },

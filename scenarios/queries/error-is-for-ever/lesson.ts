@@ -1,6 +1,7 @@
 /**
  * Lesson on cached failures. After one lost connection, a query is accepted again but never rerun.
  */
+import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import {
   NEVER_RUN_AGAIN,
   AN_ERROR_FOR_A_RESULT,
@@ -9,10 +10,14 @@ import {
 import { CLIENT_HAS_THE_RESULT } from '../../../sim-core/protocols/flowkit/http-claim-words.ts';
 import { breaks, holds, observed, prose, type Beat, type Lesson } from '../../vocabulary.ts';
 import { FLOWKIT } from '../documents.ts';
+import { entersState } from '../patterns.ts';
+
+const retried: Pattern = { kind: 'end', type: 'run', nth: 2 };
 
 const lost: Beat = {
-  when: { kind: 'fact', type: 'committed', data: { key: 'Q-state', value: 'errored' } },
+  when: entersState('Q', 'errored'),
   text: 'The database connection is lost, so the query fails. Its state is *errored*.',
+  label: 'connection lost: Q fails',
 };
 
 export const lesson: Lesson = {
@@ -49,7 +54,7 @@ export const lesson: Lesson = {
   seed: 1,
   parameters: [],
   picture: {
-    messages: ['POST run', 'GET poll', 'GET get', 'run_query', 'poll_query', 'reply'],
+    messages: ['POST run', 'run_query'],
     holds: [{ name: 'Q', part: 'redis', path: ['db', 'Q-state', 'value'], nodes: ['Redis'] }],
   },
   claims: [NEVER_RUN_AGAIN, AN_ERROR_FOR_A_RESULT, IS_ACCEPTED, CLIENT_HAS_THE_RESULT],
@@ -66,12 +71,23 @@ export const lesson: Lesson = {
       story: [
         lost,
         {
-          when: { kind: 'end', type: 'run', nth: 2 },
+          when: retried,
           text: 'The client retries and gets 202 Accepted, but the query does not run.',
+          label: 'retry accepted, but not run',
         },
         {
           when: { kind: 'end', type: 'get', nth: 2 },
           text: 'The client gets 500 again. It is still the old error.',
+          label: 'the old error again',
+          messages: [
+            { kind: 'send', type: 'GET poll', after: retried },
+            { kind: 'send', type: 'poll_query', after: retried },
+          ],
+        },
+        {
+          when: { violated: 'never-run-again' },
+          text: 'Every retry is accepted, but the query never runs again.',
+          label: 'Q never runs again',
         },
       ],
     },
@@ -87,10 +103,15 @@ export const lesson: Lesson = {
       story: [
         lost,
         {
-          when: { kind: 'fact', type: 'committed', data: { key: 'Q-state', value: 'resetting' } },
+          when: entersState('Q', 'resetting'),
           text: 'The client retries. The failed query is reset and runs again.',
+          label: 'the retry resets Q',
         },
-        { when: { kind: 'end', type: 'get', why: 'ok' }, text: 'The client gets the result.' },
+        {
+          when: { kind: 'end', type: 'get', why: 'ok' },
+          text: 'The client gets the result.',
+          label: 'C gets the result',
+        },
       ],
     },
   ],

@@ -6,6 +6,7 @@ import {
 } from '../../../sim-core/protocols/flowkit/claim-words.ts';
 import { breaks, holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { FLOWKIT } from '../documents.ts';
+import { entersState, replyToScript } from '../patterns.ts';
 
 export const lesson: Lesson = {
   id: 'queries/half-built-machine',
@@ -65,12 +66,25 @@ export const lesson: Lesson = {
       },
       story: [
         {
-          when: { kind: 'fact', type: 'committed', data: { key: 'Q-state', value: 'known' } },
+          when: entersState('Q', 'known'),
           text: 'One process has written the state. The transitions are not written yet.',
+          label: 'state written, rules not yet',
+        },
+        {
+          when: { kind: 'deliver', node: 'B', type: 'reply', data: { value: 'known' } },
+          text: 'B finds the state and assumes that the transitions exist too.',
+          label: 'B assumes the rules exist',
         },
         {
           when: { violated: 'accepted-and-never-run' },
           text: 'The query is reported as accepted, but no process will ever run it.',
+          label: 'B reports Q as accepted',
+        },
+        {
+          when: replyToScript('B', 'execute'),
+          unless: entersState('Q', 'executing'),
+          text: 'The registry rejects `execute`, because a transition was missing.',
+          label: 'no rule yet: Q never runs',
         },
       ],
       otherwise: 'The transitions existed when the second process needed them.',
@@ -84,10 +98,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'crash', node: 'A' },
           text: 'A crashes after writing the state.',
+          label: 'A crashes, rules unwritten',
         },
         {
           when: { kind: 'end', type: 'store', why: 'ok' },
           text: 'B finds the state *known* and writes nothing. The query will never run.',
+          label: 'B accepts Q, which is stuck',
         },
       ],
     },
@@ -98,12 +114,14 @@ export const lesson: Lesson = {
       expect: { 'accepted-and-never-run': holds, 'two-owners': holds, 'is-accepted': holds },
       story: [
         {
-          when: { kind: 'fact', type: 'committed', data: { key: 'Q-state', value: 'known' } },
+          when: entersState('Q', 'known'),
           text: 'The state is written last, so all transitions already exist.',
+          label: 'state written after rules',
         },
         {
           when: { kind: 'fact', type: 'executed' },
           text: 'The query has run.',
+          label: 'Q has run',
         },
       ],
     },

@@ -7,6 +7,7 @@ import {
 } from '../../../sim-core/protocols/flowkit/claim-words.ts';
 import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { FLOWKIT } from '../documents.ts';
+import { callsScript, entersState, replyToScript } from '../patterns.ts';
 
 export const lesson: Lesson = {
   id: 'queries/lock-too-late',
@@ -41,7 +42,7 @@ export const lesson: Lesson = {
   seed: 2,
   parameters: [],
   picture: {
-    messages: ['EVAL', 'SELECT', 'CREATE TABLE'],
+    messages: ['SELECT', 'CREATE TABLE'],
     holds: [{ name: 'Q4', part: 'redis', path: ['db', 'Q4-state', 'value'], nodes: ['Redis'] }],
   },
   claims: [PAID_TWICE, RETURNED_WITHOUT_RESULT, IS_ACCEPTED, A_RESULT_IS_THERE],
@@ -58,13 +59,30 @@ export const lesson: Lesson = {
       },
       story: [
         {
+          when: { kind: 'fact', part: 'pool', type: 'wants', data: { by: 'Q4' } },
+          text: 'All three threads are busy. Q4 waits for one and has no lock yet.',
+          label: 'no thread for Q4, so no lock',
+        },
+        {
           when: { kind: 'begin', type: 'get' },
           text: 'A colleague needs Q4, which has been submitted.',
+          label: 'a colleague needs Q4',
+          messages: [callsScript('A', 'look'), replyToScript('A', 'look')],
+        },
+        {
+          when: { kind: 'begin', type: 'SELECT' },
+          text: 'The colleague finds no lock and starts computing Q4.',
+          label: 'no lock: colleague runs Q4',
+        },
+        {
+          when: { ...entersState('Q4', 'executing'), after: { kind: 'begin', type: 'SELECT' } },
+          text: 'The job gets a thread and only now takes the lock on Q4.',
+          label: 'the job locks Q4, too late',
         },
         {
           when: { violated: 'paid-twice' },
-          text: prose`There was no lock, so the colleague computed Q4 at once. Now Q4 has been
-            computed a second time.`,
+          text: 'Q4 has been computed a second time.',
+          label: 'Q4 is computed twice',
         },
       ],
       otherwise: 'When the colleague arrived, Q4 was already running or done.',
@@ -80,12 +98,19 @@ export const lesson: Lesson = {
       },
       story: [
         {
+          when: entersState('Q4', 'queued'),
+          text: 'Q4 is marked as *queued* as soon as it is submitted.',
+          label: 'Q4 is marked as queued',
+        },
+        {
           when: { kind: 'fact', type: 'awaits' },
           text: 'The registry says *queued*. The colleague waits and polls every second.',
+          label: 'the colleague waits for Q4',
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok' },
           text: 'The result exists, and the colleague reads it from its table.',
+          label: 'colleague reads the table',
         },
       ],
     },

@@ -11,11 +11,13 @@ import { DECISION } from '../documents.ts';
 const down: Beat = {
   when: { kind: 'crash', node: 'A' },
   text: 'FlowMachine crashes and restarts a second later.',
+  label: 'A crashes',
 };
 
 const served: Beat = {
   when: { kind: 'end', node: 'C', type: 'get', why: 'ok' },
   text: 'The client gets its result.',
+  label: 'C gets the result',
 };
 
 export const lesson: Lesson = {
@@ -75,10 +77,22 @@ export const lesson: Lesson = {
         {
           when: { violated: 'waits-for-ever' },
           text: 'The client sends a request. FlowAPI forwards it and waits.',
+          label: 'C will never get a reply',
+        },
+        {
+          when: { kind: 'deliver', node: 'A', type: 'run_query' },
+          text: 'FlowMachine receives the request. FlowAPI keeps no copy.',
+          label: 'only A has the request',
         },
         {
           when: { kind: 'crash', node: 'A' },
           text: 'FlowMachine crashes. Any request that it has received but not replied to is lost.',
+          label: 'A crashes',
+        },
+        {
+          when: { kind: 'restart', node: 'A' },
+          text: 'FlowMachine restarts and remembers no request. FlowAPI never sends one twice.',
+          label: 'A restarts, nothing resent',
         },
       ],
       otherwise: 'FlowMachine crashed between two requests, so none was lost.',
@@ -93,6 +107,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', node: 'C', type: 'run', why: 'ok' },
           text: 'The request was queued in FlowAPI and sent when FlowMachine restarted.',
+          label: 'the queued request is served',
         },
         served,
       ],
@@ -107,6 +122,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'timerFired', node: 'FlowAPI', type: 'patience' },
           text: 'FlowAPI has had no reply for two seconds. It retries over a new socket.',
+          label: 'FlowAPI times out, retries',
         },
         served,
       ],
@@ -121,6 +137,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'timerFired', node: 'Broker', type: 'patience' },
           text: 'The request was not acknowledged, so the broker redelivers it.',
+          label: 'the broker redelivers',
         },
         served,
       ],

@@ -6,12 +6,14 @@ import {
 } from '../../../sim-core/protocols/flowkit/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { DECISION } from '../documents.ts';
+import { FINDS_NO_TABLE } from '../patterns.ts';
 
 const allHold = { 'paid-twice': holds, 'waits-for-ever': holds, 'a-result-is-there': holds };
 
 const twice: Beat = {
   when: { violated: 'paid-twice' },
   text: 'The database has computed Q a second time.',
+  label: 'Q is computed twice',
 };
 
 const NO_RACE = 'The result existed before the second user asked.';
@@ -66,7 +68,25 @@ export const lesson: Lesson = {
       title: 'no lock',
       ends: 'computed twice',
       expect: { ...allHold, 'paid-twice': sometimes(63) },
-      story: [twice],
+      story: [
+        {
+          when: { kind: 'begin', type: 'SELECT' },
+          text: 'The first user finds no table, so the database starts computing Q.',
+          label: 'user 1 starts Q',
+          messages: [FINDS_NO_TABLE],
+        },
+        {
+          when: { ...FINDS_NO_TABLE, nth: 2 },
+          text: 'The second user finds no table either. No lock says that Q is being computed.',
+          label: 'user 2 sees no table yet',
+        },
+        {
+          when: { kind: 'begin', type: 'SELECT', nth: 2 },
+          text: 'The database starts computing Q again.',
+          label: 'user 2 starts Q too',
+        },
+        twice,
+      ],
       otherwise: NO_RACE,
     },
     {
@@ -79,6 +99,7 @@ export const lesson: Lesson = {
           when: { kind: 'fact', type: 'wants' },
           text: prose`The second thread waits for the lock. Once it has the lock, it checks for the
             table again.`,
+          label: 'user 2 waits for the lock',
         },
       ],
       otherwise: NO_RACE,
@@ -93,6 +114,7 @@ export const lesson: Lesson = {
           when: { kind: 'fact', type: 'wants' },
           text: prose`The second thread waits for the lock. It has already checked for the table and
             will not check again.`,
+          label: 'waits, will not check again',
         },
         twice,
       ],
@@ -107,6 +129,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'holds', data: { resource: 'RLock' }, nth: 2 },
           text: 'Both processes hold the lock, because each has its own.',
+          label: 'each holds its own lock',
         },
         twice,
       ],
@@ -121,6 +144,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'awaits', node: 'B' },
           text: 'The registry says that Q is executing. B waits and will read the table.',
+          label: 'B waits for A’s result',
         },
       ],
       otherwise: NO_RACE,

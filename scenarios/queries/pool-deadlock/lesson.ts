@@ -12,13 +12,36 @@ const deadlockBeat: Beat = {
   when: { violated: 'deadlock' },
   text: prose`Every thread is held by a query that needs D, and D is waiting for a thread. The
     database is idle.`,
+  label: 'all threads wait for D',
 };
 
 const twice: Beat = {
   when: { violated: 'paid-twice' },
   text: prose`A query needed D before D was submitted. So that query computed D itself, and D was
     computed twice.`,
+  label: 'D is computed twice',
 };
+
+/** Returns the steps that build the wait-for cycle among these queries and D. */
+function buildCycle(queries: readonly string[]): Beat[] {
+  const takesThread = (by: string): Beat => ({
+    when: { kind: 'fact', part: 'pool', type: 'holds', data: { by } },
+    text: `${by} gets a thread and holds it until it finishes.`,
+    label: `${by} takes a thread`,
+  });
+  const waitsFirst = (by: string): Beat => ({
+    when: { kind: 'fact', type: 'awaits', data: { by, of: 'D' } },
+    unless: { kind: 'fact', type: 'awaits' },
+    text: `${by} needs the result of D. It waits for D and keeps its thread.`,
+    label: `${by} waits for D`,
+  });
+  const noThread: Beat = {
+    when: { kind: 'fact', part: 'pool', type: 'wants', data: { by: 'D' } },
+    text: 'D is submitted, but no thread is free.',
+    label: 'D waits for a thread',
+  };
+  return [...queries.map(takesThread), noThread, ...queries.map(waitsFirst), deadlockBeat];
+}
 
 const NO_RACE = 'D got a thread in time.';
 
@@ -64,9 +87,11 @@ export const lesson: Lesson = {
     { name: 'threads', title: 'Pool size', unit: 'threads', least: 1, most: 8, usual: 2 },
   ],
   picture: {
+    messages: ['EVAL', 'CREATE TABLE'],
     holds: [
       { name: 'thread 1', part: 'pool', path: ['running', '0', 'query'] },
       { name: 'thread 2', part: 'pool', path: ['running', '1', 'query'] },
+      { name: 'D', part: 'redis', path: ['db', 'D-state', 'value'], nodes: ['Redis'] },
     ],
   },
   claims: [DEADLOCK, PAID_TWICE, IS_ACCEPTED, A_RESULT_IS_THERE],
@@ -80,7 +105,7 @@ export const lesson: Lesson = {
         'paid-twice': sometimes(16),
         'is-accepted': holds,
       },
-      story: [deadlockBeat, twice],
+      story: [...buildCycle(['Q1', 'Q2']), twice],
       otherwise: NO_RACE,
     },
     {
@@ -92,7 +117,7 @@ export const lesson: Lesson = {
         'paid-twice': sometimes(22),
         'is-accepted': holds,
       },
-      story: [deadlockBeat, twice],
+      story: [...buildCycle(['Q1', 'Q2', 'Q3']), twice],
       otherwise: NO_RACE,
     },
     {
@@ -104,6 +129,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'executed', data: { request: 'D' } },
           text: prose`D has been computed. The first query that needed D submitted D first.`,
+          label: 'D, queued first, is done',
         },
       ],
     },

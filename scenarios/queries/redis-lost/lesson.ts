@@ -7,15 +7,18 @@ import {
 } from '../../../sim-core/protocols/flowkit/claim-words.ts';
 import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { DECISION } from '../documents.ts';
+import { entersState } from '../patterns.ts';
 
 const emptied: Beat = {
   when: { kind: 'restart', node: 'Redis' },
   text: 'Redis restarts, but it has no persistence, so the registry is empty. A is still running Q.',
+  label: 'Redis restarts empty',
 };
 
 const twoOwners: Beat = {
   when: { violated: 'two-owners' },
   text: 'B sees that no process is running Q, so it starts creating the same table as A.',
+  label: 'A and B both build table Q',
 };
 
 const NO_RACE = 'A had finished before B asked.';
@@ -67,7 +70,20 @@ export const lesson: Lesson = {
         'paid-twice': sometimes(29),
         'a-result-is-there': holds,
       },
-      story: [emptied, twoOwners],
+      story: [
+        {
+          when: entersState('Q', 'executing'),
+          text: 'The registry records that Q is executing.',
+          label: 'A becomes Q’s owner',
+        },
+        emptied,
+        {
+          when: { ...entersState('Q', 'executing'), after: { kind: 'restart', node: 'Redis' } },
+          text: 'The registry has no record of A’s run, so it lets B execute Q.',
+          label: 'so B may execute Q too',
+        },
+        twoOwners,
+      ],
       otherwise: NO_RACE,
     },
     {
@@ -83,6 +99,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'note', node: 'copy' },
           text: 'The replica takes over. It had been cut off from the primary, so it knows nothing about Q.',
+          label: 'stale replica takes over',
         },
         twoOwners,
       ],
@@ -94,15 +111,21 @@ export const lesson: Lesson = {
       ends: 'errors for everyone',
       expect: { 'error-for-a-result': breaks, 'two-owners': holds, 'a-result-is-there': holds },
       story: [
-        { when: { kind: 'crash', node: 'Redis' }, text: 'Redis crashes while A is running Q.' },
+        {
+          when: { kind: 'crash', node: 'Redis' },
+          text: 'Redis crashes while A is running Q.',
+          label: 'Redis crashes',
+        },
         {
           when: { kind: 'fact', type: 'executed', data: { request: 'Q' } },
           text: prose`Q has been computed and its table exists, but A cannot record that in the
             registry.`,
+          label: 'Q is done, but unrecorded',
         },
         {
           when: { violated: 'error-for-a-result' },
           text: 'B asks for the result and gets a `ConnectionError`.',
+          label: 'B gets a ConnectionError',
         },
       ],
     },
@@ -115,10 +138,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'restart', node: 'Redis' },
           text: 'Q has been computed and its table exists, but Q is no longer in the registry.',
+          label: 'Redis forgets that Q is done',
         },
         {
           when: { violated: 'paid-twice' },
           text: 'So B computes Q again, although its table exists.',
+          label: 'Q is computed twice',
         },
       ],
     },
@@ -131,10 +156,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', type: 'resync' },
           text: 'All queries whose tables exist have been registered again.',
+          label: 'registry rebuilt from tables',
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok' },
           text: 'B reads the result from its table.',
+          label: 'B reads the table',
         },
       ],
     },
@@ -152,6 +179,7 @@ export const lesson: Lesson = {
           when: { kind: 'end', type: 'resync' },
           text: prose`The finished queries have been registered. The table that A is creating does
             not exist yet.`,
+          label: 'resync misses the running Q',
         },
         twoOwners,
       ],

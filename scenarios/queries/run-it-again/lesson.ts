@@ -11,6 +11,7 @@ import { DECISION } from '../documents.ts';
 const twice: Beat = {
   when: { violated: 'paid-twice' },
   text: 'The same query has been computed a second time.',
+  label: 'Q is computed twice',
 };
 
 export const lesson: Lesson = {
@@ -40,7 +41,7 @@ export const lesson: Lesson = {
   seed: 1,
   parameters: [],
   picture: {
-    messages: ['SELECT EXISTS', 'SELECT', 'CREATE TABLE', 'COMMIT', 'EVAL'],
+    messages: ['SELECT', 'CREATE TABLE'],
     holds: [
       { name: 'lock', part: 'RLock', path: ['holders', '0', 'thread'] },
       { name: 'Q', part: 'redis', path: ['db', 'Q-state', 'value'], nodes: ['Redis'] },
@@ -74,10 +75,26 @@ export const lesson: Lesson = {
       expect: { 'paid-twice': breaks, 'waits-for-ever': holds, 'a-result-is-there': holds },
       story: [
         {
+          when: { kind: 'begin', type: 'SELECT' },
+          text: 'The first user finds no table and runs the query.',
+          label: 'user 1 starts Q',
+        },
+        {
           when: { kind: 'begin', type: 'SELECT', nth: 2 },
           text: 'A second user finds no table and runs the query too.',
+          label: 'user 2 starts Q too',
+        },
+        {
+          when: { kind: 'begin', type: 'SELECT', nth: 5 },
+          text: 'The fifth user runs the same query as well.',
+          label: 'user 5 starts Q too',
         },
         twice,
+        {
+          when: { kind: 'fact', type: 'executed', nth: 5 },
+          text: 'The database has worked for 25 seconds to produce one result five times.',
+          label: '5 × 5 s for the same result',
+        },
       ],
     },
     {
@@ -89,6 +106,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'SELECT', nth: 2 },
           text: 'The other process has its own lock, which is free.',
+          label: 'other process starts Q too',
         },
         twice,
       ],
@@ -103,10 +121,16 @@ export const lesson: Lesson = {
           when: { kind: 'fact', type: 'awaits' },
           text: prose`The registry says that the query is executing. This user waits and polls every
             second.`,
+          label: 'Q is running: wait for it',
+          messages: [
+            { kind: 'send', type: 'EVAL', data: { script: 'execute' } },
+            { kind: 'send', type: 'CREATE TABLE' },
+          ],
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok', nth: 5 },
           text: 'All five have the result, and the database computed it only once.',
+          label: 'five results, one run of Q',
         },
       ],
     },

@@ -10,16 +10,33 @@ import {
 } from '../../../sim-core/protocols/flowkit/http-claim-words.ts';
 import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { DECISION } from '../documents.ts';
+import { entersState } from '../patterns.ts';
 
 const accepted: Beat = {
   when: { kind: 'end', type: 'run', why: 'ok' },
   text: 'The client gets 202 Accepted and an id, and will poll later.',
+  label: 'C is told Q is accepted',
+  messages: [
+    { kind: 'send', type: 'POST run' },
+    { kind: 'deliver', node: 'FlowAPI', type: 'reply' },
+  ],
 };
 
 const resultReady: Beat = {
   when: { kind: 'end', type: 'get', why: 'ok' },
   text: 'The client gets 303 with the location of the result, and fetches it with `get`.',
+  label: 'the client gets the result',
+  messages: [{ kind: 'deliver', type: 'reply', data: { status: 303 } }],
 };
+
+function pollsStranger(node: string): Beat {
+  return {
+    when: { kind: 'deliver', node, type: 'poll_query' },
+    unless: { ...entersState('Q', 'queued'), node },
+    text: `ZeroMQ delivers the poll to ${node}, which has no record of the query.`,
+    label: `${node} has never heard of Q`,
+  };
+}
 
 export const lesson: Lesson = {
   id: 'queries/run-poll-get',
@@ -67,7 +84,7 @@ export const lesson: Lesson = {
   seed: 9,
   parameters: [],
   picture: {
-    messages: ['POST run', 'GET poll', 'GET get', 'run_query', 'poll_query', 'reply'],
+    messages: ['POST run', 'GET poll', 'GET get', 'run_query', 'poll_query'],
     holds: [{ name: 'Q', part: 'redis', path: ['db', 'Q-state', 'value'] }],
   },
   claims: [UNKNOWN_TO_THE_OTHER_BACKEND, TWO_JOBS, PAID_TWICE, IS_ACCEPTED, CLIENT_HAS_THE_RESULT],
@@ -82,11 +99,19 @@ export const lesson: Lesson = {
         'is-accepted': holds,
       },
       story: [
+        {
+          when: entersState('Q', 'queued'),
+          text: 'One process receives the query and records its state in its own memory.',
+          label: 'only this process knows Q',
+        },
         accepted,
+        pollsStranger('A'),
+        pollsStranger('B'),
         {
           when: { violated: 'unknown-to-the-other-backend' },
           text: prose`The poll went to the other process. That process does not know the query, so
             the client gets 404.`,
+          label: 'C is told Q does not exist',
         },
       ],
     },
@@ -115,6 +140,7 @@ export const lesson: Lesson = {
           when: { violated: 'two-jobs' },
           text: prose`Both requests arrived before the registry had an entry. So there are two jobs,
             and the second finds that the first is already running the query.`,
+          label: 'a second job for Q',
         },
         resultReady,
       ],
