@@ -11,6 +11,7 @@ import { getExecutions } from '../../trace-index/executions.ts';
 import { requestEvents } from '../../trace-index/requests.ts';
 import { LabelPlacer } from '../../canvas/label-placer.ts';
 import { getBackground } from '../../trace-index/background.ts';
+import { getFigure } from '../../figure/figure.ts';
 import { getCalls } from '../../trace-index/calls.ts';
 import { chooseFontSize } from './font-size.ts';
 import { Omissions } from './omissions.ts';
@@ -138,13 +139,16 @@ export function createDrawing(
   return { ...context, placer: new LabelPlacer(bounds), omissions: new Omissions() };
 }
 
-/** Counts the visible messages that are not background traffic, and the calls that may be drawn. */
+/** Estimates the visible arrows: the lesson's messages and calls, or its key messages if more. */
 function countArrows(traceIndex: TraceIndex, plot: Plot, { options }: DisplayState): number {
   const { from, until } = plot.visible;
   const messages = getBackground(traceIndex, options)?.significant ?? traceIndex.significant;
   const hasCalls = plot.rows.some(({ strand }) => strand !== null);
   const calls = hasCalls ? getCalls(traceIndex).intervals.count(from, until) : 0;
-  return messages.count(from, until) + calls;
+  const { trace } = traceIndex;
+  const isVisible = (sent: number): boolean => from <= trace.at(sent) && trace.at(sent) <= until;
+  const key = [...(getFigure(trace)?.key ?? [])].filter(isVisible).length;
+  return Math.max(messages.count(from, until) + calls, key);
 }
 
 /**

@@ -10,10 +10,11 @@ const SIZES = [
   { size: 12, area: 14_000 },
 ] as const;
 
-/** Lanes, bars and captions need as much room as this many arrows. */
-const BASE_LOAD = 4;
+/** Each lane, with its bars and captions, needs as much room as this many arrows. */
+const LOAD_PER_ROW = 1.5;
 
-export function chooseFontSize({ area }: Plot, arrows: number): number {
-  const perArrow = ((area.right - area.left) * (area.bottom - area.top)) / (arrows + BASE_LOAD);
+export function chooseFontSize({ area, rows }: Plot, arrows: number): number {
+  const perArrow =
+    ((area.right - area.left) * (area.bottom - area.top)) / (arrows + LOAD_PER_ROW * rows.length);
   return SIZES.find((one) => perArrow >= one.area)?.size ?? FONT_SIZE;
 }
