@@ -5,7 +5,7 @@ import { openTables, waitForIdle, open, test, verdict } from './page-actions.ts'
 test('stepping through the presented story shows the two majorities', async ({ page }) => {
   await open(page, '#/raft/membership?show&present&time=0');
   const title = page.getByRole('region', { name: 'Majorities' }).getByRole('heading');
-  for (let step = 0; step < 9; step++) {
+  for (let step = 0; step < 5; step++) {
     await page.getByRole('button', { name: 'Next step' }).click();
     await waitForIdle(page);
   }

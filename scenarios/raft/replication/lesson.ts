@@ -39,6 +39,11 @@ function leaderCrash(reason: string, label: string, acks: number): readonly Beat
       ],
     },
     {
+      when: { kind: 'crash', node: 'A' },
+      text: 'Client A crashes. The servers keep what it has written.',
+      label: 'A crashes',
+    },
+    {
       when: cutOff,
       text: prose`The leader has just sent its second ack. From now on it reaches only some of the
         others, or none.`,
