@@ -59,7 +59,8 @@ function computeFocus(drawing: Drawing): Focus {
       if (key.has(sent)) return false;
       if (!isBackground) return kept !== null && !kept.has(sent) && isInFigure(trace.at(sent));
       const isSteep = isStory && end >= 0 && plot.xOf(end) - plot.xOf(sent) < MIN_SLOPE_WIDTH;
-      return hidesBackground || isSteep;
+      const isHandshake = isStory && trace.data.guide?.transport?.includes(trace.type(sent));
+      return hidesBackground || isSteep || isHandshake === true;
     },
   };
 }
