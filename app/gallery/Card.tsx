@@ -4,14 +4,12 @@ import { useStore } from 'zustand';
 import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
 import { count as counted } from '../../sim-core/base/format.ts';
 import { trackPending, FetchError, FETCH_ERROR_HINT } from '../page/loads.ts';
-import { truncateRun } from '../run/question-state.ts';
 import { isSkippingQuestions } from '../session/asking.ts';
 import { hasPlayed, notebook } from '../session/notebook.ts';
 import { requestRun } from '../session/client.ts';
 import { formatClaimId } from '../text/claim-text.ts';
-import { findStoryView } from '../run/story-view.ts';
 import { openRun, type OpenRun } from '../run/open-run.ts';
-import { Miniature } from '../timeline/Miniature.tsx';
+import { Miniature } from '../timeline/thumbnail/Miniature.tsx';
 import { describeRaceRate } from '../run/race-rates.ts';
 import styles from './gallery.module.css';
 
@@ -25,15 +23,11 @@ export function Card({ lesson, claim }: CardProps) {
   const { id, title, question, source, variants } = lesson;
   const card = useRef<HTMLLIElement>(null);
   const showsOutcome = useStore(notebook, (notes) => isSkippingQuestions() || hasPlayed(notes, id));
-  const { run, failure } = useFirstRun(lesson, card, showsOutcome);
+  const { run, failure } = useFirstRun(lesson, card);
   return (
     <li className={styles['card']} ref={card}>
       <div className={styles['picture']} aria-hidden="true">
-        {run ? (
-          <Miniature trace={run.trace} spans={run.spans} view={findStoryView(run, 'physical')} />
-        ) : (
-          <Placeholder />
-        )}
+        {run ? <Miniature run={run} showsOutcome={showsOutcome} /> : <Placeholder />}
       </div>
       <div className={styles['words']}>
         <h3>
@@ -114,12 +108,7 @@ interface FirstRun {
 const NOT_YET: FirstRun = { run: null, failure: null };
 
 /** Computes the run in the worker when the card nears the viewport. Cancels on unmount. */
-/** @param showsOutcome true if the outcome may be shown; otherwise only the start is drawn */
-function useFirstRun(
-  lesson: LessonCard,
-  card: React.RefObject<HTMLElement | null>,
-  showsOutcome: boolean,
-): FirstRun {
+function useFirstRun(lesson: LessonCard, card: React.RefObject<HTMLElement | null>): FirstRun {
   const [first, setFirst] = useState(NOT_YET);
   useEffect(() => {
     let stop = () => undefined as void;
@@ -130,7 +119,7 @@ function useFirstRun(
         release();
         if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
         observer.disconnect();
-        stop = showFirstRun(lesson, showsOutcome, setFirst);
+        stop = showFirstRun(lesson, setFirst);
       },
       { rootMargin: '200px' },
     );
@@ -140,25 +129,18 @@ function useFirstRun(
       release();
       stop();
     };
-  }, [lesson, card, showsOutcome]);
+  }, [lesson, card]);
   return first;
 }
 
-function showFirstRun(
-  lesson: LessonCard,
-  showsOutcome: boolean,
-  show: (first: FirstRun) => void,
-): () => void {
+function showFirstRun(lesson: LessonCard, show: (first: FirstRun) => void): () => void {
   const { id: scenario, seed } = lesson;
   const variant = lesson.variants[0]?.id ?? '';
   const spec = { scenario, variant, seed, parameters: {}, interventions: [] };
-  const request = requestRun(spec, !showsOutcome);
+  const request = requestRun(spec);
   // The card works without a thumbnail. The lab reports the error when the run is opened.
   const draw = (response: Awaited<typeof request.answer>) => {
-    if (!response.ok) return;
-    const run = openRun(response.value);
-    const { question } = response.value;
-    show({ ...NOT_YET, run: question ? truncateRun(run, question.stop) : run });
+    if (response.ok) show({ ...NOT_YET, run: openRun(response.value) });
   };
   const fail = (thrown: unknown) => {
     show({ ...NOT_YET, failure: thrown instanceof Error ? thrown : new Error(String(thrown)) });

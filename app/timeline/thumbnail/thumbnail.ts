@@ -1,0 +1,43 @@
+/**
+ * Thumbnail of a run's figure. Its outline shows who talks to whom, and not how the run ends: it
+ * has no text, and no colour that depends on a result, a value or a verdict.
+ */
+import { fillBox, fillDisc, getCornerRadius, type Brush } from '../../canvas/brush.ts';
+import type { Palette } from '../../canvas/palette.ts';
+import { getTimeScale } from '../../axis/time-scale.ts';
+import { fit } from '../../axis/view.ts';
+import type { Size } from '../../page/use-size.ts';
+import { getDiagramSettings } from '../../run/diagram-settings.ts';
+import type { OpenRecording } from '../../run/open-run.ts';
+import { findStoryView } from '../../run/story-view.ts';
+import { getTraceIndex } from '../../trace-index/trace-index.ts';
+import { computeLayout } from '../layout.ts';
+import { DEFAULT_DISPLAY } from '../plot/drawing.ts';
+import { MARKS, type Scene } from '../scene.ts';
+
+export function layOutThumbnail(run: OpenRecording, size: Size): Scene {
+  const view = findStoryView(run, 'story') ?? fit(getTimeScale(run.trace, 'story'));
+  return computeLayout(
+    getTraceIndex(run.trace, run.spans),
+    { ...size, view, axis: 'story', furniture: 'bare', gutter: 0 },
+    { ...DEFAULT_DISPLAY, options: getDiagramSettings(run, false) },
+  );
+}
+
+/** Paints only the marks listed here, so that a new kind of mark cannot give an answer away. */
+export function paintOutline(brush: Brush, scene: Scene, palette: Palette): void {
+  const neutral = neutralise(palette);
+  MARKS.lanes.paint(brush, scene, neutral);
+  MARKS.partitions.paint(brush, scene, neutral);
+  MARKS.profiles.paint(brush, scene, neutral);
+  for (const bar of scene.bars) fillBox(brush, bar, palette.rule, getCornerRadius(bar));
+  MARKS.arrows.paint(brush, scene, neutral);
+  brush.fillStyle = palette.ink;
+  for (const { x, y } of scene.dots) fillDisc(brush, x, y, scene.plot.dot);
+}
+
+/** Returns a palette in which a failed reply or a lost message has the colour of any other. */
+function neutralise(palette: Palette): Palette {
+  const { message, reply, faint } = palette;
+  return { ...palette, fail: reply, bad: message, unknown: message, wall: faint };
+}
