@@ -2,6 +2,8 @@
 import { useMemo, useState } from 'react';
 import { computeHighlights } from '../run/highlights.ts';
 import { openRun } from '../run/open-run.ts';
+import { getDiagramSettings } from '../run/diagram-settings.ts';
+import { findStoryView, getOpeningAxis } from '../run/story-view.ts';
 import { Timeline } from '../timeline/Timeline.tsx';
 import { describeTimedEvent } from '../text/sentences.ts';
 import type { TimeView } from '../axis/view.ts';
@@ -11,8 +13,9 @@ import styles from './challenges.module.css';
 export function Exhibit({ shown }: { readonly shown: RunPayload }) {
   const run = useMemo(() => openRun(shown), [shown]);
   const { trace, spans, verdicts } = run;
+  const axis = getOpeningAxis(run);
   const [selected, setSelected] = useState<number | null>(null);
-  const [view, setView] = useState<TimeView | null>(null);
+  const [view, setView] = useState<TimeView | null>(() => findStoryView(run, axis));
   const worst = verdicts.find(({ outcome }) => outcome === 'violated') ?? verdicts[0];
   const [claim, setClaim] = useState(worst?.claim ?? null);
   const highlights = useMemo(
@@ -31,7 +34,10 @@ export function Exhibit({ shown }: { readonly shown: RunPayload }) {
           {...highlights}
           playhead={trace.ends}
           selection={selected}
-          axis="physical"
+          axis={axis}
+          // The steps stay off, because a story may name the solution.
+          options={getDiagramSettings(run, true)}
+          showsAll
           arrangement={null}
           previousRun={null}
           differs={null}

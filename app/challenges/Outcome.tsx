@@ -43,7 +43,7 @@ export function Outcome({ card, grading }: OutcomeProps) {
         </p>
       )}
       {grade.hint !== null && <Hint key={grade.hint} text={grade.hint} onShow={grading.showHint} />}
-      {grade.shownBy && <Exhibit shown={grade.shownBy} />}
+      {grade.shownBy && <Exhibit key={grade.shownBy.fingerprint} shown={grade.shownBy} />}
       {grade.solved && <Next card={card} />}
     </section>
   );

@@ -4,6 +4,7 @@ import type { ProbabilityCurve } from '../../../sim-core/explore/probability.ts'
 import type { TimeView } from '../../axis/view.ts';
 import { defaultArrangement, type Arrangement } from '../../run/arrangement.ts';
 import { getDiagramSettings } from '../../run/diagram-settings.ts';
+import { getOpeningAxis } from '../../run/story-view.ts';
 import { getTraceIndex } from '../../trace-index/trace-index.ts';
 import { computeMinHeight } from '../../timeline/plot/plot.ts';
 import { Timeline } from '../../timeline/Timeline.tsx';
@@ -57,7 +58,8 @@ export function Diagram(props: DiagramProps) {
         differs={null}
         aim={null}
         isInset
-        axis="physical"
+        axis={getOpeningAxis(run)}
+        showsAll
         playhead={trace.ends}
         selection={selected}
         witness={NO_EVENTS}

@@ -8,7 +8,7 @@ import type { RaceReport } from '../../../sim-core/explore/races.ts';
 import { findSteps } from '../../../sim-core/run/steps.ts';
 import type { TimeView } from '../../axis/view.ts';
 import { PHONE, useMedia } from '../../page/use-media.ts';
-import { findStoryView } from '../../run/story-view.ts';
+import { findStoryView, getOpeningAxis } from '../../run/story-view.ts';
 import { requestChances, requestRaces } from '../../session/client.ts';
 import type { ExploreTarget } from '../target.ts';
 import { Finding } from '../Finding.tsx';
@@ -46,7 +46,7 @@ export function Orders({ run, verdict }: ExploreTarget) {
   const onShow = (events: readonly number[]): void => {
     const times = events.map((event) => run.trace.at(event));
     const isSeen = !view || times.every((at) => view.from <= at && at <= view.until);
-    if (!isSeen) choose({ view: focusOn(run.trace, [events], maxEvents) });
+    if (!isSeen) choose({ view: focusOn(run, [events], maxEvents) });
     onSelect(events[0] ?? null);
     figure.current?.scrollIntoView({ block: 'nearest' });
   };
@@ -123,5 +123,5 @@ function firstView(
   const shown = verdict.outcome === 'violated' ? verdict.witness.slice(-1) : [];
   const greatest = jumps.toSorted((a, b) => Math.abs(b.to - b.from) - Math.abs(a.to - a.from));
   const wanted = [...pairs, shown, ...greatest.map(({ event }) => [event])];
-  return focusOn(trace, wanted, maxEvents) ?? findStoryView(run, 'physical');
+  return focusOn(run, wanted, maxEvents) ?? findStoryView(run, getOpeningAxis(run));
 }

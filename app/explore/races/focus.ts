@@ -1,7 +1,10 @@
 /** Initial time window: as many of the important events as are readable at once. */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
+import type { Axis } from '../../axis/axis.ts';
 import { getTimeScale } from '../../axis/time-scale.ts';
 import { clamp, type TimeView } from '../../axis/view.ts';
+import type { OpenRecording } from '../../run/open-run.ts';
+import { getOpeningAxis } from '../../run/story-view.ts';
 
 /** While the window has fewer events than this, `MAX_GROWTH` does not apply. */
 const MIN_EVENTS = 24;
@@ -16,10 +19,11 @@ const FREE_GROWTH = 1.35;
  * @returns null if `wanted` has no events
  */
 export function focusOn(
-  trace: Trace,
+  run: OpenRecording,
   wanted: readonly (readonly number[])[],
   maxEvents: number,
 ): TimeView | null {
+  const { trace } = run;
   const [start, ...others] = wanted.filter((events) => events.length > 0);
   if (!start) return null;
   const lengthOf = (from: number, until: number): number => trace.at(until) - trace.at(from);
@@ -36,7 +40,7 @@ export function focusOn(
     const fits = until - from <= maxEvents && (isNear || last - first < MIN_EVENTS);
     if (fits || isCheap) [first, last] = [from, until];
   }
-  return fitViewToEvents(trace, [first, last], 0.1);
+  return fitViewToEvents(trace, [first, last], 0.1, getOpeningAxis(run));
 }
 
 /** @param padding padding on each side, as a fraction of the window */
@@ -44,8 +48,9 @@ export function fitViewToEvents(
   trace: Trace,
   events: readonly number[],
   padding: number,
+  axis: Axis = 'physical',
 ): TimeView {
-  const scale = getTimeScale(trace);
+  const scale = getTimeScale(trace, axis);
   const positions = events.map((event) => scale.position(event));
   const [from, until] = [Math.min(...positions), Math.max(...positions)];
   const more = Math.max(padding * (until - from), scale.minSpan);
