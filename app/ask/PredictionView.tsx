@@ -23,6 +23,10 @@ const AnswerReveal = lazyComponent(
   null,
 );
 const NextSteps = lazyComponent(async () => (await import('./NextSteps.tsx')).NextSteps, null);
+const StepList = lazyComponent(
+  async () => (await import('../panels/story/StepList.tsx')).StepList,
+  null,
+);
 const OutcomeRate = lazyComponent(async () => (await import('./OutcomeRate.tsx')).OutcomeRate);
 
 /** Display mode: full page, embedded in a frame, or projected. */
@@ -50,9 +54,7 @@ export function PredictionView({ run, asking, mode, transport }: PredictionViewP
           {isRevealed ? <AnswerReveal asking={asking} /> : <Question asking={asking} mode={mode} />}
         </Section>
         {rateRequest === null ? (
-          <Section name="The diagram" about={run}>
-            <Diagram run={run} />
-          </Section>
+          <AnswerFigure run={run} hasSteps={isRevealed && mode !== 'large'} />
         ) : (
           <Section name="The outcome rate" about={whole}>
             <OutcomeRate
@@ -79,6 +81,22 @@ export function PredictionView({ run, asking, mode, transport }: PredictionViewP
           <span>{stripMarkup(getAnnouncement(asking))}</span>
         </AfterDiagram>
       </p>
+    </div>
+  );
+}
+
+/** @param hasSteps true to list the steps. A presentation shows them one by one instead. */
+function AnswerFigure({ run, hasSteps }: { readonly run: OpenRun; readonly hasSteps: boolean }) {
+  return (
+    <div className={styles['figure']}>
+      <Section name="The diagram" about={run}>
+        <Diagram run={run} />
+      </Section>
+      {hasSteps && (
+        <Section name="The steps" about={run}>
+          <StepList run={run} />
+        </Section>
+      )}
     </div>
   );
 }

@@ -2,15 +2,13 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { player, unlinkScrolling } from '../session/player.ts';
-import { stopComparing } from '../session/comparison.ts';
+import { goToDifference, stepDifference, stopComparing } from '../session/comparison.ts';
 import type { Direction } from '../axis/steps.ts';
 import { BackIcon, CloseIcon, ForwardIcon } from '../controls/icons.tsx';
 import { BothVerdicts } from './BothVerdicts.tsx';
 import {
   countDifferences,
   listDifferences,
-  goToDifference,
-  stepDifference,
   type RunDifference,
   type RunPair,
   verdictRows,

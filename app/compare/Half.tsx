@@ -9,9 +9,10 @@ import { swapRuns } from '../session/comparison.ts';
 import type { OpenRun } from '../run/open-run.ts';
 import { computeMinHeight } from '../timeline/plot/plot.ts';
 import { getTraceIndex } from '../trace-index/trace-index.ts';
-import { findCounterpart, type RunPair, type HalfName } from '../session/pair.ts';
+import { findCounterpart, getParting, type RunPair, type HalfName } from '../session/pair.ts';
 import { getMergedRun, sharedTimeScale } from '../session/shared-time-scale.ts';
 import { describeEdits, describeRun } from './compare-text.ts';
+import { PartingLine } from './PartingLine.tsx';
 import styles from './compare.module.css';
 
 export interface HalfProps {
@@ -23,12 +24,15 @@ export function Half({ pair, place }: HalfProps) {
   const run = pair[place];
   const isActive = pair.looked === place;
   const half = useHalf(pair, place);
+  const height = computeHeight(run) + (getParting(pair) ? PARTING : 0);
   return (
     <section
       className={styles['half']}
       aria-label={`${place === 'upper' ? 'Above' : 'Below'}: ${describeRun(run)}`}
       data-looked={isActive || undefined}
-      style={{ gridTemplateRows: `auto minmax(${computeHeight(run)}px, 1fr)` }}
+      style={{
+        gridTemplateRows: `auto minmax(${height}px, 1fr)`,
+      }}
     >
       {/* Any click in a run's header activates that run. */}
       <header onClickCapture={() => half.activate()}>
@@ -50,7 +54,9 @@ function computeHeight({ trace, spans }: OpenRun): number {
 }
 
 /** Height of the caption that lists what a diagram omits, in CSS pixels. */
-const CAPTION = 32;
+const CAPTION = 26;
+/** Height of the strip that labels the parting of the outcomes. */
+const PARTING = 10;
 
 /** Placeholder layout while the other run is computed. */
 export function PendingHalves({ run }: { readonly run: OpenRun }) {
@@ -116,11 +122,12 @@ function useHalf(pair: RunPair, place: HalfName): ComparedDiagram {
       pace: timeScale,
       span,
       isActive,
+      above: (plot) => <PartingLine pair={pair} plot={plot} />,
       onView: (next) => player.setState(hasOwnView ? setOtherView(next) : setView(next)),
       activate: () => {
         if (other) swapRuns(selected);
       },
     }),
-    [selected, view, differs, timeScale, span, isActive, hasOwnView, other],
+    [selected, view, differs, timeScale, span, isActive, hasOwnView, other, pair],
   );
 }

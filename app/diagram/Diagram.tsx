@@ -28,7 +28,7 @@ import { Timeline } from '../timeline/Timeline.tsx';
 import type { TimeView } from '../axis/view.ts';
 import { showVerdict } from '../session/navigate.ts';
 import type { TimeScale, TimedRun } from '../axis/axis.ts';
-import type { ClientPoint } from '../timeline/props.ts';
+import type { ClientPoint, TimelineProps } from '../timeline/props.ts';
 
 const NO_EVENTS: readonly number[] = [];
 const NO_VERDICTS: OpenRecording['verdicts'] = [];
@@ -50,6 +50,7 @@ export interface ComparedDiagram {
   readonly span: TimedRun;
   /** True for the active run, whose light cone is shown. */
   readonly isActive: boolean;
+  readonly above: NonNullable<TimelineProps['above']>;
   /** Makes this run the active one. Called before any other action. */
   readonly activate: () => void;
 }
@@ -101,6 +102,7 @@ export function Diagram({ run, half = null }: DiagramProps) {
       differs={half?.differs ?? before?.comparison.differsB ?? null}
       causes={causes}
       aim={aim}
+      {...(half && { above: half.above })}
       {...handlers}
     >
       <ShowAllToggle />
@@ -155,11 +157,26 @@ function usePrediction(run: OpenRecording) {
     const covered = isRevealed ? null : given ? ('played' as const) : ('asked' as const);
     return {
       covered,
-      decided: isRevealed && decides !== null ? { event: decides, words: label } : null,
+      decided:
+        isRevealed && decides !== null && !hasCaption(whole, decides)
+          ? { event: decides, words: label }
+          : null,
       // Use the whole run's scale, so that nothing moves when the rest is revealed.
       pace: run.trace === whole.trace ? null : getTimeScale(whole.trace, axis),
     };
   }, [asking, axis, run]);
+}
+
+/** True if a step's caption already names what happens on the event's lane at that moment. */
+function hasCaption({ beats, trace }: OpenRecording, event: number): boolean {
+  return beats.some(({ label, event: own }) => {
+    return (
+      label &&
+      own >= 0 &&
+      trace.at(own) === trace.at(event) &&
+      trace.lane(own) === trace.lane(event)
+    );
+  });
 }
 
 function validEvent(event: number | null, length: number): number | null {

@@ -6,6 +6,8 @@ import { setStoryPlan } from '../axis/story.ts';
 import { isMarked, type DisplayVerdict } from '../text/tone.ts';
 import { getTraceIndex } from '../trace-index/trace-index.ts';
 import type { LocatedBeat } from '../worker/messages.ts';
+import { listArrowSpans } from './arrows.ts';
+import { findKeyMessages, findNearMessages } from './key-messages.ts';
 import { planFigure, type Figure } from './plan.ts';
 import { listSteps } from './steps.ts';
 
@@ -36,12 +38,25 @@ export function attachFigure(run: FigureSource, options: DiagramOptions | null):
 
 /**
  * Gives a truncated run the axis of the whole run, so that nothing moves when the rest is revealed.
- * Its figure has no steps, because they would give the answer away.
+ * Its figure has no steps, and its key messages depend only on what has happened, because the whole
+ * run's would point at the answer.
  */
-export function shareFigure(truncated: Trace, whole: Trace): void {
-  setFigure(truncated, () => {
+export function shareFigure(
+  truncated: FigureSource,
+  whole: Trace,
+  options: DiagramOptions | null,
+): void {
+  const { trace, spans, beats } = truncated;
+  setFigure(trace, () => {
     const figure = getFigure(whole);
-    return figure && { ...figure, steps: [] };
+    if (!figure) return null;
+    const traceIndex = getTraceIndex(trace, spans);
+    const arrows = listArrowSpans(traceIndex, options, figure.window);
+    const events = [...beats.map(({ event }) => event), trace.length - 1];
+    const known = events.flatMap((event) => findKeyMessages(traceIndex, event));
+    const inFlight = arrows.filter(({ until }) => until < 0);
+    const key = new Set([...known, ...inFlight].map(({ sent }) => sent));
+    return { ...figure, steps: [], key, near: findNearMessages(traceIndex, key, arrows) };
   });
 }
 

@@ -1,5 +1,5 @@
 /** Embedded view of a run: the diagram, playback controls and a link to the full page. */
-import { useEffect, type SyntheticEvent } from 'react';
+import { useEffect, useState, type SyntheticEvent } from 'react';
 import { useStore } from 'zustand';
 import { Diagrams } from '../compare/Diagrams.tsx';
 import { Section } from '../failures/Section.tsx';
@@ -10,11 +10,15 @@ import { hasSpec, type OpenRun, type OpenRecording } from '../run/open-run.ts';
 import { toFullUrl, buildHash } from '../session/build-link.ts';
 import { Announcer } from '../panels/notices/Announcer.tsx';
 import { Banners } from '../panels/notices/Banners.tsx';
+import { StepList } from '../panels/story/StepList.tsx';
+import { getStorySteps } from '../session/story-steps.ts';
+import { useMedia } from '../page/use-media.ts';
 import { startKeys } from './keys/keys.ts';
 import { Diagram } from '../diagram/Diagram.tsx';
 import { lazyComponent } from '../controls/lazy-component.tsx';
 import { Skeleton } from './Skeleton.tsx';
 import { Transport } from './Transport.tsx';
+import controls from '../style/controls.module.css';
 import styles from './embed.module.css';
 
 const QuestionView = lazyComponent(
@@ -42,8 +46,14 @@ export function Embed({ run }: { readonly run: OpenRecording }) {
   );
 }
 
+/** A frame with room for the steps beside the diagram or below it. */
+const FITS_STEPS = matchMedia('(width >= 900px) and (height >= 400px), (height >= 720px)');
+
 function EmbeddedRun({ run }: { readonly run: OpenRecording }) {
   useEffect(startKeys, []);
+  const fitsSteps = useMedia(FITS_STEPS);
+  const [choice, setChoice] = useState<boolean | null>(null);
+  const showsSteps = choice ?? fitsSteps;
   return (
     <div className={styles['embed']}>
       <Banners />
@@ -55,9 +65,20 @@ function EmbeddedRun({ run }: { readonly run: OpenRecording }) {
         <Section name="The diagram" about={run}>
           {hasSpec(run) ? <Diagrams run={run} /> : <Diagram run={run} />}
         </Section>
+        {showsSteps && <StepList run={run} />}
       </main>
       <footer className={styles['foot']}>
         <Transport run={run} />
+        {getStorySteps(run).length > 0 && (
+          <button
+            type="button"
+            className={`${controls['button']} ${styles['steps']}`}
+            aria-expanded={showsSteps}
+            onClick={() => setChoice(!showsSteps)}
+          >
+            Steps
+          </button>
+        )}
         {hasSpec(run) && <OpenInLightcone run={run} />}
       </footer>
       <Announcer run={run} />

@@ -12,7 +12,8 @@ const LINES = 45;
 const MIN_FONT_SIZE = 11;
 
 export function Magnified({ children }: { readonly children: ReactNode }) {
-  const height = useSyncExternalStore(onResize, () => innerHeight);
+  // On an upright screen, a zoom by the height would leave the diagram no width.
+  const height = useSyncExternalStore(onResize, () => Math.min(innerHeight, innerWidth));
   const zoom = Math.max(1, Math.round((100 * height) / (LINES * MIN_FONT_SIZE)) / 100);
   useLayoutEffect(() => {
     magnify(zoom);

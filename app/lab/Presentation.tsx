@@ -5,6 +5,7 @@ import { lazyComponent } from '../controls/lazy-component.tsx';
 import { Section } from '../failures/Section.tsx';
 import { keyName } from '../page/key-name.ts';
 import { Prose } from '../panels/story/Prose.tsx';
+import { StepNumber } from '../panels/story/StepNumber.tsx';
 import { Diagram } from '../diagram/Diagram.tsx';
 import type { OpenRun } from '../run/open-run.ts';
 import { togglePlay } from '../session/navigate.ts';
@@ -24,7 +25,7 @@ export function Presentation({ run }: { readonly run: OpenRun }) {
   useEffect(startPresentingKeys, []);
   const currentStep = useStore(player, (state) => stepAt(run, state));
   const steps = getStorySteps(run);
-  const number = currentStep ? steps.indexOf(currentStep) + 1 : 0;
+  const shown = steps.filter(({ event }) => event === currentStep?.event);
   return (
     <div className={styles['presented']}>
       <h1>{run.lesson.question}</h1>
@@ -39,10 +40,18 @@ export function Presentation({ run }: { readonly run: OpenRun }) {
         )}
       </main>
       <footer>
-        <p role="status">
-          {currentStep ? <Prose text={currentStep.text} /> : <span>{run.variant.title}</span>}
-        </p>
-        <Steps number={number} of={steps.length} />
+        <div role="status" className={styles['caption']}>
+          {shown.map((step) => (
+            <p key={step.number}>
+              <StepNumber step={step} />
+              <span>
+                <Prose text={step.text} />
+              </span>
+            </p>
+          ))}
+          {!currentStep && <p>{run.variant.title}</p>}
+        </div>
+        <Steps number={currentStep?.number ?? 0} of={steps.length} />
       </footer>
     </div>
   );

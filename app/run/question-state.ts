@@ -10,9 +10,9 @@ import type { PosedQuestion } from '../../sim-core/lesson/question.ts';
 import { computeSpans } from '../../sim-core/trace/spans.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
 import type { Confidence } from '../../sim-core/teaching/answer.ts';
-import type { Axis, TimeScale } from '../axis/axis.ts';
+import type { Axis } from '../axis/axis.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
-import { clamp, fitTo, type TimeView } from '../axis/view.ts';
+import { type TimeView } from '../axis/view.ts';
 import { getFigure, shareFigure } from '../figure/figure.ts';
 import type { OpenRun } from './open-run.ts';
 import { fitWindow } from './story-view.ts';
@@ -40,8 +40,7 @@ export interface GivenChoice {
 export function truncateRun(run: OpenRun, stop: number): OpenRun {
   const trace = openTrace(cutTrace(run.trace.data, stop));
   const spans = computeSpans(trace);
-  shareFigure(trace, run.trace);
-  return {
+  const truncated: OpenRun = {
     ...run,
     trace,
     spans,
@@ -53,60 +52,42 @@ export function truncateRun(run: OpenRun, stop: number): OpenRun {
     notApplied: [],
     beats: run.beats.filter(({ event }) => event >= 0 && event < stop),
   };
+  shareFigure(truncated, run.trace, run.lesson.picture ?? null);
+  return truncated;
 }
 
-/** Returns the view of the run's figure, extended if necessary to show the answer. */
-export function viewForAnswer(
-  { question, whole }: QuestionState,
-  view: TimeView,
-  axis: Axis,
-): TimeView | null {
-  const { decides, shows } = question.answer;
+/** Returns the view of the run's figure, extended if necessary to show the deciding event. */
+export function viewForAnswer({ question, whole }: QuestionState, axis: Axis): TimeView | null {
   const { trace } = whole;
-  const [first, last] = [trace.at(decides ?? shows), trace.at(Math.max(shows, decides ?? 0))];
-  const window = getFigure(trace)?.window ?? view;
-  const range = { from: Math.min(window.from, first), until: Math.max(window.until, last) };
+  const window = getFigure(trace)?.window;
+  if (!window) return null;
+  const { decides, shows } = question.answer;
+  // A question that comes after the figure is also answered after it.
+  const isLate = trace.at(question.stop) > window.until;
+  const times = [decides ?? [], isLate ? shows : []].flat().map((event) => trace.at(event));
+  const range = { from: Math.min(window.from, ...times), until: Math.max(window.until, ...times) };
   return fitWindow(range, getTimeScale(trace, axis));
 }
 
-/** Number of events before the question that fit in a readable view. */
-const EVENTS_BEFORE = 90;
-/** Space reserved for the rest of the run, as a multiple of the part before the question. */
-const RESERVED = { least: 0.45, most: 1.2 } as const;
+/** The question shows at least this much of the past: units of the Story axis, or else events. */
+const MIN_PAST = { units: 240, events: 30 } as const;
+/** Space before the known part and for the covered part, as multiples of the known part. */
+const MARGIN = 0.04;
+const COVERED = 0.45;
 
-/** Returns the time range to show with the question. */
+/**
+ * Returns a view from the start of the figure, in which the known part has most of the width. It is
+ * not clamped to the run, because the covered part would then show how soon the run ends.
+ */
 export function viewForQuestion({ question, whole }: QuestionState, axis: Axis): TimeView {
   const { trace } = whole;
+  const { stop } = question;
   const scale = getTimeScale(trace, axis);
-  const { stop, answer } = question;
-  const figure = axis === 'story' ? getFigure(trace) : null;
-  if (figure) return viewBeforeStop(figure.window, trace.at(stop), scale);
-  const first = stop <= EVENTS_BEFORE ? 0 : stop - EVENTS_BEFORE;
-  const from = scale.toAxis(first === 0 ? 0 : trace.at(first));
   const now = scale.toAxis(trace.at(stop));
-  const spanBefore = Math.max(now - from, scale.minSpan);
-  const spanToAnswer = scale.toAxis(trace.at(answer.shows)) - now;
-  const until =
-    now +
-    Math.max(
-      RESERVED.least * spanBefore,
-      Math.min(spanToAnswer * 1.15, RESERVED.most * spanBefore),
-    );
-  return fitTo([scale.at(from), scale.at(until)], scale);
-}
-
-/** Minimum length of the part before the question, in units of the Story axis. */
-const MIN_PAST = 240;
-/** Space for the covered part, as a multiple of the part before the question. */
-const COVERED = 0.6;
-
-/** Returns a view from the start of the figure, in which the known part has most of the width. */
-function viewBeforeStop(window: TimeView, stop: number, scale: TimeScale): TimeView {
-  const now = scale.toAxis(stop);
-  const from = Math.max(0, Math.min(scale.toAxis(window.from), now - MIN_PAST));
-  const past = Math.max(now - from, MIN_PAST / 2);
-  return clamp(
-    { from: scale.at(from - past * 0.04), until: scale.at(now + past * COVERED) },
-    scale,
-  );
+  const recent = scale.elastic
+    ? now - MIN_PAST.units
+    : scale.position(Math.max(0, stop - MIN_PAST.events));
+  const start = scale.toAxis(getFigure(trace)?.window.from ?? 0);
+  const past = Math.max(now - Math.max(0, Math.min(start, recent)), scale.minSpan);
+  return { from: scale.at(now - past * (1 + MARGIN)), until: scale.at(now + past * COVERED) };
 }

@@ -37,7 +37,11 @@ export function fitWindow({ from, until }: TimeView, scale: TimeScale): TimeView
 
 /** True if this is the run's opening view on this axis, to within a link's rounding. */
 export function isStoryView(run: OpenRecording, view: TimeView | null, axis: Axis): boolean {
-  const story = findStoryView(run, axis);
+  return isSameView(findStoryView(run, axis), view);
+}
+
+/** True if two views are equal to within a link's rounding. */
+export function isSameView(story: TimeView | null, view: TimeView | null): boolean {
   if (!story || !view) return story === view;
   const isNear = (a: number, b: number): boolean => Math.abs(Math.max(0, a) - Math.max(0, b)) <= 1;
   return isNear(story.from, view.from) && isNear(story.until, view.until);

@@ -11,7 +11,7 @@ import { getTimeScale } from '../axis/time-scale.ts';
 import { clamp, type TimeView } from '../axis/view.ts';
 import type { OpenRecording } from '../run/open-run.ts';
 import { findStoryView, getOpeningAxis, isStoryView } from '../run/story-view.ts';
-import { AXES, type Axis } from '../axis/axis.ts';
+import { AXES, type Axis, type TimedRun } from '../axis/axis.ts';
 
 export interface Arrival {
   readonly player: Player;
@@ -125,10 +125,13 @@ function comparisonView(
   return { apart, under, viewThere: apart ? getTimeRange(against, trace, axis) : null };
 }
 
-type LinkRange = Pick<LinkView, 'from' | 'until'>;
+type LinkRange = Pick<LinkView, 'from' | 'until' | 'against'>;
 
-function getTimeRange({ from, until }: LinkRange, trace: Trace, axis: Axis): TimeView | null {
+function getTimeRange(range: LinkRange, trace: Trace, axis: Axis): TimeView | null {
+  const { from, until, against } = range;
   if (from === undefined || until === undefined || until <= from) return null;
+  // The figure of a comparison may outlast this run.
+  if (against && axis === 'story' && from < trace.ends) return { from, until };
   return clamp({ from, until }, getTimeScale(trace, axis));
 }
 
@@ -181,7 +184,8 @@ function hasSeenAll(state: Player, trace: Trace): boolean {
   return isAtEnd(state, trace) || (state.view !== null && state.at >= Math.floor(state.view.until));
 }
 
-function getViewEnd(view: TimeView | null, { ends }: Trace): number {
+/** Returns the last whole microsecond of the run that the view shows. */
+export function getViewEnd(view: TimeView | null, { ends }: TimedRun): number {
   return Math.min(Math.ceil(view?.until ?? ends), ends);
 }
 

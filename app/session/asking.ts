@@ -11,7 +11,7 @@ import { truncateRun, viewForQuestion, viewForAnswer } from '../run/question-sta
 import type { QuestionState, GivenChoice } from '../run/question-state.ts';
 import type { OpenRun } from '../run/open-run.ts';
 import { getOpeningAxis } from '../run/story-view.ts';
-import { arriveByLink } from './arrive.ts';
+import { arriveByLink, getViewEnd } from './arrive.ts';
 import { current } from './current.ts';
 import { noteRateGuess, notePrediction } from './notebook.ts';
 import { player, START, type Player } from './player.ts';
@@ -50,9 +50,12 @@ export function predict(given: GivenChoice, reducedMotion: boolean): void {
   const playback =
     reducedMotion || until <= at ? { at: until } : { at, playing: true, pauseAt: until };
   // Update the player first, so that its state never refers to a different run than the one shown.
-  player.setState(({ view, axis }) => {
-    return { ...START, view: view && viewForAnswer(asking, view, axis), axis, ...playback };
-  });
+  player.setState(({ axis }) => ({
+    ...START,
+    view: viewForAnswer(asking, axis),
+    axis,
+    ...playback,
+  }));
   current.setState({ run: withoutVerdicts(whole), asking: { ...asking, given: recorded } });
   revealWhenReached();
 }
@@ -94,10 +97,13 @@ export function startAsking(): void {
 function revealWhenReached(): void {
   const { asking } = current.getState();
   if (!asking?.given || asking.isRevealed) return;
-  const { at, playing } = player.getState();
+  const { at, playing, axis } = player.getState();
   const { trace } = asking.whole;
   if (playing || at < trace.at(asking.question.answer.shows)) return;
   current.setState({ run: asking.whole, asking: { ...asking, isRevealed: true } });
+  // The playhead goes to the end of the figure, because the diagram fades what comes after it.
+  const view = viewForAnswer(asking, axis);
+  player.setState({ view, at: getViewEnd(view, trace), stepped: null });
 }
 
 const KEY = 'lightcone.shown';

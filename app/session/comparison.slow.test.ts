@@ -2,6 +2,8 @@
 import { beforeEach, expect, it, vi } from 'vitest';
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
+import { getFigure } from '../figure/figure.ts';
+import { findStoryView } from '../run/story-view.ts';
 import { player, START } from './player.ts';
 import { buildLink } from './build-link.ts';
 import { sampleRun, shownSample } from '../testing/sample-run.ts';
@@ -54,6 +56,30 @@ it('requests the compared run with the shared fields, and adds it to the link', 
   stopComparing();
   expect(current.getState().against).toBeNull();
   expect(buildLink(run, player.getState()).view.against).toBeUndefined();
+});
+
+it('opens on both figures from the Story axis, and returns to its own figure', async () => {
+  player.setState({ axis: 'story', view: { from: 0, until: 1000 }, at: 1000 });
+  const done = compareWith({ variant: 'compare-and-swap' });
+  requests[0]!.settle(ok(shownSample(requests[0]!.spec)));
+  await done;
+  const { view, at } = player.getState();
+  for (const { trace } of [run, current.getState().against!]) {
+    const { from, until } = getFigure(trace)!.window;
+    expect(view?.from ?? 0).toBeLessThanOrEqual(from);
+    expect(Math.min(at, view?.until ?? Infinity)).toBeGreaterThanOrEqual(Math.floor(until));
+  }
+  stopComparing();
+  expect(player.getState().view).toEqual(findStoryView(run, 'story'));
+});
+
+it('keeps the view on true time', async () => {
+  const view = { from: 0, until: 1000 };
+  player.setState({ view });
+  const done = compareWith({ variant: 'compare-and-swap' });
+  requests[0]!.settle(ok(shownSample(requests[0]!.spec)));
+  await done;
+  expect(player.getState()).toMatchObject({ axis: 'physical', view });
 });
 
 it('applies a new seed to both runs', async () => {

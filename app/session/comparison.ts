@@ -4,12 +4,20 @@
  */
 import type { ComparedRun } from '../../sim-core/spec/schema.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
-import { player, START, type PlayerChange } from './player.ts';
+import type { TimedRun } from '../axis/axis.ts';
+import type { TimeView } from '../axis/view.ts';
+import type { Direction } from '../axis/steps.ts';
+import { goTo, player, START, type PlayerChange } from './player.ts';
 import { requestRun, type PendingRequest } from './client.ts';
 import { applyCourseHiding } from './course.ts';
 import { addNotices, reportRunFailure, current, showProblem } from './current.ts';
 import { NO_HISTORY, type EditHistory } from './history.ts';
 import type { RunPayload } from '../worker/messages.ts';
+import { findStoryView, isStoryView } from '../run/story-view.ts';
+import { getViewEnd } from './arrive.ts';
+import { getRunPair, listDifferences, nextDifference } from './pair.ts';
+import type { HalfName, RunDifference, RunPair } from './pair.ts';
+import { findSharedView, getMergedRun } from './shared-time-scale.ts';
 import { openRun, type OpenRun, hasSpec } from '../run/open-run.ts';
 
 /** The fields in which the compared run differs from the active run. */
@@ -51,12 +59,14 @@ export function nextComparedSpec(
 export async function compareWith(compared: ComparedSpec): Promise<void> {
   // The light cone is off by default, because a comparison highlights differences.
   player.setState({ ...DEFAULT_VIEW, cone: false, show: 'timeline' });
+  showOwnFigure();
   current.setState({ comparedSpec: compared });
   await loadComparedRun();
 }
 
 export function stopComparing(): void {
   player.setState({ ...DEFAULT_VIEW, cone: START.cone });
+  showOwnFigure();
   current.setState({ comparedSpec: null });
   void loadComparedRun();
 }
@@ -75,7 +85,7 @@ export async function loadComparedRun(): Promise<void> {
     pendingRequest = null;
     const skipped = response.ok ? response.value.skipped : [];
     current.setState(addNotices(skipped?.map((notice) => `In the compared run: ${notice}`)));
-    if (response.ok) current.setState({ against: openRun(applyCourseHiding(response.value)) });
+    if (response.ok) showComparedRun(openRun(applyCourseHiding(response.value)));
     else
       current.setState({
         ...showProblem({ sentence: response.error, links: [] })(),
@@ -106,6 +116,24 @@ export function swapRuns(selected: number | null): void {
   });
 }
 
+/** Moves to the next or previous difference, wrapping around at the ends. */
+export function stepDifference(by: Direction): void {
+  const pair = getRunPair(current.getState(), player.getState());
+  if (!pair) return;
+  const state = player.getState();
+  const differences = listDifferences(pair, state.all);
+  const next = nextDifference(differences, pair, state, by) ?? differences.at(by === 1 ? 0 : -1);
+  if (next) goToDifference(pair, next);
+}
+
+/** Goes to a difference. Swaps the active run if the event occurs only in the other run. */
+export function goToDifference(pair: RunPair, events: Pick<RunDifference, HalfName>): void {
+  const { looked } = pair;
+  const half = events[looked] >= 0 ? looked : looked === 'upper' ? 'lower' : 'upper';
+  if (half !== looked) swapRuns(events[half]);
+  player.setState(goTo(events[half], pair[half].trace));
+}
+
 /** View state for a single run, and at the start of a comparison. */
 const DEFAULT_VIEW = { apart: false, viewThere: null, under: false } as const;
 
@@ -113,6 +141,35 @@ let pendingRequest: PendingRequest<RunPayload> | null = null;
 
 /** Edit history of each run while the other run is active. */
 const histories = new WeakMap<OpenRun, EditHistory>();
+
+/** On the Story axis, a comparison starts and ends at the active run's figure. */
+function showOwnFigure(): void {
+  const { run } = current.getState();
+  if (run && player.getState().axis === 'story') {
+    player.setState(changeFigure(findStoryView(run, 'story'), run.trace));
+  }
+}
+
+/** A view of the active run's figure on the Story axis becomes a view of both figures. */
+function showComparedRun(against: OpenRun): void {
+  const { run } = current.getState();
+  const state = player.getState();
+  const pair = getRunPair({ run, against }, state);
+  if (run && pair && state.axis === 'story' && isStoryView(run, state.view, 'story')) {
+    player.setState(changeFigure(findSharedView(pair, 'story'), getMergedRun(pair), run.trace));
+  }
+  current.setState({ against });
+}
+
+/** Sets the view. A playhead that has passed the whole of the old view passes the new one too. */
+function changeFigure(view: TimeView | null, span: TimedRun, before = span): PlayerChange {
+  return (state) => {
+    const end = Math.floor(Math.min(state.view?.until ?? Infinity, before.ends));
+    const hasSeenAll = state.selected === null && (state.playing || state.at >= end);
+    const moved = { at: getViewEnd(view, span), stepped: null, playing: false };
+    return hasSeenAll ? { view, ...moved } : { view };
+  };
+}
 
 function swapViews({ verdicts }: OpenRun, selected: number | null): PlayerChange {
   return ({ at, apart, view, viewThere, under, claim }) => ({

@@ -3,7 +3,7 @@ import type { ComponentProps } from 'react';
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { leaveFocus } from '../page/leave-focus.ts';
-import { currentSpan } from './span.ts';
+import { currentSpan, findFigureView } from './span.ts';
 import {
   currentEvent,
   goTo,
@@ -22,7 +22,6 @@ import {
 } from '../axis/steps.ts';
 import { current } from './current.ts';
 import { type OpenRecording, hasSpec } from '../run/open-run.ts';
-import { findStoryView } from '../run/story-view.ts';
 import { isMarked } from '../text/tone.ts';
 import { seedAfter } from './seeds.ts';
 import { vary } from './visit.ts';
@@ -108,9 +107,9 @@ export function jumpTo(trace: Trace, target: number | (() => number | null)): Ju
 
 /** Scales the visible time range by a factor, around the playhead. */
 export function zoomBy(factor: number): void {
-  withRun(({ trace }) => {
+  withRun((run) => {
     const { view, at, axis } = player.getState();
-    const scale = getTimeScale(trace, axis);
+    const scale = getTimeScale(currentSpan(run), axis);
     const next = zoom(view ?? fit(scale), at, factor, scale);
     player.setState(setView(isWhole(next, scale) ? null : next));
   });
@@ -118,10 +117,10 @@ export function zoomBy(factor: number): void {
 
 /** Pans by a fraction of the visible range. */
 export function panBy(fraction: number): void {
-  withRun(({ trace }) => {
+  withRun((run) => {
     const { view, axis } = player.getState();
     if (!view) return;
-    player.setState(setView(pan(view, fraction, getTimeScale(trace, axis))));
+    player.setState(setView(pan(view, fraction, getTimeScale(currentSpan(run), axis))));
   });
 }
 
@@ -130,10 +129,11 @@ export function panBy(fraction: number): void {
  * run's figure. From any other view, shows the whole run.
  */
 export function fitSelection(): void {
-  withRun(({ trace, spans }) => {
+  withRun((run) => {
+    const { trace, spans } = run;
     const { view, selected, axis } = player.getState();
     if (view !== null || selected === null) {
-      player.setState(setView(view === null ? findStoryView({ trace }, axis) : null));
+      player.setState(setView(view === null ? findFigureView(run) : null));
       return;
     }
     const ends = ([-1, 1] as const).map((by) => findOtherEnd(trace, spans.messages, selected, by));

@@ -2,18 +2,22 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { CATALOGUE } from '../../scenarios/catalogue.ts';
 import { player, START } from './player.ts';
-import { diffSpecs, resolveComparedSpec, swapRuns } from './comparison.ts';
+import {
+  goToDifference,
+  stepDifference,
+  diffSpecs,
+  resolveComparedSpec,
+  swapRuns,
+} from './comparison.ts';
 import { current } from './current.ts';
 import { SAMPLE, sampleRun } from '../testing/sample-run.ts';
 import { parseComparedLink } from './pasted.ts';
 import {
   countDifferences,
   listDifferences,
-  goToDifference,
   findCounterpart,
   nextDifference,
   getRunPair,
-  stepDifference,
   verdictRows,
   type RunPair,
 } from './pair.ts';

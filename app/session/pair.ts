@@ -3,14 +3,14 @@
  * paired by identity, not by time. An event still has its counterpart if a lost message delays it.
  */
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import { goTo, player, type Player } from './player.ts';
+import type { Player } from './player.ts';
 import { isShown, type Direction } from '../axis/steps.ts';
-import { swapRuns } from './comparison.ts';
 import { ABSENT, compareRuns, SAME, type Comparison } from '../run/comparison.ts';
 import { formatClaimName } from '../text/claim-text.ts';
-import { current, type SessionState } from './current.ts';
+import type { SessionState } from './current.ts';
 import { memoize } from '../page/memoize.ts';
 import { type OpenRun, hasSpec } from '../run/open-run.ts';
+import { findParting, type Parting } from '../run/parting.ts';
 import type { DisplayVerdict } from '../text/tone.ts';
 
 export type HalfName = 'upper' | 'lower';
@@ -46,6 +46,19 @@ export function getRunPair(
     looked: under ? 'lower' : 'upper',
     ...compareCached(upper.trace, lower.trace),
   };
+}
+
+const partings = new WeakMap<Comparison, { readonly parting: Parting | null }>();
+
+/** Returns the event from which the runs end differently, or null if they end alike. */
+export function getParting(pair: Omit<RunPair, 'looked'>): Parting | null {
+  const { upper, lower, comparison, back } = pair;
+  return memoize(partings, comparison, () => ({
+    parting: findParting(
+      { run: upper, counterparts: comparison.pairs },
+      { run: lower, counterparts: back },
+    ),
+  })).parting;
 }
 
 /** Returns an event's counterpart in the other run, or null. */
@@ -130,24 +143,6 @@ export function verdictRows({ upper, lower }: RunPair): readonly VerdictRow[] {
     return { claim, words, above, below, differs: above?.tone !== below?.tone };
   });
   return [...rows.filter(({ differs }) => differs), ...rows.filter(({ differs }) => !differs)];
-}
-
-/** Moves to the next or previous difference, wrapping around at the ends. */
-export function stepDifference(by: Direction): void {
-  const pair = getRunPair(current.getState(), player.getState());
-  if (!pair) return;
-  const state = player.getState();
-  const differences = listDifferences(pair, state.all);
-  const next = nextDifference(differences, pair, state, by) ?? differences.at(by === 1 ? 0 : -1);
-  if (next) goToDifference(pair, next);
-}
-
-/** Goes to a difference. Swaps the active run if the event occurs only in the other run. */
-export function goToDifference(pair: RunPair, events: Pick<RunDifference, HalfName>): void {
-  const { looked } = pair;
-  const half = events[looked] >= 0 ? looked : looked === 'upper' ? 'lower' : 'upper';
-  if (half !== looked) swapRuns(events[half]);
-  player.setState(goTo(events[half], pair[half].trace));
 }
 
 type Pairing = Pick<RunPair, 'comparison' | 'back'>;

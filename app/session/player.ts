@@ -224,7 +224,10 @@ export function advance(millis: number, trace: TimedRun): PlayerChange {
     const by = (millis * speed * length) / SCREENFUL;
     const end = pauseAt ?? trace.ends;
     const at = Math.min(scale.at(scale.toAxis(before) + by), end);
-    return { at, stepped: null, playing: at < end, view: followPlayhead(state, at, trace) };
+    // A view that holds the rest of the playback stays still.
+    const holdsRest = view !== null && view.from <= at + 1 && end <= view.until + 1;
+    const next = holdsRest ? view : followPlayhead(state, at, trace);
+    return { at, stepped: null, playing: at < end, view: next };
   };
 }
 

@@ -2,6 +2,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isSilent } from '../../sim-core/trace/event.ts';
+import { getFigure } from '../figure/figure.ts';
+import { getCalls } from '../trace-index/calls.ts';
+import { getTraceIndex } from '../trace-index/trace-index.ts';
 import { START } from './player.ts';
 import { SAME } from '../run/comparison.ts';
 import type { OpenRun } from '../run/open-run.ts';
@@ -60,6 +63,24 @@ describe.each(AXES)('the %s axis of two runs', (axis) => {
     );
   });
 });
+
+it('keeps a slope for the instant calls of both runs on the Story axis', () => {
+  const { variants, seed } = sampleRun(LOCKS).lesson;
+  const [run, against] = variants.map(({ id }) => sampleRun({ ...LOCKS, variant: id, seed }));
+  const pair = getRunPair({ run: run!, against: against! }, START)!;
+  for (const half of HALVES) {
+    const { trace, spans } = pair[half];
+    const { key } = getFigure(trace)!;
+    const scale = sharedTimeScale(pair, half, 'story');
+    const widths = getCalls(getTraceIndex(trace, spans))
+      .spans.filter(({ sent }) => key.has(sent))
+      .map(({ sent, until }) => scale.position(until) - scale.position(sent));
+    expect(widths).not.toEqual([]);
+    expect(Math.min(...widths)).toBeGreaterThan(12);
+  }
+});
+
+const LOCKS = { scenario: 'locks/lock-order', variant: 'unordered' } as const;
 
 const FEW_RUNS = { numRuns: 8 };
 

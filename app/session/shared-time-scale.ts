@@ -8,7 +8,12 @@ import type { Trace } from '../../sim-core/trace/trace.ts';
 import { memoize } from '../page/memoize.ts';
 import { before } from '../axis/intervals.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
-import type { RunPair, HalfName } from './pair.ts';
+import { setStoryPlan, type StoryPlan } from '../axis/story.ts';
+import type { TimeView } from '../axis/view.ts';
+import { getFigure } from '../figure/figure.ts';
+import { fitWindow } from '../run/story-view.ts';
+import { findPartingTime } from '../run/parting.ts';
+import { getParting, type RunPair, type HalfName } from './pair.ts';
 import type { Axis, TimeScale, TimedRun } from '../axis/axis.ts';
 
 /** The events of two runs, merged for the time axis. */
@@ -19,13 +24,19 @@ export interface MergedRun extends TimedRun {
 
 const cache = new WeakMap<RunPair['comparison'], MergedRun>();
 
-export function getMergedRun({
-  upper,
-  lower,
-  comparison,
-  back,
-}: Omit<RunPair, 'looked'>): MergedRun {
-  return memoize(cache, comparison, () => merge(upper.trace, lower.trace, comparison.pairs, back));
+export function getMergedRun(pair: Omit<RunPair, 'looked'>): MergedRun {
+  const { upper, lower, comparison, back } = pair;
+  return memoize(cache, comparison, () => {
+    const merged = merge(upper.trace, lower.trace, comparison.pairs, back);
+    setStoryPlan(merged, () => mergePlans(pair));
+    return merged;
+  });
+}
+
+/** Returns the view of both runs' figures, or null if that is all of both runs. */
+export function findSharedView(pair: Omit<RunPair, 'looked'>, axis: Axis): TimeView | null {
+  const plan = mergePlans(pair);
+  return plan && fitWindow(plan.window, getTimeScale(getMergedRun(pair), axis));
 }
 
 /** Returns one run's time scale on the shared axis. */
@@ -35,6 +46,8 @@ export function sharedTimeScale(
   axis: Axis,
 ): TimeScale {
   const merged = getMergedRun(pair);
+  const plan = axis === 'story' ? mergePlans(pair) : null;
+  if (plan) return createHalfScale(pair[half].trace, merged.ends, plan);
   const numbers = merged.numbers[half];
   const whole = getTimeScale(merged, axis);
   return {
@@ -42,6 +55,31 @@ export function sharedTimeScale(
     position: (event) => whole.position(numbers[event] ?? merged.length),
     firstEvent: (shown) => before(numbers, whole.firstEvent(shown)),
   };
+}
+
+/** Returns a plan with room for both figures, or null if neither run has one. */
+function mergePlans(pair: Omit<RunPair, 'looked'>): StoryPlan | null {
+  const figures = [pair.upper, pair.lower].flatMap(({ trace }) => getFigure(trace) ?? []);
+  if (figures.length === 0) return null;
+  const parting = getParting(pair);
+  const times = [
+    ...figures.flatMap(({ window }) => [window.from, window.until]),
+    ...(parting ? [findPartingTime(parting, 'story')] : []),
+  ];
+  return {
+    demands: figures.flatMap(({ demands }) => demands),
+    window: { from: Math.min(...times), until: Math.max(...times) },
+    width: Math.min(...figures.map(({ width }) => width)),
+    earlyTimes: new Map(),
+  };
+}
+
+/** Returns the shared Story axis, on which the run keeps the slopes of its own instant calls. */
+function createHalfScale(trace: Trace, ends: number, plan: StoryPlan): TimeScale {
+  const run: TimedRun = { data: trace.data, length: trace.length, ends };
+  const { earlyTimes } = getFigure(trace) ?? plan;
+  setStoryPlan(run, () => ({ ...plan, earlyTimes }));
+  return getTimeScale(run, 'story');
 }
 
 function merge(a: Trace, b: Trace, pairs: Int32Array, back: Int32Array): MergedRun {

@@ -4,8 +4,10 @@ import { player } from './player.ts';
 import { current } from './current.ts';
 import type { OpenRun, OpenRecording } from '../run/open-run.ts';
 import { getRunPair } from './pair.ts';
-import { getMergedRun } from './shared-time-scale.ts';
+import { findSharedView, getMergedRun } from './shared-time-scale.ts';
 import type { TimedRun } from '../axis/axis.ts';
+import type { TimeView } from '../axis/view.ts';
+import { findStoryView } from '../run/story-view.ts';
 
 export function useSpan(run: OpenRecording): TimedRun {
   const against = useStore(current, (state) => state.against);
@@ -16,6 +18,13 @@ export function useSpan(run: OpenRecording): TimedRun {
 /** Returns the span for the current state, outside React. */
 export function currentSpan(run: OpenRecording): TimedRun {
   return getSpan(run, current.getState().against, player.getState().under);
+}
+
+/** Returns the view of the run's figure or, in a comparison, of both figures. */
+export function findFigureView(run: OpenRecording): TimeView | null {
+  const state = player.getState();
+  const pair = getRunPair({ run, against: current.getState().against }, state);
+  return pair ? findSharedView(pair, state.axis) : findStoryView(run, state.axis);
 }
 
 function getSpan(run: OpenRecording, against: OpenRun | null, under: boolean): TimedRun {

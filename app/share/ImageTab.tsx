@@ -4,6 +4,9 @@ import { useStore } from 'zustand';
 import { player } from '../session/player.ts';
 import { current } from '../session/current.ts';
 import { type OpenRecording, getFileNameParts } from '../run/open-run.ts';
+import { listSteps } from '../figure/steps.ts';
+import { isSameView } from '../run/story-view.ts';
+import { findFigureView } from '../session/span.ts';
 import { useTheme, type ColourTheme } from '../controls/theme.ts';
 import { Choice } from './Choice.tsx';
 import { readPalette } from './colors.ts';
@@ -15,20 +18,20 @@ import { fileName, save } from '../page/save.ts';
 import styles from './share.module.css';
 import controls from '../style/controls.module.css';
 
-const RANGE_LABELS = { screen: 'This view', run: 'The whole run' } as const;
+const RANGE_LABELS = { figure: 'The figure', screen: 'This view', run: 'The whole run' } as const;
 const THEME_LABELS = { light: 'Light', dark: 'Dark' } as const;
 
 export function ImageTab({ run }: { readonly run: OpenRecording }) {
   const page = useTheme();
   const [theme, setTheme] = useState<ColourTheme>(page);
-  const [choice, setChoice] = useState<ImageOptions>({ of: 'screen', title: true, legend: true });
+  const [choice, setChoice] = useState<ImageOptions>(() => chooseOptions(run));
   const against = useStore(current, (state) => state.against);
   const image = useMemo(
     () => createComparisonImage(run, against, player.getState(), choice),
     [run, against, choice],
   );
   const colors = useMemo(() => readPalette(theme), [theme]);
-  const check = (what: 'title' | 'legend', label: string) => (
+  const check = (what: 'title' | 'steps' | 'legend', label: string) => (
     <label className={styles['check']}>
       <input
         type="checkbox"
@@ -49,12 +52,20 @@ export function ImageTab({ run }: { readonly run: OpenRecording }) {
         />
         <Choice name="Theme" words={THEME_LABELS} value={theme} onChange={setTheme} />
         {check('title', 'Title')}
+        {listSteps(run).length > 0 && check('steps', 'Steps')}
         {check('legend', 'Legend')}
       </div>
       <ImagePreview image={image} colors={colors} />
       <ExportButtons run={run} image={image} colors={colors} />
     </>
   );
+}
+
+/** Exports the figure, unless the user has moved to another view or to an event. */
+function chooseOptions(run: OpenRecording): ImageOptions {
+  const { view, selected, playing } = player.getState();
+  const isAtFigure = selected === null && (playing || isSameView(view, findFigureView(run)));
+  return { of: isAtFigure ? 'figure' : 'screen', title: true, steps: true, legend: true };
 }
 
 interface ExportButtonsProps {

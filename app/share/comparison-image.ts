@@ -1,6 +1,13 @@
 /** Image of two compared runs, stacked as on the page. */
-import { findCounterpart, getRunPair, type RunPair, type HalfName } from '../session/pair.ts';
-import { sharedTimeScale } from '../session/shared-time-scale.ts';
+import {
+  findCounterpart,
+  getParting,
+  getRunPair,
+  type RunPair,
+  type HalfName,
+} from '../session/pair.ts';
+import { findPartingTime } from '../run/parting.ts';
+import { findSharedView, sharedTimeScale } from '../session/shared-time-scale.ts';
 import type { Player } from '../session/player.ts';
 import type { OpenRun, OpenRecording } from '../run/open-run.ts';
 import { createImage, type RunImage, type ImageOptions } from './image.ts';
@@ -39,9 +46,12 @@ function createHalfImage(
   const { first, differsA, differsB } = pair.comparison;
   const differs = first && (half === 'upper' ? differsA : differsB);
   const halfState = pair.looked === half ? state : getInactiveState(pair, state);
+  const parting = getParting(pair);
   return createImage(pair[half], halfState, choice, {
     timeScale: sharedTimeScale(pair, half, state.axis),
     differs,
+    figure: findSharedView(pair, state.axis),
+    parting: parting && findPartingTime(parting, state.axis),
   });
 }
 

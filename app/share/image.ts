@@ -1,13 +1,13 @@
 /**
- * Exported image of a run: the diagram with lane names, and an optional title and legend. It uses
- * the page's layout and painter, and can be drawn with any brush.
+ * Exported image of a run: the diagram with lane names, and an optional title, list of steps and
+ * legend. It uses the page's layout and painter, and can be drawn with any brush.
  */
 import { getDiagramSettings as lessonPicture } from '../run/diagram-settings.ts';
 import type { Player } from '../session/player.ts';
 import { computeHighlights } from '../run/highlights.ts';
 import { describeVerdict } from '../text/claim-text.ts';
 import { hasSpec, type OpenRecording } from '../run/open-run.ts';
-import { fillBox, type Brush } from '../canvas/brush.ts';
+import { drawLabel, fillBox, strokePath, type Brush } from '../canvas/brush.ts';
 import { DEFAULT_DISPLAY } from '../timeline/plot/drawing.ts';
 import { computeLayout } from '../timeline/layout.ts';
 import { buildLegend } from '../timeline/legend.ts';
@@ -18,17 +18,25 @@ import { paintPlayhead, layOutPlayhead } from '../timeline/marks/playhead.ts';
 import type { Scene } from '../timeline/scene.ts';
 import { computeMinHeight } from '../timeline/plot/plot.ts';
 import { getTraceIndex } from '../trace-index/trace-index.ts';
-import { fit } from '../axis/view.ts';
+import { fit, type TimeView } from '../axis/view.ts';
 import { getInset } from '../timeline/insets/inset.ts';
 import { logsWidth } from '../timeline/logs/width.ts';
 import { layOutExtras } from './image-extras.ts';
+import { layOutStepList } from './image-steps.ts';
+import { line } from '../canvas/geometry.ts';
+import { listSteps } from '../figure/steps.ts';
+import { findStoryView } from '../run/story-view.ts';
+import { PARTING_LABEL } from '../run/parting.ts';
+import { computeGutter } from '../timeline/plot/gutter.ts';
+import { getLaneSubtitle } from '../timeline/plot/lane-subtitle.ts';
 import { withOffset } from './offset.ts';
 import { legendHeight, paintLegend, placeLegend } from './swatches.ts';
 import type { TimeScale } from '../axis/axis.ts';
 
 export interface ImageOptions {
-  /** The whole run, or the visible range with the playhead. */
-  readonly of: 'run' | 'screen';
+  /** The run's figure, the whole run, or the visible range with the playhead. */
+  readonly of: 'figure' | 'run' | 'screen';
+  readonly steps: boolean;
   readonly title: boolean;
   readonly legend: boolean;
 }
@@ -44,43 +52,61 @@ export interface RunImage {
 const WIDTH = 1280;
 const EDGE = 16;
 const HEAD = 52;
+/** Height of the line that says what the diagram leaves out. */
+const NOTE = 20;
+/** Height of the strip that labels the parting of two runs' outcomes. */
+const PARTING = 18;
+/** Minimum height of a diagram. With a title and a few steps, one diagram fills a 16:9 slide. */
+const HEIGHT = { single: 480, half: 400 } as const;
 const TITLE_FONT = '600 16px "Inter Variable", sans-serif';
 const NAME_FONT = '600 13px "Inter Variable", sans-serif';
 const SMALL_FONT = '12px "Inter Variable", sans-serif';
 
-/** The shared time scale and the differing events, for one of two compared runs. */
+/** What one of two compared runs shares with the other. */
 export interface ComparisonHalf {
   readonly timeScale: TimeScale;
   readonly differs: Uint8Array | null;
+  /** The view of both runs' figures. */
+  readonly figure: TimeView | null;
+  /** The time at which the outcomes part, or null if they do not. */
+  readonly parting: number | null;
 }
 
 export function createImage(
   run: OpenRecording,
   state: Player,
   choice: ImageOptions,
-  half: ComparisonHalf = { timeScale: getTimeScale(run.trace, state.axis), differs: null },
+  half: ComparisonHalf | null = null,
 ): RunImage {
   const scene = layOutScene(run, state, choice, half);
+  const playhead = choice.of === 'screen' ? state : null;
+  const parting = half?.parting ?? null;
+  const extras = layOutExtras(run, scene, playhead, WIDTH);
+  const steps = layOutStepList(choice.steps ? listSteps(run) : [], WIDTH - 2 * EDGE);
   const legend = choice.legend ? placeLegend(buildLegend(scene), WIDTH - 2 * EDGE) : [];
-  const head = choice.title ? HEAD : 0;
-  const foot = legend.length > 0 ? legendHeight(legend) + EDGE : 0;
-  const { height } = scene.plot;
-  const extras = layOutExtras(run, scene, choice.of === 'screen' ? state : null, WIDTH);
-  const whole = { left: 0, right: WIDTH, top: 0, bottom: head + height + extras.height + foot };
+  const diagramTop = (choice.title ? HEAD : 0) + (parting === null ? 0 : PARTING);
+  const noteTop = diagramTop + scene.plot.height + extras.height;
+  const stepsTop = noteTop + (scene.leftOut === '' ? 0 : NOTE);
+  const legendTop = stepsTop + steps.height;
+  const height = legendTop + (legend.length > 0 ? legendHeight(legend) + EDGE : 0);
   return {
     width: WIDTH,
-    height: whole.bottom,
+    height,
     title: run.title,
     draw(brush, palette) {
-      fillBox(brush, whole, palette.paper);
+      fillBox(brush, { left: 0, right: WIDTH, top: 0, bottom: height }, palette.paper);
       if (choice.title) paintTitle(brush, run, palette);
-      withOffset(brush, 0, head, () => {
+      withOffset(brush, 0, diagramTop, () => {
+        if (parting !== null) paintParting(brush, scene, parting, palette);
         paint(brush, scene, palette);
-        paintNames(brush, scene, palette);
+        paintNames(brush, scene, listSubtitles(run, scene, playhead), palette);
         extras.paint(brush, palette);
-        if (choice.of === 'screen') paintPlayhead(brush, layOutPlayhead(scene, state.at), palette);
+        if (playhead) paintPlayhead(brush, layOutPlayhead(scene, playhead.at), palette);
       });
-      withOffset(brush, EDGE, whole.bottom - foot + 4, () => paintLegend(brush, legend, palette));
+      const note = { x: EDGE, y: noteTop + NOTE / 2, text: scene.leftOut, font: SMALL_FONT };
+      writeAt(brush, note, palette.soft);
+      withOffset(brush, EDGE, stepsTop, () => steps.paint(brush, palette));
+      withOffset(brush, EDGE, legendTop + 4, () => paintLegend(brush, legend, palette));
     },
   };
 }
@@ -89,13 +115,16 @@ function layOutScene(
   run: OpenRecording,
   state: Player,
   { of }: ImageOptions,
-  { timeScale, differs }: ComparisonHalf,
+  half: ComparisonHalf | null,
 ): Scene {
   const { trace, spans } = run;
   const { lanes: arrangement } = state;
   const index = getTraceIndex(trace, spans);
-  const view = (of === 'screen' ? state.view : null) ?? fit(timeScale);
-  const height = Math.max(400, Math.round(computeMinHeight(index, arrangement) * 1.6));
+  const timeScale = half?.timeScale ?? getTimeScale(trace, state.axis);
+  const figure = half ? half.figure : findStoryView(run, state.axis);
+  const view = { figure, screen: state.view, run: null }[of] ?? fit(timeScale);
+  const least = half ? HEIGHT.half : HEIGHT.single;
+  const height = Math.max(least, Math.round(computeMinHeight(index, arrangement) * 1.6));
   const frame = {
     width: WIDTH - logsWidth(trace, WIDTH, getInset(run)),
     height,
@@ -113,27 +142,56 @@ function layOutScene(
   const shown = {
     ...DEFAULT_DISPLAY,
     ...highlights,
-    differs,
+    differs: half?.differs ?? null,
     options,
     showsSteps: true,
     showsAll: state.all,
   };
-  return computeLayout(index, { ...frame, gutter: gutterFor(run) }, shown);
+  return computeLayout(index, { ...frame, gutter: computeGutter(trace, WIDTH) }, shown);
 }
 
-const NAME_CHARACTER_WIDTH = 7.8;
-
-function gutterFor({ trace: { nodes } }: OpenRecording): number {
-  const longest = Math.max(0, ...nodes.map(({ name }) => name.length));
-  return Math.min(172, Math.max(56, longest * NAME_CHARACTER_WIDTH + 30));
+/** Returns the second line of each lane's name, at the playhead or else at the end of the view. */
+function listSubtitles({ trace }: OpenRecording, { plot }: Scene, playhead: Player | null) {
+  const event = playhead?.stepped ?? trace.lastBefore(playhead?.at ?? plot.view.until);
+  return plot.rows.map((row) => getLaneSubtitle(trace, plot.rows, row, event));
 }
 
-function paintNames(brush: Brush, scene: Scene, { ink }: Palette): void {
-  const room = Math.floor((scene.plot.area.left - 22) / NAME_CHARACTER_WIDTH);
-  for (const { name, y } of scene.lanes) {
-    const shown = name.length <= room ? name : `${name.slice(0, Math.max(1, room - 1))}…`;
-    writeAt(brush, { x: EDGE, y, text: shown, font: NAME_FONT }, ink);
-  }
+const CHARACTER_WIDTH = { name: 7.5, subtitle: 6 } as const;
+
+/** A thread's name is level with its lane, below its node's name. A group is below the name. */
+function paintNames(
+  brush: Brush,
+  { plot }: Scene,
+  subtitles: readonly string[],
+  { ink, soft }: Palette,
+): void {
+  const room = plot.area.left - EDGE - 6;
+  plot.rows.forEach(({ name, y, first, strand }, row) => {
+    const title = first ? shorten(name, room / CHARACTER_WIDTH.name) : '';
+    const text = shorten(subtitles[row] ?? '', room / CHARACTER_WIDTH.subtitle);
+    const isThread = strand !== null;
+    writeAt(brush, { x: EDGE, y: isThread ? y - 18 : y, text: title, font: NAME_FONT }, ink);
+    const spot = isThread ? { x: EDGE + 6, y } : { x: EDGE, y: y + 15 };
+    writeAt(brush, { ...spot, text, font: SMALL_FONT }, isThread ? ink : soft);
+  });
+}
+
+function shorten(text: string, length: number): string {
+  return text.length <= length ? text : `${text.slice(0, Math.max(1, length - 1))}…`;
+}
+
+function paintParting(brush: Brush, { plot }: Scene, at: number, { accent }: Palette): void {
+  const x = plot.x(at);
+  const { left, right, bottom } = plot.area;
+  if (x < left || x > right) return;
+  const pen = { color: accent, width: 1.5, dash: [5, 4] };
+  strokePath(brush, line(x, -PARTING, x, plot.axis ?? bottom), pen);
+  const isLate = x > (left + right) / 2;
+  const side = isLate
+    ? ({ x: x - 6, align: 'right' } as const)
+    : ({ x: x + 6, align: 'left' } as const);
+  const label = { ...side, y: -PARTING / 2, text: PARTING_LABEL, size: 13 };
+  drawLabel(brush, label, { face: 'words', color: accent });
 }
 
 function paintTitle(brush: Brush, run: OpenRecording, { ink, soft }: Palette): void {
@@ -155,6 +213,7 @@ interface Label {
 }
 
 function writeAt(brush: Brush, { x, y, text, font }: Label, color: string): void {
+  if (text === '') return;
   brush.font = font;
   brush.textAlign = 'left';
   brush.textBaseline = 'middle';

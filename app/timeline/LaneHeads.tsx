@@ -11,7 +11,7 @@ import { moveLane } from './arranging.ts';
 import type { Scene } from './scene.ts';
 import type { Row } from './plot/plot.ts';
 import { findTerms } from '../text/terms.ts';
-import { getSocketLabel } from '../trace-index/socket-states.ts';
+import { getLaneSubtitle } from './plot/lane-subtitle.ts';
 import { useLaneDrag, type LaneDrag } from './use-lane-drag.ts';
 import styles from './lane-heads.module.css';
 
@@ -26,14 +26,10 @@ export interface LaneHeadsProps {
   readonly onArrange: (arrangement: Arrangement) => void;
 }
 
-/** Height of a name with its group below it. */
-const TWO_LINE_HEIGHT = 34;
-
 export function LaneHeads(props: LaneHeadsProps) {
   const { scene, trace, playhead, stepped, arrangement, onArrange } = props;
   const until = stepped ?? trace.lastBefore(playhead);
   const { area, half, rows } = scene.plot;
-  const isTight = rows.some(({ y }, row) => y - (rows[row - 1]?.y ?? -Infinity) < TWO_LINE_HEIGHT);
   const drag = useLaneDrag(rows, arrangement, onArrange);
   const list = useRestoreFocus();
   return (
@@ -52,7 +48,7 @@ export function LaneHeads(props: LaneHeadsProps) {
           style={{ top: row.y }}
         >
           {row.first && <Head {...props} row={row} drag={drag} />}
-          <Subtitle row={row} isTight={isTight} socket={getSocketLabel(trace, row.lane, until)} />
+          <Subtitle row={row} text={getLaneSubtitle(trace, rows, row, until)} />
         </li>
       ))}
       {drag.line !== null && (
@@ -62,26 +58,9 @@ export function LaneHeads(props: LaneHeadsProps) {
   );
 }
 
-interface SubtitleProps {
-  readonly row: Row;
-  readonly isTight: boolean;
-  /** State of the node's socket. */
-  readonly socket: string;
-}
-
-/**
- * Second line of a header: the name of the row's thread or part, or else the socket state or the
- * group.
- */
-function Subtitle({ row, isTight, socket }: SubtitleProps) {
-  const { strand, group, folded } = row;
-  if (strand !== null) {
-    const name = strand === '' ? 'main' : strand;
-    return <span className={styles['strand']}>{name}</span>;
-  }
-  const text = socket || group;
-  if (text === '' || isTight || folded) return null;
-  return <span className={styles['group']}>{text}</span>;
+function Subtitle({ row, text }: { readonly row: Row; readonly text: string }) {
+  if (text === '') return null;
+  return <span className={styles[row.strand === null ? 'group' : 'strand']}>{text}</span>;
 }
 
 interface HeadProps extends LaneHeadsProps {

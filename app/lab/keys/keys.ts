@@ -1,7 +1,7 @@
 /**
  * Keyboard shortcuts. They are ignored in text fields and when the focused control uses the key.
  */
-import { stepDifference } from '../../session/pair.ts';
+import { stepDifference } from '../../session/comparison.ts';
 import { openInspectedMenu } from '../../editing/apply-edit.ts';
 import { editorStore, clearTool, showCommands, typeAhead } from '../../editing/editor-state.ts';
 import { player, toggleCone } from '../../session/player.ts';

@@ -1,0 +1,32 @@
+/** The numbered steps of a run, as the key to a diagram that has no story panel beside it. */
+import { useStore } from 'zustand';
+import type { OpenRecording } from '../../run/open-run.ts';
+import { player } from '../../session/player.ts';
+import { getStorySteps, goToStep } from '../../session/story-steps.ts';
+import { Prose } from './Prose.tsx';
+import { StepNumber } from './StepNumber.tsx';
+import styles from './step-list.module.css';
+
+export function StepList({ run }: { readonly run: OpenRecording }) {
+  const stepped = useStore(player, (state) => state.stepped);
+  const steps = getStorySteps(run);
+  if (steps.length === 0) return null;
+  return (
+    <ol className={styles['list']} aria-label="Steps">
+      {steps.map((step) => (
+        <li key={step.number}>
+          <button
+            type="button"
+            aria-current={step.event === stepped ? 'step' : undefined}
+            onClick={() => player.setState(goToStep(run, step))}
+          >
+            <StepNumber step={step} />
+            <span>
+              <Prose text={step.text} />
+            </span>
+          </button>
+        </li>
+      ))}
+    </ol>
+  );
+}

@@ -1,0 +1,98 @@
+/** A lesson's figure and its numbered steps outside the lab. */
+import { expect, type Page } from '@playwright/test';
+import { getState } from './automation.ts';
+import { findAxeViolations } from './axe.ts';
+import { open, test, waitForIdle } from './page-actions.ts';
+
+const LESSON = '#/store/put-versus-update';
+
+for (const width of [360, 1280]) {
+  test.describe(`${width} px wide`, () => {
+    test.use({ viewport: { width, height: 700 } });
+
+    test('an answer has the figure and the steps of the lab', async ({ page }) => {
+      await open(page, LESSON);
+      await expect(stepList(page)).toBeHidden();
+      await page.getByRole('radio').first().check();
+      await page.getByRole('button', { name: 'sure', exact: true }).click();
+      await expect(stepList(page).getByRole('listitem')).toHaveText([/^1/, /^2/, /^3/]);
+      await waitForIdle(page);
+      expect(await getOverflow(page)).toBe(0);
+      expect(await findAxeViolations(page)).toEqual([]);
+      const answer = await getView(page);
+      await open(page, `${LESSON}?show`);
+      await page.reload();
+      await waitForIdle(page);
+      expect(answer).toEqual(await getView(page));
+    });
+
+    test('an embed lists its steps, and a click goes to one', async ({ page }) => {
+      await open(page, `${LESSON}?seed=7&embed`);
+      const toggle = page.getByRole('button', { name: 'Steps', exact: true });
+      await expect(toggle).toHaveAttribute('aria-expanded', String(width > 900));
+      if (width < 900) await toggle.click();
+      const first = stepList(page).getByRole('button').first();
+      await first.click();
+      await expect(first).toHaveAttribute('aria-current', 'step');
+      expect(await getOverflow(page)).toBe(0);
+    });
+  });
+}
+
+test('a presentation numbers its caption', async ({ page }) => {
+  await open(page, `${LESSON}?show&present`);
+  await expect(page.getByRole('contentinfo').getByRole('status')).toHaveText(/^3\D/);
+  await page.keyboard.press('PageUp');
+  await page.keyboard.press('PageUp');
+  await expect(page.getByRole('contentinfo').getByRole('status')).toHaveText(/^[12]\D/);
+});
+
+test('a comparison keeps the Story axis and marks where the outcomes part', async ({ page }) => {
+  await open(page, '#/store/counter?show');
+  await page.getByRole('button', { name: 'Compare', exact: true }).click();
+  const choices = page.getByRole('dialog', { name: 'Compare with' });
+  await choices
+    .getByRole('button', { name: /compare.and.swap/ })
+    .first()
+    .click();
+  await waitForIdle(page);
+  const labels = page.getByRole('button', { name: 'outcomes part here' });
+  await expect(labels).toHaveCount(2);
+  const [above, below] = [await labels.first().boundingBox(), await labels.last().boundingBox()];
+  expect(above?.x).toBe(below?.x);
+  const view = await getView(page);
+  expect(view.axis).toBe('story');
+  await page.reload();
+  await waitForIdle(page);
+  expect(await getView(page)).toEqual(view);
+  await labels.first().click();
+  expect((await getState(page)).selected).not.toBeNull();
+});
+
+test('a comparison link that names no axis opens on true time', async ({ page }) => {
+  await open(page, `${LESSON}?variant=both-put&seed=7&with-variant=compare-and-swap`);
+  expect((await getView(page)).axis).toBeNull();
+});
+
+test('an image is the figure with its steps by default', async ({ page }) => {
+  await open(page, `${LESSON}?show`);
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await page.getByRole('tab', { name: 'Image' }).click();
+  await expect(page.getByRole('radio', { name: 'The figure' })).toBeChecked();
+  await expect(page.getByRole('checkbox', { name: 'Steps' })).toBeChecked();
+});
+
+function stepList(page: Page) {
+  return page.getByRole('list', { name: 'Steps', exact: true });
+}
+
+/** Returns the axis, the window and the playhead of the page's link. */
+async function getView(page: Page) {
+  const { link, at } = await getState(page);
+  const fields = new URLSearchParams(link.split('?')[1]);
+  return { axis: fields.get('axis'), from: fields.get('from'), until: fields.get('until'), at };
+}
+
+function getOverflow(page: Page): Promise<number> {
+  return page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
+}
