@@ -15,6 +15,7 @@ import {
 } from '../../canvas/geometry.ts';
 import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
 import { order, getOccupiedRange } from './order.ts';
+import { findDiscsIn } from './steps.ts';
 import { getRoute, type Route } from './order-route.ts';
 import { BAR, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
@@ -134,7 +135,7 @@ function layOutBars(drawing: Drawing, route: Route | null): readonly BarMark[] {
   return bars;
 }
 
-/** Adds labels that avoid the order's ticks. */
+/** Adds labels that avoid the order's ticks and the steps' discs. */
 function addLabels(
   drawing: Drawing,
   bars: readonly BarMark[],
@@ -144,7 +145,12 @@ function addLabels(
   const occupied = new Map(route?.stops.map((stop) => [stop.begun, getOccupiedRange(stop, false)]));
   if (route?.stuck) occupied.set(route.stuck.begun, getOccupiedRange(route.stuck, true));
   const label = bars.length > MAX_LABELLED ? placeInnerLabel : placeBestLabel;
-  return bars.map((bar) => ({ ...bar, label: label(drawing, bar, occupied.get(bar.begun)) }));
+  return bars.map((bar) => {
+    const taken = [occupied.get(bar.begun) ?? EMPTY_RANGE, ...findDiscsIn(drawing, bar)];
+    const left = Math.min(...taken.map((range) => range.left));
+    const right = Math.max(...taken.map((range) => range.right));
+    return { ...bar, label: label(drawing, bar, { left, right }) };
+  });
 }
 
 function layOutBar(drawing: Drawing, number: number, route: Route | null): BarMark | null {
@@ -176,11 +182,7 @@ function layOutBar(drawing: Drawing, number: number, route: Route | null): BarMa
  * Places the longest label that fits. A label beside the bar is preferred to a shorter one inside
  * it, which would omit the written value or the error.
  */
-function placeBestLabel(
-  drawing: Drawing,
-  bar: BarMark,
-  occupied: OccupiedRange = EMPTY_RANGE,
-): Label | null {
+function placeBestLabel(drawing: Drawing, bar: BarMark, occupied: OccupiedRange): Label | null {
   const operation = drawing.traceIndex.spans.operations[bar.operation];
   if (!operation) return null;
   const labels = getOperationLabels(operation, drawing.traceIndex.trace.data.guide);
@@ -195,11 +197,7 @@ function placeBestLabel(
 }
 
 /** Places the longest label that fits inside the bar, if any does. */
-function placeInnerLabel(
-  drawing: Drawing,
-  bar: BarMark,
-  occupied: OccupiedRange = EMPTY_RANGE,
-): Label | null {
+function placeInnerLabel(drawing: Drawing, bar: BarMark, occupied: OccupiedRange): Label | null {
   const operation = drawing.traceIndex.spans.operations[bar.operation];
   if (!operation || bar.right - bar.left < 2 * LINE_HEIGHT) return null;
   const labels = getOperationLabels(operation, drawing.traceIndex.trace.data.guide);

@@ -14,6 +14,7 @@ import { boxPath, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { findFirst, type LabelAnchor } from '../../canvas/label-placer.ts';
 import type { Row, Plot } from '../plot/plot.ts';
+import { findDiscsIn } from './steps.ts';
 
 export interface ExecutionMark extends Point {
   readonly event: number;
@@ -37,7 +38,11 @@ export const executions = {
       const x = plot.xOf(event);
       const row = x < left || x > right ? null : plot.rowOf(event);
       if (!row || row.folded) return [];
-      const y = Math.max(TAG_SIZE.height / 2, row.y + getTagSide(row, plot) * (row.half + OFFSET));
+      const offset = getTagSide(row, plot) * (row.half + OFFSET);
+      const y = [offset, -offset, 2.3 * offset]
+        .map((down) => Math.max(TAG_SIZE.height / 2, row.y + down))
+        .find((tried) => !isUnderStep(drawing, { x, y: tried }));
+      if (y === undefined) return [];
       return [{ event, kind, nth, x, y, weight: getEmphasis(drawing, event), label: null }];
     });
     // Of tags that would cover each other, the last has the highest count.
@@ -94,6 +99,10 @@ export function getTagSide({ row, bars, y, half }: Row, { rows, axis, height }: 
   const hasRoom = axis !== null || y + half + OFFSET + TAG_SIZE.height / 2 <= height;
   const isLast = row > 0 && row === rows.length - 1 && hasRoom;
   return bars > 0 === isLast ? -1 : 1;
+}
+
+function isUnderStep(drawing: Drawing, tag: Point): boolean {
+  return findDiscsIn(drawing, boxAround(tag, TAG_SIZE.width, TAG_SIZE.height - 2)).length > 0;
 }
 
 function placeLabel({ placer }: Drawing, { x, y, kind, nth }: ExecutionMark): Label | null {

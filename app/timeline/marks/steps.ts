@@ -1,6 +1,7 @@
 /** Story steps, drawn as numbered discs. A step at which a claim is violated is a red square. */
 import { drawLabel, fillBox, fillDisc, strokePath, type Brush } from '../../canvas/brush.ts';
-import { boxAround, distance, towards, type Point, type Polyline } from '../../canvas/geometry.ts';
+import { boxAround, distance, overlaps, towards } from '../../canvas/geometry.ts';
+import type { Box, Point, Polyline } from '../../canvas/geometry.ts';
 import { findFirst } from '../../canvas/label-placer.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { getFigure } from '../../figure/figure.ts';
@@ -62,6 +63,14 @@ export function stopAtSteps(drawing: Drawing, { points, end }: ArrowPath): Polyl
   return [...points.slice(0, -1), towards(before, tip, Math.max(0, length))];
 }
 
+/** Returns the bounding box of each disc that overlaps this box. */
+export function findDiscsIn(drawing: Drawing, box: Box): Box[] {
+  const discs = steps
+    .layOut(drawing)
+    .map((mark) => boxAround(mark, 2 * STEP_RADIUS, 2 * STEP_RADIUS));
+  return discs.filter((disc) => overlaps(disc, box));
+}
+
 /** Positions for a disc, in units of `SPACING` from its event. */
 const OFF_LANE = [0, 1, -1, 2, -2].flatMap((x) => [
   { x, y: -1.15 },
@@ -90,12 +99,15 @@ function layOutSteps(drawing: Drawing): StepMark[] {
     const [kind, lane, at] = [trace.kind(step.event), trace.lane(step.event), trace.at(step.event)];
     const hasGlyph =
       HAS_GLYPH.has(kind) || outages.some((one) => one.lane === lane && one.from === at);
+    const row = plot.rowOf(step.event);
+    // Start on the side of the lane that has no bars.
+    const side = row && row.ceiling < row.y ? -1 : 1;
     const spot = findFirst(kind === 'lose' ? BESIDE_LOSS : hasGlyph ? OFF_LANE : ON_LANE, (by) => {
       const x = Math.max(
         left + STEP_RADIUS,
         Math.min(right - STEP_RADIUS, anchor.x + by.x * SPACING),
       );
-      const point = { x, y: anchor.y + by.y * SPACING };
+      const point = { x, y: anchor.y + side * by.y * SPACING };
       return isFree(point) ? point : null;
     });
     const mark = { ...(spot ?? anchor), anchor, step };
