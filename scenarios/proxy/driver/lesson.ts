@@ -53,7 +53,7 @@ export const lesson: Lesson = {
       usual: 50,
     },
   ],
-  picture: { messages: ['task'] },
+  picture: { axis: 'physical', messages: ['task'] },
   claims: [TASK_LOST, OUT_OF_ORDER, WORKER_IS_ONLINE],
   variants: [
     {
