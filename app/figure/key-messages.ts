@@ -59,7 +59,7 @@ export function findNearMessages(
 }
 
 /** Follows causes back to a message and returns its number, or -1 if a timer comes first. */
-function findMessageBehind({ trace, spanByEvent }: TraceIndex, from: number): number {
+export function findMessageBehind({ trace, spanByEvent }: TraceIndex, from: number): number {
   for (let event = from; event >= 0; event = trace.cause(event)) {
     const number = spanByEvent[event] ?? -1;
     if (number >= 0 || trace.kind(event) === 'timerFired') return number;

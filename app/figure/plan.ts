@@ -56,7 +56,7 @@ export function planFigure(traceIndex: TraceIndex, subject: FigureSubject): Figu
   const selection = selectArrows(traceIndex, subject);
   if (!selection) return null;
   const { arrows, key, story, earlyTimes } = selection;
-  const width = hasCommands(trace) ? WIDTH.withLogs : WIDTH.plain;
+  const width = hasCommands(trace) && !options?.logs ? WIDTH.withLogs : WIDTH.plain;
   const stepTimes = steps.map(({ event }) => earlyTimes.get(event) ?? trace.at(event));
   const listDemands = (shown: readonly TimedArrow[]): Demand[] => [
     ...demandForArrows(trace, shown, key, story),

@@ -14,6 +14,8 @@ import { boxPath, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { findFirst, type LabelAnchor } from '../../canvas/label-placer.ts';
 import type { Row, Plot } from '../plot/plot.ts';
+import { findMessageBehind } from '../../figure/key-messages.ts';
+import { isMessageHidden } from './arrow-layout.ts';
 import { findDiscsIn } from './steps.ts';
 
 export interface ExecutionMark extends Point {
@@ -35,6 +37,7 @@ export const executions = {
     const { left, right } = plot.area;
     const marks = getExecutions(traceIndex.trace).flatMap(({ event, kind, nth }) => {
       if (kind === 'first' && !request.has(event)) return [];
+      if (kind === 'recalled' && !request.has(event) && hasHiddenCause(drawing, event)) return [];
       const x = plot.xOf(event);
       const row = x < left || x > right ? null : plot.rowOf(event);
       if (!row || row.folded) return [];
@@ -99,6 +102,12 @@ export function getTagSide({ row, bars, y, half }: Row, { rows, axis, height }: 
   const hasRoom = axis !== null || y + half + OFFSET + TAG_SIZE.height / 2 <= height;
   const isLast = row > 0 && row === rows.length - 1 && hasRoom;
   return bars > 0 === isLast ? -1 : 1;
+}
+
+/** True on the Story axis if the message that led to the event is hidden. */
+function hasHiddenCause(drawing: Drawing, event: number): boolean {
+  if (drawing.plot.timeScale.axis !== 'story') return false;
+  return isMessageHidden(drawing, findMessageBehind(drawing.traceIndex, event));
 }
 
 function isUnderStep(drawing: Drawing, tag: Point): boolean {

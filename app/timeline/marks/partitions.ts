@@ -45,6 +45,7 @@ export const partitions = {
     return strips.map(({ partition, blocks, left, right, top, bottom }) => {
       const mark = { event: partition.started, blocks, left, right, top, bottom, label: null };
       if (drawing.furniture === 'bare' || named.has(partition.started)) return mark;
+      if (named.size >= MAX_LABELS && drawing.plot.timeScale.axis === 'story') return mark;
       const label = placeLabel(drawing, partition.wall, mark);
       if (label) named.add(partition.started);
       return { ...mark, label };
@@ -83,6 +84,8 @@ export const partitions = {
 };
 
 const THICKNESS = 12;
+/** On the Story axis, further partitions leave the room to the messages' labels. */
+const MAX_LABELS = 2;
 
 const cache = new WeakMap<Drawing, readonly PartitionStrip[]>();
 
