@@ -40,7 +40,7 @@ export interface FigureSubject {
 /** The plot width in pixels that a figure is planned for. Logs beside the lanes take some of it. */
 const WIDTH = { plain: 980, withLogs: 780 } as const;
 /** A figure is crowded if its demands are met by less than this factor. */
-const CROWDED_EASE = 0.55;
+const CROWDED_EASE = 0.43;
 /** Context is added only while the demands are met by this factor. */
 const CONTEXT_EASE = 1.25;
 /** Width of a hidden message in a crowded figure. Zooming in then gives it a slope. */

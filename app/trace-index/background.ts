@@ -53,7 +53,7 @@ function computeBackground(
     return isNamed[type[sent] ?? 0] ? 0 : 1;
   });
   // The lesson's list does not apply to a variant that sends none of the listed messages.
-  if (!messageFlags.includes(0)) return null;
+  if (named.size > 0 && !messageFlags.includes(0)) return null;
   const events = new Uint8Array(length);
   spans.messages.forEach(({ sent, until }, span) => {
     if (messageFlags[span] === 0) return;

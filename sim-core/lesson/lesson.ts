@@ -70,7 +70,10 @@ export interface OutcomeTable {
  * chooses to show it.
  */
 export interface DiagramOptions {
-  /** Message types to emphasise. Defaults to all. */
+  /**
+   * Types of the messages and calls to show, besides those that the steps depend on. Defaults to
+   * all. An empty list shows only the steps' messages.
+   */
   readonly messages?: readonly string[];
   /** Values to write along the lanes: `car = roadster`. */
   readonly holds?: readonly HeldValue[];

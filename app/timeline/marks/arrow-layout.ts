@@ -48,6 +48,8 @@ export interface ArrowLayout {
 
 /** Above this many visible messages, arrows are drawn fainter. */
 const MAX_STRONG = { whole: 400, bare: 40 } as const;
+/** Above this many, a figure draws all but its key messages fainter. */
+const MAX_EVEN_FIGURE = 20;
 /** Maximum number of arrows. The longest are kept. */
 const MAX_ARROWS = 400;
 /** Above this many messages, events are no longer dots, and only a few arrows are drawn. */
@@ -112,7 +114,9 @@ function layOutMessages(drawing: Drawing): { arrows: ArrowMark[]; total: number 
   const tooMany = total - chosen.length;
   omissions.note({ number: tooMany, noun: 'message' });
   omissions.noteHidden(traceIndex.messages.count(from, until) - numbers.length - tooMany);
-  const isFaint = total > MAX_STRONG[drawing.furniture] && total <= DENSE_THRESHOLD;
+  const isBusyFigure = plot.timeScale.axis === 'story' && key.size > 0 && total > MAX_EVEN_FIGURE;
+  const isFaint =
+    (isBusyFigure || total > MAX_STRONG[drawing.furniture]) && total <= DENSE_THRESHOLD;
   return { total, arrows: numbers.flatMap((one) => layOutMessage(drawing, one, isFaint) ?? []) };
 }
 

@@ -14,7 +14,7 @@ const DESKTOP = { width: 1150, height: 720, visibleHeight: 720 };
 const PHONE = { width: 360, height: 480, visibleHeight: 480 };
 
 /** Its story spans hundreds of messages, so its figure shows only the key ones. */
-const CROWDED = 'ring/false-suspicion';
+const CROWDED = 'raft/figure-8';
 
 const MAX_CAPTION_LENGTH = 28;
 

@@ -5,6 +5,7 @@ import { getDiagramSettings } from '../../../app/run/diagram-settings.ts';
 import type { OpenRun } from '../../../app/run/open-run.ts';
 import { arriveByLink } from '../../../app/session/arrive.ts';
 import { computeGutter } from '../../../app/timeline/plot/gutter.ts';
+import { getInset } from '../../../app/timeline/insets/inset.ts';
 import { computeLayout } from '../../../app/timeline/layout.ts';
 import { logsWidth } from '../../../app/timeline/logs/width.ts';
 import { DEFAULT_DISPLAY } from '../../../app/timeline/plot/drawing.ts';
@@ -17,7 +18,7 @@ export function layOutOpeningScene(run: OpenRun, { width, height }: DiagramSize)
   const { trace, spans, verdicts } = run;
   const { axis, view, lanes, all } = arriveByLink(run, {}, true).player;
   const plot: PlotOptions = {
-    width: width - logsWidth(trace, width),
+    width: width - logsWidth(trace, width, getInset(run)),
     height,
     view: view ?? fit(getTimeScale(trace, axis)),
     furniture: 'whole',
