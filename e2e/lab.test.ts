@@ -57,10 +57,9 @@ test('a user steps through a run, and scrubs back', async ({ page }) => {
   await expect(currentRow(page)).toContainText('A’s get returned roadster');
   await page.getByRole('button', { name: 'Step back' }).click();
   await expect(currentRow(page)).toContainText('A received reply (content roadster) from server');
-  const slider = page.getByRole('slider', { name: 'Time' });
-  const before = Number(await slider.getAttribute('aria-valuenow'));
-  await dragLeft(page, slider, 400);
-  expect(Number(await slider.getAttribute('aria-valuenow'))).toBeLessThan(before - 20_000);
+  const before = (await getState(page)).at;
+  await dragLeft(page, page.getByRole('slider', { name: 'Time' }), 400);
+  expect((await getState(page)).at).toBeLessThan(before - 20_000);
 });
 
 test('a user plays a run to its end', async ({ page }) => {
@@ -280,14 +279,16 @@ test('playback stops when the user goes to the gallery', async ({ page }) => {
   expect(await getState(page)).toMatchObject({ place: 'gallery', playing: false });
 });
 
-/** Advances the paused clock in small steps until the playhead has left the start. */
+/** Advances the paused clock in small steps until the playhead has moved. */
 async function advanceUntilMoved(page: Page): Promise<void> {
   const slider = page.getByRole('slider', { name: 'Time' });
+  const positions = new Set<string | null>();
   const advance = async () => {
     await page.clock.runFor(100);
-    return (await slider.isVisible()) ? Number(await slider.getAttribute('aria-valuenow')) : 0;
+    if (await slider.isVisible()) positions.add(await slider.getAttribute('aria-valuenow'));
+    return positions.size;
   };
-  await expect.poll(advance, { intervals: [10] }).toBeGreaterThan(0);
+  await expect.poll(advance, { intervals: [10] }).toBeGreaterThan(1);
 }
 
 async function dragLeft(page: Page, handle: Locator, by: number): Promise<void> {

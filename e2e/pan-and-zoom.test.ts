@@ -35,7 +35,10 @@ test('by mouse: zoom, drag, use the minimap, and fit', { tag: '@smoke' }, async 
 
 test('the legend jumps to the next mark of a kind, and reports hidden marks', async ({ page }) => {
   await open(page, RACE);
-  await expect(page.getByText(/heartbeats are not drawn: zoom in/)).toBeVisible();
+  const hidden = page.getByText(/^\d+ messages hidden/);
+  await expect(hidden).toBeVisible();
+  await page.getByRole('button', { name: 'Show all', exact: true }).click();
+  await expect(hidden).toBeHidden();
   const lost = page.getByRole('button', { name: 'lost: go to next' });
   await lost.click();
   await waitForIdle(page);

@@ -87,12 +87,15 @@ test.describe('in a background tab, which gets no animation frames', () => {
     await pauseClock(page);
     await page.evaluate((hash) => void (location.hash = hash), RACE);
     const slider = page.getByRole('slider', { name: 'Time' });
-    await expect(slider).toHaveAttribute('aria-valuenow', '0');
+    await expect(slider).toBeAttached();
+    const start = await getState(page);
+    expect(start.at).toBe(parseWindow(start.link).from);
     await page.clock.fastForward(600_000);
     await page.clock.runFor(100);
     const { at, playing } = await getState(page);
     expect(playing).toBe(true);
-    expect(at).toBeLessThan(2_000);
+    expect(at).toBeGreaterThan(start.at);
+    expect(at).toBeLessThan(start.at + 2_000);
   });
 
   test('a link to a moment shows that moment', async ({ page }) => {
@@ -131,7 +134,7 @@ for (const reducedMotion of ['reduce', 'no-preference'] as const) {
   test.describe(`opening a related variant, motion: ${reducedMotion}`, () => {
     test.use({ contextOptions: { reducedMotion }, viewport: { width: 1280, height: 560 } });
 
-    test('starts at the beginning of its story and of its run', async ({ page }) => {
+    test('starts at the beginning of its story and of its figure', async ({ page }) => {
       await page.clock.install();
       await open(page, `${RACE}&speed=0.25&at=68&claim=silent-conflict`);
       await pauseClock(page);
@@ -140,7 +143,7 @@ for (const reducedMotion of ['reduce', 'no-preference'] as const) {
         .click();
       await expect(page.getByRole('radio', { name: 'both put' })).toBeChecked();
       const { at, playing, link } = await getState(page);
-      expect(at).toBeLessThan(20_000);
+      expect(at).toBe(parseWindow(link).from);
       expect(playing).toBe(reducedMotion === 'no-preference');
       expect(link).not.toContain('claim=');
       await expect(story(page).getByRole('heading', { level: 2 })).toBeInViewport();
