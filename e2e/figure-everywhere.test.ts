@@ -47,6 +47,12 @@ test('a presentation numbers its caption', async ({ page }) => {
   await expect(page.getByRole('contentinfo').getByRole('status')).toHaveText(/^[12]\D/);
 });
 
+test('a presentation shows both steps of one event', async ({ page }) => {
+  await open(page, '#/kvs/blocked-reactor?show&present');
+  const captions = page.getByRole('contentinfo').getByRole('status').getByRole('paragraph');
+  await expect(captions).toHaveText([/^2\D/, /^3\D/]);
+});
+
 test('a comparison keeps the Story axis and marks where the outcomes part', async ({ page }) => {
   await open(page, '#/store/counter?show');
   await page.getByRole('button', { name: 'Compare', exact: true }).click();
