@@ -41,6 +41,8 @@ function paintOn(
   if (canvas.width !== pixelWidth) canvas.width = pixelWidth;
   if (canvas.height !== pixelHeight) canvas.height = pixelHeight;
   brush.setTransform(ratio, 0, 0, ratio, -left * ratio, -top * ratio);
+  // Hinted glyphs have other widths than those that label placement assumes.
+  brush.textRendering = 'geometricPrecision';
   brush.clearRect(left, top, width, height);
   draw(brush);
 }

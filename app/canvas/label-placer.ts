@@ -20,6 +20,13 @@ export function textWidth(text: string, face: FontFace, size: number = FONT_SIZE
   return text.length * size * ADVANCE[face];
 }
 
+/** Estimates a text's width in Inter by its letters, where a border would show a larger error. */
+export function measureEms(text: string): number {
+  const count = (letters: RegExp): number => text.match(letters)?.length ?? 0;
+  const narrow = 0.3 * count(/[ ijl.,:;’'I]/g) + 0.2 * count(/[frt1]/g);
+  return 0.585 * text.length - narrow + 0.1 * count(/[A-Z]/g) + 0.27 * count(/[mwMW]/g);
+}
+
 /** Returns the largest font size up to `max` at which the text fits, or else the smallest size. */
 export function fitFontSize(text: string, face: FontFace, width: number, max: number): number {
   return Math.max(FONT_SIZE, Math.floor(Math.min(max, width / textWidth(text, face, 1))));

@@ -43,6 +43,8 @@ const WIDTH = { plain: 980, withLogs: 780 } as const;
 const CROWDED_EASE = 0.43;
 /** Context is added only while the demands are met by this factor. */
 const CONTEXT_EASE = 1.25;
+/** Context may bring this many more client operations into the window. */
+const MAX_CONTEXT_CALLS = 4;
 /** Width of a hidden message in a crowded figure. Zooming in then gives it a slope. */
 const HIDDEN_WIDTH = 4;
 const MARGIN_WIDTH = { before: 30, after: 50 } as const;
@@ -71,8 +73,11 @@ export function planFigure(traceIndex: TraceIndex, subject: FigureSubject): Figu
   const demands = isCrowded
     ? [...listDemands(arrows.filter(isNear)), ...arrows.map(demandForHidden)]
     : all;
+  const countCalls = ({ from, until }: TimeView): number =>
+    traceIndex.operations.count(from, until);
   const range = addContext(story, arrows, (window) => {
-    return !isCrowded && computeEase({ demands, window, width }) >= CONTEXT_EASE;
+    if (isCrowded || countCalls(window) > countCalls(story) + MAX_CONTEXT_CALLS) return false;
+    return computeEase({ demands, window, width }) >= CONTEXT_EASE;
   });
   const window = addMargin(range, arrows, trace.ends);
   demands.push(

@@ -6,7 +6,7 @@ import type { LocatedBeat } from '../worker/messages.ts';
 export interface Step extends LocatedBeat {
   /** From 1, in the order of events. */
   readonly number: number;
-  /** True for the last step at the event of a node at which a violated claim's witness ends. */
+  /** True if the step shows the harm: a violated claim's witness ends at its event. */
   readonly isViolation: boolean;
 }
 
@@ -25,7 +25,10 @@ export function listSteps(run: {
     .filter(({ event }) => event >= 0)
     .sort((a, b) => a.event - b.event)
     .map((beat, i, all) => {
-      const isViolation = violations.includes(beat.event) && all[i + 1]?.event !== beat.event;
+      const next = all[i + 1];
+      // A witness may also end at the cause: the first step, or a fault.
+      const isCause = next !== undefined && (i === 0 || run.trace.kind(beat.event) === 'crash');
+      const isViolation = violations.includes(beat.event) && next?.event !== beat.event && !isCause;
       return { ...beat, number: i + 1, isViolation };
     });
 }

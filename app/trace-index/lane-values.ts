@@ -100,11 +100,10 @@ function computeLaneValues({ trace, states }: TraceIndex, holds: readonly HeldVa
   const end = (event: number): number => (event < 0 ? trace.ends : trace.at(event));
   const timed = stays.map((stay): ValueInterval => {
     const [from, until] = [trace.at(stay.step), end(stay.endStep)];
-    if (!lanesWithTerm.has(stay.lane)) {
-      return { ...stay, from, until, look: styles.get(stay.text) ?? 0 };
-    }
-    // On a lane with terms, a bare number would be mistaken for one.
-    return { ...stay, from, until, look: null, brief: /^\d+$/.test(stay.brief) ? '' : stay.brief };
+    const look = lanesWithTerm.has(stay.lane) ? null : (styles.get(stay.text) ?? 0);
+    // A small number without its name would be mistaken for a term, an index or a step.
+    const brief = /^\d\d?$/.test(stay.brief) ? stay.text.replace(' = ', '=') : stay.brief;
+    return { ...stay, from, until, look, brief };
   });
   return {
     stays: timed,

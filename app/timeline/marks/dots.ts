@@ -172,7 +172,7 @@ function mergeSorted(ranges: readonly Uint32Array[]): Uint32Array {
   return Uint32Array.from(ranges.flatMap((range) => [...range])).sort();
 }
 
-function layOutRow(drawing: Drawing, { y }: Row, events: Uint32Array): DotMark[] {
+function layOutRow(drawing: Drawing, { y, strand }: Row, events: Uint32Array): DotMark[] {
   const spots: { readonly x: number; readonly events: number[] }[] = [];
   const { spanByEvent, idle } = drawing.traceIndex;
   // The Story axis hides a message with its dots. Other axes keep the dots as a sign of traffic.
@@ -194,7 +194,9 @@ function layOutRow(drawing: Drawing, { y }: Row, events: Uint32Array): DotMark[]
     getFocus(drawing).key.has(
       drawing.traceIndex.spans.messages[spanByEvent[event] ?? -1]?.sent ?? -1,
     );
-  const isIdle = (event: number): boolean => idle.events[event] === 1 && !isKey(event);
+  // On a thread's lane, a timer that sends no message may still start a call.
+  const isIdle = (event: number): boolean =>
+    idle.events[event] === 1 && !isKey(event) && !(isStory && strand !== null);
   const inBackground = (event: number): boolean => background?.[event] === 1 && !isKey(event);
   // A timer whose message is hidden would stand alone, and explain nothing.
   const isLoneTimer = ({ events: own }: (typeof spots)[number]): boolean =>

@@ -26,7 +26,7 @@ export const outages = {
       findVisibleOutages(drawing, kind).flatMap((outage) =>
         plot.rowsOf(outage.lane).map(({ y, half, folded }) => {
           const box = { ...getExtent(drawing, outage), top: y - half, bottom: y + half };
-          const texts = [`${kind} ${formatDuration(outage.until - outage.from)}`, kind];
+          const texts = listLabels(drawing, outage);
           const label = furniture === 'whole' && !folded ? placeLabel(drawing, box, texts) : null;
           return { ...box, kind, label };
         }),
@@ -87,6 +87,13 @@ function findVisibleOutages(
   return traceIndex.outages.filter(
     (one) => one.kind === kind && one.from <= until && one.until >= from,
   );
+}
+
+/** An outage that lasts until the run ends has no duration, which would suggest a recovery. */
+function listLabels({ traceIndex }: Drawing, { kind, from, until }: Outage): readonly string[] {
+  return until >= traceIndex.trace.ends
+    ? [kind]
+    : [`${kind} ${formatDuration(until - from)}`, kind];
 }
 
 function getExtent({ plot }: Drawing, { from, until }: Outage): Pick<Box, 'left' | 'right'> {

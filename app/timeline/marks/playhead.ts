@@ -3,7 +3,14 @@
  * painted on its own layer, so that playback repaints nothing else.
  */
 import { fillBox, fillDisc, strokePath, type Brush } from '../../canvas/brush.ts';
-import { line, pointAtX, type Box, type Polyline, type Point } from '../../canvas/geometry.ts';
+import {
+  boxAround,
+  line,
+  pointAtX,
+  type Box,
+  type Polyline,
+  type Point,
+} from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { labelBox } from '../../canvas/label-placer.ts';
 import type { Arrows } from './arrows.ts';
@@ -11,10 +18,12 @@ import { findBatchAt, paintBatch, type Batches, type BatchMark } from './batches
 import type { Cones } from './cones.ts';
 import type { OrderMarks } from './order.ts';
 import type { Plot } from '../plot/plot.ts';
+import { STEP_RADIUS, type StepLayer } from './steps.ts';
 import type { Verdicts } from './verdicts.ts';
 
 /** The parts of the scene that the playhead needs. */
-interface Scene extends Arrows, Batches, Cones, OrderMarks, Verdicts {
+interface Scene extends Arrows, Batches, Cones, OrderMarks, StepLayer, Verdicts {
+  readonly captions: readonly Box[];
   readonly plot: Plot;
   readonly ends: number;
 }
@@ -60,13 +69,21 @@ export function layOutPlayhead(
 }
 
 /**
- * Returns the boxes of the labels that the line would cross: those of verdicts, and that of the
- * step that cannot come next.
+ * Returns the boxes that the line would cross: the story's steps and captions, and the labels of
+ * verdicts, of key messages and of the step that cannot come next.
  */
-function findCrossedLabels({ order, verdicts }: Scene, x: number): readonly Box[] {
-  return [order?.stuck, ...verdicts]
-    .flatMap((mark) => (mark?.label ? [labelBox(mark.label.text, 'words', mark.label)] : []))
-    .filter(({ left, right }) => left <= x && x <= right);
+function findCrossedLabels(scene: Scene, x: number): readonly Box[] {
+  const { order, verdicts, arrows, steps, captions } = scene;
+  const labels = [order?.stuck, ...verdicts].flatMap((mark) => {
+    return mark?.label ? [labelBox(mark.label.text, 'words', mark.label)] : [];
+  });
+  const messages = arrows.flatMap(({ label, isKey }) => {
+    return label && isKey ? [labelBox(label.text, 'code', label)] : [];
+  });
+  const discs = steps.map((mark) => boxAround(mark, 2 * STEP_RADIUS, 2 * STEP_RADIUS));
+  return [...labels, ...messages, ...discs, ...captions].filter(
+    ({ left, right }) => left <= x && x <= right,
+  );
 }
 
 function subtractGaps({ top, bottom }: Segment, gaps: readonly Box[]): readonly Segment[] {

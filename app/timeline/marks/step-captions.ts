@@ -2,7 +2,7 @@
 import { drawLabel, fillBox, strokeBox, strokePath, type Brush } from '../../canvas/brush.ts';
 import { boxAround, crossesBox, distance, overlaps, towards } from '../../canvas/geometry.ts';
 import type { Box, Label, Point, Polyline } from '../../canvas/geometry.ts';
-import { FONT_SIZE } from '../../canvas/label-placer.ts';
+import { FONT_SIZE, measureEms } from '../../canvas/label-placer.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { getArrowLayout } from './arrow-layout.ts';
@@ -45,9 +45,9 @@ export const captions = {
 
 const PADDING = { x: 6, y: 2 } as const;
 /** Costs of a position, in pixels of distance from the disc. */
-const COST = { crossing: 55, keyCrossing: 85, secondLine: 9, smaller: 22, max: 290 } as const;
+const COST = { crossing: 55, keyCrossing: 85, secondLine: 9, smaller: 22, max: 520 } as const;
 /** Vertical distances from the disc's centre to the card's near edge. */
-const RISES = [15, 24, 36, 50, 68, 90, 116] as const;
+const RISES = [15, 24, 36, 50, 68, 90, 116, 150, 190] as const;
 /** Horizontal positions of the card's centre, in card widths from the disc. */
 const SHIFTS = [0, 0.25, -0.25, 0.48, -0.48, 0.62, -0.62, 0.85, -0.85] as const;
 
@@ -74,7 +74,7 @@ function placeCaption(drawing: Drawing, mark: StepMark): CaptionMark | null {
   }
   if (!best) return null;
   const { card, box } = best;
-  drawing.placer.block(box);
+  drawing.placer.block({ ...box, left: box.left - 3, right: box.right + 3 });
   const end = findNearestPoint(box, mark);
   const lines = card.texts.map((text, line): Label => {
     const y = box.top + PADDING.y + (line + 0.5) * (card.size + 3) + 0.5;
@@ -99,13 +99,6 @@ function listCards(text: string, fontSize: number): Card[] {
       cost: (texts.length - 1) * COST.secondLine + (size < fontSize ? COST.smaller : 0),
     })),
   );
-}
-
-/** Estimates the width of a text in Inter. A card's border would show the error of an average. */
-function measureEms(text: string): number {
-  const count = (letters: RegExp): number => text.match(letters)?.length ?? 0;
-  const narrow = 0.3 * count(/[ ijl.,:;’'I]/g) + 0.2 * count(/[frt1]/g);
-  return 0.585 * text.length - narrow + 0.1 * count(/[A-Z]/g) + 0.27 * count(/[mwMW]/g);
 }
 
 /** Returns the positions above and below the disc, moved inside the plot if necessary. */

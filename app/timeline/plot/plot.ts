@@ -109,6 +109,9 @@ const TICK_LABELS = 24;
 const MINIMAP = 22;
 const EDGE = 8;
 
+/** Room for a step's number above the first lane of a figure. */
+const STEP_HEADROOM = 10;
+
 /** Height of a row of network faults above the lanes: one line of text. */
 export const FAULT_ROW = 18;
 
@@ -141,8 +144,14 @@ export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
   };
   const minimap = { ...area, top: height - EDGE - MINIMAP, bottom: height - EDGE };
   const links = timeScale.axis === 'story' ? getFigure(traceIndex.trace)?.links : undefined;
+  const lanesArea = links && whole ? { ...area, top: area.top + STEP_HEADROOM } : area;
   const weights = weighGaps(assignment, links);
-  const { rows, half, barScale } = positionRows(area, assignment.specs, weights, whole ? 1 : 0.5);
+  const { rows, half, barScale } = positionRows(
+    lanesArea,
+    assignment.specs,
+    weights,
+    whole ? 1 : 0.5,
+  );
   const visibleRows = keepPinned(rows, scrolled);
   const scale = createScale(traceIndex, timeScale, view, area);
   return {

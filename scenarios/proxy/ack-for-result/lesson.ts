@@ -66,17 +66,17 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'work' },
           text: 'worker_1 has sent the acknowledgement and starts working.',
-          label: 'acknowledges, then starts',
+          label: 'Acknowledges, then starts',
         },
         {
           when: { violated: 'acknowledgement-taken-for-the-result' },
           text: 'The master’s call returns with the acknowledgement. The work has barely started.',
-          label: 'takes the ack for the result',
+          label: 'Takes the ack for the result',
         },
         {
           when: { kind: 'deliver', node: 'master', type: 'done' },
           text: 'The result arrives, but no call is waiting for it.',
-          label: 'the real result is ignored',
+          label: 'The real result is ignored',
         },
       ],
     },
@@ -94,13 +94,13 @@ export const lesson: Lesson = {
           when: { violated: 'acknowledgement-taken-for-the-result' },
           text: prose`The master’s call returns with the acknowledgement, and the master treats the
             task as done.`,
-          label: 'takes the ack for the result',
+          label: 'Takes the ack for the result',
         },
         {
           when: { violated: 'worker-exits' },
           text: prose`The work is done. The worker addresses its second reply to itself, so its
             process exits and the result is lost.`,
-          label: 'replies to itself and exits',
+          label: 'Replies to itself and exits',
         },
       ],
     },
@@ -114,12 +114,12 @@ export const lesson: Lesson = {
           when: { kind: 'deliver', node: 'master', type: 'task' },
           text: prose`The acknowledgement arrives. The program checks its stage and waits for the
             next reply.`,
-          label: 'only an ack: keeps waiting',
+          label: 'Only an ack: keeps waiting',
         },
         {
           when: { kind: 'end', type: 'receive_by_id', nth: 2 },
           text: 'This reply is the result. The work is done.',
-          label: 'returns with the result',
+          label: 'Returns with the result',
         },
       ],
     },

@@ -65,17 +65,17 @@ export const lesson: Lesson = {
           when: { violated: 'every-message-fails' },
           text: prose`The first message is a rollout, and there is a valid rule for it. But the
             check fails because another rule names \`worker_01\`.`,
-          label: 'one invalid rule throws',
+          label: 'One invalid rule throws',
         },
         {
           when: { kind: 'fact', type: 'noticed', data: { value: 'KeyError' }, nth: 2 },
           text: 'The next message raises the same `KeyError`, so no rule is applied to it.',
-          label: 'again: unknown peer type',
+          label: 'Again: unknown peer type',
         },
         {
           when: { kind: 'fact', type: 'noticed', nth: 5 },
           text: 'The check fails in the same way for every message.',
-          label: 'the valid rules never fire',
+          label: 'The valid rules never fire',
         },
       ],
     },

@@ -68,13 +68,13 @@ export const lesson: Lesson = {
         {
           when: { violated: 'deadlock' },
           text: 'Both have sent a request. Each waits for the other’s reply.',
-          label: 'both are blocked in send()',
+          label: 'Both are blocked in send()',
         },
         {
           when: { kind: 'fact', type: 'dropped', nth: 2 },
           text: prose`Both requests have arrived. Each is in the cache of the process that should
             reply to it, and no call will take it out.`,
-          label: 'neither request is served',
+          label: 'Neither request is served',
         },
       ],
       otherwise: 'One of them replied before sending its own request.',
@@ -88,12 +88,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'deliver', type: 'answer' },
           text: 'A reply arrives. The loop reads it like any other message and continues.',
-          label: 'the loop discards a reply',
+          label: 'The loop discards a reply',
         },
         {
           when: { violated: 'waits-for-ever' },
           text: 'The program now tries to fetch its reply, but the loop has already consumed it.',
-          label: 'waits for a consumed reply',
+          label: 'Waits for a consumed reply',
         },
       ],
     },
@@ -106,12 +106,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'deliver', type: 'answer' },
           text: 'The process has read one message, the request, and replied to it.',
-          label: 'a reply arrives',
+          label: 'A reply arrives',
         },
         {
           when: { kind: 'end', type: 'receive_by_id', nth: 2 },
           text: 'Both have their replies.',
-          label: 'both have their replies',
+          label: 'Both have their replies',
         },
       ],
     },

@@ -11,7 +11,7 @@ import { SOURCE } from '../documents.ts';
 const killed: Beat = {
   when: { kind: 'crash', node: 'worker_1' },
   text: 'worker_1 is killed. Its entry stays in Redis.',
-  label: 'killed, but stays registered',
+  label: 'Killed, but stays registered',
   messages: [{ kind: 'send', node: 'worker_1', type: 'HSET' }],
 };
 
@@ -30,7 +30,7 @@ const listed: Beat = {
   when: { violated: 'lists-the-dead' },
   text: prose`The master needs two workers and takes the first two on the list. One of them is dead.
     worker_3 is alive but is not chosen.`,
-  label: 'master picks dead worker_1',
+  label: 'Master picks dead worker_1',
 };
 
 export const lesson: Lesson = {
@@ -83,7 +83,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'deliver', node: 'master', type: 'done' },
           text: 'worker_2 has replied. The call needs both results, so it waits forever.',
-          label: 'still waits for worker_1',
+          label: 'Still waits for worker_1',
         },
       ],
     },
@@ -100,7 +100,7 @@ export const lesson: Lesson = {
           when: { violated: 'waits-for-ever' },
           text: prose`After a second, the call returns with one result. The master now tries to
             exit, but a message for worker_1 is unsent and always will be.`,
-          label: 'times out, but cannot exit',
+          label: 'Times out, but cannot exit',
         },
       ],
     },
@@ -113,12 +113,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'crash', node: 'worker_1' },
           text: 'worker_1 is killed. It no longer renews its entry.',
-          label: 'killed, so its entry expires',
+          label: 'Killed, so its entry expires',
         },
         {
           when: { kind: 'end', type: 'scatter' },
           text: 'The master has found two live workers and has both results.',
-          label: 'both live workers replied',
+          label: 'Both live workers replied',
         },
       ],
     },

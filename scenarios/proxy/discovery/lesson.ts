@@ -89,7 +89,7 @@ export const lesson: Lesson = {
           },
           unless: givesUp,
           text: 'The master checks for the last time and finds only one worker. It sleeps again.',
-          label: 'last check: 1 of 2 workers',
+          label: 'Last check: 1 of 2 workers',
         },
         {
           when: { kind: 'begin', type: 'Proxy', node: 'worker_2', after: lastCheck },
@@ -101,12 +101,12 @@ export const lesson: Lesson = {
           when: { violated: 'gives-up' },
           text: prose`The master wakes up and gives up without checking again. Both workers are in
             Redis.`,
-          label: 'gives up without rechecking',
+          label: 'Gives up without rechecking',
         },
         {
           when: { kind: 'end', type: 'Proxy', node: 'worker_2', after: givesUp },
           text: 'worker_2 has found the master’s entry and assumes that all is well.',
-          label: 'joins a master that is gone',
+          label: 'Joins a master that is gone',
         },
       ],
       otherwise: 'worker_2 registered before the master’s last check.',
@@ -121,13 +121,13 @@ export const lesson: Lesson = {
           when: { kind: 'end', type: 'Proxy', node: 'worker_3' },
           text: prose`worker_3 has connected to the master. worker_3 does not know that the master
             has connected only to the other two workers.`,
-          label: 'master does not know it',
+          label: 'Master does not know it',
         },
         {
           when: { violated: 'master-exits' },
           text: prose`worker_3 has sent a message, and the master tries to reply. It has no socket
             for worker_3, so it exits with code 64, “do not restart”.`,
-          label: 'cannot reply, so it exits',
+          label: 'Cannot reply, so it exits',
         },
       ],
     },
@@ -146,12 +146,12 @@ export const lesson: Lesson = {
           when: { violated: 'starts-with-fewer' },
           text: prose`The master counted two workers but then read only one name. It starts with
             that worker.`,
-          label: 'counted 2, but got only 1',
+          label: 'Counted 2, but got only 1',
         },
         {
           when: { violated: 'gives-up' },
           text: 'The master has not found enough workers and gives up.',
-          label: 'the master gives up',
+          label: 'The master gives up',
         },
       ],
       otherwise: 'worker_2 left before it was counted or after its name was read.',
@@ -165,12 +165,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', type: 'Proxy', node: 'master' },
           text: 'The master needs two workers, and both are there. All have slept for 3 s.',
-          label: 'both workers are found',
+          label: 'Both workers are found',
         },
         {
           when: { kind: 'begin', type: 'on_check_in', nth: 2 },
           text: 'Both workers have sent a message, and the master replies.',
-          label: 'both have checked in',
+          label: 'Both have checked in',
         },
       ],
     },

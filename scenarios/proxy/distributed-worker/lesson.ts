@@ -11,7 +11,7 @@ const works = { 'loop-ends': holds, 'waits-for-ever': holds, 'all-ask': holds };
 const waits: Beat = {
   when: { violated: 'waits-for-ever' },
   text: 'The master waits for two results and will get neither.',
-  label: 'waits for results forever',
+  label: 'Waits for results forever',
 };
 
 export const lesson: Lesson = {
@@ -43,7 +43,7 @@ export const lesson: Lesson = {
   goal: null,
   seed: 1,
   parameters: [],
-  picture: { axis: 'physical', messages: ['hello', 'rollout', 'done'] },
+  picture: { messages: ['hello', 'rollout', 'done'] },
   claims: [LOOP_ENDS, WAITS_FOREVER, ALL_ASK],
   measures: [UNTIL_IT_IS_HANDLED],
   pairs: [
@@ -66,13 +66,13 @@ export const lesson: Lesson = {
         {
           when: { kind: 'deliver', node: 'worker_1', type: 'hello' },
           text: 'A hello message arrives. It completes no event, and the loop continues.',
-          label: 'no handler, so no harm',
+          label: 'No handler, so no harm',
         },
         {
           when: { violated: 'loop-ends' },
           text: prose`The first request completes an event. The handler is called with the wrong
             arguments, and the process exits.`,
-          label: 'bad handler call: it exits',
+          label: 'Bad handler call: it exits',
         },
         waits,
       ],
@@ -100,12 +100,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'on_rollout' },
           text: 'The first request arrives, and its handler is called.',
-          label: 'request 1 is handled',
+          label: 'Request 1 is handled',
         },
         {
           when: { kind: 'begin', type: 'on_rollout', nth: 2 },
           text: 'The worker has replied to the first request. The loop now reads the second.',
-          label: 'request 2 is handled',
+          label: 'Request 2 is handled',
         },
       ],
     },
@@ -118,12 +118,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'deliver', node: 'worker_1', type: 'rollout', nth: 2 },
           text: 'The second request arrives. The worker reads no messages while its handler runs.',
-          label: 'request 2 has to wait',
+          label: 'Request 2 has to wait',
         },
         {
           when: { kind: 'begin', type: 'on_rollout', nth: 2 },
           text: 'The handler has finished. Now the second request is handled.',
-          label: 'request 2 is handled at last',
+          label: 'Request 2 is handled at last',
         },
       ],
     },

@@ -70,13 +70,13 @@ export const lesson: Lesson = {
         {
           when: { kind: 'lose', type: 'task', why: 'partition' },
           text: 'A task is lost. Its datagram is sent only once, and `isend` reports no error.',
-          label: 'datagram lost, no error',
+          label: 'Datagram lost, no error',
         },
         {
           when: { violated: 'task-lost' },
           text: prose`Some tasks never arrived. The master does not know this and does not resend
             them.`,
-          label: 'lost tasks are never resent',
+          label: 'Lost tasks are never resent',
         },
       ],
       otherwise: 'The tasks that did arrive were in order.',
@@ -90,12 +90,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'partition' },
           text: prose`worker_1 is unreachable. Tasks sent to it now wait in the master’s socket.`,
-          label: 'tasks queue at the master',
+          label: 'Tasks queue at the master',
         },
         {
           when: { kind: 'heal' },
           text: 'worker_1 is reachable again, and the queued tasks arrive in order.',
-          label: 'queued tasks are now sent',
+          label: 'Queued tasks are now sent',
           messages: [{ kind: 'deliver', node: 'worker_1', type: 'task', nth: 6 }],
         },
       ],

@@ -63,7 +63,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'deliver', node: 'master', peer: 'worker_1', type: 'update' },
           text: 'The first update from worker_1, the fast worker, arrives.',
-          label: 'first update from worker_1',
+          label: 'First update from worker_1',
         },
         {
           when: { kind: 'deliver', node: 'master', peer: 'worker_1', type: 'update', nth: 2 },
@@ -75,7 +75,7 @@ export const lesson: Lesson = {
           when: { violated: 'fired-without-everyone' },
           text: prose`The handler gets its updates. The fast worker sent more than one of them, and
             the batch has no update from one of the other workers.`,
-          label: 'fires with a worker missing',
+          label: 'Fires with a worker missing',
         },
       ],
     },
@@ -89,7 +89,7 @@ export const lesson: Lesson = {
           when: { kind: 'begin', type: 'on_update' },
           text: prose`The handler gets one update from each worker. Further updates from the fast
             one wait for the next batch.`,
-          label: 'one update from each worker',
+          label: 'One update from each worker',
         },
       ],
     },
@@ -103,7 +103,7 @@ export const lesson: Lesson = {
           when: { kind: 'deliver', node: 'master', type: 'update' },
           text: prose`A reply to a broadcast arrives. It names only the sender’s type, \`worker\`,
             and not the worker itself.`,
-          label: 'sender is just “worker”',
+          label: 'Sender is just “worker”',
         },
         {
           when: { kind: 'deliver', node: 'master', type: 'update', nth: 3 },

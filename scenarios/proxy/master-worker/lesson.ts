@@ -13,19 +13,19 @@ const atOnce = { 'waits-for-its-turn': holds, 'waits-for-the-dead': holds, 'work
 const together: Beat = {
   when: { kind: 'begin', type: 'work', node: 'worker_3' },
   text: 'All three workers have their tasks and work in parallel.',
-  label: 'all three work in parallel',
+  label: 'All three work in parallel',
 };
 
 const meanwhile: Beat = {
   when: { kind: 'begin', type: 'work', node: 'master' },
   text: 'The call returned immediately. The master does its own work in the meantime.',
-  label: 'the master works meanwhile',
+  label: 'The master works meanwhile',
 };
 
 const collected: Beat = {
   when: { kind: 'end', type: 'receive_by_id' },
   text: prose`The master has all the replies. The early ones were queued in its socket.`,
-  label: 'collects all three replies',
+  label: 'Collects all three replies',
 };
 
 export const lesson: Lesson = {
@@ -97,12 +97,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'work', node: 'worker_1' },
           text: prose`worker_1 is working. The master waits for it, and the other two are idle.`,
-          label: 'the other two are idle',
+          label: 'The other two are idle',
         },
         {
           when: { violated: 'waits-for-its-turn' },
           text: 'worker_2 only now gets its task. It could have finished by now.',
-          label: 'only now is worker_2 asked',
+          label: 'Only now is worker_2 asked',
         },
         {
           when: { kind: 'begin', type: 'work', node: 'worker_3' },
@@ -112,7 +112,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', type: 'send', nth: 3 },
           text: 'The master has waited for the sum of the three working times.',
-          label: 'the three times add up',
+          label: 'The three times add up',
         },
       ],
     },
@@ -133,7 +133,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', type: 'scatter' },
           text: 'The slowest worker has replied, and the call returns all three results.',
-          label: 'returns with the slowest',
+          label: 'Returns with the slowest',
         },
       ],
     },
@@ -158,13 +158,13 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'broadcast' },
           text: 'There are three workers on the list, so the call waits for three replies.',
-          label: 'waits for three replies',
+          label: 'Waits for three replies',
         },
         {
           when: { kind: 'deliver', node: 'master', type: 'done', nth: 2 },
           text: prose`Two replies have arrived, and the third never will. There is no error, because
             the sender of a broadcast does not know who receives it.`,
-          label: 'the third reply never comes',
+          label: 'The third reply never comes',
         },
       ],
     },

@@ -58,13 +58,13 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'work', node: 'worker_1' },
           text: 'The notification arrives. worker_1’s proxy does not acknowledge it.',
-          label: 'delivered, not acknowledged',
+          label: 'Delivered, not acknowledged',
         },
         {
           when: { kind: 'end', type: 'work', node: 'worker_1' },
           text: prose`worker_1 has read the message. It is a notification, so worker_1 does not
             reply. The master never starts its own work.`,
-          label: 'no reply: master is stuck',
+          label: 'No reply: master is stuck',
         },
       ],
     },
@@ -77,12 +77,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'work', node: 'master' },
           text: 'The call returned immediately. The message is still in flight.',
-          label: 'the master continues',
+          label: 'The master continues',
         },
         {
           when: { kind: 'begin', type: 'work', node: 'worker_1' },
           text: 'The message has arrived. The master will never know.',
-          label: 'the master is not told',
+          label: 'The master is not told',
         },
       ],
     },
@@ -100,7 +100,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', type: 'send' },
           text: 'The master now knows that the message was read, but it had to wait.',
-          label: 'continues only now',
+          label: 'Continues only now',
         },
       ],
     },
@@ -113,7 +113,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'work', node: 'master' },
           text: 'One call sent the message to all workers and returned immediately.',
-          label: 'the master continues',
+          label: 'The master continues',
         },
         {
           when: { kind: 'begin', type: 'work', node: 'worker_2' },

@@ -61,18 +61,18 @@ export const lesson: Lesson = {
         {
           when: { kind: 'send', node: 'master', type: 'stop' },
           text: 'The master broadcasts the stop message, and then sends worker_1 one more task.',
-          label: 'sends stop, then task 3',
+          label: 'Sends stop, then task 3',
         },
         {
           when: { kind: 'deliver', node: 'worker_1', type: 'stop' },
           text: 'The stop message arrives. If worker_1 is busy, the message stays unread for now.',
-          label: 'stop enters a second socket',
+          label: 'Stop enters a second socket',
         },
         {
           when: { violated: 'works-after-stop' },
           text: prose`worker_1 has finished, and two messages are waiting. It takes the task, which
             was sent later.`,
-          label: 'reads task 3 before stop',
+          label: 'Reads task 3 before stop',
           messages: [{ kind: 'send', node: 'master', type: 'task', nth: 3 }],
         },
       ],
@@ -88,7 +88,7 @@ export const lesson: Lesson = {
           when: { kind: 'deliver', node: 'worker_1', type: 'stop' },
           text: prose`The stop message goes through the same socket as the later task, so it is read
             first.`,
-          label: 'stop is ahead of task 3',
+          label: 'Stop is ahead of task 3',
         },
       ],
     },

@@ -23,7 +23,7 @@ const leaves: Beat = {
 const waits: Beat = {
   when: { violated: 'waits-for-ever' },
   text: 'The master sends a task to the old address and waits for the result.',
-  label: 'sends to the old address',
+  label: 'Sends to the old address',
 };
 
 export const lesson: Lesson = {
@@ -87,12 +87,12 @@ export const lesson: Lesson = {
           when: { kind: 'deliver', node: 'redis', type: 'HSET', after: restarts },
           text: prose`worker_1 restarts and registers a new address. The master never rereads the
             list.`,
-          label: 'new address, master unaware',
+          label: 'New address, master unaware',
         },
         {
           when: { kind: 'end', node: 'worker_1', type: 'Proxy', after: restarts },
           text: 'worker_1 is ready again, but the task never reaches it.',
-          label: 'ready, but gets no task',
+          label: 'Ready, but gets no task',
         },
       ],
     },
@@ -107,12 +107,12 @@ export const lesson: Lesson = {
           when: { kind: 'end', type: 'send', nth: 2 },
           text: prose`The master reads the list before sending. worker_1 is not on it, so the task
             is dropped and the call returns without a reply.`,
-          label: 'task 2 is dropped',
+          label: 'Task 2 is dropped',
         },
         {
           when: { kind: 'end', type: 'send', nth: 4 },
           text: 'worker_1 is on the list again and does this task. The other two are lost.',
-          label: 'tasks 2 and 3 stay lost',
+          label: 'Tasks 2 and 3 stay lost',
         },
       ],
     },
@@ -126,12 +126,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', type: 'send', nth: 2 },
           text: 'worker_1 is not on the list. The master keeps the task until worker_1 is back.',
-          label: 'task 2 is cached',
+          label: 'Task 2 is cached',
         },
         {
           when: { kind: 'end', type: 'send', nth: 4 },
           text: 'worker_1 is back and gets all three tasks. One call returns three replies.',
-          label: 'all three tasks are done',
+          label: 'All three tasks are done',
         },
       ],
     },
@@ -144,13 +144,13 @@ export const lesson: Lesson = {
         {
           when: { kind: 'crash', node: 'worker_1' },
           text: 'worker_1 is killed. Its entry stays in Redis.',
-          label: 'killed, but stays registered',
+          label: 'Killed, but stays registered',
         },
         {
           when: { violated: 'waits-for-ever' },
           text: prose`The master reads the list, and worker_1 is still on it. So the master sends
             the task to a dead process and waits.`,
-          label: 'sends to a dead process',
+          label: 'Sends to a dead process',
         },
       ],
     },
@@ -163,17 +163,17 @@ export const lesson: Lesson = {
         {
           when: { kind: 'crash', node: 'worker_1' },
           text: 'worker_1 is killed. The master has no reply yet.',
-          label: 'killed before the reply',
+          label: 'Killed before the reply',
         },
         {
           when: { kind: 'end', type: 'send' },
           text: 'The call times out after 12 s. The program retries.',
-          label: 'times out and retries',
+          label: 'Times out and retries',
         },
         {
           when: { violated: 'executed-twice' },
           text: 'The task had already been done. Only the reply was lost.',
-          label: 'task 1 is done twice',
+          label: 'Task 1 is done twice',
         },
       ],
       otherwise: 'worker_1 was killed before finishing the work or after sending the reply.',

@@ -83,12 +83,12 @@ export const lesson: Lesson = {
           // With five or more workers, the first call may have been correct.
           unless: { kind: 'send', node: 'worker_5' },
           text: 'Another update arrives, but the handler has already been called without it.',
-          label: 'this update missed the batch',
+          label: 'This update missed the batch',
         },
         {
           when: { kind: 'begin', type: 'on_update', nth: 2 },
           text: 'More workers have replied, and the handler is called again.',
-          label: 'the handler runs again',
+          label: 'The handler runs again',
         },
       ],
       otherwise: 'Here rounding down does not make the handler act too early.',
@@ -116,7 +116,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'on_update' },
           text: 'At least 60% of the workers have now replied, and the handler is called.',
-          label: 'at least 60% have replied',
+          label: 'At least 60% have replied',
         },
       ],
     },
@@ -129,7 +129,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'on_update' },
           text: 'The slowest worker has replied, and the handler is called.',
-          label: 'all have replied',
+          label: 'All have replied',
         },
       ],
     },
@@ -153,7 +153,7 @@ export const lesson: Lesson = {
           when: { violated: 'hides-what-stands-after-it' },
           text: prose`All workers have sent their updates. But the table uses only the first part
             that is met. That is the alarm part, which needs 0 messages.`,
-          label: 'all replied, but no handler',
+          label: 'All replied, but no handler',
         },
       ],
     },

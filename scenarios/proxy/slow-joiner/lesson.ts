@@ -12,7 +12,7 @@ const early: Beat = {
   text: prose`The master wakes up and broadcasts. A worker that is still asleep is connected but has
     not subscribed yet, so it misses the message. The master’s call needs a reply from every worker,
     so it waits forever.`,
-  label: 'broadcasts too early',
+  label: 'Broadcasts too early',
 };
 
 const masterSleeps: Pattern = { kind: 'step', node: 'master', enters: 'sleeping' };
@@ -21,12 +21,12 @@ const story: readonly Beat[] = [
   {
     when: masterSleeps,
     text: 'The master has found its workers and starts to sleep.',
-    label: 'the master starts its sleep',
+    label: 'The master starts its sleep',
   },
   {
     when: { kind: 'step', enters: 'sleeping', after: masterSleeps },
     text: 'A worker finds the master only now, so its sleep will end later.',
-    label: 'the same sleep starts later',
+    label: 'The same sleep starts later',
   },
   early,
   {
@@ -37,7 +37,7 @@ const story: readonly Beat[] = [
       after: { kind: 'begin', type: 'broadcast' },
     },
     text: 'A worker’s subscription arrives after the broadcast, which is not repeated.',
-    label: 'subscription comes too late',
+    label: 'Subscription comes too late',
   },
 ];
 
@@ -111,12 +111,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'deliver', node: 'master', type: 'here' },
           text: 'A worker replies. It received a hello, so it will also receive later messages.',
-          label: 'a worker has subscribed',
+          label: 'A worker has subscribed',
         },
         {
           when: { kind: 'begin', type: 'broadcast' },
           text: 'Every worker has replied. The master now sends its message.',
-          label: 'all replied: safe to send',
+          label: 'All replied: safe to send',
         },
       ],
     },

@@ -87,13 +87,13 @@ export const lesson: Lesson = {
           when: { kind: 'deliver', node: 'master', type: 'update', nth: 3 },
           unless: { kind: 'end', type: 'work', after: { kind: 'begin', data: { key: 'train 2' } } },
           text: 'The straggler’s reply to round 1 arrives. The table keeps it for the next batch.',
-          label: 'late round 1 update is kept',
+          label: 'Late round 1 update is kept',
         },
         {
           when: { violated: 'batch-mixes-rounds' },
           text: prose`The handler is called with one reply from the new round and one from an
             earlier round.`,
-          label: 'stale update is counted',
+          label: 'Stale update is counted',
         },
       ],
     },
@@ -106,12 +106,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'call', type: 'clear' },
           text: 'The table is cleared before the next round starts.',
-          label: 'the table is cleared',
+          label: 'The table is cleared',
         },
         {
           when: { violated: 'batch-mixes-rounds' },
           text: 'A late reply arrived after the table was cleared, and counts for the next round.',
-          label: 'stale update is counted',
+          label: 'Stale update is counted',
         },
       ],
       otherwise: 'In every round, the third reply arrived in time to be removed.',
@@ -126,7 +126,7 @@ export const lesson: Lesson = {
           when: { kind: 'begin', type: 'on_update_2' },
           text: prose`The handler gets two replies from round 2. The late reply from round 1 is kept
             separately and does not count here.`,
-          label: 'only round 2 counts',
+          label: 'Only round 2 counts',
         },
       ],
     },

@@ -78,12 +78,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', node: 'master', type: 'send' },
           text: 'The handler sends worker_1 a request and waits for the reply.',
-          label: 'handler blocks in send()',
+          label: 'Handler blocks in send()',
         },
         {
           when: { violated: 'arrived-and-never-handled' },
           text: 'A message from worker_2 arrives. It is not the reply, so it goes into the cache.',
-          label: 'not the reply: set aside',
+          label: 'Not the reply: set aside',
         },
         {
           when: {
@@ -113,7 +113,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', node: 'master', type: 'on_answer' },
           text: 'worker_1’s reply goes through the same loop.',
-          label: 'the reply is handled too',
+          label: 'The reply is handled too',
         },
       ],
     },

@@ -64,7 +64,7 @@ export const lesson: Lesson = {
         {
           when: { violated: 'stranger-counted' },
           text: 'The on_update handler gets two updates, and at least one is not from a worker.',
-          label: 'counted as a worker’s update',
+          label: 'Counted as a worker’s update',
         },
       ],
     },
@@ -77,13 +77,13 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'on_update' },
           text: 'The handler gets two updates, from the two workers.',
-          label: 'only the two workers count',
+          label: 'Only the two workers count',
         },
         {
           when: { kind: 'begin', type: 'on_evaluation' },
           text: prose`Both rules match worker_eval_1, and the one with the longer source gets its
             update.`,
-          label: 'the longer prefix wins',
+          label: 'The longer prefix wins',
         },
       ],
     },
@@ -96,7 +96,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'on_update' },
           text: 'The handler gets two updates, from the two processes of this type.',
-          label: 'only the two workers count',
+          label: 'Only the two workers count',
         },
       ],
     },

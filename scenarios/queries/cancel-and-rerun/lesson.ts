@@ -131,7 +131,7 @@ export const lesson: Lesson = {
             after: { kind: 'begin', type: 'rerun' },
           },
           text: 'The run with the latest number has finished. Only that run may report an outcome.',
-          label: 'only the latest run counts',
+          label: 'Only the latest run counts',
           messages: [callsScript('A', 'error'), replyToScript('A', 'error')],
         },
       ],

@@ -54,7 +54,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'step', enters: 'isItQueued', after: callsScript('A', 'finish') },
           text: 'A job checks whether D is executing. The reply says that it is still queued.',
-          label: 'is D executing? No',
+          label: 'Is D executing? No',
         },
         {
           when: entersState('D', 'executing'),
@@ -64,12 +64,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'step', enters: 'isItResetting' },
           text: 'A job checks whether D is queued. It is not, because it is executing by now.',
-          label: 'is D queued? No',
+          label: 'Is D queued? No',
         },
         {
           when: { kind: 'begin', type: 'SELECT' },
           text: prose`This job saw that D is neither executing nor queued, so it computes D too.`,
-          label: 'neither, so it computes D',
+          label: 'Neither, so it computes D',
         },
         {
           when: { violated: 'paid-twice' },
@@ -92,7 +92,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'awaits' },
           text: 'The query is queued or executing, so the job waits for it.',
-          label: 'one read: the job waits',
+          label: 'One read: the job waits',
         },
       ],
     },

@@ -63,17 +63,17 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'holds', data: { by: 'B', resource: 'table A' } },
           text: 'B reads the table of A, and holds a shared lock on it until B commits.',
-          label: 'query B locks table A',
+          label: 'Query B locks table A',
         },
         {
           when: entersState('A', 'resetting'),
           text: 'The cleaner marks A as *resetting*. Jobs that need A now have to wait.',
-          label: 'cleaner locks A in Redis',
+          label: 'Cleaner locks A in Redis',
         },
         {
           when: { kind: 'fact', type: 'wants', data: { in: 'PostgreSQL' } },
           text: 'The cleaner must wait for B to finish reading before it can drop the table.',
-          label: 'cleaner waits for B’s lock',
+          label: 'Cleaner waits for B’s lock',
         },
         {
           when: { violated: 'deadlock' },
@@ -92,7 +92,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', type: 'clear', why: 'ok' },
           text: 'B has finished without checking again, and the cleaner has dropped the table.',
-          label: 'the cleaner drops table A',
+          label: 'The cleaner drops table A',
         },
       ],
     },

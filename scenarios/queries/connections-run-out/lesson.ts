@@ -59,23 +59,23 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', part: 'database', type: 'holds' },
           text: 'The first job takes a connection and holds it until it commits.',
-          label: 'a job takes connection 1/3',
+          label: 'A job takes connection 1/3',
         },
         {
           when: { kind: 'fact', part: 'database', type: 'holds', nth: 3 },
           text: 'The third job takes the last connection.',
-          label: 'all 3 connections are held',
+          label: 'All 3 connections are held',
         },
         {
           when: { kind: 'fact', type: 'wants' },
           text: prose`The first job has created its table and needs a connection for its record. All
             connections are in use.`,
-          label: 'a job needs one more',
+          label: 'A job needs one more',
         },
         {
           when: { violated: 'deadlock' },
           text: 'Now the last job needs a second connection too. No job will release its first connection.',
-          label: 'all 3 wait for a connection',
+          label: 'All 3 wait for a connection',
         },
       ],
     },
@@ -89,12 +89,12 @@ export const lesson: Lesson = {
           when: { kind: 'begin', type: 'report' },
           text: prose`A colleague opens a transaction and waits for Q1. That takes the spare
             connection.`,
-          label: 'colleague takes the spare',
+          label: 'Colleague takes the spare',
         },
         {
           when: { violated: 'deadlock' },
           text: 'The jobs wait for a connection, and the colleague waits for a job.',
-          label: 'all wait for each other',
+          label: 'All wait for each other',
         },
       ],
       otherwise: 'The colleague arrived after a job had finished.',
@@ -108,7 +108,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'executed', nth: 3 },
           text: 'All three are done. Each wrote its record over the connection that it already held.',
-          label: 'all three are built',
+          label: 'All three are built',
         },
       ],
     },

@@ -136,7 +136,7 @@ export const lesson: Lesson = {
           when: { kind: 'timerFired', node: 'Redis', type: 'expiry' },
           text: prose`A lease was not renewed. The state has expired, and another process may run
             the query.`,
-          label: 'a lease expires',
+          label: 'A lease expires',
           messages: [callsScript('A', 'renew')],
         },
         {

@@ -17,7 +17,7 @@ const retried: Pattern = { kind: 'end', type: 'run', nth: 2 };
 const lost: Beat = {
   when: entersState('Q', 'errored'),
   text: 'The database connection is lost, so the query fails. Its state is *errored*.',
-  label: 'connection lost: Q fails',
+  label: 'Connection lost: Q fails',
 };
 
 export const lesson: Lesson = {
@@ -73,12 +73,12 @@ export const lesson: Lesson = {
         {
           when: retried,
           text: 'The client retries and gets 202 Accepted, but the query does not run.',
-          label: 'retry accepted, but not run',
+          label: 'Retry accepted, but not run',
         },
         {
           when: { kind: 'end', type: 'get', nth: 2 },
           text: 'The client gets 500 again. It is still the old error.',
-          label: 'the old error again',
+          label: 'The old error again',
           messages: [
             { kind: 'send', type: 'GET poll', after: retried },
             { kind: 'send', type: 'poll_query', after: retried },
@@ -105,7 +105,7 @@ export const lesson: Lesson = {
         {
           when: entersState('Q', 'resetting'),
           text: 'The client retries. The failed query is reset and runs again.',
-          label: 'the retry resets Q',
+          label: 'The retry resets Q',
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok' },

@@ -68,7 +68,7 @@ export const lesson: Lesson = {
         {
           when: entersState('Q', 'known'),
           text: 'One process has written the state. The transitions are not written yet.',
-          label: 'state written, rules not yet',
+          label: 'State written, rules not yet',
         },
         {
           when: { kind: 'deliver', node: 'B', type: 'reply', data: { value: 'known' } },
@@ -84,7 +84,7 @@ export const lesson: Lesson = {
           when: replyToScript('B', 'execute'),
           unless: entersState('Q', 'executing'),
           text: 'The registry rejects `execute`, because a transition was missing.',
-          label: 'no rule yet: Q never runs',
+          label: 'No rule yet: Q never runs',
         },
       ],
       otherwise: 'The transitions existed when the second process needed them.',
@@ -116,7 +116,7 @@ export const lesson: Lesson = {
         {
           when: entersState('Q', 'known'),
           text: 'The state is written last, so all transitions already exist.',
-          label: 'state written after rules',
+          label: 'State written after rules',
         },
         {
           when: { kind: 'fact', type: 'executed' },

@@ -61,23 +61,23 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', part: 'pool', type: 'wants', data: { by: 'Q4' } },
           text: 'All three threads are busy. Q4 waits for one and has no lock yet.',
-          label: 'no thread for Q4, so no lock',
+          label: 'No thread for Q4, so no lock',
         },
         {
           when: { kind: 'begin', type: 'get' },
           text: 'A colleague needs Q4, which has been submitted.',
-          label: 'a colleague needs Q4',
+          label: 'A colleague needs Q4',
           messages: [callsScript('A', 'look'), replyToScript('A', 'look')],
         },
         {
           when: { kind: 'begin', type: 'SELECT' },
           text: 'The colleague finds no lock and starts computing Q4.',
-          label: 'no lock: colleague runs Q4',
+          label: 'No lock: colleague runs Q4',
         },
         {
           when: { ...entersState('Q4', 'executing'), after: { kind: 'begin', type: 'SELECT' } },
           text: 'The job gets a thread and only now takes the lock on Q4.',
-          label: 'the job locks Q4, too late',
+          label: 'The job locks Q4, too late',
         },
         {
           when: { violated: 'paid-twice' },
@@ -105,12 +105,12 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'awaits' },
           text: 'The registry says *queued*. The colleague waits and polls every second.',
-          label: 'the colleague waits for Q4',
+          label: 'The colleague waits for Q4',
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok' },
           text: 'The result exists, and the colleague reads it from its table.',
-          label: 'colleague reads the table',
+          label: 'Colleague reads the table',
         },
       ],
     },

@@ -82,7 +82,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'deliver', node: 'A', type: 'run_query' },
           text: 'FlowMachine receives the request. FlowAPI keeps no copy.',
-          label: 'only A has the request',
+          label: 'Only A has the request',
         },
         {
           when: { kind: 'crash', node: 'A' },
@@ -107,7 +107,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', node: 'C', type: 'run', why: 'ok' },
           text: 'The request was queued in FlowAPI and sent when FlowMachine restarted.',
-          label: 'the queued request is served',
+          label: 'The queued request is served',
         },
         served,
       ],
@@ -137,7 +137,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'timerFired', node: 'Broker', type: 'patience' },
           text: 'The request was not acknowledged, so the broker redelivers it.',
-          label: 'the broker redelivers',
+          label: 'The broker redelivers',
         },
         served,
       ],

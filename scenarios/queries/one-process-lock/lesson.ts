@@ -72,18 +72,18 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'SELECT' },
           text: 'The first user finds no table, so the database starts computing Q.',
-          label: 'user 1 starts Q',
+          label: 'User 1 starts Q',
           messages: [FINDS_NO_TABLE],
         },
         {
           when: { ...FINDS_NO_TABLE, nth: 2 },
           text: 'The second user finds no table either. No lock says that Q is being computed.',
-          label: 'user 2 sees no table yet',
+          label: 'User 2 sees no table yet',
         },
         {
           when: { kind: 'begin', type: 'SELECT', nth: 2 },
           text: 'The database starts computing Q again.',
-          label: 'user 2 starts Q too',
+          label: 'User 2 starts Q too',
         },
         twice,
       ],
@@ -99,7 +99,7 @@ export const lesson: Lesson = {
           when: { kind: 'fact', type: 'wants' },
           text: prose`The second thread waits for the lock. Once it has the lock, it checks for the
             table again.`,
-          label: 'user 2 waits for the lock',
+          label: 'User 2 waits for the lock',
         },
       ],
       otherwise: NO_RACE,
@@ -114,7 +114,7 @@ export const lesson: Lesson = {
           when: { kind: 'fact', type: 'wants' },
           text: prose`The second thread waits for the lock. It has already checked for the table and
             will not check again.`,
-          label: 'waits, will not check again',
+          label: 'Waits, will not check again',
         },
         twice,
       ],
@@ -129,7 +129,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'holds', data: { resource: 'RLock' }, nth: 2 },
           text: 'Both processes hold the lock, because each has its own.',
-          label: 'each holds its own lock',
+          label: 'Each holds its own lock',
         },
         twice,
       ],

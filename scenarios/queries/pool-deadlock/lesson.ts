@@ -12,7 +12,7 @@ const deadlockBeat: Beat = {
   when: { violated: 'deadlock' },
   text: prose`Every thread is held by a query that needs D, and D is waiting for a thread. The
     database is idle.`,
-  label: 'all threads wait for D',
+  label: 'All threads wait for D',
 };
 
 const twice: Beat = {

@@ -80,7 +80,7 @@ export const lesson: Lesson = {
         {
           when: { ...entersState('Q', 'executing'), after: { kind: 'restart', node: 'Redis' } },
           text: 'The registry has no record of A’s run, so it lets B execute Q.',
-          label: 'so B may execute Q too',
+          label: 'So B may execute Q too',
         },
         twoOwners,
       ],
@@ -99,7 +99,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'note', node: 'copy' },
           text: 'The replica takes over. It had been cut off from the primary, so it knows nothing about Q.',
-          label: 'stale replica takes over',
+          label: 'Stale replica takes over',
         },
         twoOwners,
       ],
@@ -156,7 +156,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', type: 'resync' },
           text: 'All queries whose tables exist have been registered again.',
-          label: 'registry rebuilt from tables',
+          label: 'Registry rebuilt from tables',
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok' },
@@ -179,7 +179,7 @@ export const lesson: Lesson = {
           when: { kind: 'end', type: 'resync' },
           text: prose`The finished queries have been registered. The table that A is creating does
             not exist yet.`,
-          label: 'resync misses the running Q',
+          label: 'Resync misses the running Q',
         },
         twoOwners,
       ],

@@ -77,17 +77,17 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'SELECT' },
           text: 'The first user finds no table and runs the query.',
-          label: 'user 1 starts Q',
+          label: 'User 1 starts Q',
         },
         {
           when: { kind: 'begin', type: 'SELECT', nth: 2 },
           text: 'A second user finds no table and runs the query too.',
-          label: 'user 2 starts Q too',
+          label: 'User 2 starts Q too',
         },
         {
           when: { kind: 'begin', type: 'SELECT', nth: 5 },
           text: 'The fifth user runs the same query as well.',
-          label: 'user 5 starts Q too',
+          label: 'User 5 starts Q too',
         },
         twice,
         {
@@ -106,7 +106,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'SELECT', nth: 2 },
           text: 'The other process has its own lock, which is free.',
-          label: 'other process starts Q too',
+          label: 'Other process starts Q too',
         },
         twice,
       ],
@@ -130,7 +130,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', type: 'get', why: 'ok', nth: 5 },
           text: 'All five have the result, and the database computed it only once.',
-          label: 'five results, one run of Q',
+          label: 'Five results, one run of Q',
         },
       ],
     },

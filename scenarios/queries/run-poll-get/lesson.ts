@@ -25,7 +25,7 @@ const accepted: Beat = {
 const resultReady: Beat = {
   when: { kind: 'end', type: 'get', why: 'ok' },
   text: 'The client gets 303 with the location of the result, and fetches it with `get`.',
-  label: 'the client gets the result',
+  label: 'The client gets the result',
   messages: [{ kind: 'deliver', type: 'reply', data: { status: 303 } }],
 };
 
@@ -102,7 +102,7 @@ export const lesson: Lesson = {
         {
           when: entersState('Q', 'queued'),
           text: 'One process receives the query and records its state in its own memory.',
-          label: 'only this process knows Q',
+          label: 'Only this process knows Q',
         },
         accepted,
         pollsStranger('A'),
@@ -140,7 +140,7 @@ export const lesson: Lesson = {
           when: { violated: 'two-jobs' },
           text: prose`Both requests arrived before the registry had an entry. So there are two jobs,
             and the second finds that the first is already running the query.`,
-          label: 'a second job for Q',
+          label: 'A second job for Q',
         },
         resultReady,
       ],

@@ -36,7 +36,7 @@ const campaigns: readonly Beat[] = [
     text: prose`A second candidate appears in the same term: its timer fired before the first
       candidate’s request arrived. The second candidate has voted for itself, and a server votes
       only once per term.`,
-    label: 'So does a second server',
+    label: 'A second server times out',
   },
   {
     when: granted,

@@ -39,7 +39,7 @@ const deletesAgain: Beat = {
   when: { ...truncated, nth: 2 },
   unless: secondLeader,
   text: 'Another message repeats entries, and its receiver deletes them and all later ones.',
-  label: 'So does another',
+  label: 'A second log is cut',
 };
 
 const leaderCrashes: Beat = { when: crashed, text: 'The leader crashes.', label: 'Leader crashes' };
@@ -101,7 +101,7 @@ export const lesson: Lesson = {
     logs: [
       { step: written, caption: 'c is on a majority' },
       { step: deletes, caption: 'An old message cuts a log' },
-      { step: deletesAgain, caption: 'So does another' },
+      { step: deletesAgain, caption: 'A second log is cut' },
       { step: elected, caption: 'The new leader has every committed entry' },
       { step: lost, caption: 'The new leader lacks a committed entry' },
     ],

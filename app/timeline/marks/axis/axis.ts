@@ -106,7 +106,7 @@ function addTick({ width }: Plot, ticks: Tick[], tick: Tick): void {
 
 /** True if the tick's label would overlap a break's label. */
 function isUnderBreak(breaks: readonly BreakMark[], { x, text }: Tick): boolean {
-  const reach = textWidth(text, 'code') / 2 + 6;
+  const reach = textWidth(text, 'code') / 2 + 10;
   return breaks.some(({ label }) => {
     return label && Math.abs(label.x - x) < reach + textWidth(label.text, 'words') / 2;
   });
