@@ -56,6 +56,7 @@ test('a user types a condition that counts no worker twice', async ({ page }) =>
 test('a message in the table links to its delivery', { tag: '@smoke' }, async ({ page }) => {
   await open(page, UNEVEN);
   await openTables(page);
+  await status(page).getByRole('button', { name: 'message 6', exact: true }).click();
   await table(page).getByRole('button', { name: 'worker_2', exact: true }).press('Enter');
   await expect(inspector(page)).toContainText('master received update');
   await expect(table(page).getByRole('group', { name: '*:update:3' })).toContainText('2 of 3');

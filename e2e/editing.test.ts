@@ -168,13 +168,14 @@ test('by touch on a phone: use a tool, and long-press for a menu', async ({ brow
   await page.getByRole('button', { name: 'Deselect' }).tap();
   await waitForIdle(page);
   const finger = await context.newCDPSession(page);
-  await touchStart(finger, await toPagePoint(page, await findLanePoint(page, 'B', 0.3)));
-  const menu = page.getByRole('menu', { name: /^B, at/ });
+  // A's calls have ended by this point, so no message is under the finger.
+  await touchStart(finger, await toPagePoint(page, await findLanePoint(page, 'A', 0.75)));
+  const menu = page.getByRole('menu', { name: /^A, at/ });
   await expect(menu).toBeVisible();
   await touchEnd(finger);
   await menu.getByRole('menuitem', { name: 'Pause', exact: true }).tap();
   await expect(menu).toBeHidden();
-  await expect(announcer(page)).toContainText(/^B is paused at/);
+  await expect(announcer(page)).toContainText(/^A is paused at/);
   await context.close();
   expect(browserErrors).toEqual([]);
 });
