@@ -19,8 +19,14 @@ test('openLesson leaves each lesson idle, at its end', async ({ openLesson }) =>
     const page = await openLesson(link);
     fingerprints.push(await page.locator('body[data-idle]').getAttribute('data-fingerprint'));
     await expect(page.getByRole('button', { name: 'Play again' })).toBeVisible();
+    expect(page.url()).not.toContain('selected=');
   }
   const [one, other, again] = fingerprints;
   expect(one).toMatch(/^[0-9a-f]{16}$/);
   expect([other === one, again]).toEqual([false, one]);
+});
+
+test('openLesson keeps the moment that a link names', async ({ openLesson }) => {
+  const page = await openLesson('store/counter?seed=8&time=20000');
+  expect(page.url()).toContain('time=20000');
 });

@@ -27,7 +27,7 @@ export { expect } from '@playwright/test';
 export interface LessonFixtures {
   /**
    * Opens a link in the test's `page`, and returns the page once it is idle. The run is not
-   * animated, so the playhead is at its end.
+   * animated. The playhead is at its end, unless the link says where to look.
    *
    * @param link a lesson id with a query (`store/counter?seed=7`), or any Lightcone link
    */
@@ -48,8 +48,21 @@ export const test: TestType<
       const whole = route.includes('?') ? route : `${route}?show`;
       await page.goto(`${server.value.address}#/${whole}`);
       await page.locator('body[data-idle]').waitFor();
+      if (!NAMES_POSITION.test(whole)) await goToEnd(page);
       return page;
     });
     await server.value.close();
   },
 });
+
+/** Matches a link that names a moment, a selection, a window or a presentation. */
+const NAMES_POSITION = /[?&](?:at|time|selected|claim|from|present)(?:[=&]|$)/;
+
+/** A run opens at the end of its figure, which may be before the end of the run. */
+async function goToEnd(page: Page): Promise<void> {
+  if (!(await page.getByRole('button', { name: 'Play', exact: true }).isVisible())) return;
+  await page.keyboard.press('End');
+  // End also selects the last event.
+  await page.keyboard.press('Escape');
+  await page.locator('body[data-idle]').waitFor();
+}
