@@ -177,7 +177,7 @@ async function press(page: Page, key: string): Promise<void> {
 
 /** Presses Tab until the named element has the focus. */
 async function tabTo(page: Page, name: string): Promise<void> {
-  for (let presses = 0; presses < 60; presses++) {
+  for (let presses = 0; presses < 80; presses++) {
     await page.keyboard.press('Tab');
     // After the last control, the focus leaves the page for one press.
     const labels = await page

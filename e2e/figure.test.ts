@@ -1,0 +1,232 @@
+/** The figure that a run opens as: its axis and window, its numbered steps, and links to it. */
+import { expect, type Locator, type Page } from '@playwright/test';
+import { getState } from './automation.ts';
+import { dockInspector, inspector, open, test, waitForIdle } from './page-actions.ts';
+
+const ELECTION = '#/raft/election?seed=3';
+
+test('a lesson opens on Story, and one click gives Time', { tag: '@smoke' }, async ({ page }) => {
+  await open(page, '#/raft/election?show');
+  await expect(axis(page, 'Story')).toBeChecked();
+  const figure = await getWindow(page);
+  await axis(page, 'Time').click();
+  await expect(axis(page, 'Time')).toBeChecked();
+  expect(await getWindow(page)).toEqual(figure);
+  expect(page.url()).not.toContain('axis=');
+});
+
+test('a lesson about durations opens on Time', async ({ page }) => {
+  await open(page, '#/store/update-delay?show');
+  await expect(axis(page, 'Time')).toBeChecked();
+});
+
+test('the address names the Story axis, and a reload shows the same view', async ({ page }) => {
+  await open(page, '#/raft/election?show');
+  const address = page.url();
+  expect(address).toMatch(/&axis=story\b/);
+  const state = await getState(page);
+  const picture = await diagram(page).screenshot();
+  await page.reload();
+  await waitForIdle(page);
+  await expect(axis(page, 'Story')).toBeChecked();
+  expect(page.url()).toBe(address);
+  expect(await getState(page)).toEqual(state);
+  expect((await diagram(page).screenshot()).equals(picture), 'the same pixels').toBe(true);
+});
+
+test.describe('a link that names no axis opens on Time', () => {
+  test('at its window', async ({ page }) => {
+    await open(page, `${ELECTION}&from=100000&until=400000`);
+    await expect(axis(page, 'Time')).toBeChecked();
+    expect(await getWindow(page)).toEqual({ from: 100_000, until: 400_000 });
+  });
+
+  for (const [name, field, state] of [
+    ['time', 'time=200000', { at: 200_000, selected: null }],
+    ['event', 'at=60', { event: 60, selected: null }],
+    ['selection', 'selected=60', { event: 60, selected: 60 }],
+  ] as const) {
+    test(`at its ${name}, with the whole run in view`, async ({ page }) => {
+      await open(page, `${ELECTION}&${field}`);
+      await expect(axis(page, 'Time')).toBeChecked();
+      expect(await getState(page)).toMatchObject(state);
+      expect(await getWindow(page)).toEqual(WHOLE_RUN);
+    });
+  }
+
+  test('at its claim’s witness, with the whole run in view', async ({ page }) => {
+    await open(page, ELECTION);
+    await verdicts(page).first().click();
+    await waitForIdle(page);
+    const { event } = await getState(page);
+    await page.goto('about:blank');
+    await open(page, `${ELECTION}&claim=split-vote`);
+    await expect(axis(page, 'Time')).toBeChecked();
+    expect((await getState(page)).event).toBe(event);
+    expect(page.url()).toContain('&claim=split-vote');
+    expect(await getWindow(page)).toEqual(WHOLE_RUN);
+  });
+});
+
+test('the steps are numbered, and a click brings each back into view', async ({ page }) => {
+  await open(page, ELECTION);
+  const count = await steps(page).count();
+  expect(count).toBeGreaterThan(2);
+  const numbers = Array.from({ length: count }, (_step, i) => new RegExp(`^${i + 1}\\D`));
+  await expect(steps(page)).toHaveText(numbers);
+  for (const step of [steps(page).first(), steps(page).last()]) {
+    await expectToReveal(page, step);
+    await expect(step).toHaveAttribute('aria-current', 'step');
+  }
+});
+
+test('a click on a verdict brings its whole witness back into view', async ({ page }) => {
+  await open(page, ELECTION);
+  await steps(page).first().click();
+  await waitForIdle(page);
+  const firstTimeout = (await getState(page)).at;
+  await expectToReveal(page, verdicts(page).first());
+  expect((await getWindow(page)).from).toBeLessThan(firstTimeout);
+});
+
+test('Show all removes the note about hidden messages', async ({ page }) => {
+  await open(page, ELECTION);
+  const note = page.getByText(/^\d+ messages hidden/);
+  const showAll = page.getByRole('button', { name: 'Show all', exact: true });
+  await expect(note).toBeVisible();
+  const drawn = await listTooltips(page);
+  await showAll.click();
+  await expect(showAll).toHaveAttribute('aria-pressed', 'true');
+  await expect(note).toBeHidden();
+  expect((await listTooltips(page)).size).toBeGreaterThan(drawn.size);
+  await showAll.click();
+  await expect(note).toBeVisible();
+});
+
+test('a recording with a violation opens at its witness', async ({ page }) => {
+  await open(page);
+  const buffer = Buffer.from(JSON.stringify(recordPings(200, 120)));
+  const file = { name: 'pings.json', mimeType: 'application/json', buffer };
+  await page.getByLabel('Run file').setInputFiles(file);
+  await expect(axis(page, 'Story')).toBeChecked();
+  const tooltips = [...(await listTooltips(page)).keys()];
+  const pings = tooltips.flatMap((text) => /ping-(\d+)/.exec(text)?.[1] ?? []).map(Number);
+  expect(pings).toContain(120);
+  expect(Math.min(...pings)).toBeGreaterThan(100);
+  expect(Math.max(...pings)).toBeLessThan(140);
+});
+
+for (const end of ['first', 'last'] as const) {
+  test(`the figure’s ${end} message stays in view when it is dropped`, async ({ page }) => {
+    await open(page, ELECTION);
+    await dockInspector(page);
+    await page.getByRole('button', { name: 'Drop a message' }).click();
+    const targets = [...(await listTooltips(page))].filter(([text]) => text.startsWith('Drop'));
+    const [, position] = targets.at(end === 'first' ? 0 : -1)!;
+    await diagram(page).click({ position });
+    const edit = page.getByRole('region', { name: 'Your interventions' });
+    await expect(edit.getByRole('listitem')).toHaveText([/^Drop /]);
+    await page.keyboard.press('Escape');
+    await expect(axis(page, 'Story')).toBeChecked();
+    const visible = await getWindow(page);
+    await edit.getByRole('button', { name: /^Drop / }).click();
+    await expect(inspector(page)).toContainText('was lost: your edit');
+    expect(contains(visible, (await getState(page)).at)).toBe(true);
+  });
+}
+
+function diagram(page: Page): Locator {
+  return page.getByRole('img', { name: /^Space-time diagram/ });
+}
+
+function axis(page: Page, name: string): Locator {
+  return page.getByRole('radiogroup', { name: 'Axis' }).getByRole('radio', { name, exact: true });
+}
+
+function steps(page: Page): Locator {
+  return page
+    .getByRole('heading', { name: /^In this run/ })
+    .locator('+ ol')
+    .getByRole('button');
+}
+
+function verdicts(page: Page): Locator {
+  return page.getByRole('list', { name: 'How it ended' }).getByRole('button');
+}
+
+/** A time range in microseconds. */
+interface TimeWindow {
+  readonly from: number;
+  readonly until: number;
+}
+
+const WHOLE_RUN: TimeWindow = { from: 0, until: Infinity };
+
+/** Reads the visible time range from the link. */
+async function getWindow(page: Page): Promise<TimeWindow> {
+  await waitForIdle(page);
+  const fields = new URLSearchParams((await getState(page)).link.split('?')[1]);
+  if (!fields.has('until')) return WHOLE_RUN;
+  return { from: Number(fields.get('from')), until: Number(fields.get('until')) };
+}
+
+function contains({ from, until }: TimeWindow, at: number): boolean {
+  return from <= at && at <= until;
+}
+
+/** Zooms in on the end of the run, clicks a button, and expects the view to follow its event. */
+async function expectToReveal(page: Page, button: Locator): Promise<void> {
+  const { width, height } = (await diagram(page).boundingBox())!;
+  await diagram(page).hover();
+  await page.mouse.wheel(0, -1500);
+  await waitForIdle(page);
+  // The minimap is the bottom row of the diagram.
+  await diagram(page).click({ position: { x: width - 30, y: height - 16 } });
+  const away = await getWindow(page);
+  await button.click();
+  const back = await getWindow(page);
+  const { at } = await getState(page);
+  expect(contains(away, at), 'in view before the click').toBe(false);
+  expect(contains(back, at), 'in view after the click').toBe(true);
+  expect(back).not.toEqual(WHOLE_RUN);
+}
+
+interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+/** Moves the pointer along the gap between the last two lanes. Returns where each tooltip shows. */
+async function listTooltips(page: Page): Promise<ReadonlyMap<string, Point>> {
+  await waitForIdle(page);
+  const box = (await diagram(page).boundingBox())!;
+  const names = page.getByRole('list', { name: 'Nodes' }).getByRole('listitem');
+  const [upper, lower] = [await names.nth(-2).boundingBox(), await names.last().boundingBox()];
+  const y = (upper!.y + lower!.y + lower!.height) / 2 - box.y;
+  const tooltips = new Map<string, Point>();
+  for (let x = 0; x < box.width; x += 12) {
+    await page.mouse.move(box.x + x, box.y + y);
+    const text = await diagram(page).innerText();
+    if (text !== '' && !tooltips.has(text)) tooltips.set(text, { x, y });
+  }
+  return tooltips;
+}
+
+/** Returns a recording of evenly spaced messages, one of which violates a claim. */
+function recordPings(count: number, wrong: number): object {
+  const events = Array.from({ length: count }, (_ping, i) => {
+    const id = `ping-${i}`;
+    return [
+      { at: i * 10_000, kind: 'send', node: 'A', peer: 'B', type: id, id },
+      { at: i * 10_000 + 4000, kind: 'deliver', node: 'B', cause: id, id: `${id} arrives` },
+    ];
+  });
+  const witness = [`ping-${wrong} arrives`];
+  return {
+    format: 'lightcone-recording',
+    version: 1,
+    nodes: [{ name: 'A' }, { name: 'B' }],
+    verdicts: [{ claim: 'pings-are-valid', outcome: 'violated', sentence: 'Invalid.', witness }],
+    events: events.flat(),
+  };
+}
