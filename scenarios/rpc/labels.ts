@@ -22,7 +22,7 @@ export const LABELS: DiagramLabels = {
   },
   operations: {
     call: [
-      '{outcome=ok}call returns',
+      '{outcome=ok}call (answered)',
       '{outcome=ok}ok',
       '{error=no reply}call gives up: no reply',
       '{error=no reply}no reply',
@@ -35,7 +35,7 @@ export const LABELS: DiagramLabels = {
       '{error=no reply}f() gives up',
       `${STILL_OPEN}f() is left waiting`,
     ],
-    add: ['{outcome=ok}call returns', '{outcome=ok}ok'],
+    add: ['{outcome=ok}call (answered)', '{outcome=ok}ok'],
   },
 };
 

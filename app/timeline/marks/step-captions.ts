@@ -46,6 +46,8 @@ export const captions = {
 const PADDING = { x: 6, y: 2 } as const;
 /** Costs of a position, in pixels of distance from the disc. */
 const COST = { crossing: 55, keyCrossing: 85, secondLine: 9, smaller: 22, max: 520 } as const;
+/** A card further than this from its disc repeats the step's number. */
+const MAX_NEAR = 40;
 /** Vertical distances from the disc's centre to the card's near edge. */
 const RISES = [15, 24, 36, 50, 68, 90, 116, 150, 190] as const;
 /** Horizontal positions of the card's centre, in card widths from the disc. */
@@ -64,9 +66,14 @@ function placeCaption(drawing: Drawing, mark: StepMark): CaptionMark | null {
   if (label === undefined) return null;
   let best: { readonly card: Card; readonly box: Box } | null = null;
   let limit: number = COST.max;
-  for (const card of listCards(label, drawing.fontSize)) {
+  const near = listCards(label, drawing.fontSize);
+  // A line alone does not tie a distant card to its step.
+  const distant = listCards(`${number}: ${label}`, drawing.fontSize);
+  for (const card of [...near, ...distant]) {
     for (const box of listBoxes(drawing, mark, card)) {
-      const base = card.cost + distance(mark, findNearestPoint(box, mark));
+      const away = distance(mark, findNearestPoint(box, mark));
+      if (away <= MAX_NEAR !== near.includes(card)) continue;
+      const base = card.cost + away;
       if (base >= limit || !drawing.placer.isFree(box)) continue;
       const cost = base + priceObstacles(drawing, box, mark);
       if (cost < limit) [best, limit] = [{ card, box }, cost];

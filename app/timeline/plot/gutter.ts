@@ -22,6 +22,6 @@ export function computeGutter(trace: Trace, width: number): number {
   const isPhone = width < 600;
   return Math.min(
     isPhone ? 92 : 172,
-    Math.max(56, Math.max(longest * 7.6, ...names) + (isPhone ? 18 : 30)),
+    Math.max(56, Math.max(longest * 7.6, ...names) + (isPhone ? 24 : 30)),
   );
 }
