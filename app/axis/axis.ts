@@ -30,7 +30,7 @@ export interface TimeScale {
   firstEvent(position: number): number;
 }
 
-export interface Elasticity {
+interface Elasticity {
   /** The factor by which the figure's demands are met at one pixel per axis unit. */
   readonly ease: number;
   /** True if the figure needed no stretching, so that the axis is true to time. */

@@ -52,9 +52,15 @@ export function shareFigure(
     if (!figure) return null;
     const traceIndex = getTraceIndex(trace, spans);
     const arrows = listArrowSpans(traceIndex, options, figure.window);
-    const events = [...beats.map(({ event }) => event), trace.length - 1];
+    const named = beats
+      .flatMap(({ messages = [] }) => messages)
+      .filter((one) => one < trace.length);
+    const events = [...beats.map(({ event }) => event), ...named, trace.length - 1];
     const known = events.flatMap((event) => findKeyMessages(traceIndex, event));
-    const inFlight = arrows.filter(({ until }) => until < 0);
+    const inFlight = spans.messages.filter(({ sent, until }, number) => {
+      const isHandshake = trace.data.guide?.transport?.includes(trace.type(sent)) ?? false;
+      return until < 0 && !isHandshake && traceIndex.idle.messages[number] === 0;
+    });
     const key = new Set([...known, ...inFlight].map(({ sent }) => sent));
     return { ...figure, steps: [], key, near: findNearMessages(traceIndex, key, arrows) };
   });

@@ -13,6 +13,7 @@ import { Drawable } from './Drawable.tsx';
 import { lazyComponent } from '../controls/lazy-component.tsx';
 import { Transport } from './Transport.tsx';
 import { presenting } from '../session/presenting.ts';
+import { getInset } from '../timeline/insets/inset.ts';
 import { Magnified } from './Magnified.tsx';
 import { Footer } from './Footer.tsx';
 import { Header } from './header/Header.tsx';
@@ -41,7 +42,9 @@ export function Lab({ run }: { readonly run: OpenRecording }) {
     />
   );
   if (!large) return question ?? <FullLab run={run} />;
-  return <Magnified>{question ?? <Presented run={run} />}</Magnified>;
+  return (
+    <Magnified hasInset={getInset(run) !== null}>{question ?? <Presented run={run} />}</Magnified>
+  );
 }
 
 function FullLab({ run }: { readonly run: OpenRecording }) {

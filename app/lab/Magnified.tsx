@@ -8,13 +8,21 @@ import styles from './presented.module.css';
 
 /** Screen height divided by the height of the smallest text. */
 const LINES = 45;
+/** The same for a figure with an inset, which needs the height of two. */
+const LINES_WITH_INSET = 60;
 /** The page's smallest font size, in pixels. */
 const MIN_FONT_SIZE = 11;
 
-export function Magnified({ children }: { readonly children: ReactNode }) {
+export interface MagnifiedProps {
+  readonly hasInset: boolean;
+  readonly children: ReactNode;
+}
+
+export function Magnified({ hasInset, children }: MagnifiedProps) {
+  const lines = hasInset ? LINES_WITH_INSET : LINES;
   // On an upright screen, a zoom by the height would leave the diagram no width.
   const height = useSyncExternalStore(onResize, () => Math.min(innerHeight, innerWidth));
-  const zoom = Math.max(1, Math.round((100 * height) / (LINES * MIN_FONT_SIZE)) / 100);
+  const zoom = Math.max(1, Math.round((100 * height) / (lines * MIN_FONT_SIZE)) / 100);
   useLayoutEffect(() => {
     magnify(zoom);
     return () => magnify(1);

@@ -12,7 +12,7 @@ export interface InsetScene {
 }
 
 /** A clickable part of an inset. */
-export interface InsetRegion {
+interface InsetRegion {
   readonly box: Box;
   /** The event that a click goes to. */
   readonly event: number;

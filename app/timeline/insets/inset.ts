@@ -16,7 +16,7 @@ export interface LogsInset {
   readonly servers: number;
 }
 
-export interface InsetStep {
+interface InsetStep {
   readonly step: Step;
   readonly caption: string;
 }

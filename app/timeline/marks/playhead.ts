@@ -18,12 +18,12 @@ import { findBatchAt, paintBatch, type Batches, type BatchMark } from './batches
 import type { Cones } from './cones.ts';
 import type { OrderMarks } from './order.ts';
 import type { Plot } from '../plot/plot.ts';
-import { STEP_RADIUS, type StepLayer } from './steps.ts';
+import { captions as captionMarks, type CaptionLayer } from './step-captions.ts';
+import { STEP_RADIUS, steps as stepMarks, type StepLayer } from './steps.ts';
 import type { Verdicts } from './verdicts.ts';
 
 /** The parts of the scene that the playhead needs. */
-interface Scene extends Arrows, Batches, Cones, OrderMarks, StepLayer, Verdicts {
-  readonly captions: readonly Box[];
+interface Scene extends Arrows, Batches, Cones, OrderMarks, StepLayer, CaptionLayer, Verdicts {
   readonly plot: Plot;
   readonly ends: number;
 }
@@ -36,6 +36,8 @@ export interface PlayheadMark {
   readonly segments: readonly Segment[];
   /** Veil over the future. Null while a light cone or an order provides the emphasis. */
   readonly veil: Box | null;
+  /** Steps that have been reached, where they extend under the veil. They are painted over it. */
+  readonly reached: StepLayer & CaptionLayer;
   readonly inFlight: readonly Point[];
   /** The batch that was just passed to a handler. Null at the end of the run or of the view. */
   readonly batch: BatchMark | null;
@@ -61,6 +63,7 @@ export function layOutPlayhead(
     x: Math.floor(x) + 0.5,
     segments: subtractGaps({ top: area.top, bottom }, findCrossedLabels(scene, x)),
     veil: isPlain ? { ...area, left } : null,
+    reached: findReachedSteps(scene, x),
     inFlight: arrows.flatMap(({ points, isBackground }) =>
       isBackground ? [] : (inFlightPoint(points, x) ?? []),
     ),
@@ -86,6 +89,15 @@ function findCrossedLabels(scene: Scene, x: number): readonly Box[] {
   );
 }
 
+function findReachedSteps({ steps, captions }: Scene, x: number): PlayheadMark['reached'] {
+  const reached = steps.filter(({ anchor }) => anchor.x <= x + 0.5);
+  const isReached = (number: number): boolean => reached.some(({ step }) => step.number === number);
+  return {
+    steps: reached.filter((mark) => mark.x + STEP_RADIUS > x),
+    captions: captions.filter(({ number, right }) => right > x && isReached(number)),
+  };
+}
+
 function subtractGaps({ top, bottom }: Segment, gaps: readonly Box[]): readonly Segment[] {
   const downwards = [...gaps].sort((a, b) => a.top - b.top);
   const starts = [top, ...downwards.map((gap) => gap.bottom)];
@@ -103,11 +115,13 @@ function inFlightPoint(points: Polyline, x: number): Point | null {
 
 export function paintPlayhead(brush: Brush, mark: PlayheadMark | null, palette: Palette): void {
   if (!mark) return;
-  const { x, segments, veil, inFlight, batch } = mark;
+  const { x, segments, veil, reached, inFlight, batch } = mark;
   if (veil) {
     brush.globalAlpha = 0.52;
     fillBox(brush, veil, palette.paper);
     brush.globalAlpha = 1;
+    captionMarks.paint(brush, reached, palette);
+    stepMarks.paint(brush, reached, palette);
   }
   if (batch) paintBatch(brush, batch, palette);
   for (const { top, bottom } of segments) {

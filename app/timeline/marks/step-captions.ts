@@ -16,7 +16,7 @@ export interface CaptionMark extends Box {
   readonly isViolation: boolean;
 }
 
-interface CaptionLayer {
+export interface CaptionLayer {
   readonly captions: readonly CaptionMark[];
 }
 

@@ -25,7 +25,7 @@ export interface ServerLog {
   readonly entries: readonly (StepEntry | null)[];
 }
 
-export interface StepEntry extends Pick<LogCell, 'term' | 'label'> {
+interface StepEntry extends Pick<LogCell, 'term' | 'label'> {
   /** True if any server has applied the entry. A crashed server forgets its own commit index. */
   readonly isCommitted: boolean;
   /** The entry that this one overwrites at this step. */
