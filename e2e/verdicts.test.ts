@@ -60,9 +60,9 @@ test('each step of the order links to its call, also by keyboard', async ({ page
 
 test('the red ✕ is drawn only while its verdict is selected', async ({ page }) => {
   await open(page, `${VIOLATED}&claim=${CLAIM}`);
-  const reds = await countRedPixels(page);
+  expect(await countRedPixelsBelow(page, 'B')).toBeGreaterThan(100);
   await open(page, `${VIOLATED}&claim=both-clients-read-back`);
-  expect(reds - (await countRedPixels(page))).toBeGreaterThan(100);
+  expect(await countRedPixelsBelow(page, 'B')).toBe(0);
 });
 
 test('the table of verdicts matches the CLI', async ({ page }) => {
@@ -182,15 +182,17 @@ async function press(page: Page, key: string): Promise<void> {
   await waitForIdle(page);
 }
 
-/** Counts the diagram's pixels that have the error colour. */
-function countRedPixels(page: Page): Promise<number> {
-  return page.evaluate(() => {
+/** Counts the pixels in the error colour among the calls below a lane, clear of its steps. */
+function countRedPixelsBelow(page: Page, lane: string): Promise<number> {
+  const header = page.getByRole('list', { name: 'Nodes' }).getByRole('button', { name: lane });
+  return header.evaluate((element) => {
     const layers = [...document.querySelectorAll<HTMLCanvasElement>('[role="img"] canvas')];
     const [width, height] = [layers.map((one) => one.width), layers.map((one) => one.height)];
     const copy = new OffscreenCanvas(Math.max(...width), Math.max(...height));
     const context = copy.getContext('2d')!;
     for (const layer of layers) context.drawImage(layer, 0, 0);
-    const { data } = context.getImageData(0, 0, copy.width, copy.height);
+    const top = element.getBoundingClientRect().bottom - layers[0]!.getBoundingClientRect().top;
+    const { data } = context.getImageData(0, top, copy.width, 50);
     const hex = getComputedStyle(document.body).getPropertyValue('--bad').trim();
     const bad = [1, 3, 5].map((from) => Number.parseInt(hex.slice(from, from + 2), 16));
     let red = 0;

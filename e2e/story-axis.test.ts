@@ -1,0 +1,83 @@
+/** The Story axis, on which a lesson opens: panning, zooming, playback and links. */
+import { expect, type Locator, type Page } from '@playwright/test';
+import { getState } from './automation.ts';
+import { open, test, waitForIdle } from './page-actions.ts';
+
+const LESSON = '#/raft/leader-in-the-minority?seed=1';
+
+test('a reload keeps the axis, window and playhead', { tag: '@smoke' }, async ({ page }) => {
+  await open(page, LESSON);
+  await expect(axis(page, 'Story')).toBeChecked();
+  await expectSameAfterReload(page, 'Story');
+  await page.getByRole('button', { name: 'Fit the whole run' }).click();
+  await expectSameAfterReload(page, 'Story');
+  await axis(page, 'Time').click();
+  await expectSameAfterReload(page, 'Time');
+});
+
+test('a user zooms and drags the figure, and a step brings itself into view', async ({ page }) => {
+  await open(page, LESSON);
+  const figure = await getWindow(page);
+  const { x = 0, y = 0, width = 0, height = 0 } = (await diagram(page).boundingBox()) ?? {};
+  await page.mouse.move(x + width * 0.7, y + height / 2);
+  await page.mouse.wheel(0, -600);
+  await expect.poll(async () => (await getWindow(page)).from).toBeGreaterThan(figure.from);
+  const zoomed = await getWindow(page);
+  expect(zoomed.until).toBeLessThan(figure.until);
+
+  await page.mouse.down();
+  await page.mouse.move(x + width * 0.5, y + height / 2, { steps: 4 });
+  await page.mouse.up();
+  const dragged = await getWindow(page);
+  expect(dragged.from).toBeGreaterThan(zoomed.from);
+  expect(dragged.until).toBeGreaterThan(zoomed.until);
+  await expectSameAfterReload(page, 'Story');
+
+  const story = page.getByRole('complementary', { name: 'Story' });
+  await story.getByRole('list').first().getByRole('button').first().click();
+  const [{ from, until }, { at }] = [await getWindow(page), await getState(page)];
+  expect(at).toBeLessThan(dragged.from);
+  expect(at).toBeGreaterThanOrEqual(from);
+  expect(at).toBeLessThanOrEqual(until);
+});
+
+test.describe('with motion', () => {
+  test.use({ contextOptions: { reducedMotion: 'no-preference' } });
+
+  test('playback stops at the end of the figure, and shows all of it', async ({ page }) => {
+    await open(page, `${LESSON}&speed=4`);
+    const played = await getWindow(page);
+    const { at } = await getState(page);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await open(page, '#/');
+    await open(page, LESSON);
+    expect(await getWindow(page)).toEqual(played);
+    expect((await getState(page)).at).toBe(at);
+  });
+});
+
+function diagram(page: Page): Locator {
+  return page.getByRole('img', { name: /^Space-time diagram/ });
+}
+
+function axis(page: Page, name: string): Locator {
+  return page.getByRole('radio', { name, exact: true });
+}
+
+/** Reads the visible interval from the link, in microseconds. */
+async function getWindow(page: Page): Promise<{ readonly from: number; readonly until: number }> {
+  await waitForIdle(page);
+  const { link } = await getState(page);
+  expect(link).toMatch(/&from=\d+&until=\d+/);
+  const [, from, until] = /&from=(\d+)&until=(\d+)/.exec(link) ?? [];
+  return { from: Number(from), until: Number(until) };
+}
+
+async function expectSameAfterReload(page: Page, axisName: string): Promise<void> {
+  await waitForIdle(page);
+  const before = await getState(page);
+  await page.reload();
+  await waitForIdle(page);
+  await expect(axis(page, axisName)).toBeChecked();
+  expect(await getState(page)).toEqual(before);
+}
