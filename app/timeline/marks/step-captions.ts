@@ -47,7 +47,7 @@ const PADDING = { x: 6, y: 2 } as const;
 /** Costs of a position, in pixels of distance from the disc. */
 const COST = { crossing: 55, keyCrossing: 85, secondLine: 9, smaller: 22, max: 520 } as const;
 /** A card further than this from its disc repeats the step's number. */
-const MAX_NEAR = 40;
+const MAX_NEAR = 54;
 /** Vertical distances from the disc's centre to the card's near edge. */
 const RISES = [15, 24, 36, 50, 68, 90, 116, 150, 190] as const;
 /** Horizontal positions of the card's centre, in card widths from the disc. */

@@ -72,10 +72,12 @@ export function findDiscsIn(drawing: Drawing, box: Box): Box[] {
 }
 
 /** Positions for a disc, in units of `SPACING` from its event. */
-const OFF_LANE = [0, 1, -1, 2, -2].flatMap((x) => [
-  { x, y: -1.15 },
-  { x, y: 1.15 },
-]);
+const OFF_LANE = [0, 1, -1, 2, -2]
+  .flatMap((x) => [
+    { x, y: -1.15 },
+    { x, y: 1.15 },
+  ])
+  .concat({ x: 1, y: 0 }, { x: -1, y: 0 }, { x: 2, y: 0 });
 const ON_LANE = [{ x: 0, y: 0 }, ...OFF_LANE];
 const BESIDE_LOSS = [{ x: 1, y: 0 }, { x: 2, y: 0 }, ...OFF_LANE];
 
@@ -108,7 +110,10 @@ function layOutSteps(drawing: Drawing): StepMark[] {
         Math.min(right - STEP_RADIUS, anchor.x + by.x * SPACING),
       );
       const point = { x, y: anchor.y + side * by.y * SPACING };
-      return isFree(point) ? point : null;
+      // On another lane, the step would seem to happen there.
+      const isOnOther =
+        by.y !== 0 && plot.rows.some(({ y }) => Math.abs(y - point.y) < SPACING * 0.7);
+      return isFree(point) && !isOnOther ? point : null;
     });
     const mark = { ...(spot ?? anchor), anchor, step };
     placer.block(boxAround(mark, SPACING, SPACING));

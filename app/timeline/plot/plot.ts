@@ -115,10 +115,12 @@ const STEP_HEADROOM = 10;
 /** Height of a row of network faults above the lanes: one line of text. */
 export const FAULT_ROW = 18;
 
-/** Preferred and minimum height of a lane. */
-const LANE = { fair: 36, least: 26 } as const;
-/** Scale factor for bars at the preferred and the minimum lane height. */
-const BARS = { fair: 0.8, least: 0.5 } as const;
+/** Height of a lane: with room for a figure's labels, otherwise preferred, and at least. */
+const LANE = { labelled: 50, fair: 36, least: 26 } as const;
+/** Scale factor for bars at each of these heights. */
+const BARS = { labelled: 1, fair: 0.8, least: 0.5 } as const;
+/** Scale factor for bars in a figure that is short of height. They still hold a label. */
+const SLIM_BARS = 0.72;
 
 /** Space above the first lane and below the last, as a fraction of the gap between lanes. */
 const EDGE_FRACTION = 0.32;
@@ -134,7 +136,9 @@ export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
   const timeScale = options.timeScale ?? getTimeScale(traceIndex.trace, options.axis ?? 'physical');
   const whole = furniture === 'whole';
   const assignment = getRowAssignment(traceIndex, arrangement);
-  const footer = layOutFooter(traceIndex, options, assignment);
+  const links = timeScale.axis === 'story' ? getFigure(traceIndex.trace)?.links : undefined;
+  const wanted = lanesHeight(traceIndex, assignment.specs, links ? 'labelled' : 'fair');
+  const footer = layOutFooter(options, wanted);
   const side = whole ? 16 : 0;
   const area = {
     left: gutter,
@@ -143,15 +147,11 @@ export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
     bottom: Math.max(1, height - footer.height),
   };
   const minimap = { ...area, top: height - EDGE - MINIMAP, bottom: height - EDGE };
-  const links = timeScale.axis === 'story' ? getFigure(traceIndex.trace)?.links : undefined;
+  const isShort = links !== undefined && area.bottom < wanted;
+  const maxScale = whole ? (isShort ? SLIM_BARS : 1) : 0.5;
   const lanesArea = links && whole ? { ...area, top: area.top + STEP_HEADROOM } : area;
   const weights = weighGaps(assignment, links);
-  const { rows, half, barScale } = positionRows(
-    lanesArea,
-    assignment.specs,
-    weights,
-    whole ? 1 : 0.5,
-  );
+  const { rows, half, barScale } = positionRows(lanesArea, assignment.specs, weights, maxScale);
   const visibleRows = keepPinned(rows, scrolled);
   const scale = createScale(traceIndex, timeScale, view, area);
   return {
@@ -247,13 +247,9 @@ interface Footer {
 }
 
 /** A short plot omits the minimap first, and then the second row of verdict labels. */
-function layOutFooter(
-  traceIndex: TraceIndex,
-  { height, furniture }: PlotOptions,
-  { specs }: RowAssignment,
-): Footer {
+function layOutFooter({ height, furniture }: PlotOptions, lanes: number): Footer {
   if (furniture === 'bare') return { verdicts: 0, minimap: 0, height: 0 };
-  const fair = lanesHeight(traceIndex, specs, 'fair') + VERDICT_ROWS + TICK_LABELS + 2 * EDGE;
+  const fair = lanes + VERDICT_ROWS + TICK_LABELS + 2 * EDGE;
   const minimap = height >= fair + MINIMAP ? MINIMAP : 0;
   const verdicts = height >= fair - LANE.fair ? VERDICT_ROWS : VERDICT_ROW;
   return { verdicts, minimap, height: verdicts + TICK_LABELS + minimap + EDGE };
