@@ -191,8 +191,8 @@ function countRedPixelsBelow(page: Page, lane: string): Promise<number> {
     const copy = new OffscreenCanvas(Math.max(...width), Math.max(...height));
     const context = copy.getContext('2d')!;
     for (const layer of layers) context.drawImage(layer, 0, 0);
-    const top = element.getBoundingClientRect().bottom - layers[0]!.getBoundingClientRect().top;
-    const { data } = context.getImageData(0, top, copy.width, 50);
+    const laneY = element.closest('li')!.offsetTop;
+    const { data } = context.getImageData(0, laneY + 11, copy.width, 50);
     const hex = getComputedStyle(document.body).getPropertyValue('--bad').trim();
     const bad = [1, 3, 5].map((from) => Number.parseInt(hex.slice(from, from + 2), 16));
     let red = 0;
