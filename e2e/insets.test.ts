@@ -3,7 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
 import { open, test } from './page-actions.ts';
 
-test('Figure 8 shows five grids, and a click on one goes to its step', async ({ page }) => {
+test('Figure 8 has five grids that lead to their steps', { tag: '@smoke' }, async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, '#/raft/figure-8?show');
   const grids = logGrids(page).getByRole('button');
