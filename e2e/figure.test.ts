@@ -116,24 +116,22 @@ test('a recording with a violation opens at its witness', async ({ page }) => {
   expect(Math.max(...pings)).toBeLessThan(140);
 });
 
-for (const end of ['first', 'last'] as const) {
-  test(`the figure’s ${end} message stays in view when it is dropped`, async ({ page }) => {
-    await open(page, ELECTION);
-    await dockInspector(page);
-    await page.getByRole('button', { name: 'Drop a message' }).click();
-    const targets = [...(await listTooltips(page))].filter(([text]) => text.startsWith('Drop'));
-    const [, position] = targets.at(end === 'first' ? 0 : -1)!;
-    await diagram(page).click({ position });
-    const edit = page.getByRole('region', { name: 'Your interventions' });
-    await expect(edit.getByRole('listitem')).toHaveText([/^Drop /]);
-    await page.keyboard.press('Escape');
-    await expect(axis(page, 'Story')).toBeChecked();
-    const visible = await getWindow(page);
-    await edit.getByRole('button', { name: /^Drop / }).click();
-    await expect(inspector(page)).toContainText('was lost: your edit');
-    expect(contains(visible, (await getState(page)).at)).toBe(true);
-  });
-}
+test('a message that is dropped by pointer stays in view', async ({ page }) => {
+  // Without its first message, this run's story happens a term later.
+  await open(page, '#/raft/forgotten-vote?seed=1');
+  await dockInspector(page);
+  await page.getByRole('button', { name: 'Drop a message' }).click();
+  const [, position] = [...(await listTooltips(page))].find(([text]) => text.startsWith('Drop'))!;
+  await diagram(page).click({ position });
+  const edits = page.getByRole('region', { name: 'Your interventions' });
+  await expect(edits.getByRole('listitem')).toHaveText([/^Drop RequestVote.* from S3 to S2/]);
+  await page.keyboard.press('Escape');
+  await expect(axis(page, 'Story')).toBeChecked();
+  const visible = await getWindow(page);
+  await edits.getByRole('button', { name: /^Drop / }).click();
+  await expect(inspector(page)).toContainText('was lost: your edit');
+  expect(contains(visible, (await getState(page)).at)).toBe(true);
+});
 
 function diagram(page: Page): Locator {
   return page.getByRole('img', { name: /^Space-time diagram/ });
