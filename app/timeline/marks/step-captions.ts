@@ -67,14 +67,16 @@ function placeCaption(drawing: Drawing, mark: StepMark): CaptionMark | null {
   let best: { readonly card: Card; readonly box: Box } | null = null;
   let limit: number = COST.max;
   const near = listCards(label, drawing.fontSize);
-  // A line alone does not tie a distant card to its step.
+  const others = steps.layOut(drawing).filter((one) => one !== mark);
+  // A line alone does not tie a card to its step, if it is far away or as near to another.
   const distant = listCards(`${number}: ${label}`, drawing.fontSize);
   for (const card of [...near, ...distant]) {
     for (const box of listBoxes(drawing, mark, card)) {
-      const away = distance(mark, findNearestPoint(box, mark));
-      if (away <= MAX_NEAR !== near.includes(card)) continue;
+      const away = measureGap(box, mark);
       const base = card.cost + away;
       if (base >= limit || !drawing.placer.isFree(box)) continue;
+      const isOwn = away <= MAX_NEAR && !others.some((one) => measureGap(box, one) < away + 8);
+      if (isOwn !== near.includes(card)) continue;
       const cost = base + priceObstacles(drawing, box, mark);
       if (cost < limit) [best, limit] = [{ card, box }, cost];
     }
@@ -134,6 +136,10 @@ function priceObstacles(drawing: Drawing, box: Box, disc: StepMark): number {
   return getArrowLayout(drawing).front.reduce((sum, { points, isKey }) => {
     return sum + (crossesBox(points, box) ? (isKey ? COST.keyCrossing : COST.crossing) : 0);
   }, passed * COST.keyCrossing);
+}
+
+function measureGap(box: Box, point: Point): number {
+  return distance(point, findNearestPoint(box, point));
 }
 
 function findNearestPoint({ left, right, top, bottom }: Box, { x, y }: Point): Point {
