@@ -4,6 +4,8 @@ import { getState } from './automation.ts';
 import { open, test, waitForIdle } from './page-actions.ts';
 
 const LESSON = '#/raft/leader-in-the-minority?seed=1';
+/** A run that continues after its figure. */
+const LONG = '#/raft/forgotten-vote?seed=1';
 
 test('a reload keeps the axis, window and playhead', { tag: '@smoke' }, async ({ page }) => {
   await open(page, LESSON);
@@ -45,12 +47,13 @@ test.describe('with motion', () => {
   test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
   test('playback stops at the end of the figure, and shows all of it', async ({ page }) => {
-    await open(page, `${LESSON}&speed=4`);
+    await open(page, `${LONG}&speed=4`);
+    await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
     const played = await getWindow(page);
     const { at } = await getState(page);
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await open(page, '#/');
-    await open(page, LESSON);
+    await open(page, LONG);
     expect(await getWindow(page)).toEqual(played);
     expect((await getState(page)).at).toBe(at);
   });
