@@ -10,10 +10,10 @@ import { createWarpedScale } from './warped.ts';
 
 export interface StoryPlan extends ElasticProblem {
   /**
-   * Times of events that are drawn earlier than their instant, by less than a microsecond. A call
+   * Times of events that are drawn beside their instant, less than a microsecond away. A call
    * between threads takes no time, and this gives its arrow a slope.
    */
-  readonly earlyTimes: ReadonlyMap<number, number>;
+  readonly spreadTimes: ReadonlyMap<number, number>;
 }
 
 const plans = new WeakMap<TimedRun, () => StoryPlan | null>();
@@ -41,7 +41,7 @@ export function createStoryScale(run: TimedRun): TimeScale {
   const rates = line.x.subarray(1).map((time, i) => {
     return (time - line.x[i]!) / (line.y[i + 1]! - line.y[i]!);
   });
-  const getTime = (event: number): number => plan.earlyTimes.get(event) ?? times[event] ?? ends;
+  const getTime = (event: number): number => plan.spreadTimes.get(event) ?? times[event] ?? ends;
   return {
     axis: 'story',
     ends,
@@ -57,7 +57,7 @@ export function createStoryScale(run: TimedRun): TimeScale {
     position: (event) => toAxis(getTime(event)),
     firstEvent(position) {
       const time = at(position);
-      let event = before(times, time);
+      let event = before(times, Math.floor(time));
       while (event < length && getTime(event) < time) event++;
       return event;
     },

@@ -67,7 +67,9 @@ export function spreadInstants(trace: Trace, spans: readonly MessageSpan[]): Map
       if (levels.get(sentByArrival.get(event) ?? -1) === level) level++;
       levels.set(event, level);
     }
-    for (const [event, own] of levels) times.set(event, at - SPREAD * (1 - own / level));
+    // Nothing is drawn before the run starts, so its first instant is spread forwards.
+    const start = at === 0 ? 0 : at - SPREAD;
+    for (const [event, own] of levels) times.set(event, start + (SPREAD * own) / level);
   }
   return times;
 }

@@ -1,5 +1,7 @@
 /** Tests of figures on real runs: what is planned, and what the diagram then draws. */
 import { describe, expect, it } from 'vitest';
+import { computeSpans } from '../../sim-core/trace/spans.ts';
+import type { Trace } from '../../sim-core/trace/trace.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
 import { fit } from '../axis/view.ts';
 import { getDiagramSettings } from '../run/diagram-settings.ts';
@@ -10,8 +12,9 @@ import { dropAt, SAMPLE, sampleRun, shownSample } from '../testing/sample-run.ts
 import { computeLayout } from '../timeline/layout.ts';
 import { DEFAULT_DISPLAY } from '../timeline/plot/drawing.ts';
 import type { Scene } from '../timeline/scene.ts';
+import { buildTrace, type EventSpec } from '../timeline/testing/build-trace.ts';
 import { getTraceIndex } from '../trace-index/trace-index.ts';
-import { getFigure } from './figure.ts';
+import { attachFigure, getFigure } from './figure.ts';
 import { findKeyMessages } from './key-messages.ts';
 
 const RAFT = { scenario: 'raft/leader-in-the-minority', variant: 'keeps-on', seed: 1 };
@@ -142,6 +145,32 @@ it('takes the figure of a run without a story from the witness', () => {
   expect(window.from).toBeLessThanOrEqual(Math.min(...times));
   expect(window.until).toBeGreaterThanOrEqual(Math.max(...times));
   expect(window.until - window.from).toBeLessThan(0.8 * run.trace.ends);
+});
+
+describe('a recording whose messages take no time', () => {
+  function open(...later: readonly EventSpec[]): Trace {
+    const trace = buildTrace(
+      ['A', 'B'],
+      [
+        { ms: 0, kind: 'send', node: 'A', peer: 'B', type: 'ping' },
+        { ms: 0, kind: 'deliver', node: 'B', peer: 'A', type: 'ping', cause: 0 },
+        ...later,
+      ],
+    );
+    attachFigure({ trace, spans: computeSpans(trace), beats: [], verdicts: [] }, null);
+    return trace;
+  }
+
+  it('has no figure if the whole run takes no time', () => {
+    expect(getFigure(open())).toBeNull();
+  });
+
+  it('draws its first instant from the start of the lanes', () => {
+    const scale = getTimeScale(open({ ms: 5, kind: 'note', node: 'A' }), 'story');
+    expect(scale.position(0)).toBe(scale.toAxis(0));
+    expect(scale.position(1) - scale.position(0)).toBeGreaterThan(12);
+    expect(scale.firstEvent(scale.position(1) - 1)).toBe(1);
+  });
 });
 
 it('has no figure for a long run with neither a story nor a witness', () => {

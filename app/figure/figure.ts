@@ -37,7 +37,7 @@ export function attachFigure(run: FigureSource, options: DiagramOptions | null):
 }
 
 /**
- * Gives a truncated run the axis of the whole run, so that nothing moves when the rest is revealed.
+ * Gives a truncated run the axis of the whole run, so that the rest continues the same figure.
  * Its figure has no steps, and its key messages depend only on what has happened, because the whole
  * run's would point at the answer.
  */

@@ -51,15 +51,15 @@ const MARGIN_WIDTH = { before: 30, after: 50 } as const;
 /** A run with nothing to point at is its own figure if it has at most this many messages. */
 const MAX_PLAIN_MESSAGES = 40;
 
-/** Returns null for a long run without steps or a witness. */
+/** Returns null for a run that takes no time, and for a long run without steps or a witness. */
 export function planFigure(traceIndex: TraceIndex, subject: FigureSubject): Figure | null {
   const { trace } = traceIndex;
   const { steps, options } = subject;
-  const selection = selectArrows(traceIndex, subject);
+  const selection = trace.ends > 0 ? selectArrows(traceIndex, subject) : null;
   if (!selection) return null;
-  const { arrows, key, story, earlyTimes } = selection;
+  const { arrows, key, story, spreadTimes } = selection;
   const width = hasCommands(trace) && !options?.logs ? WIDTH.withLogs : WIDTH.plain;
-  const stepTimes = steps.map(({ event }) => earlyTimes.get(event) ?? trace.at(event));
+  const stepTimes = steps.map(({ event }) => spreadTimes.get(event) ?? trace.at(event));
   const listDemands = (shown: readonly TimedArrow[]): Demand[] => [
     ...demandForArrows(trace, shown, key, story),
     ...demandForSteps(traceIndex, stepTimes, story),
@@ -87,7 +87,7 @@ export function planFigure(traceIndex: TraceIndex, subject: FigureSubject): Figu
   if (window.until <= window.from) return null;
   const inside = arrows.filter(({ from, until }) => until >= window.from && from <= window.until);
   const links = [...new Map(inside.map(({ tracks }) => [tracks.join(), tracks])).values()];
-  return { steps, key, near, isCrowded, links, demands, window, width, earlyTimes };
+  return { steps, key, near, isCrowded, links, demands, window, width, spreadTimes };
 }
 
 /** Returns the messages that a step names, and those on which its event depends. */
@@ -106,7 +106,7 @@ interface ArrowSelection {
   readonly key: ReadonlySet<number>;
   /** The time range of the steps, the witness and the key messages. */
   readonly story: TimeView;
-  readonly earlyTimes: ReadonlyMap<number, number>;
+  readonly spreadTimes: ReadonlyMap<number, number>;
 }
 
 function selectArrows(
@@ -118,7 +118,15 @@ function selectArrows(
     ...steps.flatMap((step) => findStepMessages(traceIndex, step)),
     ...events.flatMap((event) => findKeyMessages(traceIndex, event)),
   ];
-  const anchors = [...steps.map(({ event }) => event), ...events, ...listEnds(keyMessages)];
+  // Without a story, the witness alone must explain the run, so its operations are shown whole.
+  const operations = steps.length > 0 ? [] : traceIndex.spans.operations;
+  const invocations = operations.filter(({ ended }) => events.includes(ended));
+  const anchors = [
+    ...steps.map(({ event }) => event),
+    ...events,
+    ...invocations.map(({ begun }) => begun),
+    ...listEnds(keyMessages),
+  ];
   if (anchors.length === 0) {
     if (trace.length === 0 || countMessages(traceIndex, options) > MAX_PLAIN_MESSAGES) return null;
     anchors.push(0, trace.length - 1);
@@ -126,15 +134,15 @@ function selectArrows(
   const [first, last] = [Math.min(...anchors), Math.max(...anchors)];
   const range = { from: trace.at(first), until: trace.at(last) };
   const spans = [...new Set([...listArrowSpans(traceIndex, options, range), ...keyMessages])];
-  const earlyTimes = spreadInstants(trace, spans);
-  const getTime = (event: number): number => earlyTimes.get(event) ?? trace.at(event);
+  const spreadTimes = spreadInstants(trace, spans);
+  const getTime = (event: number): number => spreadTimes.get(event) ?? trace.at(event);
   // An instant is shown whole, because the playhead and the link hold whole microseconds.
   const from = getTime(trace.lastBefore(range.from - 1) + 1);
   return {
     arrows: timeArrows(traceIndex, spans, getTime),
     key: new Set(keyMessages.map(({ sent }) => sent)),
-    story: { from, until: range.until },
-    earlyTimes,
+    story: { from, until: getTime(trace.lastBefore(range.until)) },
+    spreadTimes,
   };
 }
 

@@ -27,7 +27,8 @@ export function listSteps(run: {
     .map((beat, i, all) => {
       const next = all[i + 1];
       // A witness may also end at the cause: the first step, or a fault.
-      const isCause = next !== undefined && (i === 0 || run.trace.kind(beat.event) === 'crash');
+      const isFault = run.trace.kind(beat.event) === 'crash';
+      const isCause = !beat.isAboutClaim && next !== undefined && (i === 0 || isFault);
       const isViolation = violations.includes(beat.event) && next?.event !== beat.event && !isCause;
       return { ...beat, number: i + 1, isViolation };
     });

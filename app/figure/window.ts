@@ -36,7 +36,7 @@ export function addMargin(range: TimeView, arrows: readonly TimedArrow[], ends: 
   const next = arrows.find(({ from }) => from > range.until)?.from ?? ends;
   return {
     from: Math.min(range.from, Math.max(0, Math.ceil(range.from - margin), ...arrivals)),
-    until: Math.min(ends, range.until + margin, Math.max(range.until, next - 1)),
+    until: Math.min(ends, range.until + margin, Math.max(range.until, Math.ceil(next) - 1)),
   };
 }
 

@@ -41,7 +41,7 @@ export function findParting(a: PairedRun, b: PairedRun): Parting | null {
 
 /** Returns the time at which this axis draws the parting's event. */
 export function findPartingTime({ trace, event }: Parting, axis: Axis): number {
-  const early = axis === 'story' ? getFigure(trace)?.earlyTimes.get(event) : undefined;
+  const early = axis === 'story' ? getFigure(trace)?.spreadTimes.get(event) : undefined;
   return early ?? trace.at(event);
 }
 

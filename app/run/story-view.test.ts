@@ -35,6 +35,15 @@ it.each([
   expect(arriveByLink(long, view, true).player.axis).toBe('physical');
 });
 
+it('shows the whole of a short run for a link that names only another axis', () => {
+  const short = sampleRun({ scenario: 'locks/lease', variant: 'lease', seed: 2 });
+  expect(arriveByLink(short, {}, true).player.view).not.toBeNull();
+  expect(arriveByLink(short, { axis: 'logical' }, true).player).toMatchObject({
+    view: null,
+    at: short.trace.ends,
+  });
+});
+
 it('keeps a view that shows the events, and otherwise returns to the figure', () => {
   const events = long.beats.map(({ event }) => event).filter((event) => event >= 0);
   const reveal = (view: TimeView | null) =>

@@ -1,5 +1,6 @@
 /** Initial view state, from a link and from the previous run. */
 import { expect, it } from 'vitest';
+import { findStoryView } from '../run/story-view.ts';
 import { currentEvent, START } from './player.ts';
 import { buildLink } from './build-link.ts';
 import { dropAt, sampleRun, SAMPLE } from '../testing/sample-run.ts';
@@ -13,8 +14,10 @@ import {
 const run = sampleRun();
 const { trace, spans } = run;
 
-it('plays from the start, or shows the whole run with reduced motion', () => {
-  expect(arriveByLink(run, {}, false).player).toMatchObject({ at: 0, playing: true });
+it('plays from the start of the figure, or shows its end with reduced motion', () => {
+  const from = Math.floor(findStoryView(run, 'story')!.from);
+  expect(from).toBeLessThan(trace.at(run.spans.messages[0]!.sent));
+  expect(arriveByLink(run, {}, false).player).toMatchObject({ at: from, playing: true });
   expect(arriveByLink(run, {}, true).player).toMatchObject({ at: trace.ends, playing: false });
 });
 

@@ -10,6 +10,7 @@ import { readArrangement } from '../run/arrangement.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
 import { clamp, type TimeView } from '../axis/view.ts';
 import type { OpenRecording } from '../run/open-run.ts';
+import { findBeatsView } from '../run/beats-view.ts';
 import { findStoryView, getOpeningAxis, isStoryView } from '../run/story-view.ts';
 import { AXES, type Axis, type TimedRun } from '../axis/axis.ts';
 
@@ -42,8 +43,8 @@ export function arriveByLink(run: OpenRecording, view: LinkView, reducedMotion: 
     view.axis === undefined
       ? getImpliedAxis(run, view)
       : oneOf(LINK_AXES, view.axis, 'names the unknown axis');
-  const range =
-    getTimeRange(view, trace, axis) ?? (hasNoTarget(view) ? findStoryView(run, axis) : null);
+  const findView = view.axis === undefined || axis === 'story' ? findStoryView : findBeatsView;
+  const range = getTimeRange(view, trace, axis) ?? (hasNoTarget(view) ? findView(run, axis) : null);
   const moment: Partial<Player> | null =
     view.time === undefined ? (target === null ? null : atEvent(target)) : atTime(view.time);
   const player: Player = {

@@ -70,15 +70,15 @@ function mergePlans(pair: Omit<RunPair, 'looked'>): StoryPlan | null {
     demands: figures.flatMap(({ demands }) => demands),
     window: { from: Math.min(...times), until: Math.max(...times) },
     width: Math.min(...figures.map(({ width }) => width)),
-    earlyTimes: new Map(),
+    spreadTimes: new Map(),
   };
 }
 
 /** Returns the shared Story axis, on which the run keeps the slopes of its own instant calls. */
 function createHalfScale(trace: Trace, ends: number, plan: StoryPlan): TimeScale {
   const run: TimedRun = { data: trace.data, length: trace.length, ends };
-  const { earlyTimes } = getFigure(trace) ?? plan;
-  setStoryPlan(run, () => ({ ...plan, earlyTimes }));
+  const { spreadTimes } = getFigure(trace) ?? plan;
+  setStoryPlan(run, () => ({ ...plan, spreadTimes }));
   return getTimeScale(run, 'story');
 }
 

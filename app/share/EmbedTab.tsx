@@ -12,6 +12,7 @@ import { Choice } from './Choice.tsx';
 import { CopyField } from './CopyField.tsx';
 import { toFullUrl, buildLink } from '../session/build-link.ts';
 
+import { getInset } from '../timeline/insets/inset.ts';
 import styles from './share.module.css';
 
 /** Frame sizes in CSS pixels. `both` is the height for two compared runs, which are stacked. */
@@ -35,8 +36,8 @@ export function EmbedTab({ run }: { readonly run: OpenRun }) {
   const [theme, setTheme] = useState<keyof typeof THEME_LABELS>('auto');
   const [start, setStart] = useState<keyof typeof START_LABELS>('here');
   const paired = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
-  // The Fill size is previewed as Medium. A question needs the height of two diagrams.
-  const isTall = paired || start === 'asking';
+  // The Fill size is previewed as Medium. A question or an inset needs the height of two diagrams.
+  const isTall = paired || start === 'asking' || getInset(run) !== null;
   const dimensions = getDimensions(SIZES[size === 'fill' ? 'medium' : size], isTall);
   const src = toFullUrl(buildEmbedHash(run, theme, start));
   const title = `Lightcone: ${run.title}`;

@@ -4,6 +4,9 @@ import { lightCone } from '../../sim-core/trace/causality.ts';
 import { computeSpans } from '../../sim-core/trace/spans.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
 import { hitTest } from './hit.ts';
+import { paint } from './paint.ts';
+import { createRecordingBrush } from './testing/brush.ts';
+import { colorNames } from './testing/color-names.ts';
 import { computeLayout } from './layout.ts';
 import { DEFAULT_DISPLAY } from './plot/drawing.ts';
 import { buildLegend } from './legend.ts';
@@ -32,12 +35,12 @@ it('leaves a gap in a crashed node’s lane and labels network faults', async ()
   expect(buildLegend(drawn).map(({ label }) => label)).toEqual([
     'message',
     'lost',
+    'connection reset',
+    'reconnected',
     'partition',
     'crash',
     'restart',
     'paused',
-    'connection reset',
-    'reconnected',
     'clock or disk changed',
     'network change',
     'event',
@@ -302,11 +305,12 @@ it('never overlaps two labels', () => {
   }
 });
 
-it('turns no label upside down', () => {
-  const { arrows } = scene(getTraceIndex(...synthetic(120)));
-  for (const { label } of arrows) {
-    if (label) expect(Math.abs(label.turn)).toBeLessThanOrEqual(Math.PI / 2);
-  }
+it('paints every label level', () => {
+  const { brush, lines } = createRecordingBrush(new Map());
+  const laidOut = scene(getTraceIndex(...synthetic(120)));
+  paint(brush, laidOut, colorNames());
+  expect(laidOut.arrows.filter(({ label }) => label).length).toBeGreaterThan(5);
+  expect(lines.filter((line) => line.includes('turned'))).toEqual([]);
 });
 
 it('draws density profiles for too many events, and reports what it omitted', () => {
@@ -316,7 +320,7 @@ it('draws density profiles for too many events, and reports what it omitted', ()
   expect(crowded.profiles).toHaveLength(7);
   expect(crowded.arrows.length).toBeLessThanOrEqual(120);
   expect(crowded.leftOut).toMatch(
-    /events are drawn as density profiles; \d+,\d{3} messages, .* and .* are not drawn: zoom in$/,
+    /^[\d,]+ messages hidden; .* density profiles; [\d,]+ messages and .* are not drawn: zoom in$/,
   );
   const near = scene(traceIndex, { from: 100_000, until: 110_000 });
   expect(near.profiles).toEqual([]);

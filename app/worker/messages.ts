@@ -158,6 +158,8 @@ export interface LocatedBeat {
   readonly event: number;
   /** Caption in the diagram. */
   readonly label?: string;
+  /** True if the beat is triggered by a claim's violation. */
+  readonly isAboutClaim?: boolean;
   /** Events of the messages that the beat names. */
   readonly messages?: readonly number[];
 }

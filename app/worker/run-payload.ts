@@ -96,9 +96,10 @@ function locateBeats(
   verdicts: readonly Verdict[],
 ): LocatedBeat[] {
   const events = watch.found(verdicts);
-  return story.map(({ text, label, messages }, beat) => ({
+  return story.map(({ when, text, label, messages }, beat) => ({
     text,
     event: events[beat] ?? -1,
+    ...('violated' in when ? { isAboutClaim: true } : {}),
     ...(label === undefined ? {} : { label }),
     ...(messages ? { messages: watch.foundMessages(beat) } : {}),
   }));

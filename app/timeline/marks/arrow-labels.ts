@@ -33,15 +33,18 @@ export function labelArrows(drawing: Drawing, layout: ArrowLayout): readonly Arr
   return improveLabels(drawing, placeShortLabels(drawing, layout), layout.front);
 }
 
-function placeShortLabels(drawing: Drawing, { arrows, front }: ArrowLayout): ArrowMark[] {
+function placeShortLabels(drawing: Drawing, layout: ArrowLayout): readonly ArrowMark[] {
+  const { arrows, front, hasLabels } = layout;
+  if (!hasLabels && !arrows.some(({ isKey }) => isKey)) return arrows;
   const reasons = new Set<string>();
   const labelled = arrows.map((arrow) => ({ ...arrow }));
-  for (const arrow of labelled.filter(isInFront)) {
+  const chosen = labelled.filter(({ isKey }) => hasLabels || isKey);
+  for (const arrow of chosen.filter(isInFront)) {
     arrow.reason = placeReason(drawing, arrow, reasons);
   }
   const { trace } = drawing.traceIndex;
   const named = new Set<string>();
-  for (const arrow of sortByPriority(labelled).filter((one) => needsLabel(drawing, one))) {
+  for (const arrow of sortByPriority(chosen).filter((one) => needsLabel(drawing, one))) {
     const { texts, isError } = getLabelsOfMessage(trace, arrow.sent);
     arrow.isError = isError;
     // A broadcast is labelled once.

@@ -42,7 +42,7 @@ export interface ArrowLayout {
   readonly arrows: readonly ArrowMark[];
   /** The arrows that labels should not cross. */
   readonly front: readonly ArrowMark[];
-  /** False if there are too many arrows for labels to be readable. */
+  /** False if there are too many arrows to label any but the key ones. */
   readonly hasLabels: boolean;
 }
 

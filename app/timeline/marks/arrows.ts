@@ -25,7 +25,7 @@ export const arrows = {
   layOut(drawing: Drawing): readonly ArrowMark[] {
     return memoize(cache, drawing, () => {
       const layout = getArrowLayout(drawing);
-      return layout.hasLabels ? labelArrows(drawing, layout) : layout.arrows;
+      return drawing.furniture === 'whole' ? labelArrows(drawing, layout) : layout.arrows;
     });
   },
 

@@ -7,7 +7,7 @@ import { fillBox, fillPath, strokeBox, strokePath } from '../../canvas/brush.ts'
 import { drawLabel, type Brush } from '../../canvas/brush.ts';
 import { getEmphasis, type Drawing } from '../plot/drawing.ts';
 import { getExecutions, type Execution } from '../../trace-index/executions.ts';
-import { boxAround, distance, type Label, type Point } from '../../canvas/geometry.ts';
+import { boxAround, distance, type Box, type Label, type Point } from '../../canvas/geometry.ts';
 import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
 import { nearest } from '../plot/nearest.ts';
 import { boxPath, type LegendEntry } from '../plot/legend-entry.ts';
@@ -42,9 +42,13 @@ export const executions = {
       const row = x < left || x > right ? null : plot.rowOf(event);
       if (!row || row.folded) return [];
       const offset = getTagSide(row, plot) * (row.half + OFFSET);
-      const y = [offset, -offset, 2.3 * offset]
-        .map((down) => Math.max(TAG_SIZE.height / 2, row.y + down))
-        .find((tried) => !isUnderStep(drawing, { x, y: tried }));
+      const places = [offset, -offset, 2.3 * offset, -2.3 * offset].map((down) => {
+        return { x, y: Math.max(TAG_SIZE.height / 2, row.y + down) };
+      });
+      const free = places.find((tag) => placer.isFree(getTagCore(tag)));
+      // A repeated execution is drawn even if it covers another mark.
+      const isClearOfSteps = (tag: Point) => findDiscsIn(drawing, getTagCore(tag)).length === 0;
+      const y = (free ?? (kind === 'again' ? places.find(isClearOfSteps) : undefined))?.y;
       if (y === undefined) return [];
       return [{ event, kind, nth, x, y, weight: getEmphasis(drawing, event), label: null }];
     });
@@ -110,8 +114,9 @@ function hasHiddenCause(drawing: Drawing, event: number): boolean {
   return isMessageHidden(drawing, findMessageBehind(drawing.traceIndex, event));
 }
 
-function isUnderStep(drawing: Drawing, tag: Point): boolean {
-  return findDiscsIn(drawing, boxAround(tag, TAG_SIZE.width, TAG_SIZE.height - 2)).length > 0;
+/** Returns the part of a tag that must be free. Its edges may touch a neighbour. */
+function getTagCore(tag: Point): Box {
+  return boxAround(tag, TAG_SIZE.width, TAG_SIZE.height - 2);
 }
 
 function placeLabel({ placer }: Drawing, { x, y, kind, nth }: ExecutionMark): Label | null {

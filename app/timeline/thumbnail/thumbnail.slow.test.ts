@@ -7,8 +7,8 @@ import { createRecordingBrush } from '../testing/brush.ts';
 import { colorNames } from '../testing/color-names.ts';
 import { layOutThumbnail, paintOutline } from './thumbnail.ts';
 
-const NEUTRAL = ['paper', 'lane', 'rule', 'faint', 'ink', 'message', 'reply'];
-const OUTCOMES = ['bad', 'fail', 'ok', 'unknown', 'wall'];
+const NEUTRAL = ['paper', 'lane', 'rule', 'faint', 'ink', 'message'];
+const OUTCOMES = ['reply', 'bad', 'fail', 'ok', 'unknown', 'wall'];
 
 it.each(CATALOGUE)('draws the whole figure of $id without words or outcome colours', (lesson) => {
   const run = sampleRun({
@@ -27,4 +27,9 @@ it.each(CATALOGUE)('draws the whole figure of $id without words or outcome colou
   const isNeutral = new RegExp(`^(fill|line)\\b[^:]* (${NEUTRAL.join('|')})( at [\\d.]+)?:`);
   expect(strokes.length).toBeGreaterThan(scene.lanes.length);
   expect(strokes.filter((line) => !isNeutral.test(line))).toEqual([]);
+  // Replies, losses and key messages look like any other message.
+  const pens = strokes
+    .filter((line) => line.includes(' message'))
+    .map((line) => line.split(':')[0]);
+  expect(new Set(pens).size).toBe(1);
 });

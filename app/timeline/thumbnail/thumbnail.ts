@@ -1,8 +1,8 @@
 /**
  * Thumbnail of a run's figure. Its outline shows who talks to whom, and not how the run ends: it
- * has no text, and no colour that depends on a result, a value or a verdict.
+ * has no text and no operations, and every message is the same plain line.
  */
-import { fillBox, fillDisc, getCornerRadius, type Brush } from '../../canvas/brush.ts';
+import { fillDisc, strokePath, type Brush } from '../../canvas/brush.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { getTimeScale } from '../../axis/time-scale.ts';
 import { fit } from '../../axis/view.ts';
@@ -12,6 +12,7 @@ import type { OpenRecording } from '../../run/open-run.ts';
 import { findStoryView } from '../../run/story-view.ts';
 import { getTraceIndex } from '../../trace-index/trace-index.ts';
 import { computeLayout } from '../layout.ts';
+import { isInFront } from '../marks/arrow-layout.ts';
 import { DEFAULT_DISPLAY } from '../plot/drawing.ts';
 import { MARKS, type Scene } from '../scene.ts';
 
@@ -26,18 +27,14 @@ export function layOutThumbnail(run: OpenRecording, size: Size): Scene {
 
 /** Paints only the marks listed here, so that a new kind of mark cannot give an answer away. */
 export function paintOutline(brush: Brush, scene: Scene, palette: Palette): void {
-  const neutral = neutralise(palette);
+  const neutral = { ...palette, wall: palette.faint };
   MARKS.lanes.paint(brush, scene, neutral);
   MARKS.partitions.paint(brush, scene, neutral);
   MARKS.profiles.paint(brush, scene, neutral);
-  for (const bar of scene.bars) fillBox(brush, bar, palette.rule, getCornerRadius(bar));
-  MARKS.arrows.paint(brush, scene, neutral);
+  // Bars would show which calls return. Heads, dashes and crosses would show what is answered.
+  for (const { points } of scene.arrows.filter(isInFront)) {
+    strokePath(brush, points, { color: palette.message, width: 1.2 });
+  }
   brush.fillStyle = palette.ink;
   for (const { x, y } of scene.dots) fillDisc(brush, x, y, scene.plot.dot);
-}
-
-/** Returns a palette in which a failed reply or a lost message has the colour of any other. */
-function neutralise(palette: Palette): Palette {
-  const { message, reply, faint } = palette;
-  return { ...palette, fail: reply, bad: message, unknown: message, wall: faint };
 }
