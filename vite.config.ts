@@ -12,6 +12,7 @@ export default defineConfig({
   plugins: [
     react({ jsxImportSource: '#jsx' }),
     inlineCards(),
+    compileEagerly(['page', 'lab']),
     emitFontLicenses(),
     relaxDevPolicy(),
     absoluteCardUrl(),
@@ -117,6 +118,26 @@ const OVERLAY_MODULES = new RegExp(
     'aria-hidden|get-nonce|tslib',
   ].join('|')})/`,
 );
+
+/**
+ * Asks Chromium to compile these chunks in the background while they load. Otherwise it compiles
+ * each function at its first call, which delays the first diagram. The hint must be the first line.
+ */
+function compileEagerly(names: readonly string[]): Plugin {
+  return {
+    name: 'lightcone:compile-eagerly',
+    apply: 'build',
+    generateBundle: {
+      order: 'post',
+      handler(_options, bundle) {
+        for (const file of Object.values(bundle)) {
+          if (file.type !== 'chunk' || !names.includes(file.name)) continue;
+          file.code = `//# allFunctionsCalledOnLoad\n${file.code}`;
+        }
+      },
+    },
+  };
+}
 
 /** Inlines the lists of lessons and challenges as data, without the modules that compute them. */
 function inlineCards(): Plugin {

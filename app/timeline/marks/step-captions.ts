@@ -71,7 +71,7 @@ function placeCaption(drawing: Drawing, mark: StepMark): CaptionMark | null {
   // A line alone does not tie a card to its step, if it is far away or as near to another.
   const distant = listCards(`${number}: ${label}`, drawing.fontSize);
   for (const card of [...near, ...distant]) {
-    for (const box of listBoxes(drawing, mark, card)) {
+    for (const box of listBoxes(drawing, mark, card, () => limit - card.cost)) {
       const away = measureGap(box, mark);
       const base = card.cost + away;
       if (base >= limit || !drawing.placer.isFree(box)) continue;
@@ -110,18 +110,27 @@ function listCards(text: string, fontSize: number): Card[] {
   );
 }
 
-/** Returns the positions above and below the disc, moved inside the plot if necessary. */
-function listBoxes({ plot: { area } }: Drawing, disc: Point, { width, height }: Card): Box[] {
-  return RISES.flatMap((rise) =>
-    SHIFTS.flatMap((shift) => {
+/**
+ * Yields the positions above and below the disc, nearest first, and moved inside the plot.
+ * @param getMaxRise the vertical distance beyond which no position can be the best
+ */
+function* listBoxes(
+  { plot: { area } }: Drawing,
+  disc: Point,
+  { width, height }: Card,
+  getMaxRise: () => number,
+): Iterable<Box> {
+  for (const rise of RISES) {
+    if (rise >= getMaxRise()) return;
+    for (const shift of SHIFTS) {
       const x = Math.max(
         area.left + width / 2,
         Math.min(area.right - width / 2, disc.x + shift * width),
       );
-      const offset = rise + height / 2;
-      return [-offset, offset].map((down) => boxAround({ x, y: disc.y + down }, width, height));
-    }),
-  );
+      yield boxAround({ x, y: disc.y - rise - height / 2 }, width, height);
+      yield boxAround({ x, y: disc.y + rise + height / 2 }, width, height);
+    }
+  }
 }
 
 /** A card must not cover a lane. It should cover no arrow, and stay beside its own lane. */
