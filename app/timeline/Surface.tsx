@@ -12,6 +12,7 @@ import type { Point } from '../canvas/geometry.ts';
 import type { Gestures } from './gestures.ts';
 import { hitTest } from './hit.ts';
 import { Hint } from './Hint.tsx';
+import { AfterDiagram } from '../controls/AfterDiagram.tsx';
 import { Layer } from '../canvas/Layer.tsx';
 import { layOutCover, paintCover } from './marks/cover.ts';
 import { paintMinimapBackground } from './marks/paint-minimap.ts';
@@ -88,7 +89,9 @@ export function Surface(props: SurfaceProps) {
       aria-label={title}
       tabIndex={0}
     >
-      {scene.minimap && <MinimapLayer ground={scene.minimap.background} colors={colors} />}
+      <AfterDiagram>
+        {scene.minimap && <MinimapLayer ground={scene.minimap.background} colors={colors} />}
+      </AfterDiagram>
       <Layer width={width} height={height} draw={drawScene} />
       {!props.isInset && <Layer width={width} height={height} draw={drawPlayhead} />}
       {props.aim && (

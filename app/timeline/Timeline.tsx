@@ -6,6 +6,7 @@ import { lazy, Suspense, useMemo, useRef, useState, type UIEvent } from 'react';
 import { count } from '../../sim-core/base/format.ts';
 import { formatTime } from '../../sim-core/base/time.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
+import { AfterDiagram } from '../controls/AfterDiagram.tsx';
 import { OverlayBoundary } from '../failures/Section.tsx';
 import { load } from '../page/loads.ts';
 import { Caption } from './Caption.tsx';
@@ -55,11 +56,16 @@ export function Timeline(props: TimelineProps) {
               </Suspense>
             </OverlayBoundary>
           )}
-          {scene && <FitButton {...props} timeScale={scene.plot.timeScale} />}
+          <AfterDiagram>
+            {scene && <FitButton {...props} timeScale={scene.plot.timeScale} />}
+          </AfterDiagram>
         </div>
         {size && <InsetSlot {...props} width={size.width} />}
       </div>
-      <Caption note={scene?.leftOut} legend={scene && <DiagramLegend {...props} scene={scene} />}>
+      <Caption
+        note={scene?.leftOut}
+        legend={<AfterDiagram>{scene && <DiagramLegend {...props} scene={scene} />}</AfterDiagram>}
+      >
         {scene && scene.plot.hidden.length > 0 && (
           <HiddenNote
             count={scene.plot.hidden.length}

@@ -65,9 +65,13 @@ function computeBackground(
   const range = { from: timeScale.toAxis(whole.from), until: timeScale.toAxis(whole.until) };
   const lanes = trace.nodes.map((_node, lane) => tracks.filter((track) => track.lane === lane));
   const columns = Math.max(1, Math.floor((box.right - box.left) / COLUMN_WIDTH));
+  let rows: MinimapBackground['rows'] | undefined;
   return {
     ...box,
-    rows: computeDensity(lanes, timeScale, range, columns),
+    // Computed when it is painted, which is after the first diagram.
+    get rows() {
+      return (rows ??= computeDensity(lanes, timeScale, range, columns));
+    },
     partitions: spans.partitions.map(({ started, healed }) => ({
       left: x(trace.at(started)),
       right: x(healed < 0 ? trace.ends : trace.at(healed)),
