@@ -1,6 +1,7 @@
 /** Tidy checks. Each rule is tested on an example, and applied to the whole repository. */
 import { describe, expect, it } from 'vitest';
-import { checkImports, IMPORT_TABLE } from './scripts/tidy/import-rules.ts';
+import { checkImports } from './scripts/tidy/check-imports.ts';
+import { IMPORT_TABLE } from './scripts/tidy/import-rules.ts';
 import { checkBans, BANS } from './scripts/tidy/bans.ts';
 import { checkDocuments } from './scripts/tidy/documents.ts';
 import { formatFinding, type TidyRule } from './scripts/tidy/finding.ts';

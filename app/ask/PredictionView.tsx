@@ -13,6 +13,7 @@ import type { OpenRun } from '../run/open-run.ts';
 import controls from '../style/controls.module.css';
 import { stripMarkup } from '../text/strip-markup.ts';
 import styles from './ask.module.css';
+import figureStyles from './figure.module.css';
 import { PredictionHeader } from './PredictionHeader.tsx';
 import { listenForPredictionKeys } from './keys.ts';
 import { Question } from './Question.tsx';
@@ -88,7 +89,7 @@ export function PredictionView({ run, asking, mode, transport }: PredictionViewP
 /** @param hasSteps true to list the steps. A presentation shows them one by one instead. */
 function AnswerFigure({ run, hasSteps }: { readonly run: OpenRun; readonly hasSteps: boolean }) {
   return (
-    <div className={styles['figure']}>
+    <div className={figureStyles['figure']}>
       <Section name="The diagram" about={run}>
         <Diagram run={run} />
       </Section>

@@ -4,9 +4,6 @@ import { lightCone } from '../../sim-core/trace/causality.ts';
 import { computeSpans } from '../../sim-core/trace/spans.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
 import { hitTest } from './hit.ts';
-import { paint } from './paint.ts';
-import { createRecordingBrush } from './testing/brush.ts';
-import { colorNames } from './testing/color-names.ts';
 import { computeLayout } from './layout.ts';
 import { DEFAULT_DISPLAY } from './plot/drawing.ts';
 import { buildLegend } from './legend.ts';
@@ -303,14 +300,6 @@ it('never overlaps two labels', () => {
   for (const [i, a] of spots.entries()) {
     for (const b of spots.slice(i + 1)) expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(8);
   }
-});
-
-it('paints every label level', () => {
-  const { brush, lines } = createRecordingBrush(new Map());
-  const laidOut = scene(getTraceIndex(...synthetic(120)));
-  paint(brush, laidOut, colorNames());
-  expect(laidOut.arrows.filter(({ label }) => label).length).toBeGreaterThan(5);
-  expect(lines.filter((line) => line.includes('turned'))).toEqual([]);
 });
 
 it('draws density profiles for too many events, and reports what it omitted', () => {

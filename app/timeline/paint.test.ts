@@ -14,6 +14,14 @@ import { buildIndex } from './testing/build-trace.ts';
 import { allFaults } from './testing/all-faults.ts';
 import { fit } from '../axis/view.ts';
 
+it('paints every label level, even on a steep arrow', () => {
+  const scenes = FIXTURES.map(layOutFixture);
+  expect(
+    scenes.flatMap(({ arrows }) => arrows).filter(({ label }) => label).length,
+  ).toBeGreaterThan(20);
+  for (const one of scenes) expect(paintToText(one)).not.toContain('turned');
+});
+
 it('paints a scene', async () => {
   await expect(paintToText(scene())).toMatchFileSnapshot('testdata/paint.txt');
 });

@@ -2,9 +2,6 @@
  * Import table: which folders may import which. Any import that is not listed is forbidden, and
  * adding one is a design decision. Type imports count. Files of the same row may import each other.
  */
-import type { Finding } from './finding.ts';
-import { isSource, isTest } from './finding.ts';
-import { parseImports, type Import } from './imports.ts';
 
 /** Run specs, lessons, and the code that runs them. */
 const RUNS = ['sim-core/spec', 'sim-core/lesson', 'sim-core/run'];
@@ -374,46 +371,3 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'puppeteer-core',
   ],
 };
-
-export function checkImports(path: string, source: string): readonly Finding[] {
-  if (!isSource(path) || isTest(path) || !path.includes('/')) return [];
-  const row = findRow(path);
-  if (row === null)
-    return [{ path, line: 0, sentence: 'its folder has no row in the import table' }];
-  return parseImports(path, source)
-    .filter((each) => !mayImport(path, row, each))
-    .map((each) => ({ path, line: each.line, sentence: describeViolation(row, each) }));
-}
-
-function findRow(path: string): string | null {
-  const rows = Object.keys(IMPORT_TABLE).filter((row) => isUnder(path, row));
-  return rows.toSorted((a, b) => b.length - a.length)[0] ?? null;
-}
-
-/** Each folder of `app` needs its own row. The row `app` covers only the files directly in it. */
-function isUnder(path: string, row: string): boolean {
-  return row === 'app' ? /^app\/[^/]+$/.test(path) : path.startsWith(`${row}/`);
-}
-
-function mayImport(path: string, row: string, each: Import): boolean {
-  const allowed = IMPORT_TABLE[row] ?? [];
-  if (each.isPackage) return allowed.includes(each.target);
-  if (row === 'sim-core/protocols' && !respectsProtocolBoundary(path, each.target)) return false;
-  if (allowed.includes(each.target)) return true;
-  const target = findRow(each.target);
-  if (target === null) return false;
-  if (target === row || allowed.includes(target)) return true;
-  return allowed.some((entry) => entry.endsWith('/*') && target.startsWith(entry.slice(0, -1)));
-}
-
-/** A protocol may import only the entry point of another protocol. */
-function respectsProtocolBoundary(path: string, target: string): boolean {
-  const protocol = /^sim-core\/protocols\/[^/]+\//;
-  const own = protocol.exec(path)?.[0];
-  const other = protocol.exec(target)?.[0];
-  return other === undefined || other === own || target === `${other}index.ts`;
-}
-
-function describeViolation(row: string, { specifier, typesOnly }: Import): string {
-  return `${row} may not import ${specifier}${typesOnly ? ' (type imports count)' : ''}`;
-}
