@@ -36,7 +36,8 @@ export function CompareBar({ pair }: { readonly pair: RunPair }) {
       >
         <CloseIcon />
       </button>
-      <p className={styles['found']} role="status">
+      {/* It scrolls when it is long, so the keyboard must be able to reach it. */}
+      <p className={styles['found']} role="status" tabIndex={0}>
         <strong>
           {differ ? describeCounts(countDifferences(differences)) : describeSameEvents(pair)}
         </strong>{' '}
