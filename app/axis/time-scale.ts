@@ -2,6 +2,7 @@
  * Time scales. A scale converts times and events to positions in axis units, and back. No other
  * code needs to know which axis is in use.
  *
+ *     story      elastic time, with room for the messages that explain the run
  *     physical   linear in time, except that an idle period that would dwarf everything else
  *                becomes a break
  *     logical    events evenly spaced in order
@@ -13,11 +14,12 @@
  *     warped         ●─●──●──●─●─────────●─●──●
  */
 import { bisector } from 'd3-array';
-import { scaleLinear, type ScaleLinear } from 'd3-scale';
 import type { Axis, Break, TimeScale, TimedRun } from './axis.ts';
 import { memoize } from '../page/memoize.ts';
+import { createLinearScale, type LinearScale } from './linear-scale.ts';
 import { createLogicalScale } from './logical.ts';
 import { findIdlePeriods } from './idle-periods.ts';
+import { createStoryScale } from './story.ts';
 import { createWarpedScale } from './warped.ts';
 
 /** Width of a break, as a fraction of the run's total non-idle time. */
@@ -38,6 +40,7 @@ export function getTimeScale(trace: TimedRun, axis: Axis = 'physical'): TimeScal
 }
 
 const SCALE_FACTORIES: Readonly<Record<Axis, (trace: TimedRun) => TimeScale>> = {
+  story: createStoryScale,
   physical: createPhysicalScale,
   logical: createLogicalScale,
   warped: createWarpedScale,
@@ -74,8 +77,8 @@ export function createScaleWithBreaks(
 }
 
 /** Builds a scale that is linear before the run, between breaks and after the last break. */
-function buildLinearScale(ends: number, breaks: readonly Break[]): ScaleLinear<number, number> {
-  if (breaks.length === 0) return scaleLinear();
+function buildLinearScale(ends: number, breaks: readonly Break[]): LinearScale {
+  if (breaks.length === 0) return createLinearScale([0, 1], [0, 1]);
   const quiet = breaks.reduce((sum, { from, until }) => sum + until - from, 0);
   const length = ((ends - quiet) * BREAK_FRACTION) / Math.sqrt(breaks.length);
   const domain = [-ends, 0];
@@ -89,5 +92,5 @@ function buildLinearScale(ends: number, breaks: readonly Break[]): ScaleLinear<n
     add(until, length);
   }
   add(2 * ends, 2 * ends - (domain.at(-1) ?? 0));
-  return scaleLinear(domain, range);
+  return createLinearScale(domain, range);
 }

@@ -2,15 +2,13 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { player, unlinkScrolling } from '../session/player.ts';
-import { stopComparing } from '../session/comparison.ts';
+import { goToDifference, stepDifference, stopComparing } from '../session/comparison.ts';
 import type { Direction } from '../axis/steps.ts';
 import { BackIcon, CloseIcon, ForwardIcon } from '../controls/icons.tsx';
 import { BothVerdicts } from './BothVerdicts.tsx';
 import {
   countDifferences,
   listDifferences,
-  goToDifference,
-  stepDifference,
   type RunDifference,
   type RunPair,
   verdictRows,
@@ -38,7 +36,8 @@ export function CompareBar({ pair }: { readonly pair: RunPair }) {
       >
         <CloseIcon />
       </button>
-      <p className={styles['found']} role="status">
+      {/* It scrolls when it is long, so the keyboard must be able to reach it. */}
+      <p className={styles['found']} role="status" tabIndex={0}>
         <strong>
           {differ ? describeCounts(countDifferences(differences)) : describeSameEvents(pair)}
         </strong>{' '}

@@ -3,7 +3,7 @@
  * user's navigation back to the store.
  *
  * A lesson names the messages and values that matter. Those values are drawn on the lanes. All
- * other messages are dimmed until the user turns on "Show all".
+ * other messages are dimmed or hidden until the user turns on "Show all".
  */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
@@ -23,11 +23,12 @@ import { hasSpec, type OpenRecording } from '../run/open-run.ts';
 import { isDefaultArrangement, type Arrangement } from '../run/arrangement.ts';
 import { describeValueChange } from '../trace-index/lane-values.ts';
 import { getTraceIndex } from '../trace-index/trace-index.ts';
+import { getInset } from '../timeline/insets/inset.ts';
 import { Timeline } from '../timeline/Timeline.tsx';
 import type { TimeView } from '../axis/view.ts';
 import { showVerdict } from '../session/navigate.ts';
 import type { TimeScale, TimedRun } from '../axis/axis.ts';
-import type { ClientPoint } from '../timeline/props.ts';
+import type { ClientPoint, TimelineProps } from '../timeline/props.ts';
 
 const NO_EVENTS: readonly number[] = [];
 const NO_VERDICTS: OpenRecording['verdicts'] = [];
@@ -49,6 +50,7 @@ export interface ComparedDiagram {
   readonly span: TimedRun;
   /** True for the active run, whose light cone is shown. */
   readonly isActive: boolean;
+  readonly above: NonNullable<TimelineProps['above']>;
   /** Makes this run the active one. Called before any other action. */
   readonly activate: () => void;
 }
@@ -90,16 +92,20 @@ export function Diagram({ run, half = null }: DiagramProps) {
       axis={axis}
       timeScale={half?.pace ?? timeScale}
       covered={covered}
+      inset={covered || half ? null : getInset(run)}
       decided={decided}
       arrangement={lanes?.lanes.length === trace.nodes.length ? lanes : null}
       previousRun={before?.previousRun ?? null}
       options={getDiagramSettings(run, showAll)}
+      showsSteps={covered === null}
+      showsAll={showAll}
       differs={half?.differs ?? before?.comparison.differsB ?? null}
       causes={causes}
       aim={aim}
+      {...(half && { above: half.above })}
       {...handlers}
     >
-      {getDiagramSettings(run, false)?.messages && <ShowAllToggle />}
+      <ShowAllToggle />
     </Timeline>
   );
 }
@@ -151,11 +157,26 @@ function usePrediction(run: OpenRecording) {
     const covered = isRevealed ? null : given ? ('played' as const) : ('asked' as const);
     return {
       covered,
-      decided: isRevealed && decides !== null ? { event: decides, words: label } : null,
+      decided:
+        isRevealed && decides !== null && !hasCaption(whole, decides)
+          ? { event: decides, words: label }
+          : null,
       // Use the whole run's scale, so that nothing moves when the rest is revealed.
       pace: run.trace === whole.trace ? null : getTimeScale(whole.trace, axis),
     };
   }, [asking, axis, run]);
+}
+
+/** True if a step's caption already names what happens on the event's lane at that moment. */
+function hasCaption({ beats, trace }: OpenRecording, event: number): boolean {
+  return beats.some(({ label, event: own }) => {
+    return (
+      label &&
+      own >= 0 &&
+      trace.at(own) === trace.at(event) &&
+      trace.lane(own) === trace.lane(event)
+    );
+  });
 }
 
 function validEvent(event: number | null, length: number): number | null {

@@ -19,15 +19,21 @@ import { hasSpec, isEditable, type OpenRecording } from '../run/open-run.ts';
 import styles from './diagram-bar.module.css';
 
 const VIEW_LABELS = { timeline: 'Timeline', topology: 'Topology' } as const;
-const AXIS_LABELS = { physical: 'Time', logical: 'Logical', warped: 'Compact' } as const;
+const AXIS_LABELS = {
+  story: 'Story',
+  physical: 'Time',
+  logical: 'Logical',
+  warped: 'Compact',
+} as const;
 const AXIS_HINTS = {
+  story: 'Story: the deciding messages get room, and idle time is compressed',
   physical: 'Real time: an arrow’s slope shows its latency',
   logical: 'Logical time: events are evenly spaced',
   warped: 'Compressed time: idle gaps shrink and busy ones stretch, so that labels fit',
 } as const;
 
 /** Minimum toolbar width, in CSS pixels, at which each control is shown inline. */
-const MIN_WIDTH = { axis: 840, tools: 660, show: 480 } as const;
+const MIN_WIDTH = { axis: 870, tools: 660, show: 480 } as const;
 /**
  * Extra width that the two panel buttons need when both are at the start of the toolbar and have
  * text labels.

@@ -1,13 +1,11 @@
 /** Side panels and their buttons. On a narrow screen a panel opens as a sheet. */
-import { Dialog } from 'radix-ui';
 import { useRef, useState, type MouseEvent, type ReactNode } from 'react';
-import { useStore } from 'zustand';
 import { SideIcon } from '../controls/icons.tsx';
 import { useSize } from '../page/use-size.ts';
-import { openPanel, panels } from './keys/panels.ts';
+import { openPanel, useIsPanelOpen } from './keys/panels.ts';
 import { Splitter } from './Splitter.tsx';
 import { NARROW, useMedia } from '../page/use-media.ts';
-import { Window } from '../controls/Window.tsx';
+import { WindowButton } from '../controls/OverlayButton.tsx';
 import styles from './lab.module.css';
 import controls from '../style/controls.module.css';
 import { AfterDiagram } from '../controls/AfterDiagram.tsx';
@@ -26,7 +24,7 @@ const SIDES = { story: 'left', inspector: 'right' } as const;
 export function Side({ side, children }: SideProps) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
-  const open = useStore(panels, (state) => state[side].open ?? true);
+  const open = useIsPanelOpen(side);
   const narrow = useMedia(NARROW);
   if (narrow || !open) return null;
   return (
@@ -46,7 +44,7 @@ export function Side({ side, children }: SideProps) {
 
 /** Toggles the panel, or opens its sheet on a narrow screen. */
 export function SideButton({ side, children }: SideProps) {
-  const open = useStore(panels, (state) => state[side].open ?? true);
+  const open = useIsPanelOpen(side);
   const narrow = useMedia(NARROW);
   if (narrow) return <SideSheet side={side}>{children}</SideSheet>;
   return (
@@ -75,11 +73,14 @@ function SideSheet({ side, children }: SideProps) {
     }
   };
   return (
-    <Dialog.Root open={open} onOpenChange={setOpen}>
-      <Dialog.Trigger className={controls['button'] ?? ''}>{TITLES[side]}</Dialog.Trigger>
-      <Window title={TITLES[side]} side={SIDES[side]}>
-        <div onClick={leave}>{children}</div>
-      </Window>
-    </Dialog.Root>
+    <WindowButton
+      button={{ className: controls['button'], children: TITLES[side] }}
+      open={open}
+      onOpenChange={setOpen}
+      title={TITLES[side]}
+      side={SIDES[side]}
+    >
+      <div onClick={leave}>{children}</div>
+    </WindowButton>
   );
 }

@@ -1,13 +1,14 @@
 /** Layout breakpoints. The style sheets use the same values. */
 import { useSyncExternalStore } from 'react';
+import { PHONE_QUERY } from './phone.ts';
 
+/** Wide enough for long labels beside the playback controls. */
+export const ROOMY = matchMedia('(width >= 1200px)');
 /** Too narrow for side panels. */
 export const NARROW = matchMedia('(width < 1080px)');
 /** Too narrow for text buttons beside the playback controls. */
 export const CRAMPED = matchMedia('(width < 768px)');
-export const PHONE = matchMedia('(width < 600px)');
-/** Too small to show the tables by default, as on a phone or a zoomed page. */
-export const SMALL = matchMedia('(width < 600px), (height < 600px)');
+export const PHONE = matchMedia(PHONE_QUERY);
 
 export function useMedia(query: MediaQueryList): boolean {
   return useSyncExternalStore(

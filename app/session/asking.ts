@@ -10,7 +10,8 @@ import type { PosedQuestion } from '../../sim-core/lesson/question.ts';
 import { truncateRun, viewForQuestion, viewForAnswer } from '../run/question-state.ts';
 import type { QuestionState, GivenChoice } from '../run/question-state.ts';
 import type { OpenRun } from '../run/open-run.ts';
-import { arriveByLink } from './arrive.ts';
+import { getOpeningAxis } from '../run/story-view.ts';
+import { arriveByLink, getViewEnd } from './arrive.ts';
 import { current } from './current.ts';
 import { noteRateGuess, notePrediction } from './notebook.ts';
 import { player, START, type Player } from './player.ts';
@@ -26,11 +27,12 @@ export function arriveAsking(
 ): { readonly asking: QuestionState; readonly run: OpenRun; readonly player: Player } {
   const asking: QuestionState = { question, whole, given: null, isRevealed: false };
   const run = truncateRun(whole, question.stop);
-  const view = viewForQuestion(asking, START.axis);
+  const axis = getOpeningAxis(whole);
+  const view = viewForQuestion(asking, axis);
   const from = Math.max(0, Math.floor(view.from));
   const { ends } = run.trace;
   const playback = reducedMotion ? { at: ends } : { at: Math.min(from, ends), playing: true };
-  return { asking, run, player: { ...START, view, ...playback } };
+  return { asking, run, player: { ...START, axis, view, ...playback } };
 }
 
 /** Records the user's prediction, and plays the run until the answer is visible. */
@@ -48,9 +50,12 @@ export function predict(given: GivenChoice, reducedMotion: boolean): void {
   const playback =
     reducedMotion || until <= at ? { at: until } : { at, playing: true, pauseAt: until };
   // Update the player first, so that its state never refers to a different run than the one shown.
-  player.setState(({ view, axis }) => {
-    return { ...START, view: view && viewForAnswer(asking, view, axis), axis, ...playback };
-  });
+  player.setState(({ axis }) => ({
+    ...START,
+    view: viewForAnswer(asking, axis),
+    axis,
+    ...playback,
+  }));
   current.setState({ run: withoutVerdicts(whole), asking: { ...asking, given: recorded } });
   revealWhenReached();
 }
@@ -92,10 +97,13 @@ export function startAsking(): void {
 function revealWhenReached(): void {
   const { asking } = current.getState();
   if (!asking?.given || asking.isRevealed) return;
-  const { at, playing } = player.getState();
+  const { at, playing, axis } = player.getState();
   const { trace } = asking.whole;
   if (playing || at < trace.at(asking.question.answer.shows)) return;
   current.setState({ run: asking.whole, asking: { ...asking, isRevealed: true } });
+  // The playhead goes to the end of the figure, because the diagram fades what comes after it.
+  const view = viewForAnswer(asking, axis);
+  player.setState({ view, at: getViewEnd(view, trace), stepped: null });
 }
 
 const KEY = 'lightcone.shown';

@@ -6,6 +6,8 @@
 import { createStore } from 'zustand/vanilla';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Arrangement } from '../run/arrangement.ts';
+import { revealEvents } from '../run/story-view.ts';
+import { isPhone } from '../page/phone.ts';
 import { isShown } from '../axis/steps.ts';
 import type { Axis, TimedRun } from '../axis/axis.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
@@ -38,6 +40,8 @@ export interface Player {
   readonly pauseAt: number | null;
   readonly speed: number;
   readonly selected: number | null;
+  /** True if the user has just selected an event or a verdict, which opens the inspector. */
+  readonly isInspecting: boolean;
   /**
    * The chain of events, in order, on which the user clicked "Why?" to reach the selected event.
    */
@@ -78,6 +82,7 @@ export const START: Player = {
   pauseAt: null,
   speed: 1,
   selected: null,
+  isInspecting: false,
   causes: [],
   cone: true,
   view: null,
@@ -85,6 +90,7 @@ export const START: Player = {
   order: 0,
   tab: null,
   all: false,
+  // A link omits this axis, so it must stay the same. `getOpeningAxis` chooses a run's first axis.
   axis: 'physical',
   lanes: null,
   show: 'timeline',
@@ -115,7 +121,7 @@ export function seek(at: number, span: TimedRun): PlayerChange {
 export function goTo(event: number, trace: Trace): PlayerChange {
   return (before) => {
     const at = trace.at(event);
-    const chosen = { stepped: event, selected: event, causes: NO_CAUSES };
+    const chosen = { stepped: event, selected: event, isInspecting: true, causes: NO_CAUSES };
     return { at, ...chosen, playing: false, view: followPlayhead(before, at, trace) };
   };
 }
@@ -130,6 +136,11 @@ export function goToCause(cause: number, of: number, trace: Trace): PlayerChange
 
 export function clearSelection(): PlayerChange {
   return () => NOTHING_OPEN;
+}
+
+/** Closes the inspector that a selection opened, and keeps the selection. */
+export function stopInspecting(): Partial<Player> {
+  return { isInspecting: false };
 }
 
 export function showOrder(order: number): PlayerChange {
@@ -213,18 +224,36 @@ export function advance(millis: number, trace: TimedRun): PlayerChange {
     const by = (millis * speed * length) / SCREENFUL;
     const end = pauseAt ?? trace.ends;
     const at = Math.min(scale.at(scale.toAxis(before) + by), end);
-    return { at, stepped: null, playing: at < end, view: followPlayhead(state, at, trace) };
+    // A view that holds the rest of the playback stays still.
+    const holdsRest = view !== null && view.from <= at + 1 && end <= view.until + 1;
+    const next = holdsRest ? view : followPlayhead(state, at, trace);
+    return { at, stepped: null, playing: at < end, view: next };
   };
 }
 
+/** Goes to an event and selects it, with all of `events` in view. */
+export function goToAll(event: number, events: readonly number[], trace: Trace): PlayerChange {
+  return (before) => ({ ...goTo(event, trace)(before), view: findViewOf(events, trace, before) });
+}
+
+/** Returns a view that shows these events. It is the present view if that shows them well. */
+export function findViewOf(
+  events: readonly number[],
+  trace: Trace,
+  { view, axis }: Player,
+): TimeView | null {
+  return revealEvents(trace, events, { view, axis, isNarrow: isPhone() });
+}
+
 /**
- * Highlights a verdict's witness and goes to its last event. If the witness is empty, the selection
- * is cleared so that it is not mistaken for evidence.
+ * Highlights a verdict's witness, brings it into view and goes to its last event. If the witness is
+ * empty, the selection is cleared so that it is not mistaken for evidence.
  */
 export function showWitness(claim: string, witness: readonly number[], trace: Trace): PlayerChange {
   return (before) => {
     const last = witness.at(-1);
-    return { claim, order: 0, ...(last === undefined ? NONE_SELECTED : goTo(last, trace)(before)) };
+    const moved = last === undefined ? NONE_SELECTED : goToAll(last, witness, trace)(before);
+    return { claim, order: 0, isInspecting: true, ...moved };
   };
 }
 

@@ -6,20 +6,23 @@ import { lazy, Suspense, useMemo, useRef, useState, type UIEvent } from 'react';
 import { count } from '../../sim-core/base/format.ts';
 import { formatTime } from '../../sim-core/base/time.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
+import { AfterDiagram } from '../controls/AfterDiagram.tsx';
 import { OverlayBoundary } from '../failures/Section.tsx';
 import { load } from '../page/loads.ts';
 import { Caption } from './Caption.tsx';
 import { defaultArrangement } from '../run/arrangement.ts';
 import { showAllLanes } from './arranging.ts';
+import { computeGutter } from './plot/gutter.ts';
+import { InsetSlot } from './insets/InsetSlot.tsx';
 import { computeLayout } from './layout.ts';
 import { logsWidth } from './logs/width.ts';
+import { FitButton } from './FitButton.tsx';
 import { LaneHeads } from './LaneHeads.tsx';
 import { getTimeScale } from '../axis/time-scale.ts';
 import { DiagramLegend } from './DiagramLegend.tsx';
 import type { Scene } from './scene.ts';
 import { computeMinHeight } from './plot/plot.ts';
 import { Surface } from './Surface.tsx';
-import { getSockets } from '../trace-index/sockets.ts';
 import { getTraceIndex } from '../trace-index/trace-index.ts';
 import { useDisplayState } from './use-display-state.ts';
 import { useSize, type Size } from '../page/use-size.ts';
@@ -30,19 +33,17 @@ import type { TimelineProps } from './props.ts';
 export function Timeline(props: TimelineProps) {
   const { trace, spans } = props;
   const plot = useRef<HTMLDivElement>(null);
-  const figure = useRef<HTMLElement>(null);
   const size = useSize(plot);
-  const figureHeight = useSize(figure)?.height ?? 0;
   const traceIndex = getTraceIndex(trace, spans);
   const lanes = useMemo(() => defaultArrangement(trace), [trace]);
   const arrangement = props.arrangement ?? lanes;
   const [scrolled, setScrolled] = useState(0);
   const hasPinned = arrangement.lanes.some(({ pinned }) => pinned);
-  const logs = size && !props.isInset ? logsWidth(trace, size.width) : 0;
+  const logs = size && !props.isInset ? logsWidth(trace, size.width, props.inset) : 0;
   const scene = useScene(props, size, { logs, scrolled: hasPinned ? scrolled : 0 });
   const minHeight = computeMinHeight(traceIndex, arrangement);
   return (
-    <figure ref={figure} className={styles.timeline}>
+    <figure className={styles.timeline}>
       {scene && props.above?.(scene.plot)}
       <div className={styles.scroller} onScroll={(event) => setScrolled(getScrollTop(event))}>
         <div ref={plot} className={styles.sheet} style={{ minHeight }}>
@@ -55,10 +56,16 @@ export function Timeline(props: TimelineProps) {
               </Suspense>
             </OverlayBoundary>
           )}
-          {scene && props.view && <FitButton onFit={() => props.onView(null)} />}
+          <AfterDiagram>
+            {scene && <FitButton {...props} timeScale={scene.plot.timeScale} />}
+          </AfterDiagram>
         </div>
+        {size && <InsetSlot {...props} width={size.width} />}
       </div>
-      <Caption trace={trace} figureHeight={figureHeight}>
+      <Caption
+        note={scene?.leftOut}
+        legend={<AfterDiagram>{scene && <DiagramLegend {...props} scene={scene} />}</AfterDiagram>}
+      >
         {scene && scene.plot.hidden.length > 0 && (
           <HiddenNote
             count={scene.plot.hidden.length}
@@ -66,10 +73,6 @@ export function Timeline(props: TimelineProps) {
           />
         )}
         {props.children}
-        {scene && <DiagramLegend {...props} scene={scene} />}
-        <p className={styles.leftOut} title={scene?.leftOut}>
-          {scene?.leftOut}
-        </p>
       </Caption>
     </figure>
   );
@@ -138,36 +141,6 @@ function useScene(
     scrolled,
     hasQuestion,
   ]);
-}
-
-/**
- * Width of a socket state, in characters of a lane name. "REQ waiting" needs nine in its smaller
- * font.
- */
-const SOCKET_CHARS = 9;
-
-/** Returns a gutter width that fits the longest name, within limits. */
-function computeGutter(trace: Trace, width: number): number {
-  const longest = Math.max(
-    getSockets(trace).length > 0 ? SOCKET_CHARS : 0,
-    ...trace.nodes.map(({ name, group }) => Math.max(name.length, group.length)),
-  );
-  return Math.min(width < 600 ? 92 : 172, Math.max(56, longest * 7.6 + 30));
-}
-
-/** Button that zooms out to the whole run. It sits below the names, beside the minimap. */
-function FitButton({ onFit }: { readonly onFit: () => void }) {
-  return (
-    <button
-      type="button"
-      className={styles.fit}
-      aria-label="Fit the whole run"
-      title="Fit the whole run (F)"
-      onClick={onFit}
-    >
-      Fit
-    </button>
-  );
 }
 
 function describeDiagram({ nodes, length, ends }: Trace): string {

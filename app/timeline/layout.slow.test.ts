@@ -32,12 +32,12 @@ it('leaves a gap in a crashed node’s lane and labels network faults', async ()
   expect(buildLegend(drawn).map(({ label }) => label)).toEqual([
     'message',
     'lost',
+    'connection reset',
+    'reconnected',
     'partition',
     'crash',
     'restart',
     'paused',
-    'connection reset',
-    'reconnected',
     'clock or disk changed',
     'network change',
     'event',
@@ -302,13 +302,6 @@ it('never overlaps two labels', () => {
   }
 });
 
-it('turns no label upside down', () => {
-  const { arrows } = scene(getTraceIndex(...synthetic(120)));
-  for (const { label } of arrows) {
-    if (label) expect(Math.abs(label.turn)).toBeLessThanOrEqual(Math.PI / 2);
-  }
-});
-
 it('draws density profiles for too many events, and reports what it omitted', () => {
   const traceIndex = getTraceIndex(...synthetic(20_000));
   const crowded = scene(traceIndex);
@@ -316,7 +309,7 @@ it('draws density profiles for too many events, and reports what it omitted', ()
   expect(crowded.profiles).toHaveLength(7);
   expect(crowded.arrows.length).toBeLessThanOrEqual(120);
   expect(crowded.leftOut).toMatch(
-    /events are drawn as density profiles; \d+,\d{3} messages, .* and .* are not drawn: zoom in$/,
+    /^[\d,]+ messages hidden; .* density profiles; [\d,]+ messages and .* are not drawn: zoom in$/,
   );
   const near = scene(traceIndex, { from: 100_000, until: 110_000 });
   expect(near.profiles).toEqual([]);

@@ -14,6 +14,14 @@ import { buildIndex } from './testing/build-trace.ts';
 import { allFaults } from './testing/all-faults.ts';
 import { fit } from '../axis/view.ts';
 
+it('paints every label level, even on a steep arrow', () => {
+  const scenes = FIXTURES.map(layOutFixture);
+  expect(
+    scenes.flatMap(({ arrows }) => arrows).filter(({ label }) => label).length,
+  ).toBeGreaterThan(20);
+  for (const one of scenes) expect(paintToText(one)).not.toContain('turned');
+});
+
 it('paints a scene', async () => {
   await expect(paintToText(scene())).toMatchFileSnapshot('testdata/paint.txt');
 });
@@ -29,7 +37,7 @@ it('paints faults as glyphs, lane gaps and a strip above the lanes', async () =>
 
 it('paints a lost message with a cross and no arrowhead', () => {
   const lines = paintToText(scene()).split('\n');
-  const lost = lines.findIndex((line) => line.startsWith('line 1.5 message: 614.5,107.4'));
+  const lost = lines.findIndex((line) => line.startsWith('line 1.3 message: 614.5,107.4'));
   expect(lines[lost + 1]).toMatch(/^line 5 paper/);
   expect(lines.filter((line) => line.startsWith('line 2.2 bad'))).toHaveLength(1);
 });

@@ -1,6 +1,6 @@
 /** Scene painter. It makes no decisions and paints exactly what the scene contains. */
 import type { Brush } from '../canvas/brush.ts';
-import { paintAxis } from './marks/paint-axis.ts';
+import { paintAxis } from './marks/axis/paint-axis.ts';
 import { paintMinimapBackground, paintMinimapOverlay } from './marks/paint-minimap.ts';
 import type { Palette } from '../canvas/palette.ts';
 import { MARKS, type Scene } from './scene.ts';
@@ -23,11 +23,11 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
   MARKS.partitions.paint,
   MARKS.faults.paint,
   MARKS.profiles.paint,
+  MARKS.order.paint,
+  MARKS.bars.paint,
   MARKS.requestPath.paint,
   MARKS.arrows.paint,
   MARKS.causes.paint,
-  MARKS.order.paint,
-  MARKS.bars.paint,
   MARKS.inbox.paint,
   MARKS.dots.paint,
   MARKS.batches.paint,
@@ -58,6 +58,8 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
   MARKS.attempts.paintWords,
   MARKS.decided.paintWords,
   MARKS.races.paintWords,
+  MARKS.captions.paint,
+  MARKS.steps.paint,
 ];
 
 export function paint(brush: Brush, scene: Scene, palette: Palette): void {

@@ -11,6 +11,7 @@ import type { Arrangement } from '../run/arrangement.ts';
 import type { DecidedEvent, PreviousRun, DiagramRace } from './plot/drawing.ts';
 import type { Plot } from './plot/plot.ts';
 import type { DiagramOptions } from '../../sim-core/lesson/lesson.ts';
+import type { Inset } from './insets/inset.ts';
 import type { TargetKind } from './aim.ts';
 
 export interface TimelineProps {
@@ -57,6 +58,8 @@ export interface TimelineProps {
    * and no playhead.
    */
   readonly isInset?: boolean;
+  /** The drawing below the lanes. */
+  readonly inset?: Inset | null;
   /** Renders content above the diagram, on the same axis. */
   readonly above?: (plot: Plot) => ReactNode;
   /** Events on which the user asked "Why?" to reach the selection, in that order. */
@@ -65,6 +68,10 @@ export interface TimelineProps {
   readonly children?: ReactNode;
   /** The messages and values that the lesson focuses on. If omitted, all are drawn the same. */
   readonly options?: DiagramOptions | null;
+  /** True to number the story's steps. */
+  readonly showsSteps?: boolean;
+  /** True to hide no message that there is time to draw. */
+  readonly showsAll?: boolean;
   readonly onSelect: (event: number | null) => void;
   readonly onView: (view: TimeView | null) => void;
   /** Microseconds. */

@@ -8,8 +8,9 @@ import { attempts } from './marks/attempts.ts';
 import { bands } from './marks/bands.ts';
 import { bars } from './marks/bars.ts';
 import { batches } from './marks/batches.ts';
-import { breaks } from './marks/breaks.ts';
+import { breaks } from './marks/axis/breaks.ts';
 import { causes } from './marks/causes.ts';
+import { compressions } from './marks/axis/compressions.ts';
 import { cones } from './marks/cones.ts';
 import { decided } from './marks/decided.ts';
 import { divergence } from './marks/divergence.ts';
@@ -32,7 +33,9 @@ import { readRounds } from './marks/strips/read-rounds.ts';
 import { requestPath } from './marks/request-path.ts';
 import { rings } from './marks/rings.ts';
 import type { Plot } from './plot/plot.ts';
-import { ticks } from './marks/ticks.ts';
+import { captions } from './marks/step-captions.ts';
+import { steps } from './marks/steps.ts';
+import { ticks } from './marks/axis/ticks.ts';
 import { verdicts } from './marks/verdicts.ts';
 import { partitions } from './marks/partitions.ts';
 import { works } from './marks/busy.ts';
@@ -44,9 +47,11 @@ import { works } from './marks/busy.ts';
 export const MARKS = {
   breaks,
   races,
+  steps,
   dots,
   profiles,
   bars,
+  drops,
   executions,
   held,
   order,
@@ -59,17 +64,18 @@ export const MARKS = {
   holdings,
   leases,
   readRounds,
-  drops,
   attempts,
+  captions,
+  arrows,
   bands,
   works,
   cones,
-  arrows,
   requestPath,
   batches,
   previousRun,
   causes,
   lanes,
+  compressions,
   ticks,
   rings,
   verdicts,

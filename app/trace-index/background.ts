@@ -3,6 +3,7 @@
  * heartbeats. Computed once per run.
  */
 import type { DiagramOptions } from '../../sim-core/lesson/lesson.ts';
+import type { Trace } from '../../sim-core/trace/trace.ts';
 import { memoize } from '../page/memoize.ts';
 import { filterIntervals, type Intervals } from '../axis/intervals.ts';
 import type { TraceIndex } from './trace-index.ts';
@@ -33,6 +34,15 @@ export function getBackground(
   return memoize(runCache, messages, () => computeBackground(traceIndex, new Set(messages)));
 }
 
+/** True if the lesson names its messages, and not the type of this call between threads. */
+export function isBackgroundCall(
+  trace: Trace,
+  settings: DiagramOptions | null,
+  call: number,
+): boolean {
+  return settings?.messages?.includes(trace.type(call)) === false;
+}
+
 function computeBackground(
   { trace, spans, idle, messages: messageIntervals }: TraceIndex,
   named: ReadonlySet<string>,
@@ -43,7 +53,7 @@ function computeBackground(
     return isNamed[type[sent] ?? 0] ? 0 : 1;
   });
   // The lesson's list does not apply to a variant that sends none of the listed messages.
-  if (!messageFlags.includes(0)) return null;
+  if (named.size > 0 && !messageFlags.includes(0)) return null;
   const events = new Uint8Array(length);
   spans.messages.forEach(({ sent, until }, span) => {
     if (messageFlags[span] === 0) return;

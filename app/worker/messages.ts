@@ -156,4 +156,10 @@ export interface Grade extends Omit<AttemptResult, 'shownBy'> {
 export interface LocatedBeat {
   readonly text: string;
   readonly event: number;
+  /** Caption in the diagram. */
+  readonly label?: string;
+  /** True if the beat is triggered by a claim's violation. */
+  readonly isAboutClaim?: boolean;
+  /** Events of the messages that the beat names. */
+  readonly messages?: readonly number[];
 }

@@ -6,6 +6,7 @@ import type { Ratio } from '../base/integers.ts';
 import type { ClaimInfo } from '../checkers/claim.ts';
 import type { MeasureInfo } from '../checkers/measure.ts';
 import type { Pattern } from '../kernel/pattern.ts';
+import type { DiagramLabels } from '../trace/guide.ts';
 
 /** A lesson's topic, independent of the system: `consensus`. */
 export type Theme = string;
@@ -69,10 +70,26 @@ export interface OutcomeTable {
  * chooses to show it.
  */
 export interface DiagramOptions {
-  /** Message types to emphasise. Defaults to all. */
+  /**
+   * Types of the messages and calls to show, besides those that the steps depend on. Defaults to
+   * all. An empty list shows only the steps' messages.
+   */
   readonly messages?: readonly string[];
   /** Values to write along the lanes: `car = roadster`. */
   readonly holds?: readonly HeldValue[];
+  /** Steps at which to draw all servers' logs, side by side. They replace the logs on the lanes. */
+  readonly logs?: readonly LogStep[];
+  /** Labels that replace those of the family's guide. */
+  readonly labels?: DiagramLabels;
+  /** Opens the lesson on true time instead of the Story axis. For lessons about durations. */
+  readonly axis?: 'physical';
+}
+
+/** A story step at which the replicated logs are drawn, if the step occurs in the run. */
+export interface LogStep {
+  readonly step: Beat;
+  /** A few words. Like the step's text, they must be true wherever the step occurs. */
+  readonly caption: string;
 }
 
 /** A value read from a part's state. */
@@ -83,6 +100,11 @@ export interface HeldValue {
   readonly part: string;
   /** Path in the part's context: `['entries', 'car', 'content']`. */
   readonly path: readonly string[];
+  /**
+   * Reads `path` in the part's latest such fact instead. For a value with no fixed place in the
+   * context, such as a key in a hash tree.
+   */
+  readonly fact?: Pick<Pattern, 'type' | 'data'>;
   /** Nodes to show the value for. Defaults to every node with the part. */
   readonly nodes?: readonly string[];
 }
@@ -188,9 +210,30 @@ export type Expectation =
 /** One sentence of the story. It is tied to an event and not to a time. */
 export interface Beat {
   readonly when: Pattern | Violation;
+  /** Narrows `when` to the events that pass this comparison. */
+  readonly where?: FieldComparison;
   /** The sentence is skipped if this pattern matched earlier, because it would then be false. */
   readonly unless?: Pattern;
   readonly text: string;
+  /** Caption of a few words beside the step's number in the diagram: `A’s lease expires`. */
+  readonly label?: string;
+  /**
+   * Messages or calls that the step is about, besides the one that caused its event. Each pattern
+   * matches the send, delivery or loss of one message. The figure always shows these messages.
+   */
+  readonly messages?: readonly Pattern[];
+}
+
+/**
+ * Compares a field of an event with the same field of an earlier event. For example, an
+ * entry's `term` is `lower` than that of the latest election.
+ */
+export interface FieldComparison {
+  /** `node`, or a field of the event's data. */
+  readonly field: string;
+  readonly is: 'equal' | 'lower';
+  /** The earlier event is the latest one that matches this pattern. */
+  readonly latest: Pattern;
 }
 
 /** Matches the last event of the witness of this claim's violation. */

@@ -1,10 +1,10 @@
 /**
  * Keyboard shortcuts. They are ignored in text fields and when the focused control uses the key.
  */
-import { stepDifference } from '../../session/pair.ts';
+import { stepDifference } from '../../session/comparison.ts';
 import { openInspectedMenu } from '../../editing/apply-edit.ts';
 import { editorStore, clearTool, showCommands, typeAhead } from '../../editing/editor-state.ts';
-import { openTab, player, toggleCone } from '../../session/player.ts';
+import { player, toggleCone } from '../../session/player.ts';
 import { current, dismissPreviousRun } from '../../session/current.ts';
 import { redoLast, undo } from '../../session/visit.ts';
 import {
@@ -22,7 +22,7 @@ import {
 } from '../../session/navigate.ts';
 import { stepInStory } from '../../session/story-steps.ts';
 import { keyName } from '../../page/key-name.ts';
-import { openPanel } from './panels.ts';
+import { showTable } from './panels.ts';
 import {
   clear,
   crashNode,
@@ -76,7 +76,7 @@ export const KEYS: readonly Key[] = [
   { shown: 'S', keys: ['s'], words: 'zoom out', act: () => zoomBy(2) },
   { shown: 'A', keys: ['a'], words: 'pan earlier', act: () => panBy(-0.25) },
   { shown: 'D', keys: ['d'], words: 'pan later', act: () => panBy(0.25) },
-  { shown: 'F', keys: ['f'], words: 'fit the selection, or the whole run', act: fitSelection },
+  { shown: 'F', keys: ['f'], words: 'fit the story, the selection or the run', act: fitSelection },
   { shown: '.', keys: ['.'], words: 'go to the next verdict and its witness', act: nextVerdict },
   {
     shown: 'N',
@@ -228,8 +228,7 @@ function hidePreviousRun(): void {
 }
 
 function searchEvents(): void {
-  player.setState(openTab('events'));
-  openPanel('tables');
+  showTable('events');
   document.getElementById('search-events')?.focus();
 }
 

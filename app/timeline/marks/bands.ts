@@ -185,14 +185,18 @@ interface BandLabels {
 function getBandLabels({ states, term, stance }: StateInterval, termName = 'term'): BandLabels {
   const [allStates, last] = [states.join(' · '), states.at(-1) ?? ''];
   if (term === null) return { inside: [allStates, last], above: last, least: STATE_RATIO };
-  if (last === '') return { inside: [String(term)], above: '', least: STATE_RATIO };
-  const short = `${last} · ${term}`;
+  // A bare number could be a value, a log index or a step.
+  const abbreviated = `${termName.charAt(0)}${term}`;
+  if (last === '')
+    return { inside: [`${termName} ${term}`, abbreviated], above: '', least: STATE_RATIO };
+  const short = `${last} · ${abbreviated}`;
   const least = stance === 'leads' ? LEADER_RATIO : TERM_RATIO;
   return {
     inside: [`${allStates} · ${termName} ${term}`, short],
-    above: short,
+    // The legend explains a follower's band, and the space above it is better left to messages.
+    above: stance === 'follows' ? '' : short,
     least,
-    shortest: String(term),
+    shortest: abbreviated,
   };
 }
 
@@ -207,15 +211,21 @@ function layOutBlockedBands(drawing: Drawing, block: BlockedInterval): BandMark[
   return [{ ...box, tone: 'blocked', term: null, stance: null, label }];
 }
 
-/** Returns the box of an interval on a lane, clipped to slightly beyond the plot area. */
+/**
+ * Returns the box of an interval on a lane, clipped to slightly beyond the plot area.
+ * @param events the events at its ends, or -1; the Story axis may draw them before their instant
+ */
 export function intervalBox(
   { plot }: Drawing,
   { y, half }: Row,
   interval: { readonly from: number; readonly until: number },
+  events: readonly [start: number, end: number] = [-1, -1],
 ): Box {
-  const { area, x } = plot;
-  const left = Math.max(x(interval.from), area.left - 10);
-  const right = Math.min(x(interval.until), area.right + 10);
+  const { area, timeScale } = plot;
+  const locate = (at: number, event: number): number =>
+    event >= 0 && timeScale.axis === 'story' ? plot.xOf(event) : plot.x(at);
+  const left = Math.max(locate(interval.from, events[0]), area.left - 10);
+  const right = Math.min(locate(interval.until, events[1]), area.right + 10);
   return { left, right, top: y - half, bottom: y + half };
 }
 

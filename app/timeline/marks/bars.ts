@@ -15,11 +15,13 @@ import {
 } from '../../canvas/geometry.ts';
 import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
 import { order, getOccupiedRange } from './order.ts';
+import { findDiscsIn } from './steps.ts';
 import { getRoute, type Route } from './order-route.ts';
 import { BAR, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { findFirst, LINE_HEIGHT, textWidth, type LabelAnchor } from '../../canvas/label-placer.ts';
-import { barBox } from '../plot/plot.ts';
+import { findFirst, fitFontSize, LINE_HEIGHT, textWidth } from '../../canvas/label-placer.ts';
+import type { LabelAnchor } from '../../canvas/label-placer.ts';
+import { barBox, getBarLevel } from '../plot/plot.ts';
 import { getOperationLabels } from '../../text/labels.ts';
 
 export interface BarMark extends Box {
@@ -53,9 +55,13 @@ export const bars = {
   },
 
   paintWords(brush: Brush, { bars }: Bars, palette: Palette): void {
-    for (const { label, outcome, weight } of bars) {
+    for (const bar of bars) {
+      const { label, outcome, weight } = bar;
+      const { line, fill } = OUTCOMES[outcome];
+      // Arrows pass over the bars, so the text needs a halo.
+      const halo = palette[label && contains(bar, label) ? fill : 'paper'];
       brush.globalAlpha = weight === 'dim' ? 0.5 : 1;
-      drawLabel(brush, label, { face: 'code', color: palette[OUTCOMES[outcome].line] });
+      drawLabel(brush, label, { face: 'code', color: palette[line], halo });
     }
     brush.globalAlpha = 1;
   },
@@ -129,7 +135,7 @@ function layOutBars(drawing: Drawing, route: Route | null): readonly BarMark[] {
   return bars;
 }
 
-/** Adds labels that avoid the order's ticks. */
+/** Adds labels that avoid the order's ticks and the steps' discs. */
 function addLabels(
   drawing: Drawing,
   bars: readonly BarMark[],
@@ -139,7 +145,12 @@ function addLabels(
   const occupied = new Map(route?.stops.map((stop) => [stop.begun, getOccupiedRange(stop, false)]));
   if (route?.stuck) occupied.set(route.stuck.begun, getOccupiedRange(route.stuck, true));
   const label = bars.length > MAX_LABELLED ? placeInnerLabel : placeBestLabel;
-  return bars.map((bar) => ({ ...bar, label: label(drawing, bar, occupied.get(bar.begun)) }));
+  return bars.map((bar) => {
+    const taken = [occupied.get(bar.begun) ?? EMPTY_RANGE, ...findDiscsIn(drawing, bar)];
+    const left = Math.min(...taken.map((range) => range.left));
+    const right = Math.max(...taken.map((range) => range.right));
+    return { ...bar, label: label(drawing, bar, { left, right }) };
+  });
 }
 
 function layOutBar(drawing: Drawing, number: number, route: Route | null): BarMark | null {
@@ -157,7 +168,7 @@ function layOutBar(drawing: Drawing, number: number, route: Route | null): BarMa
     begun,
     ended,
     outcome: ended < 0 ? 'to come' : outcome,
-    ...barBox(plot, row, traceIndex.rows[number] ?? 0),
+    ...barBox(plot, row, getBarLevel(traceIndex, row, number)),
     left: Math.max(left, plot.area.left - 10),
     right: Math.min(Math.max(right, left + 2), plot.area.right + 10),
     weight: route?.has(begun)
@@ -171,33 +182,25 @@ function layOutBar(drawing: Drawing, number: number, route: Route | null): BarMa
  * Places the longest label that fits. A label beside the bar is preferred to a shorter one inside
  * it, which would omit the written value or the error.
  */
-function placeBestLabel(
-  drawing: Drawing,
-  bar: BarMark,
-  occupied: OccupiedRange = EMPTY_RANGE,
-): Label | null {
+function placeBestLabel(drawing: Drawing, bar: BarMark, occupied: OccupiedRange): Label | null {
   const operation = drawing.traceIndex.spans.operations[bar.operation];
   if (!operation) return null;
-  const words = drawing.traceIndex.trace.data.guide?.words;
-  const [whole = '', ...shorter] = getOperationLabels(operation, words);
+  const labels = getOperationLabels(operation, drawing.traceIndex.trace.data.guide);
+  const [whole = '', ...shorter] = labels;
   return (
     placeInside(drawing, whole, bar, occupied) ??
     findFirst(
-      shorter,
+      shorter.length > 0 ? shorter : labels,
       (text) => placeInside(drawing, text, bar, occupied) ?? placeBeside(drawing, bar, text),
     )
   );
 }
 
 /** Places the longest label that fits inside the bar, if any does. */
-function placeInnerLabel(
-  drawing: Drawing,
-  bar: BarMark,
-  occupied: OccupiedRange = EMPTY_RANGE,
-): Label | null {
+function placeInnerLabel(drawing: Drawing, bar: BarMark, occupied: OccupiedRange): Label | null {
   const operation = drawing.traceIndex.spans.operations[bar.operation];
   if (!operation || bar.right - bar.left < 2 * LINE_HEIGHT) return null;
-  const labels = getOperationLabels(operation, drawing.traceIndex.trace.data.guide?.words);
+  const labels = getOperationLabels(operation, drawing.traceIndex.trace.data.guide);
   return findFirst(labels, (text) => placeInside(drawing, text, bar, occupied));
 }
 
@@ -210,7 +213,7 @@ const EMPTY_RANGE: OccupiedRange = { left: Infinity, right: -Infinity };
  * Places a label at the start of the bar if it fits before the occupied range, or else after it.
  */
 function placeInside(
-  { plot }: Drawing,
+  { plot, fontSize }: Drawing,
   text: string,
   bar: BarMark,
   occupied: OccupiedRange,
@@ -222,7 +225,10 @@ function placeInside(
   const behind = Math.max(left, occupied.right);
   const start = left + needed <= Math.min(right, occupied.left) ? left : behind;
   if (start + needed > right) return null;
-  return { text, x: start + PADDING, y: centreY(bar), align: 'left', turn: 0 };
+  const end = start < occupied.left ? Math.min(right, occupied.left) : right;
+  const maxSize = Math.min(fontSize, bar.bottom - bar.top - 8);
+  const size = fitFontSize(text, 'code', end - start - 2 * PADDING, maxSize);
+  return { text, x: start + PADDING, y: centreY(bar), align: 'left', size };
 }
 
 /** Tries the side without messages first, then after the bar, then before it. */

@@ -26,7 +26,7 @@ export const works = {
     });
   },
 
-  /** Paints a solid bar along the middle of the lane. */
+  /** Paints a solid bar along the lane's lower edge, clear of the text on the lane. */
   paint(brush: Brush, { works }: BusyLayer, palette: Palette): void {
     const pen = { color: palette.soft, width: 1 };
     for (const work of works) {
@@ -54,15 +54,13 @@ export const works = {
   ] satisfies readonly LegendEntry<BusyLayer>[],
 };
 
-/** Inset of the bar, as a fraction of half the lane's height. */
-const INSET = 0.62;
+const HALF_HEIGHT = 2;
 
 function layOutBusyMark(drawing: Drawing, work: BusyInterval): BusyMark | null {
   const row = drawing.plot.rowOf(work.event);
   if (!row) return null;
   const band = intervalBox(drawing, row, work);
-  const inset = row.half * INSET;
-  const box = { ...band, top: band.top + inset, bottom: band.bottom - inset };
-  const names = { inside: [], above: work.type, least: 1 };
+  const box = { ...band, top: band.bottom - HALF_HEIGHT, bottom: band.bottom + HALF_HEIGHT };
+  const names = { inside: [], above: `busy: ${work.type}`, least: 1 };
   return { ...box, event: work.event, label: placeBandLabel(drawing, row, band, names) };
 }

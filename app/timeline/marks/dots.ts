@@ -13,6 +13,8 @@ import { nearest } from '../plot/nearest.ts';
 import { boxPath, discPath, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import type { Row, Plot } from '../plot/plot.ts';
+import { getFocus } from '../plot/focus.ts';
+import { isMessageHidden } from './arrow-layout.ts';
 
 export interface DotMark extends Point {
   /** The events at this point, in order. */
@@ -170,18 +172,38 @@ function mergeSorted(ranges: readonly Uint32Array[]): Uint32Array {
   return Uint32Array.from(ranges.flatMap((range) => [...range])).sort();
 }
 
-function layOutRow(drawing: Drawing, { y }: Row, events: Uint32Array): DotMark[] {
+function layOutRow(drawing: Drawing, { y, strand }: Row, events: Uint32Array): DotMark[] {
   const spots: { readonly x: number; readonly events: number[] }[] = [];
+  const { spanByEvent, idle } = drawing.traceIndex;
+  // The Story axis hides a message with its dots. Other axes keep the dots as a sign of traffic.
+  const isStory = drawing.plot.timeScale.axis === 'story';
+  const isHidden = (event: number): boolean => {
+    const message = spanByEvent[event] ?? -1;
+    if (message >= 0) return isMessageHidden(drawing, message);
+    return idle.events[event] === 1 && getFocus(drawing).hidesBackground;
+  };
   for (const event of events) {
+    if (isStory && isHidden(event)) continue;
     const x = drawing.plot.xOf(event);
     const last = spots.at(-1);
     if (last && x - last.x < MERGE_DISTANCE) last.events.push(event);
     else spots.push({ x, events: [event] });
   }
   const background = getBackground(drawing.traceIndex, drawing.options)?.events;
-  const isIdle = (event: number): boolean => drawing.traceIndex.idle.events[event] === 1;
-  const inBackground = (event: number): boolean => background?.[event] === 1;
-  return spots.map(({ x, events: spotEvents }) => ({
+  const isKey = (event: number): boolean =>
+    getFocus(drawing).key.has(
+      drawing.traceIndex.spans.messages[spanByEvent[event] ?? -1]?.sent ?? -1,
+    );
+  // On a thread's lane, a timer that sends no message may still start a call.
+  const isIdle = (event: number): boolean =>
+    idle.events[event] === 1 && !isKey(event) && !(isStory && strand !== null);
+  const inBackground = (event: number): boolean => background?.[event] === 1 && !isKey(event);
+  // A timer whose message is hidden would stand alone, and explain nothing.
+  const isLoneTimer = ({ events: own }: (typeof spots)[number]): boolean =>
+    own.every((event) => drawing.traceIndex.trace.kind(event) === 'timerFired');
+  const hidesTimers = isStory && getFocus(drawing).hidesBackground;
+  const shown = hidesTimers ? spots.filter((spot) => !isLoneTimer(spot)) : spots;
+  return shown.map(({ x, events: spotEvents }) => ({
     x,
     y,
     events: spotEvents,

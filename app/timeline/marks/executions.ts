@@ -7,13 +7,16 @@ import { fillBox, fillPath, strokeBox, strokePath } from '../../canvas/brush.ts'
 import { drawLabel, type Brush } from '../../canvas/brush.ts';
 import { getEmphasis, type Drawing } from '../plot/drawing.ts';
 import { getExecutions, type Execution } from '../../trace-index/executions.ts';
-import { boxAround, distance, type Label, type Point } from '../../canvas/geometry.ts';
+import { boxAround, distance, type Box, type Label, type Point } from '../../canvas/geometry.ts';
 import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
 import { nearest } from '../plot/nearest.ts';
 import { boxPath, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { findFirst, type LabelAnchor } from '../../canvas/label-placer.ts';
 import type { Row, Plot } from '../plot/plot.ts';
+import { findMessageBehind } from '../../figure/key-messages.ts';
+import { isMessageHidden } from './arrow-layout.ts';
+import { findDiscsIn } from './steps.ts';
 
 export interface ExecutionMark extends Point {
   readonly event: number;
@@ -34,13 +37,25 @@ export const executions = {
     const { left, right } = plot.area;
     const marks = getExecutions(traceIndex.trace).flatMap(({ event, kind, nth }) => {
       if (kind === 'first' && !request.has(event)) return [];
+      if (kind === 'recalled' && !request.has(event) && hasHiddenCause(drawing, event)) return [];
       const x = plot.xOf(event);
       const row = x < left || x > right ? null : plot.rowOf(event);
       if (!row || row.folded) return [];
-      const y = row.y + getTagSide(row, plot) * (row.half + OFFSET);
+      const offset = getTagSide(row, plot) * (row.half + OFFSET);
+      const places = [offset, -offset, 2.3 * offset, -2.3 * offset].map((down) => {
+        return { x, y: Math.max(TAG_SIZE.height / 2, row.y + down) };
+      });
+      const free = places.find((tag) => placer.isFree(getTagCore(tag)));
+      // A repeated execution is drawn even if it covers another mark.
+      const isClearOfSteps = (tag: Point) => findDiscsIn(drawing, getTagCore(tag)).length === 0;
+      const y = (free ?? (kind === 'again' ? places.find(isClearOfSteps) : undefined))?.y;
+      if (y === undefined) return [];
       return [{ event, kind, nth, x, y, weight: getEmphasis(drawing, event), label: null }];
     });
-    const drawn = marks.slice(0, MAX_MARKS);
+    // Of tags that would cover each other, the last has the highest count.
+    const drawn = marks.slice(0, MAX_MARKS).filter((mark, i, all) => {
+      return !all.some(({ x, y }, j) => j > i && y === mark.y && x - mark.x < TAG_SIZE.width);
+    });
     for (const mark of drawn) placer.block(boxAround(mark, TAG_SIZE.width, TAG_SIZE.height));
     if (drawing.furniture === 'bare') return drawn;
     return drawn.map((mark) => ({ ...mark, label: placeLabel(drawing, mark) }));
@@ -93,6 +108,17 @@ export function getTagSide({ row, bars, y, half }: Row, { rows, axis, height }: 
   return bars > 0 === isLast ? -1 : 1;
 }
 
+/** True on the Story axis if the message that led to the event is hidden. */
+function hasHiddenCause(drawing: Drawing, event: number): boolean {
+  if (drawing.plot.timeScale.axis !== 'story') return false;
+  return isMessageHidden(drawing, findMessageBehind(drawing.traceIndex, event));
+}
+
+/** Returns the part of a tag that must be free. Its edges may touch a neighbour. */
+function getTagCore(tag: Point): Box {
+  return boxAround(tag, TAG_SIZE.width, TAG_SIZE.height - 2);
+}
+
 function placeLabel({ placer }: Drawing, { x, y, kind, nth }: ExecutionMark): Label | null {
   const offset = TAG_SIZE.width / 2 + 4;
   const spots: LabelAnchor[] = [
@@ -116,7 +142,7 @@ function paintTag(brush: Brush, mark: ExecutionMark, palette: Palette): void {
   brush.globalAlpha = OPACITY[weight];
   fillBox(brush, box, kind === 'recalled' ? palette.paper : color, 3);
   if (kind !== 'recalled') {
-    const times = { x, y: y + 0.5, text: `${nth}×`, align: 'center', turn: 0 } as const;
+    const times = { x, y: y + 0.5, text: `${nth}×`, align: 'center' } as const;
     drawLabel(brush, times, { face: 'words', color: palette.paper });
   } else {
     strokeBox(brush, box, { color, width: 1.4 }, 3);

@@ -3,7 +3,14 @@
  * painted on its own layer, so that playback repaints nothing else.
  */
 import { fillBox, fillDisc, strokePath, type Brush } from '../../canvas/brush.ts';
-import { line, pointAtX, type Box, type Polyline, type Point } from '../../canvas/geometry.ts';
+import {
+  boxAround,
+  line,
+  pointAtX,
+  type Box,
+  type Polyline,
+  type Point,
+} from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { labelBox } from '../../canvas/label-placer.ts';
 import type { Arrows } from './arrows.ts';
@@ -11,10 +18,12 @@ import { findBatchAt, paintBatch, type Batches, type BatchMark } from './batches
 import type { Cones } from './cones.ts';
 import type { OrderMarks } from './order.ts';
 import type { Plot } from '../plot/plot.ts';
+import { captions as captionMarks, type CaptionLayer } from './step-captions.ts';
+import { STEP_RADIUS, steps as stepMarks, type StepLayer } from './steps.ts';
 import type { Verdicts } from './verdicts.ts';
 
 /** The parts of the scene that the playhead needs. */
-interface Scene extends Arrows, Batches, Cones, OrderMarks, Verdicts {
+interface Scene extends Arrows, Batches, Cones, OrderMarks, StepLayer, CaptionLayer, Verdicts {
   readonly plot: Plot;
   readonly ends: number;
 }
@@ -27,8 +36,10 @@ export interface PlayheadMark {
   readonly segments: readonly Segment[];
   /** Veil over the future. Null while a light cone or an order provides the emphasis. */
   readonly veil: Box | null;
+  /** Steps that have been reached, where they extend under the veil. They are painted over it. */
+  readonly reached: StepLayer & CaptionLayer;
   readonly inFlight: readonly Point[];
-  /** The batch that was just passed to a handler. Null at the end of the run. */
+  /** The batch that was just passed to a handler. Null at the end of the run or of the view. */
   readonly batch: BatchMark | null;
 }
 
@@ -52,21 +63,39 @@ export function layOutPlayhead(
     x: Math.floor(x) + 0.5,
     segments: subtractGaps({ top: area.top, bottom }, findCrossedLabels(scene, x)),
     veil: isPlain ? { ...area, left } : null,
+    reached: findReachedSteps(scene, x),
     inFlight: arrows.flatMap(({ points, isBackground }) =>
       isBackground ? [] : (inFlightPoint(points, x) ?? []),
     ),
-    batch: at < scene.ends ? findBatchAt(scene, x) : null,
+    batch: at < scene.ends && x < area.right - 1 ? findBatchAt(scene, x) : null,
   };
 }
 
 /**
- * Returns the boxes of the labels that the line would cross: those of verdicts, and that of the
- * step that cannot come next.
+ * Returns the boxes that the line would cross: the story's steps and captions, and the labels of
+ * verdicts, of key messages and of the step that cannot come next.
  */
-function findCrossedLabels({ order, verdicts }: Scene, x: number): readonly Box[] {
-  return [order?.stuck, ...verdicts]
-    .flatMap((mark) => (mark?.label ? [labelBox(mark.label.text, 'words', mark.label)] : []))
-    .filter(({ left, right }) => left <= x && x <= right);
+function findCrossedLabels(scene: Scene, x: number): readonly Box[] {
+  const { order, verdicts, arrows, steps, captions } = scene;
+  const labels = [order?.stuck, ...verdicts].flatMap((mark) => {
+    return mark?.label ? [labelBox(mark.label.text, 'words', mark.label)] : [];
+  });
+  const messages = arrows.flatMap(({ label, isKey }) => {
+    return label && isKey ? [labelBox(label.text, 'code', label)] : [];
+  });
+  const discs = steps.map((mark) => boxAround(mark, 2 * STEP_RADIUS, 2 * STEP_RADIUS));
+  return [...labels, ...messages, ...discs, ...captions].filter(
+    ({ left, right }) => left <= x && x <= right,
+  );
+}
+
+function findReachedSteps({ steps, captions }: Scene, x: number): PlayheadMark['reached'] {
+  const reached = steps.filter(({ anchor }) => anchor.x <= x + 0.5);
+  const isReached = (number: number): boolean => reached.some(({ step }) => step.number === number);
+  return {
+    steps: reached.filter((mark) => mark.x + STEP_RADIUS > x),
+    captions: captions.filter(({ number, right }) => right > x && isReached(number)),
+  };
 }
 
 function subtractGaps({ top, bottom }: Segment, gaps: readonly Box[]): readonly Segment[] {
@@ -86,11 +115,13 @@ function inFlightPoint(points: Polyline, x: number): Point | null {
 
 export function paintPlayhead(brush: Brush, mark: PlayheadMark | null, palette: Palette): void {
   if (!mark) return;
-  const { x, segments, veil, inFlight, batch } = mark;
+  const { x, segments, veil, reached, inFlight, batch } = mark;
   if (veil) {
     brush.globalAlpha = 0.52;
     fillBox(brush, veil, palette.paper);
     brush.globalAlpha = 1;
+    captionMarks.paint(brush, reached, palette);
+    stepMarks.paint(brush, reached, palette);
   }
   if (batch) paintBatch(brush, batch, palette);
   for (const { top, bottom } of segments) {

@@ -12,6 +12,8 @@
 import type { Arrangement } from '../../run/arrangement.ts';
 import type { Box } from '../../canvas/geometry.ts';
 import { getTimeScale } from '../../axis/time-scale.ts';
+import { getFigure } from '../../figure/figure.ts';
+import { rowWeight, weighGaps } from './gaps.ts';
 import { getRowAssignment, type RowSpec, type RowAssignment } from './rows.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
 import type { TimeView } from '../../axis/view.ts';
@@ -107,24 +109,25 @@ const TICK_LABELS = 24;
 const MINIMAP = 22;
 const EDGE = 8;
 
+/** Room for a step's number above the first lane of a figure. */
+const STEP_HEADROOM = 10;
+
 /** Height of a row of network faults above the lanes: one line of text. */
 export const FAULT_ROW = 18;
 
-/** Preferred and minimum height of a lane. */
-const LANE = { fair: 36, least: 26 } as const;
-/** Scale factor for bars at the preferred and the minimum lane height. */
-const BARS = { fair: 0.8, least: 0.5 } as const;
+/** Height of a lane: with room for a figure's labels, otherwise preferred, and at least. */
+const LANE = { labelled: 50, fair: 36, least: 26 } as const;
+/** Scale factor for bars at each of these heights. */
+const BARS = { labelled: 1, fair: 0.8, least: 0.5 } as const;
+/** Scale factor for bars in a figure that is short of height. They still hold a label. */
+const SLIM_BARS = 0.72;
 
 /** Space above the first lane and below the last, as a fraction of the gap between lanes. */
 const EDGE_FRACTION = 0.32;
-/** Half the height of a folded lane's line, and the space that it needs as a fraction of a lane. */
+/** Half the height of a folded lane's line. */
 const FOLDED = 1.5;
-const FOLDED_WEIGHT = 0.45;
-/**
- * Space for each further row of an unfolded node, as a fraction of a lane. These rows stay close to
- * the first.
- */
-const STRAND_WEIGHT = 0.75;
+/** Across a wider gap, every message would be steep. */
+const MAX_GAP = 250;
 /** Maximum fraction of the height for bars. The rest is for messages. */
 const MAX_BAR_FRACTION = 0.5;
 
@@ -133,7 +136,9 @@ export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
   const timeScale = options.timeScale ?? getTimeScale(traceIndex.trace, options.axis ?? 'physical');
   const whole = furniture === 'whole';
   const assignment = getRowAssignment(traceIndex, arrangement);
-  const footer = layOutFooter(traceIndex, options, assignment);
+  const links = timeScale.axis === 'story' ? getFigure(traceIndex.trace)?.links : undefined;
+  const wanted = lanesHeight(traceIndex, assignment.specs, links ? 'labelled' : 'fair');
+  const footer = layOutFooter(options, wanted);
   const side = whole ? 16 : 0;
   const area = {
     left: gutter,
@@ -142,7 +147,11 @@ export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
     bottom: Math.max(1, height - footer.height),
   };
   const minimap = { ...area, top: height - EDGE - MINIMAP, bottom: height - EDGE };
-  const { rows, half, barScale } = positionRows(area, assignment.specs, whole ? 1 : 0.5);
+  const isShort = links !== undefined && area.bottom < wanted;
+  const maxScale = whole ? (isShort ? SLIM_BARS : 1) : 0.5;
+  const lanesArea = links && whole ? { ...area, top: area.top + STEP_HEADROOM } : area;
+  const weights = weighGaps(assignment, links);
+  const { rows, half, barScale } = positionRows(lanesArea, assignment.specs, weights, maxScale);
   const visibleRows = keepPinned(rows, scrolled);
   const scale = createScale(traceIndex, timeScale, view, area);
   return {
@@ -238,13 +247,9 @@ interface Footer {
 }
 
 /** A short plot omits the minimap first, and then the second row of verdict labels. */
-function layOutFooter(
-  traceIndex: TraceIndex,
-  { height, furniture }: PlotOptions,
-  { specs }: RowAssignment,
-): Footer {
+function layOutFooter({ height, furniture }: PlotOptions, lanes: number): Footer {
   if (furniture === 'bare') return { verdicts: 0, minimap: 0, height: 0 };
-  const fair = lanesHeight(traceIndex, specs, 'fair') + VERDICT_ROWS + TICK_LABELS + 2 * EDGE;
+  const fair = lanes + VERDICT_ROWS + TICK_LABELS + 2 * EDGE;
   const minimap = height >= fair + MINIMAP ? MINIMAP : 0;
   const verdicts = height >= fair - LANE.fair ? VERDICT_ROWS : VERDICT_ROW;
   return { verdicts, minimap, height: verdicts + TICK_LABELS + minimap + EDGE };
@@ -270,32 +275,27 @@ type Rows = Pick<Plot, 'half' | 'rows' | 'barScale'>;
  * Positions the rows in the height that the bars do not need. The outer margins are smaller than
  * the gaps.
  */
-function positionRows(area: Box, specs: readonly RowSpec[], maxScale: number): Rows {
+function positionRows(
+  area: Box,
+  specs: readonly RowSpec[],
+  weights: readonly number[],
+  maxScale: number,
+): Rows {
   const barHeights = specs.map(({ bars }) => headroom(bars) * maxScale);
   const needed = barHeights.reduce((sum, one) => sum + one, 0);
   const space = area.bottom - area.top;
   const scale = Math.min(1, (MAX_BAR_FRACTION * space) / Math.max(needed, 1));
-  const weights = specs.map(gapWeight);
   const gaps = weights.slice(1).reduce((sum, weight) => sum + weight, 0) + 2 * EDGE_FRACTION;
-  const gap = (space - needed * scale) / Math.max(gaps, 1);
+  const evenGap = (space - needed * scale) / Math.max(gaps, 1);
+  const gap = Math.min(evenGap, MAX_GAP);
   const half = Math.max(2, Math.min(8, gap * 0.14));
-  let y = area.top + EDGE_FRACTION * gap;
+  let y = area.top + EDGE_FRACTION * gap + ((evenGap - gap) * gaps) / 2;
   const rows = specs.map((spec, row): Row => {
     const above = hasBarsBelow(row, specs.length) ? 0 : (barHeights[row] ?? 0) * scale;
     y += (row === 0 ? 0 : (weights[row] ?? 1) * gap) + above;
     return { ...spec, row, y, half: spec.folded ? FOLDED : half, ceiling: y - above };
   });
   return { half, rows, barScale: maxScale * scale };
-}
-
-/** Returns the relative gap above a row: the mean of its weight and its neighbour's. */
-function gapWeight(spec: RowSpec, row: number, specs: readonly RowSpec[]): number {
-  return (rowWeight(spec) + rowWeight(specs[row - 1] ?? spec)) / 2;
-}
-
-/** Returns the space that a row needs, as a fraction of a lane. */
-function rowWeight({ folded, first }: RowSpec): number {
-  return folded ? FOLDED_WEIGHT : first ? 1 : STRAND_WEIGHT;
 }
 
 /** No messages pass below the last row, so its bars go there. */
@@ -305,6 +305,11 @@ function hasBarsBelow(row: number, rows: number): boolean {
 
 function headroom(rows: number): number {
   return rows === 0 ? 0 : BAR_LIFT + rows * ROW_PITCH;
+}
+
+/** Returns the stacking level of an operation's bar on its row. */
+export function getBarLevel(traceIndex: TraceIndex, { strand }: Row, operation: number): number {
+  return (strand === null ? traceIndex.rows : traceIndex.rowsInTrack)[operation] ?? 0;
 }
 
 /** Returns the vertical extent of a bar at this stacking level. */

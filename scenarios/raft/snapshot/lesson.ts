@@ -13,49 +13,67 @@ const healed = { kind: 'heal' } as const;
 const crashed = { kind: 'crash', node: 'S1' } as const;
 const replyLost = { kind: 'lose', node: 'B', type: 'ClientReply', data: { status: 'OK' } } as const;
 
+const rejected = {
+  kind: 'deliver',
+  node: 'S1',
+  peer: 'S3',
+  type: 'AppendEntriesReply',
+  data: { success: false },
+  after: healed,
+} as const;
+
 const isolation: readonly Beat[] = [
   {
     when: { kind: 'partition' },
     text: prose`S3 is isolated. The leader, S1, still has a majority with S2, so they continue
       without S3. When their logs grow long, they replace old entries with a snapshot.`,
+    label: 'S3 is cut off',
   },
   {
     when: healed,
     text: 'S3 rejoins, and now S2 is isolated. So S1 needs S3 for every command.',
-  },
-  {
-    when: {
-      kind: 'deliver',
-      node: 'S1',
-      peer: 'S3',
-      type: 'AppendEntriesReply',
-      data: { success: false },
-      after: healed,
-    },
-    text: 'S3 rejects S1’s entries because S3 lacks some earlier ones.',
+    label: 'S3 is back, S2 is cut off',
   },
 ];
+
+const behind: Beat = {
+  when: rejected,
+  text: 'S3 rejects S1’s entries because S3 lacks some earlier ones.',
+  label: 'S3 lacks older entries',
+};
+
+const stuck: Beat = {
+  when: { ...rejected, nth: 7 },
+  unless: { ...rejected, kind: 'send', node: 'S3', peer: 'S1', data: { success: true } },
+  text: prose`S3 keeps rejecting S1’s entries because S3 lacks some earlier ones. S1 has discarded
+    those, and sends no snapshot.`,
+  label: 'S3 needs discarded entries',
+};
 
 const crashes: Beat = {
   when: crashed,
   text: 'S1 crashes and S2 rejoins. Again two of the three servers are up and can reach each other.',
+  label: 'S1 crashes, S2 is back',
 };
 
 const installed: Beat = {
   when: { kind: 'fact', type: 'installed', node: 'S3' },
   text: prose`S3 receives a snapshot: the state that the entries produced, not the entries
     themselves. S3 can follow the leader again from here.`,
+  label: 'S3 installs a snapshot',
 };
 
 const repliesResume: Beat = {
   when: { kind: 'end', why: 'ok', after: crashed },
   text: 'A client gets a reply again: the two remaining servers are enough.',
+  label: 'Service continues',
 };
 
 const retry: readonly Beat[] = [
   {
     when: replyLost,
     text: 'B’s command was executed, but the reply is lost. B will retry much later.',
+    label: 'B’s reply is lost',
   },
   {
     when: {
@@ -65,6 +83,7 @@ const retry: readonly Beat[] = [
       after: { ...crashed, after: replyLost },
     },
     text: 'B retries the same command with the same sequence number.',
+    label: 'B retries',
   },
 ];
 
@@ -118,8 +137,11 @@ export const lesson: Lesson = {
     },
   ],
   picture: {
-    messages: ['ClientRequest', 'ClientReply', 'InstallSnapshot'],
-    holds: [{ name: 'sum', part: 'raft', path: ['state'] }],
+    messages: ['InstallSnapshot', 'RequestVoteReply'],
+    holds: [
+      { name: 'x', part: 'raft', path: ['state'], nodes: ['S2', 'S3'] },
+      { name: 'first log index', part: 'raft', path: ['firstIndex'] },
+    ],
   },
   claims: [STILL_ANSWERS, COMMITTED_ENTRY_LOST, SAME_LOG_OTHER_STATE, A_COMMAND_COMMITS, ...SAFETY],
   variants: [
@@ -136,12 +158,14 @@ export const lesson: Lesson = {
       },
       story: [
         ...isolation,
+        stuck,
         crashes,
         {
           when: { kind: 'end', why: 'info', after: crashed },
           unless: { kind: 'end', why: 'ok', after: crashed },
           text: prose`A gives up. Two of three servers are up, but no command has been executed
             since S1 crashed.`,
+          label: '2 of 3 up, nothing commits',
         },
       ],
     },
@@ -160,6 +184,7 @@ export const lesson: Lesson = {
       },
       story: [
         ...isolation,
+        behind,
         installed,
         {
           when: { kind: 'fact', type: 'installed', node: 'S3', nth: 2 },
@@ -167,12 +192,14 @@ export const lesson: Lesson = {
           text: prose`Another snapshot arrives, and S3 discards its log again. Whenever such a
             snapshot is late, S3 loses the entries that it has acknowledged since the snapshot was
             sent.`,
+          label: 'S3 discards its log again',
         },
         crashes,
         {
           when: { violated: 'committed-entry-lost' },
           text: prose`The new leader lacks an acknowledged command. S1 had the command, and so did
             S3 for a while.`,
+          label: 'Lacks a committed entry',
         },
         repliesResume,
       ],
@@ -192,6 +219,7 @@ export const lesson: Lesson = {
       },
       story: [
         ...isolation,
+        behind,
         installed,
         ...retry,
         crashes,
@@ -199,6 +227,7 @@ export const lesson: Lesson = {
           when: { violated: 'same-log-other-state' },
           text: prose`The same entry produces two states: one server executes B’s command a second
             time, while the other recognises the duplicate.`,
+          label: 'Same log, different x',
         },
       ],
       otherwise: prose`All states are equal this time: either B got its reply, or no remaining
@@ -217,6 +246,7 @@ export const lesson: Lesson = {
       },
       story: [
         ...isolation,
+        behind,
         installed,
         ...retry,
         crashes,
@@ -225,6 +255,7 @@ export const lesson: Lesson = {
           when: { kind: 'fact', type: 'recalled', data: { request: 'B#1' } },
           text: prose`This server knows that B’s command was executed, because the snapshot includes
             the sessions. B gets the reply that was lost.`,
+          label: 'Duplicate: not executed',
         },
       ],
     },

@@ -1,11 +1,11 @@
 /** Axis ticks, each with a grid line through the lanes. */
 import { computeTicks } from './axis.ts';
-import { strokePath, type Brush } from '../../canvas/brush.ts';
-import type { Drawing } from '../plot/drawing.ts';
-import { line } from '../../canvas/geometry.ts';
-import type { Palette } from '../../canvas/palette.ts';
-import type { Tick } from '../plot/footer.ts';
-import type { Plot } from '../plot/plot.ts';
+import { strokePath, type Brush } from '../../../canvas/brush.ts';
+import type { Drawing } from '../../plot/drawing.ts';
+import { line } from '../../../canvas/geometry.ts';
+import type { Palette } from '../../../canvas/palette.ts';
+import type { Tick } from '../../plot/footer.ts';
+import type { Plot } from '../../plot/plot.ts';
 
 export const ticks = {
   layOut(drawing: Drawing): readonly Tick[] {
@@ -17,6 +17,8 @@ export const ticks = {
     { ticks, plot }: { readonly ticks: readonly Tick[]; readonly plot: Plot },
     palette: Palette,
   ): void {
+    // A grid would suggest that time runs evenly.
+    if (plot.timeScale.elastic?.isLinear === false) return;
     const { top, bottom } = plot.area;
     for (const { x } of ticks) {
       const pen = { color: palette.rule, width: 1 };
