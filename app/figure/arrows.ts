@@ -47,12 +47,12 @@ export function listArrowSpans(
   return [...messages, ...visibleCalls];
 }
 
-/** The calls of one instant are spread over this many microseconds before it. */
+/** The calls of one instant are spread over this many microseconds. */
 const SPREAD = 0.5;
 
 /**
- * Returns earlier drawing times for the events of each instant in which an arrow both leaves and
- * arrives. The order of events does not change, and the last ones keep their true time.
+ * Returns drawing times for the events of each instant in which an arrow both leaves and arrives.
+ * The order of events does not change. An instant is spread backwards, except at time 0.
  */
 export function spreadInstants(trace: Trace, spans: readonly MessageSpan[]): Map<number, number> {
   const instant = spans.filter(({ sent, until, fate }) => {
