@@ -15,6 +15,16 @@ import { judgeHistory, type History, type JudgeOptions, type Judgement } from '.
 import { listLessons, type Lesson } from './lessons.ts';
 import type { CheckOptions, Run, RunSpec, Trace } from './runs.ts';
 
+export { protocol, type Protocol } from '../sim-core/authoring/api/protocol.ts';
+export { API_VERSION } from '../sim-core/base/api-version.ts';
+export type { Message, Time, Who } from '../sim-core/authoring/api/node.ts';
+export type { Node, Nodes, Role, ScriptNode } from '../sim-core/authoring/api/role.ts';
+export type { Sim } from '../sim-core/authoring/api/sim.ts';
+export type {
+  HistoryOperation,
+  Mark,
+  History as ProtocolHistory,
+} from '../sim-core/authoring/api/history.ts';
 export { InputError } from './input-error.ts';
 export type { CheckOptions, CheckRow, Lesson, Run, RunSpec, Trace };
 export type { Followed, FollowOptions };

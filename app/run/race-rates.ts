@@ -18,6 +18,7 @@ export function describeRaceRate(lesson: LessonCard, variant: CardVariant): stri
   const expected = claim === null ? undefined : variant.expect[claim];
   if (!expected || expected.is === 'holds') return 'no run';
   if (expected.is === 'breaks') return 'every run';
+  if (!expected.share) return 'some runs';
   return formatRateAsFraction(expected.share.num / expected.share.of);
 }
 

@@ -9,9 +9,10 @@
  * reports them. A claim that needs knowledge of one protocol lives with that protocol.
  */
 import type { Json } from '../base/json.ts';
-import type { TraceEvent } from '../trace/event.ts';
+import type { SystemView, TraceEvent } from '../trace/event.ts';
 import type { Evidence } from './evidence.ts';
 import type { ClaimMemory, NEEDS_TIME } from './memory.ts';
+import type { Predicate } from './predicate.ts';
 
 /**
  * *always*: true at every moment. *never*: true at no moment. *eventually*: true at some moment, or
@@ -35,6 +36,8 @@ export interface Claim {
   monitor(): Monitor;
   /** State for model checking. If omitted, the model checker never merges two runs. */
   readonly memory?: ClaimMemory | typeof NEEDS_TIME;
+  /** For a claim about states: the test that the model checker applies to each state. */
+  readonly predicate?: Predicate;
 }
 
 export interface HistoryModel {
@@ -45,7 +48,7 @@ export interface HistoryModel {
 }
 
 /** A claim without its monitor, as a catalogue lists it. @public */
-export type ClaimInfo = Omit<Claim, 'monitor' | 'memory'>;
+export type ClaimInfo = Omit<Claim, 'monitor' | 'memory' | 'predicate'>;
 
 /**
  * Outcomes of a conflict. *refused*: an error reported the conflict. *noticed*: some client could
@@ -63,6 +66,8 @@ interface ConflictRule {
 
 export interface Monitor {
   see(event: TraceEvent): void;
+  /** For a claim about states. Called when this event may have changed the system. */
+  seeSystem?(event: number, system: SystemView): void;
   /** Called once, at the end of the run. */
   verdict(run: RunEnd): Judgement;
   /**
@@ -108,10 +113,16 @@ export function isExercised({
 /** Creates monitors for several claims. Pass every event to `see`, then call `verdicts`. */
 export function createMonitors(claims: readonly Claim[]) {
   const monitors = claims.map((claim) => ({ claim, monitor: claim.monitor() }));
+  const see = (event: TraceEvent): void => {
+    for (const { monitor } of monitors) monitor.see(event);
+  };
+  const changed = (event: number, system: SystemView): void => {
+    for (const { monitor } of monitors) monitor.seeSystem?.(event, system);
+  };
   return {
-    see(event: TraceEvent): void {
-      for (const { monitor } of monitors) monitor.see(event);
-    },
+    see,
+    /** Use this instead of `see` while the kernel runs, because a claim may read states. */
+    recorder: { event: see, ...(monitors.some(({ monitor }) => monitor.seeSystem) && { changed }) },
     verdicts(run: RunEnd): Verdict[] {
       return monitors.map(({ claim, monitor }) => {
         const { name, kind } = claim;

@@ -55,7 +55,7 @@ function getExpectedRate(expectation: Expectation): number {
     case 'breaks':
       return 1;
     case 'sometimes':
-      return expectation.share.num / expectation.share.of;
+      return expectation.share ? expectation.share.num / expectation.share.of : 0;
     default:
       return unreachable(expectation);
   }

@@ -29,7 +29,9 @@ export function judgeRow(expectation: Expectation, outcomes: Outcomes, runs: num
     case 'breaks':
       return judgeBreaks(outcomes, runs);
     case 'sometimes':
-      return judgeSometimes(expectation.share, outcomes, runs);
+      return expectation.share
+        ? judgeSometimes(expectation.share, outcomes, runs)
+        : judgeOccurs(expectation, outcomes, runs);
     default:
       return unreachable(expectation);
   }
@@ -57,6 +59,25 @@ function judgeBreaks({ holds, violated, unknown }: Outcomes, runs: number): RowJ
   const instead = passingSeed === null ? '' : `, but not with seed ${passingSeed}`;
   const where = `${violated.times} of ${formatRuns(runs)}${instead}`;
   return fail(`Violated in ${where} (expected in all).`);
+}
+
+/** Judges a claim without an expected rate. An observation is not called a violation. */
+function judgeOccurs(
+  { isObservation, isOptional }: Extract<Expectation, { is: 'sometimes' }>,
+  { violated, unknown }: Outcomes,
+  runs: number,
+): RowJudgement {
+  if (isObservation && unknown.times > 0) {
+    return fail(
+      `Unknown in ${unknown.times} of ${formatRuns(runs)}, first with seed ${unknown.first}.`,
+    );
+  }
+  if (violated.times === 0) {
+    const sentence = `${isObservation ? 'Not seen' : 'Not violated'} in ${formatRuns(runs)}`;
+    return isOptional ? pass(`${sentence}.`) : fail(`${sentence} (expected at least once).`);
+  }
+  const where = `${violated.times} of ${formatRuns(runs)}, first with seed ${violated.first}`;
+  return pass(`${isObservation ? 'Seen' : 'Violated'} in ${where}.`);
 }
 
 function judgeSometimes(rate: Ratio, outcomes: Outcomes, runs: number): RowJudgement {

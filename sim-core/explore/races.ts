@@ -118,7 +118,7 @@ export interface RaceList extends Pick<RaceReport, 'races' | 'inLine'> {
 /** Counts and enumerates the races of a run in O(events × lanes + pairs). */
 export function findRaces(trace: Trace, { network }: Pick<Cluster, 'network'>): RaceList {
   const isOnOrderedLink = ({ first, second }: Race): boolean =>
-    network.links === 'ordered' && trace.peerLane(first) === trace.peerLane(second);
+    network.links !== 'unordered' && trace.peerLane(first) === trace.peerLane(second);
   const arrivals = listArrivals(trace);
   const counts = { races: 0, inLine: 0 };
   for (const pair of listPairs(trace, arrivals))

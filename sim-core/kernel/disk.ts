@@ -36,10 +36,13 @@ export interface PendingSync {
  * Writes the durable fields. Returns true if the step can continue immediately, either because the
  * disk has no latency or because the step has locks and changed nothing.
  */
-export function persist(world: World, stepContext: StepContext): boolean {
+export function persist(
+  world: World,
+  stepContext: StepContext,
+  image: DiskImage = getDurableImage(stepContext.part),
+): boolean {
   const { node, part } = stepContext;
   const { low, high } = node.sync;
-  const image = getDurableImage(part);
   const persistEvent = world.recorder
     ? record(world, draftForStep(world, stepContext, 'persist', ''))
     : countEvent(world);
@@ -115,6 +118,14 @@ export function applyCrashToDisk(world: World, part: PartState, mode: 'lost' | '
 function listWrites({ durable, records = [] }: Part, isChanged: (field: string) => boolean) {
   const findRecord = (field: string) => records.find((record) => record.includes(field)) ?? [field];
   return [...new Set(durable.filter(isChanged).map(findRecord))];
+}
+
+/** Adds a crashing part's ghost field to its disk image, from which the restart reads it. */
+export function keepGhostField(part: PartState): void {
+  const { ghost } = part.spec;
+  if (ghost === undefined || part.snapshot === null) return;
+  const value = readState(part.snapshot).context[ghost];
+  if (value !== undefined) part.durable = { ...(part.durable ?? part.blank), [ghost]: value };
 }
 
 /** Erases a node's disk, including the data of instances that may be reopened. */

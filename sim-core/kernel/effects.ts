@@ -3,8 +3,10 @@
  * when each one happens. The list is closed, so a state machine that names any other action is
  * rejected when its part is defined.
  */
+import type { Range } from '../base/integers.ts';
 import type { Json } from '../base/json.ts';
 import type { Address } from '../base/names.ts';
+import type { Micros } from '../base/time.ts';
 import type { Fact } from './facts.ts';
 
 /**
@@ -61,7 +63,32 @@ export interface Close {
 export interface KeyedTimer {
   readonly name: string;
   readonly key: string;
+  /** The range of this setting's duration. Defaults to the range in the part's `timers`. */
+  readonly range?: Range;
 }
+
+/**
+ * A request for a value that a step needs. It must be the step's only effect. The kernel discards
+ * the step and repeats it with the value in the input's `$answers`.
+ */
+export type Request =
+  | {
+      readonly for: 'choice';
+      /** Distinct, non-empty names. */
+      readonly options: readonly string[];
+      /** A positive integer for each option. */
+      readonly weights: readonly number[];
+    }
+  | { readonly for: 'clock' | 'trueTime' | 'random' };
+
+/** The answers to the requests of one step. They are the data of its `step` event. */
+export type Answers = {
+  readonly choices?: readonly string[];
+  /** The node's wall clock. */
+  readonly clock?: Micros;
+  readonly trueTime?: Micros;
+  readonly random?: number;
+};
 
 /** A message whose reply goes to `replyTo` instead of the sender. */
 export interface Forward extends Outgoing {
@@ -95,7 +122,9 @@ export type Effect =
   | { readonly type: 'call'; readonly params: PartCall | readonly PartCall[] }
   | { readonly type: 'open'; readonly params: Open }
   | { readonly type: 'close'; readonly params: Close }
-  | { readonly type: 'persist' }
+  /** Writes `params`, which defaults to the durable fields after the step. */
+  | { readonly type: 'persist'; readonly params?: Payload }
+  | { readonly type: 'request'; readonly params: Request }
   | { readonly type: 'begin'; readonly params: Begin }
   | { readonly type: 'end'; readonly params: End }
   | { readonly type: 'fact'; readonly params: readonly Fact[] }
@@ -110,9 +139,7 @@ export interface Broadcast extends Omit<Outgoing, 'to'> {
 }
 
 /** A delayed transition (its key is the path of the waiting state) or a keyed timer. */
-export interface MachineTimer {
-  readonly name: string;
-  readonly key: string;
+export interface MachineTimer extends KeyedTimer {
   /** The input type that the timer fires. */
   readonly fires: string;
 }

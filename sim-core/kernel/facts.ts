@@ -135,6 +135,10 @@ export type Fact =
     }
   /** A watcher received a bookmark, which says that it has seen every change up to this version. */
   | { readonly fact: 'bookmarked'; readonly watcher: string; readonly version: number }
+  /** A user's protocol marked an event for its claims. `past` counts the earlier marks by node. */
+  | { readonly fact: 'marked'; readonly label: string; readonly data: Json; readonly past: Json }
+  /** The code of a user's protocol threw an exception or broke a rule. The process then exits. */
+  | { readonly fact: 'failed'; readonly error: string }
   /** A client now believes this value. */
   | { readonly fact: 'believes'; readonly about: string; readonly value: Json }
   /** A client noticed that its belief was wrong or out of date. */

@@ -12,7 +12,7 @@
  * stepper.
  */
 import type { AnyStateMachine, AnyStateNode } from 'xstate';
-import { EFFECT_ACTIONS } from './machine.ts';
+import { EFFECT_ACTIONS, getHandlerRule, type HandlerRule } from './machine.ts';
 import type { Effect } from './effects.ts';
 import type { MachineState, Input, StepResult } from './stepper.ts';
 
@@ -38,9 +38,10 @@ interface FlatTransition {
   readonly enters: string | null;
 }
 
-/** An assignment, an effect with computed parameters, or a constant effect. */
+/** An assignment, a handler, an effect with computed parameters, or a constant effect. */
 type FlatAction =
   | { readonly assign: Rule<object> }
+  | { readonly handler: HandlerRule }
   | { readonly type: string; readonly params: Rule<unknown> | null }
   | { readonly effect: Effect };
 
@@ -177,6 +178,12 @@ class FastStep {
       if ('assign' in act) {
         const context = { ...this.args.context, ...act.assign(this.args) };
         this.args = { context, event: this.input };
+      } else if ('handler' in act) {
+        // The rule was attached to this machine, so it accepts the machine's context and inputs.
+        const { changes, effects } = act.handler(this.args.context as never, this.input as never);
+        if (changes)
+          this.args = { context: { ...this.args.context, ...changes }, event: this.input };
+        for (const effect of effects) this.effects.push(effect);
       } else if ('effect' in act) {
         this.effects.push(act.effect);
       } else {
@@ -261,6 +268,8 @@ function compileAction(
   machine: AnyStateMachine,
   translate: Translate,
 ): FlatAction | null {
+  const handler = getHandlerRule(action);
+  if (handler) return { handler };
   const { actions, delays } = machine.implementations;
   const { type, assignment, params, event, id, delay, sendId } = action as {
     readonly type?: string;

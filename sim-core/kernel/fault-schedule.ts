@@ -58,7 +58,7 @@ export interface PendingCrash extends Origin {
   seen: number;
 }
 
-export function newFaultSchedule(spec: WorldSpec, drawn: readonly TimedFault[]): FaultSchedule {
+export function newFaultSchedule(spec: WorldSpec, drawn: readonly ScriptedFault[]): FaultSchedule {
   const scenarioFaults = [...spec.script, ...drawn].map((script) => ({ script, by: null }));
   const interventions = spec.interventions.flatMap(toScriptedFaults);
   const faults = [...scenarioFaults, ...interventions];

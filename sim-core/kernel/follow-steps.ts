@@ -13,11 +13,13 @@
 import { START, later, ms } from '../base/time.ts';
 import type { Fault } from '../network/faults.ts';
 import type { Rule } from '../network/rules.ts';
+import { giveDecisions, readDecisions } from './decisions.ts';
 import type { QueueEntry } from './event-queue.ts';
 import { exceededBound } from './emit.ts';
 import type { Step, Steps } from './interventions.ts';
 import { getActionName, perform, performWithOutcome, type PendingAction } from './perform.ts';
 import { runWokenThreads } from './reactor.ts';
+import { recordSystem } from './record-state.ts';
 import { injectFault } from './inject-fault.ts';
 import type { Bounds, FollowedSteps, TakenStep, World, WorldSpec } from './world.ts';
 
@@ -32,6 +34,7 @@ export function withoutRandomFaults<
     ...spec,
     network: { ...spec.network, rules: withoutRandomRules(spec.network.rules) },
     script: spec.script.filter((one) => 'crashAfter' in one),
+    drawFaults: undefined,
     interventions: spec.interventions.filter((one) => one.do === 'crashAfter'),
   };
 }
@@ -45,11 +48,12 @@ export function followSteps(
   { steps }: Steps,
 ): FollowedSteps & { met: keyof Bounds | null } {
   const taken: (TakenStep | null)[] = [];
-  for (const entry of world.queue.pending()) performEntry(world, entry);
+  const starts = startNodes(world, steps);
   let met: keyof Bounds | null = exceededBound(world);
   for (const step of steps) {
     if (met !== null) break;
-    const one = 'fault' in step ? takeFaultStep(world, step) : takeStep(world, step);
+    const one =
+      starts.get(step) ?? ('fault' in step ? takeFaultStep(world, step) : takeStep(world, step));
     if (one !== 'time') taken.push(one);
     met = one === 'time' ? one : exceededBound(world);
   }
@@ -64,6 +68,24 @@ export function getActionKind(name: string): string {
 
 type Entry = QueueEntry<PendingAction>;
 
+/** Starts all nodes. A step names a start only to give its decisions. Returns those steps. */
+function startNodes(world: World, steps: readonly Step[]): Map<Step, TakenStep> {
+  const starts = new Map<Step, TakenStep>();
+  for (const entry of world.queue.pending()) {
+    const take = getEntryName(entry);
+    const step = steps.find((one) => 'take' in one && one.take === take);
+    const event = world.events;
+    performEntry(world, entry, step ?? { take });
+    if (step) starts.set(step, { step: withDecisionsMade(world, step), event, at: 0, late: 0 });
+  }
+  return starts;
+}
+
+/** Returns the step with the decisions that its action has just made. */
+function withDecisionsMade(world: World, { choices: _, crashAt: __, ...step }: Step): Step {
+  return { ...step, ...readDecisions(world) };
+}
+
 function takeStep(world: World, step: Extract<Step, { take: string }>): TakenStep | 'time' | null {
   const entry = world.spec.fuzzySteps
     ? findClosest(world, step.take)
@@ -75,18 +97,15 @@ function takeStep(world: World, step: Extract<Step, { take: string }>): TakenSte
   const exact = { ...step, take: getEntryName(entry) };
   const event = world.events;
   world.now = later(START, at);
-  performEntry(world, entry, step.fate);
-  return { step: exact, event, at, late };
+  performEntry(world, entry, step);
+  return { step: withDecisionsMade(world, exact), event, at, late };
 }
 
-function performEntry(
-  world: World,
-  entry: Entry,
-  outcome?: Extract<Step, { take: string }>['fate'],
-): void {
+function performEntry(world: World, entry: Entry, step: Step): void {
   entry.cancelled = true;
   world.happened++;
-  if (outcome) performWithOutcome(world, entry.action, outcome);
+  giveDecisions(world, step);
+  if ('fate' in step && step.fate) performWithOutcome(world, entry.action, step.fate);
   else perform(world, entry.action);
 }
 
@@ -106,8 +125,10 @@ function takeFaultStep(
     return null;
   }
   world.happened++;
+  giveDecisions(world, step);
   runWokenThreads(world);
-  return { step, event, at, late: 0 };
+  recordSystem(world, world.events - 1);
+  return { step: withDecisionsMade(world, step), event, at, late: 0 };
 }
 
 function findByName({ queue }: World, name: string): Entry | null {

@@ -18,15 +18,24 @@ export interface TimerName {
   readonly n: number;
 }
 
+/** The decisions within one step (`decisions.ts`). */
+export interface Decisions {
+  /** The options that the node picks, in order. */
+  readonly choices?: readonly string[];
+  /** The node crashes at this crash point of the step, counted from 1. */
+  readonly crashAt?: number;
+}
+
 /**
  * One step: an action named as in the event queue, or a fault. It happens no earlier than `at`.
  * This repeats `ScheduledChoice` so that the package's public types do not depend on state
  * machines.
  */
-export type Step = { readonly at?: Micros } & (
-  | { readonly take: string; readonly fate?: 'deliver' | 'lose' | 'duplicate' }
-  | { readonly fault: Fault }
-);
+export type Step = { readonly at?: Micros } & Decisions &
+  (
+    | { readonly take: string; readonly fate?: 'deliver' | 'lose' | 'duplicate' }
+    | { readonly fault: Fault }
+  );
 
 /**
  * An explicit schedule for the whole run (`follow-steps.ts`). All other interventions except

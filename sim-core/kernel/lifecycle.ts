@@ -2,7 +2,7 @@
 import { assert } from '../base/assert.ts';
 import type { NodeId } from '../base/names.ts';
 import { later } from '../base/time.ts';
-import { applyCrashToDisk, wipeDisk } from './disk.ts';
+import { applyCrashToDisk, keepGhostField, wipeDisk } from './disk.ts';
 import type { Close, Open } from './effects.ts';
 import { closeAsUnknown, draft, draftForStep, record, setData } from './emit.ts';
 import { wake } from './inbox.ts';
@@ -28,12 +28,18 @@ export function crash(world: World, node: NodeState, details: CrashDetails): boo
   node.lives++;
   const event = draft(world, 'crash', '', details.cause);
   event.node = node.name;
-  const { after, exit, unsynced = 'lost' } = details;
-  const data = { unsynced, ...(after ? { after } : {}), ...(exit === undefined ? {} : { exit }) };
+  const { after, crashPoint, exit, unsynced = 'lost' } = details;
+  const data = {
+    unsynced,
+    ...(after && { after }),
+    ...(crashPoint !== undefined && { crashPoint }),
+    ...(exit !== undefined && { exit }),
+  };
   const crashEvent = record(world, setData(event, data));
   for (const part of node.parts) {
     closeAsUnknown(world, part, 'crashed');
     applyCrashToDisk(world, part, unsynced);
+    keepGhostField(part);
     dropTimers(part);
     part.snapshot = null;
   }
@@ -63,6 +69,8 @@ export interface CrashDetails {
   readonly exit?: number;
   /** For a mid-step crash, the part's n-th effect of this kind, after which it crashed. */
   readonly after?: { readonly part: string; readonly effect: string; readonly n: number };
+  /** For a crash at a crash point, the point's number (`decisions.ts`). */
+  readonly crashPoint?: number;
 }
 
 /** Exits a process. If it has a supervisor, schedules its respawn. */

@@ -9,11 +9,12 @@
  * XState still narrows input types through the helpers, so using a rule with the wrong message type
  * does not compile.
  */
-import { assign, setup, type EventObject, type MachineContext } from 'xstate';
+import { assign, enqueueActions, setup, type EventObject, type MachineContext } from 'xstate';
 import type {
   Begin,
   Broadcast,
   Close,
+  Effect,
   End,
   Forward,
   KeyedTimer,
@@ -109,6 +110,33 @@ export function update<C extends MachineContext, I extends EventObject>(
   const assignment = attachRule(({ context, event }: Args<C, I>) => rule(context, event), rule);
   const action = assign<C, I, undefined, I, never>(assignment);
   return action as unknown as (args: Args<C, I>) => void;
+}
+
+/** The result of a rule that both changes context fields and requests effects. */
+export interface HandlerResult {
+  /** Null if no field changes. */
+  readonly changes: object | null;
+  readonly effects: readonly Effect[];
+}
+
+export type HandlerRule = (context: never, input: never) => HandlerResult;
+
+/** One rule for everything that a transition does. For XState, this is an `enqueueActions`. */
+export function handle<C, I>(rule: Rule<C, I, HandlerResult>) {
+  // XState cannot infer these types outside a machine, and passes the effects through unchanged.
+  const action = enqueueActions(({ context, event, enqueue }) => {
+    const { changes, effects } = rule(context as C, event as I);
+    if (changes) enqueue.assign(() => changes);
+    for (const one of effects) enqueue(one as never);
+  });
+  return Object.assign(action, { handler: rule }) as unknown as (args: Args<C, I>) => void;
+}
+
+/** Returns the rule of an action that `handle` created, or null. */
+export function getHandlerRule(action: unknown): HandlerRule | null {
+  return typeof action === 'function' && 'handler' in action
+    ? (action.handler as HandlerRule)
+    : null;
 }
 
 /** Sends the messages that the rule returns (zero or more). @public */

@@ -4,11 +4,11 @@
  */
 import type { AnyStateMachine } from 'xstate';
 import { assert } from '../base/assert.ts';
-import type { Range } from '../base/integers.ts';
+import type { Range, Ratio } from '../base/integers.ts';
 import type { Json } from '../base/json.ts';
 import { sortedByName, type NodeId } from '../base/names.ts';
 import type { Micros } from '../base/time.ts';
-import type { Payload } from './effects.ts';
+import type { Answers, Payload } from './effects.ts';
 import { validateMachine } from './validate-machine.ts';
 import { isInputType, listStates, type Input } from './stepper.ts';
 
@@ -71,6 +71,20 @@ export interface Part {
    * whole thread is blocked.
    */
   readonly locks?: (input: Input) => Locks;
+  /** If present, the node can crash between two outputs of a step (`decisions.ts`). */
+  readonly crashPoints?: CrashPoints;
+  /**
+   * A context field that belongs to the simulator and not to the protocol. It survives a crash
+   * without being written.
+   */
+  readonly ghost?: string;
+}
+
+export interface CrashPoints {
+  /** Probability of a crash at each point of a timed run, until the node has crashed at one. */
+  readonly chance?: Ratio;
+  /** Adds a point after each message of this type, and limits `chance` to those points. */
+  readonly afterSending?: string;
 }
 
 /** Lock names. `all` conflicts with every lock of the part. */
@@ -104,6 +118,8 @@ export interface PartInput extends Readings {
   /** An instance's key and `open` payload. Other parts get '' and their `options`. */
   readonly key: string;
   readonly opened: Payload;
+  /** The answers to the start's `request` effects. */
+  readonly $answers?: Answers;
 }
 
 /**

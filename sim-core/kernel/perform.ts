@@ -11,6 +11,7 @@ import type { Intervention } from './interventions.ts';
 import { restart, start } from './lifecycle.ts';
 import type { ChosenOutcome } from './scheduler.ts';
 import { runWokenThreads, completeService } from './reactor.ts';
+import { recordSystem } from './record-state.ts';
 import { scheduleTriggered } from './fault-schedule.ts';
 import { endSwarm, intervene, injectFault } from './inject-fault.ts';
 import { fireTimer, type TimerSlot } from './timers.ts';
@@ -116,8 +117,7 @@ export function perform(world: World, action: PendingAction): void {
     default:
       unreachable(action);
   }
-  runWokenThreads(world);
-  if (world.faultSchedule.due.length > 0) scheduleTriggered(world);
+  finishAction(world);
 }
 
 /** Like `perform`, but with a chosen delivery outcome for a message. */
@@ -128,7 +128,12 @@ export function performWithOutcome(
 ): void {
   if (action.happens !== 'deliver') return perform(world, action);
   arriveWithOutcome(world, action, outcome);
+  finishAction(world);
+}
+
+function finishAction(world: World): void {
   runWokenThreads(world);
+  recordSystem(world, world.events - 1);
   if (world.faultSchedule.due.length > 0) scheduleTriggered(world);
 }
 

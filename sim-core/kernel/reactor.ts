@@ -12,14 +12,16 @@ import { uniformBetween } from '../base/integers.ts';
 import { later } from '../base/time.ts';
 import { runEffects, resumeEffects } from './run-effects.ts';
 import { monotonic, wallClock } from './clock.ts';
+import { answerRequest } from './decisions.ts';
 import { getDurableImage } from './disk.ts';
-import type { Effect, Payload } from './effects.ts';
+import type { Answers, Effect, Payload } from './effects.ts';
 import { draftForPart, exceededBound, record, setData, countEvent } from './emit.ts';
 import { nextCount, wake } from './inbox.ts';
 import { ACTION_CLASS } from './scheduler.ts';
 import { RANDOM, type Locks, type Readings } from './part.ts';
 import { recordBlocking, recordNodeState } from './record-state.ts';
-import { isAwaitedInput, statesEntered, type MachineState, type Input } from './stepper.ts';
+import { isAwaitedInput, statesEntered } from './stepper.ts';
+import type { Input, MachineState, StepResult } from './stepper.ts';
 import type {
   Mail,
   PartState,
@@ -191,8 +193,16 @@ function handleInput(world: World, mail: Mail, cause: number): void {
   if (part.snapshot === null) return; // The instance has been closed.
   const readValues = part.spec.reads ? takeReadings(world, part, mail.type) : null;
   const input = readValues ? { ...mail.input, ...readValues } : mail.input;
-  const { state, effects } = world.spec.stepper.step(part.spec.machine, part.snapshot, input);
-  const step = recordStep(world, part, { type: mail.type, cause, readValues, state });
+  const { stepper } = world.spec;
+  const { snapshot, spec } = part;
+  const first = stepper.step(spec.machine, snapshot, input);
+  const { state, effects, answers }: AnsweredStep = isRequest(first)
+    ? answerAll(world, part, first, ($answers) => {
+        return stepper.step(spec.machine, snapshot, { ...input, $answers });
+      })
+    : first;
+  const data = answers ?? readValues;
+  const step = recordStep(world, part, { type: mail.type, cause, data, state });
   part.snapshot = state;
   const locks = part.spec.locks?.(input) ?? null;
   afterStep(world, { node: part.node, part, step, replyTo, request, locks }, effects);
@@ -202,7 +212,7 @@ function handleInput(world: World, mail: Mail, cause: number): void {
 function startPart(world: World, { part, cause, key, opened }: PendingStart): void {
   const { node, spec } = part;
   const readValues = spec.reads ? takeReadings(world, part, 'start') : null;
-  const { state, effects } = world.spec.stepper.start(spec.machine, {
+  const input = {
     self: { node: node.name, part: part.name },
     peers: world.peers,
     restored: getRestoredFields(part, key),
@@ -210,11 +220,47 @@ function startPart(world: World, { part, cause, key, opened }: PendingStart): vo
     key,
     opened,
     ...readValues,
+  };
+  const { stepper } = world.spec;
+  const first = stepper.start(spec.machine, input);
+  const { state, effects, answers }: AnsweredStep = isRequest(first)
+    ? answerAll(world, part, first, ($answers) =>
+        stepper.start(spec.machine, { ...input, $answers }),
+      )
+    : first;
+  const step = recordStep(world, part, {
+    type: 'start',
+    cause,
+    data: answers ?? readValues,
+    state,
   });
-  const step = recordStep(world, part, { type: 'start', cause, readValues, state });
   part.snapshot = state;
   if (part.durable === null && spec.durable.length > 0) part.blank = getDurableImage(part);
   afterStep(world, { node, part, step, replyTo: null, request: '', locks: null }, effects);
+}
+
+interface AnsweredStep extends StepResult {
+  readonly answers?: Answers;
+}
+
+function isRequest({ effects }: StepResult): boolean {
+  return effects.length === 1 && effects[0]?.type === 'request';
+}
+
+/** Repeats a step with one more answer each time, until it requests nothing. */
+function answerAll(
+  world: World,
+  part: PartState,
+  first: StepResult,
+  repeat: (answers: Answers) => StepResult,
+): AnsweredStep {
+  let result = first;
+  let answers: Answers = {};
+  for (let [effect] = first.effects; effect?.type === 'request'; [effect] = result.effects) {
+    answers = answerRequest(world, part, effect.params, answers);
+    result = repeat(answers);
+  }
+  return { ...result, answers };
 }
 
 /** Returns the disk image after a crash, which may be empty, or null at the first start. */
@@ -229,13 +275,13 @@ function afterStep(world: World, stepContext: StepContext, effects: readonly Eff
   if (effects.length > 0) runEffects(world, stepContext, effects);
   if (node.lives !== lives) return; // The crash has already recorded the node's state.
   if (part.mayBlock) recordBlocking(world, part, step);
-  if (world.recorder?.settled) recordNodeState(world, step, node);
+  recordNodeState(world, step, node);
 }
 
 interface StepRecord {
   readonly type: string;
   readonly cause: number;
-  readonly readValues: Readings | null;
+  readonly data: Readings | Answers | null;
   /** The state machine's next state. */
   readonly state: MachineState;
 }
@@ -243,11 +289,11 @@ interface StepRecord {
 function recordStep(
   world: World,
   part: PartState,
-  { type, cause, readValues, state }: StepRecord,
+  { type, cause, data, state }: StepRecord,
 ): number {
   if (!world.recorder) return countEvent(world);
   const event = draftForPart(part, world, 'step', type);
   event.cause = cause;
-  if (readValues) setData(event, readValues);
+  if (data) setData(event, data);
   return record(world, event, statesEntered(part.snapshot, state));
 }

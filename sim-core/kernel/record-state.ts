@@ -2,12 +2,19 @@
 import { draftForPart, record, setData } from './emit.ts';
 import type { NodeReading, PartReading } from './recorder.ts';
 import { isBlocking, readState } from './stepper.ts';
+import { viewWorld } from './system-view.ts';
 import { armedTimers, timerLabel } from './timers.ts';
 import type { NodeState, PartState, World } from './world.ts';
 
 /** Records the node's state after this event. */
 export function recordNodeState(world: World, event: number, node: NodeState): void {
   world.recorder?.settled?.(event, readNode(node));
+  recordSystem(world, event);
+}
+
+/** Shows the nodes and messages after this event to a recorder that reads them. */
+export function recordSystem(world: World, event: number): void {
+  world.recorder?.changed?.(event, (world.view ??= viewWorld(world)));
 }
 
 /** Records a `blocked` or `unblocked` event if the part entered or left a blocking state. */

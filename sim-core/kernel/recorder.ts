@@ -5,6 +5,7 @@
 import type { NodeId } from '../base/names.ts';
 import type { Json } from '../base/json.ts';
 import type { TraceEvent } from './event.ts';
+import type { SystemView } from './system-view.ts';
 
 export interface Recorder {
   /** @param entered for a step, the states that its part newly entered */
@@ -13,6 +14,8 @@ export interface Recorder {
   draw?(domain: string, key: string, counter: number, value: number): void;
   /** Called after a step with the node's state, which holds from that step's event on. */
   settled?(step: number, node: NodeReading): void;
+  /** Called after each step, crash and action, which may have changed nodes or messages. */
+  changed?(event: number, system: SystemView): void;
 }
 
 /** A view of a node's state. Read it immediately, because the kernel mutates the node later. */
@@ -44,6 +47,12 @@ export function combineRecorders(recorders: readonly Recorder[]): Recorder {
       for (const recorder of draws) recorder.draw?.(domain, key, counter, value);
     },
   };
+  const watchers = recorders.filter((recorder) => recorder.changed);
+  if (watchers.length > 0) {
+    all.changed = (event, system) => {
+      for (const recorder of watchers) recorder.changed?.(event, system);
+    };
+  }
   if (settles.length === 0) return all;
   return {
     ...all,

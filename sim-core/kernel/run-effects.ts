@@ -13,8 +13,9 @@ import type { Address } from '../base/names.ts';
 import type { Begin, Effect, End, Outgoing, PartCall, Payload, ReplyEffect } from './effects.ts';
 import { draftForStep, estimateBytes, record, setData, countEvent } from './emit.ts';
 import type { Fact, OnBehalf } from './facts.ts';
+import { passCrashPoint } from './decisions.ts';
 import { persist } from './disk.ts';
-import { closeInstance, exit, openInstance } from './lifecycle.ts';
+import { closeInstance, crash, exit, openInstance } from './lifecycle.ts';
 import { callThread } from './thread-calls.ts';
 import { noteResult } from './repeats.ts';
 import { crashIfDue } from './inject-fault.ts';
@@ -64,6 +65,9 @@ export function resumeEffects(
     }
     if (world.faultSchedule.boundaries.length > 0 && crashIfDue(world, part, effect.type)) return;
     if (blocked) return;
+    const crashPoint = part.spec.crashPoints ? passCrashPoint(world, part, effects, index) : null;
+    if (crashPoint !== null)
+      return void crash(world, node, { cause: stepContext.step, crashPoint });
   }
 }
 
@@ -114,7 +118,7 @@ function runEffect(
       });
     }
     case 'persist':
-      return persist(world, stepContext) ? null : { again: false, within: 0 };
+      return persist(world, stepContext, effect.params) ? null : { again: false, within: 0 };
     default:
       runImmediateEffect(world, stepContext, effect);
       return null;
@@ -147,6 +151,8 @@ function runImmediateEffect(world: World, stepContext: StepContext, effect: Imme
       );
     case 'exit':
       return exit(world, stepContext, effect.params);
+    case 'request':
+      return assert(false, 'a request must be the only effect of its step');
     case 'setTimer':
       return setTimer(world, stepContext, effect.params);
     case 'clearTimer':

@@ -142,10 +142,10 @@ export function newWorld(spec: WorldSpec): World {
     one.do === 'swarm' ? [{ ...drawSwarm(one, choices, names), until: one.until }] : [],
   );
   const nodes = sortedByName(spec.nodes).map((node, index) => newNode(node, index, spec));
-  const faultSchedule = newFaultSchedule(
-    spec,
-    swarms.flatMap(({ faults }) => faults),
-  );
+  const faultSchedule = newFaultSchedule(spec, [
+    ...(spec.drawFaults?.(choices) ?? []),
+    ...swarms.flatMap(({ faults }) => faults),
+  ]);
   const world: World = {
     spec,
     nodes,
@@ -170,6 +170,8 @@ export function newWorld(spec: WorldSpec): World {
     repeats: newRepeatDetector(),
     recorder: faultSchedule.wrapRecorder(spec.recorder),
     choices,
+    decisions: { action: -1, given: null, takesFirst: false, choices: [], crashPoints: 0 },
+    view: null,
   };
   assert(world.byName.size === nodes.length, 'node names must be unique');
   rebuildRules(world);

@@ -3,6 +3,7 @@
  * action. A normal run picks the earliest, and a search tries each in turn.
  */
 import type { Fault } from '../network/faults.ts';
+import type { Decisions } from './interventions.ts';
 
 /**
  * Action classes, in the order in which they happen at one instant. Starts precede deliveries, so
@@ -33,6 +34,5 @@ export interface Scheduler {
 }
 
 /** A choice that refers to its entry by name, so that another run can replay it. */
-export type ScheduledChoice =
-  | { readonly take: string; readonly fate?: ChosenOutcome }
-  | { readonly fault: Fault };
+export type ScheduledChoice = Decisions &
+  ({ readonly take: string; readonly fate?: ChosenOutcome } | { readonly fault: Fault });

@@ -4,6 +4,7 @@
  *     at(ms(400), partition(['S1', 'S2'], ['S3', 'S4', 'S5']))
  *     when({ kind: 'fact', type: 'leads', nth: 2 }, crash(THAT_NODE), { after: ms(1) })
  */
+import type { Choices } from '../base/choices.ts';
 import type { Ratio } from '../base/integers.ts';
 import type { NodeId } from '../base/names.ts';
 import type { Micros } from '../base/time.ts';
@@ -47,6 +48,9 @@ export interface CrashAfter {
 }
 
 export type ScriptedFault = TimedFault | TriggeredFault | CrashAfter;
+
+/** Draws the faults of one run before it starts. They are added to the script. */
+export type FaultDrawer = (choices: Choices) => readonly ScriptedFault[];
 
 /** @public */
 export function at(time: Micros, fault: Fault): TimedFault {

@@ -4,7 +4,7 @@
  */
 import type { AnyStateMachine, AnyStateNode } from 'xstate';
 import type { Json } from '../base/json.ts';
-import { getWrappedRule } from './machine.ts';
+import { getHandlerRule, getWrappedRule } from './machine.ts';
 import type { Part } from './part.ts';
 import { replayMicrosteps, listStates, type StepToExplain } from './stepper.ts';
 
@@ -168,7 +168,10 @@ interface Action {
 }
 
 /** Returns null for XState's internal `after` actions, which the transition already shows. */
-function describeAction({ type, assignment, params, id }: Action): DiagramAction | null {
+function describeAction(action: Action): DiagramAction | null {
+  const { type, assignment, params, id } = action;
+  const handler = getHandlerRule(action);
+  if (handler) return { does: 'update', rule: handler.name, about: '' };
   switch (type) {
     case 'xstate.assign':
       return { does: 'update', rule: ruleName(assignment), about: '' };

@@ -208,8 +208,8 @@ function translate(action: { readonly type: string; readonly params: unknown }):
     }
     case 'setTimer':
     case 'clearTimer': {
-      const { name, key } = action.params as KeyedTimer;
-      return { type: action.type, params: { name, key, fires: name } };
+      const { name, key, range } = action.params as KeyedTimer;
+      return { type: action.type, params: { name, key, fires: name, ...(range && { range }) } };
     }
     case 'xstate.assign':
       return null;

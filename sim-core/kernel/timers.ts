@@ -4,7 +4,7 @@
  * a pause makes them late.
  */
 import { assert } from '../base/assert.ts';
-import { uniformBetween } from '../base/integers.ts';
+import { uniformBetween, type Range } from '../base/integers.ts';
 import type { Instant, Micros } from '../base/time.ts';
 import { later } from '../base/time.ts';
 import type { QueueEntry } from './event-queue.ts';
@@ -47,7 +47,7 @@ export function setTimer(world: World, stepContext: StepContext, timer: MachineT
   const { part } = stepContext;
   const slot = getSlot(part, timer);
   if (isArmed(slot)) clearSlot(world, slot);
-  const length = drawDuration(world, slot);
+  const length = drawDuration(world, slot, timer.range);
   const n = slot.times++;
   slot.fires = timer.fires;
   slot.set = recordSet(world, stepContext.step, slot, { n, length });
@@ -142,9 +142,9 @@ function getSlot(part: PartState, { name, key, fires }: MachineTimer): TimerSlot
   return slot;
 }
 
-function drawDuration(world: World, slot: TimerSlot): Micros {
+function drawDuration(world: World, slot: TimerSlot, ownRange?: Range): Micros {
   const { part, name, rngKey, times } = slot;
-  const range = part.spec.timers[name];
+  const range = ownRange ?? part.spec.timers[name];
   assert(range !== undefined && part.snapshot !== null, `a timer must have a range: ${name}`);
   const { low, high } =
     typeof range === 'function' ? range(readState(part.snapshot).context) : range;

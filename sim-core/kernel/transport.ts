@@ -62,8 +62,8 @@ export function postMessage(
   cause: number,
 ): boolean {
   const link = getLink(world, part.node, message.to.node);
-  const { ordered, capacity } = link.behaviour;
-  const isUp = !ordered || isConnected(world, link, cause);
+  const { connected, capacity } = link.behaviour;
+  const isUp = !connected || isConnected(world, link, cause);
   const isFull = isUp && capacity !== null && link.inFlight >= capacity.messages;
   if (isFull && capacity.whenFull === 'block sender') {
     blockSender(world, link, part, cause);
@@ -114,7 +114,7 @@ export function arriveWithOutcome(world: World, flight: Flight, outcome: ChosenO
   refreshLink(world, flight.link);
   if (outcome !== 'lose')
     return deliverFlight(world, flight, outcome === 'deliver' ? PASS : DUPLICATE, null);
-  if (flight.link.behaviour.ordered) return dropAndReset(world, flight, 'loss');
+  if (flight.link.behaviour.connected) return dropAndReset(world, flight, 'loss');
   dropFlight(world, flight, 'loss');
 }
 
@@ -275,7 +275,7 @@ function delayFlight(
   const event = recordDelay(world, flight, why, by);
   if (by !== null) return scheduleArrival(world, flight, later(world.now, by));
   flight.held = true;
-  if (link.behaviour.ordered) markStalled(world, link, event);
+  if (link.behaviour.connected) markStalled(world, link, event);
   if (world.transport.heldToLast.length === 0) return;
   for (const one of link.behaviour.ordered ? listInFlight(link) : [flight])
     releaseWaiters(world, one);
@@ -284,8 +284,7 @@ function delayFlight(
 /** Releases held messages that nothing blocks any longer, in send order. */
 function release(world: World, link: LinkState): void {
   refreshLink(world, link);
-  const { ordered } = link.behaviour;
-  if (link.clogged || (ordered && link.partitioned)) return;
+  if (link.clogged || (link.behaviour.connected && link.partitioned)) return;
   if (link.stalled !== null) clearStall(world, link);
   for (const flight of listInFlight(link))
     if (flight.held) scheduleArrival(world, flight, world.now);

@@ -1,7 +1,7 @@
 /** State machine validation. It runs when a part is defined, so an invalid machine never runs. */
 import type { AnyStateMachine, AnyStateNode, UnknownAction } from 'xstate';
 import { assert } from '../base/assert.ts';
-import { EFFECT_ACTIONS } from './machine.ts';
+import { EFFECT_ACTIONS, getHandlerRule } from './machine.ts';
 import { listStates } from './stepper.ts';
 
 const ALLOWED_ACTIONS = ['xstate.assign', 'xstate.raise', 'xstate.cancel', ...EFFECT_ACTIONS];
@@ -18,6 +18,7 @@ export function validateMachine(
   for (const state of listStates(machine.root)) {
     assert(state.invoke.length === 0, `${part}: state "${state.key}" invokes an actor`);
     for (const action of listActions(state)) {
+      if (getHandlerRule(action)) continue;
       const name = actionName(action);
       assert(
         ALLOWED_ACTIONS.includes(name),

@@ -8,6 +8,7 @@ import type { LinkFilter, Network, Rule } from '../network/rules.ts';
 import type { Partition } from '../network/partitions.ts';
 import type { EventQueue } from './event-queue.ts';
 import type { Clock } from './clock.ts';
+import type { DecisionLog } from './decisions.ts';
 import type { Effect, Payload } from './effects.ts';
 import type { PendingAction, PendingService } from './perform.ts';
 import type { Intervention, Step } from './interventions.ts';
@@ -16,9 +17,10 @@ import type { Scheduler } from './scheduler.ts';
 import type { Locks, NodeSpec, Part } from './part.ts';
 import type { Recorder } from './recorder.ts';
 import type { RepeatDetector } from './repeats.ts';
-import type { ScriptedFault } from './script.ts';
+import type { FaultDrawer, ScriptedFault } from './script.ts';
 import type { FaultSchedule } from './fault-schedule.ts';
 import type { MachineState, Input, Stepper } from './stepper.ts';
+import type { SystemView } from './system-view.ts';
 import type { TimerSlot } from './timers.ts';
 
 /** Hard limits on a run. A run that reaches one ends with a `bound` event. */
@@ -45,6 +47,7 @@ export interface WorldSpec {
   readonly nodes: readonly NodeSpec[];
   readonly network: Network;
   readonly script: readonly ScriptedFault[];
+  readonly drawFaults?: FaultDrawer | undefined;
   readonly interventions: readonly Intervention[];
   readonly bounds: Bounds;
   /** Planned end time, unless the run goes quiet earlier. */
@@ -110,6 +113,9 @@ export interface World {
   readonly recorder: Recorder | null;
   /** The RNG, wrapped to report every draw to the recorder. */
   readonly choices: Choices;
+  decisions: DecisionLog;
+  /** Created when a recorder first needs it. */
+  view: SystemView | null;
 }
 
 /** A resolved address. */

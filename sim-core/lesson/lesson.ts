@@ -21,6 +21,8 @@ export interface ThemeInfo {
 export interface Lesson {
   /** `store/put-versus-update`: both the lesson's folder and its route on the page. */
   readonly id: string;
+  /** For a user's protocol that was loaded from source, the packed source. */
+  readonly code?: string;
   readonly title: string;
   /** The standard name of the lesson's subject: "Lost update". Every built-in lesson has one. */
   readonly concept?: string;
@@ -177,6 +179,7 @@ export interface PairedClaim {
 export interface LessonCard extends Pick<
   Lesson,
   | 'id'
+  | 'code'
   | 'title'
   | 'concept'
   | 'alsoCalled'
@@ -202,8 +205,9 @@ export function toParameterCard({ title: _, ...card }: Parameter): ParameterCard
 
 export function toLessonCard(lesson: Lesson): LessonCard {
   const { id, title, theme, question, source, seed, parameters, variants, claims } = lesson;
-  const { concept, alsoCalled, level, setting } = lesson;
+  const { code, concept, alsoCalled, level, setting } = lesson;
   return {
+    ...(code ? { code } : {}),
     ...(concept ? { concept } : {}),
     ...(alsoCalled ? { alsoCalled } : {}),
     ...(level ? { level } : {}),
@@ -282,8 +286,16 @@ export type VariantKind = 'buggy' | 'tempting' | 'fixed' | 'correct';
 export type Expectation =
   /** Never violated. */
   | { readonly is: 'holds' }
-  /** Violated in about this fraction of runs. */
-  | { readonly is: 'sometimes'; readonly share: Ratio; readonly isObservation?: true }
+  /**
+   * Violated in about this fraction of runs. A user's protocol may give no `share`. At least one run
+   * must then violate the claim, unless `isOptional` is set.
+   */
+  | {
+      readonly is: 'sometimes';
+      readonly share?: Ratio;
+      readonly isObservation?: true;
+      readonly isOptional?: true;
+    }
   /** Violated in every run. */
   | { readonly is: 'breaks'; readonly isObservation?: true };
 
@@ -348,6 +360,7 @@ const SINGULAR_UNITS = {
   threads: 'thread',
   workers: 'worker',
   choice: 'choice',
+  '': '',
 } as const;
 
 type NumberUnit = keyof typeof SINGULAR_UNITS;
@@ -359,7 +372,9 @@ export function describeChoices({ least, choices = [] }: NumberParameter): reado
 
 /** Returns "60 ms", "1 server", "2 servers", or the name of a choice. */
 export function formatSetting({ least, unit, choices }: NumberParameter, value: number): string {
-  return choices?.[value - least] ?? `${value} ${value === 1 ? SINGULAR_UNITS[unit] : unit}`;
+  return (
+    choices?.[value - least] ?? `${value} ${value === 1 ? SINGULAR_UNITS[unit] : unit}`.trimEnd()
+  );
 }
 
 /** A single line of text, used exactly as typed. A scenario parses it and never executes it. */

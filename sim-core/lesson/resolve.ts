@@ -8,6 +8,7 @@ import { formatList } from '../base/format.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import { describeChoices, type LessonCard, type Parameter } from './lesson.ts';
 import type { Link, ParsedLink } from '../spec/link.ts';
+import { PROTOCOL_ID } from '../spec/protocol-code.ts';
 import { quoted, type PartialSpec } from '../spec/schema.ts';
 import type { RunSpec, Settings } from '../spec/spec.ts';
 import { validateText } from '../spec/typed-text.ts';
@@ -42,6 +43,9 @@ export function findLesson<L extends { readonly id: string }>(
 
 /** Omits parameters that have their default value, so that each run has exactly one spec. */
 export function resolveSpec(spec: PartialSpec, lesson: LessonCard): Result<RunSpec> {
+  if (spec.code !== undefined && lesson.id !== PROTOCOL_ID) {
+    return err(`A run of the lesson ${lesson.id} cannot have “code”.`);
+  }
   const variants = lesson.variants.map(({ id }) => id);
   const variant = spec.variant ?? variants[0] ?? '';
   if (!variants.includes(variant)) {
@@ -51,6 +55,7 @@ export function resolveSpec(spec: PartialSpec, lesson: LessonCard): Result<RunSp
   if (!parameters.ok) return parameters;
   return ok({
     scenario: lesson.id,
+    ...(lesson.code !== undefined && { code: lesson.code }),
     variant,
     parameters: parameters.value,
     seed: spec.seed ?? lesson.seed,
@@ -88,7 +93,7 @@ function validateValue(parameter: Parameter, value: number | string): string | n
   const given = isText ? `the text ${quoted(value)}` : value;
   const expected = choices
     ? `one of ${formatListOrNone(describeChoices(parameter))}`
-    : `a whole number from ${least} to ${most} ${unit}`;
+    : `a whole number from ${least} to ${most} ${unit}`.trimEnd();
   return `should be ${expected}, not ${given}`;
 }
 

@@ -5,16 +5,17 @@ import type { Micros } from '../base/time.ts';
 import type { Claim } from '../checkers/claim.ts';
 import type { Measure } from '../checkers/measure.ts';
 import type { NodeSpec } from '../kernel/part.ts';
-import type { ScriptedFault } from '../kernel/script.ts';
+import type { FaultDrawer, ScriptedFault } from '../kernel/script.ts';
 import type { Bounds } from '../kernel/world.ts';
 import type { Network } from '../network/rules.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { Budgets } from './budgets.ts';
+import type { DerivedModel } from './derived-model.ts';
 import type { Family } from './family.ts';
 import type { Lesson } from './lesson.ts';
 import type { Question } from './question.ts';
 import type { SearchesByLesson, SearchesByVariant } from './stored-search.ts';
-import type { Intervention } from '../spec/spec.ts';
+import type { Intervention, RunSpec } from '../spec/spec.ts';
 
 export interface Scenario {
   readonly lesson: Lesson;
@@ -43,6 +44,10 @@ export interface Scenario {
   readonly whyNoSmallest?: string | ((variant: string, claim: string) => string | null);
   /** Stored model checking results, if there are any. */
   readonly searched?: SearchesByVariant;
+  /** For a user's protocol: returns the error message if `build` would throw, or else null. */
+  readonly findError?: (variant: string, parameters: Parameters) => string | null;
+  /** For a user's protocol: returns the source line of each event of a run, or 0. */
+  readonly findSourceLines?: (spec: RunSpec) => readonly number[];
 }
 
 export interface MinimalModel extends Cluster {
@@ -88,6 +93,8 @@ export interface MinimalModel extends Cluster {
    * in flight.
    */
   readonly stateConstraint?: (event: TraceEvent) => boolean;
+  /** Present if the model was derived from a user's protocol. */
+  readonly derived?: DerivedModel;
 }
 
 /** Former names of a minimal model's fields, which outside families may still use. */
@@ -149,6 +156,8 @@ export interface Cluster {
   readonly network: Network;
   /** Timed and triggered faults. */
   readonly script: readonly ScriptedFault[];
+  /** Draws more faults for each seed. */
+  readonly drawFaults?: FaultDrawer;
   readonly claims: readonly Claim[];
   /** One entry for each measure that the lesson names. */
   readonly measures?: readonly Measure[];

@@ -131,19 +131,19 @@ export function decideOutcome(
   attempt: DeliveryAttempt,
 ): DeliveryOutcome {
   if (intervention !== null && intervention.do !== 'duplicate')
-    return outcomeByIntervention(intervention, conditions.behaviour.ordered);
+    return outcomeByIntervention(intervention, conditions.behaviour.connected);
   const outcome = outcomeByRules(conditions, choices, attempt);
   return intervention !== null && outcome.type === 'pass' ? DUPLICATED_BY_USER : outcome;
 }
 
 function outcomeByIntervention(
   intervention: NetworkIntervention,
-  ordered: boolean,
+  connected: boolean,
 ): DeliveryOutcome {
   switch (intervention.do) {
     case 'drop':
     case 'loseReplies':
-      return ordered ? RESET : DROPPED_BY_USER;
+      return connected ? RESET : DROPPED_BY_USER;
     case 'delay':
       return { type: 'delay', why: 'you', by: intervention.by };
     case 'last':
@@ -159,12 +159,12 @@ function outcomeByRules(
   attempt: DeliveryAttempt,
 ): DeliveryOutcome {
   if (conditions.clogged) return HELD_BY_CLOG;
-  const { ordered, arrivalRules } = conditions.behaviour;
-  if (conditions.partitioned) return ordered ? HELD_BY_PARTITION : LOST_TO_PARTITION;
+  const { connected, arrivalRules } = conditions.behaviour;
+  if (conditions.partitioned) return connected ? HELD_BY_PARTITION : LOST_TO_PARTITION;
   for (const { type, chance } of arrivalRules) {
     if (!isDrawHit(chance, choices.u32(type, attempt.rngKey, attempt.n))) continue;
     if (type === 'duplication') return DUPLICATED;
-    return ordered ? retransmit(attempt) : LOST;
+    return connected ? retransmit(attempt) : LOST;
   }
   return PASS;
 }

@@ -9,6 +9,8 @@ type ArrivalRule = RuleOf<'loss' | 'duplication'>;
 
 export interface LinkBehaviour {
   readonly ordered: boolean;
+  /** True if the link is part of a connection, which retransmits and can break. */
+  readonly connected: boolean;
   readonly latency: Latency | null;
   readonly offset: Range | null;
   readonly reordering: readonly RuleOf<'reordering'>[];
@@ -36,9 +38,10 @@ export function resolveBehaviour(
   const matching = rules.filter((rule) => matchesLink(rule, link));
   const rulesOfType = <Type extends Rule['type']>(type: Type) =>
     matching.filter((rule): rule is RuleOf<Type> => rule.type === type);
-  const ordered = links === 'ordered';
+  const ordered = links !== 'unordered';
   return {
     ordered,
+    connected: links === 'ordered',
     latency: rulesOfType('latency')[0]?.latency ?? null,
     offset: rulesOfType('offset')[0]?.range ?? null,
     reordering: ordered ? [] : rulesOfType('reordering').filter(isEnabled),

@@ -59,9 +59,10 @@ export type Rule =
 /**
  * `unordered` links carry datagrams, each with its own delivery outcome. `ordered` links behave
  * like TCP. They are FIFO, retransmit a lost packet while later ones wait, hold messages during a
- * partition and never duplicate.
+ * partition and never duplicate. `fifo` links keep the order, but have no connection: they lose
+ * single messages like datagrams, and never duplicate.
  */
-export type LinkKind = 'ordered' | 'unordered';
+export type LinkKind = 'ordered' | 'fifo' | 'unordered';
 
 export interface Network {
   readonly links: LinkKind;

@@ -97,8 +97,9 @@ function findFault(trace: Trace, event: TraceEvent): Fault | null {
     case 'partition':
       return { type: 'partition', wall: event.data as unknown as Partition };
     case 'crash':
-      // A process that exited by itself does so again in the replay.
-      return 'after' in data || 'exit' in data ? null : ({ type: kind, node, ...data } as Fault);
+      // A crash or exit within a step is part of that step.
+      if ('after' in data || 'crashPoint' in data || 'exit' in data) return null;
+      return { type: kind, node, ...data } as Fault;
     case 'clock':
       return { type: 'by' in data ? 'clockStep' : 'clockDrift', node, ...data } as Fault;
     case 'slowSync':

@@ -2,9 +2,11 @@
  * Step extraction from a recorded run. Only random faults and edits become explicit delivery
  * outcomes. Losses and delays caused by a partition or a crashed recipient recur by themselves.
  */
+import { getFields } from '../base/fields.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { Trace } from '../trace/trace.ts';
 import { findChoice, getMessageKey } from './event-choice.ts';
+import { isPlainStart } from './steps.ts';
 import type { Step } from '../spec/spec.ts';
 
 export interface TraceStep {
@@ -17,7 +19,7 @@ export interface TraceStep {
   readonly event: number;
 }
 
-/** Lists the steps of a run. Node starts are not steps. */
+/** Lists the steps of a run. A node's start is a step only if the node decides something in it. */
 export function extractSteps(trace: Trace): TraceStep[] {
   const found: TraceStep[] = [];
   const delayed = new Set<string>();
@@ -25,18 +27,32 @@ export function extractSteps(trace: Trace): TraceStep[] {
     const event = trace.event(index);
     const step = toStep(trace, event);
     if (step === null) {
+      const last = found.at(-1);
+      const decided = last && addDecisions(last.step, event);
+      if (decided) found[found.length - 1] = { ...last, step: decided };
       if (event.kind === 'delay') delayed.add(getMessageKey(event));
       continue;
     }
     const isTimed = 'fault' in step || delayed.has(step.take);
     found.push({ step: isTimed ? { ...step, at: event.at } : step, event: index });
   }
-  return found;
+  return found.filter(({ step }) => !isPlainStart(step));
+}
+
+/** Returns the step with the decisions that this later event records, or null if it has none. */
+function addDecisions(step: Step, { kind, data }: TraceEvent): Step | null {
+  const { choices, crashPoint } = getFields(data);
+  if (kind === 'step' && Array.isArray(choices)) {
+    return { ...step, choices: [...(step.choices ?? []), ...choices.map(String)] };
+  }
+  return kind === 'crash' && typeof crashPoint === 'number'
+    ? { ...step, crashAt: crashPoint }
+    : null;
 }
 
 function toStep(trace: Trace, event: TraceEvent): Step | null {
   const { kind, why } = event;
-  if (kind === 'start' || (kind === 'linkDown' && !isReset(trace, event))) return null;
+  if (kind === 'linkDown' && !isReset(trace, event)) return null;
   const isStopped = why === 'partition' || why === 'clog' || why === 'down' || why === 'closed';
   if ((kind === 'delay' || kind === 'lose') && isStopped) return { take: getMessageKey(event) };
   const choice = findChoice(trace, event);

@@ -5,7 +5,7 @@
 import { ok, err, type Result } from '../base/result.ts';
 import { checkInterventions, checkScript } from '../lesson/check-script.ts';
 import { findLesson, resolveSpec } from '../lesson/resolve.ts';
-import { buildCluster } from './run.ts';
+import { buildCluster, getParameters } from './run.ts';
 import type { Cluster, Scenario } from '../lesson/scenario.ts';
 import type { PartialSpec } from '../spec/schema.ts';
 import type { RunSpec } from '../spec/spec.ts';
@@ -33,6 +33,8 @@ export function prepareRun(
     const none = `the variant “${variant}” of ${id} has none`;
     return err(`These steps require a minimal model, but ${none}.`);
   }
+  const error = scenario.value.findError?.(variant, getParameters(scenario.value, spec.value));
+  if (error) return err(error);
   const cluster = buildCluster(scenario.value, spec.value);
   const script = checkScript(cluster.script, cluster.nodes);
   if (!script.ok) return script;

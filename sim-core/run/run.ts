@@ -137,7 +137,7 @@ export function runCluster(cluster: Cluster, spec: RunSpec, options: RunOptions 
   const monitors = createMonitors(cluster.claims);
   const tracer = options.record ? recordTrace(getLanes(cluster)) : null;
   const gauges = createGauges(cluster.measures ?? []);
-  const watchers: Recorder[] = [{ event: monitors.see }];
+  const watchers: Recorder[] = [monitors.recorder];
   if (!options.skipFingerprint) watchers.unshift(fingerprint);
   if (cluster.measures) watchers.push({ event: gauges.see });
   if (tracer) watchers.push(tracer);
@@ -147,6 +147,7 @@ export function runCluster(cluster: Cluster, spec: RunSpec, options: RunOptions 
     nodes: cluster.nodes,
     network: cluster.network,
     script: cluster.script,
+    drawFaults: cluster.drawFaults,
     interventions: spec.interventions,
     ...(options.order ? { order: options.order } : {}),
     bounds,

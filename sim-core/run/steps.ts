@@ -4,17 +4,15 @@ import type { RunSpec } from '../spec/spec.ts';
 
 /**
  * Returns the spec with these steps in place of its interventions. Crashes in the middle of a step
- * are kept, because no step can express them. Node starts are dropped. A minimal model has no
- * parameters, so they are cleared for it.
+ * are kept, because no step can express them. Node starts without decisions are dropped. A minimal
+ * model has no parameters, so they are cleared for it.
  */
 export function withSteps(
   spec: RunSpec,
   steps: readonly Step[],
   options: Pick<Steps, 'smallest' | 'goesOn'> = {},
 ): RunSpec {
-  const stepsWithoutStarts = steps.filter(
-    (step) => !('take' in step && step.take.startsWith('start ')),
-  );
+  const stepsWithoutStarts = steps.filter((step) => !isPlainStart(step));
   return {
     ...spec,
     parameters: options.smallest ? {} : spec.parameters,
@@ -23,6 +21,12 @@ export function withSteps(
       ...spec.interventions.filter((one) => one.do === 'crashAfter'),
     ],
   };
+}
+
+/** True for the start of a node that decides nothing in it. Every run begins with these. */
+export function isPlainStart(step: Step): boolean {
+  const isStart = 'take' in step && step.take.startsWith('start ');
+  return isStart && step.choices === undefined && step.crashAt === undefined;
 }
 
 /** Returns null for a timed run. */

@@ -146,6 +146,8 @@ const takeError = {
     `The “take” of a step should be a name like A>server:put#0~0, not ${quoted(input)}.`,
 };
 
+const choicesError = { error: 'The “choices” of a step should be a list of options.' };
+
 // The refinement narrows the object to the two valid shapes of a step, which justifies the cast.
 const step = record('A step', {
   take: z.exactOptional(
@@ -158,6 +160,12 @@ const step = record('A step', {
   ),
   fault: z.exactOptional(fault),
   at: z.exactOptional(micros('The time of a step')),
+  choices: z.exactOptional(
+    z
+      .array(z.string(choicesError).check(z.maxLength(MAX_STEP_LENGTH, choicesError)), choicesError)
+      .check(z.maxLength(MAX_STEPS, choicesError)),
+  ),
+  crashAt: z.exactOptional(integer('The crash point (“crashAt”) of a step', 1, 1_000_000)),
 }).check(
   z.refine(({ take, fate, fault }) => (fault ? !take && !fate : take !== undefined), {
     error: 'A step should have either a “take” (with an optional “fate”) or a “fault”.',

@@ -15,6 +15,7 @@ import { assert } from '../base/assert.ts';
 import { compareNames } from '../base/names.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import { packInterventions, unpackInterventions } from './pack-interventions.ts';
+import { MAX_CODE_LENGTH, PROTOCOL_ID } from './protocol-code.ts';
 import { PARAMETER, parseSpec, parseView, quoted } from './schema.ts';
 import type { LinkView, PartialSpec } from './schema.ts';
 import type { RunSpec, Settings } from './spec.ts';
@@ -44,7 +45,8 @@ export function startsWithQuestion({ spec, view, fingerprint, format }: ParsedLi
   if (view.ask !== undefined) return view.ask;
   const { variant, seed, parameters, interventions } = spec;
   const fields = [variant, seed, fingerprint, format, ...Object.values(parameters)];
-  const isSpecific = fields.some((one) => one !== undefined) || interventions.length > 0;
+  const isSpecific =
+    spec.code !== undefined || fields.some((one) => one !== undefined) || interventions.length > 0;
   return !isSpecific && Object.keys(view).length === 0;
 }
 
@@ -52,6 +54,11 @@ export function startsWithQuestion({ spec, view, fingerprint, format }: ParsedLi
  * Longer links are rejected. `writeLink` can exceed this length, and such links must not be shared.
  */
 export const MAX_LINK_LENGTH = 8192;
+
+/** A link that carries a protocol's source may be longer. */
+export function getMaxLinkLength(link: string): number {
+  return MAX_LINK_LENGTH + (link.includes(PROTOCOL_ID) ? MAX_CODE_LENGTH : 0);
+}
 
 /** Query field names that cannot be used as parameter names. */
 export const RESERVED = [
@@ -103,6 +110,7 @@ export function writeLink({ spec, view, fingerprint, format }: ParsedLink): stri
     // `x` must not come last, because it may end in a character that GitHub treats as sentence
     // punctuation.
     writeField('x', interventions),
+    writeField('code', spec.code),
     writeField('seed', spec.seed),
     ...Object.entries(spec.parameters)
       .sort(([a], [b]) => compareNames(a, b))
@@ -116,7 +124,8 @@ export function writeLink({ spec, view, fingerprint, format }: ParsedLink): stri
 
 /** @param text a full URL, or its fragment with or without the `#` */
 export function parseLink(text: string): Result<ParsedLink> {
-  if (text.length > MAX_LINK_LENGTH) return err(describeTooLong(text.length));
+  const maxLength = getMaxLinkLength(text);
+  if (text.length > maxLength) return err(describeTooLong(text.length, maxLength));
   const hash = restoreQuery(restoreHash(text.trim()).replace(/^[a-z]+:[^#]*$|^[^#]*#/, ''));
   const question = hash.indexOf('?');
   const path = question < 0 ? hash : hash.slice(0, question);
@@ -158,8 +167,8 @@ type Fields = ReadonlyMap<string, string>;
 const NO_SCENARIO =
   'This link names no lesson. Add one after the #, as in #/store/put-versus-update.';
 
-function describeTooLong(length: number): string {
-  return `This link is ${length} characters long. The maximum is ${MAX_LINK_LENGTH}.`;
+function describeTooLong(length: number, maxLength: number): string {
+  return `This link is ${length} characters long. The maximum is ${maxLength}.`;
 }
 
 /** A true flag is written as its name alone. False and undefined values are omitted. */
@@ -267,13 +276,18 @@ function decodeText(text: string): string {
 }
 
 function buildLink(scenario: string, fields: Fields): Result<ParsedLink> {
-  const parameters = parseParameters(fields);
+  // A lesson of an outside family may have a parameter with this name.
+  const code = scenario === PROTOCOL_ID ? fields.get('code') : undefined;
+  const parameters = parseParameters(
+    code === undefined ? fields : new Map([...fields].filter(([name]) => name !== 'code')),
+  );
   if (!parameters.ok) return parameters;
   const packed = fields.get('x');
   const interventions = packed === undefined ? ok([]) : unpackInterventions(packed);
   if (!interventions.ok) return interventions;
   const spec = parseSpec({
     scenario,
+    ...optionalField('code', code),
     ...optionalField('variant', fields.get('variant')),
     ...optionalField('seed', asNumber(fields.get('seed'))),
     parameters: parameters.value,

@@ -11,6 +11,7 @@ import type { Intervention } from '../kernel/interventions.ts';
 import type { ScriptedFault } from '../kernel/script.ts';
 import { sequenceNumber, micros, text, integer, word } from './field-schemas.ts';
 import { interventions, scripted } from './intervention-schema.ts';
+import { DAMAGED_CODE, PACKED_CODE } from './protocol-code.ts';
 import type { RunSpec, Settings } from './spec.ts';
 import { validateText } from './typed-text.ts';
 
@@ -114,6 +115,7 @@ const parameters = z
 export const specSchema = z.strictObject(
   {
     scenario: text('The lesson', SCENARIO, 'an id like store/put-versus-update'),
+    code: z.exactOptional(z.string(DAMAGED_CODE).check(z.regex(PACKED_CODE, DAMAGED_CODE))),
     variant: z.exactOptional(word('The variant')),
     parameters: z._default(parameters, {}),
     seed: z.exactOptional(integer('The seed', 0, MAX_SEED)),

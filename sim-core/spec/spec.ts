@@ -6,6 +6,8 @@ import type { Intervention } from '../kernel/interventions.ts';
 
 export interface RunSpec {
   readonly scenario: string;
+  /** For a user's protocol, its packed source (`protocol-code.ts`). */
+  readonly code?: string;
   readonly variant: string;
   /** Only the parameters that differ from the lesson's defaults. */
   readonly parameters: Settings;
@@ -20,7 +22,7 @@ export type Settings = { readonly [name: string]: number | string };
 /**
  * Types used in specs and scripts, re-exported for code that does not import the kernel or network.
  */
-export type { Intervention, Step, Steps, TimerName } from '../kernel/interventions.ts';
+export type { Decisions, Intervention, Step, Steps, TimerName } from '../kernel/interventions.ts';
 export type { Fault } from '../network/faults.ts';
 export type { MessageIntervention, MessageName } from '../network/interventions.ts';
 export type { LinkFilter, LinkKind, Rule } from '../network/rules.ts';

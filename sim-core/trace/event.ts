@@ -10,4 +10,5 @@ export {
   type TraceEvent,
 } from '../kernel/event.ts';
 export type { OperationOutcome } from '../kernel/effects.ts';
+export type { MessageView, NodeView, SystemView } from '../kernel/system-view.ts';
 export type { Fact, FactName } from '../kernel/facts.ts';

@@ -43,7 +43,7 @@ export const HEADER: Shape = {
       is: (is) => is === VERSION,
     },
     title: NAME,
-    links: oneOf(['ordered', 'unordered']),
+    links: oneOf(['ordered', 'fifo', 'unordered']),
     unit: oneOf(TIME_UNITS),
     begins: TIMESTAMP,
     ends: TIMESTAMP,
@@ -258,6 +258,8 @@ export const FACTS: FactShapes = {
     'creates?': BOOLEAN,
   },
   bookmarked: { watcher: TEXT, version: COUNT },
+  marked: { label: TEXT, data: ANYTHING, past: ANYTHING },
+  failed: { error: TEXT },
   believes: { about: TEXT, value: ANYTHING },
   noticed: { about: TEXT, value: ANYTHING },
 };

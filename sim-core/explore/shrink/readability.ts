@@ -23,7 +23,7 @@ function computeCosts({ spec, pieces }: Failure): number[] {
 
 /** True if the step is a fault, or forces a delivery outcome or a time. */
 export function isPerturbed(step: Step): boolean {
-  return 'fault' in step || 'fate' in step || 'at' in step;
+  return 'fault' in step || 'fate' in step || 'at' in step || 'crashAt' in step;
 }
 
 export function countNodeSwitches(pieces: readonly TracedStep[]): number {

@@ -157,6 +157,7 @@ function withoutEnd(claim: Claim): Claim {
       const monitor = claim.monitor();
       return {
         see: (event) => monitor.see(event),
+        ...(monitor.seeSystem && { seeSystem: monitor.seeSystem.bind(monitor) }),
         verdict: (run) => monitor.verdict({ ...run, cut: true }),
       };
     },

@@ -1,5 +1,6 @@
 /** Budget accounting. The amount of each budget that a run has spent is one piece of its state. */
 import type { Budgets } from '../../lesson/budgets.ts';
+import type { CrashLimit } from '../../lesson/derived-model.ts';
 import { ValueMap, type Values } from './values.ts';
 
 /** `FREE` is the account of a move that costs nothing. `USED_UP` marks an exhausted budget. */
@@ -13,6 +14,8 @@ type Counts = { readonly [key: string]: number };
  */
 interface Account {
   readonly name: string;
+  /** `losses`, `duplicates`, `part/timer`, or '' for a crash or a restart. */
+  readonly budget: string;
   readonly pay: (counts: Counts) => Counts | null;
 }
 
@@ -30,18 +33,26 @@ export class Accounts {
   constructor(
     private readonly values: Values,
     private readonly budgets: Budgets,
+    private readonly crashLimits: readonly CrashLimit[] = [],
   ) {
     this.nothing = this.valueOf({});
   }
 
   /** Returns the account for this kind of fault. */
   of(faults: 'losses' | 'duplicates'): number {
-    return this.account(faults, (counts) => increment(counts, faults, this.budgets[faults]));
+    return this.account(faults, faults, (counts) =>
+      increment(counts, faults, this.budgets[faults]),
+    );
   }
 
   ofCrash(node: string): number {
-    return this.account(`crash ${node}`, (counts) => {
-      return increment({ ...counts, [`down ${node}`]: 1 }, 'crashes', this.budgets.crashes);
+    return this.account(`crash ${node}`, '', (counts) => {
+      const next = increment({ ...counts, [`down ${node}`]: 1 }, 'crashes', this.budgets.crashes);
+      if (next === null || this.crashLimits.length === 0) return next;
+      const all = { ...next, [`crashed ${node}`]: (next[`crashed ${node}`] ?? 0) + 1 };
+      const isExceeded = ({ nodes, max }: CrashLimit): boolean =>
+        nodes.reduce((sum, one) => sum + (all[`crashed ${one}`] ?? 0), 0) > max;
+      return this.crashLimits.some(isExceeded) ? null : all;
     });
   }
 
@@ -50,21 +61,30 @@ export class Accounts {
    * crash budget, because a scripted crash may be permanent.
    */
   ofRestart(node: string): number {
-    return this.account(`restart ${node}`, ({ [`down ${node}`]: isDown, ...others }) => {
+    return this.account(`restart ${node}`, '', ({ [`down ${node}`]: isDown, ...others }) => {
       return isDown ? others : null;
     });
   }
 
-  /** @param timer `part/timer` */
-  ofTimer(node: string, timer: string): number {
-    const [name, max] = [`${node}/${timer}`, getMaxTimeouts(this.budgets, node, timer)];
+  /**
+   * @param timer `part/timer`
+   * @param key each key has its own count
+   */
+  ofTimer(node: string, timer: string, key: string): number {
+    const name = key === '' ? `${node}/${timer}` : `${node}/${timer}#${key}`;
+    const max = getMaxTimeouts(this.budgets, node, timer);
     if (max === Infinity) return FREE;
-    return this.account(`${name} ${max}`, (counts) => increment(counts, name, max));
+    return this.account(`${name} ${max}`, timer, (counts) => increment(counts, name, max));
   }
 
   /** An account's name, which includes a timer's budget. */
   describe(account: number): string {
     return this.accounts[account]?.name ?? 'free';
+  }
+
+  /** The budgets that the moves so far draw on. */
+  listBudgets(): string[] {
+    return this.accounts.map(({ budget }) => budget);
   }
 
   /** Returns the spending after one more move from this account, or `USED_UP`. */
@@ -76,9 +96,9 @@ export class Accounts {
     return (after[account] = next ? this.valueOf(next) : USED_UP);
   }
 
-  private account(name: string, pay: Account['pay']): number {
+  private account(name: string, budget: string, pay: Account['pay']): number {
     const known = this.accounts.findIndex((one) => one.name === name);
-    return known >= 0 ? known : this.accounts.push({ name, pay }) - 1;
+    return known >= 0 ? known : this.accounts.push({ name, budget, pay }) - 1;
   }
 
   private valueOf(counts: Counts): number {

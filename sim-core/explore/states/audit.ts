@@ -90,7 +90,7 @@ function findEventKindsMistake(
 ): string | null {
   const { memory } = claim;
   // A search-only monitor may rely on seeing only the events in `eventKinds`.
-  if (typeof memory !== 'object' || memory.monitor) return null;
+  if (typeof memory !== 'object' || memory.monitor || claim.predicate) return null;
   const events = walks.flatMap((walk) => walk.events);
   const occurring = new Set(events.map(nameEvent));
   const omitted = [...new Set(events.filter((one) => !isObserved(memory, one)).map(nameEvent))];
@@ -156,7 +156,7 @@ function drawPath(
   let [row, next] = [newRow(), newRow()];
   space.first(row);
   for (let draw = 0; draw < maxLength; draw++) {
-    space.listMoves(row, enabled);
+    space.listAllMoves(row, enabled);
     if (enabled.count === 0) break;
     const chosen = uniformBelow(enabled.count, random.u32('pick', 'move', draw));
     const move = enabled.moves[chosen];

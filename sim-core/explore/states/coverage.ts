@@ -130,7 +130,7 @@ function createHooks(limits: Limits | null, visit: (hash: Hash) => boolean) {
     const planned = pending.filter(({ action }) => isEnvironmentAction(action));
     pieces.push(hash64(canonical(describeEnvironment(world, planned))));
     const flights = listLinks(world).flatMap(listInFlight);
-    if (world.spec.network.links === 'ordered') pieces.push(...flights.map(hashMessage));
+    if (world.spec.network.links !== 'unordered') pieces.push(...flights.map(hashMessage));
     else {
       const arriving = flights.filter(
         (flight) => !limits?.disabled({ name: getActionName(flight) }),

@@ -1,11 +1,17 @@
 /** Findings of a search. Each new state is checked against the claims when it is discovered. */
 import type { Claim, Judgement } from '../../checkers/claim.ts';
 import { NEEDS_TIME } from '../../checkers/memory.ts';
+import type { PredicateResult } from '../../checkers/predicate.ts';
 import type { ScheduledChoice } from '../../kernel/scheduler.ts';
+import type { Gap } from '../../lesson/derived-model.ts';
+import { CUT_OFF, CYCLE } from './gaps.ts';
+import { hasCycle, type StateGraph } from './livelock.ts';
 import type { Exercise } from './memories.ts';
+import { Predicates } from './predicates.ts';
 import type { Finding, Vacuity } from './report.ts';
 import type { Row } from './rows.ts';
 import { createMoveList, type StateSpace } from './space.ts';
+import type { Symmetry } from './symmetry.ts';
 
 /** The search's status for one claim. Shards are merged from these. */
 export interface ClaimStatus extends Exercise {
@@ -19,6 +25,8 @@ export interface ClaimStatus extends Exercise {
   readonly restsAfter: number | null;
   /** True if the claim's checker gave up on some run. */
   readonly isUnknown: boolean;
+  /** What the search left out that the claim may depend on. */
+  readonly gap?: Gap | undefined;
   /**
    * `moves` has the index of the move taken in each state. It breaks ties between runs of equal
    * length.
@@ -32,7 +40,8 @@ export interface ClaimStatus extends Exercise {
 /** Conversion from a state to a real run. */
 export interface PathResolver {
   depthOf(state: number): number;
-  violationAt(state: number): NonNullable<ClaimStatus['violation']>;
+  /** @param move index of one more move, from this state */
+  violationAt(state: number, move?: number): NonNullable<ClaimStatus['violation']>;
   /** Returns the outcome of a claim in the run that ends in this state. */
   outcomeAt(state: number, claim: Claim): Pick<Judgement, 'outcome' | 'premises'>;
 }
@@ -49,14 +58,18 @@ export class Findings {
   /** Indices of the claims that have no memory and were exercised by a complete run. */
   private readonly exercised = new Set<number>();
   private readonly scratch = createMoveList();
+  private readonly gaps = new Map<number, string>();
   private restsAfter: number | null = null;
+  readonly predicates: Predicates;
 
   constructor(
     private readonly claims: readonly Claim[],
     private readonly space: StateSpace,
     private readonly paths: PathResolver,
+    symmetry: Symmetry | null,
   ) {
     this.judged = claims.filter(isModelCheckable);
+    this.predicates = new Predicates(this.judged, space, symmetry);
   }
 
   /** True if there are claims to check and all of them are violated. */
@@ -71,7 +84,30 @@ export class Findings {
     for (const index of space.memories.violatedIn(row.values[space.memory] ?? 0)) {
       if (!violations.has(index)) violations.set(index, this.paths.violationAt(state));
     }
-    if (space.isAtRest(row, this.scratch)) this.seeAtRest(state, space.closed(row));
+    const isAtRest = space.isAtRest(row, this.scratch);
+    if (isAtRest) this.seeAtRest(state, space.closed(row));
+    if (this.predicates.ofStates.length > 0) this.testPredicates(state, row, isAtRest);
+  }
+
+  /** Tests the changes that a state's move with this index makes to the nodes. */
+  seeStep(state: number, move: number, before: Row, after: Row): void {
+    for (const predicate of this.predicates.ofChanges) {
+      for (let node = 0; node < this.space.surroundings; node++) {
+        const [from = 0, to = 0] = [before.values[node], after.values[node]];
+        if (from === to || this.violations.has(predicate.index)) continue;
+        this.note(predicate.index, this.predicates.testChange(predicate, from, to), state, move);
+      }
+    }
+  }
+
+  /** Call this once all states are known. `roots` must include a state of each cycle. */
+  findCycles(graph: StateGraph, roots: ReadonlySet<number>): void {
+    for (const predicate of this.predicates.ofStates) {
+      const { index, isAboutTheEnd } = predicate;
+      if (!isAboutTheEnd || this.violations.has(index) || this.gaps.has(index)) continue;
+      const isFalse = (row: Row): boolean => this.predicates.testState(predicate, row) !== true;
+      if (hasCycle(graph, roots, isFalse)) this.gaps.set(index, CYCLE);
+    }
   }
 
   get known(): ClaimStatus[] {
@@ -79,7 +115,10 @@ export class Findings {
       const { name, kind, memory } = claim;
       const index = this.judged.indexOf(claim);
       const isAboutTheEnd = typeof memory !== 'object' || memory.isAboutTheEnd === true;
-      const { hasSeenEvent, hasMetPremise } = this.space.memories.exerciseOf(index);
+      const { hasSeenEvent, hasMetPremise } = claim.predicate
+        ? { hasSeenEvent: true, hasMetPremise: true }
+        : this.space.memories.exerciseOf(index);
+      const why = this.gaps.get(index);
       return {
         claim: name,
         hasSeenEvent,
@@ -88,15 +127,33 @@ export class Findings {
         needsRest: kind === 'eventually' || isAboutTheEnd,
         restsAfter: this.restsAfter,
         isUnknown: this.unknown.has(index),
+        ...(why !== undefined && { gap: { why, isDeclared: false } }),
         violation: this.violations.get(index) ?? null,
       };
     });
   }
 
+  private testPredicates(state: number, row: Row, isAtRest: boolean): void {
+    const { predicates, space, gaps } = this;
+    for (const predicate of predicates.ofStates) {
+      const { index, isAboutTheEnd } = predicate;
+      if (this.violations.has(index)) continue;
+      if (!isAboutTheEnd || isAtRest) this.note(index, predicates.testState(predicate, row), state);
+      else if (!gaps.has(index) && space.isCutOff(row, this.scratch)) {
+        if (predicates.testState(predicate, row) !== true) gaps.set(index, CUT_OFF);
+      }
+    }
+  }
+
+  private note(index: number, result: PredicateResult, state: number, move?: number): void {
+    if (result === false) this.violations.set(index, this.paths.violationAt(state, move));
+    else if (result !== true) this.gaps.set(index, result);
+  }
+
   private seeAtRest(state: number, memory: number): void {
     this.restsAfter ??= this.paths.depthOf(state);
     this.judged.forEach((claim, index) => {
-      if (this.violations.has(index)) return;
+      if (this.violations.has(index) || claim.predicate) return;
       const outcome = this.space.memories.atRest(memory, index) ?? this.judgeRun(state, claim);
       if (outcome === 'violated') this.violations.set(index, this.paths.violationAt(state));
       if (outcome === 'unknown') this.unknown.add(index);
@@ -111,7 +168,7 @@ export class Findings {
 }
 
 export function toFinding(status: ClaimStatus): Finding {
-  const { claim, needsTime, needsRest, restsAfter, isUnknown, violation } = status;
+  const { claim, needsTime, needsRest, restsAfter, isUnknown, gap, violation } = status;
   const notChecked = (why: string): Finding => ({ claim, outcome: 'not judged', why });
   if (violation) {
     return {
@@ -124,7 +181,9 @@ export function toFinding(status: ClaimStatus): Finding {
   if (needsTime)
     return notChecked('This claim depends on elapsed time, which model checking ignores.');
   if (isUnknown) return notChecked('The claim’s checker could not decide some runs.');
-  const holds = { claim, outcome: 'holds', ...findVacuity(status) } as const;
+  if (gap && !gap.isDeclared) return notChecked(gap.why);
+  const limit = gap && { limit: gap.why };
+  const holds = { claim, outcome: 'holds', ...findVacuity(status), ...limit } as const;
   if (!needsRest) return holds;
   if (restsAfter !== null) return { ...holds, atRest: true };
   return notChecked('This claim depends on how a run ends, and no run finished.');

@@ -7,6 +7,7 @@
  * The search also records whether each claim saw an event and met its premise, so that a claim that
  * was never exercised is not reported as a pass.
  */
+import type { Json } from '../../base/json.ts';
 import type { Claim, Judgement } from '../../checkers/claim.ts';
 import {
   isObserved,
@@ -22,6 +23,8 @@ import { ValueMap, ENTRY_BYTES, type Values } from './values.ts';
 interface MemoryNode {
   readonly value: number;
   readonly isViolated: boolean;
+  /** The monitor's `state()`, if the claim is a predicate. Otherwise null. */
+  readonly state: Json;
   readonly before: MemoryNode | null;
   /** The events that the claim has seen since `before`. */
   readonly events: readonly TraceEvent[];
@@ -115,6 +118,11 @@ export class Memories {
     return this.together.get(memory).violated;
   }
 
+  /** Returns the monitor's state of a claim that is a predicate. */
+  stateOf(memory: number, index: number): Json {
+    return this.together.get(memory).each[index]?.state ?? null;
+  }
+
   /** Returns a claim's outcome if the run ends here, or null if only a real run can decide it. */
   atRest(memory: number, index: number): Judgement['outcome'] | null {
     const [one, last] = [this.claims[index], this.together.get(memory).each[index]];
@@ -158,7 +166,8 @@ export class Memories {
     else for (const event of events) value = values.pair(value, values.of(describe(event)));
     const existing = known.get(value);
     if (existing) return existing;
-    const created: MemoryNode = { value, isViolated, before, events, after: null, atRest: null };
+    const state = one.claim.predicate ? (replayed?.state ?? null) : null;
+    const created = { value, isViolated, state, before, events, after: null, atRest: null };
     known.set(value, created);
     this.bytes += 6 * ENTRY_BYTES;
     return created;

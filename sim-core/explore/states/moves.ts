@@ -3,6 +3,7 @@
  */
 import { canonical } from '../../base/json.ts';
 import { compareNames } from '../../base/names.ts';
+import type { Decisions } from '../../kernel/interventions.ts';
 import type { Flight } from '../../kernel/links.ts';
 import type { ChosenOutcome } from '../../kernel/scheduler.ts';
 import { getActionName, type PendingAction } from '../../kernel/perform.ts';
@@ -12,9 +13,11 @@ import { getOwner, type Entry } from '../../kernel/saved/node.ts';
 import { describeEnvironmentAction } from '../../kernel/saved/environment.ts';
 import type { NodeState } from '../../kernel/world.ts';
 import type { Budgets } from '../../lesson/budgets.ts';
+import type { DerivedModel } from '../../lesson/derived-model.ts';
 import type { Fault } from '../../spec/spec.ts';
 import type { Limits } from '../limits.ts';
 import { FREE, type Accounts } from './accounts.ts';
+import type { DecisionResult } from './alternatives.ts';
 
 /**
  * Move priorities. An *eager* move excludes all others. A *whenIdle* move waits until no ordinary
@@ -37,6 +40,11 @@ export interface Move {
   readonly account: number;
   /** Memoized results, keyed by the node's state and the environment. */
   readonly steps: Map<number, LocalStep>;
+  /** For an alternative (`alternatives.ts`): its decisions, and the move without them. */
+  readonly decisions?: Decisions;
+  readonly plain?: Move;
+  /** The alternatives of a plain move that have been met. */
+  variants?: Map<string, Move>;
 }
 
 /** A step that reads one node and changes no other. */
@@ -48,6 +56,7 @@ export interface LocalStep {
   readonly sent: readonly number[];
   /** Value number of the events that claims observe (`memories.ts`). */
   readonly told: number;
+  readonly decided: DecisionResult | null;
 }
 
 /** Returns a text that identifies a pending action in any run. */
@@ -61,29 +70,31 @@ export class Moves {
     private readonly limits: Limits,
     private readonly budgets: Budgets,
     private readonly accounts: Accounts,
+    private readonly derived: DerivedModel | undefined,
   ) {}
 
   ofMessage(flight: Flight): Move[] {
     const priority = this.getPriority(flight);
     if (priority === null || flight.held) return [];
-    const { losses, duplicates } = this.budgets;
-    const [text, node] = [identifyAction(flight), flight.link.to.index];
+    const { from, to, behaviour } = flight.link;
+    const canOccur = (faults: 'losses' | 'duplicates'): boolean =>
+      this.derived ? this.derived.canOccur(faults, from.name, to.name) : this.budgets[faults] > 0;
+    const [text, node] = [identifyAction(flight), to.index];
     const faultMove = (fate: ChosenOutcome, faults: 'losses' | 'duplicates'): Move => {
       const account = this.accounts.of(faults);
       return { does: { fate }, text, node, priority: PRIORITY.fault, account, steps: new Map() };
     };
-    const mayDuplicate = duplicates > 0 && !flight.link.behaviour.ordered;
+    const mayDuplicate = canOccur('duplicates') && !behaviour.ordered;
     return [
       { does: { fate: 'deliver' }, text, node, priority, account: FREE, steps: new Map() },
-      ...(losses > 0 ? [faultMove('lose', 'losses')] : []),
+      ...(canOccur('losses') ? [faultMove('lose', 'losses')] : []),
       ...(mayDuplicate ? [faultMove('duplicate', 'duplicates')] : []),
     ];
   }
 
   ofNode({ name, index, running }: NodeState, entries: readonly Entry[]): Move[] {
     const moves = this.ofEntries(entries, index);
-    const { crashes, mortal } = this.budgets;
-    if (crashes === 0 || mortal?.includes(name) === false) return moves;
+    if (!this.mayCrash(name) || (!running && this.derived?.stayDown.includes(name))) return moves;
     const fault: Fault = { type: running ? 'crash' : 'restart', node: name };
     const priority = running ? PRIORITY.fault : PRIORITY.ordinary;
     const account = running ? this.accounts.ofCrash(name) : this.accounts.ofRestart(name);
@@ -91,6 +102,16 @@ export class Moves {
       ...moves,
       { does: { fault }, text: '', node: index, priority, account, steps: new Map() },
     ];
+  }
+
+  /** Returns the account for a crash of this node, or null if it cannot crash. */
+  findCrashAccount(node: string): number | null {
+    return this.mayCrash(node) ? this.accounts.ofCrash(node) : null;
+  }
+
+  mayCrash(node: string): boolean {
+    const { crashes, mortal } = this.budgets;
+    return crashes > 0 && mortal?.includes(node) !== false;
   }
 
   /** The order of the result does not depend on how the entries arose. */
@@ -116,14 +137,16 @@ export class Moves {
 
   private accountOf(action: PendingAction): number {
     if (action.happens !== 'timer') return FREE;
-    return this.accounts.ofTimer(action.part.node.name, `${action.part.spec.name}/${action.name}`);
+    const { part, name, key } = action;
+    const timer = `${part.spec.name}/${name}`;
+    return this.accounts.ofTimer(part.node.name, timer, this.derived ? key : '');
   }
 
   /** Returns null if the action is disabled. */
   private getPriority(action: PendingAction): number | null {
     const { disabled, eager, whenIdle } = this.limits;
     const entry = { name: getActionName(action) };
-    if (eager(entry)) return PRIORITY.eager;
+    if (eager(entry) || action.happens === 'start') return PRIORITY.eager;
     if (disabled(entry)) return null;
     return whenIdle(entry) ? PRIORITY.whenIdle : PRIORITY.ordinary;
   }

@@ -5,13 +5,16 @@
  * verdict.
  */
 import { assert } from '../../base/assert.ts';
+import { canonical } from '../../base/json.ts';
 import { createMonitors, type Claim, type Verdict } from '../../checkers/claim.ts';
+import { readDecisions } from '../../kernel/decisions.ts';
 import { closeOperations } from '../../kernel/emit.ts';
 import type { ScheduledChoice } from '../../kernel/scheduler.ts';
 import { getActionName } from '../../kernel/perform.ts';
 import { standardStepper, type Stepper } from '../../kernel/stepper.ts';
 import type { World } from '../../kernel/world.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
+import { isPlainStart } from '../../run/steps.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { identifyAction, type Move } from './moves.ts';
 import { toAction, executeAction, createUntimedWorld } from './untimed-world.ts';
@@ -45,7 +48,11 @@ export function replayPath(
     monitors.see(one);
     onEvent?.(one);
   };
-  const world = createUntimedWorld(config, { seed, stepper, recorder: { event } });
+  const recorder = { ...monitors.recorder, event };
+  const lateStarts = config.nodes
+    .map(({ name }) => name)
+    .filter((name) => path.some(({ text }) => text === canonical(['start', name])));
+  const world = createUntimedWorld(config, { seed, stepper, recorder, lateStarts });
   const steps = path.flatMap((move, index) => {
     // With `messages: 'kept'`, the path may deliver a message again later, so this delivery must
     // leave a copy.
@@ -54,7 +61,7 @@ export function replayPath(
     const { events } = world;
     const step = executeMove(world, isKept ? { ...move, does: { fate: 'duplicate' } } : move);
     // A scripted fault that does not apply is not a step. Neither is work for a crashed node.
-    return world.events > events ? [step] : [];
+    return world.events > events && !isPlainStart(step) ? [step] : [];
   });
   const verdicts = (cut = false) => {
     if (!cut) closeOperations(world);
@@ -64,9 +71,13 @@ export function replayPath(
 }
 
 /** Executes a move. Among equal messages, it takes the one that was sent first. */
-function executeMove(world: World, { does, text }: Move): ScheduledChoice {
+function executeMove(world: World, move: Move): ScheduledChoice {
+  return { ...executePlainMove(world, move), ...readDecisions(world) };
+}
+
+function executePlainMove(world: World, { does, text, decisions }: Move): ScheduledChoice {
   if ('fault' in does) {
-    executeAction(world, toAction(does.fault));
+    executeAction(world, toAction(does.fault), 'deliver', decisions);
     return does;
   }
   const pending = world.queue.pending().sort((a, b) => a.seq - b.seq || a.copy - b.copy);
@@ -76,7 +87,7 @@ function executeMove(world: World, { does, text }: Move): ScheduledChoice {
   const fate = 'fate' in does ? does.fate : 'deliver';
   const take = getActionName(action);
   world.queue.remove(entry);
-  executeAction(world, action, fate);
+  executeAction(world, action, fate, decisions);
   if (action.happens === 'fault') return { fault: action.fault };
   return fate === 'deliver' ? { take } : { take, fate };
 }

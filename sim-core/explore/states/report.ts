@@ -81,6 +81,8 @@ export type Finding =
       readonly vacuity?: Vacuity;
       /** A likely cause of the vacuity, for the claim's author. */
       readonly hint?: string;
+      /** Names the declared budget that cut runs off. Later states are not checked. */
+      readonly limit?: string;
     }
   /**
    * No shorter run within the budgets violates the claim. With `atRest`, no shorter finished run

@@ -19,7 +19,9 @@ import { NO_FAULTS, type Budgets } from '../../lesson/budgets.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import { getLimits } from '../limits.ts';
 import { estimateStates } from './estimate.ts';
-import { toFinding, Findings, isModelCheckable, type PathResolver } from './findings.ts';
+import { toFinding, Findings, isModelCheckable } from './findings.ts';
+import type { ClaimStatus, PathResolver } from './findings.ts';
+import { addGap } from './gaps.ts';
 import { replayPath } from './replay-path.ts';
 import type { Move } from './moves.ts';
 import { MAX_BYTES, type Reach, type Search } from './report.ts';
@@ -54,8 +56,11 @@ export class StateSearch implements Search {
   widths: number[] = [1];
   private readonly budgets: Budgets;
   private readonly claims: readonly Claim[];
-  private symmetry: Symmetry | null;
-  private check: SymmetryCheck | null;
+  private groups: readonly (readonly string[])[];
+  private symmetry: Symmetry | null = null;
+  private check: SymmetryCheck | null = null;
+  /** States that a move reached from a later state. Each cycle has one. Null if not needed. */
+  private revisited: Set<number> | null = null;
   /** The reason why symmetry was discarded. */
   private asymmetry: string | null = null;
   private reach: Reach = 'under way';
@@ -91,22 +96,20 @@ export class StateSearch implements Search {
       claims: claims.filter(isModelCheckable),
       seed,
     });
-    const groups = symmetry ? findSymmetricGroups(config, budgets) : [];
-    this.symmetry = groups.length > 0 ? new Symmetry(this.space, config, groups) : null;
-    this.check = this.symmetry && new SymmetryCheck(this.space, this.symmetry, claims);
+    this.groups = symmetry ? findSymmetricGroups(config, budgets) : [];
     this.claims = claims;
-    this.rows = new StateSet(this.symmetry ? 2 : 1);
-    this.findings = new Findings(claims, this.space, this.paths(seed));
+    [this.rows, this.findings] = this.reset();
     this.begin();
   }
 
   advance(states: number): boolean {
-    const { rows, space, options } = this;
+    const { space, options } = this;
     const { mostBytes = MAX_BYTES } = options;
     for (let remaining = states; remaining > 0 && this.reach === 'under way'; remaining--) {
       if (options.endsAtViolation && this.findings.areAllViolated) this.end('violation');
-      else if (!rows.makeRoom(mostBytes - space.bytes) || !this.expandNext()) this.end('memory');
-      else if (this.check?.asymmetry) this.restartWithoutSymmetry(this.check.asymmetry);
+      else if (!this.rows.makeRoom(mostBytes - space.bytes) || !this.expandNext())
+        this.end('memory');
+      else if (this.check?.asymmetry) this.restartWithLessSymmetry(this.check);
       else if (++this.done === this.widths[this.depth]) {
         this.depth++;
         this.beginDepth();
@@ -116,12 +119,12 @@ export class StateSearch implements Search {
   }
 
   report(): SearchReport {
-    const { reach, budgets, steps, rows, space, options, varying } = this;
+    const { reach, steps, rows, space, options, varying } = this;
     const widths = this.widths.slice(0, this.depth + 1).filter((width) => width > 0);
     const estimate = reach === 'all' ? rows.count : estimateStates(widths);
     return {
       reach,
-      budgets,
+      budgets: this.config.derived ? withoutUnusedTimers(this.budgets, space) : this.budgets,
       seed: options.seed ?? 0,
       isSymmetric: this.symmetry !== null,
       ...(this.asymmetry === null ? {} : { asymmetry: this.asymmetry }),
@@ -135,8 +138,32 @@ export class StateSearch implements Search {
       varying,
       hasReadings: space.stage.hasReadings,
       hasPrompt: this.config.keepsEager === true && (this.config.eager ?? []).length > 0,
-      findings: this.findings.known.map(toFinding),
+      findings: this.listStatuses().map(toFinding),
     };
+  }
+
+  listStatuses(): ClaimStatus[] {
+    const { config, budgets, reach, space, options } = this;
+    const usedUp = space.accounts.listBudgets().filter((_, account) => space.usedUp[account]);
+    const { hasReadings } = space.stage;
+    const extent = { budgets, usedUp, hasReadings, reach, seed: options.seed ?? 0 };
+    return this.findings.known.map((status) => addGap(config, status, extent));
+  }
+
+  /** Prepares a search with the current symmetric groups. */
+  private reset(): [StateSet, Findings] {
+    const { space, config, groups, claims } = this;
+    const symmetry = (this.symmetry =
+      groups.length > 0 ? new Symmetry(space, config, groups) : null);
+    this.check = symmetry && new SymmetryCheck(space, symmetry, claims);
+    this.revisited = claims.some(({ predicate }) => predicate?.when === 'at end')
+      ? new Set()
+      : null;
+    this.widths = [1];
+    this.state = NO_PARENT;
+    this.steps = this.depth = 0;
+    const rows = new StateSet(symmetry ? 2 : 1);
+    return [rows, new Findings(claims, space, this.paths(rows), symmetry)];
   }
 
   private begin(): void {
@@ -144,21 +171,20 @@ export class StateSearch implements Search {
     this.space.first(next);
     check?.checkFirst(next);
     if (!check?.asymmetry) this.visit(NO_PARENT, 0);
-    if (check?.asymmetry) this.restartWithoutSymmetry(check.asymmetry);
+    if (check?.asymmetry) this.restartWithLessSymmetry(check);
     else this.beginDepth();
   }
 
   /**
    * Restarts the search. Only the memoized steps are kept, since they do not depend on symmetry.
    */
-  private restartWithoutSymmetry(asymmetry: string): void {
-    this.asymmetry = asymmetry;
-    this.symmetry = this.check = null;
-    this.rows = new StateSet(1);
-    this.findings = new Findings(this.claims, this.space, this.paths(this.options.seed ?? 0));
-    this.widths = [1];
-    this.state = NO_PARENT;
-    this.steps = this.depth = 0;
+  private restartWithLessSymmetry({ asymmetry, failedRenaming }: SymmetryCheck): void {
+    const isFixed = (node: string): boolean => failedRenaming?.names.get(node) === node;
+    const rest = this.groups.filter((group) => group.every(isFixed));
+    const keepsRest = this.config.derived !== undefined && rest.length < this.groups.length;
+    this.groups = keepsRest ? rest : [];
+    if (!this.config.derived) this.asymmetry = asymmetry;
+    [this.rows, this.findings] = this.reset();
     this.begin();
   }
 
@@ -174,7 +200,10 @@ export class StateSearch implements Search {
   }
 
   private end(reach: Reach): void {
+    const { space, rows, symmetry, revisited } = this;
     this.reach = reach;
+    if (reach === 'all' && revisited)
+      this.findings.findCycles({ space, rows, symmetry }, revisited);
     if (reach === 'memory' || reach === 'depth') this.varying = findMostVarying(this.space);
   }
 
@@ -183,7 +212,8 @@ export class StateSearch implements Search {
    * row.
    */
   private expandNext(): boolean {
-    const { rows, space, row, next, possible, depth, widths, check } = this;
+    const { rows, space, row, next, possible, depth, widths, check, findings } = this;
+    const testsChanges = findings.predicates.ofChanges.length > 0;
     const state = (this.state = this.state === NO_PARENT ? 0 : rows.after(this.state));
     const { shard } = this.options;
     if (shard && depth === this.splitDepth && this.done % shard.of !== shard.part - 1) return true;
@@ -198,6 +228,8 @@ export class StateSearch implements Search {
       check?.checkStep(row, move, position, step);
       if (check?.asymmetry) return true;
       if (next.length < 0) return false;
+      if (step.decided) space.addAlternatives(row, step, position, possible);
+      if (testsChanges) findings.seeStep(state, i, row, next);
       this.visit(state, i);
     }
     this.steps += possible.count;
@@ -209,18 +241,25 @@ export class StateSearch implements Search {
     const { symmetry, next, key } = this;
     symmetry?.canonicalize(next, key);
     const state = this.rows.add(symmetry ? key : next, next, parent, move);
-    if (state < 0) return;
-    this.findings.see(state, next);
-    this.check?.checkVerdicts(next);
+    if (state >= 0) {
+      this.findings.see(state, next);
+      this.check?.checkVerdicts(next);
+    } else if (this.revisited) {
+      const known = this.rows.find(symmetry ? key : next);
+      if (known <= parent) this.revisited.add(known);
+    }
+    const { asymmetry } = this.findings.predicates;
+    if (asymmetry) this.check?.fail(asymmetry, 'a claim distinguishes them');
   }
 
-  private paths(seed: number): PathResolver {
-    const { config, rows, space } = this;
+  private paths(rows: StateSet): PathResolver {
+    const { config, space } = this;
+    const { seed = 0 } = this.options;
     const stepper = memoizeStepper(standardStepper());
     return {
       depthOf: (state) => rows.movesTo(state).length,
-      violationAt(state) {
-        const moves = rows.movesTo(state);
+      violationAt(state, move) {
+        const moves = [...rows.movesTo(state), ...(move === undefined ? [] : [move])];
         return {
           moves,
           steps: replayPath(config, resolvePath(space, moves), { seed, stepper }).steps,
@@ -235,13 +274,21 @@ export class StateSearch implements Search {
   }
 }
 
+/** A derived model has a budget for every timer that its code could set. */
+function withoutUnusedTimers(budgets: Budgets, { accounts }: StateSpace): Budgets {
+  const used = accounts.listBudgets();
+  const isUsed = (key: string) => key === '*' || used.includes(key.split('/').slice(-2).join('/'));
+  const timeouts = Object.entries(budgets.timeouts).filter(([key]) => isUsed(key));
+  return { ...budgets, timeouts: Object.fromEntries(timeouts) };
+}
+
 /** @param chosen index of the move taken in each state, starting at the initial state */
 function resolvePath(space: StateSpace, chosen: readonly number[]): Move[] {
   const enabledMoves = createMoveList();
   let [row, next]: [Row, Row] = [newRow(), newRow()];
   space.first(row);
   return chosen.map((i) => {
-    space.listMoves(row, enabledMoves);
+    space.listAllMoves(row, enabledMoves);
     const move = enabledMoves.moves[i];
     assert(
       move !== undefined && i < enabledMoves.count,

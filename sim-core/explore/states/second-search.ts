@@ -39,11 +39,11 @@ export function searchWithoutMemories(
 
 /**
  * Returns the claim with a memory of every fact. Returns nothing for a claim that has a search-only
- * monitor, because its normal monitor needs more than facts.
+ * monitor, or is a predicate, because it needs more than facts.
  */
 function widenMemory(claim: Claim): Claim[] {
   const { memory } = claim;
-  if (typeof memory !== 'object' || memory.monitor) return [];
+  if (typeof memory !== 'object' || memory.monitor || claim.predicate) return [];
   const monitor = (): ReturnType<Claim['monitor']> => {
     const inner = claim.monitor();
     return { see: (event) => inner.see(event), verdict: (run) => inner.verdict(run) };

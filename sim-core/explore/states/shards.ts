@@ -31,7 +31,7 @@ export function toShardResult(search: StateSearch): ShardResult {
     all.push(combineHashes(pieces).map(hex).join(''));
   });
   const names = widths.map((width) => all.splice(0, width).join(''));
-  return { reach, budgets, seed, hasReadings, hasPrompt, names, claims: search.findings.known };
+  return { reach, budgets, seed, hasReadings, hasPrompt, names, claims: search.listStatuses() };
 }
 
 /**
@@ -98,6 +98,7 @@ function mergeStatus(one: ClaimStatus, other: ClaimStatus, depths: number): Clai
     hasSeenEvent: one.hasSeenEvent || other.hasSeenEvent,
     hasMetPremise: one.hasMetPremise || other.hasMetPremise,
     isUnknown: one.isUnknown || other.isUnknown,
+    gap: other.gap && (!one.gap || one.gap.isDeclared) ? other.gap : one.gap,
     violation: isBetter ? b : a,
   };
 }

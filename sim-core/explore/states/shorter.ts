@@ -42,7 +42,7 @@ export function searchShorter(
   };
   const search = searchStates(config, {
     claims: [claim],
-    budgets: deriveBudgets(steps, faults),
+    budgets: deriveBudgets(steps),
     depth: goesOn ? 0 : Math.max(0, steps.length - 1),
     endsAtViolation: true,
     seed: spec.seed,
@@ -73,7 +73,7 @@ export function findUnbudgetedFaults(faults: readonly Fault[]): Fault[] {
  * Derives budgets from a run. Every node gets the largest budget that any node used, and a timer
  * that never fired may fire once.
  */
-function deriveBudgets(steps: readonly Step[], faults: readonly Fault[]): Budgets {
+function deriveBudgets(steps: readonly Step[]): Budgets {
   const takes = steps.flatMap((step) => ('take' in step ? [step] : []));
   const timeouts: Record<string, number> = { '*': 1 };
   const counts = new Map<string, number>();
@@ -87,7 +87,9 @@ function deriveBudgets(steps: readonly Step[], faults: readonly Fault[]): Budget
   }
   return {
     timeouts,
-    crashes: faults.filter(({ type }) => type === 'crash').length,
+    crashes: steps.filter(
+      (step) => step.crashAt || ('fault' in step && step.fault.type === 'crash'),
+    ).length,
     mortal: null,
     losses: takes.filter(({ fate }) => fate === 'lose').length,
     duplicates: takes.filter(({ fate }) => fate === 'duplicate').length,

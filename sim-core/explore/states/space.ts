@@ -11,6 +11,7 @@
  */
 import type { Claim } from '../../checkers/claim.ts';
 import type { Budgets } from '../../lesson/budgets.ts';
+import { liftFaultLimits } from '../../lesson/derived-model.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import type { Limits } from '../limits.ts';
 import { Accounts, FREE, USED_UP } from './accounts.ts';
@@ -36,7 +37,7 @@ export interface MoveList {
 }
 
 /** A step that may read or change any piece. It holds all pieces of the next state. */
-interface GlobalStep extends Pieces, Pick<LocalStep, 'isTakenBack' | 'told'> {
+interface GlobalStep extends Pieces, Pick<LocalStep, 'isTakenBack' | 'told' | 'decided'> {
   readonly isLocal: false;
 }
 
@@ -59,17 +60,27 @@ export class StateSpace {
   readonly surroundings: number;
   readonly memory: number;
   readonly messages: number;
+  /** Indexed by account: true if the account has held back a move. */
+  readonly usedUp: boolean[] = [];
   private readonly spentAt: number;
   private readonly keepsMessages: boolean;
   private readonly stateConstraint: NonNullable<MinimalModel['stateConstraint']>;
+  private readonly hasDecisions: boolean;
   private memoizedSteps = 0;
 
   constructor(config: MinimalModel, { budgets, limits, claims, seed }: SpaceOptions) {
     const { values } = this;
-    this.accounts = new Accounts(values, budgets);
-    this.stage = new Stage(config, seed, values, new Moves(limits, budgets, this.accounts));
+    const derived = config.derived && liftFaultLimits(config.derived, budgets, config.budgets);
+    this.accounts = new Accounts(values, budgets, derived?.crashLimits);
+    this.stage = new Stage(
+      config,
+      seed,
+      values,
+      new Moves(limits, budgets, this.accounts, derived),
+    );
     this.memories = new Memories(claims, values);
-    this.isOrdered = config.network.links === 'ordered';
+    this.isOrdered = config.network.links !== 'unordered';
+    this.hasDecisions = config.nodes.some(({ parts }) => parts.some((part) => part.crashPoints));
     this.keepsMessages = config.messages === 'kept';
     this.stateConstraint = config.stateConstraint ?? (() => false);
     this.surroundings = config.nodes.length;
@@ -105,12 +116,39 @@ export class StateSpace {
       const isDue =
         move.priority === topPriority ||
         (move.priority === PRIORITY.fault && topPriority !== PRIORITY.eager);
-      if (!isDue || !this.isWithinBudget(row, move)) continue;
+      if (!this.isWithinBudget(row, move)) {
+        this.usedUp[move.account] = true;
+        continue;
+      }
+      if (!isDue) continue;
       into.moves[count] = move;
       into.positions[count++] = into.positions[i] ?? 0;
       if (move.priority === PRIORITY.eager) break;
     }
     into.count = count;
+  }
+
+  /** Appends the alternatives that a step has revealed. They are moves of the same state. */
+  addAlternatives(row: Row, { decided }: Step, position: number, into: MoveList): void {
+    for (const move of decided?.alternatives ?? []) {
+      if (!this.isWithinBudget(row, move)) continue;
+      into.moves[into.count] = move;
+      into.positions[into.count++] = position;
+    }
+  }
+
+  /** Lists the enabled moves and their alternatives, in the order in which a search takes them. */
+  listAllMoves(row: Row, into: MoveList): void {
+    this.listMoves(row, into);
+    for (let i = 0; this.hasDecisions && i < into.count; i++) {
+      const [move, position = 0] = [into.moves[i], into.positions[i]];
+      if (move) this.addAlternatives(row, this.findStep(row, move, position), position, into);
+    }
+  }
+
+  /** True if the run has not ended here, but budgets hold back every step that is not a fault. */
+  isCutOff(row: Row, scratch: MoveList): boolean {
+    return this.collectMoves(row, scratch) === PRIORITY.fault && !this.isAtRest(row, scratch);
   }
 
   /**
@@ -186,12 +224,12 @@ export class StateSpace {
 
   private computeStep(row: Row, move: Move, position: number, key: number): Step {
     const taken = this.stage.take(this.readPieces(row), move, position - this.messages);
-    const { nodes, surroundings, sent, events, isLocal } = taken;
+    const { nodes, surroundings, sent, events, isLocal, decided } = taken;
     const isTakenBack = events.some(this.stateConstraint);
     const eventsValue = this.memories.internEvents(isTakenBack ? [] : events);
     if (!isLocal) {
       const { messages } = this.withKept(taken, row, position);
-      return { isLocal, isTakenBack, nodes, surroundings, messages, told: eventsValue };
+      return { isLocal, isTakenBack, nodes, surroundings, messages, told: eventsValue, decided };
     }
     const step = {
       isLocal,
@@ -200,6 +238,7 @@ export class StateSpace {
       surroundings,
       sent,
       told: eventsValue,
+      decided,
     };
     move.steps.set(key, step);
     this.memoizedSteps++;

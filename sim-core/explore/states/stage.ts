@@ -7,6 +7,7 @@
  * partitions, or that is a scripted fault, is executed every time and costs 50 times as much.
  */
 import { assert } from '../../base/assert.ts';
+import { getFields } from '../../base/fields.ts';
 import { closeAsUnknown, exceededBound } from '../../kernel/emit.ts';
 import type { EventKind, TraceEvent } from '../../kernel/event.ts';
 import { listLinks, listInFlight, type Flight } from '../../kernel/links.ts';
@@ -35,10 +36,19 @@ import {
   type SavedEnvironment,
 } from '../../kernel/saved/environment.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
+import { viewFlight, viewInbox, viewNode } from '../../kernel/system-view.ts';
+import type { MessageView, NodeView } from '../../kernel/system-view.ts';
 import { BOUNDS, type NodeState, type World } from '../../kernel/world.ts';
 import type { Cluster } from '../../lesson/scenario.ts';
+import { findAlternatives, type DecisionResult } from './alternatives.ts';
 import type { Move, Moves } from './moves.ts';
-import { toAction, executeAction, affectsBehaviour, createUntimedWorld } from './untimed-world.ts';
+import {
+  toAction,
+  executeAction,
+  affectsBehaviour,
+  createUntimedWorld,
+  findLateStarts,
+} from './untimed-world.ts';
 import { ValueMap, type Values } from './values.ts';
 
 export interface NodePiece {
@@ -46,10 +56,13 @@ export interface NodePiece {
   readonly moves: readonly Move[];
   /** The `end` events that the node's open operations get when a run ends. */
   readonly closing: readonly TraceEvent[];
+  readonly view: NodeView;
+  readonly inbox: readonly MessageView[];
 }
 
 export interface MessagePiece {
   readonly saved: Flight;
+  readonly view: MessageView;
   readonly moves: readonly Move[];
   /** Indices of the sender and the receiver. */
   readonly from: number;
@@ -77,6 +90,7 @@ export interface StepResult extends Pieces {
   readonly sent: readonly number[];
   /** True if the move has this result in every state with the same node and environment. */
   readonly isLocal: boolean;
+  readonly decided: DecisionResult | null;
 }
 
 /** A step with more events than this means that parts are calling each other in a cycle. */
@@ -114,31 +128,37 @@ export class Stage {
       draw: (domain: string) => void (this.hasReadings ||= affectsBehaviour(domain)),
     };
     const stepper = memoizeStepper(standardStepper());
-    this.world = createUntimedWorld(cluster, { seed, stepper, recorder, bounds: this.bounds });
+    const lateStarts = findLateStarts(cluster, { seed, stepper }, (node) => moves.mayCrash(node));
+    const { bounds } = this;
+    this.world = createUntimedWorld(cluster, { seed, stepper, recorder, bounds, lateStarts });
     this.loaded = this.world.nodes.map(() => ({ value: -1, entries: [] }));
-    this.first = { ...this.read(new Set(this.world.nodes), [], []), isLocal: false };
+    this.first = { ...this.read(new Set(this.world.nodes), [], []), isLocal: false, decided: null };
   }
 
   /** @param message for a message's move, the message's index in the state */
   take(before: Pieces, move: Move, message: number): StepResult {
     const { world } = this;
     const { flights, planned } = this.load(before);
-    const { does } = move;
+    const { does, decisions } = move;
     if ('fate' in does) {
       const flight = flights[message];
       assert(flight !== undefined, 'a delivered message must be in flight');
-      executeAction(world, flight, does.fate);
-    } else if ('fault' in does) executeAction(world, toAction(does.fault));
+      executeAction(world, flight, does.fate, decisions);
+    } else if ('fault' in does) executeAction(world, toAction(does.fault), 'deliver', decisions);
     else {
       const entry = (this.loaded[move.node]?.entries ?? planned)[does.entry];
       assert(entry !== undefined, 'an executed entry must have been scheduled');
       entry.cancelled = true;
-      executeAction(world, entry.action);
+      executeAction(world, entry.action, 'deliver', decisions);
     }
     assert(exceededBound(world) === null, 'a step must terminate');
     const touched = this.touchedBy(move);
     const isLocal = move.node >= 0 && touched.size === 1 && !this.dependsOnOthers(move);
-    return { ...this.read(touched, planned, flights), isLocal };
+    const node = world.nodes[move.node];
+    const mayCrash = node !== undefined && world.decisions.crashPoints > 0;
+    const crashAccount = mayCrash ? this.moves.findCrashAccount(node.name) : null;
+    const decided = findAlternatives(move, world.decisions, crashAccount);
+    return { ...this.read(touched, planned, flights), isLocal, decided };
   }
 
   private load({ nodes, surroundings, messages }: Pieces) {
@@ -188,7 +208,7 @@ export class Stage {
    */
   private read(touched: Set<NodeState>, planned: readonly Entry[], before: readonly Flight[]) {
     const { world, events } = this;
-    this.hasReadings ||= events.some(({ kind, data }) => kind === 'step' && data !== null);
+    this.hasReadings ||= events.some(hasReading);
     const fresh = world.queue.pending();
     const mergeEntries = (old: readonly Entry[], isOwn: (action: PendingAction) => boolean) => [
       ...old.filter(({ cancelled }) => !cancelled),
@@ -217,11 +237,12 @@ export class Stage {
     const value = values.of(describeNode(world, node, entries));
     if (this.nodes.has(value)) return value;
     const saved = saveNode(world, node, entries);
+    const [view, inbox] = [viewNode(node), viewInbox(node)];
     const closing = (this.events = []);
     for (const part of node.parts) closeAsUnknown(world, part, 'still open at the end of the run');
     // No scripted fault reacts to the end of a run.
     world.faultSchedule.due.length = 0;
-    this.nodes.set(value, { saved, moves: this.moves.ofNode(node, entries), closing });
+    this.nodes.set(value, { saved, moves: this.moves.ofNode(node, entries), closing, view, inbox });
     this.nodeValues.push(value);
     this.bytes += NODE_BYTES + 2 * values.textOf(value).length;
     return value;
@@ -232,7 +253,13 @@ export class Stage {
     if (this.messages.has(value)) return value;
     const [from, to] = [flight.link.from.index, flight.link.to.index];
     const moves = this.moves.ofMessage(flight);
-    this.messages.set(value, { saved: saveMessage(flight), moves, from, to });
+    this.messages.set(value, {
+      saved: saveMessage(flight),
+      view: viewFlight(flight),
+      moves,
+      from,
+      to,
+    });
     this.bytes += PIECE_BYTES;
     return value;
   }
@@ -246,6 +273,11 @@ export class Stage {
     this.bytes += PIECE_BYTES;
     return value;
   }
+}
+
+/** True for a step that read a clock or a random number. A search tries every choice. */
+function hasReading({ kind, data }: TraceEvent): boolean {
+  return kind === 'step' && Object.keys(getFields(data)).some((field) => field !== 'choices');
 }
 
 const DATAGRAM_LINK_EVENTS: ReadonlySet<EventKind> = new Set(['delay']);

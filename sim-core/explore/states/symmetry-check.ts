@@ -18,6 +18,7 @@
 import { assert } from '../../base/assert.ts';
 import type { Json } from '../../base/json.ts';
 import type { Claim } from '../../checkers/claim.ts';
+import { varyMove } from './alternatives.ts';
 import { describeAsymmetry, describeMove } from './describe-asymmetry.ts';
 import { isModelCheckable } from './findings.ts';
 import type { Move } from './moves.ts';
@@ -41,6 +42,8 @@ interface PositionedMove {
 export class SymmetryCheck {
   /** A description of the first difference found. */
   asymmetry: string | null = null;
+  /** The renaming that shows that difference. */
+  failedRenaming: Renaming | null = null;
   private readonly claims: readonly Claim[];
   private readonly identity: Renaming;
   private readonly checkedSteps = new Map<Step, RenamedEvents>();
@@ -127,7 +130,9 @@ export class SymmetryCheck {
     for (const renaming of symmetry.renamings.slice(1)) {
       symmetry.write(row, renaming, twinRow);
       const { move, place } = this.findTwinMove(row, original, renaming);
-      const twin = space.findStep(twinRow, move, place);
+      const choices = step.decided?.choices.map(renaming.rename);
+      const decided = choices ? varyMove(move, { ...original.move.decisions, choices }) : move;
+      const twin = space.findStep(twinRow, decided, place);
       if (this.describeResult(step, renaming) !== this.describeResult(twin, identity)) {
         const [one, other] = [original.move, move].map(describeMove);
         const where = one === other ? 'depends on their names' : `differs from that of ${other}`;
@@ -154,7 +159,10 @@ export class SymmetryCheck {
     const { space, symmetry } = this;
     const piece = symmetry.renamed(row.values[original.place] ?? 0, renaming);
     const place = this.twinRow.values.indexOf(piece);
-    const signature = symmetry.renamed(this.getSignature(original.move), renaming);
+    const signature = symmetry.renamed(
+      this.getSignature(original.move.plain ?? original.move),
+      renaming,
+    );
     const move = space.movesAt(place, piece).find((one) => this.getSignature(one) === signature);
     assert(move !== undefined, 'a renamed piece must have the renamed moves');
     return { move, place };
@@ -213,7 +221,15 @@ export class SymmetryCheck {
       .sort((a, b) => this.rankMessage(a, renaming) - this.rankMessage(b, renaming))
       .map((message) => symmetry.renamed(message, renaming));
     const surroundings = symmetry.renamed(step.surroundings, renaming);
-    return [step.isLocal, surroundings, ...nodes.sort((a, b) => a - b), ...messages].join();
+    const { choices = [], widths = [] } = step.decided ?? {};
+    const decided = [...choices.map(renaming.rename), ...widths];
+    return [
+      step.isLocal,
+      surroundings,
+      ...nodes.sort((a, b) => a - b),
+      ...messages,
+      ...decided,
+    ].join();
   }
 
   private rankMessage(message: number, renaming: Renaming): number {
@@ -246,7 +262,9 @@ export class SymmetryCheck {
       : 'the script or the network distinguishes them';
   }
 
-  private fail(renaming: Renaming | null, difference: string): void {
-    this.asymmetry ??= describeAsymmetry(renaming, difference);
+  fail(renaming: Renaming | null, difference: string): void {
+    if (this.asymmetry !== null) return;
+    this.asymmetry = describeAsymmetry(renaming, difference);
+    this.failedRenaming = renaming;
   }
 }

@@ -2,8 +2,10 @@
 import type { Choices } from '../../base/choices.ts';
 import { keyedRng } from '../../base/rng.ts';
 import { restoreConnection } from '../../kernel/connections.ts';
+import { giveDecisions } from '../../kernel/decisions.ts';
+import type { Decisions } from '../../kernel/interventions.ts';
 import { getLink } from '../../kernel/links.ts';
-import { ACTION_CLASS, type ChosenOutcome } from '../../kernel/scheduler.ts';
+import type { ChosenOutcome } from '../../kernel/scheduler.ts';
 import { perform, performWithOutcome, type PendingAction } from '../../kernel/perform.ts';
 import type { Recorder } from '../../kernel/recorder.ts';
 import { newWorld } from '../../kernel/run-world.ts';
@@ -17,6 +19,8 @@ export interface WorldOptions {
   readonly stepper: Stepper;
   readonly recorder: Recorder;
   readonly bounds?: Bounds;
+  /** Nodes whose start stays in the queue, because it has decisions and so must be a move. */
+  readonly lateStarts?: readonly string[];
 }
 
 /** Creates a world and starts its nodes in name order. */
@@ -24,9 +28,39 @@ export function createUntimedWorld(
   cluster: Cluster & Pick<MinimalModel, 'messages'>,
   options: WorldOptions,
 ): World {
+  const world = createUnstartedWorld(cluster, options);
+  startNodes(world, (node) => !options.lateStarts?.includes(node));
+  if (cluster.messages === 'queued') connectAll(world);
+  return world;
+}
+
+/** Returns the nodes that make a choice when they start, or that could crash while they do. */
+export function findLateStarts(
+  cluster: Cluster,
+  options: Pick<WorldOptions, 'seed' | 'stepper'>,
+  mayCrash: (node: string) => boolean,
+): string[] {
+  if (!cluster.nodes.some(({ parts }) => parts.some(({ crashPoints }) => crashPoints))) return [];
+  const world = createUnstartedWorld(cluster, { ...options, recorder: { event() {} } });
+  return world.peers.filter((name) => {
+    startNodes(world, (node) => node === name);
+    const { choices, crashPoints } = world.decisions;
+    return choices.length > 0 || (crashPoints > 0 && mayCrash(name));
+  });
+}
+
+function startNodes(world: World, isIncluded: (node: string) => boolean): void {
+  for (const entry of world.queue.pending()) {
+    if (entry.action.happens !== 'start' || !isIncluded(entry.action.node.name)) continue;
+    world.queue.remove(entry);
+    executeAction(world, entry.action);
+  }
+}
+
+function createUnstartedWorld(cluster: Cluster, options: WorldOptions): World {
   const { seed, stepper, recorder, bounds = BOUNDS } = options;
   const { nodes, network, script, disks } = cluster;
-  const world = newWorld({
+  return newWorld({
     nodes,
     network,
     script,
@@ -39,13 +73,6 @@ export function createUntimedWorld(
     stepper,
     recorder,
   });
-  for (const entry of world.queue.pending()) {
-    if (entry.class !== ACTION_CLASS.start || entry.action.happens !== 'start') continue;
-    world.queue.remove(entry);
-    perform(world, entry.action);
-  }
-  if (cluster.messages === 'queued') connectAll(world);
-  return world;
 }
 
 /** Connects all nodes, as if each had sent a message to every other. */
@@ -63,7 +90,9 @@ export function executeAction(
   world: World,
   action: PendingAction,
   fate: ChosenOutcome = 'deliver',
+  decisions: Decisions = {},
 ): void {
+  giveDecisions(world, decisions, true);
   if (fate === 'deliver') perform(world, action);
   else performWithOutcome(world, action, fate);
 }

@@ -7,6 +7,7 @@
  * included or explicitly omitted.
  */
 import { toMultiset, type LooseJson } from '../../base/json.ts';
+import { RANDOM_COUNTER } from '../decisions.ts';
 import type { PendingAction } from '../perform.ts';
 import { RANDOM } from '../part.ts';
 import { readHistory, readState } from '../stepper.ts';
@@ -54,6 +55,8 @@ export function describeEntry(what: PendingAction): LooseJson {
   switch (what.happens) {
     case 'timer':
       return what.label;
+    case 'start':
+      return [what.happens, what.node.name];
     case 'respawn':
       return [what.happens, what.node.name, what.life];
     case 'served':
@@ -149,7 +152,7 @@ function describeSuspendedStep({
  * only timing.
  */
 function affectsState(node: NodeState, counter: string): boolean {
-  if (counter.startsWith('torn ')) return true;
+  if (counter.startsWith('torn ') || counter.startsWith(RANDOM_COUNTER)) return true;
   return listAllParts(node).some(({ address, spec }) => {
     const prefix = `reads ${address} `;
     return (

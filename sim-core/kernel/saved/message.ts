@@ -33,6 +33,6 @@ export function loadMessage(world: World, saved: Flight): Flight {
   const flight = { ...saved };
   const { link } = flight;
   appendFlight(flight);
-  if (flight.held && link.behaviour.ordered) link.stalled = { since: world.now, event: -1 };
+  if (flight.held && link.behaviour.connected) link.stalled = { since: world.now, event: -1 };
   return flight;
 }

@@ -1,0 +1,66 @@
+import { protocol, type Node } from 'lightcone';
+
+type Messages = {
+  acquire: object;
+  granted: { token: number };
+  release: { token: number };
+  read: { token: number };
+  write: { token: number; value: number };
+  ok: { value: number };
+  fenced: object;
+};
+
+// Clients increment a counter under a lock with a lease. A paused client can outlast its lease.
+export default protocol<Messages>('Lease lock with fencing', (sim) => {
+  const noFencing = sim.variant('no fencing', { breaks: 'linearizable' });
+  const checksClock = sim.variant('checks its clock', { breaks: 'linearizable' });
+  const lease = sim.parameter('lease', 100, { min: 20, max: 500, unit: 'ms' });
+  const counter = sim.linearizable('counter');
+
+  const lock = sim.role('lock', { state: { token: 0, queue: [] as string[] } });
+  const clients = sim.role('client', { count: sim.parameter('clients', 2, { min: 2, max: 5 }) });
+  const storage = sim.role('storage', { state: { value: 0, fence: 0 } });
+
+  function grant(me: Node<typeof lock>): void {
+    const [next] = me.state.queue;
+    if (next === undefined) return me.cancelTimer('expiry');
+    me.send(next, 'granted', { token: ++me.state.token });
+    me.setTimer('expiry', lease);
+  }
+  function revoke(me: Node<typeof lock>): void {
+    me.state.queue.shift();
+    grant(me);
+  }
+  lock.on('acquire', (me, _, { from }) => {
+    if (me.state.queue.push(from) === 1) grant(me);
+  });
+  lock.on('release', (me, { token }) => {
+    if (token === me.state.token) revoke(me);
+  });
+  lock.onTimer('expiry', revoke);
+
+  function serve(me: Node<typeof storage>, token: number, value: number): void {
+    if (token < me.state.fence && !noFencing && !checksClock) return me.reply('fenced');
+    me.state = { value, fence: token };
+    me.reply('ok', { value });
+  }
+  storage.on('read', (me, { token }) => serve(me, token, me.state.value));
+  storage.on('write', (me, { token, value }) => serve(me, token, value));
+
+  const replies = { reply: ['ok', 'fenced'] } as const;
+  clients.run((me) => {
+    me.invoke(counter.add, { by: 1 });
+    me.send(lock, 'acquire');
+    const { token } = me.receive('granted').body;
+    const expires = checksClock ? me.now() + lease : 0;
+    const read = me.call(storage, 'read', { token }, replies);
+    if (read.type === 'fenced' || (checksClock && me.now() > expires)) return me.fail('too late');
+    const write = me.call(storage, 'write', { token, value: read.body.value + 1 }, replies);
+    if (write.type === 'fenced') return me.fail('too late');
+    me.send(lock, 'release', { token });
+    me.ok(write.body.value);
+  });
+
+  sim.pause(clients, { at: [0, 40], for: [100, 200], probability: 0.5 });
+  sim.explore({ maxTimeouts: 2 });
+});

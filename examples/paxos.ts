@@ -1,0 +1,65 @@
+import { protocol } from 'lightcone';
+
+type Proposal = { ballot: number; value: string };
+type Messages = {
+  prepare: { ballot: number };
+  promise: { accepted: Proposal | null };
+  accept: Proposal;
+  accepted: object;
+};
+
+// Two proposers compete to have their value chosen by a majority of the acceptors.
+export default protocol<Messages>('Paxos', (sim) => {
+  const breaksPromise = sim.variant('ignores its promise', { breaks: 'agreement' });
+
+  const proposers = sim.role('proposer', {
+    count: 2,
+    state: { round: 0, decided: null as string | null },
+  });
+  const acceptors = sim.role('acceptor', {
+    count: sim.parameter('acceptors', 3, { min: 1, max: 7 }),
+    state: { promised: 0, accepted: null as Proposal | null },
+    durable: ['promised', 'accepted'],
+  });
+  const quorum = { count: acceptors.majority, timeout: [80, 160] } as const;
+
+  proposers.repeat(
+    (me) => {
+      const ballot = me.state.round++ * proposers.count + me.index + 1;
+      const promises = me.callMany(
+        acceptors,
+        'prepare',
+        { ballot },
+        { reply: 'promise', ...quorum },
+      );
+      if (promises.length < quorum.count) return;
+
+      const earlier = promises.flatMap(({ body }) => body.accepted ?? []);
+      const value = earlier.sort((a, b) => b.ballot - a.ballot)[0]?.value ?? `value of ${me.name}`;
+      const proposal = { ballot, value };
+      const votes = me.callMany(acceptors, 'accept', proposal, { reply: 'accepted', ...quorum });
+      if (votes.length === quorum.count) me.state.decided = value;
+    },
+    { until: (state) => state.decided !== null },
+  );
+
+  acceptors.on('prepare', (me, { ballot }) => {
+    if (ballot <= me.state.promised) return;
+    me.state.promised = ballot;
+    me.reply('promise', { accepted: me.state.accepted });
+  });
+  acceptors.on('accept', (me, proposal) => {
+    if (proposal.ballot < me.state.promised && !breaksPromise) return;
+    me.state.promised = Math.max(me.state.promised, proposal.ballot);
+    me.state.accepted = proposal;
+    me.reply('accepted');
+  });
+
+  sim.network({ latency: [1, 40], lossRate: 0.1 });
+  sim.duration(10_000);
+  sim.explore({ maxTimeouts: 0, maxLosses: 0 });
+
+  const decisions = () => proposers.states.flatMap(({ decided }) => decided ?? []);
+  sim.always('agreement', () => new Set(decisions()).size <= 1);
+  sim.atEnd('both decide', () => decisions().length === proposers.count);
+});

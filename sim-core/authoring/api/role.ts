@@ -1,0 +1,67 @@
+/** Roles. A role is a group of nodes that run the same code. */
+import type { HandlerContext, Message, MessageType, ScriptContext } from './node.ts';
+
+export interface NodeOptions<S> {
+  /** Three acceptors are called A1, A2 and A3. By default there is one node, named as the role. */
+  readonly count?: number;
+  /** The names of the nodes, instead of `count`. */
+  readonly names?: readonly string[];
+  /** The fields that survive a crash. A step writes them before it sends anything. */
+  readonly durable?: readonly NoInfer<keyof S & string>[];
+  /** The fields to show on the lanes. Defaults to the first three that are not collections. */
+  readonly show?: readonly NoInfer<keyof S & string>[];
+  /**
+   * False turns off symmetry reduction for these nodes. By default the model checker uses it for as
+   * long as the nodes behave the same.
+   */
+  readonly symmetric?: boolean;
+}
+
+export interface RoleOptions<S> extends NodeOptions<S> {
+  /** The initial state of each node: JSON values, sets and maps. */
+  readonly state?: S;
+}
+
+/** The nodes of a role. Only a claim can read their states. */
+export interface Nodes<S> {
+  readonly names: readonly string[];
+  readonly count: number;
+  /** More than half of `count`. */
+  readonly majority: number;
+  /** The state of each node. A crashed node has the state with which it would restart. */
+  readonly states: readonly Readonly<S>[];
+  /** The state of the role's only node. */
+  readonly state: Readonly<S>;
+  /** Like `states`, with each node's name and whether it is running. */
+  readonly nodes: readonly {
+    readonly name: string;
+    readonly isUp: boolean;
+    readonly state: Readonly<S>;
+  }[];
+}
+
+export interface Role<M, S> extends Nodes<S> {
+  /** Runs when the node starts, and after a crash unless there is an `onRestart`. */
+  onStart(handler: (me: HandlerContext<M, S>) => void): void;
+  /** Runs after a crash. The state is the initial state with the durable fields from the disk. */
+  onRestart(handler: (me: HandlerContext<M, S>) => void): void;
+  /** Handles each message of this type that the role's script is not waiting for. */
+  on<T extends MessageType<M>>(
+    type: T,
+    handler: (me: HandlerContext<M, S>, body: M[T], message: Message<M, T>) => void,
+  ): void;
+  onTimer(name: string, handler: (me: HandlerContext<M, S>, key: string) => void): void;
+  /** Runs straight-line code that can wait. It starts with the node, and again after a crash. */
+  run(script: (me: ScriptContext<M, S>) => void): void;
+  /** Runs a script in rounds. `until` is tested before each round. */
+  repeat(
+    script: (me: ScriptContext<M, S>) => void,
+    options?: { readonly until?: (state: Readonly<S>) => unknown },
+  ): void;
+}
+
+/** The type of `me` in a role's handlers, for helper functions: `Node<typeof acceptors>`. */
+export type Node<R> = R extends Role<infer M, infer S> ? HandlerContext<M, S> : never;
+
+/** The type of `me` in a role's script. */
+export type ScriptNode<R> = R extends Role<infer M, infer S> ? ScriptContext<M, S> : never;

@@ -1,0 +1,152 @@
+/** The declarations of a protocol. All times are in milliseconds. */
+import type { History, HistoryOperation, Mark } from './history.ts';
+import type { MessageType, Time, Who } from './node.ts';
+import type { SequentialObjects } from './operations.ts';
+import type { Nodes, Role, RoleOptions } from './role.ts';
+
+export interface Sim<M> {
+  /** Declares a variant, such as a planted bug. Returns true while that variant is described. */
+  variant(name: string, options?: VariantOptions): boolean;
+  /** Names the default variant, which is otherwise called `main`. */
+  defaultVariant(name: string, options?: VariantOptions): boolean;
+  /** Declares an integer that the user can change, and returns its value. */
+  parameter(name: string, defaultValue: number, options: ParameterOptions): number;
+  role<S extends object = Record<never, never>>(name: string, options?: RoleOptions<S>): Role<M, S>;
+
+  /** By default, messages take 1 to 10 ms, can overtake each other, and are never lost. */
+  network(settings: NetworkSettings): void;
+  /** Sets how long a write of the durable fields takes. By default it takes no time. */
+  disk(settings: { readonly syncLatency: Time }): void;
+  /** Crashes nodes. They restart if `for` is given. */
+  crash(who: Who, options: CrashOptions): void;
+  /** Pauses nodes. Their timers fire late, and their messages wait. */
+  pause(who: Who, options: FaultOptions & { readonly at: Time; readonly for: Time }): void;
+  /** Cuts these nodes off from the others. The partition heals if `for` is given. */
+  partition(who: Who, options: PartitionOptions): void;
+  /** Offsets each node's clock from true time. The offset may be negative. */
+  skew(who: Who, offset: Time): void;
+  /** Makes each node's clock and timers run faster: 0.05 is 5% fast, and -0.05 is 5% slow. */
+  drift(who: Who, rate: number | readonly [low: number, high: number]): void;
+  /** Ends a run that is still busy. The default is 2,000 ms, or 1,000 ms after the last fault. */
+  duration(time: number): void;
+
+  /** Claims that a condition is true after every step. */
+  always(name: string, condition: Condition, options?: ClaimOptions): void;
+  /** Claims that a condition is true when a run ends. */
+  atEnd(name: string, condition: Condition, options?: ClaimOptions): void;
+  /** Claims that a condition is true at some point of some run, and finds such a run. */
+  possible(name: string, condition: Condition, options?: ClaimOptions): void;
+  /** Claims something about every change of a node's state, including a crash. */
+  everyStep<S>(
+    name: string,
+    role: Nodes<S>,
+    condition: (before: Readonly<S>, after: Readonly<S>) => boolean,
+    options?: ClaimOptions,
+  ): void;
+  /** Claims something about every ordered pair of different marks. */
+  forAllPairs<Data = unknown>(
+    name: string,
+    condition: (a: Mark<Data>, b: Mark<Data>) => boolean,
+    options?: ClaimOptions,
+  ): void;
+  /** Claims that the history is linearizable. Returns the operations for `me.invoke`. */
+  linearizable<Name extends keyof SequentialObjects>(
+    model: Name,
+    options?: { readonly initial?: unknown },
+  ): SequentialObjects[Name];
+  /** Sets the budgets of the model checker. */
+  explore(budgets: ExploreBudgets): void;
+
+  /** For a claim: the messages that were sent, and were neither lost nor received yet. */
+  readonly inFlight: readonly InFlightMessage<M>[];
+  /** For a claim: true time. The model checker cannot check a claim that reads it. */
+  readonly now: number;
+  /** For a claim: true if a chain of steps and messages leads from `a` to `b`. */
+  happensBefore(a: Mark, b: Mark): boolean;
+  /** For a claim: true if `a` had ended with `ok` or `fail` before `b` started. */
+  precedes(a: HistoryOperation, b: HistoryOperation): boolean;
+}
+
+/** A claim that takes the history as a parameter makes the model checker's states more numerous. */
+export type Condition = (history: History) => boolean;
+
+export type InFlightMessage<M, T extends MessageType<M> = MessageType<M>> = T extends T
+  ? { readonly type: T; readonly from: string; readonly to: string; readonly body: M[T] }
+  : never;
+
+export interface ClaimOptions {
+  /** True if the claim relies on the declared latencies, so that only seeded runs can check it. */
+  readonly timed?: boolean;
+}
+
+export interface VariantOptions {
+  /**
+   * The claims that the variant violates in at least one run. An object gives each claim's expected
+   * rate of violations, from 0 to 1.
+   */
+  readonly breaks?: string | readonly string[] | Readonly<Record<string, number>>;
+}
+
+export interface ParameterOptions {
+  readonly min: number;
+  readonly max: number;
+  /** The value for model checking. Defaults to the parameter's default value. */
+  readonly explore?: number;
+  readonly unit?: 'ms';
+}
+
+export interface NetworkSettings {
+  /**
+   * The kind of all links. `unordered` is the default. `fifo` keeps the order between two nodes.
+   * `tcp` also holds messages during a partition, and loses them only if a node crashes.
+   */
+  readonly link?: 'unordered' | 'fifo' | 'tcp';
+  readonly latency?: Time;
+  /** With this probability, a message has this latency instead. */
+  readonly tailLatency?: { readonly probability: number; readonly latency: Time };
+  /** The probability that a message is lost. Not for `tcp`. */
+  readonly lossRate?: number;
+  /** The probability that a message arrives again. Only for `unordered`. */
+  readonly duplicationRate?: number;
+  /** Limits these settings to messages from these nodes. */
+  readonly from?: Who;
+  /** Limits these settings to messages to these nodes. */
+  readonly to?: Who;
+}
+
+export interface FaultOptions {
+  readonly for?: Time;
+  /** The probability that the fault occurs on a node. Defaults to 1. */
+  readonly probability?: number;
+  /** Each run picks this many of the nodes. Defaults to all. */
+  readonly count?: number;
+}
+
+/** Give one of `at`, `afterSending` and `midStep`. The model checker tries every point anyway. */
+export interface CrashOptions extends FaultOptions {
+  /** Crashes at this time. */
+  readonly at?: Time;
+  /** Crashes just after sending a message of this type, with `probability` each time. */
+  readonly afterSending?: string;
+  /** Crashes between two messages or writes of one step, with `probability` (0.2) each time. */
+  readonly midStep?: boolean;
+}
+
+export interface PartitionOptions extends FaultOptions {
+  readonly at: Time;
+  /** The other side. Defaults to all other nodes. */
+  readonly from?: Who;
+}
+
+export interface ExploreBudgets {
+  /** How often each timer may fire on a node, or limits by timer, role or node. Defaults to 1. */
+  readonly maxTimeouts?: number | Readonly<Record<string, number>>;
+  /** Defaults to the number of declared crashes. */
+  readonly maxCrashes?: number;
+  /** Defaults to 1 if there is a `lossRate`. */
+  readonly maxLosses?: number;
+  /** Defaults to 1 if there is a `duplicationRate`. */
+  readonly maxDuplicates?: number;
+  /** Timers that are so long that they fire only when nothing else can happen. */
+  readonly longTimers?: readonly string[];
+}

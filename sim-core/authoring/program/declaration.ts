@@ -1,0 +1,127 @@
+/** What a protocol's `describe` has declared, as validated JSON. Times are in microseconds. */
+import type { Fields } from '../../base/fields.ts';
+import type { Range, Ratio } from '../../base/integers.ts';
+import type { Json } from '../../base/json.ts';
+import type { Micros } from '../../base/time.ts';
+
+export interface Declaration {
+  /** The default variant comes first. */
+  readonly variants: readonly VariantDeclaration[];
+  readonly parameters: readonly ParameterDeclaration[];
+  readonly roles: readonly RoleDeclaration[];
+  readonly link: 'unordered' | 'fifo' | 'tcp';
+  /** For each setting of a link, the last entry that applies to the link wins. */
+  readonly network: readonly LinkDeclaration[];
+  readonly syncLatency: Range | null;
+  readonly faults: readonly FaultDeclaration[];
+  readonly clocks: readonly ClockDeclaration[];
+  readonly duration: Micros;
+  readonly claims: readonly ClaimDeclaration[];
+  readonly linearizable: LinearizableDeclaration | null;
+  readonly budgets: BudgetDeclaration;
+}
+
+/** A source line, from 1. Zero means that it is unknown. */
+export interface Located {
+  readonly line: number;
+}
+
+/** Links and commands use the id. People see the title, which is the name as it was written. */
+export interface Named extends Located {
+  readonly id: string;
+  readonly title: string;
+}
+
+export interface VariantDeclaration extends Named {
+  /** Claims by title, each with its expected rate of violations if one was given. */
+  readonly breaks: readonly { readonly claim: string; readonly rate: Ratio | null }[];
+}
+
+export interface ParameterDeclaration extends Named {
+  readonly defaultValue: number;
+  readonly min: number;
+  readonly max: number;
+  readonly unit: 'ms' | '';
+  /** The value in this build. */
+  readonly value: number;
+}
+
+export interface RoleDeclaration extends Located {
+  readonly name: string;
+  readonly nodes: readonly string[];
+  /** The initial state, packed (`data.ts`). */
+  readonly state: Fields;
+  readonly durable: readonly string[];
+  readonly show: readonly string[];
+  readonly symmetric: boolean;
+  readonly messages: readonly HandlerDeclaration[];
+  readonly timers: readonly HandlerDeclaration[];
+  readonly script: Located | null;
+}
+
+export interface HandlerDeclaration extends Located {
+  readonly name: string;
+}
+
+export interface LinkDeclaration extends Located {
+  /** Null means every node. */
+  readonly from: readonly string[] | null;
+  readonly to: readonly string[] | null;
+  readonly latency?: Range;
+  readonly tailLatency?: { readonly chance: Ratio; readonly latency: Range };
+  readonly lossRate?: Ratio;
+  readonly duplicationRate?: Ratio;
+}
+
+export interface FaultDeclaration extends Located {
+  readonly type: 'crash' | 'pause' | 'partition';
+  readonly nodes: readonly string[];
+  /** The number of those nodes that a run picks. */
+  readonly count: number;
+  readonly chance: Ratio;
+  /** Null for a crash at a crash point. */
+  readonly at: Range | null;
+  /** For a crash at a crash point: a message type, or null for every point. */
+  readonly afterSending: string | null;
+  /** Null if the fault never ends. */
+  readonly lasts: Range | null;
+  /** The other side of a partition, or null for all other nodes. */
+  readonly from: readonly string[] | null;
+}
+
+export interface ClockDeclaration extends Located {
+  readonly type: 'skew' | 'drift';
+  readonly nodes: readonly string[];
+  /** Microseconds for a skew, and parts per million for a drift. */
+  readonly range: Range;
+}
+
+export interface ClaimDeclaration extends Named {
+  readonly kind: 'always' | 'atEnd' | 'possible' | 'everyStep' | 'forAllPairs';
+  readonly usesHistory: boolean;
+  readonly isTimed: boolean;
+  /** For `everyStep`, the nodes that it is about. */
+  readonly nodes: readonly string[];
+}
+
+export interface LinearizableDeclaration extends Located {
+  readonly model: string;
+  /** The initial state of every object, if it is not the model's. */
+  readonly initial?: Json;
+}
+
+export interface BudgetDeclaration extends Located {
+  /** By timer, role or node. `*` is for all other timers. */
+  readonly maxTimeouts: { readonly [name: string]: number };
+  readonly maxCrashes: number | null;
+  readonly maxLosses: number | null;
+  readonly maxDuplicates: number | null;
+  readonly longTimers: readonly string[];
+}
+
+/** The ids of the claims that Lightcone adds. */
+export const [NO_ERRORS, LINEARIZABLE, CALLS_RETURN] = [
+  'no-errors',
+  'linearizable',
+  'every-operation-returns',
+];

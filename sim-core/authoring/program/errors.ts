@@ -1,0 +1,62 @@
+/** Errors in a user's protocol, and the source lines that they point to. */
+import { formatList } from '../../base/format.ts';
+import { nearest } from '../../base/nearest.ts';
+
+/** A mistake in the use of the API. Its message says what happened and what to do. */
+export class UsageError extends Error {
+  /** The source line, or 0 if the stack trace has it. */
+  readonly line: number;
+
+  constructor(message: string, line = 0) {
+    super(message);
+    this.line = line;
+  }
+}
+
+/** Returns "Line 8: …". @param fallbackLine used if the error has no line in the file */
+export function describeError(error: unknown, file: string, fallbackLine = 0): string {
+  const isUsage = error instanceof UsageError;
+  const line = (isUsage && error.line) || findLine(file, error) || fallbackLine;
+  return withLine(line, isUsage ? error.message : describeThrown(error));
+}
+
+export function withLine(line: number, message: string): string {
+  return line === 0 ? message : `Line ${line}: ${message}`;
+}
+
+/** Returns the innermost line of this file in the error's stack trace, or 0. */
+export function findLine(file: string, error: unknown = new Error()): number {
+  return listFrames(error).find((frame) => frame.file === file)?.line ?? 0;
+}
+
+/** Returns the file that called the caller of this function. */
+export function findCallingFile(): string {
+  return listFrames(new Error())[2]?.file ?? '';
+}
+
+/** Suggests the nearest name, or else lists the names. */
+export function suggestName(written: string, names: readonly string[]): string {
+  const near = nearest(written, names);
+  if (near !== null) return `Did you mean “${near}”?`;
+  if (names.length === 0) return 'There are none.';
+  return `Use ${formatList(names.map((name) => `“${name}”`)).replace(/ and (?=“[^“]*$)/, ' or ')}.`;
+}
+
+const MAX_MESSAGE_LENGTH = 300;
+
+function describeThrown(error: unknown): string {
+  const isPlain = error instanceof Error || typeof error !== 'object';
+  const text = isPlain ? String(error) : 'The code threw an object that is not an Error';
+  return text.slice(0, MAX_MESSAGE_LENGTH).replace(/\.?$/, '.');
+}
+
+/** A frame is `at name (file:line:column)` or `at file:line:column`, or `name@file:line:column`. */
+const FRAME = /^(?:\s*at (?:async )?(?:[^(]* \()?|[^@\s]*@)(.+?):(\d+)(?::\d+)?\)?$/;
+
+function listFrames(error: unknown): { readonly file: string; readonly line: number }[] {
+  const stack = error instanceof Error ? (error.stack ?? '') : '';
+  return stack.split('\n').flatMap((text) => {
+    const [, file, line] = FRAME.exec(text) ?? [];
+    return file === undefined ? [] : [{ file, line: Number(line) }];
+  });
+}

@@ -1,0 +1,116 @@
+/**
+ * The boundary between a user's code and the engine. Only JSON crosses it, so the code can run in
+ * the engine's own realm or in a sandbox, with the same results:
+ *
+ *     user's code + runtime/   <-- Program -->   scenario/ + kernel + checkers
+ *
+ * Every method is pure, and none throws because of a mistake in the user's code.
+ */
+import type { Fields } from '../../base/fields.ts';
+import type { Json } from '../../base/json.ts';
+import type { Result } from '../../base/result.ts';
+import type { Micros } from '../../base/time.ts';
+import type { Effect } from '../../kernel/effects.ts';
+import type { Input } from '../../kernel/stepper.ts';
+import type { MessageView, NodeView } from '../../kernel/system-view.ts';
+import type { Declaration } from './declaration.ts';
+
+export interface Program {
+  readonly title: string;
+  /** Calls the protocol's `describe`. */
+  build(setup: Setup): Result<Build>;
+}
+
+export interface Setup {
+  /** A variant's id, or null for the default variant. */
+  readonly variant: string | null;
+  /** Values by parameter id, or `explore` for the values of model checking. */
+  readonly parameters: { readonly [id: string]: number } | 'explore';
+}
+
+/** A protocol with one variant and one setting of its parameters. */
+export interface Build {
+  readonly declaration: Declaration;
+  step(request: StepRequest): StepReply;
+  /** @param claim an index into the declaration's claims */
+  evaluate(claim: number, source: ClaimSource, explains: boolean): Evaluation;
+}
+
+/** The input types for a node's start and restart. No message type begins with `$`. */
+export const [START, RESTART] = ['$start', '$restart'];
+
+/** The context fields that are not the user's: one that a crash erases, and one that it keeps. */
+export const [RUNTIME_FIELD, GHOST_FIELD] = ['$runtime', '$ghost'] as const;
+
+/** The timers of a script. */
+export const [SLEEP_TIMER, WAIT_TIMER] = ['sleep', 'wait timeout'];
+
+export interface StepRequest {
+  readonly node: string;
+  readonly context: Fields;
+  /** A message has a `from`, and a timer has none. */
+  readonly input: Input;
+  /** True to get source lines, which is slow. */
+  readonly tracesLines: boolean;
+}
+
+export interface StepReply {
+  /** The context fields that change, or null if none does. */
+  readonly changes: Fields | null;
+  readonly effects: readonly Effect[];
+  /** The line of the handler or wait that took the input, and then one line per effect, or 0. */
+  readonly lines?: readonly number[];
+}
+
+/** What a claim can read. The caller learns from these calls what the result depends on. */
+export interface ClaimSource {
+  getNode(name: string): NodeView;
+  listMessages(): readonly MessageView[];
+  getHistory(): HistoryData;
+  /** Null during model checking. */
+  getTime(): Micros | null;
+  /** For an `everyStep` claim: one node before and after a step. */
+  getChange(): readonly [NodeView, NodeView];
+}
+
+export type Evaluation =
+  | {
+      readonly type: 'value';
+      readonly value: boolean;
+      /** If requested: the fields that the claim read. `$up` stands for `isUp`. */
+      readonly reads?: readonly (readonly [node: string, field: string])[];
+      /** The marks for which a `forAllPairs` claim is false. */
+      readonly pair?: readonly (readonly [node: string, index: number])[];
+    }
+  | { readonly type: 'needs time' }
+  | { readonly type: 'error'; readonly error: string };
+
+/** Operations and marks by node, so that equal partial orders are equal data. */
+export type HistoryData = {
+  readonly operations: { readonly [node: string]: readonly OperationData[] };
+  readonly marks: { readonly [node: string]: readonly MarkData[] };
+};
+
+/** A count for each node. */
+export type VectorClock = { readonly [node: string]: number };
+
+/** The times are omitted during model checking. */
+export type OperationData = {
+  readonly name: string;
+  readonly args: Fields;
+  readonly outcome: 'pending' | 'ok' | 'fail' | 'unknown';
+  readonly value: Json;
+  readonly error: string;
+  /** For each node, the number of its last operation that had returned when this one started. */
+  readonly past: VectorClock;
+  readonly startedAt?: Micros;
+  readonly endedAt?: Micros;
+};
+
+export type MarkData = {
+  readonly label: string;
+  readonly data: Json;
+  /** For each node, the number of its last mark that is this one or happens before it. */
+  readonly past: VectorClock;
+  readonly time?: Micros;
+};

@@ -1,0 +1,160 @@
+/**
+ * An activation is one step of one node: the effects that its code requests, and the values that it
+ * draws. Code that needs a value which the kernel has not supplied yet is stopped by an exception.
+ * The kernel then repeats the step with that value (`Request` in `kernel/effects.ts`).
+ */
+import type { Fields } from '../../base/fields.ts';
+import { Hash64 } from '../../base/hash.ts';
+import type { Json } from '../../base/json.ts';
+import type { Answers, Effect, Request } from '../../kernel/effects.ts';
+import { pack } from '../program/data.ts';
+import { findLine, suggestName, UsageError } from '../program/errors.ts';
+import type { VectorClock } from '../program/program.ts';
+import { show } from './arguments.ts';
+import type { Definition, RoleDefinition } from './definition.ts';
+
+/** Thrown to stop the user's code. It is not an `Error`, because a stack trace is slow. */
+export const STOP = Object.freeze({ message: 'Lightcone pauses this code here. Do not catch it.' });
+
+const MAX_EFFECTS = 10_000;
+const MAX_CHOICES = 200;
+
+/** A message as a node keeps it, with its body packed. */
+export type MessageData = {
+  readonly type: string;
+  readonly from: string;
+  readonly body: Fields;
+  readonly callId?: string;
+};
+
+/** The simulator's bookkeeping for a node. It survives crashes. */
+export type Ghost = {
+  /** The number of calls so far. A late reply can never match a newer call. */
+  readonly calls?: number;
+  readonly past?: VectorClock;
+};
+
+export interface Site {
+  readonly definition: Definition;
+  readonly role: RoleDefinition;
+  readonly node: string;
+}
+
+/** The values that a script has drawn or received. */
+export interface Journal {
+  readonly entries: Json[];
+  position: number;
+}
+
+export class Activation {
+  readonly site: Site;
+  readonly effects: Effect[] = [];
+  /** One line per effect, if lines are traced. */
+  readonly lines: number[] | null;
+  /** The line of the handler or wait that took the input. */
+  line = 0;
+  /** The node's packed state, as of the last handler or script that has returned or is waiting. */
+  state: Fields;
+  ghost: Ghost | null = null;
+  /** The name of the open operation. */
+  operation: string | null = null;
+  /** The message that `me.reply` replies to. */
+  replyTarget: MessageData | null = null;
+  /** The durable fields at the last `me.sync` of this step. */
+  synced: Fields | null = null;
+  /** False while a script repeats the part that it has run before. It then has no effects. */
+  isLive = true;
+  journal: Journal | null = null;
+  /** Why the code was stopped. If it catches the stop and continues, that has no effect. */
+  stopped: Request | 'waiting' | null = null;
+  private readonly answers: Answers;
+  private choices = 0;
+  private draws = 0;
+
+  constructor(site: Site, state: Fields, answers: Answers, tracesLines: boolean) {
+    this.site = site;
+    this.state = state;
+    this.answers = answers;
+    this.lines = tracesLines ? [] : null;
+  }
+
+  /** True if an action should take effect. Throws if the code has been stopped. */
+  get mayAct(): boolean {
+    if (this.stopped !== null) throw STOP;
+    return this.isLive;
+  }
+
+  emit(effect: Effect): void {
+    if (this.effects.push(effect) > MAX_EFFECTS) {
+      throw new UsageError(
+        'One step has over 10,000 messages, timers and notes. Is a loop endless?',
+      );
+    }
+    this.lines?.push(findLine(this.site.definition.file));
+  }
+
+  stop(reason: Request | 'waiting'): never {
+    this.stopped ??= reason;
+    throw STOP;
+  }
+
+  /** Returns the value that a script got at this point before. Otherwise computes and keeps it. */
+  remember<Value extends Json>(compute: () => Value): Value {
+    const { journal } = this;
+    if (this.mayAct) {
+      const value = compute();
+      if (journal) journal.position = journal.entries.push(value);
+      return value;
+    }
+    if (!journal || journal.position >= journal.entries.length) throw createDivergence();
+    // The same call stored this entry, because a script is deterministic.
+    return journal.entries[journal.position++] as Value;
+  }
+
+  choose(options: readonly string[], weights: readonly number[]): string {
+    if (this.choices >= MAX_CHOICES) {
+      throw new UsageError(`One step can make at most ${MAX_CHOICES} choices. Use me.random.`);
+    }
+    return this.answers.choices?.[this.choices++] ?? this.stop({ for: 'choice', options, weights });
+  }
+
+  /** Returns a time in microseconds. */
+  readClock(clock: 'clock' | 'trueTime'): number {
+    return this.remember(() => this.answers[clock] ?? this.stop({ for: clock }));
+  }
+
+  /** Derives each 32-bit draw of this step from the one number that the kernel supplies. */
+  draw(): number {
+    const hash = new Hash64();
+    hash.word(this.answers.random ?? this.stop({ for: 'random' }));
+    hash.word(this.draws++);
+    return Number.parseInt(hash.digest().slice(8), 16);
+  }
+
+  /** Packs the user's `me.state`. Returns `before` itself if nothing differs from it. */
+  packState(state: unknown, before: Fields = this.state): Fields {
+    const declared = this.site.role.state;
+    if (typeof state !== 'object' || state === null) {
+      throw new UsageError(`me.state should be an object, not ${show(state)}.`);
+    }
+    for (const field in state) {
+      if (Object.hasOwn(declared, field)) continue;
+      const hint = suggestName(field, Object.keys(declared));
+      throw new UsageError(`The role’s state does not declare the field “${field}”. ${hint}`);
+    }
+    let packed: Record<string, Json> | null = null;
+    for (const field in declared) {
+      const [value, old] = [Reflect.get(state, field), before[field]];
+      if (value === old) continue;
+      const next = pack(value, `me.state.${field}`, old);
+      if (next !== old) (packed ??= { ...before })[field] = next;
+    }
+    return packed ?? before;
+  }
+}
+
+export function createDivergence(): UsageError {
+  return new UsageError(
+    'The script behaved differently when it was resumed. It must depend only on “me”.',
+  );
+}

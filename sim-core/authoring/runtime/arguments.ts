@@ -1,0 +1,97 @@
+/** Validation of the arguments of the API. Types are erased, so any value can arrive here. */
+import { ratio, type Range, type Ratio } from '../../base/integers.ts';
+import { suggestName, UsageError } from '../program/errors.ts';
+
+const HOUR_IN_MS = 3_600_000;
+export const MILLION = 1_000_000;
+const MAX_NAME_LENGTH = 40;
+
+/** Converts a time in milliseconds to a range of microseconds. */
+export function toRange(time: unknown, what: string, least = 0): Range {
+  const [low, high] = toPair(time);
+  if (!(low >= least && low <= high && high <= HOUR_IN_MS)) {
+    const expected = `a number of milliseconds ${least === 0 ? 'from 0 ' : ''}up to an hour, or [low, high]`;
+    throw new UsageError(`${what} should be ${expected}, not ${show(time)}.`);
+  }
+  return { low: Math.round(low * 1000) + 0, high: Math.round(high * 1000) + 0 };
+}
+
+/** Returns NaN for anything that is not a number or a pair of numbers. */
+export function toPair(value: unknown): readonly [number, number] {
+  const pair: unknown[] = Array.isArray(value) && value.length === 2 ? value : [value, value];
+  const [low, high] = pair;
+  return typeof low === 'number' && typeof high === 'number' ? [low, high] : [NaN, NaN];
+}
+
+export function toChance(value: unknown, what: string): Ratio {
+  if (typeof value !== 'number' || !(value >= 0 && value <= 1)) {
+    throw new UsageError(`${what} should be a number from 0 to 1, not ${show(value)}.`);
+  }
+  return ratio(value === 0 ? 0 : Math.max(1, Math.round(value * MILLION)), MILLION);
+}
+
+export function toInteger(value: unknown, what: string, least: number, most = Infinity): number {
+  if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < least || value > most) {
+    const range = most === Infinity ? `of at least ${least}` : `from ${least} to ${most}`;
+    const expected = least === -Infinity ? 'an integer' : `an integer ${range}`;
+    throw new UsageError(`${what} should be ${expected}, not ${show(value)}.`);
+  }
+  return value;
+}
+
+/** Validates the name of a node, role, message type or timer. Links contain these names. */
+export function toName(value: unknown, what: string): string {
+  if (typeof value !== 'string' || !NAME.test(value) || value.length > MAX_NAME_LENGTH) {
+    const expected = `up to ${MAX_NAME_LENGTH} letters, digits, spaces, hyphens or underscores`;
+    throw new UsageError(`${what} should be ${expected}, not ${show(value)}.`);
+  }
+  return value;
+}
+
+const NAME = /^[\p{L}\p{N}](?:[\p{L}\p{N} _-]*[\p{L}\p{N}_])?$/u;
+
+/** Validates the name of a protocol, variant, parameter or claim, which is shown as written. */
+export function toTitle(value: unknown, what: string): string {
+  if (
+    typeof value !== 'string' ||
+    !/^[^\p{Cc}\p{Cs}]{1,120}$/u.test(value) ||
+    value.trim() === ''
+  ) {
+    throw new UsageError(`${what} should be one line of up to 120 characters, not ${show(value)}.`);
+  }
+  return value;
+}
+
+export function toFunction(value: unknown, what: string): (...args: unknown[]) => unknown {
+  // The runtime passes the arguments that the API's types promise.
+  if (typeof value === 'function') return value as (...args: unknown[]) => unknown;
+  throw new UsageError(`${what} should be a function, not ${show(value)}.`);
+}
+
+export type Options = { readonly [name: string]: unknown };
+
+/** Rejects an unknown option, because a misspelt option would silently have no effect. */
+export function toOptions(value: unknown, what: string, names: readonly string[]): Options {
+  if (value === undefined) return {};
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) {
+    throw new UsageError(`The options of ${what} should be an object, not ${show(value)}.`);
+  }
+  for (const name in value) {
+    if (names.includes(name)) continue;
+    throw new UsageError(`${what} has no option “${name}”. ${suggestName(name, names)}`);
+  }
+  // Any object can be read by key.
+  return value as Options;
+}
+
+export function toList(value: unknown): readonly unknown[] {
+  return Array.isArray(value) ? value : [value];
+}
+
+/** Formats an argument for an error message. */
+export function show(value: unknown): string {
+  if (typeof value === 'string') return `“${value.slice(0, 60)}”`;
+  if (Array.isArray(value)) return `[${value.slice(0, 4).map(show).join(', ')}]`;
+  if (typeof value === 'function') return 'a function';
+  return typeof value === 'object' && value !== null ? 'an object' : String(value);
+}

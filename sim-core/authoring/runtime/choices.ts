@@ -1,0 +1,68 @@
+/** `me.choose` and `me.chance`. Each option gets a name, by which a link repeats the choice. */
+import { hashText } from '../../base/hash.ts';
+import { canonical } from '../../base/json.ts';
+import { pack } from '../program/data.ts';
+import { UsageError } from '../program/errors.ts';
+import type { Activation } from './activation.ts';
+import { MILLION, show, toChance, toOptions } from './arguments.ts';
+
+const MAX_OPTIONS = 1000;
+const MAX_NAME_LENGTH = 120;
+
+export function chooseOption(activation: Activation, given: unknown, settings: unknown): unknown {
+  const options: readonly unknown[] =
+    Array.isArray(given) || given instanceof Set ? [...given] : [];
+  if (options.length === 0 || options.length > MAX_OPTIONS) {
+    throw new UsageError(`me.choose takes an array of 1 to 1,000 options, not ${show(given)}.`);
+  }
+  const { weights, label } = toOptions(settings, 'me.choose', ['weights', 'label']);
+  const names = options.map(nameOption);
+  // Equal options are one option, and an option with weight 0 is none.
+  const totals = new Map<string, number>();
+  toWeights(weights, options.length).forEach((weight, index) => {
+    const name = names[index] ?? '';
+    if (weight > 0) totals.set(name, (totals.get(name) ?? 0) + weight);
+  });
+  return options[names.indexOf(pick(activation, totals, label))];
+}
+
+export function takeChance(activation: Activation, probability: unknown, label: unknown): boolean {
+  const { num, of } = toChance(probability, 'The probability');
+  const weights = [['yes', num] as const, ['no', of - num] as const];
+  return pick(activation, new Map(weights.filter(([, weight]) => weight > 0)), label) === 'yes';
+}
+
+function pick(activation: Activation, weights: Map<string, number>, label: unknown): string {
+  const names = [...weights.keys()];
+  if (names.length === 1) return names[0] ?? '';
+  return activation.remember(() => {
+    const name = activation.choose(names, [...weights.values()]);
+    const text = label === undefined ? `chooses ${name}` : `chooses ${String(label)}: ${name}`;
+    activation.emit({ type: 'note', params: text });
+    return name;
+  });
+}
+
+/** Scales the weights to integers with a sum of about a million. */
+function toWeights(given: unknown, count: number): number[] {
+  if (given === undefined) return Array.from({ length: count }, () => 1);
+  const weights: readonly number[] = Array.isArray(given) ? given : [];
+  const total = weights.reduce((sum, weight) => sum + weight, 0);
+  const isValid = weights.every((weight) => typeof weight === 'number' && weight >= 0);
+  if (weights.length !== count || !isValid || !(total > 0 && total < Infinity)) {
+    throw new UsageError(
+      '“weights” should have one number per option, none negative and not all 0.',
+    );
+  }
+  return weights.map((weight) =>
+    weight === 0 ? 0 : Math.max(1, Math.round((weight / total) * MILLION)),
+  );
+}
+
+function nameOption(option: unknown): string {
+  const isWord =
+    typeof option === 'string' && /^(?!(?:true|false|null)$)[A-Za-z][\w -]*$/.test(option);
+  const name = isWord ? option : canonical(pack(option, 'An option'));
+  if (name.length <= MAX_NAME_LENGTH) return name;
+  return `${name.slice(0, 40).replace(/\p{Cs}$/u, '')}… ${hashText(name) >>> 0}`;
+}

@@ -1,0 +1,97 @@
+/** Turns a protocol into a `Program`, which runs the user's code in this JavaScript realm. */
+import { API_VERSION } from '../../base/api-version.ts';
+import { assert } from '../../base/assert.ts';
+import { err, ok, type Result } from '../../base/result.ts';
+import type { Protocol } from '../api/protocol.ts';
+import { describeError, UsageError, withLine } from '../program/errors.ts';
+import type { Build, Program, Setup } from '../program/program.ts';
+import { toTitle } from './arguments.ts';
+import { describeProtocol, type Described } from './describe.ts';
+import { evaluateClaim } from './evaluate.ts';
+import { findChangedVariable, freezeVariables, watchDeclarations } from './guards.ts';
+import type { OuterVariable } from './guards.ts';
+import { failStep, takeStep } from './step.ts';
+
+export interface ProtocolModule {
+  /** The file's name in stack traces, or null to use the name that the protocol found itself. */
+  readonly file: string | null;
+  /** Runs the file's top level and returns its default export. It is called once per build. */
+  load(): unknown;
+}
+
+export function createProgram(module: ProtocolModule): Result<Program> {
+  try {
+    let title = '';
+    watchDeclarations(() => (title = toTitle(loadProtocol(module).title, 'The protocol’s title')));
+    return ok({ title, build: (setup) => createBuild(module, setup) });
+  } catch (error) {
+    return err(describeError(error, module.file ?? ''));
+  }
+}
+
+function loadProtocol(module: ProtocolModule): Protocol {
+  // The fields are checked before the value is used as a protocol.
+  const loaded = module.load() as Protocol | null | undefined;
+  if (typeof loaded?.describe !== 'function') {
+    throw new UsageError('The file should have “export default protocol(title, (sim) => { … })”.');
+  }
+  if (loaded.version !== API_VERSION) {
+    throw new UsageError(
+      `The protocol uses version ${loaded.version} of the API, not ${API_VERSION}.`,
+    );
+  }
+  return { ...loaded, file: module.file ?? loaded.file };
+}
+
+interface Instance extends Described {
+  readonly variables: readonly OuterVariable[];
+}
+
+function instantiate(module: ProtocolModule, setup: Setup): Result<Instance> {
+  const found: { file: string; described?: Described } = { file: module.file ?? '' };
+  try {
+    const variables = watchDeclarations(() => {
+      const protocol = loadProtocol(module);
+      found.file = protocol.file;
+      found.described = describeProtocol(protocol, setup);
+    });
+    assert(found.described !== undefined, 'a protocol that does not throw is described');
+    freezeVariables(variables);
+    return ok({ ...found.described, variables });
+  } catch (error) {
+    return err(describeError(error, found.file));
+  }
+}
+
+function createBuild(module: ProtocolModule, setup: Setup): Result<Build> {
+  const first = instantiate(module, setup);
+  if (!first.ok) return first;
+  let instance = first.value;
+  /** After a change, the file is run again, so that the build's methods stay pure. */
+  const findChange = (changer: string, advice: string): string | null => {
+    const changed = findChangedVariable(instance.variables);
+    if (changed === null) return null;
+    const fresh = instantiate(module, setup);
+    if (fresh.ok) instance = fresh.value;
+    const problem = `“${changed.name}” is declared outside the nodes, and ${changer} changes it.`;
+    return withLine(changed.line, `${problem} ${advice}`);
+  };
+  return ok({
+    declaration: instance.declaration,
+    step(request) {
+      const { definition } = instance;
+      const role = definition.roleByNode.get(request.node);
+      assert(role !== undefined, 'only a declared node takes a step');
+      const reply = takeStep({ definition, role, node: request.node }, request);
+      const error = findChange('a handler', 'Nodes share no memory, so put it in a role’s state.');
+      return error === null ? reply : failStep(error);
+    },
+    evaluate(index, source, explains) {
+      const claim = instance.definition.claims[index];
+      assert(claim !== undefined, 'only a declared claim is evaluated');
+      const evaluation = evaluateClaim(instance.definition, claim, source, explains);
+      const error = findChange('a claim', 'To look at the past, use sim.everyStep or the history.');
+      return error === null ? evaluation : { type: 'error', error };
+    },
+  });
+}

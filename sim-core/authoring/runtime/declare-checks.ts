@@ -1,0 +1,173 @@
+/** Declarations of variants, parameters, claims and the model checker's budgets. */
+import { MODELS } from '../../checkers/models/all.ts';
+import { pack } from '../program/data.ts';
+import { CALLS_RETURN, LINEARIZABLE, NO_ERRORS } from '../program/declaration.ts';
+import type {
+  BudgetDeclaration,
+  ClaimDeclaration,
+  Declaration,
+  LinearizableDeclaration,
+  Named,
+  ParameterDeclaration,
+  VariantDeclaration,
+} from '../program/declaration.ts';
+import { findLine, suggestName, UsageError } from '../program/errors.ts';
+import { WAIT_TIMER, type Setup } from '../program/program.ts';
+import { show, toChance, toFunction, toInteger, toList, toOptions, toTitle } from './arguments.ts';
+import { resolveNodes, type ClaimDefinition, type Definition } from './definition.ts';
+
+/** Links allow no longer parameter name, and this leaves room for a suffix. */
+const MAX_ID_LENGTH = 28;
+
+/** The entry store belongs to one family of lessons. */
+const PUBLIC_MODELS = MODELS.filter(({ name }) => name !== 'entry-store');
+
+/** Returns the id and the title of a declaration. The id differs from all earlier ones. */
+export function toNamed(
+  { file }: Definition,
+  kind: 'variant' | 'parameter' | 'claim',
+  name: unknown,
+  earlier: readonly Pick<Named, 'id' | 'title'>[],
+): Named {
+  const title = toTitle(name, `The name of a ${kind}`);
+  if (earlier.some((one) => one.title === title)) {
+    throw new UsageError(`There are two ${kind}s called “${title}”. Rename one.`);
+  }
+  const words: string[] =
+    title
+      .toLowerCase()
+      .replace(/['’]/g, '')
+      .match(/[a-z0-9]+/g) ?? [];
+  if (words.length === 0 || (kind === 'parameter' && /^\d/.test(words.join(''))))
+    words.unshift(kind);
+  const maxLength = kind === 'parameter' ? MAX_ID_LENGTH : 2 * MAX_ID_LENGTH;
+  const base = words.join('-').slice(0, maxLength).replace(/-$/, '');
+  let id = base;
+  for (let n = 2; earlier.some((one) => one.id === id); n++) id = `${base}-${n}`;
+  return { id, title, line: findLine(file) };
+}
+
+export function toBreaks(given: unknown): VariantDeclaration['breaks'] {
+  const { breaks = [] } = toOptions(given, 'A variant', ['breaks']);
+  if (typeof breaks !== 'object' || breaks === null || Array.isArray(breaks)) {
+    return toList(breaks).map((claim) => ({ claim: String(claim), rate: null }));
+  }
+  return Object.entries(breaks).map(([claim, given]) => {
+    const rate = toChance(given, `The rate of “${claim}”`);
+    if (rate.num > 0) return { claim, rate };
+    throw new UsageError(`The rate of “${claim}” is 0. Remove the claim from “breaks”.`);
+  });
+}
+
+export function toParameter(
+  named: Named,
+  { parameters }: Setup,
+  givenDefault: unknown,
+  given: unknown,
+): ParameterDeclaration {
+  const options = toOptions(given, 'sim.parameter', ['min', 'max', 'explore', 'unit']);
+  const min = toInteger(options['min'], '“min”', -Infinity);
+  const max = toInteger(options['max'], '“max”', min);
+  const defaultValue = toInteger(givenDefault, 'The default value', min, max);
+  const explore = toInteger(options['explore'] ?? defaultValue, '“explore”', min, max);
+  const { unit = '' } = options;
+  if (unit !== '' && unit !== 'ms')
+    throw new UsageError(`“unit” should be 'ms', not ${show(unit)}.`);
+  const chosen = parameters === 'explore' ? explore : parameters[named.id];
+  return {
+    ...named,
+    defaultValue,
+    min,
+    max,
+    unit,
+    value: typeof chosen === 'number' ? chosen : defaultValue,
+  };
+}
+
+const ADDED_CLAIMS = [NO_ERRORS, LINEARIZABLE, CALLS_RETURN, 'run-is-bounded'].map((id) => ({
+  id,
+  title: '',
+}));
+
+/** @param args the arguments of the method that declares the claim */
+export function toClaim(
+  definition: Definition,
+  kind: ClaimDeclaration['kind'],
+  [name, ...args]: readonly unknown[],
+): ClaimDefinition {
+  const named = toNamed(definition, 'claim', name, [...ADDED_CLAIMS, ...definition.claims]);
+  const nodes = kind === 'everyStep' ? resolveNodes(definition, args.shift()) : [];
+  const condition = toFunction(args[0], 'The condition of a claim');
+  const isTimed = toOptions(args[1], `sim.${kind}`, ['timed'])['timed'] === true;
+  const usesHistory = kind === 'forAllPairs' || (kind !== 'everyStep' && condition.length > 0);
+  return { ...named, kind, nodes, condition, isTimed, usesHistory };
+}
+
+export function toLinearizable(
+  definition: Definition,
+  name: unknown,
+  given: unknown,
+): LinearizableDeclaration {
+  if (definition.model) throw new UsageError('A protocol can call sim.linearizable only once.');
+  const model = PUBLIC_MODELS.find((one) => one.name === name);
+  if (!model) {
+    const names = PUBLIC_MODELS.map((one) => one.name);
+    throw new UsageError(`There is no model ${show(name)}. ${suggestName(String(name), names)}`);
+  }
+  definition.model = model;
+  const declared = { model: model.name, line: findLine(definition.file) };
+  const options = toOptions(given, 'sim.linearizable', ['initial']);
+  if (options['initial'] === undefined) return declared;
+  const initial = pack(options['initial'], 'initial');
+  if (model.holds(initial)) return { ...declared, initial };
+  throw new UsageError(`A ${model.name} cannot start as ${show(options['initial'])}.`);
+}
+
+const FAULT_BUDGETS = ['maxCrashes', 'maxLosses', 'maxDuplicates'] as const;
+
+export function toBudgets(
+  { file }: Definition,
+  earlier: BudgetDeclaration,
+  given: unknown,
+): BudgetDeclaration {
+  const options = toOptions(given, 'sim.explore', ['maxTimeouts', ...FAULT_BUDGETS, 'longTimers']);
+  const { maxTimeouts = {}, longTimers = earlier.longTimers } = options;
+  const byName =
+    typeof maxTimeouts === 'object' && maxTimeouts ? maxTimeouts : { '*': maxTimeouts };
+  const timeouts = Object.entries(byName).map(([name, max]) => [
+    name,
+    toInteger(max, '“maxTimeouts”', 0),
+  ]);
+  const read = (name: (typeof FAULT_BUDGETS)[number]): number | null =>
+    options[name] === undefined ? earlier[name] : toInteger(options[name], `“${name}”`, 0);
+  return {
+    line: findLine(file),
+    maxTimeouts: { ...earlier.maxTimeouts, ...Object.fromEntries(timeouts) },
+    maxCrashes: read('maxCrashes'),
+    maxLosses: read('maxLosses'),
+    maxDuplicates: read('maxDuplicates'),
+    longTimers: toList(longTimers).map(String),
+  };
+}
+
+/** Rejects a budget that could have no effect. */
+export function checkBudgets({ budgets, roles, link }: Declaration): void {
+  const { line, maxTimeouts, longTimers, maxDuplicates } = budgets;
+  const timers = roles.flatMap((role) => [
+    ...role.timers.map(({ name }) => name),
+    ...(role.script ? [WAIT_TIMER] : []),
+  ]);
+  const owners = roles.flatMap(({ name, nodes }) => [name, ...nodes]);
+  const check = (name: string, what: string, known: readonly string[]): void => {
+    if (known.includes(name)) return;
+    const hint = suggestName(name, [...new Set(known)]);
+    throw new UsageError(`There is no ${what} “${name}”. ${hint}`, line);
+  };
+  for (const name of longTimers) check(name, 'timer', timers);
+  for (const name of Object.keys(maxTimeouts).filter((one) => one !== '*')) {
+    check(name, 'timer, role or node', [...timers, ...owners]);
+  }
+  if (link !== 'unordered' && (maxDuplicates ?? 0) > 0) {
+    throw new UsageError(`A ${link} link never duplicates. Remove “maxDuplicates”.`, line);
+  }
+}

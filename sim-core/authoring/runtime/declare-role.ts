@@ -1,0 +1,143 @@
+/** `sim.role`: declares a role, and returns the object with which its handlers are registered. */
+import { getFields, type Fields } from '../../base/fields.ts';
+import { majoritySize } from '../../base/integers.ts';
+import { pack } from '../program/data.ts';
+import { findLine, suggestName, UsageError } from '../program/errors.ts';
+import { show, toFunction, toInteger, toList, toName, toOptions } from './arguments.ts';
+import type { Options } from './arguments.ts';
+import { requireDescribing } from './definition.ts';
+import type { Definition, RoleDefinition, UserFunction } from './definition.ts';
+import { API_OBJECTS } from './guards.ts';
+import { readNodes } from './read-system.ts';
+
+/** Links allow this many nodes in a partition. */
+const MAX_NODES = 64;
+
+const DEFAULT_SHOWN_FIELDS = 3;
+
+const NODE_OPTIONS = ['count', 'names', 'durable', 'show', 'symmetric'];
+
+export function declareRole(definition: Definition, name: unknown, given: unknown): object {
+  const options = toOptions(given, 'sim.role', [...NODE_OPTIONS, 'state']);
+  const role = addRole(definition, name, options, packInitialState(options['state'] ?? {}));
+  const register = <Key>(handlers: Map<Key, UserFunction>, key: Key, code: unknown): void => {
+    requireDescribing(definition, 'A role’s on, run or repeat');
+    const earlier = handlers.get(key);
+    if (earlier) {
+      const what = key === 'script' ? 'a script' : `a handler for “${String(key)}”`;
+      throw new UsageError(`“${role.name}” already has ${what}, in line ${earlier.line}.`);
+    }
+    handlers.set(key, { call: toFunction(code, 'A handler'), line: findLine(definition.file) });
+  };
+  return createHandle(definition, role, {
+    on: (type: unknown, code: unknown) =>
+      register(role.messages, toName(type, 'A message type'), code),
+    onTimer: (timer: unknown, code: unknown) =>
+      register(role.timers, toName(timer, 'A timer’s name'), code),
+    onStart: (code: unknown) => register(role.hooks, 'onStart', code),
+    onRestart: (code: unknown) => register(role.hooks, 'onRestart', code),
+    run: (code: unknown) => register(role.hooks, 'script', code),
+    repeat(code: unknown, settings: unknown) {
+      const { until = () => false } = toOptions(settings, 'repeat', ['until']);
+      register(role.hooks, 'script', code);
+      register(role.hooks, 'until', toFunction(until, '“until”'));
+    },
+  });
+}
+
+function addRole(
+  definition: Definition,
+  givenName: unknown,
+  options: Options,
+  state: Fields,
+): RoleDefinition {
+  const name = toName(givenName, 'A role’s name');
+  if (definition.roles.some((one) => one.name === name)) {
+    throw new UsageError(`There are two roles called “${name}”. Rename one.`);
+  }
+  const fields = Object.keys(state);
+  const isScalar = (field: string) => typeof state[field] !== 'object' || state[field] === null;
+  const role: RoleDefinition = {
+    name,
+    line: findLine(definition.file),
+    nodes: nameNodes(definition, name, options),
+    state,
+    durable: toFields(options['durable'] ?? [], fields),
+    show: toFields(
+      options['show'] ?? fields.filter(isScalar).slice(0, DEFAULT_SHOWN_FIELDS),
+      fields,
+    ),
+    symmetric: options['symmetric'] !== false,
+    messages: new Map(),
+    timers: new Map(),
+    hooks: new Map(),
+  };
+  for (const node of role.nodes) {
+    const other = definition.roleByNode.get(node);
+    if (other) {
+      const advice = 'Give each node its own name with names: […].';
+      throw new UsageError(`“${other.name}” already has a node called ${node}. ${advice}`);
+    }
+    definition.roleByNode.set(node, role);
+  }
+  if (definition.roleByNode.size > MAX_NODES) {
+    throw new UsageError(`A protocol can have at most ${MAX_NODES} nodes.`);
+  }
+  definition.roles.push(role);
+  return role;
+}
+
+/** Nodes get the role's initial, or its whole name if an earlier role has that initial. */
+function nameNodes({ roleByNode }: Definition, role: string, { names, count }: Options): string[] {
+  if (names !== undefined) {
+    const listed = toList(names).map((name) => toName(name, 'A node’s name'));
+    if (listed.length > 0 && (count ?? listed.length) === listed.length) return listed;
+    throw new UsageError('“names” should list at least one node, and as many as “count” says.');
+  }
+  if (count === undefined) return [role];
+  const length = toInteger(count, '“count”', 1, MAX_NODES);
+  const initial = [...role][0]?.toUpperCase() ?? '';
+  const prefix = roleByNode.has(`${initial}1`) ? role : initial;
+  return Array.from({ length }, (_, index) => `${prefix}${index + 1}`);
+}
+
+function packInitialState(state: unknown): Fields {
+  if (typeof state !== 'object' || state === null || Symbol.iterator in state) {
+    throw new UsageError(`“state” should be an object with named fields, not ${show(state)}.`);
+  }
+  const packed = getFields(pack(state, 'state'));
+  return Object.fromEntries(
+    Object.keys(state).map((field) => [
+      field,
+      packed[field] ?? pack(Reflect.get(state, field), `state.${field}`),
+    ]),
+  );
+}
+
+function toFields(value: unknown, fields: readonly string[]): string[] {
+  return [...new Set(toList(value).map(String))].map((field) => {
+    if (fields.includes(field)) return field;
+    throw new UsageError(`The state has no field “${field}”. ${suggestName(field, fields)}`);
+  });
+}
+
+function createHandle(definition: Definition, role: RoleDefinition, methods: object): object {
+  const handle = Object.freeze({
+    ...methods,
+    names: Object.freeze([...role.nodes]),
+    count: role.nodes.length,
+    majority: majoritySize(role.nodes.length),
+    get nodes() {
+      return readNodes(definition, role);
+    },
+    get states() {
+      return readNodes(definition, role).map(({ state }) => state);
+    },
+    get state() {
+      if (role.nodes.length === 1) return readNodes(definition, role)[0]?.state;
+      throw new UsageError(`“${role.name}” has ${role.nodes.length} nodes. Use states, not state.`);
+    },
+  });
+  API_OBJECTS.add(handle);
+  return handle;
+}

@@ -1,0 +1,79 @@
+/** A described protocol on the runtime's side: its declarations, with the user's functions. */
+import type { Fields } from '../../base/fields.ts';
+import type { AnyModel } from '../../checkers/models/all.ts';
+import type { ClaimDeclaration, Located } from '../program/declaration.ts';
+import { suggestName, UsageError } from '../program/errors.ts';
+import type { ClaimSource } from '../program/program.ts';
+import { show, toList } from './arguments.ts';
+
+export interface UserFunction extends Located {
+  readonly call: (...args: unknown[]) => unknown;
+}
+
+export interface RoleDefinition extends Located {
+  readonly name: string;
+  readonly nodes: readonly string[];
+  /** Packed, in the order in which the fields were written. */
+  readonly state: Fields;
+  readonly durable: readonly string[];
+  readonly show: readonly string[];
+  readonly symmetric: boolean;
+  readonly messages: Map<string, UserFunction>;
+  readonly timers: Map<string, UserFunction>;
+  /** `until` is present exactly if the script repeats. */
+  readonly hooks: Map<'onStart' | 'onRestart' | 'script' | 'until', UserFunction>;
+}
+
+export interface ClaimDefinition extends ClaimDeclaration {
+  readonly condition: UserFunction['call'];
+}
+
+/** The evaluation of a claim that is in progress. */
+export interface Reading {
+  readonly source: ClaimSource;
+  /** True for an `everyStep` claim, which may read only its parameters. */
+  readonly isAboutChange: boolean;
+  /** Collects the fields that the claim reads, if it is being explained. */
+  readonly reads: [node: string, field: string][] | null;
+}
+
+export interface Definition {
+  /** The user's file, as stack traces name it. */
+  readonly file: string;
+  readonly roles: RoleDefinition[];
+  readonly roleByNode: Map<string, RoleDefinition>;
+  readonly claims: ClaimDefinition[];
+  model: AnyModel | null;
+  isDescribing: boolean;
+  reading: Reading | null;
+}
+
+/** Throws if a declaration is made in a handler or a claim. */
+export function requireDescribing({ isDescribing }: Definition, what: string): void {
+  if (isDescribing) return;
+  throw new UsageError(
+    `${what} cannot be called during a run. Move it out of the handler or claim.`,
+  );
+}
+
+/** Returns the names of the nodes, and throws if one does not exist. */
+export function resolveNodes({ roleByNode }: Definition, who: unknown): readonly string[] {
+  if (typeof who === 'string' && roleByNode.has(who)) return [who];
+  const names = toList(who instanceof Set ? [...who] : who).flatMap((one) =>
+    typeof one === 'object' && one !== null && 'names' in one ? toList(one.names) : [one],
+  );
+  return names.map((name) => {
+    if (typeof name !== 'string') {
+      throw new UsageError(`Expected a role, a node’s name or a list of these, not ${show(name)}.`);
+    }
+    if (roleByNode.has(name)) return name;
+    throw new UsageError(
+      `There is no node “${name}”. ${suggestName(name, [...roleByNode.keys()])}`,
+    );
+  });
+}
+
+/** True if a message of this type has a handler, or may be what a script waits for. */
+export function canReceive({ messages, hooks }: RoleDefinition, type: string): boolean {
+  return messages.has(type) || hooks.has('script');
+}

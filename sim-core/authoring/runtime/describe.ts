@@ -1,0 +1,198 @@
+/** Calls a protocol's `describe` with a `sim` that collects its declarations. */
+import type { Protocol } from '../api/protocol.ts';
+import type { Sim } from '../api/sim.ts';
+import type { ClaimDeclaration, Declaration, RoleDeclaration } from '../program/declaration.ts';
+import { UsageError } from '../program/errors.ts';
+import { SLEEP_TIMER, WAIT_TIMER, type Setup } from '../program/program.ts';
+import { toOptions, toRange } from './arguments.ts';
+import { checkBudgets, toBreaks, toBudgets, toClaim } from './declare-checks.ts';
+import { toLinearizable, toNamed, toParameter } from './declare-checks.ts';
+import { checkEnvironment, declareClock, declareFault, declareLinks } from './declare-faults.ts';
+import { getDefaultDuration } from './declare-faults.ts';
+import { declareRole } from './declare-role.ts';
+import { requireDescribing } from './definition.ts';
+import type { Definition, RoleDefinition, UserFunction } from './definition.ts';
+import { API_OBJECTS } from './guards.ts';
+import { happensBefore, precedes } from './read-history.ts';
+import { readInFlight, readTime } from './read-system.ts';
+
+export interface Described {
+  readonly definition: Definition;
+  readonly declaration: Declaration;
+}
+
+/** Throws if the protocol has a mistake. */
+export function describeProtocol({ describe, file }: Protocol, setup: Setup): Described {
+  const definition: Definition = {
+    file,
+    roles: [],
+    roleByNode: new Map(),
+    claims: [],
+    model: null,
+    isDescribing: true,
+    reading: null,
+  };
+  const draft = createDraft();
+  // The methods accept any value, and validate it themselves.
+  describe(createSim(definition, draft, setup) as never);
+  definition.isDescribing = false;
+  if (definition.roles.length === 0) {
+    throw new UsageError('The protocol has no nodes. Declare a role with sim.role.');
+  }
+  const declaration: Declaration = {
+    ...draft,
+    duration: draft.duration ?? getDefaultDuration(draft.faults),
+    roles: definition.roles.map(toRoleDeclaration),
+    claims: definition.claims.map(({ condition: _, ...claim }) => claim),
+  };
+  checkEnvironment(definition, declaration);
+  checkBudgets(declaration);
+  return { definition, declaration };
+}
+
+type Draft = {
+  -readonly [
+    Field in Exclude<keyof Declaration, 'roles' | 'claims' | 'duration'>
+  ]: Declaration[Field];
+} & { duration: number | null };
+
+const MAIN = { id: 'main', title: 'main', line: 0, breaks: [] };
+
+function createDraft(): Draft {
+  const noBudgets = { maxCrashes: null, maxLosses: null, maxDuplicates: null };
+  return {
+    variants: [MAIN],
+    parameters: [],
+    link: 'unordered',
+    network: [],
+    syncLatency: null,
+    faults: [],
+    clocks: [],
+    duration: null,
+    linearizable: null,
+    budgets: { line: 0, maxTimeouts: {}, ...noBudgets, longTimers: [] },
+  };
+}
+
+type Method = (...args: unknown[]) => unknown;
+type Readers = 'inFlight' | 'now' | 'happensBefore' | 'precedes';
+type Declarers = Record<Exclude<keyof Sim<never>, Readers>, Method>;
+
+function createSim(definition: Definition, draft: Draft, setup: Setup): object {
+  const methods = Object.entries(createDeclarers(definition, draft, setup)).map(
+    ([name, method]) => [
+      name,
+      (...args: unknown[]) => {
+        requireDescribing(definition, `sim.${name}`);
+        return method(...args);
+      },
+    ],
+  );
+  const sim: object = Object.freeze({
+    ...Object.fromEntries(methods),
+    happensBefore,
+    precedes,
+    get inFlight() {
+      return readInFlight(definition);
+    },
+    get now() {
+      return readTime(definition);
+    },
+  });
+  API_OBJECTS.add(sim);
+  return sim;
+}
+
+function createDeclarers(definition: Definition, draft: Draft, setup: Setup): Declarers {
+  const claim =
+    (kind: ClaimDeclaration['kind']): Method =>
+    (...args) =>
+      void definition.claims.push(toClaim(definition, kind, args));
+  const fault =
+    (type: 'crash' | 'pause' | 'partition'): Method =>
+    (who, options) =>
+      void (draft.faults = [...draft.faults, declareFault(definition, type, who, options)]);
+  const clock =
+    (type: 'skew' | 'drift'): Method =>
+    (who, value) =>
+      void (draft.clocks = [...draft.clocks, declareClock(definition, type, who, value)]);
+  return {
+    ...createVariantDeclarers(definition, draft, setup),
+    role: (name, options) => declareRole(definition, name, options),
+    network(settings) {
+      const { link, ...links } = declareLinks(definition, settings);
+      draft.link = link ?? draft.link;
+      draft.network = [...draft.network, links];
+    },
+    disk(settings) {
+      const { syncLatency } = toOptions(settings, 'sim.disk', ['syncLatency']);
+      draft.syncLatency = toRange(syncLatency, '“syncLatency”');
+    },
+    crash: fault('crash'),
+    pause: fault('pause'),
+    partition: fault('partition'),
+    skew: clock('skew'),
+    drift: clock('drift'),
+    duration: (time) => void (draft.duration = toRange(time, 'The duration').high),
+    always: claim('always'),
+    atEnd: claim('atEnd'),
+    possible: claim('possible'),
+    everyStep: claim('everyStep'),
+    forAllPairs: claim('forAllPairs'),
+    linearizable(model, options) {
+      draft.linearizable = toLinearizable(definition, model, options);
+      const names = Object.keys(definition.model?.operations ?? {});
+      const operations = Object.freeze(Object.fromEntries(names.map((name) => [name, name])));
+      API_OBJECTS.add(operations);
+      return operations;
+    },
+    explore: (budgets) => void (draft.budgets = toBudgets(definition, draft.budgets, budgets)),
+  };
+}
+
+function createVariantDeclarers(
+  definition: Definition,
+  draft: Draft,
+  setup: Setup,
+): Pick<Declarers, 'variant' | 'defaultVariant' | 'parameter'> {
+  return {
+    variant(name, options) {
+      const named = toNamed(definition, 'variant', name, draft.variants);
+      draft.variants = [...draft.variants, { ...named, breaks: toBreaks(options) }];
+      return setup.variant === named.id;
+    },
+    defaultVariant(name, options) {
+      const [first, ...others] = draft.variants;
+      if (first !== MAIN) throw new UsageError('A protocol has only one default variant.');
+      const named = toNamed(definition, 'variant', name, others);
+      draft.variants = [{ ...named, breaks: toBreaks(options) }, ...others];
+      return setup.variant === null || setup.variant === named.id;
+    },
+    parameter(name, defaultValue, options) {
+      const named = toNamed(definition, 'parameter', name, draft.parameters);
+      const parameter = toParameter(named, setup, defaultValue, options);
+      draft.parameters = [...draft.parameters, parameter];
+      return parameter.value;
+    },
+  };
+}
+
+function toRoleDeclaration({ messages, timers, hooks, ...role }: RoleDefinition): RoleDeclaration {
+  const script = hooks.get('script');
+  for (const name of script ? [SLEEP_TIMER, WAIT_TIMER] : []) {
+    const handler = timers.get(name);
+    if (handler)
+      throw new UsageError(
+        `The script uses a timer called “${name}”. Rename this one.`,
+        handler.line,
+      );
+  }
+  const list = (handlers: Map<string, UserFunction>) =>
+    [...handlers].map(([name, { line }]) => ({ name, line }));
+  return {
+    ...role,
+    messages: list(messages),
+    timers: list(timers),
+    script: script ? { line: script.line } : null,
+  };
+}

@@ -1,0 +1,79 @@
+/** Evaluation of one claim's condition. */
+import type { History } from '../api/history.ts';
+import { describeError, UsageError } from '../program/errors.ts';
+import type { ClaimSource, Evaluation } from '../program/program.ts';
+import { show } from './arguments.ts';
+import type { ClaimDefinition, Definition, Reading } from './definition.ts';
+import { guards } from './guards.ts';
+import { findPosition, readHistory } from './read-history.ts';
+import { readState, TIME_IS_UNKNOWN } from './read-system.ts';
+
+export function evaluateClaim(
+  definition: Definition,
+  claim: ClaimDefinition,
+  source: ClaimSource,
+  explains: boolean,
+): Evaluation {
+  const reading: Reading = {
+    source,
+    isAboutChange: claim.kind === 'everyStep',
+    reads: explains ? [] : null,
+  };
+  definition.reading = reading;
+  guards.iterations = 0;
+  try {
+    if (claim.kind === 'forAllPairs') return evaluatePairs(claim, readHistory(source));
+    const value = toBoolean(claim.condition(...listArguments(definition, claim, reading)));
+    return reading.reads
+      ? { type: 'value', value, reads: reading.reads }
+      : { type: 'value', value };
+  } catch (error) {
+    if (error === TIME_IS_UNKNOWN) return { type: 'needs time' };
+    return { type: 'error', error: describeError(error, definition.file, claim.line) };
+  } finally {
+    definition.reading = null;
+  }
+}
+
+/** Stands in for the history if the condition's parameter has a default value or is a rest. */
+const UNDECLARED_HISTORY: History = {
+  get operations(): never {
+    return refuseHistory();
+  },
+  get marks(): never {
+    return refuseHistory();
+  },
+};
+
+function refuseHistory(): never {
+  throw new UsageError('Declare the history as a plain parameter, as in (history) => ….');
+}
+
+function listArguments(
+  { roleByNode }: Definition,
+  { kind, usesHistory }: ClaimDefinition,
+  { source, reads }: Reading,
+): unknown[] {
+  if (kind !== 'everyStep') return [usesHistory ? readHistory(source) : UNDECLARED_HISTORY];
+  return source.getChange().map((view) => {
+    const role = roleByNode.get(view.name);
+    return role && readState(role, view, reads);
+  });
+}
+
+function evaluatePairs({ condition }: ClaimDefinition, { marks }: History): Evaluation {
+  for (const a of marks) {
+    for (const b of marks) {
+      guards.iterations = 0;
+      if (a === b || toBoolean(condition(a, b))) continue;
+      const pair = [a, b].map((mark) => [mark.node, findPosition(mark)?.index ?? 0] as const);
+      return { type: 'value', value: false, pair };
+    }
+  }
+  return { type: 'value', value: true };
+}
+
+function toBoolean(value: unknown): boolean {
+  if (typeof value === 'boolean') return value;
+  throw new UsageError(`A claim should return true or false, not ${show(value)}.`);
+}

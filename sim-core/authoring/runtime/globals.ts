@@ -1,0 +1,58 @@
+/** Replacements for the globals that would make a run differ from its replay. */
+import { formatData, pack } from '../program/data.ts';
+import { UsageError } from '../program/errors.ts';
+import { show } from './arguments.ts';
+import { guards } from './guards.ts';
+
+const USE_CLOCK = 'would give a different run each time. Use me.now().';
+const USE_CHOICE = 'would give a different run each time. Use me.choose, me.chance or me.random.';
+const USE_TIMER = 'waits in real time. Use me.setTimer, or me.sleep in a script.';
+
+export const refuseRandom = refuse(`Math.random ${USE_CHOICE}`);
+export const refuseNow = refuse(`Date.now ${USE_CLOCK}`);
+
+/** By global name. Only the user's file sees them. */
+export const REPLACED_GLOBALS: Readonly<Record<string, unknown>> = {
+  Math: Object.freeze(Object.create(Math, { random: { value: refuseRandom } })),
+  Date: Object.assign(refuse(`Date ${USE_CLOCK}`), { now: refuseNow }),
+  performance: { now: refuse(`performance.now ${USE_CLOCK}`) },
+  crypto: {
+    randomUUID: refuse(`crypto.randomUUID ${USE_CHOICE}`),
+    getRandomValues: refuse(`crypto.getRandomValues ${USE_CHOICE}`),
+  },
+  setTimeout: refuse(`setTimeout ${USE_TIMER}`),
+  setInterval: refuse(`setInterval ${USE_TIMER}`),
+  fetch: refuse('A protocol has no real network. Use me.send.'),
+  // QuickJS has no structuredClone, and a run must not depend on the JavaScript engine.
+  structuredClone: clone,
+  console: { log, info: log, warn: log, error: log, debug: log },
+};
+
+/** Returns a `function`, so that `new` also reaches the error. */
+function refuse(message: string): () => never {
+  return function refused(): never {
+    throw new UsageError(message);
+  };
+}
+
+function clone(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map(clone);
+  if (value instanceof Set) return new Set([...value].map(clone));
+  if (value instanceof Map)
+    return new Map([...value].map(([key, one]) => [clone(key), clone(one)]));
+  return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, clone(one)]));
+}
+
+/** Adds a note to the run. */
+function log(...values: unknown[]): void {
+  guards.log?.(values.map(formatLogged).join(' '));
+}
+
+function formatLogged(value: unknown): string {
+  try {
+    return typeof value === 'string' ? value : formatData(pack(value, ''));
+  } catch {
+    return show(value);
+  }
+}

@@ -1,0 +1,80 @@
+/**
+ * Guards that compiled source calls (`source/compile.ts`). They catch honest mistakes, in the same
+ * way on every machine. They are no defence against hostile code, which needs a sandbox.
+ */
+import { UsageError } from '../program/errors.ts';
+
+/** The number of loop iterations that one step, one claim or one `describe` may take. */
+const MAX_ITERATIONS = 1_000_000;
+
+/** A variable that was declared outside all handlers. */
+export interface OuterVariable {
+  readonly name: string;
+  readonly line: number;
+  readonly read: () => unknown;
+  /** Its value after `describe`, as text. */
+  digest: string;
+}
+
+/** Objects of the API. They hold no state of the user's, so a digest skips them. */
+export const API_OBJECTS = new WeakSet<object>();
+
+export const guards = {
+  iterations: 0,
+  /** Collects variables while code runs outside all handlers. Otherwise null. */
+  outer: null as OuterVariable[] | null,
+  /** Receives `console.log` while a node takes a step. */
+  log: null as ((text: string) => void) | null,
+
+  countIteration(line: number): void {
+    if (++guards.iterations <= MAX_ITERATIONS) return;
+    const advice = 'To wait, set a timer, or use me.receive or me.sleep in a script.';
+    throw new UsageError(`This loop did not end after 1,000,000 iterations. ${advice}`, line);
+  },
+
+  watch(line: number, name: string, isConstant: boolean, read: () => unknown): void {
+    const value = read();
+    const canChange = !isConstant || (typeof value === 'object' && !isOpaque(value));
+    if (canChange) guards.outer?.push({ name, line, read, digest: '' });
+  },
+};
+
+/** Runs code outside all handlers, and returns the variables that it declares. */
+export function watchDeclarations(code: () => void): OuterVariable[] {
+  const variables: OuterVariable[] = [];
+  guards.outer = variables;
+  guards.iterations = 0;
+  try {
+    code();
+  } finally {
+    guards.outer = null;
+  }
+  return variables;
+}
+
+/** Records the current values as those that the variables must keep. */
+export function freezeVariables(variables: readonly OuterVariable[]): void {
+  for (const variable of variables) variable.digest = digest(variable.read(), 0);
+}
+
+export function findChangedVariable(variables: readonly OuterVariable[]): OuterVariable | null {
+  return variables.find((variable) => digest(variable.read(), 0) !== variable.digest) ?? null;
+}
+
+const MAX_DEPTH = 8;
+
+function isOpaque(value: object | null): boolean {
+  return value === null || API_OBJECTS.has(value) || 'getInitialSnapshot' in value;
+}
+
+function digest(value: unknown, depth: number): string {
+  if (typeof value === 'function') return 'function';
+  if (typeof value !== 'object' || value === null) return String(value);
+  if (isOpaque(value) || depth > MAX_DEPTH) return '';
+  const isCollection = value instanceof Set || value instanceof Map;
+  let text = '{';
+  for (const [key, item] of isCollection ? value.entries() : Object.entries(value)) {
+    text += `${digest(key, depth + 1)}:${digest(item, depth + 1)},`;
+  }
+  return `${text}}`;
+}

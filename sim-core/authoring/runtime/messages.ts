@@ -1,0 +1,91 @@
+/** Sending and receiving: conversion between the user's messages and the kernel's. */
+import { getFields, isObject, type Fields } from '../../base/fields.ts';
+import type { Input } from '../../kernel/stepper.ts';
+import { pack, unpack } from '../program/data.ts';
+import { suggestName, UsageError } from '../program/errors.ts';
+import { OWN_REPLY_FIELD, PAST_FIELD, toBody, toPayload } from '../program/payload.ts';
+import type { VectorClock } from '../program/program.ts';
+import type { Activation, MessageData } from './activation.ts';
+import { show, toName } from './arguments.ts';
+import { canReceive, resolveNodes } from './definition.ts';
+
+export interface Outgoing {
+  readonly type: unknown;
+  readonly body: unknown;
+  readonly callId?: string | undefined;
+  readonly isReply?: boolean;
+}
+
+/** Emits one effect per recipient, so that a crash can fall between two of them. */
+export function sendMessage(activation: Activation, who: unknown, message: Outgoing): void {
+  const { definition, node } = activation.site;
+  const { callId: request = '', isReply } = message;
+  const type = String(message.type);
+  const past = activation.ghost?.past;
+  const body = toPayload(packBody(message.body ?? {}, type));
+  const payload = past ? { ...body, [PAST_FIELD]: past } : body;
+  for (const name of resolveNodes(definition, who)) {
+    const role = definition.roleByNode.get(name);
+    if (!role || !canReceive(role, type)) {
+      const hint = suggestName(type, [...(role?.messages.keys() ?? [])]);
+      throw new UsageError(`${name} has no handler for “${type}”. ${hint}`);
+    }
+    if (!role.messages.has(type)) toName(message.type, 'A message type');
+    const to = `${name}/${role.name}`;
+    if (!isReply) activation.emit({ type: 'send', params: [{ to, type, payload, request }] });
+    else {
+      const marked =
+        name === node && request !== '' ? { ...payload, [OWN_REPLY_FIELD]: true } : payload;
+      activation.emit({ type: 'reply', params: { to, type, payload: marked, request } });
+    }
+  }
+}
+
+/** Returns the id for a new call. */
+export function startCall(activation: Activation): string {
+  const calls = (activation.ghost?.calls ?? 0) + 1;
+  activation.ghost = { ...activation.ghost, calls };
+  return `${activation.site.node}#${calls}`;
+}
+
+/** Reads a delivered message, and adds the sender's past to the node's. */
+export function receiveMessage(activation: Activation, input: Input): MessageData {
+  const { type, from = '', request = '' } = input;
+  const past = input[PAST_FIELD];
+  if (isObject(past)) {
+    activation.ghost = {
+      ...activation.ghost,
+      past: mergeClocks(activation.ghost?.past ?? {}, past),
+    };
+  }
+  const body = toBody(input);
+  return request === '' ? { type, from, body } : { type, from, body, callId: request };
+}
+
+/** True if the input replies to a call that this node has made. */
+export function isReplyToCall(node: string, input: Input): boolean {
+  const isOwnCall = input.request?.startsWith(`${node}#`) ?? false;
+  return isOwnCall && (input.from !== node || input[OWN_REPLY_FIELD] === true);
+}
+
+/** Returns the message as the user's code sees it. */
+export function unpackMessage(message: MessageData): Omit<MessageData, 'body'> & { body: unknown } {
+  return { ...message, body: unpack(message.body) };
+}
+
+function packBody(body: unknown, type: string): Fields {
+  if (typeof body !== 'object' || body === null || Symbol.iterator in body) {
+    throw new UsageError(
+      `The body of “${type}” should be an object such as { value }, not ${show(body)}.`,
+    );
+  }
+  return getFields(pack(body, 'body'));
+}
+
+function mergeClocks(own: VectorClock, other: Fields): VectorClock {
+  const merged = { ...own };
+  for (const [node, count] of Object.entries(other)) {
+    merged[node] = Math.max(merged[node] ?? 0, Number(count));
+  }
+  return merged;
+}

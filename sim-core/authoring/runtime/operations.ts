@@ -1,0 +1,71 @@
+/** The operations of the history. With `sim.linearizable`, each is checked against its model. */
+import { getFields, type Fields } from '../../base/fields.ts';
+import { hasKind, type OperationModel, type ValueKind } from '../../checkers/models/model.ts';
+import type { End } from '../../kernel/effects.ts';
+import { formatData, pack } from '../program/data.ts';
+import { suggestName, UsageError } from '../program/errors.ts';
+import type { Activation } from './activation.ts';
+import { show, toName } from './arguments.ts';
+
+const KIND_NAMES: Readonly<Record<ValueKind, string>> = {
+  anything: 'any value',
+  text: 'a string',
+  'text or nothing': 'a string or nothing',
+  integer: 'an integer',
+  'integer or nothing': 'an integer or nothing',
+  boolean: 'true or false',
+  list: 'an array',
+};
+
+export function beginOperation(activation: Activation, name: unknown, given: unknown): void {
+  const { model } = activation.site.definition;
+  const known = Object.keys(model?.operations ?? {});
+  if (model && !known.includes(String(name))) {
+    const hint = suggestName(String(name), known);
+    throw new UsageError(`A ${model.name} has no operation ${show(name)}. ${hint}`);
+  }
+  const operation = toName(name, 'The name of an operation');
+  if (activation.operation !== null) {
+    const advice = 'End it with me.ok, me.fail or me.unknown first.';
+    throw new UsageError(`The operation “${activation.operation}” is still open. ${advice}`);
+  }
+  if (typeof given !== 'object' || given === null || Symbol.iterator in given) {
+    throw new UsageError(
+      `The arguments of “${operation}” should be an object, not ${show(given)}.`,
+    );
+  }
+  const { key = '', ...args } = getFields(pack(given, 'args'));
+  if (typeof key !== 'string') throw new UsageError(`“key” should be a string, not ${show(key)}.`);
+  const expected = model?.operations[operation];
+  if (expected) checkArguments(operation, expected, args);
+  activation.operation = operation;
+  activation.emit({ type: 'begin', params: { operation, key, args } });
+}
+
+export function endOperation(activation: Activation, end: End): void {
+  const { operation } = activation;
+  if (operation === null) throw new UsageError('No operation is open. Start one with me.invoke.');
+  const returns = activation.site.definition.model?.operations[operation]?.returns;
+  const { outcome, value } = end;
+  const isMissing = value === undefined && returns === 'anything';
+  if (outcome === 'ok' && returns && (isMissing || !hasKind(returns, value ?? null))) {
+    const actual = value === undefined ? 'nothing' : formatData(value);
+    const expected = isMissing ? 'a value or null' : KIND_NAMES[returns];
+    throw new UsageError(`“${operation}” should return ${expected}, not ${actual}.`);
+  }
+  activation.operation = null;
+  activation.emit({ type: 'end', params: end });
+}
+
+function checkArguments(operation: string, { takes }: OperationModel, args: Fields): void {
+  const names = Object.keys(takes).map((name) => name.replace('?', ''));
+  const isMissing = Object.keys(takes).some((name) => !name.endsWith('?') && !(name in args));
+  if (isMissing || Object.keys(args).some((name) => !names.includes(name))) {
+    throw new UsageError(`“${operation}” takes { ${[...Object.keys(takes), 'key?'].join(', ')} }.`);
+  }
+  for (const [name, kind] of Object.entries(takes)) {
+    const value = args[name];
+    if (value === undefined || hasKind(kind, value)) continue;
+    throw new UsageError(`“${name}” should be ${KIND_NAMES[kind]}, not ${formatData(value)}.`);
+  }
+}

@@ -1,0 +1,94 @@
+/** What a claim reads: node states, messages in flight and true time. Each read returns a copy. */
+import type { Fields } from '../../base/fields.ts';
+import { canonical } from '../../base/json.ts';
+import { compareNames } from '../../base/names.ts';
+import type { NodeView } from '../../kernel/system-view.ts';
+import { unpack } from '../program/data.ts';
+import { UsageError } from '../program/errors.ts';
+import { toBody } from '../program/payload.ts';
+import type { Definition, Reading, RoleDefinition } from './definition.ts';
+
+/** Thrown if a claim reads a time during model checking. */
+export const TIME_IS_UNKNOWN = new UsageError('The model checker has no time.');
+
+export interface NodeReading {
+  readonly name: string;
+  readonly isUp: boolean;
+  readonly state: object;
+}
+
+export function readNodes(definition: Definition, role: RoleDefinition): NodeReading[] {
+  const { source, reads } = requireClaim(
+    definition,
+    'Only a claim can read the states of nodes. A node has me.state, and learns the rest from messages.',
+  );
+  return role.nodes.map((name) => {
+    const view = source.getNode(name);
+    const isUp = view.status === 'up';
+    if (reads === null) return { name, isUp, state: readState(role, view, null) };
+    return {
+      name,
+      state: readState(role, view, reads),
+      get isUp() {
+        reads.push([name, '$up']);
+        return isUp;
+      },
+    };
+  });
+}
+
+/** @param reads collects the fields that are read from the result */
+export function readState(role: RoleDefinition, view: NodeView, reads: Reading['reads']): object {
+  const state = unpackState(role, view.fields);
+  if (reads === null) return state;
+  return new Proxy(state, {
+    get(target, field) {
+      if (typeof field === 'string' && Object.hasOwn(role.state, field))
+        reads.push([view.name, field]);
+      return Reflect.get(target, field);
+    },
+  });
+}
+
+/** A field that `fields` lacks has its initial value. */
+export function unpackState(role: RoleDefinition, fields: Fields): Record<string, unknown> {
+  const state: Record<string, unknown> = {};
+  for (const field in role.state) {
+    const value = fields[field];
+    state[field] = unpack(value === undefined ? (role.state[field] ?? null) : value);
+  }
+  return state;
+}
+
+/** The messages are sorted by content, because the model checker does not know their ages. */
+export function readInFlight(definition: Definition): object[] {
+  const { source } = requireClaim(definition, 'Only a claim can read sim.inFlight.');
+  return source
+    .listMessages()
+    .map(({ from, to, type, payload }) => ({ from, to, type, body: toBody(payload) }))
+    .map((message) => ({
+      message,
+      text: canonical([message.from, message.to, message.type, message.body]),
+    }))
+    .sort((a, b) => compareNames(a.text, b.text))
+    .map(({ message }) => ({ ...message, body: unpack(message.body) }));
+}
+
+export function readTime(definition: Definition): number {
+  const { source } = requireClaim(
+    definition,
+    'Only a claim can read sim.now. A node uses me.now().',
+  );
+  return toMilliseconds(source.getTime());
+}
+
+export function toMilliseconds(micros: number | null | undefined): number {
+  if (micros === null || micros === undefined) throw TIME_IS_UNKNOWN;
+  return micros / 1000;
+}
+
+function requireClaim({ reading }: Definition, message: string): Reading {
+  if (reading === null) throw new UsageError(message);
+  if (!reading.isAboutChange) return reading;
+  throw new UsageError('An everyStep claim can read only its two parameters. Use sim.always.');
+}

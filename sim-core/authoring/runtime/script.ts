@@ -1,0 +1,269 @@
+/**
+ * Scripts: straight-line code that waits. JavaScript cannot copy a stack, and the model checker
+ * needs plain data. A waiting script is therefore kept as a journal of the values that it has got.
+ * To resume it, the script runs again from its top, without effects, until it reaches the same wait:
+ *
+ *     send   receive   choose   send   receive   send   receive
+ *     |------ repeated from the journal ------|--- live ---| waits
+ *
+ * The cost of a step grows with the journal. `repeat` starts a new journal in each round.
+ */
+import type { Fields } from '../../base/fields.ts';
+import type { Json } from '../../base/json.ts';
+import { compareNames } from '../../base/names.ts';
+import { pack, unpack } from '../program/data.ts';
+import { findLine, UsageError } from '../program/errors.ts';
+import { createDivergence, type Activation, type Journal, type MessageData } from './activation.ts';
+import { unpackMessage } from './messages.ts';
+import { unpackState } from './read-system.ts';
+import { ScriptNode, type Wait } from './script-node.ts';
+
+const MAX_JOURNAL_LENGTH = 1000;
+const MAX_ROUNDS_PER_STEP = 1000;
+
+/** A script that is waiting. */
+export type ScriptState = {
+  /** The fields that differed from the role's initial state when the round began. */
+  readonly start: Fields;
+  readonly journal: readonly Json[];
+  readonly waiting: {
+    readonly types: readonly string[];
+    /** Messages by sender. */
+    readonly received: Received;
+    readonly callId?: string;
+    readonly hasCondition?: true;
+  };
+  /** Messages that have no handler and that no wait has taken, oldest first. */
+  readonly mailbox: readonly MessageData[];
+};
+
+type Received = { readonly [from: string]: MessageData };
+
+/** The journal entry of a wait. `changes` holds the fields that handlers changed meanwhile. */
+type WaitEntry = { readonly received?: Received; readonly changes?: Fields };
+
+/** What may end a wait: a message, its timer, or a handler that has changed the state. */
+export type Wake = MessageData | 'timer' | 'changed';
+
+/** Starts the script. Returns its state, or null if it ends without waiting. */
+export function startScript(activation: Activation): ScriptState | null {
+  return runRounds(activation, [], true);
+}
+
+/** Returns the script's next state, null if it has ended, or 'refused' if it still waits as before. */
+export function resumeScript(
+  activation: Activation,
+  script: ScriptState,
+  wake: Wake,
+): ScriptState | null | 'refused' {
+  const round = new Round(activation, script, wake);
+  const result = round.run();
+  return result ?? runRounds(activation, round.mailbox, false);
+}
+
+function runRounds(
+  activation: Activation,
+  initialMailbox: readonly MessageData[],
+  isFirst: boolean,
+): ScriptState | null {
+  const { role } = activation.site;
+  const until = role.hooks.get('until');
+  let mailbox = initialMailbox;
+  for (let rounds = 0; activation.stopped === null; rounds++) {
+    const isDone = until ? until.call(unpackState(role, activation.state)) : !isFirst || rounds > 0;
+    if (isDone) return null;
+    if (rounds === MAX_ROUNDS_PER_STEP) {
+      throw new UsageError(
+        'This script repeats without waiting. Add a wait or an “until”.',
+        until?.line,
+      );
+    }
+    const start = findChanges(
+      role.state,
+      activation.packState(unpackState(role, activation.state), role.state),
+    );
+    const round = new Round(
+      activation,
+      { start, journal: [], mailbox, waiting: NOT_WAITING },
+      null,
+    );
+    const result = round.run();
+    if (result !== null) return result === 'refused' ? null : result;
+    mailbox = round.mailbox;
+  }
+  return null;
+}
+
+const NOT_WAITING: ScriptState['waiting'] = { types: [], received: {} };
+
+/** One execution of the script's function. */
+class Round {
+  mailbox: readonly MessageData[];
+  private readonly activation: Activation;
+  private readonly saved: ScriptState;
+  private readonly wake: Wake | null;
+  private readonly journal: Journal;
+  private readonly me: ScriptNode;
+  /** The values that `me.state` held before handlers replaced them. */
+  private readonly replaced: { field: string; value: unknown; packed: Json }[] = [];
+  private result: ScriptState | 'refused' | null = null;
+
+  /** @param wake null if the round begins */
+  constructor(activation: Activation, saved: ScriptState, wake: Wake | null) {
+    this.activation = activation;
+    this.saved = saved;
+    this.wake = wake;
+    this.mailbox = saved.mailbox;
+    this.journal = { entries: [...saved.journal], position: 0 };
+    this.me = new ScriptNode(activation, saved.start, (wait) => this.wait(wait));
+    Object.seal(this.me);
+  }
+
+  /** Returns null if the function returns, or if it needs a value from the kernel. */
+  run(): ScriptState | 'refused' | null {
+    const { activation } = this;
+    activation.journal = this.journal;
+    activation.isLive = this.wake === null;
+    activation.replyTarget = null;
+    try {
+      activation.site.role.hooks.get('script')?.call(this.me);
+    } catch (error) {
+      if (activation.stopped === null) throw error;
+    }
+    if (activation.stopped === null) {
+      if (!activation.isLive) throw createDivergence();
+      this.keepState();
+    }
+    if (activation.stopped === 'waiting') activation.stopped = null;
+    activation.journal = null;
+    activation.isLive = true;
+    return this.result;
+  }
+
+  private wait(wait: Wait): readonly MessageData[] {
+    const { activation, journal } = this;
+    if (activation.mayAct) return this.finish(this.begin(wait));
+    if (journal.position === journal.entries.length) return this.finish(this.resume(wait));
+    // This wait wrote the entry, because a script is deterministic.
+    const entry = journal.entries[journal.position++] as WaitEntry;
+    this.applyChanges(entry.changes ?? {});
+    return this.deliver(entry);
+  }
+
+  /** Begins a new wait, which ends at once if the mailbox has its messages. */
+  private begin(wait: Wait): WaitEntry {
+    const received: Record<string, MessageData> = {};
+    this.mailbox = this.mailbox.filter((message) => {
+      const isTaken = wait.callId === undefined && accepts(wait, received, message);
+      if (isTaken) received[message.from] = message;
+      return !isTaken;
+    });
+    if (isSatisfied(wait, received)) return toEntry(received, {});
+    const { types, callId, condition, timer } = wait;
+    if (timer)
+      this.activation.emit({ type: 'setTimer', params: { ...timer, key: '', fires: timer.name } });
+    this.keepState();
+    return this.suspend({
+      types,
+      received,
+      ...(callId !== undefined && { callId }),
+      ...(condition && { hasCondition: true }),
+    });
+  }
+
+  /** Continues the wait at which the script stopped. */
+  private resume(wait: Wait): WaitEntry {
+    const { activation, wake, saved } = this;
+    const current = activation.state;
+    const own = activation.packState(this.me.state, current);
+    const changes = findChanges(own, current);
+    this.applyChanges(changes);
+    let { received } = saved.waiting;
+    const isMessage = typeof wake === 'object' && wake !== null;
+    if (isMessage ? !accepts(wait, received, wake) : wake === 'changed' && !wait.condition?.()) {
+      this.result = 'refused';
+      activation.stop('waiting');
+    }
+    activation.isLive = true;
+    if (activation.lines) activation.line ||= findLine(activation.site.definition.file);
+    if (isMessage) received = { ...received, [wake.from]: wake };
+    if (isMessage && !isSatisfied(wait, received)) this.suspend({ ...saved.waiting, received });
+    if (wake !== 'timer' && wait.timer) {
+      const { name } = wait.timer;
+      activation.emit({ type: 'clearTimer', params: { name, key: '', fires: name } });
+    }
+    return toEntry(received, changes);
+  }
+
+  private finish(entry: WaitEntry): readonly MessageData[] {
+    const { journal } = this;
+    journal.position = journal.entries.push(entry);
+    if (journal.position <= MAX_JOURNAL_LENGTH) return this.deliver(entry);
+    throw new UsageError(
+      'A script can wait and choose 1,000 times. For an endless loop, use repeat.',
+    );
+  }
+
+  private deliver({ received = {} }: WaitEntry): readonly MessageData[] {
+    const messages = Object.values(received).sort((a, b) => compareNames(a.from, b.from));
+    if (messages.length > 0)
+      this.activation.replyTarget = messages.length === 1 ? (messages[0] ?? null) : null;
+    return messages;
+  }
+
+  private suspend(waiting: ScriptState['waiting']): never {
+    const { saved, journal, mailbox } = this;
+    this.result = { start: saved.start, journal: journal.entries, waiting, mailbox };
+    return this.activation.stop('waiting');
+  }
+
+  private applyChanges(changes: Fields): void {
+    const { state } = this.me;
+    for (const field in changes) {
+      const value = state[field];
+      if (typeof value === 'object' && value !== null) {
+        this.replaced.push({ field, value, packed: pack(value, `me.state.${field}`) });
+      }
+      state[field] = unpack(changes[field] ?? null);
+    }
+  }
+
+  /** A write to a replaced value would be lost, so it is an error. */
+  private keepState(): void {
+    const stale = this.replaced.find(
+      ({ field, value, packed }) => pack(value, field, packed) !== packed,
+    );
+    if (stale) {
+      throw new UsageError(
+        `The script changed an old reference to me.state.${stale.field}, which a handler changed ` +
+          `during a wait. Read me.state.${stale.field} again after each wait.`,
+      );
+    }
+    this.activation.state = this.activation.packState(this.me.state);
+  }
+}
+
+function accepts({ types, count, where }: Wait, received: Received, message: MessageData): boolean {
+  if (!types.includes(message.type) || Object.hasOwn(received, message.from)) return false;
+  return Object.keys(received).length < count && (!where || Boolean(where(unpackMessage(message))));
+}
+
+function isSatisfied({ count, condition }: Wait, received: Received): boolean {
+  return Object.keys(received).length >= count || Boolean(condition?.());
+}
+
+function toEntry(received: Received, changes: Fields): WaitEntry {
+  return {
+    ...(Object.keys(received).length > 0 && { received }),
+    ...(Object.keys(changes).length > 0 && { changes }),
+  };
+}
+
+/** Returns the fields of `after` that differ. Equal fields must be the same objects. */
+export function findChanges(before: Fields, after: Fields): Fields {
+  const changes: Record<string, Json> = {};
+  if (before === after) return changes;
+  for (const field in after)
+    if (after[field] !== before[field]) changes[field] = after[field] ?? null;
+  return changes;
+}

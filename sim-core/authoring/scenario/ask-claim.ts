@@ -1,0 +1,73 @@
+/** Evaluates a claim's condition, and records what it read. */
+import { assert } from '../../base/assert.ts';
+import type { NodeView, SystemView } from '../../trace/event.ts';
+import type { ClaimDeclaration } from '../program/declaration.ts';
+import type { Build, Evaluation, HistoryData } from '../program/program.ts';
+
+/** One of a build's claims. */
+export interface UserClaim extends ClaimDeclaration {
+  readonly build: Build;
+  readonly index: number;
+  /** All nodes, sorted by name. */
+  readonly allNodes: readonly string[];
+}
+
+export interface Subject {
+  readonly system: SystemView | null;
+  readonly history: HistoryData | null;
+  readonly change?: readonly [NodeView, NodeView];
+}
+
+/** Stands for the history in a list of node indexes. */
+export const HISTORY = -1;
+
+export interface Answer {
+  readonly evaluation: Evaluation;
+  /** The indexes of the nodes that the condition read, in the order of their first reads. */
+  readonly reads: readonly number[];
+  readonly readsMessages: boolean;
+  readonly readsTime: boolean;
+}
+
+export function askClaim(claim: UserClaim, subject: Subject, explains = false): Answer {
+  const { system, history, change } = subject;
+  const reads: number[] = [];
+  let [readsMessages, readsTime] = [false, false];
+  const note = (index: number): void => void (reads.includes(index) || reads.push(index));
+  const source = {
+    getNode(name: string): NodeView {
+      const index = claim.allNodes.indexOf(name);
+      assert(system !== null && index >= 0, 'a claim reads only existing nodes');
+      note(index);
+      return system.getNode(index);
+    },
+    listMessages() {
+      readsMessages = true;
+      return system?.listMessages() ?? [];
+    },
+    getHistory(): HistoryData {
+      note(HISTORY);
+      return history ?? { operations: {}, marks: {} };
+    },
+    getTime() {
+      readsTime = true;
+      return system?.getTime() ?? null;
+    },
+    getChange() {
+      assert(change !== undefined, 'only a claim about steps reads a change');
+      return change;
+    },
+  };
+  const evaluation = claim.build.evaluate(claim.index, source, explains);
+  return { evaluation, reads, readsMessages, readsTime };
+}
+
+/** True if the claim's monitor must report this result. For `possible`, that is a witness. */
+export function isReported({ kind }: UserClaim, evaluation: Evaluation): boolean {
+  return evaluation.type !== 'value' || evaluation.value === (kind === 'possible');
+}
+
+/** True if an `everyStep` claim applies to this change of a node. */
+export function isRelevantChange({ nodes }: UserClaim, before: NodeView, after: NodeView): boolean {
+  return before.status !== 'not started' && nodes.includes(after.name);
+}

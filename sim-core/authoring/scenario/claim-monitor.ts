@@ -1,0 +1,85 @@
+/** The monitor of a user's claim. It evaluates the condition again only if what it read changes. */
+import { holds, unknown } from '../../checkers/claim.ts';
+import type { Judgement, Monitor, RunEnd } from '../../checkers/claim.ts';
+import type { NodeView, SystemView, TraceEvent } from '../../trace/event.ts';
+import type { HistoryData } from '../program/program.ts';
+import { askClaim, HISTORY, isRelevantChange, isReported } from './ask-claim.ts';
+import type { Answer, Subject, UserClaim } from './ask-claim.ts';
+import { explainResult, type NodeChange } from './explain-result.ts';
+import { HistoryRecorder } from './history.ts';
+
+export class ClaimMonitor implements Monitor {
+  private readonly claim: UserClaim;
+  private readonly history: HistoryRecorder | null;
+  /** The states of each node so far, by the node's index. */
+  private readonly changes: NodeChange[][];
+  private system: SystemView | null = null;
+  private last: { readonly answer: Answer; readonly history: HistoryData | null } | null = null;
+  private judgement: Judgement | null = null;
+  private evaluations = 0;
+
+  constructor(claim: UserClaim) {
+    this.claim = claim;
+    this.history = claim.usesHistory ? new HistoryRecorder(true) : null;
+    this.changes = claim.allNodes.map(() => []);
+  }
+
+  see(event: TraceEvent): void {
+    if (this.judgement === null) this.history?.see(event);
+  }
+
+  seeSystem(event: number, system: SystemView): void {
+    if (this.judgement !== null) return;
+    this.system = system;
+    const { claim, last } = this;
+    let isStale = last === null || last.answer.readsMessages || last.answer.readsTime;
+    let hasStarted = true;
+    for (let index = 0; index < this.changes.length; index++) {
+      const [view, changes = []] = [system.getNode(index), this.changes[index]];
+      const before = changes.at(-1)?.view;
+      hasStarted &&= view.status !== 'not started';
+      if (view === before) continue;
+      changes.push({ event, view });
+      isStale ||= last?.answer.reads.includes(index) ?? false;
+      if (before && claim.kind === 'everyStep') this.seeChange(event, before, view);
+    }
+    if (!hasStarted || claim.kind === 'atEnd' || claim.kind === 'everyStep') return;
+    const history = this.history?.data ?? null;
+    isStale ||= last?.history !== history && (last?.answer.reads.includes(HISTORY) ?? false);
+    if (isStale) this.evaluate(event, { system, history });
+  }
+
+  verdict({ events, cut }: RunEnd): Judgement {
+    const { claim, system } = this;
+    const name = `“${claim.title}”`;
+    if (claim.kind === 'atEnd' && system !== null) {
+      this.evaluate(events - 1, { system, history: this.history?.data ?? null });
+      if (this.judgement && cut) return unknown('The run stopped too early to decide.');
+      return this.judgement ?? holds(`${name} is true when the run ends.`, 1);
+    }
+    if (claim.kind === 'possible')
+      return this.judgement ?? holds(`${name} does not happen in this run.`, 1);
+    const where = claim.kind === 'forAllPairs' ? 'for all pairs of marks' : 'after every step';
+    return this.judgement ?? holds(`${name} is true ${where}.`, this.countPremises());
+  }
+
+  private countPremises(): number {
+    if (this.claim.kind !== 'forAllPairs') return this.evaluations;
+    return Math.max(0, Object.values(this.history?.data.marks ?? {}).flat().length - 1);
+  }
+
+  private seeChange(event: number, before: NodeView, after: NodeView): void {
+    if (this.judgement !== null || !isRelevantChange(this.claim, before, after)) return;
+    this.evaluate(event, { system: null, history: null, change: [before, after] });
+  }
+
+  private evaluate(event: number, subject: Subject): void {
+    const { claim, changes, history } = this;
+    const answer = askClaim(claim, subject);
+    this.last = { answer, history: subject.history };
+    this.evaluations++;
+    if (!isReported(claim, answer.evaluation)) return;
+    const explained = answer.evaluation.type === 'value' ? askClaim(claim, subject, true) : answer;
+    this.judgement = explainResult(claim, explained, { event, subject, changes, history });
+  }
+}

@@ -1,0 +1,133 @@
+/** The claims of a build: the user's own, and those that Lightcone adds. */
+import { count } from '../../base/format.ts';
+import { compareNames } from '../../base/names.ts';
+import { holds, violated } from '../../checkers/claim.ts';
+import type { Claim, ClaimKind, Judgement, Monitor } from '../../checkers/claim.ts';
+import { linearizable } from '../../checkers/linearizable.ts';
+import { NEEDS_TIME, type ClaimMemory } from '../../checkers/memory.ts';
+import { MODELS } from '../../checkers/models/all.ts';
+import { readFact } from '../../checkers/stated.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { CALLS_RETURN, LINEARIZABLE, NO_ERRORS } from '../program/declaration.ts';
+import type { LinearizableDeclaration } from '../program/declaration.ts';
+import type { Build } from '../program/program.ts';
+import type { UserClaim } from './ask-claim.ts';
+import { ClaimMonitor } from './claim-monitor.ts';
+import { createPredicate } from './claim-predicate.ts';
+import { HISTORY_EVENTS, HistoryRecorder, isLeftOpen } from './history.ts';
+
+/** `possible` is the observation that a *never* claim is violated, so every tool can find its run. */
+const KINDS: Readonly<Record<UserClaim['kind'], ClaimKind>> = {
+  always: 'always',
+  atEnd: 'eventually',
+  possible: 'never',
+  everyStep: 'always',
+  forAllPairs: 'always',
+};
+
+/**
+ * An error comes first, because it is the likely cause of any other violation in its run.
+ * @param messageReaders collects the claims that read messages in flight during a search
+ */
+export function createClaims(build: Build, messageReaders = new Set<string>()): Claim[] {
+  const { claims, roles, linearizable: declared } = build.declaration;
+  const allNodes = roles.flatMap(({ nodes }) => nodes).sort(compareNames);
+  const own = claims.map((claim, index) =>
+    createUserClaim({ ...claim, build, index, allNodes }, () => messageReaders.add(claim.id)),
+  );
+  return [noErrors, ...own, ...(declared ? [createLinearizable(declared), operationsReturn] : [])];
+}
+
+function createUserClaim(claim: UserClaim, onReadsMessages: () => void): Claim {
+  const { id, kind, title, line, usesHistory, isTimed } = claim;
+  const memory: ClaimMemory = {
+    eventKinds: usesHistory ? HISTORY_EVENTS : [],
+    ...(kind === 'atEnd' && { isAboutTheEnd: true }),
+    monitor: createHistoryMonitor,
+  };
+  return {
+    name: id,
+    kind: KINDS[kind],
+    sentence: title.replace(/[.?!]?$/, (end) => end || '.'),
+    source: line === 0 ? 'The protocol' : `The protocol, line ${line}`,
+    monitor: () => new ClaimMonitor(claim),
+    ...(isTimed
+      ? { memory: NEEDS_TIME }
+      : { memory, predicate: createPredicate(claim, onReadsMessages) }),
+  };
+}
+
+/** During a search the monitor only keeps the history, and the predicate gives the verdict. */
+function createHistoryMonitor(): Monitor {
+  const history = new HistoryRecorder(false);
+  return {
+    see: (event) => history.see(event),
+    state: () => history.data,
+    verdict: () => holds('', 1),
+  };
+}
+
+const noErrors: Claim = {
+  name: NO_ERRORS,
+  kind: 'always',
+  sentence: 'No handler or script throws an exception or misuses the API.',
+  source: 'Lightcone',
+  memory: { eventKinds: ['failed'] },
+  monitor() {
+    let failure: Judgement | null = null;
+    return {
+      see(event) {
+        const fact = readFact(event, 'failed');
+        if (fact) failure ??= violated(`${event.node} fails. ${fact.error}`, [event.index]);
+      },
+      state: () => failure !== null,
+      verdict: () => failure ?? holds('The code runs without an error.', 1),
+    };
+  },
+};
+
+function createLinearizable({ model: name, initial }: LinearizableDeclaration): Claim {
+  const model = MODELS.find((one) => one.name === name);
+  if (!model) throw new Error(`the model ${name} must exist`);
+  const info = {
+    name: LINEARIZABLE,
+    kind: 'always',
+    sentence: `The history is that of a linearizable ${name}.`,
+    source: 'Herlihy and Wing, Linearizability (1990)',
+  } as const;
+  if (initial === undefined) return linearizable(info, model);
+  return linearizable(info, { ...model, initial }, { initial: { '': initial } });
+}
+
+/** An observation. A history in which nothing returns is linearizable, and would pass unnoticed. */
+const operationsReturn: Claim = {
+  name: CALLS_RETURN,
+  kind: 'eventually',
+  sentence: 'Every operation returns before the run ends.',
+  source: 'Lightcone',
+  memory: NEEDS_TIME,
+  monitor() {
+    const open: TraceEvent[] = [];
+    let begun = 0;
+    return {
+      see(event) {
+        if (event.kind === 'begin') begun++;
+        if (isLeftOpen(event)) open.push(event);
+      },
+      verdict({ cut }) {
+        const [first] = open;
+        if (!first || cut)
+          return holds(
+            cut ? 'The run stopped early.' : 'No operation is left open.',
+            cut ? 0 : begun,
+          );
+        const which =
+          open.length === 1 ? `${first.node}’s ${first.type}` : count(open.length, 'operation');
+        return violated(
+          `${which} never returned.`,
+          open.map(({ cause }) => cause).sort((a, b) => a - b),
+        );
+      },
+    };
+  },
+};

@@ -1,0 +1,55 @@
+/** The cluster of a build, for seeded runs. */
+import { defineNode, type CrashPoints, type NodeSpec } from '../../kernel/part.ts';
+import type { Cluster } from '../../lesson/scenario.ts';
+import type { Declaration } from '../program/declaration.ts';
+import type { Build, StepReply } from '../program/program.ts';
+import { createClaims } from './claims.ts';
+import { drawFaults } from './draw-faults.ts';
+import { createNetwork } from './network.ts';
+import { createPart, type NodeStep } from './part.ts';
+
+/** A flood of messages is cut off here, long before it fills the memory. */
+const BOUNDS = { events: 100_000, bytes: 20_000_000 };
+
+/** Receives the reply to each step, with its source lines. */
+export type LineTracer = (reply: StepReply) => void;
+
+export function createCluster(build: Build, tracer: LineTracer | null): Cluster {
+  const { declaration } = build;
+  const { faults, clocks, duration, syncLatency } = declaration;
+  return {
+    nodes: createNodes(build, tracer),
+    network: createNetwork(declaration),
+    script: [],
+    ...(faults.length + clocks.length > 0 && {
+      drawFaults: (choices) => drawFaults(declaration, choices),
+    }),
+    claims: createClaims(build),
+    bounds: BOUNDS,
+    ends: duration,
+    ...(syncLatency && { disks: syncLatency }),
+  };
+}
+
+function createNodes(build: Build, tracer: LineTracer | null): NodeSpec[] {
+  const { declaration } = build;
+  return declaration.roles.flatMap((role) =>
+    role.nodes.map((node) => {
+      const step: NodeStep = (context, input) => {
+        const reply = build.step({ node, context, input, tracesLines: tracer !== null });
+        tracer?.(reply);
+        return reply;
+      };
+      return defineNode(node, role.name, [
+        createPart(role, step, getCrashPoints(declaration, node)),
+      ]);
+    }),
+  );
+}
+
+function getCrashPoints({ faults }: Declaration, node: string): CrashPoints {
+  const fault = faults.find(({ at, nodes }) => at === null && nodes.includes(node));
+  if (!fault) return {};
+  const { chance, afterSending } = fault;
+  return afterSending === null ? { chance } : { chance, afterSending };
+}

@@ -1,0 +1,73 @@
+/** Turns a program into a scenario. From here on, the engine treats it like any lesson. */
+import { canonical } from '../../base/json.ts';
+import { err, ok, type Result } from '../../base/result.ts';
+import type { Scenario } from '../../lesson/scenario.ts';
+import { buildCluster } from '../../run/run.ts';
+import { describeError, UsageError } from '../program/errors.ts';
+import type { Build, Program, Setup } from '../program/program.ts';
+import { createClaims } from './claims.ts';
+import { createCluster, type LineTracer } from './cluster.ts';
+import { createFamily, createLesson, type BuiltVariant } from './lesson.ts';
+import { createModel } from './model.ts';
+import { findSourceLines } from './source-lines.ts';
+
+const MAX_VARIANTS = 32;
+
+/** The cache of builds is emptied at this size. It holds two builds of each variant. */
+const MAX_CACHED_BUILDS = 100;
+
+/** @param code the packed source for links, or null if the source is not known */
+export function createScenario(program: Program, code: string | null): Result<Scenario> {
+  try {
+    return ok(assemble(program, code));
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    return err(describeError(error, ''));
+  }
+}
+
+function assemble(program: Program, code: string | null): Scenario {
+  const builds = new Map<string, Result<Build>>();
+  const tryBuild = (setup: Setup): Result<Build> => {
+    const key = canonical([setup.variant, setup.parameters]);
+    if (builds.size >= MAX_CACHED_BUILDS) builds.clear();
+    const build = builds.get(key) ?? program.build(setup);
+    builds.set(key, build);
+    return build;
+  };
+  const { variants } = unwrap(tryBuild({ variant: null, parameters: {} })).declaration;
+  if (variants.length > MAX_VARIANTS) {
+    throw new UsageError(
+      `A protocol can have at most ${MAX_VARIANTS} variants.`,
+      variants.at(-1)?.line,
+    );
+  }
+  const find = (id: string, parameters: Setup['parameters']): Result<Build> =>
+    tryBuild({ variant: id === variants[0]?.id ? null : id, parameters });
+  const built = variants.map((variant): BuiltVariant => {
+    const build = unwrap(find(variant.id, {}));
+    unwrap(find(variant.id, 'explore'));
+    return { variant, declaration: build.declaration, claims: createClaims(build) };
+  });
+  const lesson = createLesson(program.title, built, code);
+  const withTracer = (tracer: LineTracer | null): Scenario => ({
+    lesson,
+    build: (variant, parameters) => createCluster(unwrap(find(variant, parameters)), tracer),
+    smallest: (variant) => createModel(unwrap(find(variant, 'explore')), tracer),
+  });
+  return {
+    ...withTracer(null),
+    family: createFamily(lesson, built),
+    findError(variant, parameters) {
+      const build = find(variant, parameters);
+      return build.ok ? null : build.error;
+    },
+    findSourceLines: (spec) =>
+      findSourceLines((tracer) => buildCluster(withTracer(tracer), spec), spec),
+  };
+}
+
+function unwrap(build: Result<Build>): Build {
+  if (build.ok) return build.value;
+  throw new UsageError(build.error);
+}

@@ -1,0 +1,141 @@
+/**
+ * The verdict of a user's claim. Its sentence quotes the fields that the condition read, and its
+ * witness is the steps that last changed them.
+ */
+import { count } from '../../base/format.ts';
+import { canonical, type Json } from '../../base/json.ts';
+import { unknown, violated, type Judgement } from '../../checkers/claim.ts';
+import { toWitness } from '../../checkers/stated.ts';
+import type { NodeView } from '../../trace/event.ts';
+import { formatData } from '../program/data.ts';
+import { HISTORY, type Answer, type Subject, type UserClaim } from './ask-claim.ts';
+import type { HistoryRecorder } from './history.ts';
+
+/** A node's state from this event on. */
+export interface NodeChange {
+  readonly event: number;
+  readonly view: NodeView;
+}
+
+/** The run up to the event at which the claim was evaluated. */
+export interface RunSoFar {
+  readonly event: number;
+  readonly subject: Subject;
+  /** By node index. */
+  readonly changes: readonly (readonly NodeChange[])[];
+  readonly history: HistoryRecorder | null;
+}
+
+/** A clause of the sentence, with the event that made it true, or -1. */
+interface Detail {
+  readonly text: string;
+  readonly event: number;
+}
+
+const MAX_DETAILS = 8;
+const MAX_VALUE_LENGTH = 60;
+
+const RESULTS: Readonly<Record<UserClaim['kind'], string>> = {
+  always: 'is false',
+  atEnd: 'is false when the run ends',
+  possible: 'happens',
+  everyStep: 'is false',
+  forAllPairs: 'is false',
+};
+
+export function explainResult(claim: UserClaim, answer: Answer, run: RunSoFar): Judgement {
+  const { evaluation } = answer;
+  if (evaluation.type !== 'value') {
+    const error =
+      evaluation.type === 'error' ? evaluation.error : 'It reads a time that is unknown.';
+    const sentence = `The claim “${claim.title}” has an error. ${error}`;
+    return claim.kind === 'possible'
+      ? unknown(sentence, [run.event])
+      : violated(sentence, [run.event]);
+  }
+  const reads = [
+    ...new Map((evaluation.reads ?? []).map((read) => [read.join('.'), read])).values(),
+  ];
+  const details = [
+    ...reads.map(([node, field]) => describeField(claim, run, node, field)),
+    ...(evaluation.pair ?? []).map(([node, index], n) =>
+      describeMark(run, 'ab'.charAt(n), node, index),
+    ),
+    ...(evaluation.pair ? [] : describeOthers(answer, run)),
+  ];
+  // Fields that a step has changed explain more than fields that still have their initial values.
+  const ranked = details.toSorted((a, b) => Number(b.event >= 0) - Number(a.event >= 0));
+  const shown = details.filter((detail) => ranked.indexOf(detail) < MAX_DETAILS);
+  const texts = [...shown.map(({ text }) => text), ...(shown.length < details.length ? ['…'] : [])];
+  const because = texts.length === 0 ? '' : `: ${texts.join(', ')}`;
+  const events = [...details.map(({ event }) => event), run.event].filter((event) => event >= 0);
+  return violated(`“${claim.title}” ${RESULTS[claim.kind]}${because}.`, toWitness(events));
+}
+
+function describeField(claim: UserClaim, run: RunSoFar, node: string, field: string): Detail {
+  const initial =
+    claim.build.declaration.roles.find(({ nodes }) => nodes.includes(node))?.state ?? {};
+  const read = (view: NodeView): Json => {
+    if (field === '$up') return view.status !== 'down';
+    if (field === '$value') return view.value;
+    return Object.hasOwn(view.fields, field)
+      ? (view.fields[field] ?? null)
+      : (initial[field] ?? null);
+  };
+  const name = `${node}.${field === '$value' ? 'value' : field}`;
+  const { change } = run.subject;
+  if (change) {
+    const [before, after] = change.map((view) => formatBriefly(read(view)));
+    return {
+      text: before === after ? `${name} stays ${after}` : `${name} goes from ${before} to ${after}`,
+      event: -1,
+    };
+  }
+  const changes = run.changes[claim.allNodes.indexOf(node)] ?? [];
+  const values = changes.map(({ view }) => read(view));
+  const value = values.at(-1) ?? null;
+  const text = canonical(value);
+  const lastOther = values.findLastIndex((one) => one !== value && canonical(one) !== text);
+  const event = lastOther < 0 ? -1 : (changes[lastOther + 1]?.event ?? -1);
+  if (field === '$up') return { text: `${node} is ${value ? 'up' : 'down'}`, event };
+  return { text: `${name} = ${formatBriefly(value)}`, event };
+}
+
+function describeMark({ history }: RunSoFar, name: string, node: string, index: number): Detail {
+  const { label = '', data = null } = history?.data.marks[node]?.[index] ?? {};
+  const text = `${name} is ${node}’s “${label}”${data === null ? '' : ` with ${formatBriefly(data)}`}`;
+  return { text, event: history?.markEvents.get(node)?.[index] ?? -1 };
+}
+
+function describeOthers(
+  { reads, readsMessages }: Answer,
+  { subject, history }: RunSoFar,
+): Detail[] {
+  const details: Detail[] = [];
+  if (readsMessages) {
+    const types = (subject.system?.listMessages() ?? []).map(({ type }) => type).sort();
+    const counts = [...new Set(types)].map(
+      (type) => `${types.filter((one) => one === type).length} “${type}”`,
+    );
+    details.push({ text: `${counts.join(' and ') || 'no message'} in flight`, event: -1 });
+  }
+  if (history && reads.includes(HISTORY)) {
+    const { operations, marks } = history.data;
+    const sizes = Object.entries({ operation: operations, mark: marks })
+      .map(([noun, byNode]) => ({
+        noun,
+        size: Object.values<readonly unknown[]>(byNode).flat().length,
+      }))
+      .filter(({ size }) => size > 0)
+      .map(({ noun, size }) => count(size, noun));
+    const text =
+      sizes.length === 0 ? 'the history is empty' : `the history has ${sizes.join(' and ')}`;
+    details.push({ text, event: history.lastEvent });
+  }
+  return details;
+}
+
+function formatBriefly(value: Json): string {
+  const text = formatData(value);
+  return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH - 1)}…` : text;
+}

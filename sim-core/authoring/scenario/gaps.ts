@@ -1,0 +1,120 @@
+/**
+ * What model checking leaves out of a protocol, and which claims depend on it.
+ *
+ * The search delays any message for any time. For a safety claim about node states, that already
+ * covers pauses, drift, partitions and the loss of datagrams: a lost message is one that has not
+ * arrived yet. It does not cover them for a claim about the end of a run or about messages in
+ * flight, on a `fifo` link, or if long timers wait for all messages.
+ */
+import { formatList, formatTimes } from '../../base/format.ts';
+import type { Budgets } from '../../lesson/budgets.ts';
+import type { Gap, LimitsMet } from '../../lesson/derived-model.ts';
+import type { Declaration } from '../program/declaration.ts';
+
+export interface SearchedClaim {
+  readonly declaration: Declaration;
+  /** The budgets that were derived from the declaration. */
+  readonly budgets: Budgets;
+  readonly claim: string;
+  readonly readsMessages: boolean;
+}
+
+const READINGS =
+  'No violation was found, but a node reads a clock or calls me.random, and the search tries only one value.';
+
+export function findGap(searched: SearchedClaim, limits: LimitsMet): Gap | null {
+  const why = limits.hasReadings ? READINGS : findUnmodelledFault(searched);
+  if (why !== null) return { why, isDeclared: false };
+  const usedUp = [...new Set(limits.usedUp)]
+    .filter((budget) => budget !== '' && !(budget === 'losses' && isCoveredByDelay(searched)))
+    .sort();
+  const unchosen = usedUp.filter((budget) => !isChosen(searched, limits.budgets, budget));
+  if (unchosen.length > 0) {
+    const cause = `a budget cut runs off: ${describeBudgets(unchosen, limits.budgets)}`;
+    const options = [...new Set(unchosen.map(getOption))]
+      .map((option) => `${option}: 1`)
+      .join(', ');
+    const advice = `To check the claim within a bound, declare it with sim.explore({ ${options} }).`;
+    return { why: `No violation was found, but ${cause}. ${advice}`, isDeclared: false };
+  }
+  if (usedUp.length === 0) return null;
+  const bounds = describeBudgets(usedUp, limits.budgets);
+  return { why: `States beyond these bounds are not checked: ${bounds}.`, isDeclared: true };
+}
+
+function findUnmodelledFault(searched: SearchedClaim): string | null {
+  const { faults, budgets, link } = searched.declaration;
+  const possible = faults.filter(({ chance }) => chance.num > 0);
+  const partition = possible.find(({ type }) => type === 'partition');
+  // A tcp link only holds messages, so a partition that heals is a delay.
+  const isDelay = link === 'tcp' && budgets.longTimers.length === 0;
+  const heals = possible.every(({ type, lasts }) => type !== 'partition' || lasts !== null);
+  if (partition && !isCoveredByDelay(searched) && !(isDelay && heals)) {
+    return `No violation was found, but the search does not model the partition in line ${partition.line}.`;
+  }
+  const pause = possible.find(({ type }) => type === 'pause');
+  if (pause && budgets.longTimers.length > 0) {
+    return `No violation was found, but the pause in line ${pause.line} can outlast a long timer, which the search assumes away.`;
+  }
+  const crashes = possible.filter(({ type }) => type === 'crash');
+  const lasting = crashes.find(({ lasts, nodes }) =>
+    crashes.some(
+      (other) =>
+        lasts === null && other.lasts !== null && other.nodes.some((node) => nodes.includes(node)),
+    ),
+  );
+  if (!lasting || isCoveredByDelay(searched)) return null;
+  return `No violation was found, but the search always restarts the node that line ${lasting.line} crashes for good.`;
+}
+
+function isCoveredByDelay({ declaration, claim, readsMessages }: SearchedClaim): boolean {
+  const isAboutTheEnd = declaration.claims.some(({ id, kind }) => id === claim && kind === 'atEnd');
+  const hasLongTimers = declaration.budgets.longTimers.length > 0;
+  return !isAboutTheEnd && !readsMessages && !hasLongTimers && declaration.link !== 'fifo';
+}
+
+/** True if the protocol or the search's own options set this budget. */
+function isChosen({ declaration, budgets }: SearchedClaim, used: Budgets, budget: string): boolean {
+  const { maxLosses, maxDuplicates, maxTimeouts } = declaration.budgets;
+  if (budget === 'losses') return maxLosses !== null || used.losses !== budgets.losses;
+  if (budget === 'duplicates')
+    return maxDuplicates !== null || used.duplicates !== budgets.duplicates;
+  const [roleName = '', timer = ''] = budget.split('/');
+  const nodes = declaration.roles.find(({ name }) => name === roleName)?.nodes ?? [];
+  const isSet = (name: string): boolean => Object.hasOwn(maxTimeouts, name);
+  return (
+    ['*', roleName, timer].some(isSet) ||
+    nodes.some(isSet) ||
+    used.timeouts[budget] !== budgets.timeouts[budget]
+  );
+}
+
+function getOption(budget: string): string {
+  if (budget === 'losses') return 'maxLosses';
+  return budget === 'duplicates' ? 'maxDuplicates' : 'maxTimeouts';
+}
+
+function describeBudgets(names: readonly string[], budgets: Budgets): string {
+  return formatList(
+    names.map((name) => {
+      if (name === 'losses') return describeLimit('a message is lost', budgets.losses);
+      if (name === 'duplicates')
+        return describeLimit('a message is duplicated', budgets.duplicates);
+      const limits = Object.entries(budgets.timeouts).filter(([key]) =>
+        `/${key}`.endsWith(`/${name}`),
+      );
+      const max =
+        limits.length > 0
+          ? Math.max(...limits.map(([, limit]) => limit))
+          : (budgets.timeouts['*'] ?? 0);
+      const [role, timer] = name.split('/');
+      return describeLimit(`the “${timer}” timer of ${role} fires`, max);
+    }),
+  );
+}
+
+function describeLimit(event: string, max: number): string {
+  return max === 0
+    ? event.replace(/ (is|fires)\b/, (_, verb) => (verb === 'is' ? ' is never' : ' never fires'))
+    : `${event} at most ${formatTimes(max)}`;
+}

@@ -1,0 +1,93 @@
+/** Collects the operations and marks of a run for claims that read the history. */
+import { getFields } from '../../base/fields.ts';
+import { readFact } from '../../checkers/stated.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import type { HistoryData, MarkData, OperationData, VectorClock } from '../program/program.ts';
+
+export const HISTORY_EVENTS = ['begin', 'end', 'marked'] as const;
+
+/** True for the end that an operation gets because the run is over. */
+export function isLeftOpen({ kind, why, data }: TraceEvent): boolean {
+  return (
+    kind === 'end' &&
+    why === 'info' &&
+    getFields(data)['error'] === 'still open at the end of the run'
+  );
+}
+
+export class HistoryRecorder {
+  /** A new object after each change. */
+  data: HistoryData = { operations: {}, marks: {} };
+  /** The events of each node's marks. */
+  readonly markEvents = new Map<string, number[]>();
+  /** The last event that changed the history. */
+  lastEvent = -1;
+  private readonly keepsTimes: boolean;
+  private returned: VectorClock = {};
+
+  /** @param keepsTimes false for model checking */
+  constructor(keepsTimes: boolean) {
+    this.keepsTimes = keepsTimes;
+  }
+
+  see(event: TraceEvent): void {
+    const before = this.data;
+    if (event.kind === 'begin') this.begin(event);
+    else if (event.kind === 'end' && !isLeftOpen(event)) this.end(event);
+    else if (event.kind === 'fact') this.mark(event);
+    if (this.data !== before) this.lastEvent = event.index;
+  }
+
+  private begin({ node, type, data, at }: TraceEvent): void {
+    const { key = '', args = {} } = getFields(data);
+    const operation: OperationData = {
+      name: type,
+      args: { ...getFields(args), ...(key !== '' && { key }) },
+      ...{ outcome: 'pending', value: null, error: '', past: this.returned },
+      ...(this.keepsTimes && { startedAt: at }),
+    };
+    this.setOperations(node, [...this.getOperations(node), operation]);
+  }
+
+  private end({ node, why, data, at }: TraceEvent): void {
+    const all = this.getOperations(node);
+    const open = all.at(-1);
+    if (!open) return;
+    const { value = null, error = '' } = getFields(data);
+    const outcome = why === 'ok' || why === 'fail' ? why : 'unknown';
+    const ended = { ...open, value, error: outcome === 'fail' ? String(error) : '' };
+    this.setOperations(
+      node,
+      all.with(-1, { ...ended, outcome, ...(this.keepsTimes && { endedAt: at }) }),
+    );
+    if (outcome !== 'unknown') this.returned = { ...this.returned, [node]: all.length };
+  }
+
+  private mark(event: TraceEvent): void {
+    const fact = readFact(event, 'marked');
+    if (!fact) return;
+    const { node, at, index } = event;
+    const past = Object.fromEntries(
+      Object.entries(getFields(fact.past)).map(([name, n]) => [name, Number(n)]),
+    );
+    const mark: MarkData = {
+      label: fact.label,
+      data: fact.data,
+      past,
+      ...(this.keepsTimes && { time: at }),
+    };
+    const { marks } = this.data;
+    const earlier = Object.hasOwn(marks, node) ? (marks[node] ?? []) : [];
+    this.data = { ...this.data, marks: { ...marks, [node]: [...earlier, mark] } };
+    this.markEvents.set(node, [...(this.markEvents.get(node) ?? []), index]);
+  }
+
+  private getOperations(node: string): readonly OperationData[] {
+    const { operations } = this.data;
+    return Object.hasOwn(operations, node) ? (operations[node] ?? []) : [];
+  }
+
+  private setOperations(node: string, list: readonly OperationData[]): void {
+    this.data = { ...this.data, operations: { ...this.data.operations, [node]: list } };
+  }
+}

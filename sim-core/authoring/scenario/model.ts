@@ -1,0 +1,122 @@
+/** The model of a build, for model checking. The declared faults become budgets. */
+import type { Budgets } from '../../lesson/budgets.ts';
+import type { CrashLimit, DerivedModel } from '../../lesson/derived-model.ts';
+import type { MinimalModel } from '../../lesson/scenario.ts';
+import { CALLS_RETURN, type Declaration, type FaultDeclaration } from '../program/declaration.ts';
+import { SLEEP_TIMER, type Build } from '../program/program.ts';
+import { createClaims } from './claims.ts';
+import { createCluster, type LineTracer } from './cluster.ts';
+import { findGap } from './gaps.ts';
+import { getLinkSettings } from './network.ts';
+import { listTimers } from './part.ts';
+
+const RATES = { losses: 'lossRate', duplicates: 'duplicationRate' } as const;
+
+/** The search tries every permutation of the symmetric nodes, and allows no more than this many. */
+const MAX_PERMUTATIONS = 720;
+
+export function createModel(build: Build, tracer: LineTracer | null): MinimalModel {
+  const { declaration } = build;
+  const { drawFaults: _, ...cluster } = createCluster(build, tracer);
+  const crashes = declaration.faults.filter(
+    ({ type, chance }) => type === 'crash' && chance.num > 0,
+  );
+  const budgets = deriveBudgets(declaration, crashes);
+  const messageReaders = new Set<string>();
+  const derived: DerivedModel = {
+    parameters: Object.fromEntries(declaration.parameters.map(({ id, value }) => [id, value])),
+    crashLimits:
+      budgets.crashes > sum(crashes.map(({ count }) => count)) ? [] : listCrashLimits(crashes),
+    stayDown: (budgets.mortal ?? []).filter((node) =>
+      crashes.every(({ nodes, lasts }) => lasts === null || !nodes.includes(node)),
+    ),
+    hasRate: (fault) => hasRate(declaration, fault),
+    canOccur: (fault, from, to) =>
+      hasRate(declaration, fault)
+        ? (getLinkSettings(declaration, from, to)[RATES[fault]]?.num ?? 0) > 0
+        : budgets[fault] > 0,
+    findGap: (claim, limits) =>
+      findGap({ declaration, budgets, claim, readsMessages: messageReaders.has(claim) }, limits),
+  };
+  return {
+    ...cluster,
+    claims: createClaims(build, messageReaders).filter(({ name }) => name !== CALLS_RETURN),
+    onlyStates: true,
+    disabled: [],
+    whenIdle: declaration.roles.flatMap((role) =>
+      listTimers(role)
+        .filter((timer) => declaration.budgets.longTimers.includes(timer))
+        .map((timer) => `${role.name}/${timer}`),
+    ),
+    budgets,
+    symmetric: guessSymmetricGroups(declaration, crashes),
+    derived,
+  };
+}
+
+function hasRate({ network }: Declaration, fault: keyof typeof RATES): boolean {
+  return network.some((link) => (link[RATES[fault]]?.num ?? 0) > 0);
+}
+
+function deriveBudgets(declaration: Declaration, crashes: readonly FaultDeclaration[]): Budgets {
+  const { maxTimeouts, maxCrashes, maxLosses, maxDuplicates } = declaration.budgets;
+  const find = (name: string) => (Object.hasOwn(maxTimeouts, name) ? maxTimeouts[name] : undefined);
+  // A sleep has no budget, because a script cannot continue without it.
+  const timeouts = declaration.roles.flatMap((role) =>
+    listTimers(role)
+      .filter((timer) => timer !== SLEEP_TIMER || role.script === null)
+      .flatMap((timer) => {
+        const key = `${role.name}/${timer}`;
+        const ofNodes = role.nodes.filter((node) => node !== role.name && find(node) !== undefined);
+        return [
+          [key, find(timer) ?? find(role.name) ?? find('*') ?? 1] as const,
+          ...ofNodes.map((node) => [`${node}/${key}`, find(node) ?? 1] as const),
+        ];
+      }),
+  );
+  const mortal = [...new Set(crashes.flatMap(({ nodes }) => nodes))];
+  return {
+    timeouts: Object.fromEntries(timeouts),
+    crashes: maxCrashes ?? sum(crashes.map(({ count }) => count)),
+    mortal: mortal.length > 0 ? mortal : null,
+    losses: maxLosses ?? Number(hasRate(declaration, 'losses')),
+    duplicates: maxDuplicates ?? Number(hasRate(declaration, 'duplicates')),
+  };
+}
+
+/** Limits each node, and the nodes of each declaration, to the crashes that a run can have. */
+function listCrashLimits(crashes: readonly FaultDeclaration[]): CrashLimit[] {
+  const groups = crashes.flatMap(({ nodes }) => [nodes, ...nodes.map((node) => [node])]);
+  return groups.map((group) => {
+    const shares = crashes.map(({ nodes, count }) =>
+      Math.min(count, nodes.filter((node) => group.includes(node)).length),
+    );
+    return { nodes: group, max: sum(shares) };
+  });
+}
+
+/** Groups the nodes of each role by the crashes that they may have. The search verifies the rest. */
+function guessSymmetricGroups(
+  { roles }: Declaration,
+  crashes: readonly FaultDeclaration[],
+): string[][] {
+  const getKey = (node: string): string => crashes.map(({ nodes }) => nodes.includes(node)).join();
+  const groups = roles
+    .filter(({ symmetric }) => symmetric)
+    .flatMap(({ nodes }) =>
+      [...new Set(nodes.map(getKey))].map((key) => nodes.filter((node) => getKey(node) === key)),
+    );
+  let permutations = 1;
+  return groups
+    .filter((group) => group.length > 1)
+    .sort((a, b) => b.length - a.length)
+    .filter((group) => {
+      const more = group.reduce((product, _, index) => product * (index + 1), permutations);
+      if (more <= MAX_PERMUTATIONS) permutations = more;
+      return more <= MAX_PERMUTATIONS;
+    });
+}
+
+function sum(numbers: readonly number[]): number {
+  return numbers.reduce((total, one) => total + one, 0);
+}

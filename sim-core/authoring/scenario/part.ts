@@ -1,0 +1,60 @@
+/**
+ * A node of a role as a part. Its state machine has no states and one transition per handler, and
+ * each transition asks the program for the step.
+ */
+import { createMachine, type AnyStateMachine } from 'xstate';
+import type { Fields } from '../../base/fields.ts';
+import { handle, type HandlerResult } from '../../kernel/machine.ts';
+import { definePart, type CrashPoints, type Part, type PartInput } from '../../kernel/part.ts';
+import type { Input } from '../../kernel/stepper.ts';
+import { MAP, SET } from '../program/data.ts';
+import type { RoleDeclaration } from '../program/declaration.ts';
+import { GHOST_FIELD, RESTART, SLEEP_TIMER, START, WAIT_TIMER } from '../program/program.ts';
+
+/** Takes one step of one node. */
+export type NodeStep = (context: Fields, input: Input) => HandlerResult;
+
+/** Each `setTimer` effect has its own range. */
+const NO_RANGE = { low: 0, high: 0 };
+
+export function createPart(role: RoleDeclaration, step: NodeStep, crashPoints: CrashPoints): Part {
+  const { name, durable } = role;
+  return definePart({
+    name,
+    machine: createRoleMachine(role, step),
+    timers: Object.fromEntries(listTimers(role).map((timer) => [timer, NO_RANGE])),
+    durable,
+    records: [durable],
+    sets: [SET, MAP],
+    crashPoints,
+    ghost: GHOST_FIELD,
+  });
+}
+
+export function listTimers({ timers, script }: RoleDeclaration): string[] {
+  return [...timers.map(({ name }) => name), ...(script ? [SLEEP_TIMER, WAIT_TIMER] : [])];
+}
+
+function createRoleMachine(role: RoleDeclaration, step: NodeStep): AnyStateMachine {
+  // The inspector shows the name of a transition's rule.
+  const toTransition = (name: string) => {
+    const rule: NodeStep = (context, input) => step(context, input);
+    return { actions: handle(Object.defineProperty(rule, 'name', { value: name })) };
+  };
+  const handlers = [...role.messages, ...role.timers];
+  const start = (context: Fields, { input }: { readonly input: PartInput }): HandlerResult => {
+    const { lives, $answers } = input;
+    return step(context, { type: lives ? RESTART : START, ...($answers && { $answers }) });
+  };
+  const config = {
+    id: role.name,
+    context: ({ input }: { readonly input: PartInput }) => ({ ...role.state, ...input.restored }),
+    entry: handle(start),
+    on: Object.fromEntries([
+      ...handlers.map(({ name, line }) => [name, toTransition(`handler in line ${line}`)]),
+      ...(role.script ? [['*', toTransition(`script in line ${role.script.line}`)]] : []),
+    ]),
+  };
+  // XState's types cannot describe a machine whose inputs are known only at run time.
+  return createMachine(config as never);
+}

@@ -1,0 +1,31 @@
+/**
+ * Loads a protocol's source into this JavaScript realm. The code gets all the rights of its host, so
+ * use this only for the user's own file, or inside a sandbox.
+ */
+import { err, type Result } from '../../base/result.ts';
+import type { Scenario } from '../../lesson/scenario.ts';
+import { packCode } from '../../spec/protocol-code.ts';
+import { describeError } from '../program/errors.ts';
+import type { Program } from '../program/program.ts';
+import { SOURCE_FILE, toModule } from '../runtime/compiled-module.ts';
+import { createProgram } from '../runtime/create-program.ts';
+import { createScenario } from '../scenario/create-scenario.ts';
+import { compileSource } from './compile.ts';
+
+/** @param code the packed source, if it comes from a link. Runs then carry exactly that text. */
+export function loadTrustedScenario(source: string, code?: string): Result<Scenario> {
+  const program = loadTrustedProgram(source);
+  return program.ok ? createScenario(program.value, code ?? packCode(source)) : program;
+}
+
+export function loadTrustedProgram(source: string): Result<Program> {
+  const compiled = compileSource(source);
+  if (!compiled.ok) return compiled;
+  try {
+    // An indirect eval runs in the global scope, and keeps the line numbers.
+    const evaluate: (code: string) => (...args: unknown[]) => void = globalThis.eval;
+    return createProgram(toModule(evaluate(compiled.value)));
+  } catch (error) {
+    return err(describeError(error, SOURCE_FILE));
+  }
+}

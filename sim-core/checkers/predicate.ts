@@ -1,0 +1,24 @@
+/**
+ * Predicates: claims that read states instead of events. Only a user's protocol has them. The model
+ * checker applies a predicate to each state, so it adds no memory to the state space.
+ */
+import type { Json } from '../base/json.ts';
+import type { NodeView, SystemView } from '../trace/event.ts';
+
+export type Predicate =
+  | {
+      /** Whether it must be true in every state, or only where a run ends. */
+      readonly when: 'always' | 'at end';
+      /** Creates the test for one search. The test may cache its results. */
+      createTest(): StateTest;
+    }
+  | { readonly when: 'every step'; readonly test: ChangeTest };
+
+/** @param memory the `state()` of the claim's monitor, as the same object for equal states */
+export type StateTest = (system: SystemView, memory: Json) => PredicateResult;
+
+/** Tests one change of one node. */
+export type ChangeTest = (before: NodeView, after: NodeView) => PredicateResult;
+
+/** True or false, or a message that says why the model checker cannot evaluate the predicate. */
+export type PredicateResult = boolean | string;

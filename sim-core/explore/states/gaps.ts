@@ -1,0 +1,62 @@
+/** Gaps of a search of a derived model: the reasons why a claim is *not checked*. */
+import type { Claim } from '../../checkers/claim.ts';
+import type { ScheduledChoice } from '../../kernel/scheduler.ts';
+import type { LimitsMet } from '../../lesson/derived-model.ts';
+import type { MinimalModel } from '../../lesson/scenario.ts';
+import { runCluster } from '../../run/run.ts';
+import { withSteps } from '../../run/steps.ts';
+import type { ClaimStatus } from './findings.ts';
+import type { Reach } from './report.ts';
+
+export const CUT_OFF =
+  'The claim is false in a state where only a timer’s budget stops the run. ' +
+  'The run may never make it true.';
+
+export const CYCLE = 'The claim stays false on a cycle of states, so a run may never make it true.';
+
+const UNTIMED_ONLY =
+  'The search ignores time and found a violation, but the same steps do not violate the claim ' +
+  'when time passes.';
+
+/** The search that the statuses come from. */
+export interface SearchExtent extends LimitsMet {
+  readonly seed: number;
+  readonly reach: Reach;
+}
+
+/** Returns the status with its gap, if it has one. */
+export function addGap(
+  config: MinimalModel,
+  plain: ClaimStatus,
+  extent: SearchExtent,
+): ClaimStatus {
+  const claim = config.claims.find(({ name }) => name === plain.claim);
+  if (!config.derived || !claim) return plain;
+  // Only a claim about a history has a premise. Any state exercises the others.
+  const status = claim.historyModel ? plain : { ...plain, hasSeenEvent: true, hasMetPremise: true };
+  if (status.violation) {
+    if (isRepeatedInTime(config, claim, status.violation.steps, extent.seed)) return status;
+    return { ...status, violation: null, gap: { why: UNTIMED_ONLY, isDeclared: false } };
+  }
+  const gap = status.gap ?? findUnfinished(status, extent.reach);
+  const found = gap ?? config.derived.findGap(claim.name, extent);
+  return found ? { ...status, gap: found } : status;
+}
+
+function findUnfinished({ needsRest }: ClaimStatus, reach: Reach): ClaimStatus['gap'] {
+  if (reach !== 'memory' && !(reach === 'depth' && needsRest)) return undefined;
+  const why = `No violation was found, but the search stopped at its ${reach} limit.`;
+  return { why, isDeclared: false };
+}
+
+function isRepeatedInTime(
+  config: MinimalModel,
+  claim: Claim,
+  steps: readonly ScheduledChoice[],
+  seed: number,
+): boolean {
+  const spec = { scenario: '', variant: '', parameters: {}, seed, interventions: [] };
+  const cluster = { ...config, claims: [claim] };
+  const { verdicts } = runCluster(cluster, withSteps(spec, steps), { skipFingerprint: true });
+  return verdicts[0]?.outcome === 'violated';
+}

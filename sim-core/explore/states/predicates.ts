@@ -1,0 +1,109 @@
+/** Evaluation of predicate claims (`checkers/predicate.ts`) in the states of a search. */
+import type { Json } from '../../base/json.ts';
+import type { Claim } from '../../checkers/claim.ts';
+import type { ChangeTest, PredicateResult, StateTest } from '../../checkers/predicate.ts';
+import type { MessageView, NodeView, SystemView } from '../../trace/event.ts';
+import { newRow, type Row } from './rows.ts';
+import type { StateSpace } from './space.ts';
+import type { Renaming, Symmetry } from './symmetry.ts';
+
+/** A predicate, with its claim's index among the claims that the search checks. */
+export interface StatePredicate {
+  readonly index: number;
+  readonly isAboutTheEnd: boolean;
+  readonly test: StateTest;
+}
+
+export interface ChangePredicate {
+  readonly index: number;
+  readonly test: ChangeTest;
+  /** Results, by the value numbers of the node before and after the change. */
+  readonly results: Map<string, PredicateResult>;
+}
+
+export class Predicates {
+  readonly ofStates: readonly StatePredicate[];
+  readonly ofChanges: readonly ChangePredicate[];
+  /** The first renaming under which a true predicate was not true. */
+  asymmetry: Renaming | null = null;
+  private readonly system: RowView;
+  private readonly twin = newRow();
+
+  constructor(
+    claims: readonly Claim[],
+    private readonly space: StateSpace,
+    private readonly symmetry: Symmetry | null,
+  ) {
+    this.system = new RowView(space);
+    this.ofStates = claims.flatMap(({ predicate }, index) => {
+      if (!predicate || predicate.when === 'every step') return [];
+      return [{ index, isAboutTheEnd: predicate.when === 'at end', test: predicate.createTest() }];
+    });
+    this.ofChanges = claims.flatMap(({ predicate }, index) =>
+      predicate?.when === 'every step' ? [{ index, test: predicate.test, results: new Map() }] : [],
+    );
+  }
+
+  /** With symmetry, a state stands for all its renamings, so a true result is verified in each. */
+  testState(predicate: StatePredicate, row: Row): PredicateResult {
+    const { symmetry, twin } = this;
+    const result = this.testRow(predicate, row);
+    if (result !== true || symmetry === null) return result;
+    for (let i = 1; i < symmetry.renamings.length; i++) {
+      const renaming = symmetry.renamings[i];
+      if (!renaming) break;
+      symmetry.write(row, renaming, twin);
+      if (this.testRow(predicate, twin) !== true) this.asymmetry ??= renaming;
+    }
+    return true;
+  }
+
+  /** Takes the value numbers of a node before and after a step. */
+  testChange({ test, results }: ChangePredicate, before: number, after: number): PredicateResult {
+    const key = `${before} ${after}`;
+    const known = results.get(key);
+    if (known !== undefined) return known;
+    const { space, symmetry } = this;
+    const view = (value: number): NodeView => space.stage.nodes.get(value).view;
+    const result = test(view(before), view(after));
+    results.set(key, result);
+    if (result !== true || symmetry === null) return result;
+    const differing = symmetry.renamings.find((renaming) => {
+      const rename = (value: number): NodeView => view(symmetry.renamed(value, renaming));
+      return test(rename(before), rename(after)) !== true;
+    });
+    this.asymmetry ??= differing ?? null;
+    return true;
+  }
+
+  private testRow({ index, test }: StatePredicate, row: Row): PredicateResult {
+    const { space, system } = this;
+    system.row = row;
+    const memory: Json = space.memories.stateOf(row.values[space.memory] ?? 0, index);
+    return test(system, memory);
+  }
+}
+
+/** A state of the search, as a claim sees it. */
+class RowView implements SystemView {
+  row: Row = newRow();
+
+  constructor(private readonly space: StateSpace) {}
+
+  getNode(index: number): NodeView {
+    return this.space.stage.nodes.get(this.row.values[index] ?? 0).view;
+  }
+
+  listMessages(): readonly MessageView[] {
+    const { stage, surroundings, messages } = this.space;
+    const { values, length } = this.row;
+    return [
+      ...[...values.subarray(messages, length)].map((value) => stage.messages.get(value).view),
+      ...[...values.subarray(0, surroundings)].flatMap((value) => stage.nodes.get(value).inbox),
+    ];
+  }
+
+  getTime(): null {
+    return null;
+  }
+}

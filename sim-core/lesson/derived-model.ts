@@ -1,0 +1,64 @@
+/**
+ * Models that are derived from a user's protocol. A lesson's author reviews what a minimal model
+ * leaves out. Nobody reviews a derived model, so its search is stricter:
+ *
+ * - A claim is *not checked* if the search left out something that the claim may depend on.
+ * - A violation counts only if a run with real times repeats it.
+ * - Each key of a timer has its own budget.
+ * - `symmetric` is a guess. A group that proves to be asymmetric is dropped without a warning.
+ */
+import type { NodeId } from '../base/names.ts';
+import type { Budgets } from './budgets.ts';
+
+export interface DerivedModel {
+  /** The parameter values of the model, by name. */
+  readonly parameters: { readonly [name: string]: number };
+  /** Limits within the crash budget. They do not apply if a search raises that budget. */
+  readonly crashLimits: readonly CrashLimit[];
+  /** Nodes that never restart. */
+  readonly stayDown: readonly NodeId[];
+  /** True if the protocol declares a rate for this fault on any link. */
+  hasRate(fault: 'losses' | 'duplicates'): boolean;
+  /** True if the fault can occur on this link. */
+  canOccur(fault: 'losses' | 'duplicates', from: NodeId, to: NodeId): boolean;
+  /** Returns what a search that found no violation of this claim has left out, or null. */
+  findGap(claim: string, limits: LimitsMet): Gap | null;
+}
+
+/** These nodes crash at most `max` times in total. */
+export interface CrashLimit {
+  readonly nodes: readonly NodeId[];
+  readonly max: number;
+}
+
+/** The limits that a search met. */
+export interface LimitsMet {
+  readonly budgets: Budgets;
+  /** The budgets that held back a step: `losses`, `duplicates` or `part/timer`. */
+  readonly usedUp: readonly string[];
+  /** True if a node read a clock or drew a random number. */
+  readonly hasReadings: boolean;
+}
+
+export interface Gap {
+  /** A message for the user. */
+  readonly why: string;
+  /** True if the author chose this limit. The claim then holds within the limit. */
+  readonly isDeclared: boolean;
+}
+
+/** Returns the model for a search whose budgets may allow faults that the protocol does not. */
+export function liftFaultLimits(
+  derived: DerivedModel,
+  budgets: Budgets,
+  own: Partial<Budgets> = {},
+): DerivedModel {
+  const isRaised = (fault: 'crashes' | 'losses' | 'duplicates') =>
+    budgets[fault] > (own[fault] ?? 0);
+  return {
+    ...derived,
+    crashLimits: isRaised('crashes') ? [] : derived.crashLimits,
+    canOccur: (fault, from, to) =>
+      derived.canOccur(fault, from, to) || (isRaised(fault) && !derived.hasRate(fault)),
+  };
+}
