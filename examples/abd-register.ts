@@ -1,9 +1,9 @@
+/** The register of Attiya, Bar-Noy and Dolev, with one writer. Each step needs only a majority. */
 import { protocol, type ScriptNode } from 'lightcone';
 
 type Copy = { version: number; value: string | null };
 type Messages = { query: object; copy: Copy; store: Copy; stored: object };
 
-// The register of Attiya, Bar-Noy and Dolev, with one writer. Each step needs only a majority.
 export default protocol<Messages>('ABD register', (sim) => {
   const noWriteBack = sim.variant('no write-back', { breaks: 'linearizable' });
   const writes = sim.parameter('writes', 6, { min: 1, max: 20, explore: 1 });

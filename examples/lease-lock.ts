@@ -1,3 +1,4 @@
+/** Clients increment a counter under a lock with a lease. A paused client can outlast its lease. */
 import { protocol, type Node } from 'lightcone';
 
 type Messages = {
@@ -10,7 +11,6 @@ type Messages = {
   fenced: object;
 };
 
-// Clients increment a counter under a lock with a lease. A paused client can outlast its lease.
 export default protocol<Messages>('Lease lock with fencing', (sim) => {
   const noFencing = sim.variant('no fencing', { breaks: 'linearizable' });
   const checksClock = sim.variant('checks its clock', { breaks: 'linearizable' });

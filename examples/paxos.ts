@@ -1,3 +1,4 @@
+/** Two proposers compete to have their value chosen by a majority of the acceptors. */
 import { protocol } from 'lightcone';
 
 type Proposal = { ballot: number; value: string };
@@ -8,7 +9,6 @@ type Messages = {
   accepted: object;
 };
 
-// Two proposers compete to have their value chosen by a majority of the acceptors.
 export default protocol<Messages>('Paxos', (sim) => {
   const breaksPromise = sim.variant('ignores its promise', { breaks: 'agreement' });
 

@@ -1,8 +1,8 @@
+/** Banks with 100 each send money while an auditor takes a snapshot of their total. */
 import { protocol } from 'lightcone';
 
 type Messages = { money: { amount: number }; marker: object };
 
-// Banks with 100 each send money while an auditor takes a snapshot of their total.
 export default protocol<Messages>('Chandy–Lamport snapshot', (sim) => {
   const COMPLETE = 'the snapshot has all the money';
   const unordered = sim.variant('unordered links', { breaks: COMPLETE });

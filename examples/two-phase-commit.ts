@@ -1,9 +1,9 @@
+/** A coordinator collects votes and announces one outcome. It crashes once in each run. */
 import { protocol, type Node } from 'lightcone';
 
 type Outcome = 'commit' | 'abort';
 type Messages = { prepare: object; vote: { yes: boolean }; decision: { outcome: Outcome } };
 
-// A coordinator collects votes and announces one outcome. It crashes once in each run.
 export default protocol<Messages>('Two-phase commit', (sim) => {
   const noLog = sim.variant('no log', { breaks: 'all decide alike' });
   const staysDown = sim.variant('coordinator stays down', { breaks: 'all decide' });

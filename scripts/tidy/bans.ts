@@ -37,11 +37,20 @@ function isInScope({ scope }: Ban, path: string, source: string, index: number):
 /** The loaders of scenarios and challenges. */
 const LOADERS = /^scenarios\/(?:challenges\/)?load\.ts$/;
 
+/** These files name the banned APIs in order to ban them in a user's protocol. */
+const PROTOCOL_GUARDS = /^sim-core\/authoring\/(?:runtime\/globals|source\/compile)\.ts$/;
+
 const isEngineFile = (path: string) =>
-  isSource(path) && !isTest(path) && /^(?:sim-core|scenarios)\//.test(path);
+  isSource(path) &&
+  !isTest(path) &&
+  /^(?:sim-core|scenarios)\//.test(path) &&
+  !PROTOCOL_GUARDS.test(path);
 const isTestFile = (path: string) => isSource(path) && (isTest(path) || path.startsWith('e2e/'));
 const isPageFile = (path: string) =>
-  isSource(path) && !isTest(path) && /^(?:sim-core|scenarios|app)\//.test(path);
+  isSource(path) &&
+  !isTest(path) &&
+  /^(?:sim-core|scenarios|app)\//.test(path) &&
+  !PROTOCOL_GUARDS.test(path);
 const isAnyFile = (path: string) => path !== 'package-lock.json';
 
 /** Joins two halves of a string, so that this file does not violate its own bans. */

@@ -387,6 +387,8 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     '@fontsource-variable/jetbrains-mono',
   ],
 
+  // Protocols that use only the public API.
+  examples: ['lightcone', 'xstate'],
   cli: ['sim-core/*', 'scenarios', 'node:', 'package.json', 'csv-parse', 'entities'],
   // The public API, which runs in Node and in browsers.
   package: ['sim-core/*', 'scenarios'],

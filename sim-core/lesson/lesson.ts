@@ -287,8 +287,8 @@ export type Expectation =
   /** Never violated. */
   | { readonly is: 'holds' }
   /**
-   * Violated in about this fraction of runs. A user's protocol may give no `share`. At least one run
-   * must then violate the claim, unless `isOptional` is set.
+   * Violated in about this fraction of runs. A user's protocol may give no `share`. At least one
+   * run must then violate the claim, unless `isOptional` is set.
    */
   | {
       readonly is: 'sometimes';

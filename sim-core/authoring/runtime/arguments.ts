@@ -10,7 +10,8 @@ const MAX_NAME_LENGTH = 40;
 export function toRange(time: unknown, what: string, least = 0): Range {
   const [low, high] = toPair(time);
   if (!(low >= least && low <= high && high <= HOUR_IN_MS)) {
-    const expected = `a number of milliseconds ${least === 0 ? 'from 0 ' : ''}up to an hour, or [low, high]`;
+    const lowest = least === 0 ? 'from 0 ' : '';
+    const expected = `a number of milliseconds ${lowest}up to an hour, or [low, high]`;
     throw new UsageError(`${what} should be ${expected}, not ${show(time)}.`);
   }
   return { low: Math.round(low * 1000) + 0, high: Math.round(high * 1000) + 0 };

@@ -170,11 +170,13 @@ function findProblem({ roles, roleByNode }: Definition, fault: FaultDeclaration)
 function findConflict(fault: FaultDeclaration, faults: readonly FaultDeclaration[]): string | null {
   for (const other of listRivals(fault, faults)) {
     if (fault.at === null || other.at === null) {
-      return `A node that crashes within a step can have no other crash or pause. See line ${other.line}.`;
+      const rule = 'A node that crashes within a step can have no other crash or pause.';
+      return `${rule} See line ${other.line}.`;
     }
     // A fault waits for the end of an earlier one on its node, and a lasting crash has no end.
     if (other.lasts === null && other.at.low <= fault.at.high) {
-      return `The crash in line ${other.line} may come first, and never ends. Give it a “for”, or make it later.`;
+      const advice = 'Give it a “for”, or make it later.';
+      return `The crash in line ${other.line} may come first, and never ends. ${advice}`;
     }
   }
   return null;

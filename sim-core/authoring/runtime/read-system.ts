@@ -20,7 +20,7 @@ export interface NodeReading {
 export function readNodes(definition: Definition, role: RoleDefinition): NodeReading[] {
   const { source, reads } = requireClaim(
     definition,
-    'Only a claim can read the states of nodes. A node has me.state, and learns the rest from messages.',
+    'Only a claim can read the states of nodes. A node has only me.state and its messages.',
   );
   return role.nodes.map((name) => {
     const view = source.getNode(name);

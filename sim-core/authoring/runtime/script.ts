@@ -1,7 +1,7 @@
 /**
  * Scripts: straight-line code that waits. JavaScript cannot copy a stack, and the model checker
  * needs plain data. A waiting script is therefore kept as a journal of the values that it has got.
- * To resume it, the script runs again from its top, without effects, until it reaches the same wait:
+ * To resume it, the script runs again from its top, without effects, up to the same wait:
  *
  *     send   receive   choose   send   receive   send   receive
  *     |------ repeated from the journal ------|--- live ---| waits
@@ -50,7 +50,7 @@ export function startScript(activation: Activation): ScriptState | null {
   return runRounds(activation, [], true);
 }
 
-/** Returns the script's next state, null if it has ended, or 'refused' if it still waits as before. */
+/** Returns the script's next state, null if it has ended, or 'refused' if nothing changes. */
 export function resumeScript(
   activation: Activation,
   script: ScriptState,

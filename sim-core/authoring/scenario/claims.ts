@@ -16,7 +16,7 @@ import { ClaimMonitor } from './claim-monitor.ts';
 import { createPredicate } from './claim-predicate.ts';
 import { HISTORY_EVENTS, HistoryRecorder, isLeftOpen } from './history.ts';
 
-/** `possible` is the observation that a *never* claim is violated, so every tool can find its run. */
+/** `possible` is a *never* claim that should be violated, so that every tool can find its run. */
 const KINDS: Readonly<Record<UserClaim['kind'], ClaimKind>> = {
   always: 'always',
   atEnd: 'eventually',

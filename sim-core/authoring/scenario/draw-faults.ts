@@ -87,7 +87,7 @@ function pickNodes({ nodes, count }: FaultDeclaration, draw: Draw): readonly str
     .sort(compareNames);
 }
 
-/** A crash or pause needs a running node, so it waits for the start, or for an earlier one to end. */
+/** A crash or pause needs a running node, so it waits for the start or an earlier fault's end. */
 function scheduleOutages(node: string, episodes: readonly Episode[]): ScriptedFault[] {
   let runsFrom = 0;
   return episodes

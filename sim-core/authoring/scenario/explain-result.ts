@@ -103,7 +103,8 @@ function describeField(claim: UserClaim, run: RunSoFar, node: string, field: str
 
 function describeMark({ history }: RunSoFar, name: string, node: string, index: number): Detail {
   const { label = '', data = null } = history?.data.marks[node]?.[index] ?? {};
-  const text = `${name} is ${node}’s “${label}”${data === null ? '' : ` with ${formatBriefly(data)}`}`;
+  const withData = data === null ? '' : ` with ${formatBriefly(data)}`;
+  const text = `${name} is ${node}’s “${label}”${withData}`;
   return { text, event: history?.markEvents.get(node)?.[index] ?? -1 };
 }
 

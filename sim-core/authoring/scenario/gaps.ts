@@ -19,12 +19,11 @@ export interface SearchedClaim {
   readonly readsMessages: boolean;
 }
 
-const READINGS =
-  'No violation was found, but a node reads a clock or calls me.random, and the search tries only one value.';
+const READINGS = 'a node reads a clock or calls me.random, and the search tries only one value';
 
 export function findGap(searched: SearchedClaim, limits: LimitsMet): Gap | null {
   const why = limits.hasReadings ? READINGS : findUnmodelledFault(searched);
-  if (why !== null) return { why, isDeclared: false };
+  if (why !== null) return { why: `No violation was found, but ${why}.`, isDeclared: false };
   const usedUp = [...new Set(limits.usedUp)]
     .filter((budget) => budget !== '' && !(budget === 'losses' && isCoveredByDelay(searched)))
     .sort();
@@ -34,7 +33,7 @@ export function findGap(searched: SearchedClaim, limits: LimitsMet): Gap | null 
     const options = [...new Set(unchosen.map(getOption))]
       .map((option) => `${option}: 1`)
       .join(', ');
-    const advice = `To check the claim within a bound, declare it with sim.explore({ ${options} }).`;
+    const advice = `To accept a bound, declare it, as in sim.explore({ ${options} }).`;
     return { why: `No violation was found, but ${cause}. ${advice}`, isDeclared: false };
   }
   if (usedUp.length === 0) return null;
@@ -42,6 +41,7 @@ export function findGap(searched: SearchedClaim, limits: LimitsMet): Gap | null 
   return { why: `States beyond these bounds are not checked: ${bounds}.`, isDeclared: true };
 }
 
+/** Returns a clause about a declared fault that the claim may depend on, or null. */
 function findUnmodelledFault(searched: SearchedClaim): string | null {
   const { faults, budgets, link } = searched.declaration;
   const possible = faults.filter(({ chance }) => chance.num > 0);
@@ -50,11 +50,11 @@ function findUnmodelledFault(searched: SearchedClaim): string | null {
   const isDelay = link === 'tcp' && budgets.longTimers.length === 0;
   const heals = possible.every(({ type, lasts }) => type !== 'partition' || lasts !== null);
   if (partition && !isCoveredByDelay(searched) && !(isDelay && heals)) {
-    return `No violation was found, but the search does not model the partition in line ${partition.line}.`;
+    return `the search does not model the partition in line ${partition.line}`;
   }
   const pause = possible.find(({ type }) => type === 'pause');
   if (pause && budgets.longTimers.length > 0) {
-    return `No violation was found, but the pause in line ${pause.line} can outlast a long timer, which the search assumes away.`;
+    return `the search does not let the pause in line ${pause.line} outlast a long timer`;
   }
   const crashes = possible.filter(({ type }) => type === 'crash');
   const lasting = crashes.find(({ lasts, nodes }) =>
@@ -64,7 +64,7 @@ function findUnmodelledFault(searched: SearchedClaim): string | null {
     ),
   );
   if (!lasting || isCoveredByDelay(searched)) return null;
-  return `No violation was found, but the search always restarts the node that line ${lasting.line} crashes for good.`;
+  return `the search always restarts the node that line ${lasting.line} crashes permanently`;
 }
 
 function isCoveredByDelay({ declaration, claim, readsMessages }: SearchedClaim): boolean {
@@ -97,9 +97,8 @@ function getOption(budget: string): string {
 function describeBudgets(names: readonly string[], budgets: Budgets): string {
   return formatList(
     names.map((name) => {
-      if (name === 'losses') return describeLimit('a message is lost', budgets.losses);
-      if (name === 'duplicates')
-        return describeLimit('a message is duplicated', budgets.duplicates);
+      if (name === 'losses') return describeLimit('a loss', 'occurs', budgets.losses);
+      if (name === 'duplicates') return describeLimit('a duplicate', 'occurs', budgets.duplicates);
       const limits = Object.entries(budgets.timeouts).filter(([key]) =>
         `/${key}`.endsWith(`/${name}`),
       );
@@ -108,13 +107,11 @@ function describeBudgets(names: readonly string[], budgets: Budgets): string {
           ? Math.max(...limits.map(([, limit]) => limit))
           : (budgets.timeouts['*'] ?? 0);
       const [role, timer] = name.split('/');
-      return describeLimit(`the “${timer}” timer of ${role} fires`, max);
+      return describeLimit(`the “${timer}” timer of ${role}`, 'fires', max);
     }),
   );
 }
 
-function describeLimit(event: string, max: number): string {
-  return max === 0
-    ? event.replace(/ (is|fires)\b/, (_, verb) => (verb === 'is' ? ' is never' : ' never fires'))
-    : `${event} at most ${formatTimes(max)}`;
+function describeLimit(subject: string, verb: string, max: number): string {
+  return max === 0 ? `${subject} never ${verb}` : `${subject} ${verb} at most ${formatTimes(max)}`;
 }

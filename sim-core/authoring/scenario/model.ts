@@ -95,7 +95,7 @@ function listCrashLimits(crashes: readonly FaultDeclaration[]): CrashLimit[] {
   });
 }
 
-/** Groups the nodes of each role by the crashes that they may have. The search verifies the rest. */
+/** Groups each role's nodes by the crashes that they may have. The search verifies the rest. */
 function guessSymmetricGroups(
   { roles }: Declaration,
   crashes: readonly FaultDeclaration[],

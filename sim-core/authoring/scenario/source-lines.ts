@@ -21,7 +21,7 @@ const EVENT_KINDS: Partial<Record<Effect['type'], EventKind>> = {
 
 /**
  * Returns one line per event, or 0 for an event without one. An effect has the line that requested
- * it. A delivery or a timeout has the line of its handler, and other events have that of their cause.
+ * it. A delivery or a timeout has its handler's line, and other events have their cause's.
  */
 export function findSourceLines(build: (tracer: LineTracer) => Cluster, spec: RunSpec): number[] {
   const lines: number[] = [];

@@ -80,14 +80,14 @@ function instrument(node: AnyNode, parent: AnyNode | null, insertions: Insertion
 function findRefusal(node: AnyNode): string | null {
   const isAsync = ('async' in node && node.async) || node.type === 'AwaitExpression';
   if (isAsync || ('generator' in node && node.generator)) {
-    return 'A protocol has no async functions or generators. In a script, me.receive and me.sleep wait without “await”.';
+    return 'A protocol has no async functions or generators. A script waits without “await”.';
   }
   if (node.type === 'MetaProperty' && node.meta.name === 'import')
     return 'A protocol cannot use import.meta.';
   if (node.type !== 'MemberExpression' || node.computed || node.property.type !== 'Identifier')
     return null;
   const { name } = node.property;
-  if (!/^locale[C]ompare$|^to[L]ocale/.test(name)) return null;
+  if (!/^localeCompare$|^toLocale/.test(name)) return null;
   return `${name} depends on the computer’s language. To sort strings, use sort() or <.`;
 }
 

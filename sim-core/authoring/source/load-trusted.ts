@@ -1,6 +1,6 @@
 /**
- * Loads a protocol's source into this JavaScript realm. The code gets all the rights of its host, so
- * use this only for the user's own file, or inside a sandbox.
+ * Loads a protocol's source into this JavaScript realm. The code gets all the rights of its host,
+ * so use this only for the user's own file, or inside a sandbox.
  */
 import { err, type Result } from '../../base/result.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
@@ -23,7 +23,7 @@ export function loadTrustedProgram(source: string): Result<Program> {
   if (!compiled.ok) return compiled;
   try {
     // An indirect eval runs in the global scope, and keeps the line numbers.
-    const evaluate: (code: string) => (...args: unknown[]) => void = globalThis.eval;
+    const evaluate: (code: string) => (...args: unknown[]) => void = eval;
     return createProgram(toModule(evaluate(compiled.value)));
   } catch (error) {
     return err(describeError(error, SOURCE_FILE));
