@@ -8,7 +8,7 @@
  */
 import { isDrawHit, uniformBelow } from '../base/integers.ts';
 import { wallClock } from './clock.ts';
-import type { Answers, Effect, Request } from './effects.ts';
+import type { Answers, Effect, Payload, Request } from './effects.ts';
 import { nextCount } from './inbox.ts';
 import type { Decisions } from './interventions.ts';
 import type { PartState, World } from './world.ts';
@@ -76,7 +76,7 @@ export function passCrashPoint(
   const { chance, afterSending } = part.spec.crashPoints ?? {};
   const effect = effects[index];
   if (effect === undefined || !isOutput(effect)) return null;
-  const isNamed = afterSending !== undefined && getMessageType(effect) === afterSending;
+  const isNamed = afterSending !== undefined && getMessage(effect)?.type === afterSending;
   if (!isNamed && effects.findLastIndex(isOutput) === index) return null;
   const log = getLog(world);
   const point = ++log.crashPoints;
@@ -90,6 +90,14 @@ export function passCrashPoint(
   if (!isDrawHit(chance, draw)) return null;
   node.counters.set(CRASHED, 1);
   return point;
+}
+
+/** Describes the outputs among these effects, for the event of the crash that prevents them. */
+export function listOutputs(effects: readonly Effect[]): Payload[] {
+  return effects.filter(isOutput).map((effect) => {
+    const { type, to = '' } = getMessage(effect) ?? {};
+    return { effect: effect.type, ...(type !== undefined && { type, to: to.split('/')[0] ?? '' }) };
+  });
 }
 
 /** Name of the counter that limits a node to one random mid-step crash. */
@@ -123,7 +131,7 @@ function isOutput({ type }: Effect): boolean {
 }
 
 /** A part with crash points sends one message per effect. */
-function getMessageType(effect: Effect): string | undefined {
-  if (effect.type === 'send') return effect.params[0]?.type;
-  return effect.type === 'reply' && 'type' in effect.params ? effect.params.type : undefined;
+function getMessage(effect: Effect): { readonly type: string; readonly to?: string } | undefined {
+  if (effect.type === 'send') return effect.params[0];
+  return effect.type === 'reply' && 'type' in effect.params ? effect.params : undefined;
 }

@@ -1,4 +1,5 @@
 /** Lifecycle of processes and part instances: start, crash, restart, pause, open and close. */
+import type { Json } from '../base/json.ts';
 import { assert } from '../base/assert.ts';
 import type { NodeId } from '../base/names.ts';
 import { later } from '../base/time.ts';
@@ -28,11 +29,11 @@ export function crash(world: World, node: NodeState, details: CrashDetails): boo
   node.lives++;
   const event = draft(world, 'crash', '', details.cause);
   event.node = node.name;
-  const { after, crashPoint, exit, unsynced = 'lost' } = details;
+  const { after, crashPoint, skipped = [], exit, unsynced = 'lost' } = details;
   const data = {
     unsynced,
     ...(after && { after }),
-    ...(crashPoint !== undefined && { crashPoint }),
+    ...(crashPoint !== undefined && { crashPoint, skipped }),
     ...(exit !== undefined && { exit }),
   };
   const crashEvent = record(world, setData(event, data));
@@ -71,6 +72,8 @@ export interface CrashDetails {
   readonly after?: { readonly part: string; readonly effect: string; readonly n: number };
   /** For a crash at a crash point, the point's number (`decisions.ts`). */
   readonly crashPoint?: number;
+  /** The outputs of the step that come after the crash point. */
+  readonly skipped?: readonly Json[];
 }
 
 /** Exits a process. If it has a supervisor, schedules its respawn. */

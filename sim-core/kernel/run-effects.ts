@@ -13,7 +13,7 @@ import type { Address } from '../base/names.ts';
 import type { Begin, Effect, End, Outgoing, PartCall, Payload, ReplyEffect } from './effects.ts';
 import { draftForStep, estimateBytes, record, setData, countEvent } from './emit.ts';
 import type { Fact, OnBehalf } from './facts.ts';
-import { passCrashPoint } from './decisions.ts';
+import { listOutputs, passCrashPoint } from './decisions.ts';
 import { persist } from './disk.ts';
 import { closeInstance, crash, exit, openInstance } from './lifecycle.ts';
 import { callThread } from './thread-calls.ts';
@@ -66,8 +66,9 @@ export function resumeEffects(
     if (world.faultSchedule.boundaries.length > 0 && crashIfDue(world, part, effect.type)) return;
     if (blocked) return;
     const crashPoint = part.spec.crashPoints ? passCrashPoint(world, part, effects, index) : null;
-    if (crashPoint !== null)
-      return void crash(world, node, { cause: stepContext.step, crashPoint });
+    if (crashPoint === null) continue;
+    const skipped = listOutputs(effects.slice(index + 1));
+    return void crash(world, node, { cause: stepContext.step, crashPoint, skipped });
   }
 }
 

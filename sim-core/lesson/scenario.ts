@@ -9,6 +9,7 @@ import type { FaultDrawer, ScriptedFault } from '../kernel/script.ts';
 import type { Bounds } from '../kernel/world.ts';
 import type { Network } from '../network/rules.ts';
 import type { TraceEvent } from '../trace/event.ts';
+import type { Guide } from '../trace/guide.ts';
 import type { Budgets } from './budgets.ts';
 import type { DerivedModel } from './derived-model.ts';
 import type { Family } from './family.ts';
@@ -172,4 +173,6 @@ export interface Cluster {
   readonly disks?: Range;
   /** If true, simultaneous events are ordered at random. By default they are ordered by name. */
   readonly ties?: boolean;
+  /** Display names without which the trace cannot be read. A family's guide includes them. */
+  readonly guide?: Guide;
 }

@@ -17,6 +17,8 @@ import { openTrace, type DisplayEvent, type Trace } from '../trace/trace.ts';
 import type { RunResult } from './run.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import { extractSteps, type TraceStep } from './extract-steps.ts';
+import { describeUserActions, describeUserMessage } from './describe-user-step.ts';
+import { describeUserTimeout } from './describe-user-step.ts';
 import { capitalise, describeFault } from '../lesson/describe-fault.ts';
 
 export interface StepDescription {
@@ -33,10 +35,16 @@ export interface StepDescription {
 export function describeSteps(trace: Trace, maxSteps = Infinity): StepDescription[] {
   const found = extractSteps(trace);
   return found.slice(0, maxSteps).map((one, position) => {
-    const length = (found[position + 1]?.event ?? trace.length) - one.event - 1;
-    const after = Array.from({ length }, (_, next) => trace.event(one.event + 1 + next));
-    return { sentence: describeStep(trace, one, after.filter(isStepEffect)), event: one.event };
+    return { sentence: describeStepUntil(trace, one, found[position + 1]), event: one.event };
   });
+}
+
+/** Describes a step, whose effects are the events before the next step. */
+export function describeStepUntil(trace: Trace, step: TraceStep, next?: TraceStep): string {
+  const length = (next?.event ?? trace.length) - step.event - 1;
+  const after = Array.from({ length }, (_, offset) => trace.event(step.event + 1 + offset));
+  const describe = trace.data.guide?.words?.isLiteral ? describeUserStep : describeStep;
+  return describe(trace, step, after.filter(isStepEffect));
 }
 
 /** Opens the trace of a recorded run with its family's guide. */
@@ -48,6 +56,14 @@ export function openGuidedTrace({ family }: Scenario, { trace }: RunResult): Tra
 /** Excludes the end events of operations still open when the run ends. No step causes them. */
 function isStepEffect({ kind, text }: DisplayEvent): boolean {
   return !(kind === 'end' && text.includes('still open at the end'));
+}
+
+function describeUserStep(trace: Trace, found: TraceStep, after: readonly DisplayEvent[]): string {
+  const first = trace.event(found.event);
+  const own = after.filter(({ node }) => node === first.node);
+  const actions = first.kind === 'crash' ? '' : describeUserActions(trace, first, own);
+  const cause = describeStep(trace, found, []);
+  return actions === '' ? cause : `${cause}: ${actions}`;
 }
 
 function describeStep(
@@ -89,10 +105,14 @@ function describeCause(trace: Trace, event: DisplayEvent, gets: Names | undefine
   const node = getActor(event);
   const article = event.copy === 0 ? 'The' : 'A duplicate';
   const messagePhrase = `${article} ${getMessageName(event)} from ${peer} to ${node}`;
+  const isLiteral = event.said?.isLiteral;
   switch (kind) {
+    case 'start':
+      return `${node} starts`;
     case 'deliver': {
       if (event.threads?.other) return `${node} receives ${type} from ${event.threads.other}`;
-      if (peer === node) return `${node}’s ${part} receives ${describeMessage(event)}`;
+      if (peer === node && !isLiteral)
+        return `${node}’s ${part} receives ${describeMessage(event)}`;
       const phrase = findGuidePhrase(gets, event);
       return `${node} ${phrase ?? `receives ${describeMessage(event)} from ${peer}`}`;
     }
@@ -101,6 +121,7 @@ function describeCause(trace: Trace, event: DisplayEvent, gets: Names | undefine
     case 'delay':
       return `${messagePhrase} is delayed`;
     case 'timerFired':
+      if (isLiteral) return describeUserTimeout(event);
       return `${node}’s “${event.said?.type ?? displayTimer(type)}” timer fires`;
     case 'synced':
       return `${node}’s write is synced to disk`;
@@ -130,7 +151,9 @@ function describeMessage(event: DisplayEvent): string {
 }
 
 /** `update`, `ClientRequest (add 1)` */
-function getMessageName({ said: display, type: own }: DisplayEvent): string {
+function getMessageName(event: DisplayEvent): string {
+  const { said: display, type: own } = event;
+  if (display?.isLiteral) return describeUserMessage(event);
   const { type, short = '' } = display ?? { type: own };
   const words = short.startsWith(type) ? short : short === '' ? type : `${type} (${short})`;
   return words || own;

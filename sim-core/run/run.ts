@@ -182,7 +182,10 @@ export function runCluster(cluster: Cluster, spec: RunSpec, options: RunOptions 
     notApplied: findNotApplied(spec, outcome),
     ...(outcome.followed && { followed: outcome.followed }),
     historyModel: cluster.claims.find((claim) => claim.historyModel)?.historyModel ?? null,
-    trace: tracer?.finish(outcome.at, fingerprint.marks) ?? null,
+    trace: tracer && {
+      ...tracer.finish(outcome.at, fingerprint.marks),
+      ...(cluster.guide && { guide: cluster.guide }),
+    },
   };
 }
 

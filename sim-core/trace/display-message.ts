@@ -18,6 +18,8 @@ export interface DisplayMessage {
   readonly data: Json;
   /** Summary, if the guide has a template for it: `vote: no`. `data` holds the remaining fields. */
   readonly short?: string;
+  /** True for an event of a user's protocol. */
+  readonly isLiteral?: boolean;
 }
 
 export function toDisplayMessage(
@@ -164,11 +166,21 @@ export function displayValues(data: Json, words: DisplayNames = {}): Json {
   );
 }
 
+/** Returns a payload or a context of a user's protocol without the runtime's fields. */
+export function toOwnData(data: Json, { fields = {} }: DisplayNames = {}): Json {
+  if (!isObject(data)) return data;
+  const named = Object.entries(data).map(
+    ([key, one]) => [lookUp(fields, key) ?? key, one] as const,
+  );
+  return Object.fromEntries(named.filter(([key]) => !key.startsWith('$')));
+}
+
 /** Returns an event's type and data with the guide's display names applied. */
 export function displayEvent(
   { kind, type, data }: TraceEvent,
   words: DisplayNames,
 ): DisplayMessage {
+  if (words.isLiteral) return { type, data: toOwnData(data, words), isLiteral: true };
   if (kind.startsWith('timer')) return { type: displayTimer(type, words), data };
   const shown = { type, data: displayValues(data, words) };
   return kind === 'begin' || kind === 'end' ? shown : toDisplayMessage(shown, words);

@@ -71,6 +71,11 @@ export type LabelTemplates = { readonly [name: string]: readonly string[] };
 
 /** Display names. An empty string hides the item. An item without an entry keeps its own name. */
 export interface DisplayNames {
+  /**
+   * True for a user's protocol, whose guide is generated. Its names and values are shown as they
+   * were written. They are packed (`base/packed.ts`), and fields that start with `$` are hidden.
+   */
+  readonly isLiteral?: boolean;
   /** Display names of message types: `{ 'kvs.lookup': 'lookup' }`. */
   readonly messages?: Names;
   /**

@@ -4,9 +4,13 @@
  *
  *     7.204  server <- A        put {"alias":"car","content":"roadster"}
  */
+import { getFields } from '../base/fields.ts';
 import { canonical, type Json } from '../base/json.ts';
+import { formatData } from '../base/packed.ts';
 import type { EventKind, TraceEvent } from './event.ts';
-import type { NodeSnapshot, Trace } from './trace.ts';
+import type { DisplayEvent, NodeSnapshot, Trace } from './trace.ts';
+import { describeSkipped, describeUserFact, SLEEP_TIMER } from './user-events.ts';
+import { describeScript } from './user-script.ts';
 
 /** Event kinds that are omitted by default, because they add little to the previous line. */
 const BOOKKEEPING: ReadonlySet<EventKind> = new Set<EventKind>([
@@ -42,7 +46,7 @@ function nameWidth({ nodes }: Trace): number {
   return Math.max(...nodes.map(({ name }) => name.length), 1);
 }
 
-function formatLine(event: TraceEvent, width: number, changed: string): string {
+function formatLine(event: DisplayEvent, width: number, changed: string): string {
   const time = formatMillis(event.at).padStart(10);
   return `${time}  ${formatNodes(event).padEnd(2 * width + 4)}  ${what(event)}${changed}`;
 }
@@ -59,10 +63,13 @@ function formatNodes({ kind, node, peer }: TraceEvent): string {
   return peer === '' || peer === node ? node : `${node} <- ${peer}`;
 }
 
-function what(event: TraceEvent): string {
-  const { type, part, copy } = event;
+function what(event: DisplayEvent): string {
+  const { kind, type, part, copy, said } = event;
   const copyLabel = copy === 0 ? '' : ` (copy ${copy})`;
-  return FORMATTERS[event.kind]({ ...event, what: `${type}${copyLabel}`, where: part }).trimEnd();
+  const labelled = { ...event, what: `${type}${copyLabel}`, where: part };
+  if (!said?.isLiteral) return FORMATTERS[kind](labelled).trimEnd();
+  const text = Object.keys(getFields(said.data)).length === 0 ? '' : formatData(said.data);
+  return (USER_FORMATTERS[kind] ?? FORMATTERS[kind])({ ...labelled, text }).trimEnd();
 }
 
 /** An event with its full message name and its part. */
@@ -112,6 +119,21 @@ const FORMATTERS: Readonly<Record<EventKind, (event: LabelledEvent) => string>> 
   bound: ({ why }) => `the run is cut off: ${why}`,
 };
 
+/** A node of a user's protocol has one part, which needs no name. */
+const USER_FORMATTERS: Partial<typeof FORMATTERS> = {
+  step: ({ type }) => `${type}:`,
+  timerSet: ({ type, text }) => `${type} set ${text}`,
+  timerFired: ({ type, peerPart: key }) =>
+    type === SLEEP_TIMER ? 'wakes up' : `${type}${key === '' ? '' : ` ${key}`} fired`,
+  timerCancelled: ({ type }) => `${type} cancelled`,
+  synced: () => 'synced',
+  begin: ({ type, data }) => {
+    const { key = '', args = null } = getFields(data);
+    return `[ ${type} ${formatData({ ...(key !== '' && { key }), ...getFields(args) })}`;
+  },
+  fact: ({ type, data }) => `: ${describeUserFact(type, data)}`,
+};
+
 /** Describes a crash, including a mid-step crash point or torn writes. */
 function formatCrash(data: Json): string {
   const { after, exit, unsynced } = (data ?? {}) as {
@@ -121,7 +143,8 @@ function formatCrash(data: Json): string {
   };
   if (exit !== undefined) return `exit ${exit}`;
   const torn = unsynced === 'torn' ? ', unsynced writes torn' : '';
-  return `crash${after === undefined ? '' : ` after ${canonical(after)}`}${torn}`;
+  const when = after === undefined ? describeSkipped(data) : ` after ${canonical(after)}`;
+  return `crash${when}${torn}`;
 }
 
 function formatArgs(data: Json): string {
@@ -134,9 +157,19 @@ function formatChanges(trace: Trace, step: number): string {
   const lane = trace.lane(step);
   const after = trace.stateAt(lane, step);
   if (after?.step !== step) return '';
-  const before = flattenState(trace.stateAt(lane, step - 1));
-  const changed = [...flattenState(after)].filter(([name, text]) => before.get(name) !== text);
+  const flatten = trace.data.guide?.words?.isLiteral ? flattenUserState : flattenState;
+  const before = flatten(trace.stateAt(lane, step - 1));
+  const changed = [...flatten(after)].filter(([name, text]) => before.get(name) !== text);
   return changed.map(([name, text]) => ` ${name}=${text}`).join('');
+}
+
+function flattenUserState(state: NodeSnapshot | null): Map<string, string> {
+  const { value = null, context = {} } = state?.parts[0] ?? {};
+  const own = Object.entries(context).filter(([field]) => !field.startsWith('$'));
+  const fields = new Map(own.map(([field, held]) => [field, formatData(held)]));
+  if (value !== null && canonical(value) !== '{}') fields.set('(state)', formatData(value));
+  if ('$runtime' in context) fields.set('(script)', describeScript(context) || 'ended');
+  return fields;
 }
 
 function flattenState(state: NodeSnapshot | null): Map<string, string> {

@@ -6,10 +6,10 @@
 import { isObject, type Fields } from '../../base/fields.ts';
 import { canonical, type Json } from '../../base/json.ts';
 import { compareNames } from '../../base/names.ts';
+import { MAP, SET } from '../../base/packed.ts';
 import { UsageError } from './errors.ts';
 
-/** The fields whose lists have no order. */
-export const [SET, MAP] = ['$set', '$map'];
+export { formatData, MAP, SET } from '../../base/packed.ts';
 
 /**
  * Packs a value, and throws if it is not data.
@@ -39,18 +39,6 @@ export function unpack(value: Json): unknown {
   const copy: Record<string, unknown> = {};
   for (const key in value) copy[key] = unpack(value[key] ?? null);
   return copy;
-}
-
-/** Formats a packed value for a sentence: `{P1, P2}`, `{term: 2}`, `"abort"`. */
-export function formatData(value: Json): string {
-  if (typeof value !== 'object' || value === null) return canonical(value);
-  if (!isObject(value)) return `[${value.map(formatData).join(', ')}]`;
-  const [members, entries] = [value[SET], value[MAP]];
-  if (Array.isArray(members)) return `{${members.map(formatData).join(', ')}}`;
-  const items = Array.isArray(entries)
-    ? entries.map((entry: readonly Json[]) => entry.map(formatData).join(' → '))
-    : Object.entries(value).map(([key, one]) => `${key}: ${formatData(one)}`);
-  return `{${items.join(', ')}}`;
 }
 
 const MAX_DEPTH = 64;

@@ -1,6 +1,7 @@
 /** `me.choose` and `me.chance`. Each option gets a name, by which a link repeats the choice. */
 import { hashText } from '../../base/hash.ts';
 import { canonical } from '../../base/json.ts';
+import { formatShortData } from '../../base/packed.ts';
 import { pack } from '../program/data.ts';
 import { UsageError } from '../program/errors.ts';
 import type { Activation } from './activation.ts';
@@ -23,21 +24,31 @@ export function chooseOption(activation: Activation, given: unknown, settings: u
     const name = names[index] ?? '';
     if (weight > 0) totals.set(name, (totals.get(name) ?? 0) + weight);
   });
-  return options[names.indexOf(pick(activation, totals, label))];
+  const find = (name: string): unknown => options[names.indexOf(name)];
+  const describe = (name: string): string => formatShortData(pack(find(name), 'An option'));
+  return find(pick(activation, totals, label, describe));
 }
 
 export function takeChance(activation: Activation, probability: unknown, label: unknown): boolean {
   const { num, of } = toChance(probability, 'The probability');
   const weights = [['yes', num] as const, ['no', of - num] as const];
-  return pick(activation, new Map(weights.filter(([, weight]) => weight > 0)), label) === 'yes';
+  const possible = new Map(weights.filter(([, weight]) => weight > 0));
+  return (
+    pick(activation, possible, label ?? `a chance of ${String(probability)}`, String) === 'yes'
+  );
 }
 
-function pick(activation: Activation, weights: Map<string, number>, label: unknown): string {
+function pick(
+  activation: Activation,
+  weights: Map<string, number>,
+  label: unknown,
+  describe: (name: string) => string,
+): string {
   const names = [...weights.keys()];
   if (names.length === 1) return names[0] ?? '';
   return activation.remember(() => {
     const name = activation.choose(names, [...weights.values()]);
-    const text = label === undefined ? `chooses ${name}` : `chooses ${String(label)}: ${name}`;
+    const text = `chooses ${describe(name)}${label === undefined ? '' : ` (${String(label)})`}`;
     activation.emit({ type: 'note', params: text });
     return name;
   });

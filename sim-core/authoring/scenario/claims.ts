@@ -7,13 +7,14 @@ import { linearizable } from '../../checkers/linearizable.ts';
 import { NEEDS_TIME, type ClaimMemory } from '../../checkers/memory.ts';
 import { MODELS } from '../../checkers/models/all.ts';
 import { readFact } from '../../checkers/stated.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import type { SystemView, TraceEvent } from '../../trace/event.ts';
 import { CALLS_RETURN, LINEARIZABLE, NO_ERRORS } from '../program/declaration.ts';
 import type { LinearizableDeclaration } from '../program/declaration.ts';
 import type { Build } from '../program/program.ts';
 import type { UserClaim } from './ask-claim.ts';
 import { ClaimMonitor } from './claim-monitor.ts';
 import { createPredicate } from './claim-predicate.ts';
+import { describeWaitingScripts } from './explain-result.ts';
 import { HISTORY_EVENTS, HistoryRecorder, isLeftOpen } from './history.ts';
 
 /** `possible` is a *never* claim that should be violated, so that every tool can find its run. */
@@ -35,7 +36,11 @@ export function createClaims(build: Build, messageReaders = new Set<string>()): 
   const own = claims.map((claim, index) =>
     createUserClaim({ ...claim, build, index, allNodes }, () => messageReaders.add(claim.id)),
   );
-  return [noErrors, ...own, ...(declared ? [createLinearizable(declared), operationsReturn] : [])];
+  return [
+    noErrors,
+    ...own,
+    ...(declared ? [createLinearizable(declared), createOperationsReturn(allNodes)] : []),
+  ];
 }
 
 function createUserClaim(claim: UserClaim, onReadsMessages: () => void): Claim {
@@ -100,34 +105,39 @@ function createLinearizable({ model: name, initial }: LinearizableDeclaration): 
 }
 
 /** An observation. A history in which nothing returns is linearizable, and would pass unnoticed. */
-const operationsReturn: Claim = {
-  name: CALLS_RETURN,
-  kind: 'eventually',
-  sentence: 'Every operation returns before the run ends.',
-  source: 'Lightcone',
-  memory: NEEDS_TIME,
-  monitor() {
-    const open: TraceEvent[] = [];
-    let begun = 0;
-    return {
-      see(event) {
-        if (event.kind === 'begin') begun++;
-        if (isLeftOpen(event)) open.push(event);
-      },
-      verdict({ cut }) {
-        const [first] = open;
-        if (!first || cut)
-          return holds(
-            cut ? 'The run stopped early.' : 'No operation is left open.',
-            cut ? 0 : begun,
+function createOperationsReturn(allNodes: readonly string[]): Claim {
+  return {
+    name: CALLS_RETURN,
+    kind: 'eventually',
+    sentence: 'Every operation returns before the run ends.',
+    source: 'Lightcone',
+    memory: NEEDS_TIME,
+    monitor() {
+      const open: TraceEvent[] = [];
+      let begun = 0;
+      let system: SystemView | null = null;
+      return {
+        seeSystem: (_, view) => void (system = view),
+        see(event) {
+          if (event.kind === 'begin') begun++;
+          if (isLeftOpen(event)) open.push(event);
+        },
+        verdict({ cut }) {
+          const [first] = open;
+          if (!first || cut)
+            return holds(
+              cut ? 'The run stopped early.' : 'No operation is left open.',
+              cut ? 0 : begun,
+            );
+          const which =
+            open.length === 1 ? `${first.node}’s ${first.type}` : count(open.length, 'operation');
+          const nodes = allNodes.flatMap((_, index) => system?.getNode(index) ?? []);
+          return violated(
+            `${which} never returned.${describeWaitingScripts(nodes)}`,
+            open.map(({ cause }) => cause).sort((a, b) => a - b),
           );
-        const which =
-          open.length === 1 ? `${first.node}’s ${first.type}` : count(open.length, 'operation');
-        return violated(
-          `${which} never returned.`,
-          open.map(({ cause }) => cause).sort((a, b) => a - b),
-        );
-      },
-    };
-  },
-};
+        },
+      };
+    },
+  };
+}

@@ -5,6 +5,7 @@ import type { Declaration } from '../program/declaration.ts';
 import type { Build, StepReply } from '../program/program.ts';
 import { createClaims } from './claims.ts';
 import { drawFaults } from './draw-faults.ts';
+import { WORDS } from './lesson.ts';
 import { createNetwork } from './network.ts';
 import { createPart, type NodeStep } from './part.ts';
 
@@ -25,6 +26,7 @@ export function createCluster(build: Build, tracer: LineTracer | null): Cluster 
       drawFaults: (choices) => drawFaults(declaration, choices),
     }),
     claims: createClaims(build),
+    guide: { words: WORDS },
     bounds: BOUNDS,
     ends: duration,
     ...(syncLatency && { disks: syncLatency }),

@@ -7,6 +7,7 @@ import { canonical, type Json } from '../../base/json.ts';
 import { unknown, violated, type Judgement } from '../../checkers/claim.ts';
 import { toWitness } from '../../checkers/stated.ts';
 import type { NodeView } from '../../trace/event.ts';
+import { describeScript } from '../../trace/user-script.ts';
 import { formatData } from '../program/data.ts';
 import { HISTORY, type Answer, type Subject, type UserClaim } from './ask-claim.ts';
 import type { HistoryRecorder } from './history.ts';
@@ -33,6 +34,7 @@ interface Detail {
 }
 
 const MAX_DETAILS = 8;
+const MAX_SCRIPTS = 4;
 const MAX_VALUE_LENGTH = 60;
 
 const RESULTS: Readonly<Record<UserClaim['kind'], string>> = {
@@ -69,7 +71,24 @@ export function explainResult(claim: UserClaim, answer: Answer, run: RunSoFar): 
   const texts = [...shown.map(({ text }) => text), ...(shown.length < details.length ? ['…'] : [])];
   const because = texts.length === 0 ? '' : `: ${texts.join(', ')}`;
   const events = [...details.map(({ event }) => event), run.event].filter((event) => event >= 0);
-  return violated(`“${claim.title}” ${RESULTS[claim.kind]}${because}.`, toWitness(events));
+  const nodes = run.changes.flatMap((changes) => changes.at(-1)?.view ?? []);
+  const scripts = claim.kind === 'atEnd' ? describeWaitingScripts(nodes) : '';
+  const sentence = `“${claim.title}” ${RESULTS[claim.kind]}${because}.${scripts}`;
+  return violated(sentence, toWitness(events));
+}
+
+/**
+ * Returns a sentence for each script that still waits, which reveals a deadlock or a misspelt
+ * message type. Each sentence starts with a space.
+ */
+export function describeWaitingScripts(nodes: readonly NodeView[]): string {
+  const waiting = nodes
+    .map(({ name, status, fields }) => [name, status === 'up' ? describeScript(fields) : ''])
+    .filter(([, script]) => script !== '')
+    .map(([name, script]) => ` ${name} is still ${script}.`);
+  const rest = waiting.length - MAX_SCRIPTS;
+  const others = rest > 1 ? [` ${count(rest, 'other script')} are still waiting.`] : [];
+  return [...(rest > 1 ? waiting.slice(0, MAX_SCRIPTS) : waiting), ...others].join('');
 }
 
 function describeField(claim: UserClaim, run: RunSoFar, node: string, field: string): Detail {

@@ -5,12 +5,12 @@ import type { Family } from '../../lesson/family.ts';
 import type { Expectation, HeldValue, Lesson, Parameter, Variant } from '../../lesson/lesson.ts';
 import { isReserved } from '../../spec/link.ts';
 import { PROTOCOL_ID } from '../../spec/protocol-code.ts';
-import type { Guide } from '../../trace/guide.ts';
+import type { DisplayNames, Guide } from '../../trace/guide.ts';
 import { SET } from '../program/data.ts';
 import { CALLS_RETURN, NO_ERRORS } from '../program/declaration.ts';
 import type { Declaration, RoleDeclaration, VariantDeclaration } from '../program/declaration.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
-import { ESCAPED_FIELDS, OWN_REPLY_FIELD, PAST_FIELD } from '../program/payload.ts';
+import { ESCAPED_FIELDS } from '../program/payload.ts';
 
 /** A variant, built with the default parameters. */
 export interface BuiltVariant {
@@ -20,6 +20,12 @@ export interface BuiltVariant {
 }
 
 const MAX_PARAMETERS = 32;
+
+/** The display names of every protocol. */
+export const WORDS: DisplayNames = {
+  isLiteral: true,
+  fields: Object.fromEntries(ESCAPED_FIELDS.map((field) => [`$${field}`, field])),
+};
 
 /** Throws a `UsageError` if the variants contradict each other. */
 export function createLesson(
@@ -55,9 +61,8 @@ export function createLesson(
 export function createFamily(lesson: Lesson, built: readonly BuiltVariant[]): Family {
   const claims = built.flatMap(({ declaration }) => declaration.claims);
   const possible = claims.filter(({ kind }) => kind === 'possible');
-  const escaped = ESCAPED_FIELDS.map((field) => [`$${field}`, field]);
   const guide: Guide = {
-    words: { fields: { ...Object.fromEntries(escaped), [PAST_FIELD]: '', [OWN_REPLY_FIELD]: '' } },
+    words: WORDS,
     claims: {
       ...Object.fromEntries(claims.map(({ id, title }) => [id, title])),
       [NO_ERRORS]: 'no errors',
