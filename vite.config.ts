@@ -7,12 +7,14 @@ import { defineConfig, type Plugin, type Rolldown } from 'vite';
 import * as cards from './scenarios/cards.ts';
 import * as challenges from './scenarios/challenges/all.ts';
 import * as readings from './scenarios/readings.ts';
+import { bundleScripts } from './scripts/bundle-scripts.ts';
 
 export default defineConfig({
   base: './',
   plugins: [
     react({ jsxImportSource: '#jsx' }),
     inlineCards(),
+    bundleScripts(),
     compileEagerly(['page', 'lab']),
     emitFontLicenses(),
     relaxDevPolicy(),

@@ -40,6 +40,7 @@ function Route({ state }: { readonly state: SessionState }) {
   if (problem && isEmbedded(location.hash)) return <EmbeddedProblem problem={problem} />;
   if (place === 'challenges') return <Challenges query={state.query} />;
   if (place === 'teach') return <Teach query={state.query} />;
+  if (place === 'playground') return <Skeleton />;
   if (place === 'tour') return <Tour query={state.query} />;
   return isOpening(state) ? <Skeleton /> : <Gallery />;
 }

@@ -16,7 +16,11 @@ const ROUTES = {
 /** True if the URL names a run: `#/raft/election?seed=7`. */
 const isLink = /^#\/[\w-]+\/[\w-]+/.test(location.hash);
 
-startWorker(isLink ? location.hash.replace('#/explore/', '#/') : '');
+startWorker(
+  isLink && !location.hash.includes('/playground/')
+    ? location.hash.replace('#/explore/', '#/')
+    : '',
+);
 // Preloads the route before the router has started.
 void ROUTES[isLink ? 'lab' : 'gallery']();
 // A bare lesson link starts with its question.

@@ -60,6 +60,8 @@ export interface OpenRun extends OpenRecording {
   /** Protocol folders that contain the run's rules. */
   readonly protocols: readonly string[];
   readonly notApplied: readonly string[];
+  /** For a user's protocol, the source line of each event. */
+  readonly lines?: readonly number[];
 }
 
 /** True if the recording can be rerun. Features that need a rerun are hidden otherwise. */
@@ -111,5 +113,6 @@ export function openRun(payload: RunPayload): OpenRun {
     beats,
     solved: payload.solved ? (lesson.goal?.why ?? null) : null,
     notApplied,
+    ...(payload.lines && { lines: payload.lines }),
   };
 }

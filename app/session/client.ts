@@ -5,6 +5,7 @@ import type { Recording } from '../../sim-core/exchange/recording/recording.ts';
 import type { ProbabilityCurve } from '../../sim-core/explore/probability.ts';
 import type { RaceReport } from '../../sim-core/explore/races.ts';
 import type { CheckRow } from '../../sim-core/lesson/check-row.ts';
+import type { Lesson } from '../../sim-core/lesson/lesson.ts';
 import type { NodeMachine, ExplainedStep } from '../../sim-core/run/inspect-machines.ts';
 import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
 import type { ParsedLink } from '../../sim-core/spec/link.ts';
@@ -12,7 +13,13 @@ import type { CoverageByClaim } from '../../sim-core/run/claim-coverage.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { FetchError, classifyLoadError } from '../page/loads.ts';
 import type { ChallengeAnswer } from '../../sim-core/teaching/answer.ts';
-import type { WorkerRequest, Grade, RunPayload, WorkerResponse } from '../worker/messages.ts';
+import type {
+  WorkerRequest,
+  Grade,
+  RunPayload,
+  SimulationWorker,
+  WorkerResponse,
+} from '../worker/messages.ts';
 import { isWorkerForbidden, nextWorker } from '../worker/start-worker.ts';
 
 /** A pending request. The promise rejects only on an internal error. */
@@ -27,6 +34,11 @@ export type Progress = (done: number, of: number) => void;
 /** @param withQuestion true to include the lesson's question */
 export function requestRun(spec: RunSpec, withQuestion = false): PendingRequest<RunPayload> {
   return sendRequest<RunPayload>((id) => ({ type: 'run', id, spec, asks: withQuestion }));
+}
+
+/** Loads a user's protocol in the sandbox. */
+export function requestLesson(scenario: string, code: string): PendingRequest<Lesson> {
+  return sendRequest<Lesson>((id) => ({ type: 'lesson', id, scenario, code }));
 }
 
 /** Finds the corrections that changed a link's run. The response is null if none did. */
@@ -86,6 +98,7 @@ type ExploreRequest = Omit<Extract<WorkerRequest, { type: 'probability' }>, 'typ
 
 export interface CheckRequest {
   readonly scenario: string;
+  readonly code?: string;
   readonly variant?: string;
   readonly seeds: number;
 }
@@ -112,6 +125,7 @@ const CANCEL_TIMEOUT = 500;
 
 type ResponseValue =
   | RunPayload
+  | Lesson
   | Recording
   | Grade
   | CoverageByClaim
@@ -135,7 +149,8 @@ interface PendingEntry {
 
 const pending = new Map<number, PendingEntry>();
 const doneListeners = new Set<() => void>();
-let worker: Worker | null = null;
+/** The sandbox of each protocol by its code, and the page's own worker under `undefined`. */
+const workers = new Map<string | undefined, SimulationWorker>();
 let lastId = 0;
 
 function sendRequest<T extends ResponseValue>(
@@ -155,7 +170,7 @@ function sendRequest<T extends ResponseValue>(
     pending.get(id)?.settle(err(SANDBOXED));
     done(id);
   } else {
-    getWorker().postMessage(message);
+    getWorker(getCode(message)).postMessage(message);
   }
   return { answer, stop: () => cancel(id) };
 }
@@ -172,13 +187,34 @@ function cancel(id: number): void {
   const entry = pending.get(id);
   if (!entry) return;
   done(id);
+  const code = getCode(entry.question);
   if (performance.now() - entry.since < CANCEL_TIMEOUT) {
-    getWorker().postMessage({ type: 'stop', id } satisfies WorkerRequest);
+    workers.get(code)?.postMessage({ type: 'stop', id });
     return;
   }
-  worker?.terminate();
-  worker = null;
-  for (const { question } of pending.values()) getWorker().postMessage(question);
+  closeWorker(code);
+  for (const { question } of listPending(code)) getWorker(code).postMessage(question);
+}
+
+/** Closes the sandboxes that have no request, except the one for `kept`. */
+export function closeIdleSandboxes(kept?: string): void {
+  for (const code of workers.keys()) {
+    if (code !== undefined && code !== kept && listPending(code).length === 0) closeWorker(code);
+  }
+}
+
+function closeWorker(code: string | undefined): void {
+  workers.get(code)?.terminate();
+  workers.delete(code);
+}
+
+function getCode(request: WorkerRequest): string | undefined {
+  if ('spec' in request) return request.spec.code;
+  return 'code' in request ? request.code : undefined;
+}
+
+function listPending(code: string | undefined): PendingEntry[] {
+  return [...pending.values()].filter(({ question }) => getCode(question) === code);
 }
 
 function done(id: number): void {
@@ -186,13 +222,13 @@ function done(id: number): void {
   if (pending.size === 0) for (const callback of doneListeners) callback();
 }
 
-function getWorker(): Worker {
-  if (worker) return worker;
-  worker = nextWorker();
-  worker.addEventListener('message', ({ data }: MessageEvent<WorkerResponse>) =>
-    handleResponse(data),
-  );
-  worker.addEventListener('error', ({ message }) => failAll(message));
+function getWorker(code: string | undefined): SimulationWorker {
+  const known = workers.get(code);
+  if (known) return known;
+  const worker = nextWorker(code);
+  workers.set(code, worker);
+  worker.addEventListener('message', ({ data }) => handleResponse(data));
+  worker.addEventListener('error', ({ message }) => failAll(code, message));
   return worker;
 }
 
@@ -206,6 +242,9 @@ function handleResponse(response: WorkerResponse): void {
       return;
     case 'run':
       entry.settle(ok(response.run));
+      break;
+    case 'lesson':
+      entry.settle(ok(response.lesson));
       break;
     case 'recording':
       entry.settle(ok(response.recording));
@@ -255,10 +294,10 @@ function handleResponse(response: WorkerResponse): void {
  * Fails all pending requests after the worker crashed or failed to load. A load failure has no
  * message. The next request starts a new worker.
  */
-function failAll(message: string | undefined): void {
-  worker = null;
-  for (const [id, { fail }] of pending) {
+function failAll(code: string | undefined, message: string | undefined): void {
+  workers.delete(code);
+  for (const { question, fail } of listPending(code)) {
     fail(message ? new Error(message) : new FetchError());
-    done(id);
+    done(question.id);
   }
 }

@@ -1,6 +1,14 @@
 /** Routes other than runs, such as `#/challenges?level=2`. */
 
-export type PageName = 'gallery' | 'lab' | 'explore' | 'challenges' | 'teach' | 'tour';
+/** `playground` shows a protocol's source while there is no run of it (`protocol/store.ts`). */
+export type PageName =
+  | 'gallery'
+  | 'lab'
+  | 'explore'
+  | 'challenges'
+  | 'teach'
+  | 'tour'
+  | 'playground';
 
 /** A route with its query string, without the question mark. */
 export interface PageRoute {
@@ -10,9 +18,9 @@ export interface PageRoute {
 
 /** Returns null for the URL of a run or of the gallery. */
 export function parsePageRoute(hash: string): PageRoute | null {
-  const [, name, query = ''] = /^#?\/(challenges|teach|tour)\/?(?:\?(.*))?$/s.exec(hash) ?? [];
-  const isPage = name === 'challenges' || name === 'teach' || name === 'tour';
-  return isPage ? { place: name, query } : null;
+  const [, name, query = ''] =
+    /^#?\/(challenges|teach|tour|playground)\/?(?:\?(.*))?$/s.exec(hash) ?? [];
+  return name === undefined ? null : { place: name as PageName, query };
 }
 
 /** Turns a run's link into its Explore link: `#/explore/raft/election?seed=7`. */

@@ -11,6 +11,7 @@ export function startTitle(): void {
 function formatTitle({ run, place, asking }: SessionState): string {
   if (place === 'challenges') return 'Challenges · Lightcone';
   if (place === 'teach') return 'Courses · Lightcone';
+  if (place === 'playground') return 'Playground · Lightcone';
   if (place === 'tour') return 'Tour · Lightcone';
   if (run && place === 'explore') return `Explore ${run.title} · Lightcone`;
   if (!run || place !== 'lab') return 'Lightcone';

@@ -8,6 +8,10 @@
 import { CARDS } from '../../scenarios/cards.ts';
 import { err, type Result } from '../../sim-core/base/result.ts';
 import { startsWithQuestion, parseLink, type Link } from '../../sim-core/spec/link.ts';
+import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
+import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
+import { load } from '../page/loads.ts';
+import { NO_PROTOCOL, protocolStore, startVisit } from './protocol/store.ts';
 import { compareReplay, type Replay } from '../../sim-core/spec/replay.ts';
 import { resolveLink, resolveSpec } from '../../sim-core/lesson/resolve.ts';
 import type { ComparedRun } from '../../sim-core/spec/schema.ts';
@@ -54,6 +58,7 @@ export type SpecChange = Partial<Omit<RunSpec, 'scenario'>>;
 export async function follow(hash: string): Promise<void> {
   cancelRequests();
   dismissPageError();
+  const visit = startVisit();
   if (isGallery(hash)) {
     present(false);
     player.setState(pause);
@@ -66,12 +71,27 @@ export async function follow(hash: string): Promise<void> {
   if (page) {
     present(false);
     player.setState(pause);
+    protocolStore.setState(NO_PROTOCOL);
     current.setState(enterPage(page));
     theme.setState(fixTheme(undefined));
     return;
   }
   const explored = parseExploreHash(hash);
-  await followLink(explored ?? hash, explored === null ? 'lab' : 'explore');
+  const [link, place] =
+    explored === null ? ([hash, 'lab'] as const) : ([explored, 'explore'] as const);
+  const parsed = parseLink(link);
+  const open = (lessons: readonly LessonCard[]) => followLink(link, place, lessons);
+  if (!parsed.ok || parsed.value.spec.scenario !== PROTOCOL_ID) return open(CARDS);
+  // A pending run keeps the link in the address bar while the sandbox loads.
+  const spec = { variant: '', seed: 0, ...parsed.value.spec };
+  current.setState(beginRun({ spec, history: NO_HISTORY }));
+  try {
+    const { followProtocol } = await load(() => import('./protocol/follow-protocol.ts'))();
+    const isEmbed = place === 'lab' && parsed.value.view.embed === true;
+    if (!visit.aborted) await followProtocol({ spec: parsed.value.spec, isEmbed, open }, visit);
+  } catch (error) {
+    reportRunFailure(error);
+  }
 }
 
 /** Opens the link read from a run file, and shows the file's notices with the run. */
@@ -87,9 +107,13 @@ const QUESTIONS_ARE_OFF = 'Questions are off in this tab. “Predict it first”
 /** The routes that show a run. */
 type RunRoute = 'lab' | 'explore';
 
-async function followLink(hash: string, place: RunRoute): Promise<void> {
+async function followLink(
+  hash: string,
+  place: RunRoute,
+  lessons: readonly LessonCard[],
+): Promise<void> {
   const parsed = parseLink(hash);
-  const resolved = parsed.ok ? resolveLink(parsed.value, CARDS) : parsed;
+  const resolved = parsed.ok ? resolveLink(parsed.value, lessons) : parsed;
   if (!resolved.ok) {
     current.setState(showProblem(toPageProblem(resolved.error, hash)));
     return;
@@ -100,7 +124,10 @@ async function followLink(hash: string, place: RunRoute): Promise<void> {
   const hasQuestion = place === 'lab' && parsed.ok && startsWithQuestion(parsed.value);
   const asks = hasQuestion && !skipsQuestions.isSet();
   // Only a link that names its seed or its fingerprint can be from an earlier release.
-  const mayBeOutdated = parsed.ok && (parsed.value.spec.seed ?? link.fingerprint) !== undefined;
+  const mayBeOutdated =
+    parsed.ok &&
+    link.spec.code === undefined &&
+    (parsed.value.spec.seed ?? link.fingerprint) !== undefined;
   const before = current.getState().run?.fingerprint;
   const arrive = (shown: RunPayload) => {
     showLinkedRun(shown, link, place);
@@ -253,7 +280,10 @@ interface LatestRequest extends RunRequest {
 function getLatestRequest(): LatestRequest | null {
   const { run: shownRun, pending, history } = current.getState();
   if (!shownRun || !hasSpec(shownRun)) return null;
-  if (pending?.spec.scenario === shownRun.spec.scenario) return { ...pending, left: shownRun };
+  const { scenario, code } = shownRun.spec;
+  if (pending?.spec.scenario === scenario && pending.spec.code === code && pending.spec.variant) {
+    return { ...pending, left: shownRun };
+  }
   return { spec: shownRun.spec, history, left: shownRun };
 }
 
@@ -345,7 +375,7 @@ function showLinkedRun(shown: RunPayload, link: Link, place: RunRoute): void {
 }
 
 /** Updates the player first, so that the new run is not drawn with the old run's event numbers. */
-function showNewRun(run: OpenRun, arrived: Player, place: RunRoute = 'lab'): void {
+export function showNewRun(run: OpenRun, arrived: Player, place: RunRoute = 'lab'): void {
   player.setState(arrived);
   current.setState({
     run,

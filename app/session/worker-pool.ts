@@ -60,7 +60,7 @@ export function runSeeds<RequestKind extends Kind>(
   let remaining = batches.length;
   const limit = matchMedia('(pointer: coarse)').matches ? MAX_PHONE_WORKERS : MAX_WORKERS;
   const size = Math.min(navigator.hardwareConcurrency || 1, limit, batches.length);
-  const workers = Array.from({ length: size }, nextWorker);
+  const workers = Array.from({ length: size }, () => nextWorker(jobs[0]?.spec.code));
   const stop = (): void => {
     for (const worker of workers) worker.terminate();
     release();

@@ -20,6 +20,14 @@ import type { ChallengeAnswer } from '../../sim-core/teaching/answer.ts';
 import type { AttemptResult } from '../../sim-core/teaching/challenge.ts';
 import type { SearchUpdate, SearchRequest } from './search-messages.ts';
 
+/** The part of a `Worker` that the page uses. A sandbox offers the same. */
+export interface SimulationWorker {
+  postMessage(request: WorkerRequest): void;
+  addEventListener(type: 'message', listener: (event: MessageEvent<WorkerResponse>) => void): void;
+  addEventListener(type: 'error', listener: (event: ErrorEvent) => void): void;
+  terminate(): void;
+}
+
 export type WorkerRequest =
   | {
       readonly type: 'run';
@@ -44,10 +52,19 @@ export type WorkerRequest =
       readonly type: 'check';
       readonly id: number;
       readonly scenario: string;
+      /** The packed source, if the scenario is a user's protocol. */
+      readonly code?: string;
       /** Omit to check every variant. */
       readonly variant?: string;
       /** Checks seeds 1 to `seeds`. */
       readonly seeds: number;
+    }
+  /** The lesson of a user's protocol, which has no card. */
+  | {
+      readonly type: 'lesson';
+      readonly id: number;
+      readonly scenario: string;
+      readonly code: string;
     }
   /** The state machines of every node, as data. */
   | { readonly type: 'machines'; readonly id: number; readonly spec: RunSpec }
@@ -88,6 +105,7 @@ interface ExploreRequest<Kind> {
 
 export type WorkerResponse =
   | { readonly type: 'run'; readonly id: number; readonly run: RunPayload }
+  | { readonly type: 'lesson'; readonly id: number; readonly lesson: Lesson }
   | { readonly type: 'progress'; readonly id: number; readonly done: number; readonly of: number }
   | { readonly type: 'check'; readonly id: number; readonly rows: readonly CheckRow[] }
   | { readonly type: 'outcomes'; readonly id: number; readonly outcomes: readonly SeedOutcome[] }
@@ -125,6 +143,8 @@ export interface RunPayload {
   readonly verdicts: readonly Verdict[];
   readonly measured: readonly Measurement[];
   readonly trace: TraceData;
+  /** For a user's protocol, the source line of each event (`Scenario.findSourceLines`). */
+  readonly lines?: readonly number[];
   /** Protocol folders that contain the run's rules. */
   readonly protocols: readonly string[];
   /** Datagrams or connections. Determines which edits a message allows. */
@@ -162,4 +182,10 @@ export interface LocatedBeat {
   readonly isAboutClaim?: boolean;
   /** Events of the messages that the beat names. */
   readonly messages?: readonly number[];
+}
+
+/** The first message to a sandbox. */
+export interface SandboxSetup {
+  /** The packed source of the only protocol that this sandbox runs. */
+  readonly code: string;
 }

@@ -71,6 +71,7 @@ export function buildRunPayload(
     measured: result.measured,
     trace,
     beats: stepsAsBeats(trace, spec) ?? locateBeats(story, watch, verdicts),
+    ...(scenario.findSourceLines && { lines: scenario.findSourceLines(spec) }),
     protocols: scenario.family?.protocols ?? [],
     links: cluster.network.links,
     solved:

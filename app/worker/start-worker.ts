@@ -2,8 +2,15 @@
  * Worker startup. This file is small because it is part of the page's first script. The worker can
  * then simulate the linked run while the page is still loading.
  */
+import type { SimulationWorker } from './messages.ts';
 
 let earlyWorker: Worker | null = null;
+let openSandbox: ((code: string) => SimulationWorker) | null = null;
+
+/** The sandbox is loaded on demand, and registers itself here. */
+export function registerSandbox(open: (code: string) => SimulationWorker): void {
+  openSandbox = open;
+}
 
 /** True if a sandbox gives the page an opaque origin, which prevents it from starting a worker. */
 export function isWorkerForbidden(): boolean {
@@ -27,8 +34,10 @@ export function startWorker(link: string): void {
 
 /**
  * Returns the worker that was started early on the first call, and a new worker on each later call.
+ * @param code a user's protocol, which gets a sandbox instead. The page's own worker cannot load it.
  */
-export function nextWorker(): Worker {
+export function nextWorker(code: string | undefined): SimulationWorker {
+  if (code !== undefined && openSandbox) return openSandbox(code);
   const worker = earlyWorker ?? makeWorker('');
   earlyWorker = null;
   return worker;

@@ -144,6 +144,15 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   'app/controls/grid': [...PAGE_BASE, 'sim-core/base', 'app/controls'],
   // The worker, which executes and checks runs and describes state machines. See `messages.ts`.
   'app/worker': ['sim-core/*', 'scenarios'],
+  // The sandbox in which a user's protocol runs, and the validation of its responses.
+  'app/sandbox': [
+    ...ENGINE,
+    'sim-core/explore',
+    'sim-core/exchange',
+    'app/page',
+    'app/worker',
+    'zod',
+  ],
   // Wording of events, messages, claims and verdicts.
   'app/text': ENGINE,
   // Mapping between time and x: axes, idle intervals, the visible window and stepping.
@@ -204,6 +213,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'app/controls',
     'app/worker/messages.ts',
     'app/worker/start-worker.ts',
+    'app/sandbox',
     'scenarios/cards.ts',
     'sim-core/exchange',
     'sim-core/explore',

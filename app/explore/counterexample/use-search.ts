@@ -35,7 +35,7 @@ export function useSearch<Kind extends keyof Searches>(
   useEffect(() => {
     if (!isRunning) return;
     const markDone = trackPending();
-    const worker = nextWorker();
+    const worker = nextWorker(search?.spec.code);
     const change = (update: (before: State<Kind>) => Partial<State<Kind>>): void =>
       setState((before) => {
         const isWanted = before.search === search && before.is === 'running';

@@ -1,0 +1,5 @@
+/** A module and its imports as the text of one script (`scripts/bundle-scripts.ts`). */
+declare module '*?script' {
+  const text: string;
+  export default text;
+}

@@ -1,0 +1,49 @@
+/**
+ * The code that this user has typed or confirmed, and that a link may therefore start without a
+ * click. Code counts only once it has given a run, so code that hangs or crashes the tab does not
+ * restart by itself. The code itself is stored, because a short hash could be matched on purpose.
+ */
+import { StoredValue } from '../../page/storage.ts';
+import { createTabFlag } from '../../page/tab-flag.ts';
+
+/** The oldest code is forgotten when the total length exceeds this. */
+const MAX_STORED_LENGTH = 200_000;
+
+/** Newest first. */
+const confirmed = new StoredValue<readonly string[]>({
+  key: 'lightcone.confirmed-code',
+  empty: () => [],
+  parse: (text) => text.split(' '),
+  serialise: (codes) => codes.join(' '),
+});
+
+/** Set while a sandbox works. If it is set when the page loads, the tab has crashed. */
+const busyFlag = createTabFlag('lightcone.sandbox-busy');
+let hasCrashed = busyFlag.isSet();
+let busySandboxes = 0;
+
+addEventListener('pagehide', () => busyFlag.set(hasCrashed));
+
+export function isConfirmed(code: string): boolean {
+  return !hasCrashed && confirmed.getState().includes(code);
+}
+
+export function rememberCode(code: string): void {
+  hasCrashed = false;
+  confirmed.update((codes) => {
+    let length = 0;
+    return [...new Set([code, ...codes])].filter((one) => {
+      length += one.length;
+      return length <= MAX_STORED_LENGTH;
+    });
+  });
+}
+
+export function forgetCode(code: string): void {
+  confirmed.update((codes) => codes.filter((one) => one !== code));
+}
+
+export function trackBusySandbox(isBusy: boolean): void {
+  busySandboxes += isBusy ? 1 : -1;
+  busyFlag.set(busySandboxes > 0 || hasCrashed);
+}

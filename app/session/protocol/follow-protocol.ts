@@ -1,0 +1,66 @@
+/** Follows a link that carries code. The code is shown first, unless the user has confirmed it. */
+import type { LessonCard } from '../../../sim-core/lesson/lesson.ts';
+import { unpackCode } from '../../../sim-core/spec/protocol-code.ts';
+import type { PartialSpec } from '../../../sim-core/spec/schema.ts';
+import { fixTheme, theme } from '../../controls/theme.ts';
+import { current, enterPage, showProblem } from '../current.ts';
+import { pause, player } from '../player.ts';
+import { present } from '../presenting.ts';
+import { isConfirmed } from './consent.ts';
+import { getProtocolRun, loadProtocol, markFailed, markRunning } from './load-protocol.ts';
+import { NO_PROTOCOL, protocolStore, type ProtocolState } from './store.ts';
+
+export interface ProtocolLink {
+  readonly spec: PartialSpec;
+  readonly isEmbed: boolean;
+  /** Opens the link as it would open that of a lesson. */
+  open(lessons: readonly LessonCard[]): Promise<void>;
+}
+
+let waiting: { readonly link: ProtocolLink; readonly hash: string } | null = null;
+
+/** Returns the link in the address bar, if its code is shown without a run. */
+export function getWaitingLink(): ProtocolLink | null {
+  const isWaiting = current.getState().place === 'playground' && waiting?.hash === location.hash;
+  return isWaiting ? (waiting?.link ?? null) : null;
+}
+
+export async function followProtocol(link: ProtocolLink, visit: AbortSignal): Promise<void> {
+  const { code } = link.spec;
+  if (code === undefined) return showSource(NO_PROTOCOL);
+  const source = unpackCode(code);
+  if (!source.ok) {
+    const links = [{ title: 'Open the playground', href: '#/playground' }];
+    return current.setState(showProblem({ sentence: source.error, links }));
+  }
+  waiting = { link, hash: location.hash };
+  if (isConfirmed(code)) return openProtocolLink(link, code, source.value, visit);
+  showSource({ source: source.value, status: 'unconfirmed', error: null });
+}
+
+export async function openProtocolLink(
+  link: ProtocolLink,
+  code: string,
+  source: string,
+  visit: AbortSignal,
+): Promise<void> {
+  protocolStore.setState({ source, status: 'loading', error: null });
+  const lesson = await loadProtocol({ code }, visit);
+  if (!lesson) return;
+  const abandoned = new Promise((resolve) => visit.addEventListener('abort', resolve));
+  // A request that is cancelled never settles.
+  if (lesson.ok) await Promise.race([link.open([lesson.value]), abandoned]);
+  if (visit.aborted) return;
+  const error = lesson.ok ? current.getState().problem?.sentence : lesson.error;
+  if (error === undefined && getProtocolRun()?.spec.code === code) return markRunning(code);
+  showSource({ source, status: 'failed', error: null });
+  markFailed(error ?? 'The protocol could not be run.');
+}
+
+function showSource(state: ProtocolState): void {
+  present(false);
+  player.setState(pause);
+  protocolStore.setState(state);
+  current.setState(enterPage({ place: 'playground', query: '' }));
+  theme.setState(fixTheme(undefined));
+}

@@ -1,0 +1,82 @@
+/** Loads a protocol into the sandbox. No code runs in the page unless `loadProtocol` was given it. */
+import type { Result } from '../../../sim-core/base/result.ts';
+import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
+import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
+import { hasSpec, type OpenRun } from '../../run/open-run.ts';
+import { closeSpareFrame, prepareSpareFrame } from '../../sandbox/frame.ts';
+import { Sandbox } from '../../sandbox/sandbox.ts';
+import type { SandboxSetup } from '../../worker/messages.ts';
+import { registerSandbox } from '../../worker/start-worker.ts';
+import { closeIdleSandboxes, requestLesson, type PendingRequest } from '../client.ts';
+import { current, type SessionState } from '../current.ts';
+import { forgetCode, rememberCode, trackBusySandbox } from './consent.ts';
+import { NO_PROTOCOL, protocolStore } from './store.ts';
+
+/** The code that may run. */
+const setups = new Map<string, SandboxSetup>();
+
+registerSandbox(
+  (code) =>
+    new Sandbox({
+      getSetup: () => setups.get(code) ?? null,
+      onBusy: trackBusySandbox,
+      onFailure: () => forgetCode(code),
+    }),
+);
+
+current.subscribe((now, before) => {
+  if (!showsProtocol(before) || showsProtocol(now)) return;
+  protocolStore.setState(NO_PROTOCOL);
+  closeIdleSandboxes();
+  closeSpareFrame();
+});
+
+function showsProtocol(state: SessionState): boolean {
+  return state.place === 'playground' || getProtocolRun(state) !== null;
+}
+
+/** Returns the run on the screen, if it is that of a user's protocol. */
+export function getProtocolRun({ run, place } = current.getState()): OpenRun | null {
+  const isShown = run !== null && (place === 'lab' || place === 'explore');
+  return isShown && hasSpec(run) && run.spec.code !== undefined ? run : null;
+}
+
+/** Resolves to null if the visit is abandoned. */
+export async function loadProtocol(
+  setup: SandboxSetup,
+  visit: AbortSignal,
+): Promise<Result<Lesson> | null> {
+  const { code } = setup;
+  forgetCode(code);
+  setups.set(code, setup);
+  closeIdleSandboxes(getProtocolRun()?.spec.code);
+  return awaitAnswer(requestLesson(PROTOCOL_ID, code), visit);
+}
+
+/** Resolves to null, and cancels the request, if the visit is abandoned. */
+export function awaitAnswer<T>(
+  request: PendingRequest<T>,
+  visit: AbortSignal,
+): Promise<Result<T> | null> {
+  return new Promise((resolve, reject) => {
+    request.answer.then((answer) => resolve(visit.aborted ? null : answer), reject);
+    visit.addEventListener('abort', () => {
+      request.stop();
+      resolve(null);
+    });
+  });
+}
+
+/** Records that confirmed code has given a run. */
+export function markRunning(code: string): void {
+  rememberCode(code);
+  protocolStore.setState({ status: 'running', error: null });
+  closeIdleSandboxes(code);
+  prepareSpareFrame();
+}
+
+export function markFailed(error: string): void {
+  protocolStore.setState({ status: 'failed', error });
+  closeIdleSandboxes(getProtocolRun()?.spec.code);
+  prepareSpareFrame();
+}

@@ -1,0 +1,144 @@
+/** Runs source that the user has typed, chosen or confirmed. */
+import { ok, type Result } from '../../../sim-core/base/result.ts';
+import { utf8Length } from '../../../sim-core/base/utf8.ts';
+import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
+import { resolveSpec } from '../../../sim-core/lesson/resolve.ts';
+import { MAX_SOURCE_BYTES, packCode, unpackCode } from '../../../sim-core/spec/protocol-code.ts';
+import type { PartialSpec } from '../../../sim-core/spec/schema.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
+import { trackPending } from '../../page/loads.ts';
+import { openRun } from '../../run/open-run.ts';
+import type { RunPayload } from '../../worker/messages.ts';
+import { arriveAfterChange, arriveByLink } from '../arrive.ts';
+import { requestRun } from '../client.ts';
+import { addNotices, current } from '../current.ts';
+import { NO_HISTORY } from '../history.ts';
+import { player } from '../player.ts';
+import { cancelRequests, showNewRun } from '../visit.ts';
+import { getWaitingLink, openProtocolLink } from './follow-protocol.ts';
+import { awaitAnswer, getProtocolRun, loadProtocol } from './load-protocol.ts';
+import { markFailed, markRunning } from './load-protocol.ts';
+import { protocolStore, startVisit } from './store.ts';
+
+/**
+ * Shows a run of the source, with the variant, seed, parameters and edits that still apply. Resolves
+ * when `protocolStore` has the outcome, or when another source or link has taken over.
+ */
+export async function runSource(source: string): Promise<void> {
+  const visit = startVisit();
+  if (current.getState().pending?.spec.code !== getProtocolRun()?.spec.code) abandonRun();
+  const markDone = trackPending();
+  const link = getWaitingLink();
+  const linkedCode = link?.spec.code ?? '';
+  const linked = unpackCode(linkedCode);
+  const isConfirmation = linked.ok && linked.value === source && !isFailed();
+  protocolStore.setState({ source, status: 'loading', error: null });
+  try {
+    if (link && isConfirmation) await openProtocolLink(link, linkedCode, source, visit);
+    else await runEdited(source, link?.spec, visit);
+  } catch (error) {
+    markFailed(`The protocol’s run could not be shown. ${String(error)}`);
+  } finally {
+    markDone();
+  }
+}
+
+/** Stops a protocol that is still loading. The last run stays on the screen. */
+export function stop(): void {
+  if (protocolStore.getState().status !== 'loading') return;
+  startVisit();
+  abandonRun();
+  markFailed('The protocol was stopped.');
+}
+
+function abandonRun(): void {
+  cancelRequests();
+  current.setState({ pending: null });
+}
+
+function isFailed(): boolean {
+  return protocolStore.getState().status === 'failed';
+}
+
+async function runEdited(
+  source: string,
+  linked: PartialSpec | undefined,
+  visit: AbortSignal,
+): Promise<void> {
+  if (utf8Length(source) > MAX_SOURCE_BYTES) {
+    return markFailed('A protocol’s file can have at most 100 kB.');
+  }
+  const code = packCode(source);
+  const lesson = await loadProtocol({ code }, visit);
+  if (!lesson) return;
+  if (!lesson.ok) return markFailed(lesson.error);
+  const getWanted = (): PartialSpec | undefined =>
+    current.getState().pending?.spec ?? getProtocolRun()?.spec ?? linked;
+  let wanted: PartialSpec | undefined;
+  let run: Result<RunPayload> | null;
+  // The user may choose another seed or make an edit meanwhile.
+  do {
+    wanted = getWanted();
+    run = await runWithValidEdits(carryOver(wanted, lesson.value), visit);
+  } while (run?.ok && wanted !== getWanted());
+  if (!run) return;
+  if (!run.ok) return markFailed(run.error);
+  show(run.value, wanted?.interventions.length ?? 0);
+  markRunning(code);
+}
+
+/** Returns the spec with the variant and the parameters that the lesson still has. */
+function carryOver(before: PartialSpec | undefined, lesson: Lesson): RunSpec {
+  const { id: scenario, code = '', variants } = lesson;
+  const variant = variants.find(({ id }) => id === before?.variant) ?? variants[0];
+  const seed = before?.seed ?? lesson.seed;
+  const interventions = before?.interventions ?? [];
+  const spec = { scenario, code, variant: variant?.id ?? '', seed, interventions };
+  const parameters = Object.entries(before?.parameters ?? {}).flatMap(([name, value]) => {
+    const resolved = resolveSpec({ ...spec, parameters: { [name]: value } }, lesson);
+    return resolved.ok ? Object.entries(resolved.value.parameters) : [];
+  });
+  return { ...spec, parameters: Object.fromEntries(parameters) };
+}
+
+/** Leaves out the edits that the protocol rejects, such as a crash of a node that is gone. */
+async function runWithValidEdits(
+  spec: RunSpec,
+  visit: AbortSignal,
+): Promise<Result<RunPayload> | null> {
+  const tryEdits = (interventions: RunSpec['interventions']) =>
+    awaitAnswer(requestRun({ ...spec, interventions }), visit);
+  const whole = await tryEdits(spec.interventions);
+  if (whole?.ok !== false || spec.interventions.length === 0) return whole;
+  const plain = await tryEdits([]);
+  if (!plain?.ok) return plain;
+  let run = plain.value;
+  for (const edit of spec.interventions) {
+    const edited = await tryEdits([...run.spec.interventions, edit]);
+    if (!edited) return null;
+    if (edited.ok) run = edited.value;
+  }
+  return ok(run);
+}
+
+function show(payload: RunPayload, editsBefore: number): void {
+  const run = openRun(payload);
+  const previous = getProtocolRun();
+  const { comparedSpec, history, place } = current.getState();
+  const variant = comparedSpec?.variant ?? run.spec.variant;
+  const keepsEdits = run.spec.interventions.length === editsBefore;
+  const isSameSetting = previous !== null && keepsEdits;
+  const canCompare = isSameSetting && run.lesson.variants.some(({ id }) => id === variant);
+  cancelRequests();
+  current.setState({
+    comparedSpec: canCompare ? comparedSpec : null,
+    history: isSameSetting ? history : NO_HISTORY,
+    outdated: null,
+    ...(!previous && { linkView: {} }),
+  });
+  const arrived = previous
+    ? arriveAfterChange(run, player.getState(), previous)
+    : arriveByLink(run, {}, true).player;
+  showNewRun(run, arrived, place === 'explore' ? place : 'lab');
+  if (!keepsEdits) current.setState(addNotices(['Edits that no longer apply have been removed.']));
+}

@@ -1,0 +1,50 @@
+/**
+ * The sandbox's worker: the engine with one user's protocol and no lessons. It is bundled into one
+ * script, because the sandbox can fetch nothing. `public/sandbox.html` starts it.
+ */
+import { loadTrustedScenario } from '../../sim-core/authoring/source/load-trusted.ts';
+import { assert } from '../../sim-core/base/assert.ts';
+import type { Result } from '../../sim-core/base/result.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import { unpackCode } from '../../sim-core/spec/protocol-code.ts';
+import type { SandboxSetup, WorkerResponse } from './messages.ts';
+import { createWork, serve, type Port } from './serve.ts';
+
+/** Minimum time between two progress reports, in milliseconds. The page stops a flood. */
+const PROGRESS_INTERVAL = 100;
+
+addEventListener('message', ({ ports: [port] }) => port && awaitSetup(port), { once: true });
+
+function awaitSetup(port: MessagePort): void {
+  port.onmessage = ({ data }: MessageEvent<SandboxSetup>) => {
+    let loading: Promise<Result<Scenario>> | null = null;
+    const throttled = throttleProgress(port);
+    port.onmessage = (event) => throttled.onmessage?.(event);
+    serve(throttled, async (request) => {
+      assert(request.type !== 'recording' && request.type !== 'grade', 'a request has a scenario');
+      const scenario = await (loading ??= loadScenario(data));
+      if (scenario.ok) return createWork(request, [scenario.value]);
+      const { error } = scenario;
+      return [{ type: 'inputError', id: request.id, error } satisfies WorkerResponse].values();
+    });
+  };
+}
+
+async function loadScenario({ code }: SandboxSetup): Promise<Result<Scenario>> {
+  const source = unpackCode(code);
+  return source.ok ? loadTrustedScenario(source.value, code) : source;
+}
+
+function throttleProgress(port: MessagePort): Port {
+  let reportedAt = 0;
+  return {
+    onmessage: null,
+    postMessage(response, transfer) {
+      if (response.type === 'progress') {
+        if (performance.now() - reportedAt < PROGRESS_INTERVAL) return;
+        reportedAt = performance.now();
+      }
+      port.postMessage(response, transfer);
+    },
+  };
+}

@@ -1,0 +1,194 @@
+/**
+ * Request handling, for the page's worker and the sandbox's. Requests wait in a queue. A worker
+ * reads new messages between chunks of work, so a request can be cancelled.
+ */
+import { unreachable } from '../../sim-core/base/assert.ts';
+import type { Result } from '../../sim-core/base/result.ts';
+import { sampleOutcomes } from '../../sim-core/explore/outcome-rates.ts';
+import { tallyRuns } from '../../sim-core/explore/tally.ts';
+import { computeCoverage } from '../../sim-core/run/claim-coverage.ts';
+import { findScenario, prepareRun } from '../../sim-core/run/prepare.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import { getBuffers } from '../../sim-core/trace/columns.ts';
+import { checkInChunks } from './checking.ts';
+import type { RunPayload, WorkerRequest, WorkerResponse } from './messages.ts';
+import { describeMachines, describeSteps } from './machines.ts';
+import { explainLink } from './correcting.ts';
+import { exploreInChunks, computeEndings } from './exploring.ts';
+import { buildRunPayload } from './run-payload.ts';
+
+/** The page's end of a worker. */
+export interface Port {
+  postMessage(response: WorkerResponse, transfer: ArrayBuffer[]): void;
+  onmessage: ((event: MessageEvent<WorkerRequest>) => void) | null;
+}
+
+/** The work for one request, in chunks. The last chunk yields the final response. */
+export type Work = Iterator<WorkerResponse>;
+
+export type WorkRequest = Exclude<WorkerRequest, { type: 'stop' }>;
+
+/** A request about a scenario. */
+export type ScenarioRequest = Exclude<WorkRequest, { type: 'recording' | 'grade' }>;
+
+/** @param loadWork loads the modules that a request needs, and returns its work */
+export function serve(port: Port, loadWork: (request: WorkRequest) => Promise<Work>): void {
+  const queue = new Map<number, Work>();
+  /** Requests whose scenarios are still loading. */
+  const loading = new Set<number>();
+  const scheduler = new MessageChannel();
+
+  port.onmessage = ({ data }) => {
+    if (data.type !== 'stop') return void enqueue(data);
+    loading.delete(data.id);
+    queue.delete(data.id);
+  };
+
+  scheduler.port1.onmessage = () => {
+    const next = queue.entries().next().value;
+    if (!next) return;
+    // Round-robin scheduling, so that a long check does not block short runs.
+    const [id, work] = next;
+    queue.delete(id);
+    if (serveChunk(port, id, work)) queue.set(id, work);
+    if (queue.size > 0) scheduler.port2.postMessage(null);
+  };
+
+  async function enqueue(request: WorkRequest): Promise<void> {
+    const { id } = request;
+    loading.add(id);
+    try {
+      const work = await loadWork(request);
+      // The request may have been cancelled while loading.
+      if (!loading.has(id)) return;
+      queue.set(id, work);
+      if (queue.size === 1) scheduler.port2.postMessage(null);
+    } catch (error) {
+      reportInternalError(port, id, error);
+    } finally {
+      loading.delete(id);
+    }
+  }
+}
+
+/** Runs one chunk. Returns true if there is more work. */
+function serveChunk(port: Port, id: number, work: Work): boolean {
+  try {
+    const chunk = work.next();
+    if (chunk.done) return false;
+    port.postMessage(chunk.value, getTransferables(chunk.value) as ArrayBuffer[]);
+    return true;
+  } catch (error) {
+    reportInternalError(port, id, error);
+    return false;
+  }
+}
+
+function reportInternalError(port: Port, id: number, thrown: unknown): void {
+  const error = thrown instanceof Error ? thrown.message : String(thrown);
+  port.postMessage({ type: 'internalError', id, error }, []);
+}
+
+function getTransferables(response: WorkerResponse): readonly ArrayBufferLike[] {
+  if (response.type === 'run') return getBuffers(response.run.trace);
+  if (response.type === 'grade')
+    return response.grade.shownBy ? getBuffers(response.grade.shownBy.trace) : [];
+  return response.type === 'recording' ? getBuffers(response.recording.trace) : [];
+}
+
+export async function createWork(
+  request: ScenarioRequest,
+  scenarios: readonly Scenario[],
+): Promise<Work> {
+  switch (request.type) {
+    case 'search':
+      return (await import('./searching.ts')).searchInChunks(scenarios, request);
+    case 'lesson':
+      return lessonWork(request, scenarios);
+    case 'run':
+      return runWork(request, scenarios);
+    case 'check':
+      return checkWork(request, scenarios);
+    case 'outcomes':
+      return outcomesWork(request, scenarios);
+    case 'tally':
+      return tallyWork(request, scenarios);
+    case 'samples':
+      return singleChunk(() => computeEndings(scenarios, request));
+    case 'races':
+    case 'probability':
+      return exploreInChunks(scenarios, request);
+    case 'machines':
+      return singleChunk(() => describeMachines(scenarios, request));
+    case 'coverage':
+      return coverageWork(request, scenarios);
+    case 'steps':
+      return singleChunk(() => describeSteps(scenarios, request));
+    case 'correction':
+      return explainLink(scenarios, request);
+    default:
+      return unreachable(request);
+  }
+}
+
+type RunRequestMessage = Extract<WorkerRequest, { type: 'run' }>;
+
+function* runWork(
+  { id, spec, asks = false }: RunRequestMessage,
+  scenarios: readonly Scenario[],
+): Work {
+  yield toRunResponse(id, buildRunPayload(scenarios, spec, asks));
+}
+
+export function toRunResponse(id: number, run: Result<RunPayload>): WorkerResponse {
+  return run.ok
+    ? { type: 'run', id, run: run.value }
+    : { type: 'inputError', id, error: run.error };
+}
+
+type LessonRequest = Extract<WorkerRequest, { type: 'lesson' }>;
+
+function* lessonWork({ id, scenario }: LessonRequest, scenarios: readonly Scenario[]): Work {
+  const found = findScenario(scenario, scenarios);
+  yield found.ok
+    ? { type: 'lesson', id, lesson: found.value.lesson }
+    : { type: 'inputError', id, error: found.error };
+}
+
+type OutcomesRequest = Extract<WorkerRequest, { type: 'outcomes' }>;
+
+function* outcomesWork({ id, spec, seeds }: OutcomesRequest, scenarios: readonly Scenario[]): Work {
+  const prepared = prepareRun(scenarios, spec);
+  yield prepared.ok
+    ? { type: 'outcomes', id, outcomes: sampleOutcomes(prepared.value.scenario, spec, seeds) }
+    : { type: 'inputError', id, error: prepared.error };
+}
+
+type TallyRequest = Extract<WorkerRequest, { type: 'tally' }>;
+
+function* tallyWork({ id, spec, seeds }: TallyRequest, scenarios: readonly Scenario[]): Work {
+  const prepared = prepareRun(scenarios, spec);
+  yield prepared.ok
+    ? { type: 'tally', id, tally: tallyRuns(prepared.value.scenario, spec, seeds) }
+    : { type: 'inputError', id, error: prepared.error };
+}
+
+type CoverageRequest = Extract<WorkerRequest, { type: 'coverage' }>;
+
+function* coverageWork({ id, spec }: CoverageRequest, scenarios: readonly Scenario[]): Work {
+  const scenario = findScenario(spec.scenario, scenarios);
+  yield scenario.ok
+    ? { type: 'coverage', id, coverage: computeCoverage(scenario.value, spec.variant) }
+    : { type: 'inputError', id, error: scenario.error };
+}
+
+function* singleChunk(compute: () => WorkerResponse): Work {
+  yield compute();
+}
+
+type CheckRequest = Extract<WorkerRequest, { type: 'check' }>;
+
+function* checkWork(request: CheckRequest, scenarios: readonly Scenario[]): Work {
+  const { id } = request;
+  for (const chunk of checkInChunks(scenarios, request)) yield { ...chunk, id };
+}
