@@ -31,7 +31,7 @@ export default defineConfig({
     // The content security policy forbids data URLs.
     assetsInlineLimit: 0,
     // `e2e/bundle-size.test.ts` limits the size of the first load.
-    chunkSizeWarningLimit: 1000,
+    chunkSizeWarningLimit: Infinity,
     rolldownOptions: {
       // Plugin timings are not a useful warning for someone who only starts the app.
       checks: { bundlerTimings: false },
