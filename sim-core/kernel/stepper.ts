@@ -129,10 +129,11 @@ export function replayMicrosteps({
     machine.transition(before, input, scope);
     return steps;
   }
+  // A user's machine that fails to start is stopped, and has taken no transition.
+  if (machine.getInitialSnapshot(scope, partInput).status === 'stopped') return [];
   // For a start, inspection reports only the microsteps after the first.
   const [first] = getInitialMicrosteps(machine, partInput);
   assert(first !== undefined, 'a start must have a microstep');
-  machine.getInitialSnapshot(scope, partInput);
   return [{ input: 'xstate.init', taken: [], state: first[0] }, ...steps];
 }
 
@@ -208,8 +209,8 @@ function translate(action: { readonly type: string; readonly params: unknown }):
     }
     case 'setTimer':
     case 'clearTimer': {
-      const { name, key, range } = action.params as KeyedTimer;
-      return { type: action.type, params: { name, key, fires: name, ...(range && { range }) } };
+      const { name, key, range, fires = name } = action.params as KeyedTimer & { fires?: string };
+      return { type: action.type, params: { name, key, fires, ...(range && { range }) } };
     }
     case 'xstate.assign':
       return null;
@@ -233,7 +234,7 @@ const DELAYS = new Map<string, MachineTimer>();
  * Parses a delay id. `xstate.after.timeout.store.waiting` is the timer `timeout` of the state
  * `store.waiting`.
  */
-function parseDelayId(id: string, fires: string): MachineTimer {
+export function parseDelayId(id: string, fires: string): MachineTimer {
   const cached = DELAYS.get(id);
   if (cached) return cached;
   assert(id.startsWith(AFTER), 'only `after` may delay an input');

@@ -1,5 +1,6 @@
 /** The declarations of a protocol. All times are in milliseconds. */
 import type { History, HistoryOperation, Mark } from './history.ts';
+import type { Machine, MachineOptions, MachineState } from './machine.ts';
 import type { MessageType, Time, Who } from './node.ts';
 import type { SequentialObjects } from './operations.ts';
 import type { Nodes, Role, RoleOptions } from './role.ts';
@@ -12,6 +13,12 @@ export interface Sim<M> {
   /** Declares an integer that the user can change, and returns its value. */
   parameter(name: string, defaultValue: number, options: ParameterOptions): number;
   role<S extends object = Record<never, never>>(name: string, options?: RoleOptions<S>): Role<M, S>;
+  /** Declares a role whose nodes run an XState machine. */
+  machine<Value, Context, Input>(
+    name: string,
+    machine: Machine<Value, Context, Input>,
+    options?: NoInfer<MachineOptions<Context, Input>>,
+  ): Nodes<MachineState<Value, Context>>;
 
   /** By default, messages take 1 to 10 ms, can overtake each other, and are never lost. */
   network(settings: NetworkSettings): void;

@@ -3,6 +3,7 @@ import type { Fields } from '../../base/fields.ts';
 import type { Range, Ratio } from '../../base/integers.ts';
 import type { Json } from '../../base/json.ts';
 import type { Micros } from '../../base/time.ts';
+import type { MachineDeclaration } from './machine.ts';
 
 export interface Declaration {
   /** The default variant comes first. */
@@ -57,6 +58,8 @@ export interface RoleDeclaration extends Located {
   readonly messages: readonly HandlerDeclaration[];
   readonly timers: readonly HandlerDeclaration[];
   readonly script: Located | null;
+  /** For a machine, `state` is the first node's context, and `messages` may have wildcards. */
+  readonly machine: MachineDeclaration | null;
 }
 
 export interface HandlerDeclaration extends Located {

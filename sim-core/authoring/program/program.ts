@@ -14,6 +14,7 @@ import type { Effect } from '../../kernel/effects.ts';
 import type { Input } from '../../kernel/stepper.ts';
 import type { MessageView, NodeView } from '../../kernel/system-view.ts';
 import type { Declaration } from './declaration.ts';
+import type { MachineReply, MachineRequest } from './machine.ts';
 
 export interface Program {
   readonly title: string;
@@ -32,6 +33,8 @@ export interface Setup {
 export interface Build {
   readonly declaration: Declaration;
   step(request: StepRequest): StepReply;
+  /** Calls a guard, an action or a delay of a role that is an XState machine. */
+  callMachine(request: MachineRequest): MachineReply;
   /** @param claim an index into the declaration's claims */
   evaluate(claim: number, source: ClaimSource, explains: boolean): Evaluation;
 }
@@ -60,6 +63,19 @@ export interface StepReply {
   readonly effects: readonly Effect[];
   /** The line of the handler or wait that took the input, and then one line per effect, or 0. */
   readonly lines?: readonly number[];
+}
+
+/** A step that fails has no other effect, and its process exits. */
+export function failStep(error: string): StepReply {
+  const line = Number(/^Line (\d+):/.exec(error)?.[1] ?? 0);
+  return {
+    changes: null,
+    effects: [
+      { type: 'fact', params: [{ fact: 'failed', error }] },
+      { type: 'exit', params: 1 },
+    ],
+    lines: [line, line, line],
+  };
 }
 
 /** What a claim can read. The caller learns from these calls what the result depends on. */

@@ -133,20 +133,21 @@ export class Activation {
 
   /** Packs the user's `me.state`. Returns `before` itself if nothing differs from it. */
   packState(state: unknown, before: Fields = this.state): Fields {
-    const declared = this.site.role.state;
+    const { state: declared, machine } = this.site.role;
     if (typeof state !== 'object' || state === null) {
       throw new UsageError(`me.state should be an object, not ${show(state)}.`);
     }
     for (const field in state) {
       if (Object.hasOwn(declared, field)) continue;
       const hint = suggestName(field, Object.keys(declared));
-      throw new UsageError(`The role’s state does not declare the field “${field}”. ${hint}`);
+      const owner = machine ? 'The initial context' : 'The role’s state';
+      throw new UsageError(`${owner} does not declare the field “${field}”. ${hint}`);
     }
     let packed: Record<string, Json> | null = null;
     for (const field in declared) {
       const [value, old] = [Reflect.get(state, field), before[field]];
       if (value === old) continue;
-      const next = pack(value, `me.state.${field}`, old);
+      const next = pack(value, `${machine ? 'context' : 'me.state'}.${field}`, old);
       if (next !== old) (packed ??= { ...before })[field] = next;
     }
     return packed ?? before;

@@ -49,6 +49,13 @@ export function toName(value: unknown, what: string): string {
   return value;
 }
 
+/** Validates the type of a machine's event, which may also have dots. */
+export function toEventType(value: unknown): string {
+  const isDotted = typeof value === 'string' && !value.startsWith('xstate.');
+  toName(isDotted ? value.replaceAll('.', '_') : value, 'An event’s type');
+  return String(value);
+}
+
 const NAME = /^[\p{L}\p{N}](?:[\p{L}\p{N} _-]*[\p{L}\p{N}_])?$/u;
 
 /** Validates the name of a protocol, variant, parameter or claim, which is shown as written. */

@@ -1,10 +1,11 @@
 /** The calling convention of compiled source (`source/compile.ts`). */
 import * as xstate from 'xstate';
 import { protocol } from '../api/protocol.ts';
-import { UsageError } from '../program/errors.ts';
+import { findLine, UsageError } from '../program/errors.ts';
 import type { ProtocolModule } from './create-program.ts';
 import { REPLACED_GLOBALS } from './globals.ts';
 import { guards } from './guards.ts';
+import { ACTION_LINES } from './machine-actions.ts';
 
 /** The name of the user's file in stack traces. */
 export const SOURCE_FILE = 'lightcone-protocol.js';
@@ -32,9 +33,24 @@ export function toModule(main: (...args: unknown[]) => void): ProtocolModule {
   };
 }
 
+const ACTIONS = [
+  ...(['assign', 'cancel', 'emit', 'enqueueActions', 'forwardTo', 'log', 'raise'] as const),
+  ...(['sendParent', 'sendTo', 'spawnChild', 'stopChild'] as const),
+];
+
+/** Wraps an action creator, so that the action's effects and errors have the line of its creation. */
+function withLine(name: (typeof ACTIONS)[number]): [string, unknown] {
+  const create = (...args: unknown[]): object => {
+    const action: object = Reflect.apply(xstate[name], undefined, args);
+    if (guards.outer !== null) ACTION_LINES.set(action, findLine(SOURCE_FILE));
+    return action;
+  };
+  return [name, create];
+}
+
 function importModule(name: string): unknown {
   if (name === 'lightcone') return { protocol };
-  if (name === 'xstate') return xstate;
+  if (name === 'xstate') return { ...xstate, ...Object.fromEntries(ACTIONS.map(withLine)) };
   throw new UsageError(
     `A protocol is one file, and can import only lightcone and xstate, not “${name}”.`,
   );

@@ -4,13 +4,15 @@ import { assert } from '../../base/assert.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { Protocol } from '../api/protocol.ts';
 import { describeError, UsageError, withLine } from '../program/errors.ts';
-import type { Build, Program, Setup } from '../program/program.ts';
+import { failStep, type Build, type Program, type Setup } from '../program/program.ts';
+import type { Site } from './activation.ts';
 import { toTitle } from './arguments.ts';
 import { describeProtocol, type Described } from './describe.ts';
 import { evaluateClaim } from './evaluate.ts';
 import { findChangedVariable, freezeVariables, watchDeclarations } from './guards.ts';
 import type { OuterVariable } from './guards.ts';
-import { failStep, takeStep } from './step.ts';
+import { callMachine } from './machine-call.ts';
+import { takeStep } from './step.ts';
 
 export interface ProtocolModule {
   /** The file's name in stack traces, or null to use the name that the protocol found itself. */
@@ -76,15 +78,23 @@ function createBuild(module: ProtocolModule, setup: Setup): Result<Build> {
     const problem = `“${changed.name}” is declared outside the nodes, and ${changer} changes it.`;
     return withLine(changed.line, `${problem} ${advice}`);
   };
+  const getSite = (node: string): Site => {
+    const { definition } = instance;
+    const role = definition.roleByNode.get(node);
+    assert(role !== undefined, 'only a declared node takes a step');
+    return { definition, role, node };
+  };
   return ok({
     declaration: instance.declaration,
     step(request) {
-      const { definition } = instance;
-      const role = definition.roleByNode.get(request.node);
-      assert(role !== undefined, 'only a declared node takes a step');
-      const reply = takeStep({ definition, role, node: request.node }, request);
+      const reply = takeStep(getSite(request.node), request);
       const error = findChange('a handler', 'Nodes share no memory, so put it in a role’s state.');
       return error === null ? reply : failStep(error);
+    },
+    callMachine(request) {
+      const reply = callMachine(getSite(request.node), request);
+      const error = findChange('a machine', 'Nodes share no memory, so put it in the context.');
+      return error === null ? reply : { error };
     },
     evaluate(index, source, explains) {
       const claim = instance.definition.claims[index];

@@ -15,11 +15,16 @@ const MAX_NODES = 64;
 
 const DEFAULT_SHOWN_FIELDS = 3;
 
-const NODE_OPTIONS = ['count', 'names', 'durable', 'show', 'symmetric'];
+export const NODE_OPTIONS = ['count', 'names', 'durable', 'show', 'symmetric'];
 
 export function declareRole(definition: Definition, name: unknown, given: unknown): object {
   const options = toOptions(given, 'sim.role', [...NODE_OPTIONS, 'state']);
-  const role = addRole(definition, name, options, packInitialState(options['state'] ?? {}));
+  const role = addRole(
+    definition,
+    name,
+    options,
+    packInitialState(options['state'] ?? {}, 'state'),
+  );
   const register = <Key>(handlers: Map<Key, UserFunction>, key: Key, code: unknown): void => {
     requireDescribing(definition, 'A role’s on, run or repeat');
     const earlier = handlers.get(key);
@@ -45,7 +50,7 @@ export function declareRole(definition: Definition, name: unknown, given: unknow
   });
 }
 
-function addRole(
+export function addRole(
   definition: Definition,
   givenName: unknown,
   options: Options,
@@ -56,21 +61,18 @@ function addRole(
     throw new UsageError(`There are two roles called “${name}”. Rename one.`);
   }
   const fields = Object.keys(state);
-  const isScalar = (field: string) => typeof state[field] !== 'object' || state[field] === null;
   const role: RoleDefinition = {
     name,
     line: findLine(definition.file),
     nodes: nameNodes(definition, name, options),
     state,
     durable: toFields(options['durable'] ?? [], fields),
-    show: toFields(
-      options['show'] ?? fields.filter(isScalar).slice(0, DEFAULT_SHOWN_FIELDS),
-      fields,
-    ),
+    show: toFields(options['show'] ?? listShownFields(state), fields),
     symmetric: options['symmetric'] !== false,
     messages: new Map(),
     timers: new Map(),
     hooks: new Map(),
+    machine: null,
   };
   for (const node of role.nodes) {
     const other = definition.roleByNode.get(node);
@@ -87,8 +89,17 @@ function addRole(
   return role;
 }
 
+export function listShownFields(state: Fields): string[] {
+  const isScalar = (field: string) => typeof state[field] !== 'object' || state[field] === null;
+  return Object.keys(state).filter(isScalar).slice(0, DEFAULT_SHOWN_FIELDS);
+}
+
 /** Nodes get the role's initial, or its whole name if an earlier role has that initial. */
-function nameNodes({ roleByNode }: Definition, role: string, { names, count }: Options): string[] {
+export function nameNodes(
+  { roleByNode }: Definition,
+  role: string,
+  { names, count }: Options,
+): string[] {
   if (names !== undefined) {
     const listed = toList(names).map((name) => toName(name, 'A node’s name'));
     if (listed.length > 0 && (count ?? listed.length) === listed.length) return listed;
@@ -101,15 +112,15 @@ function nameNodes({ roleByNode }: Definition, role: string, { names, count }: O
   return Array.from({ length }, (_, index) => `${prefix}${index + 1}`);
 }
 
-function packInitialState(state: unknown): Fields {
+export function packInitialState(state: unknown, name: string): Fields {
   if (typeof state !== 'object' || state === null || Symbol.iterator in state) {
-    throw new UsageError(`“state” should be an object with named fields, not ${show(state)}.`);
+    throw new UsageError(`“${name}” should be an object with named fields, not ${show(state)}.`);
   }
-  const packed = getFields(pack(state, 'state'));
+  const packed = getFields(pack(state, name));
   return Object.fromEntries(
     Object.keys(state).map((field) => [
       field,
-      packed[field] ?? pack(Reflect.get(state, field), `state.${field}`),
+      packed[field] ?? pack(Reflect.get(state, field), `${name}.${field}`),
     ]),
   );
 }
@@ -121,7 +132,11 @@ function toFields(value: unknown, fields: readonly string[]): string[] {
   });
 }
 
-function createHandle(definition: Definition, role: RoleDefinition, methods: object): object {
+export function createHandle(
+  definition: Definition,
+  role: RoleDefinition,
+  methods: object,
+): object {
   const handle = Object.freeze({
     ...methods,
     names: Object.freeze([...role.nodes]),

@@ -1,10 +1,12 @@
 /** A described protocol on the runtime's side: its declarations, with the user's functions. */
+import type { AnyStateMachine } from 'xstate';
 import type { Fields } from '../../base/fields.ts';
 import type { AnyModel } from '../../checkers/models/all.ts';
 import type { ClaimDeclaration, Located } from '../program/declaration.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
+import type { MachineDeclaration } from '../program/machine.ts';
 import type { ClaimSource } from '../program/program.ts';
-import { show, toList } from './arguments.ts';
+import { show, toList, type Options } from './arguments.ts';
 
 export interface UserFunction extends Located {
   readonly call: (...args: unknown[]) => unknown;
@@ -22,6 +24,32 @@ export interface RoleDefinition extends Located {
   readonly timers: Map<string, UserFunction>;
   /** `until` is present exactly if the script repeats. */
   readonly hooks: Map<'onStart' | 'onRestart' | 'script' | 'until', UserFunction>;
+  /** For a machine, only the keys of `messages` and `timers` are used. */
+  machine: MachineDefinition | null;
+}
+
+/** A user's XState machine, with what `sim.machine` collects while it describes the machine. */
+export interface MachineSource {
+  readonly machine: AnyStateMachine;
+  /** By node. */
+  readonly inputs: ReadonlyMap<string, unknown>;
+  /** The lengths of the named delays. */
+  readonly delays: Options;
+  readonly ignore: readonly unknown[];
+  /** By timer, its delay as the machine gives it: a name, a number or a function. */
+  readonly timers: Map<string, unknown>;
+  readonly events: Set<string>;
+  readonly functions: MachineFunction[];
+}
+
+export interface MachineDefinition extends MachineSource {
+  readonly declaration: MachineDeclaration;
+}
+
+export interface MachineFunction {
+  readonly kind: 'guard' | 'action' | 'delay' | 'output' | 'receive';
+  /** As written in the machine's configuration. */
+  readonly code: unknown;
 }
 
 export interface ClaimDefinition extends ClaimDeclaration {
@@ -73,7 +101,8 @@ export function resolveNodes({ roleByNode }: Definition, who: unknown): readonly
   });
 }
 
-/** True if a message of this type has a handler, or may be what a script waits for. */
+/** True if a message of this type has a handler, matches a wildcard, or may be what a script waits for. */
 export function canReceive({ messages, hooks }: RoleDefinition, type: string): boolean {
-  return messages.has(type) || hooks.has('script');
+  if (messages.has(type) || hooks.has('script')) return true;
+  return [...messages.keys()].some((one) => one.endsWith('*') && type.startsWith(one.slice(0, -1)));
 }

@@ -9,6 +9,7 @@ import { checkBudgets, toBreaks, toBudgets, toClaim } from './declare-checks.ts'
 import { toLinearizable, toNamed, toParameter } from './declare-checks.ts';
 import { checkEnvironment, declareClock, declareFault, declareLinks } from './declare-faults.ts';
 import { getDefaultDuration } from './declare-faults.ts';
+import { declareMachine } from './declare-machine.ts';
 import { declareRole } from './declare-role.ts';
 import { requireDescribing } from './definition.ts';
 import type { Definition, RoleDefinition, UserFunction } from './definition.ts';
@@ -119,6 +120,7 @@ function createDeclarers(definition: Definition, draft: Draft, setup: Setup): De
   return {
     ...createVariantDeclarers(definition, draft, setup),
     role: (name, options) => declareRole(definition, name, options),
+    machine: (...args) => declareMachine(definition, args),
     network(settings) {
       const { link, ...links } = declareLinks(definition, settings);
       draft.link = link ?? draft.link;
@@ -193,6 +195,7 @@ function toRoleDeclaration({ messages, timers, hooks, ...role }: RoleDefinition)
     ...role,
     messages: list(messages),
     timers: list(timers),
+    machine: role.machine?.declaration ?? null,
     script: script ? { line: script.line } : null,
   };
 }

@@ -49,7 +49,7 @@ function log(...values: unknown[]): void {
   guards.log?.(values.map(formatLogged).join(' '));
 }
 
-function formatLogged(value: unknown): string {
+export function formatLogged(value: unknown): string {
   try {
     return typeof value === 'string' ? value : formatData(pack(value, ''));
   } catch {

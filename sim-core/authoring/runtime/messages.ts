@@ -6,7 +6,7 @@ import { suggestName, UsageError } from '../program/errors.ts';
 import { OWN_REPLY_FIELD, PAST_FIELD, toBody, toPayload } from '../program/payload.ts';
 import type { VectorClock } from '../program/program.ts';
 import type { Activation, MessageData } from './activation.ts';
-import { show, toName } from './arguments.ts';
+import { show, toEventType, toName } from './arguments.ts';
 import { canReceive, resolveNodes } from './definition.ts';
 
 export interface Outgoing {
@@ -30,7 +30,8 @@ export function sendMessage(activation: Activation, who: unknown, message: Outgo
       const hint = suggestName(type, [...(role?.messages.keys() ?? [])]);
       throw new UsageError(`${name} has no handler for “${type}”. ${hint}`);
     }
-    if (!role.messages.has(type)) toName(message.type, 'A message type');
+    if (role.machine) toEventType(message.type);
+    else if (!role.messages.has(type)) toName(message.type, 'A message type');
     const to = `${name}/${role.name}`;
     if (!isReply) activation.emit({ type: 'send', params: [{ to, type, payload, request }] });
     else {

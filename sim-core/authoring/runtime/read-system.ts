@@ -39,6 +39,19 @@ export function readNodes(definition: Definition, role: RoleDefinition): NodeRea
 
 /** @param reads collects the fields that are read from the result */
 export function readState(role: RoleDefinition, view: NodeView, reads: Reading['reads']): object {
+  if (role.machine === null) return readFields(role, view, reads);
+  const { contexts, value } = role.machine.declaration;
+  const fields = { ...contexts[view.name], ...view.fields };
+  return {
+    get value() {
+      reads?.push([view.name, '$value']);
+      return unpack(view.value ?? value);
+    },
+    context: readFields(role, { ...view, fields }, reads),
+  };
+}
+
+function readFields(role: RoleDefinition, view: NodeView, reads: Reading['reads']): object {
   const state = unpackState(role, view.fields);
   if (reads === null) return state;
   return new Proxy(state, {

@@ -7,7 +7,7 @@ import { formatList } from '../../base/format.ts';
 import type { Answers, Effect } from '../../kernel/effects.ts';
 import type { Input } from '../../kernel/stepper.ts';
 import { describeError, UsageError } from '../program/errors.ts';
-import { GHOST_FIELD, RESTART, RUNTIME_FIELD, START } from '../program/program.ts';
+import { failStep, GHOST_FIELD, RESTART, RUNTIME_FIELD, START } from '../program/program.ts';
 import type { StepReply, StepRequest } from '../program/program.ts';
 import { Activation, type Ghost, type Site } from './activation.ts';
 import type { UserFunction } from './definition.ts';
@@ -47,19 +47,6 @@ export function takeStep(site: Site, { context, input, tracesLines }: StepReques
   return {
     changes: null,
     effects: stopped === 'waiting' ? [] : [{ type: 'request', params: stopped }],
-  };
-}
-
-/** A step that fails has no other effect, and its process exits. */
-export function failStep(error: string): StepReply {
-  const line = Number(/^Line (\d+):/.exec(error)?.[1] ?? 0);
-  return {
-    changes: null,
-    effects: [
-      { type: 'fact', params: [{ fact: 'failed', error }] },
-      { type: 'exit', params: 1 },
-    ],
-    lines: [line, line, line],
   };
 }
 

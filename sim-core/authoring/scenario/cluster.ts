@@ -6,8 +6,9 @@ import type { Build, StepReply } from '../program/program.ts';
 import { createClaims } from './claims.ts';
 import { drawFaults } from './draw-faults.ts';
 import { WORDS } from './lesson.ts';
+import { createUserMachine } from './machine.ts';
 import { createNetwork } from './network.ts';
-import { createPart, type NodeStep } from './part.ts';
+import { createPart, createRoleMachine, type NodeStep } from './part.ts';
 
 /** A flood of messages is cut off here, long before it fills the memory. */
 const BOUNDS = { events: 100_000, bytes: 20_000_000 };
@@ -42,8 +43,11 @@ function createNodes(build: Build, tracer: LineTracer | null): NodeSpec[] {
         tracer?.(reply);
         return reply;
       };
+      const machine = role.machine
+        ? createUserMachine({ build, role, node, tracer }, role.machine)
+        : createRoleMachine(role, step);
       return defineNode(node, role.name, [
-        createPart(role, step, getCrashPoints(declaration, node)),
+        createPart(role, machine, getCrashPoints(declaration, node)),
       ]);
     }),
   );

@@ -92,11 +92,11 @@ export function describeWaitingScripts(nodes: readonly NodeView[]): string {
 }
 
 function describeField(claim: UserClaim, run: RunSoFar, node: string, field: string): Detail {
-  const initial =
-    claim.build.declaration.roles.find(({ nodes }) => nodes.includes(node))?.state ?? {};
+  const role = claim.build.declaration.roles.find(({ nodes }) => nodes.includes(node));
+  const initial = role?.machine?.contexts[node] ?? role?.state ?? {};
   const read = (view: NodeView): Json => {
     if (field === '$up') return view.status !== 'down';
-    if (field === '$value') return view.value;
+    if (field === '$value') return view.value ?? role?.machine?.value ?? null;
     return Object.hasOwn(view.fields, field)
       ? (view.fields[field] ?? null)
       : (initial[field] ?? null);

@@ -1,6 +1,6 @@
 /**
- * A node of a role as a part. Its state machine has no states and one transition per handler, and
- * each transition asks the program for the step.
+ * A node of a role as a part. The state machine of a role with handlers has no states and one
+ * transition per handler, and each transition asks the program for the step.
  */
 import { createMachine, type AnyStateMachine } from 'xstate';
 import type { Fields } from '../../base/fields.ts';
@@ -17,11 +17,15 @@ export type NodeStep = (context: Fields, input: Input) => HandlerResult;
 /** Each `setTimer` effect has its own range. */
 const NO_RANGE = { low: 0, high: 0 };
 
-export function createPart(role: RoleDeclaration, step: NodeStep, crashPoints: CrashPoints): Part {
+export function createPart(
+  role: RoleDeclaration,
+  machine: AnyStateMachine,
+  crashPoints: CrashPoints,
+): Part {
   const { name, durable } = role;
   return definePart({
     name,
-    machine: createRoleMachine(role, step),
+    machine,
     timers: Object.fromEntries(listTimers(role).map((timer) => [timer, NO_RANGE])),
     durable,
     records: [durable],
@@ -35,7 +39,7 @@ export function listTimers({ timers, script }: RoleDeclaration): string[] {
   return [...timers.map(({ name }) => name), ...(script ? [SLEEP_TIMER, WAIT_TIMER] : [])];
 }
 
-function createRoleMachine(role: RoleDeclaration, step: NodeStep): AnyStateMachine {
+export function createRoleMachine(role: RoleDeclaration, step: NodeStep): AnyStateMachine {
   // The inspector shows the name of a transition's rule.
   const toTransition = (name: string) => {
     const rule: NodeStep = (context, input) => step(context, input);
