@@ -2,7 +2,7 @@
  * Sandboxed frames. Each has an origin of its own and one worker, and removing the frame ends that
  * worker. A spare frame is started ahead, so that an edit need not wait for the engine to load.
  */
-import engine from '../worker/sandboxed.ts?script';
+import { load } from '../page/loads.ts';
 
 export interface Frame {
   /** Leads to the frame's worker. Messages wait until it has started. */
@@ -10,7 +10,13 @@ export interface Frame {
   close(): void;
 }
 
+let engine = '';
 let spare: Frame | null = null;
+
+/** Must have resolved before a frame is opened. */
+export async function loadEngine(): Promise<void> {
+  engine ||= (await load(() => import('../worker/sandboxed.ts?script'))()).default;
+}
 
 export function takeFrame(): Frame {
   const frame = spare ?? openFrame();
@@ -19,7 +25,7 @@ export function takeFrame(): Frame {
 }
 
 export function prepareSpareFrame(): void {
-  spare ??= openFrame();
+  if (engine !== '') spare ??= openFrame();
 }
 
 export function closeSpareFrame(): void {

@@ -6,7 +6,7 @@
 import type { SandboxSetup, SimulationWorker } from '../worker/messages.ts';
 import type { WorkerRequest, WorkerResponse } from '../worker/messages.ts';
 import { closeSpareFrame, takeFrame, type Frame } from './frame.ts';
-import { isLastResponse, readResponse } from './read-response.ts';
+import { isLastResponse, readResponse } from './responses/read-response.ts';
 
 export interface SandboxOwner {
   /** Returns null if the code may not run. */
@@ -28,6 +28,7 @@ const MESSAGES_PER_SECOND = 50;
 const MAX_BURST = 1000;
 
 const NOT_ALLOWED = 'This protocol’s code has not been allowed to run. Open its link and run it.';
+const NOT_STARTED = 'The sandbox for protocols did not start. Check the connection, and that this site allows sandbox.html in a frame.';
 const FLOOD = 'The protocol was stopped, because its code sent too many messages to the page.';
 
 export class Sandbox implements SimulationWorker {
@@ -40,6 +41,7 @@ export class Sandbox implements SimulationWorker {
   private silentSeconds = 0;
   private allowance = MAX_BURST;
   private receivedAt = 0;
+  private hasStarted = false;
 
   constructor(owner: SandboxOwner) {
     this.owner = owner;
@@ -77,6 +79,7 @@ export class Sandbox implements SimulationWorker {
     frame.port.onmessage = ({ data }) => this.receive(data);
     frame.port.postMessage(setup);
     this.allowance = MAX_BURST;
+    this.hasStarted = false;
     return frame;
   }
 
@@ -85,6 +88,7 @@ export class Sandbox implements SimulationWorker {
     const earned = ((now - this.receivedAt) / 1000) * MESSAGES_PER_SECOND;
     this.allowance = Math.min(this.allowance + earned, MAX_BURST) - 1;
     this.receivedAt = now;
+    this.hasStarted = true;
     if (this.allowance < 0) return this.fail(FLOOD);
     const request = this.requests.get((data as Partial<WorkerResponse> | null)?.id ?? NaN);
     // The request may have been cancelled.
@@ -112,6 +116,7 @@ export class Sandbox implements SimulationWorker {
     if (++this.silentSeconds < patience) return;
     // The spare frame may have been in a process that ran out of memory.
     closeSpareFrame();
+    if (!this.hasStarted) return this.fail(NOT_STARTED);
     this.fail(
       `The protocol was stopped after ${patience} seconds without a result. ` +
         'Its code may never end, or it may have run out of memory.',

@@ -16,6 +16,8 @@ const PROGRESS_INTERVAL = 100;
 addEventListener('message', ({ ports: [port] }) => port && awaitSetup(port), { once: true });
 
 function awaitSetup(port: MessagePort): void {
+  // Tells the page that the worker has started.
+  port.postMessage(null);
   port.onmessage = ({ data }: MessageEvent<SandboxSetup>) => {
     let loading: Promise<Result<Scenario>> | null = null;
     const throttled = throttleProgress(port);

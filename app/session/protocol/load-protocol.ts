@@ -3,7 +3,7 @@ import type { Result } from '../../../sim-core/base/result.ts';
 import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
 import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
 import { hasSpec, type OpenRun } from '../../run/open-run.ts';
-import { closeSpareFrame, prepareSpareFrame } from '../../sandbox/frame.ts';
+import { closeSpareFrame, loadEngine, prepareSpareFrame } from '../../sandbox/frame.ts';
 import { Sandbox } from '../../sandbox/sandbox.ts';
 import type { SandboxSetup } from '../../worker/messages.ts';
 import { registerSandbox } from '../../worker/start-worker.ts';
@@ -47,6 +47,8 @@ export async function loadProtocol(
   visit: AbortSignal,
 ): Promise<Result<Lesson> | null> {
   const { code } = setup;
+  await loadEngine();
+  if (visit.aborted) return null;
   forgetCode(code);
   setups.set(code, setup);
   closeIdleSandboxes(getProtocolRun()?.spec.code);
