@@ -2,7 +2,6 @@
  * Readers of untrusted data. A reader returns a value of its type, without unknown fields, or throws.
  * They are not zod schemas, because every feature of zod that is used joins the page's first load.
  */
-import { isObject } from '../../../sim-core/base/fields.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { Result } from '../../../sim-core/base/result.ts';
 
@@ -16,6 +15,10 @@ export const MAX_DEPTH = 200;
 
 export function check(condition: boolean, expected: string): asserts condition {
   if (!condition) throw new Error(`expected ${expected}`);
+}
+
+function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value) && !ArrayBuffer.isView(value);
 }
 
 /** Bounds the work of every later walk, even if the data has cycles, shared parts or holes. */

@@ -3,7 +3,7 @@ import { canonical, type LooseJson } from '../../../sim-core/base/json.ts';
 import type { ClaimInfo, HistoryModel, Verdict } from '../../../sim-core/checkers/claim.ts';
 import type { Evidence, EvidenceOrder } from '../../../sim-core/checkers/evidence.ts';
 import type { PlacedOperation, StuckOperation } from '../../../sim-core/checkers/evidence.ts';
-import type { Expectation, HeldValue, Lesson } from '../../../sim-core/lesson/lesson.ts';
+import type { DiagramOptions, Expectation, HeldValue, Lesson } from '../../../sim-core/lesson/lesson.ts';
 import type { NumberParameter, Source, Variant } from '../../../sim-core/lesson/lesson.ts';
 import { isReserved } from '../../../sim-core/spec/link.ts';
 import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
@@ -75,7 +75,7 @@ export function lessonOf(code: string | undefined): Reader<Lesson> {
     seed: oneOf(1),
     variants: listOf(variant, MAX_ITEMS),
     parameters: listOf(parameter, MAX_ITEMS),
-    picture: object({ holds: listOf(heldValue, MAX_ITEMS) }),
+    picture: object<Pick<DiagramOptions, 'holds'>>({ holds: listOf(heldValue, MAX_ITEMS) }),
     claims: listOf(claim, MAX_ITEMS),
   });
 }
@@ -102,7 +102,7 @@ export function runOf(requested: RunSpec): Reader<RunPayload> {
       trace: () => trace,
       lines: optional(listOf(count, trace.length)),
       protocols: emptyList,
-      links: oneOf('datagram', 'stream'),
+      links: oneOf('ordered', 'fifo', 'unordered'),
       beats: listOf(object<Pick<LocatedBeat, 'text' | 'event'>>({ text, event: integer(-1, trace.length - 1) })),
       solved: oneOf(false),
       notApplied: texts,
