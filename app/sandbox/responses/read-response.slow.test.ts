@@ -41,10 +41,14 @@ test.each(EXAMPLES)('every response about %s passes, and loses no field', async 
   const { scenario, spec: first } = loadExample(file);
   const { id: name, code = '', variants } = scenario.lesson;
   const expectations = Object.entries(variants.at(-1)?.expect ?? {});
-  const [claim = ''] = expectations.find(([, one]) => one.is !== 'holds' && !one.isObservation) ?? [];
-  const search = (request: SearchRequest) => ask(scenario, { type: 'search', id: 1, search: request });
+  const [claim = ''] =
+    expectations.find(([, one]) => one.is !== 'holds' && !one.isObservation) ?? [];
+  const search = (request: SearchRequest) =>
+    ask(scenario, { type: 'search', id: 1, search: request });
   const failure = await search({ for: 'failure', spec: first, claim, seeds: 1000 });
-  const [seed = 1] = failure.flatMap((one) => ('found' in one && 'seed' in one.found ? one.found.seed : []));
+  const [seed = 1] = failure.flatMap((one) =>
+    'found' in one && 'seed' in one.found ? one.found.seed : [],
+  );
   const spec = { ...first, seed };
   const [run] = await ask(scenario, { type: 'run', id: 1, spec });
   assert(run?.type === 'run', 'the run succeeds');
@@ -78,7 +82,9 @@ describe('a forged run', async () => {
   function forge(path: string, value: unknown) {
     const forged = structuredClone(honest);
     const keys = path.split('.');
-    const parent = keys.slice(0, -1).reduce((part, key) => Reflect.get(part, key) as object, forged);
+    const parent = keys
+      .slice(0, -1)
+      .reduce((part, key) => Reflect.get(part, key) as object, forged);
     Reflect.set(parent, keys.at(-1) ?? '', value);
     return readResponse(forged, request);
   }

@@ -18,7 +18,12 @@ export function check(condition: boolean, expected: string): asserts condition {
 }
 
 function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value) && !ArrayBuffer.isView(value);
+  return (
+    typeof value === 'object' &&
+    value !== null &&
+    !Array.isArray(value) &&
+    !ArrayBuffer.isView(value)
+  );
 }
 
 /** Bounds the work of every later walk, even if the data has cycles, shared parts or holes. */
@@ -45,7 +50,10 @@ export function where<T>(isValid: (value: unknown) => boolean, expected: string)
 
 export const text = where<string>((value) => typeof value === 'string', 'a string');
 export const flag = where<boolean>((value) => typeof value === 'boolean', 'true or false');
-export const number = where<number>((value) => typeof value === 'number' && !Number.isNaN(value), 'a number');
+export const number = where<number>(
+  (value) => typeof value === 'number' && !Number.isNaN(value),
+  'a number',
+);
 export const count = integer(0, Number.MAX_SAFE_INTEGER);
 
 /** An id that a link may contain without escaping. */

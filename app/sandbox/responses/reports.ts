@@ -5,8 +5,17 @@ import type { SeedSample, SeedSamples } from '../../../sim-core/explore/seeds.ts
 import type { OutcomeCount, Outcomes, Tally } from '../../../sim-core/explore/tally.ts';
 import type { CheckRow } from '../../../sim-core/lesson/check-row.ts';
 import type { Coverage } from '../../../sim-core/lesson/coverage.ts';
-import type { DiagramAction, DiagramState, DiagramTransition, ExplainedStep } from '../../../sim-core/run/inspect-machines.ts';
-import type { Microstep, NodeMachine, StateDiagram } from '../../../sim-core/run/inspect-machines.ts';
+import type {
+  DiagramAction,
+  DiagramState,
+  DiagramTransition,
+  ExplainedStep,
+} from '../../../sim-core/run/inspect-machines.ts';
+import type {
+  Microstep,
+  NodeMachine,
+  StateDiagram,
+} from '../../../sim-core/run/inspect-machines.ts';
 import { parseInterventions } from '../../../sim-core/spec/schema.ts';
 import { count, counts, flag, json, listOf, nullable, number, object, oneOf } from './readers.ts';
 import { optional, parsedBy, recordOf, text, texts, union, word } from './readers.ts';
@@ -14,7 +23,13 @@ import { mark, outcome } from './run.ts';
 import { budgets } from './search.ts';
 
 const unexercised = optional(oneOf(false));
-const extent = { states: count, budgets, besides: optional(texts), onRecord: mark, exercised: unexercised };
+const extent = {
+  states: count,
+  budgets,
+  besides: optional(texts),
+  onRecord: mark,
+  exercised: unexercised,
+};
 
 export const coverage = union<Coverage, 'on'>('on', {
   'all states': extent,
@@ -43,7 +58,9 @@ const times = object<OutcomeCount>({ times: count, first: nullable(count) });
 
 export const tally = object<Tally>({
   runs: count,
-  claims: recordOf(object<Outcomes>({ holds: times, violated: times, unknown: times, tested: count })),
+  claims: recordOf(
+    object<Outcomes>({ holds: times, violated: times, unknown: times, tested: count }),
+  ),
   measured: object({}),
 });
 
@@ -125,4 +142,8 @@ const microstep = object<Microstep>({
   value: json,
 });
 
-export const explainedStep = object<ExplainedStep>({ step: count, microsteps: listOf(microstep), input: json });
+export const explainedStep = object<ExplainedStep>({
+  step: count,
+  microsteps: listOf(microstep),
+  input: json,
+});

@@ -3,7 +3,12 @@ import { canonical, type LooseJson } from '../../../sim-core/base/json.ts';
 import type { ClaimInfo, HistoryModel, Verdict } from '../../../sim-core/checkers/claim.ts';
 import type { Evidence, EvidenceOrder } from '../../../sim-core/checkers/evidence.ts';
 import type { PlacedOperation, StuckOperation } from '../../../sim-core/checkers/evidence.ts';
-import type { DiagramOptions, Expectation, HeldValue, Lesson } from '../../../sim-core/lesson/lesson.ts';
+import type {
+  DiagramOptions,
+  Expectation,
+  HeldValue,
+  Lesson,
+} from '../../../sim-core/lesson/lesson.ts';
 import type { NumberParameter, Source, Variant } from '../../../sim-core/lesson/lesson.ts';
 import { isReserved } from '../../../sim-core/spec/link.ts';
 import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
@@ -25,7 +30,11 @@ const absent = oneOf(undefined);
 
 const expectation = union<Expectation, 'is'>('is', {
   holds: {},
-  sometimes: { share: optional(object({ num: count, of: count })), isObservation: mark, isOptional: mark },
+  sometimes: {
+    share: optional(object({ num: count, of: count })),
+    isObservation: mark,
+    isOptional: mark,
+  },
   breaks: { isObservation: mark },
 });
 
@@ -55,10 +64,16 @@ const claim = object<ClaimInfo>({
   historyModel: optional(object<HistoryModel>({ model: text, initial: recordOf(json) })),
 });
 
-const heldValue = object<Omit<HeldValue, 'fact' | 'nodes'>>({ name: text, part: text, path: texts });
+const heldValue = object<Omit<HeldValue, 'fact' | 'nodes'>>({
+  name: text,
+  part: text,
+  path: texts,
+});
 
 /** The fields that every lesson must have. */
-type BareLesson = { [Key in keyof Lesson as undefined extends Lesson[Key] ? never : Key]: Lesson[Key] };
+type BareLesson = {
+  [Key in keyof Lesson as undefined extends Lesson[Key] ? never : Key]: Lesson[Key];
+};
 
 export function lessonOf(code: string | undefined): Reader<Lesson> {
   return object<BareLesson & Pick<Lesson, 'code' | 'picture'>>({
@@ -103,13 +118,18 @@ export function runOf(requested: RunSpec): Reader<RunPayload> {
       lines: optional(listOf(count, trace.length)),
       protocols: emptyList,
       links: oneOf('ordered', 'fifo', 'unordered'),
-      beats: listOf(object<Pick<LocatedBeat, 'text' | 'event'>>({ text, event: integer(-1, trace.length - 1) })),
+      beats: listOf(
+        object<Pick<LocatedBeat, 'text' | 'event'>>({ text, event: integer(-1, trace.length - 1) }),
+      ),
       solved: oneOf(false),
       notApplied: texts,
       skipped: absent,
       question: oneOf(null),
     })(value);
-    check(run.lesson.variants.some(({ id }) => id === run.spec.variant), 'a known variant');
+    check(
+      run.lesson.variants.some(({ id }) => id === run.spec.variant),
+      'a known variant',
+    );
     return run;
   };
 }
@@ -121,7 +141,10 @@ export function exactRunOf(requested: RunSpec): Reader<RunPayload> {
     // The engine omits parameters that have their default value.
     const defaults = Object.fromEntries(run.lesson.parameters.map((one) => [one.name, one.usual]));
     const write = (spec: RunSpec): string =>
-      canonical({ ...spec, parameters: { ...defaults, ...spec.parameters } } as unknown as LooseJson);
+      canonical({
+        ...spec,
+        parameters: { ...defaults, ...spec.parameters },
+      } as unknown as LooseJson);
     check(write(run.spec) === write(specOf(requested)(requested)), 'the requested run');
     return run;
   };
@@ -140,6 +163,8 @@ function verdictOf(event: Reader<number>): Reader<Verdict> {
     sentence: text,
     witness: listOf(event),
     premises: count,
-    evidence: optional(object<Evidence>({ kind: oneOf('orders'), key: text, orders: listOf(order) })),
+    evidence: optional(
+      object<Evidence>({ kind: oneOf('orders'), key: text, orders: listOf(order) }),
+    ),
   });
 }

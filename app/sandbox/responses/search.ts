@@ -1,12 +1,26 @@
 /** Validation of the results of shrinking and model checking. */
 import type { MinimizeReport } from '../../../sim-core/explore/minimize.ts';
-import type { CoverageReport, Finding, SearchReport } from '../../../sim-core/explore/states/report.ts';
+import type {
+  CoverageReport,
+  Finding,
+  SearchReport,
+} from '../../../sim-core/explore/states/report.ts';
 import type { Budgets } from '../../../sim-core/lesson/budgets.ts';
 import { parseInterventions } from '../../../sim-core/spec/schema.ts';
 import type { RunSpec, Steps } from '../../../sim-core/spec/spec.ts';
 import type { CounterexampleRun, ModelSummary } from '../../worker/search-messages.ts';
 import type { SearchRequest, SearchUpdate } from '../../worker/search-messages.ts';
-import { count, counts, flag, integer, listOf, nullable, number, object, oneOf } from './readers.ts';
+import {
+  count,
+  counts,
+  flag,
+  integer,
+  listOf,
+  nullable,
+  number,
+  object,
+  oneOf,
+} from './readers.ts';
 import { optional, parsedBy, recordOf, text, texts, union, word, type Reader } from './readers.ts';
 import { claimKind, mark, MAX_ITEMS, runOf, specOf } from './run.ts';
 

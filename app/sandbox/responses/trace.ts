@@ -1,6 +1,15 @@
 /** Validation of a trace: every column has its length, and every reference has a target. */
-import { MAX_DURATION, MAX_EVENTS, MAX_NODES } from '../../../sim-core/exchange/recording/recording.ts';
-import type { NarrowArray, NodeInfo, StateTable, TextTable } from '../../../sim-core/trace/columns.ts';
+import {
+  MAX_DURATION,
+  MAX_EVENTS,
+  MAX_NODES,
+} from '../../../sim-core/exchange/recording/recording.ts';
+import type {
+  NarrowArray,
+  NodeInfo,
+  StateTable,
+  TextTable,
+} from '../../../sim-core/trace/columns.ts';
 import type { TraceData, ValueTable } from '../../../sim-core/trace/columns.ts';
 import { EVENT_KINDS } from '../../../sim-core/trace/event.ts';
 import type { DisplayNames, Guide } from '../../../sim-core/trace/guide.ts';
@@ -22,7 +31,10 @@ const names = optional(recordOf(text));
 /** The fields that a protocol's guide has. */
 const guide = object<Pick<Guide, 'words' | 'claims' | 'happened' | 'didNotHappen'>>({
   words: optional(
-    object<Pick<DisplayNames, 'isLiteral' | 'fields'>>({ isLiteral: optional(flag), fields: names }),
+    object<Pick<DisplayNames, 'isLiteral' | 'fields'>>({
+      isLiteral: optional(flag),
+      fields: names,
+    }),
   ),
   claims: names,
   happened: names,
@@ -30,7 +42,10 @@ const guide = object<Pick<Guide, 'words' | 'claims' | 'happened' | 'didNotHappen
 });
 
 const readColumns = object<TraceData>({
-  nodes: listOf(object<NodeInfo>({ name: text, group: text, parts: texts, threads: texts }), MAX_NODES),
+  nodes: listOf(
+    object<NodeInfo>({ name: text, group: text, parts: texts, threads: texts }),
+    MAX_NODES,
+  ),
   places: texts,
   types: texts,
   length: integer(0, MAX_EVENTS),
@@ -44,7 +59,13 @@ const readColumns = object<TraceData>({
   cause: column(Int32Array),
   detail: words,
   details: words,
-  states: object<StateTable>({ fields: texts, node: column(Uint16Array), step: words, slot: narrow, value: words }),
+  states: object<StateTable>({
+    fields: texts,
+    node: column(Uint16Array),
+    step: words,
+    slot: narrow,
+    value: words,
+  }),
   values: object<ValueTable>({ refs: words, starts: words }),
   texts: object<TextTable>({ bytes: column(Uint8Array), starts: words }),
   marks: words,
@@ -64,12 +85,18 @@ export function readTrace(value: unknown): TraceData {
 function checkEvents(data: TraceData): void {
   const { at, kind, place, peer, type, n, cause, detail } = data;
   const columns = [at, kind, place, peer, type, n, cause, detail];
-  check(columns.every(({ length }) => length === data.length), 'one row for each event');
+  check(
+    columns.every(({ length }) => length === data.length),
+    'one row for each event',
+  );
   check(isSorted(at) && isBelow(at, data.ends + 1), 'events in order of time');
   check(isBelow(kind, EVENT_KINDS.length), 'known kinds of event');
   check(isBelow(place, data.places.length) && isBelow(peer, data.places.length), 'known places');
   check(isBelow(type, data.types.length), 'known types');
-  check(cause.every((one, event) => one >= -1 && one < event), 'causes before their effects');
+  check(
+    cause.every((one, event) => one >= -1 && one < event),
+    'causes before their effects',
+  );
 }
 
 /** Returns a function that throws unless the text with this number is JSON. */
@@ -87,7 +114,10 @@ function createJsonChecker(table: TextTable): (number: number) => void {
 /** See `sim-core/trace/details.ts`. */
 function checkDetails(data: TraceData, checkJson: (number: number) => void): void {
   const { detail, details } = data;
-  check(detail.every((one) => one % 2 === 1 || 2 * one + 3 < details.length), 'known details');
+  check(
+    detail.every((one) => one % 2 === 1 || 2 * one + 3 < details.length),
+    'known details',
+  );
   details.forEach((word, position) => {
     if (position % 4 > 0) check(word < data.texts.starts.length - 1, 'known texts');
     if (position % 4 === 3 && word > 0) checkJson(word);
