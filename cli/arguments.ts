@@ -64,6 +64,14 @@ export function readCount(
     : err(`--${option} should be a whole number from 1 to ${max}, not ${quoted(count)}.`);
 }
 
+const MAX_STATES = 100_000_000;
+
+/** Reads `--states`, where 0 skips the search. */
+export function readStateLimit(read: Arguments, fallback: number): Result<number> {
+  const isNone = read.values.get('states') === '0';
+  return isNone ? ok(0) : readCount(read, 'states', MAX_STATES, fallback);
+}
+
 interface OptionToken {
   readonly name: string;
   readonly rawName: string;

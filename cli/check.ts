@@ -29,11 +29,13 @@ import {
   writeShard,
   parseSharding,
 } from './shard-file.ts';
-import { describeUnknownLesson, type ShardWork } from './shard-file.ts';
+import { describeUnknownLesson, type Sharding, type ShardWork } from './shard-file.ts';
 import { alignRows, indent, type Ink, type Terminal } from './terminal.ts';
 
 const MAX_SEEDS = 1_000_000;
 const MAX_CORES = 256;
+
+export const CHECK_OPTIONS = ['variant', 'seeds', 'cores', ...SHARD_OPTIONS] as const;
 
 /** @param availableCores the default for --cores */
 export async function check(
@@ -42,26 +44,22 @@ export async function check(
   terminal: Terminal,
   availableCores: number,
 ): Promise<CommandResult> {
-  const values = ['variant', 'seeds', 'cores', ...SHARD_OPTIONS];
-  const read = readArguments(args, { switches: ['json'], values });
+  const read = readArguments(args, { switches: ['json'], values: CHECK_OPTIONS });
   if (!read.ok) return inputError(read.error);
   const selected = selectVariants(read.value, lessons);
   if (!selected.ok) return inputError(selected.error);
-  const seeds = readCount(read.value, 'seeds', MAX_SEEDS, DEFAULT_CHECK_SEEDS);
-  if (!seeds.ok) return inputError(seeds.error);
-  const cores = readCount(read.value, 'cores', MAX_CORES, Math.min(availableCores, MAX_CORES));
-  if (!cores.ok) return inputError(cores.error);
-  const sharding = parseSharding(read.value);
-  if (!sharding.ok) return inputError(sharding.error);
+  const options = readCheckOptions(read.value, availableCores);
+  if (!options.ok) return inputError(options.error);
+  const { seeds, cores, sharding } = options.value;
   const batches = listScenarioBatches(selected.value);
-  const shard = sharding.value?.shard ?? { part: 1, of: 1 };
-  const jobs = splitIntoJobs(batches, seeds.value).filter((_, index) => isInShard(shard, index));
-  const done = await tallyJobs(jobs, cores.value, (runs, of) =>
+  const shard = sharding?.shard ?? { part: 1, of: 1 };
+  const jobs = splitIntoJobs(batches, seeds).filter((_, index) => isInShard(shard, index));
+  const done = await tallyJobs(jobs, cores, (runs, of) =>
     terminal.progress(`${runs} of ${of} runs`),
   );
   terminal.progress('');
   const tallies = batches.map((_, index) => done[index] ?? NO_RUNS);
-  if (sharding.value === null) {
+  if (sharding === null) {
     return toResult(
       await buildRows(selected.value, tallies),
       read.value.switches.has('json'),
@@ -69,9 +67,22 @@ export async function check(
       terminal,
     );
   }
-  const request = { lessons: batches, seeds: seeds.value };
+  const request = { lessons: batches, seeds };
   const work: CheckWork = { command: 'check', asked: request, found: tallies.map(serializeTally) };
-  return writeShard(sharding.value, work);
+  return writeShard(sharding, work);
+}
+
+export function readCheckOptions(
+  read: Arguments,
+  availableCores: number,
+): Result<{ seeds: number; cores: number; sharding: Sharding | null }> {
+  const seeds = readCount(read, 'seeds', MAX_SEEDS, DEFAULT_CHECK_SEEDS);
+  if (!seeds.ok) return seeds;
+  const cores = readCount(read, 'cores', MAX_CORES, Math.min(availableCores, MAX_CORES));
+  if (!cores.ok) return cores;
+  const sharding = parseSharding(read);
+  if (!sharding.ok) return sharding;
+  return ok({ seeds: seeds.value, cores: cores.value, sharding: sharding.value });
 }
 
 /** A shard reports one tally per batch, covering the seeds that were assigned to it. */
@@ -151,7 +162,7 @@ interface SelectedLesson {
  * Selects the named lessons, or all lessons, with the named variant or all variants. A family name
  * selects those of its lessons that have the variant.
  */
-function selectVariants(
+export function selectVariants(
   { names, values }: Arguments,
   lessons: readonly Lesson[],
 ): Result<readonly SelectedLesson[]> {

@@ -48,7 +48,9 @@ function runLink(text: string, scenarios: readonly Scenario[]): Result<LinkedRun
   const named = readLinkArgument([text]);
   if (!named.ok) return named;
   const { link, where } = named.value;
-  const prepared = prepareRun(scenarios, link.spec);
+  // Two links may have different code under the same id.
+  const own = scenarios.filter(({ lesson }) => (lesson.code ?? link.spec.code) === link.spec.code);
+  const prepared = prepareRun(own, link.spec);
   if (!prepared.ok) return err(prepared.error);
   const result = runCluster(prepared.value.cluster, prepared.value.spec, { record: true });
   assert(result.trace !== null, 'a run that is to be compared was recorded');

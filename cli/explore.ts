@@ -1,6 +1,7 @@
 /** `lightcone explore <id>`: exhaustive model checking, depth-bounded search, or sampling. */
 import { MODELS } from '../scenarios/models/all.ts';
 import { count, formatNumber } from '../sim-core/base/format.ts';
+import { describeProgress } from '../sim-core/explore/search-protocol.ts';
 import { mergeShards, toShardResult, type ShardResult } from '../sim-core/explore/states/shards.ts';
 import {
   MEGABYTE,
@@ -22,7 +23,7 @@ import { sampleSeeds } from './explore/seeds.ts';
 import { reportSearch, type ExploreContext } from './explore/states.ts';
 import { LESSONS_CHANGED, SHARD_OPTIONS, writeShard, parseSharding } from './shard-file.ts';
 import { describeUnknownLesson, type ShardWork } from './shard-file.ts';
-import { indent, formatTable, type Terminal } from './terminal.ts';
+import { indent, formatTable, throttleProgress, type Terminal } from './terminal.ts';
 
 export function explore(
   args: readonly string[],
@@ -58,8 +59,10 @@ export function explore(
     return reportSearch(runSearch(subject.config, options, terminal).report(), context);
   }
   const { shard } = sharding.value;
+  const code = subject.scenario?.lesson.code;
+  const asked = { ...request.value, ...(code !== undefined && { code }) };
   const found = toShardResult(runSearch(subject.config, { ...options, shard }, terminal));
-  return writeShard(sharding.value, { command: 'explore', asked: request.value, found });
+  return writeShard(sharding.value, { command: 'explore', asked, found });
 }
 
 export type ExploreWork = ShardWork<ExploreRequest, ShardResult>;
@@ -79,26 +82,32 @@ export function mergeExplore(
   return reportSearch(mergeShards(found), { asked: request, subject, isJson, terminal });
 }
 
-/** Number of states between two progress updates. */
-const STATES_PER_UPDATE = 20_000;
+const STATES_PER_ADVANCE = 1000;
 
 function runSearch(config: MinimalModel, options: SearchOptions, terminal: Terminal): StateSearch {
   const began = performance.now();
+  const showProgress = throttleProgress(terminal);
   // A depth-bounded search continues after a violation, as every shard does.
   const search = searchStates(config, { ...options, endsAtViolation: options.depth === undefined });
-  while (search.advance(STATES_PER_UPDATE)) {
-    terminal.progress(describeProgress(search.report(), performance.now() - began));
+  while (search.advance(STATES_PER_ADVANCE)) {
+    showProgress(() => {
+      const report = search.report();
+      const { states, depth } = report;
+      const size = config.derived
+        ? describeProgress(search)
+        : `${formatNumber(states)} states, depth ${depth}`;
+      return `${size}; ${describeCost(report, performance.now() - began)}`;
+    });
   }
   terminal.progress('');
   return search;
 }
 
-function describeProgress({ states, depth, bytes, expected }: SearchReport, milliseconds: number) {
-  const progress =
-    `${formatNumber(states)} states, depth ${depth}, ` + `${Math.ceil(bytes / MEGABYTE)} MB`;
-  if (expected === null) return `${progress}; no time estimate yet`;
+function describeCost({ states, bytes, expected }: SearchReport, milliseconds: number): string {
+  const memory = `${Math.ceil(bytes / MEGABYTE)} MB`;
+  if (expected === null) return `${memory}; no time estimate yet`;
   const seconds = Math.ceil(((expected - states) / states) * (milliseconds / 1000));
-  return `${progress}; about ${count(seconds, 'second')} left`;
+  return `${memory}; about ${count(seconds, 'second')} left`;
 }
 
 function exploreSeeds(

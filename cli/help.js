@@ -5,27 +5,40 @@
 import { readFileSync } from 'node:fs';
 
 const ABOUT = {
+  init: `
+lightcone init [file]
+    Writes a small protocol to start from (default: mine.ts), and never overwrites a file.
+    docs/writing-protocols.md is the tutorial.`,
+  open: `
+lightcone open ./mine.ts [--port n]
+    Serves the playground with your protocol until Ctrl+C, and runs the file again after each save.
+    Only this machine can connect.
+    --port         The first port to try (default 4173).`,
   list: `
 lightcone list [id|family]... [--json]
     Lists lessons with their concepts, variants, default seeds and parameters.`,
   run: `
-lightcone run <id> [--variant v] [--seed n] [--param name=value]...
-                   [--json | --transcript | --history | --recording]
-    Runs a lesson once, and prints its verdicts, fingerprint and link.
+lightcone run <id | ./mine.ts> [--variant v] [--seed n] [--param name=value]...
+              [--json | --transcript | --history | --recording]
+    Runs a lesson or your protocol once, and prints its verdicts, fingerprint and link.
     --param        Sets a parameter to a number or text. --think 60 is short for --param think=60.
     --transcript   Prints one event per line.
     --history      Prints the operations as a history file for judge.
     --recording    Prints the whole run as a file that the page can open.`,
   check: `
-lightcone check [ids…] [--variant v] [--seeds n] [--cores n] [--json] [--shard 3/8 [--out file]]
+lightcone check [ids… | ./mine.ts] [--variant v] [--seeds n] [--states n] [--cores n] [--json]
+                [--shard 3/8 [--out file]]
     Runs each variant over many seeds, and compares each claim with the lesson's expectation: it
     holds, it is always violated, or it is violated at about a stated rate. A claim is not exercised
     if its premise occurred in no run. A family name, such as raft, selects all of its lessons. If a
     lesson has an outcome table, check prints it for every choice of the parameter.
     For each safety claim, it shows the stored model-checking result, or why the claim was only
     sampled. Use explore to model-check the current code.
+    For your own protocol, check runs the seeds and the model checker, and says where they disagree.
+    A violation counts whichever of them finds it. A claim that is not checked does not fail.
     --variant      Checks only this variant.
     --seeds        Uses the seeds 1 to n (default 200).
+    --states       For your own protocol, stops each search at n states (default 100000; 0: none).
     --cores        Number of workers (default: as many as the CPU and memory limits allow).
     --shard 3/8    Runs the third of eight shards, and prints the result for merge.
     --out          Writes the shard's result to a file.`,
@@ -36,9 +49,14 @@ lightcone replay "<link>" [--json | --transcript | --history | --recording]
     works, and - reads either from standard input. If the lesson has been corrected since, replay
     says how, and suggests the nearest seed that shows the bug.`,
   shrink: `
-lightcone shrink "<link>" [--claim c] [--seeds n] [--states n] [--json | --test]
+lightcone shrink <"link" | ./mine.ts [--variant v] [--seed n]>
+                 [--claim c] [--seeds n] [--states n] [--json | --test]
     Shrinks a failing run to a minimal counterexample, and prints its steps, verdict and link. It
     also accepts a run file. For a claim about time or the end of a run, it removes only faults.
+    For your own protocol, it finds the failing run itself: first by model checking, and then among
+    1000 seeds.
+    --variant      The variant (default: the first one that has a violation).
+    --seed         Shrinks the run of this seed instead.
     --claim        The claim (default: the one selected in the link, or the first violated one).
     --seeds        Shrinks n failing seeds and keeps the best result (default 10).
     --states       Searches n states for a shorter run (default 200000; 0 skips the search).
@@ -67,9 +85,9 @@ lightcone grade [--pack file] [--json | --csv] files…
                    among the files is found automatically.
     --csv          Prints one row per student, for a gradebook.`,
   explore: `
-lightcone explore <id> [--variant v] [--claim c]... [--json] [--memory mb] [--no-symmetry]
-                       [--crashes n] [--losses n] [--duplicates n] [--timeouts [part/timer=]n]...
-                       [--size n] [--depth n [--shard 3/8 [--out file]] | --seeds n]
+lightcone explore <id | ./mine.ts> [--variant v] [--claim c]... [--json] [--memory mb]
+                  [--crashes n] [--losses n] [--duplicates n] [--timeouts [part/timer=]n]...
+                  [--no-symmetry] [--size n] [--depth n [--shard 3/8 [--out file]] | --seeds n]
     Model-checks a variant's minimal model. For each claim, reports that it holds in every reachable
     state, or prints a minimal counterexample. "lightcone explore models" lists standalone models,
     which are small protocols without a lesson.
@@ -97,8 +115,11 @@ lightcone serve [--port n] [--host h]
 };
 
 const EXITS = {
+  init: '0 on success; 2 if the file exists or cannot be written.',
+  open: '0 when stopped; 2 for invalid input, or if the page has not been built.',
   list: '0 on success; 2 for invalid input.',
-  run: '0 if the run finished; 2 for invalid input or a run that was cut off.',
+  run: `0 if the run finished; 1 if a run of your own protocol violates a claim (observations do
+not count); 2 for invalid input or a run that was cut off.`,
   check: `0 if every expectation is met; 1 if one is not, or if no claim of a variant was
 exercised; 2 for invalid input. A shard exits with 0 for any result.`,
   replay: `0 if the run matches, or the link has no fingerprint; 1 if it differs; 2 for invalid
@@ -113,7 +134,8 @@ verdict, or a warning with --strict.`,
 none was readable.`,
   explore: `0 if no violation was found; 1 if a claim is violated (observations do not count); 2
 for invalid input, if memory ran out first, or if a claim named by --claim, or every claim, was not
-exercised or not judged.`,
+exercised or not judged. Your own protocol also gives 1 if a claim named in breaks holds, or if a
+possibility is never reached.`,
   merge: `0 or 1, as the command on a single machine; 2 for invalid input, a missing shard, or
 shards that do not belong together.`,
   serve: '0 when stopped; 2 for invalid input, or if the page has not been built.',
@@ -127,6 +149,10 @@ ${Object.values(ABOUT)
   --family <folder>
       Adds the lessons of an outside family. Works with every command except judge and serve.
 
+  --trust
+      Runs the code in a link or a shard directly, with all your rights. Without this flag, such code
+      runs in QuickJS, which is isolated but slower. A file that you name always runs directly.
+
   lightcone help [command]
       Prints this text, or the help for one command. --help after a command does the same.
 
@@ -134,8 +160,9 @@ ${Object.values(ABOUT)
 
 Exit status (see "lightcone help <command>" for details):
   0   Success.
-  1   check, replay, diff, judge or explore found a violation or a difference, shrink found no
-      violation, or grade could not read some files. merge exits as its command would.
+  1   check, replay, diff, judge or explore found a violation or a difference, a run of your own
+      protocol violated a claim, shrink found no violation, or grade could not read some files.
+      merge exits as its command would.
   2   Invalid input, or no verdict: a run was cut off, an intervention did not apply, explore ran
       out of memory or exercised nothing, or judge could not decide or warned under --strict.
   70  Lightcone is not built, had an internal error, or could not write its output.`;

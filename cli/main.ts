@@ -9,7 +9,8 @@ import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { inputError, type CommandResult } from './command-result.ts';
 import { countAvailableCores } from './available-cores.ts';
 import { COMMANDS } from './help.js';
-import { openTerminal } from './terminal.ts';
+import type { ProtocolScenario } from './protocol/load.ts';
+import { openTerminal, type Terminal } from './terminal.ts';
 
 /** Exit code for an internal error. No command uses it for a result. */
 const INTERNAL_ERROR = 70;
@@ -54,34 +55,17 @@ async function dispatch([command = '', ...typed]: readonly string[]): Promise<Co
   switch (command) {
     case 'list':
       return (await import('./list.ts')).list(args, await loadLessons(), terminal);
-    case 'run':
-      return withScenarios(args, async (scenarios) =>
-        (await import('./run.ts')).run(args, scenarios, terminal),
-      );
     case 'check':
-      return (await import('./check.ts')).check(
-        args,
-        await loadLessons(),
-        terminal,
-        countAvailableCores(),
-      );
+    case 'run':
     case 'replay':
-      return withScenarios(args, async (scenarios) => {
-        return (await import('./replay.ts')).replayLink(args, scenarios, terminal);
-      });
     case 'shrink':
-      return withScenarios(args, async (scenarios) => {
-        const { findOutsideFile } = await import('./library.ts');
-        return (await import('./shrink.ts')).shrink(args, scenarios, terminal, findOutsideFile);
-      });
     case 'diff':
-      return withScenarios(args, async (scenarios) =>
-        (await import('./diff.ts')).diffLinks(args, scenarios),
-      );
     case 'explore':
-      return withScenarios(args, async (scenarios) => {
-        return (await import('./explore.ts')).explore(args, scenarios, terminal);
-      });
+      return runOnLessonOrProtocol(command, args, terminal);
+    case 'init':
+      return (await import('./init.ts')).init(args);
+    case 'open':
+      return (await import('./open.ts')).open(args);
     case 'judge': {
       const { judge } = await import('./judge.ts');
       return judge(args, process.stdin, terminal, () => performance.now());
@@ -106,6 +90,65 @@ async function dispatch([command = '', ...typed]: readonly string[]): Promise<Co
       return (await import('./serve.ts')).serve(args);
     default:
       return inputError(describeUnknownCommand(command));
+  }
+}
+
+type ScenarioCommand = 'check' | 'run' | 'replay' | 'shrink' | 'diff' | 'explore';
+
+async function runOnLessonOrProtocol(
+  command: ScenarioCommand,
+  typed: readonly string[],
+  terminal: Terminal,
+): Promise<CommandResult> {
+  const { loadProtocolArguments, nameProtocol } = await import('./protocol/arguments.ts');
+  const loaded = await loadProtocolArguments(command, typed);
+  if (!loaded.ok) return inputError(loaded.error);
+  const { args, protocols } = loaded.value;
+  const [protocol] = protocols;
+  if (protocol) return nameProtocol(await runOnProtocols(command, args, protocols), protocol);
+  if (command !== 'check') {
+    return withScenarios(args, (scenarios) => runOnScenarios(command, args, scenarios, terminal));
+  }
+  const { check } = await import('./check.ts');
+  return check(args, await loadLessons(), terminal, countAvailableCores());
+}
+
+async function runOnProtocols(
+  command: ScenarioCommand,
+  args: readonly string[],
+  protocols: readonly ProtocolScenario[],
+): Promise<CommandResult> {
+  // Nobody knows how long a search of a new protocol takes, so a log gets its progress too.
+  const terminal = openTerminal(process.stdout, process.stderr, process.env, true);
+  if (command === 'check') {
+    const { checkProtocol } = await import('./protocol/check.ts');
+    return checkProtocol(args, protocols, terminal, countAvailableCores());
+  }
+  // The other link of a diff may be a lesson's.
+  const needsLessons = command === 'diff' && protocols.length < 2;
+  const lessons = needsLessons ? await (await import('./library.ts')).loadEveryScenario() : [];
+  return runOnScenarios(command, args, [...protocols, ...lessons], terminal);
+}
+
+async function runOnScenarios(
+  command: Exclude<ScenarioCommand, 'check'>,
+  args: readonly string[],
+  scenarios: readonly Scenario[],
+  terminal: Terminal,
+): Promise<CommandResult> {
+  switch (command) {
+    case 'run':
+      return (await import('./run.ts')).run(args, scenarios, terminal);
+    case 'replay':
+      return (await import('./replay.ts')).replayLink(args, scenarios, terminal);
+    case 'shrink': {
+      const { findOutsideFile } = await import('./library.ts');
+      return (await import('./shrink.ts')).shrink(args, scenarios, terminal, findOutsideFile);
+    }
+    case 'diff':
+      return (await import('./diff.ts')).diffLinks(args, scenarios);
+    default:
+      return (await import('./explore.ts')).explore(args, scenarios, terminal);
   }
 }
 

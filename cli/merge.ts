@@ -9,6 +9,8 @@ import { readArguments } from './arguments.ts';
 import { mergeCheck, type CheckWork } from './check.ts';
 import type { ExploreWork } from './explore.ts';
 import { readSmallFile } from './input.ts';
+import type { ProtocolCheckWork } from './protocol/check.ts';
+import { loadProtocolScenario } from './protocol/load.ts';
 import { readShardFile, type ShardFile, type ShardWork } from './shard-file.ts';
 import { reportSoak, type SoakWork } from './soak-result.ts';
 import type { Terminal } from './terminal.ts';
@@ -38,14 +40,14 @@ export async function merge(
   library: MergeLibrary,
   terminal: Terminal,
 ): Promise<CommandResult> {
-  const read = readArguments(args, { switches: ['json'], values: [] });
+  const read = readArguments(args, { switches: ['json', 'trust'], values: [] });
   if (!read.ok) return inputError(read.error);
   const { names, switches } = read.value;
   if (names.length === 0) return inputError('Name the shard files to merge, such as *.json.');
   const { shards, leftOut } = readShards(names);
   const whole = combineShards(shards);
   const result = whole.ok
-    ? await mergeResults(whole.value, switches.has('json'), library, terminal)
+    ? await mergeResults(whole.value, switches, library, terminal)
     : inputError(whole.error);
   return { ...result, errors: [...leftOut, ...result.errors].map(printable) };
 }
@@ -118,19 +120,33 @@ function describeMissing(missing: readonly number[], of: number): string {
 /** The casts are safe because each file's checksum shows that its command wrote it. */
 async function mergeResults(
   { command, asked, found }: ShardWork<object, readonly unknown[]>,
-  isJson: boolean,
+  switches: ReadonlySet<string>,
   library: MergeLibrary,
   terminal: Terminal,
 ): Promise<CommandResult> {
+  const isJson = switches.has('json');
+  const { code } = asked as { readonly code?: string };
+  const origin = code === undefined ? null : { code, isTrusted: switches.has('trust'), file: null };
+  const protocol = origin && (await loadProtocolScenario(origin));
+  if (protocol?.ok === false) return inputError(protocol.error);
   switch (command) {
     case 'check': {
+      if (protocol) {
+        const { mergeProtocolCheck } = await import('./protocol/check.ts');
+        const work = {
+          asked: asked as ProtocolCheckWork['asked'],
+          found: found as ProtocolCheckWork['found'][],
+        };
+        return mergeProtocolCheck(work, isJson, protocol.value, terminal);
+      }
       const work = { asked: asked as CheckWork['asked'], found: found as CheckWork['found'][] };
       return mergeCheck(work, isJson, library.lessons, terminal);
     }
     case 'explore': {
       const work = { asked: asked as ExploreWork['asked'], found: found as ExploreWork['found'][] };
       const { mergeExplore } = await import('./explore.ts');
-      return mergeExplore(work, isJson, await library.load(work.asked.id), terminal);
+      const scenarios = protocol ? [protocol.value] : await library.load(work.asked.id);
+      return mergeExplore(work, isJson, scenarios, terminal);
     }
     case 'soak':
       return reportSoak(asked as SoakWork['asked'], found as SoakWork['found'][], isJson);

@@ -1,6 +1,6 @@
 /** HTTP server for the built page. It serves only the files of the build. */
 import { readdir, readFile } from 'node:fs/promises';
-import type { ServerResponse } from 'node:http';
+import type { RequestListener, ServerResponse } from 'node:http';
 import { extname, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { err, type Result } from '../sim-core/base/result.ts';
@@ -18,14 +18,22 @@ const PAGE = fileURLToPath(new URL('../dist', import.meta.url));
  * @param port the first port to try; 0 lets the system choose
  * @param folder the folder of the build
  * @param host the name or IP address to listen on; by default, only this machine can connect
+ * @param routes handlers for paths that are not files
  */
 export async function servePage(
   port: number,
   folder = PAGE,
   host = 'localhost',
+  routes: { readonly [path: `/${string}`]: RequestListener } = {},
 ): Promise<Result<PageServer>> {
   if ((await readBuildFile('index.html', folder)) === null) return err(NOT_BUILT);
-  return listen(({ url = '/' }, response) => void respond(url, response, folder), host, port);
+  const handle: RequestListener = (request, response) => {
+    const { url = '/' } = request;
+    const route = url.startsWith('/') ? routes[`/${url.slice(1)}`] : undefined;
+    if (route) route(request, response);
+    else void respond(url, response, folder);
+  };
+  return listen(handle, host, port);
 }
 
 async function respond(url: string, response: ServerResponse, folder: string): Promise<void> {

@@ -11,6 +11,7 @@ import { writeHistory } from '../sim-core/exchange/write-history.ts';
 import { formatSetting, type Lesson } from '../sim-core/lesson/lesson.ts';
 import { writeLink } from '../sim-core/spec/link.ts';
 import { isObservation } from '../sim-core/lesson/observation.ts';
+import { getDisplayName } from '../sim-core/lesson/protocol-names.ts';
 import type { Replay } from '../sim-core/spec/replay.ts';
 import { getExceededBound, type RunResult } from '../sim-core/run/run.ts';
 import type { LinkKind, RunSpec } from '../sim-core/spec/spec.ts';
@@ -143,7 +144,7 @@ function formatText(
     ...(replay ? [[ink.soft('replay'), formatReplay(replay, ink)]] : []),
   ];
   return [
-    `${spec.scenario}, ${spec.variant}, seed ${spec.seed}`,
+    `${getDisplayName(lesson)}, ${spec.variant}, seed ${spec.seed}`,
     indent(formatTable(rows, width - 2), 2),
     indent(formatTable(facts, width - 2), 2),
   ].join('\n\n');
@@ -194,7 +195,7 @@ export function formatVerdictRow(verdict: Verdict, ink: Ink, isObserved = false)
   };
   const events = witness.length === 1 ? 'event' : 'events';
   const shown = witness.length === 0 ? '' : ` (${events} ${witness.join(', ')})`;
-  const text = [claim, sentence + shown];
+  const text = [claim, printable(sentence) + shown];
   if (!isExercised(verdict)) return [ink.unsure('– not exercised'), ...text];
   if (!isObserved || outcome === 'unknown') return [marks[outcome], ...text];
   const hasOccurred = (outcome === 'violated') === (kind === 'never');

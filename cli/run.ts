@@ -1,11 +1,15 @@
-/** `lightcone run <id>`: runs a lesson once. */
+/** `lightcone run <id>`: runs a lesson or a user's protocol once. */
 import { ok, err, type Result } from '../sim-core/base/result.ts';
+import type { Verdict } from '../sim-core/checkers/claim.ts';
+import { isObservation } from '../sim-core/lesson/observation.ts';
 import { prepareRun } from '../sim-core/run/prepare.ts';
 import { runCluster } from '../sim-core/run/run.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { PARAMETER, parseSpec, quoted, type PartialSpec } from '../sim-core/spec/schema.ts';
 import { inputError, type CommandResult } from './command-result.ts';
 import { parseNumber, readArguments, type Arguments } from './arguments.ts';
+import { getOrigin } from './protocol/load.ts';
+import { readLinkArgument } from './replay.ts';
 import { OUTPUT_FORMATS, chooseFormat, needsTrace, report } from './report.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -30,13 +34,19 @@ export function run(
   const { scenario, cluster } = prepared.value;
   const result = runCluster(cluster, prepared.value.spec, { record: needsTrace(format.value) });
   const reported = { result, lesson: scenario.lesson, links: cluster.network.links };
-  return report(reported, format.value, terminal);
+  const answer = report(reported, format.value, terminal);
+  // A lesson's violation is its point. A user's run is a test.
+  const isFailure = ({ claim, outcome }: Verdict): boolean =>
+    outcome === 'violated' && !isObservation(scenario.lesson, result.spec.variant, claim);
+  const fails = getOrigin(scenario) !== null && result.verdicts.some(isFailure);
+  return fails && answer.exit === 0 ? { ...answer, exit: 1 } : answer;
 }
 
 /** Lists the parameters of all lessons. They are validated once the lesson is known. */
 function listParameters(scenarios: readonly Scenario[]): string[] {
   const names = scenarios.flatMap(({ lesson }) => lesson.parameters.map(({ name }) => name));
-  return [...new Set(names)];
+  // A protocol's parameter may have an option's name. `--param` can still set it.
+  return [...new Set(names)].filter((name) => ![...OUTPUT_FORMATS, 'param'].includes(name));
 }
 
 function readSpec(
@@ -57,11 +67,13 @@ function readSpec(
   const settings = typed.value.map(([name, text]) => {
     return [name, texts.some((one) => one.name === name) ? text : parseNumber(text)] as const;
   });
+  const link = scenarios.some(getOrigin) && !lesson ? readLinkArgument([scenario]) : null;
+  const base = link?.ok ? link.value.link.spec : { scenario, parameters: {} };
   return parseSpec({
-    scenario,
+    ...base,
     ...(values.has('variant') ? { variant: values.get('variant') } : {}),
     ...(values.has('seed') ? { seed: parseNumber(values.get('seed')) } : {}),
-    parameters: Object.fromEntries(settings),
+    parameters: { ...base.parameters, ...Object.fromEntries(settings) },
   });
 }
 

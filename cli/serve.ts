@@ -6,7 +6,7 @@ import { HIGHEST_PORT } from './listen.ts';
 import { servePage, type PageServer } from './page-server.ts';
 
 /** A fixed default port keeps bookmarks working. */
-const DEFAULT_PORT = 4173;
+export const DEFAULT_PORT = 4173;
 
 export async function serve(args: readonly string[]): Promise<CommandResult> {
   const read = readArguments(args, { switches: [], values: ['port', 'host'] });
@@ -17,13 +17,20 @@ export async function serve(args: readonly string[]): Promise<CommandResult> {
   if (!port.ok) return inputError(port.error);
   const server = await servePage(port.value, undefined, read.value.values.get('host'));
   if (!server.ok) return inputError(server.error);
+  const greeting = `Lightcone is at ${server.value.address} until you press Ctrl+C.`;
+  return serveUntilStopped(server.value, port.value, greeting);
+}
+
+export async function serveUntilStopped(
+  server: PageServer,
+  requestedPort: number,
+  greeting: string,
+): Promise<CommandResult> {
   const interrupted = Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM')]);
-  process.stdout.write(`Lightcone is at ${server.value.address} until you press Ctrl+C.\n`);
-  for (const warning of listWarnings(server.value, port.value)) {
-    process.stderr.write(`${warning}\n`);
-  }
+  process.stdout.write(`${greeting}\n`);
+  for (const warning of listWarnings(server, requestedPort)) process.stderr.write(`${warning}\n`);
   await interrupted;
-  await server.value.close();
+  await server.close();
   return commandResult('');
 }
 

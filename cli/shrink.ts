@@ -1,4 +1,4 @@
-/** `lightcone shrink <link>`: shrinks a failing run to a minimal counterexample. */
+/** `lightcone shrink`: finds a minimal counterexample from a failing run or a protocol's file. */
 import { relative, sep } from 'node:path';
 import { count, formatNumber } from '../sim-core/base/format.ts';
 import { printable } from '../sim-core/base/quoted.ts';
@@ -7,39 +7,61 @@ import { formatTime } from '../sim-core/base/time.ts';
 import { generateTest } from '../sim-core/explore/generate-test.ts';
 import { startMinimizing, DEFAULT_STATES } from '../sim-core/explore/minimize.ts';
 import type { MinimizeReport, MinimizeOptions } from '../sim-core/explore/minimize.ts';
+import { finish } from '../sim-core/explore/search-protocol.ts';
+import { describeMinimizing, SEEDS_TO_TRY } from '../sim-core/explore/shrink-protocol.ts';
+import { shrinkProtocol } from '../sim-core/explore/shrink-protocol.ts';
 import { NOTHING_FAILS, DEFAULT_SEEDS } from '../sim-core/explore/shrink.ts';
 import { isPerturbed } from '../sim-core/explore/shrink/readability.ts';
 import { prepareRun } from '../sim-core/run/prepare.ts';
 import { run } from '../sim-core/run/run.ts';
+import { getDisplayName } from '../sim-core/lesson/protocol-names.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { describeSteps, openGuidedTrace } from '../sim-core/run/describe-steps.ts';
 import { flagVerdict } from '../sim-core/lesson/verdict-flags.ts';
 import { writeLink } from '../sim-core/spec/link.ts';
+import { PROTOCOL_ID } from '../sim-core/spec/protocol-code.ts';
+import { parseSpec } from '../sim-core/spec/schema.ts';
 import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
 import { commandResult, toJson, inputError, type CommandResult } from './command-result.ts';
-import { readCount, readArguments, type Arguments } from './arguments.ts';
+import { parseNumber, readArguments, readCount, readStateLimit } from './arguments.ts';
+import type { Arguments } from './arguments.ts';
+import { formatCommand, toArgument } from './protocol/format-command.ts';
+import { getOrigin, quoteLine } from './protocol/load.ts';
 import { readLinkArgument } from './replay.ts';
 import { formatVerdictRow } from './report.ts';
-import { indent, formatTable, type Ink, type Terminal } from './terminal.ts';
+import { indent, formatTable, throttleProgress, type Ink, type Terminal } from './terminal.ts';
 
 const MAX_SEEDS = 1000;
-const MAX_STATES = 100_000_000;
+
+interface ShrinkContext {
+  readonly read: Arguments;
+  readonly options: MinimizeOptions;
+  readonly terminal: Terminal;
+  readonly family: (scenario: Scenario) => string | null;
+}
 
 /** @param family returns the file that defines an outside scenario, or null for a built-in one */
 export function shrink(
   args: readonly string[],
   scenarios: readonly Scenario[],
   terminal: Terminal,
-  family: (scenario: Scenario) => string | null = () => null,
+  family: ShrinkContext['family'] = () => null,
 ): CommandResult {
+  const fromFile = scenarios.find((scenario) => getOrigin(scenario)?.file);
   const read = readArguments(args, {
     switches: ['json', 'test'],
-    values: ['claim', 'seeds', 'states'],
+    values: ['claim', 'seeds', 'states', ...(fromFile ? ['variant', 'seed'] : [])],
   });
   if (!read.ok) return inputError(read.error);
   const options = readOptions(read.value);
   if (!options.ok) return inputError(options.error);
-  const named = readLinkArgument(read.value.names);
+  const context = { read: read.value, options: options.value, terminal, family };
+  return fromFile ? shrinkFile(fromFile, context) : shrinkLink(scenarios, context);
+}
+
+function shrinkLink(scenarios: readonly Scenario[], context: ShrinkContext): CommandResult {
+  const { read, options, terminal } = context;
+  const named = readLinkArgument(read.names);
   if (!named.ok) return inputError(named.error);
   const { spec, view } = named.value.link;
   const prepared = prepareRun(scenarios, spec);
@@ -47,43 +69,72 @@ export function shrink(
   const { scenario, skipped } = prepared.value;
   const errors = skipped.map(({ sentence }) => sentence);
   const startShrinking = (more: MinimizeOptions) => {
-    return startMinimizing(scenario, prepared.value.spec, { ...more, ...options.value });
+    return startMinimizing(scenario, prepared.value.spec, { ...more, ...options });
   };
   // Prefers the claim that is selected in the link, if the run violates it.
   const selected = view.claim === undefined ? null : startShrinking({ claim: view.claim });
   const minimizer = selected?.ok ? selected : startShrinking({});
-  if (!minimizer.ok) {
-    return {
-      out: '',
-      errors: [...errors, minimizer.error],
-      exit: minimizer.error === NOTHING_FAILS ? 1 : 2,
-    };
-  }
-  while (minimizer.value.advance()) terminal.progress(describeProgress(minimizer.value.report()));
+  if (!minimizer.ok) return refuse(minimizer.error, scenario, prepared.value.spec.variant, errors);
+  while (minimizer.value.advance()) terminal.progress(describeMinimizing(minimizer.value.report()));
   terminal.progress('');
-  const shortest = minimizer.value.report();
-  if (!read.value.switches.has('test')) {
-    const report = buildReport(scenario, shortest);
-    const out = read.value.switches.has('json') ? toJson(report) : formatText(report, terminal);
-    return { ...commandResult(out), errors };
+  return { ...commandResult(format(scenario, minimizer.value.report(), context)), errors };
+}
+
+function shrinkFile(scenario: Scenario, context: ShrinkContext): CommandResult {
+  const { read, options, terminal } = context;
+  if (read.names.length > 1) return inputError('Shrink one protocol at a time.');
+  const [variant, typedSeed] = [read.values.get('variant'), parseNumber(read.values.get('seed'))];
+  const spec = parseSpec({ scenario: PROTOCOL_ID, seed: typedSeed ?? 1 });
+  if (!spec.ok) return inputError(spec.error);
+  const request = {
+    ...options,
+    ...(variant !== undefined && { variant }),
+    ...(typedSeed !== undefined && { seed: Number(typedSeed) }),
+  };
+  const found = finish(shrinkProtocol(scenario, request), throttleProgress(terminal));
+  terminal.progress('');
+  if (!found.ok) return refuse(found.error, scenario, variant);
+  if (found.value) return commandResult(format(scenario, found.value, context));
+  const tried = `${formatNumber(SEEDS_TO_TRY)} seeds${options.states === 0 ? '' : ' or the search'}`;
+  const advice = 'To look further, raise --states, or the budgets in sim.explore.';
+  const error = `No violation was found by ${tried}, so there is nothing to shrink. ${advice}`;
+  return { out: '', errors: [error], exit: 1 };
+}
+
+/** For a user's protocol, adds a command that looks for another failing run. */
+function refuse(
+  error: string,
+  scenario: Scenario,
+  variant: string | undefined,
+  notices: readonly string[] = [],
+): CommandResult {
+  const origin = getOrigin(scenario);
+  const errors = [...notices, error];
+  if (origin && /^This run (?!has no claim)/.test(error)) {
+    const flags = variant === undefined ? [] : ['--variant', variant];
+    const command = formatCommand('check', toArgument(origin), ...flags);
+    errors.push(`To find other failing runs, and a link to each, run: ${command} --json`);
   }
-  const file = family(scenario);
-  const from = file === null ? undefined : `./${relative('.', file).replaceAll(sep, '/')}`;
-  const test = generateTest(
-    scenario,
-    shortest.spec,
-    shortest.claim,
-    from?.replace(/^\.\/\.\./, '..'),
-  );
-  return { ...commandResult(test), errors };
+  return { out: '', errors, exit: error === NOTHING_FAILS ? 1 : 2 };
+}
+
+function format(scenario: Scenario, shortest: MinimizeReport, context: ShrinkContext): string {
+  const { read, terminal, family } = context;
+  if (read.switches.has('test')) {
+    const origin = getOrigin(scenario);
+    const file = origin ? origin.file : family(scenario);
+    const path = file === null ? undefined : `./${relative('.', file).replaceAll(sep, '/')}`;
+    return generateTest(scenario, shortest.spec, shortest.claim, path?.replace(/^\.\/\.\./, '..'));
+  }
+  const report = buildReport(scenario, shortest);
+  return read.switches.has('json') ? toJson(report) : formatText(report, scenario, terminal);
 }
 
 function readOptions(read: Arguments): Result<MinimizeOptions> {
   if (read.switches.size > 1) return err('Choose one of --json and --test.');
   const seeds = readCount(read, 'seeds', MAX_SEEDS, DEFAULT_SEEDS);
   if (!seeds.ok) return seeds;
-  const isNone = read.values.get('states') === '0';
-  const states = isNone ? ok(0) : readCount(read, 'states', MAX_STATES, DEFAULT_STATES);
+  const states = readStateLimit(read, DEFAULT_STATES);
   if (!states.ok) return states;
   const claim = read.values.get('claim');
   return ok({
@@ -91,13 +142,6 @@ function readOptions(read: Arguments): Result<MinimizeOptions> {
     states: states.value,
     ...(claim === undefined ? {} : { claim }),
   });
-}
-
-function describeProgress({ steps, progress, search }: MinimizeReport): string {
-  const soFar = count(steps.length, 'step');
-  if (search === null) return `Shrinking: ${soFar} so far, ${Math.floor(100 * progress)}%`;
-  const { depth, states } = search;
-  return `${soFar}. Searching for a shorter run: depth ${depth}, ${formatNumber(states)} states`;
 }
 
 /** Builds the report, in the form that `--json` prints. */
@@ -134,15 +178,23 @@ function buildReport(scenario: Scenario, shortest: MinimizeReport) {
 
 type ShrinkReport = ReturnType<typeof buildReport>;
 
-function formatText(report: ShrinkReport, { ink, width }: Terminal): string {
+function formatText(report: ShrinkReport, scenario: Scenario, { ink, width }: Terminal): string {
   const { steps, before, verdict, shorter } = report;
   const rows = formatSteps(report, ink);
   const size = (steps: number, events: number) => `${count(steps, 'step')}, ${events} events`;
   const seeds = `the best of ${count(report.seedsTried, 'failing seed')}`;
   const advice = shorter.isGivenUp ? ` ${ADVICE}` : '';
-  const facts = [
+  const isSearched = report.seedsTried === 0;
+  const origin = getOrigin(scenario);
+  const [line] = origin && verdict ? quoteLine(verdict.sentence, origin) : [];
+  const sizes = [
     [ink.soft('before'), size(before.steps, before.events)],
     [ink.soft('after'), `${size(steps.length, report.events)} (${seeds}); * marks the witness`],
+  ];
+  const found = `${count(steps.length, 'step')}, by model checking; * marks the witness`;
+  const facts = [
+    ...(line === undefined ? [] : [[ink.soft('source'), line.trim()]]),
+    ...(isSearched ? [[ink.soft('found'), found]] : sizes),
     [ink.soft('shorter'), shorter.sentence + advice],
     [ink.soft('link'), report.link],
   ];
@@ -152,7 +204,7 @@ function formatText(report: ShrinkReport, { ink, width }: Terminal): string {
     facts,
   ];
   return [
-    `${report.scenario}, ${report.variant}, seed ${report.seed}`,
+    `${getDisplayName(scenario.lesson)}, ${report.variant}${isSearched ? '' : `, seed ${report.seed}`}`,
     ...tables
       .filter(({ length }) => length > 0)
       .map((one) => indent(formatTable(one, width - 2), 2)),

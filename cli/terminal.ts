@@ -1,6 +1,7 @@
 /** Terminal formatting. Colour is used only where it is supported, and is never the only signal. */
 import type { WriteStream } from 'node:tty';
 import { stripVTControlCharacters } from 'node:util';
+import { printable } from '../sim-core/base/quoted.ts';
 
 export interface Ink {
   good(text: string): string;
@@ -20,18 +21,40 @@ export interface Terminal {
 const PIPED_WIDTH = 100;
 const MIN_WIDTH = 60;
 
+/** Milliseconds between two lines of progress in a log, and between two costly updates. */
+const LOG_INTERVAL = 5000;
+const UPDATE_INTERVAL = 500;
+
+/** @param logsProgress if standard error is not a terminal, prints an occasional line to it */
 export function openTerminal(
   out: WriteStream,
   error: WriteStream,
   environment: Readonly<Record<string, string | undefined>>,
+  logsProgress = false,
 ): Terminal {
+  let loggedAt = performance.now();
   const coloured = out.isTTY && !environment['NO_COLOR'] && environment['TERM'] !== 'dumb';
   return {
     ink: coloured ? COLOURS : PLAIN,
     width: Math.max(MIN_WIDTH, out.isTTY ? out.columns : PIPED_WIDTH),
     progress(line) {
-      if (error.isTTY) error.write(`\r\u001b[K${line}`);
+      // A line that wraps could not be replaced.
+      if (error.isTTY) error.write(`\r\u001b[K${line.slice(0, (error.columns || PIPED_WIDTH) - 1)}`);
+      else if (logsProgress && line !== '' && performance.now() - loggedAt >= LOG_INTERVAL) {
+        loggedAt = performance.now();
+        error.write(`${line}\n`);
+      }
     },
+  };
+}
+
+/** Returns a function that shows progress, but computes the line only a few times a second. */
+export function throttleProgress(terminal: Terminal): (describe: () => string) => void {
+  let shownAt = performance.now();
+  return (describe) => {
+    if (performance.now() - shownAt < UPDATE_INTERVAL) return;
+    terminal.progress(printable(describe()));
+    shownAt = performance.now();
   };
 }
 

@@ -7,6 +7,7 @@ import { Worker } from 'node:worker_threads';
 import { assert } from '../sim-core/base/assert.ts';
 import type { RunBatch } from '../sim-core/explore/lesson-rows.ts';
 import { addTallies, NO_RUNS, type SeedRange, type Tally } from '../sim-core/explore/tally.ts';
+import type { ProtocolOrigin } from './protocol/load.ts';
 
 /** A batch: runs of one lesson that differ only in their seeds. */
 export interface ScenarioBatch extends RunBatch {
@@ -38,11 +39,15 @@ export function splitIntoJobs(batches: readonly ScenarioBatch[], seeds: number):
   });
 }
 
-/** Runs the jobs and returns one tally per batch. */
+/**
+ * Runs the jobs and returns one tally per batch.
+ * @param protocol the user's protocol, if the jobs are not for lessons
+ */
 export async function tallyJobs(
   jobs: readonly Job[],
   cores: number,
   onProgress: (done: number, of: number) => void,
+  protocol: ProtocolOrigin | null = null,
 ): Promise<readonly Tally[]> {
   const totalRuns = jobs.reduce((sum, { seeds }) => sum + countRuns(seeds), 0);
   const done = Array.from(jobs, () => NO_RUNS);
@@ -50,7 +55,7 @@ export async function tallyJobs(
   let runs = 0;
   onProgress(runs, totalRuns);
   const workers = Array.from({ length: Math.min(cores, jobs.length) }, () => {
-    return runWorker(queue, (index, tally) => {
+    return runWorker(startWorker(protocol), queue, (index, tally) => {
       done[index] = tally;
       runs += tally.runs;
       onProgress(runs, totalRuns);
@@ -62,10 +67,10 @@ export async function tallyJobs(
 
 /** Runs jobs on one worker until the queue is empty. Rejects if the worker fails. */
 function runWorker(
+  worker: Worker,
   queue: Iterator<[number, Job]>,
   onDone: (index: number, tally: Tally) => void,
 ): Promise<void> {
-  const worker = startWorker();
   let busyWith = -1;
   return new Promise((resolve, reject) => {
     const next = (): void => {
@@ -90,13 +95,13 @@ function runWorker(
  * In Node 20, worker threads do not inherit the TypeScript loader, so a checkout starts each worker
  * with a script that registers it. The URLs are absolute, so any working directory will do.
  */
-function startWorker(): Worker {
+function startWorker(workerData: ProtocolOrigin | null): Worker {
   const type = extname(import.meta.url);
   const worker = new URL(`check-worker${type}`, import.meta.url);
-  if (type === '.js') return new Worker(worker);
+  if (type === '.js') return new Worker(worker, { workerData });
   const loader = JSON.stringify(import.meta.resolve('tsx/esm/api'));
   const start = `import { register } from ${loader}; register(); await import("${worker.href}");`;
-  return new Worker(new URL(`data:text/javascript,${encodeURIComponent(start)}`));
+  return new Worker(new URL(`data:text/javascript,${encodeURIComponent(start)}`), { workerData });
 }
 
 function sumTallies(jobs: readonly Job[], done: readonly Tally[]): Tally[] {

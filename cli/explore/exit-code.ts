@@ -1,6 +1,10 @@
 /** The exit code of `lightcone explore`, for a search and for seeds alike. */
+import { NO_ERRORS } from '../../sim-core/authoring/program/declaration.ts';
 import { formatList } from '../../sim-core/base/format.ts';
+import type { Finding, SearchResult } from '../../sim-core/explore/states/report.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { commandResult, type CommandResult } from '../command-result.ts';
+import type { ExploreRequest } from './request.ts';
 
 export interface ClaimResult {
   readonly claim: string;
@@ -32,5 +36,45 @@ export function concludeExplore(
     out,
     errors: [`${requested ? '' : 'Nothing was checked: '}${problems.join(' ')}`],
     exit: 2,
+  };
+}
+
+/**
+ * For a user's protocol, also exits with 1 if a complete search contradicts `breaks` or `possible`.
+ * A witness of a possibility counts as a checked claim, and `no-errors` alone does not.
+ */
+export function concludeProtocol(
+  out: string,
+  { findings, reach }: SearchResult,
+  { lesson }: Scenario,
+  { variant, options }: ExploreRequest,
+): CommandResult {
+  const expect = lesson.variants.find(({ id }) => id === variant)?.expect ?? {};
+  const warnings = findings.flatMap(({ claim, outcome }) => {
+    const wanted = expect[claim];
+    if (reach !== 'all' || outcome !== 'holds' || !wanted || wanted.is === 'holds') return [];
+    if (wanted.is === 'sometimes' && wanted.isOptional) return [];
+    const problem = wanted.isObservation
+      ? `${claim} should be possible, but no state reaches it.`
+      : `The variant ${variant} should break ${claim}, but the claim holds in every state.`;
+    return [`${problem} The run may need larger parameters or budgets.`];
+  });
+  const isViolation = ({ claim, outcome }: Finding): boolean =>
+    outcome === 'violated' && !expect[claim]?.isObservation;
+  if (warnings.length > 0 || findings.some(isViolation)) return { out, errors: warnings, exit: 1 };
+  const own = findings.filter(({ claim }) => options.claims !== undefined || claim !== NO_ERRORS);
+  const unchecked = own
+    .filter((one) => one.outcome === 'not judged' || (one.outcome === 'holds' && one.vacuity))
+    .map(({ claim }) => claim);
+  if (own.length === 0) {
+    return { out, errors: ['Nothing was checked except errors. Add a claim with sim.always.'], exit: 2 };
+  }
+  if (unchecked.length === 0) return commandResult(out);
+  const isNothing = unchecked.length === own.length;
+  const problem = `The search did not check ${formatList(unchecked)}. The check command also runs seeds.`;
+  return {
+    out,
+    errors: [isNothing ? `Nothing was checked. ${problem}` : problem],
+    exit: isNothing || options.claims ? 2 : 0,
   };
 }

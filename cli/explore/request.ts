@@ -151,12 +151,20 @@ function readBudgets(
   config: MinimalModel,
 ): Result<Partial<Budgets>> {
   const faults = Object.entries(numbers).filter(([name]) => FAULTS.some((one) => one === name));
+  if (config.derived && numbers['duplicates'] && config.network.links !== 'unordered') {
+    return err('--duplicates has no effect, because only an unordered link duplicates messages.');
+  }
   const timers = listTimers(config);
   const timeouts: Record<string, number> = {};
   for (const one of typed) {
     const [timer = '', text] = one.includes('=') ? one.split('=') : ['*', one];
     const max = readNumber('timeouts', text);
     if (!max.ok) return max;
+    // A protocol's timer may be named without its role. Its sleeps have no budget, and keep none.
+    const own = Object.keys((config.derived && config.budgets?.timeouts) ?? {});
+    const matching = own.filter((key) => timer === '*' || `/${key}`.endsWith(`/${timer}`));
+    for (const key of matching) timeouts[key] = max.value;
+    if (matching.length > 0 || (config.derived && timer === '*')) continue;
     const isOnNode = (name: string) =>
       config.nodes.some((node) => `${node.name}/${name}` === timer);
     if (timer !== '*' && !timers.includes(timer) && !timers.some(isOnNode)) {

@@ -4,6 +4,7 @@ import { measureCoverage } from '../../sim-core/explore/states/coverage.ts';
 import { RUNS_PER_POINT, type CoverageReport } from '../../sim-core/explore/states/report.ts';
 import { addTallies, NO_RUNS, tallyRuns, type Tally } from '../../sim-core/explore/tally.ts';
 import { describeObservation, isObservation } from '../../sim-core/lesson/observation.ts';
+import { getDisplayName } from '../../sim-core/lesson/protocol-names.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { VerdictFlags } from '../../sim-core/lesson/verdict-flags.ts';
 import { toJson, type CommandResult } from '../command-result.ts';
@@ -45,7 +46,7 @@ export function sampleSeeds(
   if (context.isJson) return conclude(toJson(all));
   const rows = claims.map((one) => formatRow(one, seeds, terminal));
   const text = [
-    `${asked.id}, ${variant}`,
+    `${getDisplayName(scenario.lesson)}, ${variant}`,
     indent(formatTable(rows, terminal.width - 2), 2),
     formatTable([[describeVisited(seen, subject.isMinimalModel)]], terminal.width),
     indent(formatTable(formatCurve(seen), terminal.width - 2), 2),

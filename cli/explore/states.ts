@@ -1,6 +1,9 @@
 /** Output of a state search, as text or JSON. */
 import { assert } from '../../sim-core/base/assert.ts';
 import { formatList, count, formatNumber } from '../../sim-core/base/format.ts';
+import { printable } from '../../sim-core/base/quoted.ts';
+import { describeParameters, describeVarying } from '../../sim-core/explore/search-protocol.ts';
+import { getDisplayName } from '../../sim-core/lesson/protocol-names.ts';
 import type { ClaimKind } from '../../sim-core/checkers/claim.ts';
 import { auditSearch } from '../../sim-core/explore/states/audit.ts';
 import { describeVacuity, MISSED_BY_SEARCH } from '../../sim-core/explore/states/report.ts';
@@ -25,7 +28,7 @@ import { toJson, type CommandResult } from '../command-result.ts';
 import { describeVerdict } from '../describe-verdict.ts';
 import { indent, formatTable, type Terminal } from '../terminal.ts';
 import type { ExploreRequest, SearchTarget } from './request.ts';
-import { concludeExplore, type ClaimResult } from './exit-code.ts';
+import { concludeExplore, concludeProtocol, type ClaimResult } from './exit-code.ts';
 
 export interface SearchOutcome extends SearchResult {
   /** The field with the most distinct values, shown only at the memory limit. Absent for shards. */
@@ -61,7 +64,12 @@ export function reportSearch(searched: SearchOutcome, context: ExploreContext): 
   const found = auditSearch(context.subject.config, searched);
   const claims = found.findings.map((finding) => buildClaimReport(finding, found, context));
   const out = (context.isJson ? formatJson : formatText)(found, claims, context);
-  const concluded = concludeExplore(out, claims.map(classify), context.asked.options.claims);
+  const { subject, asked } = context;
+  const results = claims.map(classify);
+  const concluded =
+    subject.scenario && subject.config.derived
+      ? concludeProtocol(out, { ...found, findings: claims }, subject.scenario, asked)
+      : concludeExplore(out, results, asked.options.claims);
   return concluded.exit === 0 && found.reach === 'memory' ? { ...concluded, exit: 2 } : concluded;
 }
 
@@ -84,7 +92,7 @@ function formatJson(
     hasReadings,
     hasPrompt,
   };
-  const { disabled } = context.subject.config;
+  const { disabled, derived } = context.subject.config;
   const all = {
     ...identity,
     reach,
@@ -94,6 +102,7 @@ function formatJson(
     budgets,
     endless: disabled,
     ...searchFlags,
+    ...(derived && { parameters: derived.parameters }),
     claims,
   };
   return toJson({ ...all, asymmetry: found.asymmetry });
@@ -118,7 +127,9 @@ function buildClaimReport(
     const doubt = canDoubt ? getStoredDoubts(scenario, variant)[finding.claim] : undefined;
     return { ...finding, kind, ...flags, ...(doubt === undefined ? {} : { doubt }) };
   }
-  const baseSpec = { scenario: id, variant, parameters: {}, seed, interventions: [] };
+  const code = scenario?.lesson.code;
+  const named = { scenario: id, ...(code !== undefined && { code }) };
+  const baseSpec = { ...named, variant, parameters: {}, seed, interventions: [] };
   const spec = withSteps(baseSpec, finding.steps, isMinimalModel ? { smallest: true } : {});
   const { trace, verdicts, fingerprint } = runCluster(config, spec, { record: true });
   const verdict = verdicts.find(({ claim }) => claim === finding.claim);
@@ -151,23 +162,37 @@ function formatText(
   const { asked, subject, terminal } = context;
   const { ink, width } = terminal;
   const nodes = formatList(subject.config.nodes.map(({ name }) => name));
-  const modelName = subject.scenario && subject.isMinimalModel ? 'minimal model with ' : '';
+  const name = subject.scenario ? getDisplayName(subject.scenario.lesson) : asked.id;
+  const isMinimal = subject.scenario && subject.isMinimalModel && !subject.config.derived;
+  const modelName = isMinimal ? 'minimal model with ' : '';
   const facts = describeSearch(found, context).map(([name, words]) => [ink.soft(name), words]);
-  const rows = claims.map((one) => formatRow(one, found, terminal));
+  const rows = claims.map((one) => formatRow(one, found, context));
   const shown = claims.filter(({ observation }) => !observation || asked.options.claims);
   const runs = shown.flatMap((one) =>
     one.run ? [formatCounterexample(one, one.run, terminal)] : [],
   );
   return [
-    `${asked.id}, ${asked.variant}: ${modelName}${nodes}`,
+    `${name}, ${asked.variant}: ${modelName}${nodes}`,
     indent(formatTable(rows, width - 2), 2),
     indent(formatTable(facts, width - 2), 2),
     ...runs,
   ].join('\n\n');
 }
 
-function formatRow(one: ClaimReport, found: SearchOutcome, { ink }: Terminal): string[] {
+function formatRow(one: ClaimReport, found: SearchOutcome, context: ExploreContext): string[] {
   const { claim, kind } = one;
+  const { ink } = context.terminal;
+  const isDerived = context.subject.config.derived !== undefined;
+  if (isDerived && one.outcome === 'not judged') {
+    return [ink.unsure('?'), claim, `not checked. ${printable(one.why)}`];
+  }
+  if (isDerived && one.observation) {
+    if (one.outcome === 'violated') {
+      return [ink.good('✓'), claim, `possible (shortest run: ${count(one.steps.length, 'step')})`];
+    }
+    const where = found.reach === 'all' ? 'in any state' : `up to depth ${found.depth}`;
+    return [ink.unsure('–'), claim, `not reached ${where}${describeLimit(one)}`];
+  }
   if (one.outcome === 'not judged') return [ink.unsure('?'), claim, `not judged. ${one.why}`];
   const doubt = one.doubt === undefined ? '' : `. ${one.doubt}`;
   if (one.exercised === false) return [ink.unsure('–'), claim, `not exercised${doubt}`];
@@ -184,7 +209,11 @@ function formatRow(one: ClaimReport, found: SearchOutcome, { ink }: Terminal): s
   const on = reach === 'all' ? 'all states' : 'depth';
   const verdict = describeVerdict(kind, { on, states, depth, budgets });
   const where = one.atRest ? '; checked only in terminal states' : '';
-  return [reach === 'all' ? ink.good('✓') : ink.unsure('…'), claim, verdict + where + doubt];
+  return [reach === 'all' ? ink.good('✓') : ink.unsure('…'), claim, verdict + where + doubt + describeLimit(one)];
+}
+
+function describeLimit(finding: Finding): string {
+  return finding.outcome === 'holds' && finding.limit ? `. ${printable(finding.limit)}` : '';
 }
 
 function describeSearch(
@@ -192,11 +221,12 @@ function describeSearch(
   context: ExploreContext,
 ): (readonly [string, string])[] {
   const { budgets, isSymmetric, hasReadings, hasPrompt } = found;
-  const { disabled, whenIdle = [], script } = context.subject.config;
+  const { disabled, whenIdle = [], script, derived } = context.subject.config;
   const messages = disabled.filter(isMessage);
   const scripted = script.length > 0 ? '; plus the scripted faults' : '';
   const facts: (readonly [string, string | false])[] = [
     ['states', describeStates(found, context)],
+    ['parameters', describeParameters(derived?.parameters) || false],
     ['budgets', describeModelBudgets(budgets, disabled) + scripted],
     ['disabled', messages.length > 0 && formatList(messages.map(describeDisabledMessages))],
     [
@@ -221,13 +251,14 @@ function describeSearch(
 
 function describeStates(
   { reach, states, depth, varying }: SearchOutcome,
-  { asked }: ExploreContext,
+  { asked, subject }: ExploreContext,
 ): string {
   const steps = count(depth, 'step');
   if (reach === 'all')
     return `${formatNumber(states)}, all explored; the deepest is ${steps} from the start`;
   const explored =
     `${formatNumber(states)}, in all runs of up to ` + `${steps}; longer runs were not explored`;
+  const grows = varying && subject.config.derived && ` Growing most: ${describeVarying(varying)}.`;
   if (reach !== 'memory') return explored;
   const limit = (asked.options.mostBytes ?? MAX_BYTES) / MEGABYTE;
   const why = varying
@@ -235,7 +266,7 @@ function describeStates(
       `(${formatNumber(varying.values)}).`
     : '';
   const help = 'Try smaller budgets, a single --claim, more --memory, or --seeds 10000.';
-  return `${explored}. The search reached the memory limit of ${limit} MB.${why} ${help}`;
+  return `${explored}. The search reached the memory limit of ${limit} MB.${grows || why} ${help}`;
 }
 
 function formatCounterexample(
@@ -245,8 +276,8 @@ function formatCounterexample(
 ): string {
   const { told: stepTexts, sentence, link } = run;
   const { ink, width } = terminal;
-  const steps = stepTexts.map((step, index) => [ink.soft(String(index + 1).padStart(2)), step]);
+  const steps = stepTexts.map((step, index) => [ink.soft(String(index + 1).padStart(2)), printable(step)]);
   const mark = observation ? ink.soft(' ○') : ink.bad(' ✕');
-  const lines = [formatTable([...steps, [mark, sentence]], width - 2), ...(link ? [link] : [])];
+  const lines = [formatTable([...steps, [mark, printable(sentence)]], width - 2), ...(link ? [link] : [])];
   return `${claim}\n${indent(lines.join('\n'), 2)}`;
 }

@@ -16,6 +16,7 @@ import type { Step } from '../kernel/interventions.ts';
 import { isObservation } from '../lesson/observation.ts';
 import { buildCluster, runCluster, type RunResult } from '../run/run.ts';
 import type { Scenario } from '../lesson/scenario.ts';
+import { PROTOCOL_ID } from '../spec/protocol-code.ts';
 import type { RunSpec } from '../spec/spec.ts';
 import { extractSteps } from '../run/extract-steps.ts';
 import { findSteps } from '../run/steps.ts';
@@ -83,11 +84,12 @@ export function startShrinking(
   { claim: requested, seeds = DEFAULT_SEEDS }: ShrinkOptions = {},
 ): Result<ShrinkTask> {
   const cluster = buildCluster(scenario, spec);
-  // An *eventually* claim that is only an observation does not count as a failure, unless it was
-  // requested.
+  // A protocol's observations, and a lesson's *eventually* observations, do not count as failures,
+  // unless they were requested.
   const claims = cluster.claims.filter(({ name, kind }) => {
-    const isAbsence = kind === 'eventually' && isObservation(scenario.lesson, spec.variant, name);
-    return !isAbsence || requested !== undefined;
+    const mayBeIgnored = kind === 'eventually' || scenario.lesson.id === PROTOCOL_ID;
+    const isIgnored = mayBeIgnored && isObservation(scenario.lesson, spec.variant, name);
+    return !isIgnored || requested !== undefined;
   });
   const claim = findViolatedClaim(claims, runCluster(cluster, spec).verdicts, requested);
   if (!claim.ok) return claim;

@@ -2,6 +2,7 @@
  * Results of checking a lesson's expectations over many seeds, as plain data for the page and the
  * terminal.
  */
+import type { Budgets } from './budgets.ts';
 import type { Coverage } from './coverage.ts';
 
 /** One row per scenario, variant and claim. */
@@ -27,6 +28,41 @@ export interface CheckRow {
   readonly footing?: Coverage;
   /** One row per choice. Present only for the claim of the lesson's outcome table. */
   readonly choices?: readonly ChoiceRow[];
+  /** For a user's protocol: present if the claim is a possibility or another observation. */
+  readonly observation?: true;
+  /** For a user's protocol: the model checker's result, which `ok` takes into account. */
+  readonly search?: ClaimSearch;
+  /** The likely reason why only the seeds, or only the search, found a violation. */
+  readonly disagreement?: string;
+  /** For a user's protocol: the search's counterexample, or else the first seed that failed. */
+  readonly example?: ExampleRun;
+}
+
+/** The model checker's result for one claim. For a possibility, `violated` means reached. */
+export interface ClaimSearch {
+  readonly outcome: 'holds' | 'violated' | 'not judged';
+  /** The length of a shortest counterexample. */
+  readonly steps?: number;
+  /** The reason why the claim was not checked. */
+  readonly why?: string;
+  /** The declared bound beyond which the claim was not checked. */
+  readonly limit?: string;
+  readonly exercised?: false;
+  /** False if the search stopped early. It has then checked all runs of up to `depth` steps. */
+  readonly isComplete: boolean;
+  readonly states: number;
+  readonly depth: number;
+  readonly parameters: { readonly [name: string]: number };
+  readonly budgets: Budgets;
+  /** If the search stopped early, the field with the most distinct values. */
+  readonly varying?: { readonly field: string; readonly values: number };
+}
+
+export interface ExampleRun {
+  /** Null for a run that the search found. */
+  readonly seed: number | null;
+  readonly sentence: string;
+  readonly link: string;
 }
 
 /** Violation count with a parameter set to one of its choices. */

@@ -7,6 +7,7 @@ import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
 import { buildCluster, runCluster } from '../../run/run.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
+import { PROTOCOL_ID } from '../../spec/protocol-code.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import { findSteps } from '../../run/steps.ts';
 import { isSafe } from '../check-interleavings.ts';
@@ -22,6 +23,8 @@ export interface SafeVariant {
  * safety claims come first.
  */
 export function findSafeVariants(scenario: Scenario, spec: RunSpec, claim: string): SafeVariant[] {
+  // Nobody has shown that a user's other variants are safe. They may have the same bug.
+  if (scenario.lesson.id === PROTOCOL_ID) return [];
   const others = scenario.lesson.variants.filter(({ id, expect }) => {
     const isAvailable = !findSteps(spec)?.smallest || scenario.smallest?.(id);
     return id !== spec.variant && expect[claim]?.is === 'holds' && isAvailable;

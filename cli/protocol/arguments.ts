@@ -1,0 +1,97 @@
+/**
+ * Arguments that name a user's protocol: a file, or a link with code. The protocol is loaded before
+ * the command starts, so that the command can treat it as a lesson.
+ */
+import { isAbsolute } from 'node:path';
+import { printable } from '../../sim-core/base/quoted.ts';
+import { err, ok, type Result } from '../../sim-core/base/result.ts';
+import { findClaimId, findVariantId } from '../../sim-core/lesson/protocol-names.ts';
+import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
+import type { CommandResult } from '../command-result.ts';
+import { isFile, isFolder, STANDARD_INPUT } from '../input.ts';
+import { readLinkArgument } from '../replay.ts';
+import { formatCommand } from './format-command.ts';
+import { loadProtocolScenario, locateError, readProtocolFile } from './load.ts';
+import type { ProtocolOrigin, ProtocolScenario } from './load.ts';
+
+export interface ProtocolArguments {
+  /** The arguments without `--trust`. A file's name is replaced by `PROTOCOL_ID`. */
+  readonly args: readonly string[];
+  /** One for each argument that names a protocol. */
+  readonly protocols: readonly ProtocolScenario[];
+}
+
+/** The commands that take a protocol's file, and those that take only a lesson's id otherwise. */
+const TAKE_FILES = ['run', 'check', 'explore', 'shrink'];
+const TAKE_IDS = ['check', 'explore'];
+
+const SWITCH = /^--(?:json|transcript|history|recording|test|no-symmetry|.*=.*|)$/;
+const SOURCE_EXTENSION = /\.m?[jt]s$/i;
+
+export async function loadProtocolArguments(
+  command: string,
+  typed: readonly string[],
+): Promise<Result<ProtocolArguments>> {
+  const args = typed.filter((arg) => arg !== '--trust');
+  const protocols: ProtocolScenario[] = [];
+  for (const [index, arg] of args.entries()) {
+    const before = args[index - 1] ?? '';
+    if (arg.startsWith('--') || (before.startsWith('--') && !SWITCH.test(before))) continue;
+    const origin = findOrigin(command, arg, args.length < typed.length);
+    if (origin === null) continue;
+    const loaded = origin.ok ? await loadProtocolScenario(origin.value) : origin;
+    if (!loaded.ok) return loaded;
+    protocols.push(loaded.value);
+    if (loaded.value.origin.file !== null || TAKE_IDS.includes(command)) args[index] = PROTOCOL_ID;
+  }
+  const [first] = protocols;
+  return ok({ args: first ? replaceTitles(args, first) : args, protocols });
+}
+
+/** Names the file or the title in a command's errors, and quotes the line of a mistake. */
+export function nameProtocol(result: CommandResult, protocol: ProtocolScenario): CommandResult {
+  const { origin, lesson } = protocol;
+  const name = printable(origin.file ?? lesson.title);
+  const errors = result.errors.map((error) =>
+    /^Line \d+: /.test(error)
+      ? locateError(error, origin)
+      : error.replace(/(?<!#\/)playground\/protocol/g, () => name),
+  );
+  return { ...result, errors };
+}
+
+/** Returns null if the argument does not name a protocol. */
+function findOrigin(
+  command: string,
+  arg: string,
+  isTrusted: boolean,
+): Result<ProtocolOrigin> | null {
+  const isSource = SOURCE_EXTENSION.test(arg) && (isFile(arg) || !/[#?]/.test(arg));
+  if (isSource && TAKE_FILES.includes(command)) return readProtocolFile(arg);
+  if (isSource) {
+    return err(`${command} takes a link. To get one, run ${formatCommand('run', arg)}`);
+  }
+  if (arg === STANDARD_INPUT && TAKE_IDS.includes(command)) return null;
+  const link = readLinkArgument([arg]);
+  if (link.ok && link.value.link.spec.scenario === PROTOCOL_ID) {
+    const { code } = link.value.link.spec;
+    if (code !== undefined) return ok({ code, isTrusted, file: null });
+    return err('This run has no code. Name the protocol’s file instead, such as ./mine.ts.');
+  }
+  if (!link.ok && arg.includes(`${PROTOCOL_ID}?`)) return link;
+  const isPath = /^\.\.?(?:[\\/]|$)/.test(arg) || isAbsolute(arg);
+  const mayBeRunFile = command === 'shrink' && !isFolder(arg);
+  return isPath && !link.ok && !mayBeRunFile && TAKE_FILES.includes(command)
+    ? readProtocolFile(arg)
+    : null;
+}
+
+/** Lets `--variant` and `--claim` take a name as the protocol spells it. */
+function replaceTitles(args: readonly string[], protocol: ProtocolScenario): string[] {
+  return args
+    .flatMap((arg) => /^(--variant|--claim)=(.*)$/.exec(arg)?.slice(1) ?? [arg])
+    .map((arg, index, all) => {
+      if (all[index - 1] === '--variant') return findVariantId(protocol, arg);
+      return all[index - 1] === '--claim' ? findClaimId(protocol, arg) : arg;
+    });
+}

@@ -1,0 +1,33 @@
+import { protocol } from 'lightcone';
+
+type Messages = { deposit: { id: number; amount: number }; done: object };
+
+// A client sends a deposit, and sends it again if the reply is late. The bank must apply it once.
+export default protocol<Messages>('Deposit with a retry', (sim) => {
+  // The planted bug. Each variant names the claim that it should break.
+  const forgets = sim.variant('forgets requests', { breaks: 'applied at most once' });
+
+  const client = sim.role('client', { state: { isDone: false } });
+  const bank = sim.role('bank', { state: { balance: 0, seen: new Set<number>() } });
+
+  client.onStart((me) => {
+    me.send(bank, 'deposit', { id: 1, amount: 10 });
+    me.setTimer('retry', 30);
+  });
+  client.onTimer('retry', (me) => me.send(bank, 'deposit', { id: 1, amount: 10 }));
+  client.on('done', (me) => {
+    me.state.isDone = true;
+    me.cancelTimer('retry');
+  });
+
+  bank.on('deposit', (me, { id, amount }) => {
+    if (!me.state.seen.has(id)) me.state.balance += amount;
+    if (!forgets) me.state.seen.add(id);
+    me.reply('done');
+  });
+
+  sim.network({ latency: [1, 20] });
+
+  sim.always('applied at most once', () => bank.state.balance <= 10);
+  sim.atEnd('the client is answered', () => client.state.isDone);
+});

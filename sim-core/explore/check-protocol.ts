@@ -1,0 +1,129 @@
+/**
+ * Check of a user's protocol by seeds and by model checking. Seeds use the real parameters and
+ * latencies, and miss rare orders. The search tries every order of a smaller configuration, and
+ * ignores time. A violation counts whichever of them finds it.
+ */
+import type { Step } from '../kernel/interventions.ts';
+import { describeBudgets } from '../lesson/budgets.ts';
+import type { CheckRow, ClaimSearch, ExampleRun } from '../lesson/check-row.ts';
+import { isObservation } from '../lesson/observation.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import { run } from '../run/run.ts';
+import { isPlainStart } from '../run/steps.ts';
+import { writeLink } from '../spec/link.ts';
+import type { RunSpec } from '../spec/spec.ts';
+import { ENGINE_FORMAT } from '../trace/fingerprint.ts';
+import { checkRows } from './check.ts';
+import { describeParameters, getModel, toModelSpec } from './search-protocol.ts';
+import type { Finding, SearchReport } from './states/report.ts';
+import type { Tally } from './tally.ts';
+
+/** @param report null if the search was skipped */
+export function checkProtocolRows(
+  scenario: Scenario,
+  variant: string,
+  tally: Tally,
+  report: SearchReport | null,
+): CheckRow[] {
+  return checkRows(scenario.lesson, variant, tally).map((row) => {
+    const { claim } = row;
+    const finding = report && findClaim(report, claim);
+    const steps = finding?.outcome === 'violated' ? finding.steps : null;
+    const search = report && finding && toClaimSearch(scenario, variant, report, finding);
+    const { violated, unknown } = tally.claims[claim] ?? {};
+    const seed = violated?.first ?? unknown?.first ?? null;
+    const spec = steps
+      ? toModelSpec(scenario, variant, steps)
+      : seed !== null && toSeedSpec(scenario, variant, seed);
+    const disagreement = search && explainDisagreement(scenario, row, search, steps);
+    // A declared rate is a statement about seeds alone.
+    const hasRate = row.stated > 0;
+    return {
+      ...row,
+      ok: steps === null || hasRate ? row.ok : row.expect !== 'holds',
+      ...(isObservation(scenario.lesson, variant, claim) && { observation: true }),
+      ...(search && { search }),
+      ...(disagreement && { disagreement }),
+      ...(spec && { example: runExample(scenario, spec, claim) }),
+    };
+  });
+}
+
+export function toSeedSpec({ lesson }: Scenario, variant: string, seed: number): RunSpec {
+  const { id: scenario, code } = lesson;
+  const spec = { scenario, variant, parameters: {}, seed, interventions: [] };
+  return { ...spec, ...(code !== undefined && { code }) };
+}
+
+export function toClaimSearch(
+  scenario: Scenario,
+  variant: string,
+  { reach, states, depth, budgets, varying }: SearchReport,
+  finding: Finding,
+): ClaimSearch {
+  return {
+    outcome: finding.outcome,
+    ...(finding.outcome === 'violated' && { steps: countSteps(finding.steps) }),
+    ...(finding.outcome === 'not judged' && { why: finding.why }),
+    ...(finding.outcome === 'holds' && finding.limit !== undefined && { limit: finding.limit }),
+    ...(finding.outcome === 'holds' && finding.vacuity && { exercised: false }),
+    isComplete: reach === 'all',
+    states,
+    depth,
+    parameters: getModel(scenario, variant).derived?.parameters ?? {},
+    budgets,
+    ...(varying && { varying }),
+  };
+}
+
+function countSteps(steps: readonly Step[]): number {
+  return steps.filter((step) => !isPlainStart(step)).length;
+}
+
+function findClaim({ findings }: SearchReport, claim: string): Finding {
+  const why = 'Only seeded runs can check this claim.';
+  return findings.find((one) => one.claim === claim) ?? { claim, outcome: 'not judged', why };
+}
+
+export function runExample(scenario: Scenario, spec: RunSpec, claim: string): ExampleRun {
+  const { verdicts, fingerprint } = run(scenario, spec);
+  return {
+    seed: spec.interventions.length === 0 ? spec.seed : null,
+    sentence: verdicts.find((one) => one.claim === claim)?.sentence ?? '',
+    link: writeLink({ spec, view: { claim }, fingerprint, format: ENGINE_FORMAT }),
+  };
+}
+
+/** Returns null if the seeds and the search agree, or if the search says nothing. */
+function explainDisagreement(
+  { lesson }: Scenario,
+  row: CheckRow,
+  search: ClaimSearch,
+  steps: readonly Step[] | null,
+): string | null {
+  if (row.violated > 0 && search.outcome === 'holds') {
+    const start = 'Only the seeds found such a run.';
+    if (!search.isComplete) return `${start} The search stopped early, so raise its state limit.`;
+    const changed = Object.entries(search.parameters).filter(([name, value]) =>
+      lesson.parameters.some((one) => one.name === name && one.usual !== value),
+    );
+    const parameters = describeParameters(Object.fromEntries(changed));
+    const other = parameters && `other parameters than ${parameters}, or `;
+    const budgets = `more than the search’s budgets (${describeBudgets(search.budgets)})`;
+    return `${start} It probably needs ${other}${budgets}. Raise them with sim.explore.`;
+  }
+  if (row.violated > 0 || steps === null) return null;
+  const start = 'Only the search found such a run.';
+  if (steps.some(({ crashAt }) => crashAt !== undefined)) return `${start} ${MID_STEP}`;
+  return `${start} ${RARE_OR_LATE}${row.expect === 'holds' ? ` ${RELY_ON_TIME}` : ''}`;
+}
+
+const MID_STEP =
+  'A node crashes in the middle of a step, which seeds try only with sim.crash(…, { midStep: true }).';
+
+const RARE_OR_LATE =
+  'Its order of events may be rare, or a message may arrive later than the declared latency allows.';
+
+const RELY_ON_TIME =
+  'If the protocol may rely on that latency, give the claim { timed: true }, or name the timer in ' +
+  'sim.explore({ longTimers }).';

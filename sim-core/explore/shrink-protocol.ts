@@ -1,0 +1,128 @@
+/**
+ * Minimal counterexample of a user's protocol, without a failing run to start from. The search of
+ * the small configuration comes first, because its first violation is a shortest one. If it finds
+ * none, a failing seed is shrunk.
+ */
+import { count, formatNumber } from '../base/format.ts';
+import { suggest } from '../base/nearest.ts';
+import { quoted } from '../base/quoted.ts';
+import { err, ok, type Result } from '../base/result.ts';
+import { describeBudgets } from '../lesson/budgets.ts';
+import { isObservation } from '../lesson/observation.ts';
+import { resolveSpec } from '../lesson/resolve.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import { createSeedRunner, run } from '../run/run.ts';
+import { findSteps } from '../run/steps.ts';
+import type { RunSpec } from '../spec/spec.ts';
+import { toSeedSpec } from './check-protocol.ts';
+import { DEFAULT_STATES, startMinimizing } from './minimize.ts';
+import type { MinimizeOptions, MinimizeReport } from './minimize.ts';
+import { describeParameters, getModel, searchProtocol, toModelSpec } from './search-protocol.ts';
+import type { ReportingWork } from './search-protocol.ts';
+
+export interface ProtocolShrinkOptions extends MinimizeOptions {
+  /** Defaults to the first variant that has a violation. */
+  readonly variant?: string;
+  /** Shrinks the run of this seed, and no other. */
+  readonly seed?: number;
+}
+
+/** The number of seeds in which to look for a violation. */
+export const SEEDS_TO_TRY = 1000;
+
+/** Returns null if no violation was found. `seedsTried` is 0 for a run that the search found. */
+export function* shrinkProtocol(
+  scenario: Scenario,
+  options: ProtocolShrinkOptions,
+): ReportingWork<Result<MinimizeReport | null>> {
+  const { lesson } = scenario;
+  const { variant: named, claim, seed } = options;
+  const first = resolveSpec(toSeedSpec(scenario, named ?? lesson.variants[0]?.id ?? '', 1), lesson);
+  if (!first.ok) return first;
+  if (seed !== undefined) return yield* minimize(scenario, { ...first.value, seed }, options);
+  const variants = lesson.variants.filter(({ id }) => id === (named ?? id));
+  const known = [...new Set(variants.flatMap(({ expect }) => Object.keys(expect)))];
+  if (claim !== undefined && !known.includes(claim)) {
+    return err(`Unknown claim ${quoted(claim)}. ${suggest(claim, known)}`);
+  }
+  for (const { id: variant, expect } of variants) {
+    const claims = Object.keys(expect).filter((name) =>
+      claim === undefined ? !isObservation(lesson, variant, name) : name === claim,
+    );
+    const searched = yield* findBySearch(scenario, variant, claims, options);
+    if (searched) return ok(searched);
+    const failing = yield* findFailingSeed(scenario, variant, claims);
+    if (failing) return yield* minimize(scenario, failing, options);
+  }
+  return ok(null);
+}
+
+function* findBySearch(
+  scenario: Scenario,
+  variant: string,
+  wanted: readonly string[],
+  { states = DEFAULT_STATES }: MinimizeOptions,
+): ReportingWork<MinimizeReport | null> {
+  const model = getModel(scenario, variant);
+  const claims = wanted.filter((claim) => model.claims.some(({ name }) => name === claim));
+  if (states === 0 || claims.length === 0) return null;
+  const search = yield* searchProtocol(scenario, variant, { states, claims, endsAtFirst: true });
+  const finding = search.findings.find(({ outcome }) => outcome === 'violated');
+  if (finding?.outcome !== 'violated') return null;
+  const spec = toModelSpec(scenario, variant, finding.steps);
+  const steps = findSteps(spec)?.steps ?? [];
+  const { events } = run(scenario, spec);
+  const parameters = describeParameters(model.derived?.parameters);
+  const within = `within these budgets: ${describeBudgets(search.budgets)}`;
+  return {
+    claim: finding.claim,
+    spec,
+    steps,
+    events,
+    before: { events, steps: steps.length },
+    seed: spec.seed,
+    seedsTried: 0,
+    keptEvents: [],
+    limit: null,
+    progress: 1,
+    stage: 'done',
+    search,
+    isProven: true,
+    isGivenUp: false,
+    shorter: `No shorter run exists ${parameters && `with ${parameters}, `}${within}.`,
+  };
+}
+
+function* findFailingSeed(
+  scenario: Scenario,
+  variant: string,
+  claims: readonly string[],
+): ReportingWork<RunSpec | null> {
+  const spec = toSeedSpec(scenario, variant, 1);
+  const runSeed = createSeedRunner(scenario, spec, { skipFingerprint: true });
+  for (let seed = 1; seed <= SEEDS_TO_TRY && claims.length > 0; seed++) {
+    const violated = runSeed(seed).verdicts.filter(({ outcome }) => outcome === 'violated');
+    if (violated.some(({ claim }) => claims.includes(claim))) return { ...spec, seed };
+    yield () => `Looking for a violation in ${variant}: ${count(seed, 'seed')}`;
+  }
+  return null;
+}
+
+function* minimize(
+  scenario: Scenario,
+  spec: RunSpec,
+  options: ProtocolShrinkOptions,
+): ReportingWork<Result<MinimizeReport>> {
+  const seeds = options.seed === undefined ? {} : { seeds: 1 };
+  const task = startMinimizing(scenario, spec, { ...options, ...seeds });
+  if (!task.ok) return task;
+  while (task.value.advance()) yield () => describeMinimizing(task.value.report());
+  return ok(task.value.report());
+}
+
+export function describeMinimizing({ steps, progress, search }: MinimizeReport): string {
+  const soFar = count(steps.length, 'step');
+  if (search === null) return `Shrinking: ${soFar} so far, ${Math.floor(100 * progress)}%`;
+  const { depth, states } = search;
+  return `${soFar}. Searching for a shorter run: depth ${depth}, ${formatNumber(states)} states`;
+}
