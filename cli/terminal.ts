@@ -39,7 +39,8 @@ export function openTerminal(
     width: Math.max(MIN_WIDTH, out.isTTY ? out.columns : PIPED_WIDTH),
     progress(line) {
       // A line that wraps could not be replaced.
-      if (error.isTTY) error.write(`\r\u001b[K${line.slice(0, (error.columns || PIPED_WIDTH) - 1)}`);
+      if (error.isTTY)
+        error.write(`\r\u001b[K${line.slice(0, (error.columns || PIPED_WIDTH) - 1)}`);
       else if (logsProgress && line !== '' && performance.now() - loggedAt >= LOG_INTERVAL) {
         loggedAt = performance.now();
         error.write(`${line}\n`);

@@ -2,6 +2,7 @@
 import { NO_ERRORS } from '../../sim-core/authoring/program/declaration.ts';
 import { formatList } from '../../sim-core/base/format.ts';
 import type { Finding, SearchResult } from '../../sim-core/explore/states/report.ts';
+import { isObservation } from '../../sim-core/lesson/observation.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { commandResult, type CommandResult } from '../command-result.ts';
 import type { ExploreRequest } from './request.ts';
@@ -54,20 +55,24 @@ export function concludeProtocol(
     const wanted = expect[claim];
     if (reach !== 'all' || outcome !== 'holds' || !wanted || wanted.is === 'holds') return [];
     if (wanted.is === 'sometimes' && wanted.isOptional) return [];
-    const problem = wanted.isObservation
+    const problem = isObservation(lesson, variant, claim)
       ? `${claim} should be possible, but no state reaches it.`
       : `The variant ${variant} should break ${claim}, but the claim holds in every state.`;
     return [`${problem} The run may need larger parameters or budgets.`];
   });
   const isViolation = ({ claim, outcome }: Finding): boolean =>
-    outcome === 'violated' && !expect[claim]?.isObservation;
+    outcome === 'violated' && !isObservation(lesson, variant, claim);
   if (warnings.length > 0 || findings.some(isViolation)) return { out, errors: warnings, exit: 1 };
   const own = findings.filter(({ claim }) => options.claims !== undefined || claim !== NO_ERRORS);
   const unchecked = own
     .filter((one) => one.outcome === 'not judged' || (one.outcome === 'holds' && one.vacuity))
     .map(({ claim }) => claim);
   if (own.length === 0) {
-    return { out, errors: ['Nothing was checked except errors. Add a claim with sim.always.'], exit: 2 };
+    return {
+      out,
+      errors: ['Nothing was checked except errors. Add a claim with sim.always.'],
+      exit: 2,
+    };
   }
   if (unchecked.length === 0) return commandResult(out);
   const isNothing = unchecked.length === own.length;

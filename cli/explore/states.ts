@@ -209,7 +209,11 @@ function formatRow(one: ClaimReport, found: SearchOutcome, context: ExploreConte
   const on = reach === 'all' ? 'all states' : 'depth';
   const verdict = describeVerdict(kind, { on, states, depth, budgets });
   const where = one.atRest ? '; checked only in terminal states' : '';
-  return [reach === 'all' ? ink.good('✓') : ink.unsure('…'), claim, verdict + where + doubt + describeLimit(one)];
+  return [
+    reach === 'all' ? ink.good('✓') : ink.unsure('…'),
+    claim,
+    verdict + where + doubt + describeLimit(one),
+  ];
 }
 
 function describeLimit(finding: Finding): string {
@@ -276,8 +280,14 @@ function formatCounterexample(
 ): string {
   const { told: stepTexts, sentence, link } = run;
   const { ink, width } = terminal;
-  const steps = stepTexts.map((step, index) => [ink.soft(String(index + 1).padStart(2)), printable(step)]);
+  const steps = stepTexts.map((step, index) => [
+    ink.soft(String(index + 1).padStart(2)),
+    printable(step),
+  ]);
   const mark = observation ? ink.soft(' ○') : ink.bad(' ✕');
-  const lines = [formatTable([...steps, [mark, printable(sentence)]], width - 2), ...(link ? [link] : [])];
+  const lines = [
+    formatTable([...steps, [mark, printable(sentence)]], width - 2),
+    ...(link ? [link] : []),
+  ];
   return `${claim}\n${indent(lines.join('\n'), 2)}`;
 }

@@ -74,7 +74,8 @@ function conclude(
 ): string {
   const failed = rows.filter(({ ok }) => !ok);
   const [first] = failed;
-  if (!first) return [ink.good(`All ${rows.length} expectations are met.`), ...listGaps(rows)].join('\n');
+  if (!first)
+    return [ink.good(`All ${rows.length} expectations are met.`), ...listGaps(rows)].join('\n');
   const { variant, claim, example, observation, expect } = first;
   const verb = failed.length === 1 ? 'is' : 'are';
   const summary = ink.bad(`${failed.length} of ${rows.length} expectations ${verb} not met.`);

@@ -72,7 +72,12 @@ export function mergeProtocolCheck(
   const rows = asked.variants.flatMap((variant, index) => {
     const parts = found.flatMap((shard) => shard[index] ?? []);
     const [search = null] = parts.flatMap((part) => part.search ?? []);
-    return checkProtocolRows(protocol, variant, sumTallies(parts.map(({ tally }) => tally)), search);
+    return checkProtocolRows(
+      protocol,
+      variant,
+      sumTallies(parts.map(({ tally }) => tally)),
+      search,
+    );
   });
   const out = isJson ? toJson(rows) : formatCheck(rows, protocol, terminal);
   return commandResult(out, rows.every(({ ok }) => ok) ? 0 : 1);

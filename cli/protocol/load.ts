@@ -40,7 +40,6 @@ export function readProtocolFile(file: string): Result<ProtocolOrigin> {
 
 /** Line ends become LF, so that a file gives the same links on every system. */
 export function readSource(file: string): Result<string> {
-
   const text = readSmallFile(file, MAX_SOURCE_BYTES * 2);
   if (!text.ok) return err(`${printable(file)}: ${text.error}`);
   const source = text.value.replace(/\r\n?/g, '\n');

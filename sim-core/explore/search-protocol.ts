@@ -61,7 +61,11 @@ export function getModel(scenario: Scenario, variant: string): MinimalModel {
 }
 
 /** Returns the run that takes the steps of a finding. */
-export function toModelSpec({ lesson }: Scenario, variant: string, steps: readonly Step[]): RunSpec {
+export function toModelSpec(
+  { lesson }: Scenario,
+  variant: string,
+  steps: readonly Step[],
+): RunSpec {
   const { id: scenario, code, seed } = lesson;
   const spec = { scenario, variant, parameters: {}, seed, interventions: [] };
   return withSteps({ ...spec, ...(code !== undefined && { code }) }, steps, { smallest: true });
