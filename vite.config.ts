@@ -8,6 +8,7 @@ import * as cards from './scenarios/cards.ts';
 import * as challenges from './scenarios/challenges/all.ts';
 import * as readings from './scenarios/readings.ts';
 import { bundleScripts } from './scripts/bundle-scripts.ts';
+import { inlineQuickJS } from './scripts/quickjs-assets.ts';
 
 export default defineConfig({
   base: './',
@@ -15,6 +16,7 @@ export default defineConfig({
     react({ jsxImportSource: '#jsx' }),
     inlineCards(),
     bundleScripts(),
+    inlineQuickJS(),
     compileEagerly(['page', 'lab']),
     emitFontLicenses(),
     relaxDevPolicy(),

@@ -27,6 +27,8 @@ const SHARED = [
   'tsconfig.json',
   'tsconfig.base.json',
   'scripts/prepare.js',
+  'scripts/quickjs-assets.ts',
+  'quickjs',
 ];
 
 /** @type {Build} */

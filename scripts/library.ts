@@ -7,6 +7,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defineConfig, transformWithOxc, type Plugin } from 'vite';
 import { ROOT } from './command.ts';
+import { inlineQuickJS } from './quickjs-assets.ts';
 import { parseImports } from './tidy/imports.ts';
 
 /** Public entry points, by output file name. */
@@ -15,7 +16,7 @@ const ENTRY_POINTS = { index: 'package/index.ts', playwright: 'package/playwrigh
 export default defineConfig({
   root: ROOT,
   publicDir: false,
-  plugins: [emitDeclarations()],
+  plugins: [emitDeclarations(), inlineQuickJS()],
   build: {
     // Build for Node, so that dependencies are imported instead of bundled.
     ssr: true,

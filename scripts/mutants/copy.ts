@@ -11,6 +11,7 @@ const COPIED = [
   'scenarios',
   'app',
   'cli',
+  'quickjs',
   'scripts',
   'package.json',
   'tsconfig.base.json',

@@ -114,6 +114,15 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'acorn',
     '@lezer/javascript',
   ],
+  // Validation of a sandbox's replies, and the script that runs inside it.
+  'sim-core/authoring/isolated': [
+    'sim-core/base',
+    'sim-core/kernel',
+    'sim-core/checkers',
+    'sim-core/spec',
+    'sim-core/authoring/*',
+    'zod',
+  ],
   'sim-core/exchange': ['sim-core/base', 'sim-core/trace', 'sim-core/checkers', ...RUNS],
   scenarios: [
     'sim-core/base',
@@ -399,9 +408,11 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
 
   // Protocols that use only the public API.
   examples: ['lightcone', 'xstate'],
-  cli: ['sim-core/*', 'scenarios', 'node:', 'package.json', 'csv-parse', 'entities'],
+  // The QuickJS sandbox. It starts asynchronously, and runs in Node and in browsers.
+  quickjs: ['sim-core/*', 'quickjs-emscripten-core', '@jitl/quickjs-wasmfile-release-sync'],
+  cli: ['sim-core/*', 'quickjs', 'scenarios', 'node:', 'package.json', 'csv-parse', 'entities'],
   // The public API, which runs in Node and in browsers.
-  package: ['sim-core/*', 'scenarios'],
+  package: ['sim-core/*', 'quickjs', 'scenarios'],
   'package/playwright': ['cli/page-server.ts', '@playwright/test'],
   e2e: ['node:', '@playwright/test', '@axe-core/playwright'],
   scripts: [
@@ -412,6 +423,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'sim-core/testing/walk.ts',
     'scenarios',
     'app/*',
+    'quickjs',
     'cli/command-result.ts',
     'cli/arguments.ts',
     'cli/shard-file.ts',

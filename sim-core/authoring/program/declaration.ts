@@ -128,3 +128,5 @@ export const [NO_ERRORS, LINEARIZABLE, CALLS_RETURN] = [
   'linearizable',
   'every-operation-returns',
 ];
+
+export const ADDED_CLAIM_IDS = [NO_ERRORS, LINEARIZABLE, CALLS_RETURN, 'run-is-bounded'];

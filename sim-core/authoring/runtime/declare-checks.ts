@@ -1,7 +1,7 @@
 /** Declarations of variants, parameters, claims and the model checker's budgets. */
 import { MODELS } from '../../checkers/models/all.ts';
 import { pack } from '../program/data.ts';
-import { CALLS_RETURN, LINEARIZABLE, NO_ERRORS } from '../program/declaration.ts';
+import { ADDED_CLAIM_IDS } from '../program/declaration.ts';
 import type {
   BudgetDeclaration,
   ClaimDeclaration,
@@ -84,10 +84,7 @@ export function toParameter(
   };
 }
 
-const ADDED_CLAIMS = [NO_ERRORS, LINEARIZABLE, CALLS_RETURN, 'run-is-bounded'].map((id) => ({
-  id,
-  title: '',
-}));
+const ADDED_CLAIMS = ADDED_CLAIM_IDS.map((id) => ({ id, title: '' }));
 
 /** @param args the arguments of the method that declares the claim */
 export function toClaim(

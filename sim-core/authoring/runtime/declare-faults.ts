@@ -167,7 +167,10 @@ function findProblem({ roles, roleByNode }: Definition, fault: FaultDeclaration)
     : null;
 }
 
-function findConflict(fault: FaultDeclaration, faults: readonly FaultDeclaration[]): string | null {
+export function findConflict(
+  fault: FaultDeclaration,
+  faults: readonly FaultDeclaration[],
+): string | null {
   for (const other of listRivals(fault, faults)) {
     if (fault.at === null || other.at === null) {
       const rule = 'A node that crashes within a step can have no other crash or pause.';

@@ -1,6 +1,7 @@
 /** The operations of the history. With `sim.linearizable`, each is checked against its model. */
 import { getFields, type Fields } from '../../base/fields.ts';
-import { hasKind, type OperationModel, type ValueKind } from '../../checkers/models/model.ts';
+import type { AnyModel } from '../../checkers/models/all.ts';
+import { hasKind, type ValueKind } from '../../checkers/models/model.ts';
 import type { End } from '../../kernel/effects.ts';
 import { formatData, pack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
@@ -19,11 +20,6 @@ const KIND_NAMES: Readonly<Record<ValueKind, string>> = {
 
 export function beginOperation(activation: Activation, name: unknown, given: unknown): void {
   const { model } = activation.site.definition;
-  const known = Object.keys(model?.operations ?? {});
-  if (model && !known.includes(String(name))) {
-    const hint = suggestName(String(name), known);
-    throw new UsageError(`A ${model.name} has no operation ${show(name)}. ${hint}`);
-  }
   const operation = toName(name, 'The name of an operation');
   if (activation.operation !== null) {
     const advice = 'End it with me.ok, me.fail or me.unknown first.';
@@ -36,8 +32,7 @@ export function beginOperation(activation: Activation, name: unknown, given: unk
   }
   const { key = '', ...args } = getFields(pack(given, 'args'));
   if (typeof key !== 'string') throw new UsageError(`“key” should be a string, not ${show(key)}.`);
-  const expected = model?.operations[operation];
-  if (expected) checkArguments(operation, expected, args);
+  checkArguments(model, operation, args);
   activation.operation = operation;
   activation.emit({ type: 'begin', params: { operation, key, args } });
 }
@@ -45,7 +40,13 @@ export function beginOperation(activation: Activation, name: unknown, given: unk
 export function endOperation(activation: Activation, end: End): void {
   const { operation } = activation;
   if (operation === null) throw new UsageError('No operation is open. Start one with me.invoke.');
-  const returns = activation.site.definition.model?.operations[operation]?.returns;
+  checkResult(activation.site.definition.model, operation, end);
+  activation.operation = null;
+  activation.emit({ type: 'end', params: end });
+}
+
+export function checkResult(model: AnyModel | null, operation: string, end: End): void {
+  const returns = model?.operations[operation]?.returns;
   const { outcome, value } = end;
   const isMissing = value === undefined && returns === 'anything';
   if (outcome === 'ok' && returns && (isMissing || !hasKind(returns, value ?? null))) {
@@ -53,11 +54,16 @@ export function endOperation(activation: Activation, end: End): void {
     const expected = isMissing ? 'a value or null' : KIND_NAMES[returns];
     throw new UsageError(`“${operation}” should return ${expected}, not ${actual}.`);
   }
-  activation.operation = null;
-  activation.emit({ type: 'end', params: end });
 }
 
-function checkArguments(operation: string, { takes }: OperationModel, args: Fields): void {
+export function checkArguments(model: AnyModel | null, operation: string, args: Fields): void {
+  if (model === null) return;
+  const known = Object.keys(model.operations);
+  if (!known.includes(operation)) {
+    const hint = suggestName(operation, known);
+    throw new UsageError(`A ${model.name} has no operation ${show(operation)}. ${hint}`);
+  }
+  const takes = model.operations[operation]?.takes ?? {};
   const names = Object.keys(takes).map((name) => name.replace('?', ''));
   const isMissing = Object.keys(takes).some((name) => !name.endsWith('?') && !(name in args));
   if (isMissing || Object.keys(args).some((name) => !names.includes(name))) {

@@ -16,7 +16,7 @@ import type { StateDeclaration, TransitionDeclaration } from '../program/machine
 import { failStep, START, type Build, type StepReply } from '../program/program.ts';
 
 export interface MachineNode {
-  readonly build: Build;
+  readonly build: Pick<Build, 'callMachine'>;
   readonly role: RoleDeclaration;
   readonly node: string;
   readonly tracer: ((reply: StepReply) => void) | null;

@@ -1,0 +1,100 @@
+/** An instance of QuickJS with a fixed memory, a fuel meter, and snapshots of that memory. */
+import { QuickJSFFI } from '@jitl/quickjs-wasmfile-release-sync/ffi';
+import loadGlue from '@jitl/quickjs-wasmfile-release-sync/emscripten-module';
+import { newQuickJSWASMModuleFromVariant, newVariant } from 'quickjs-emscripten-core';
+import type { QuickJSContext } from 'quickjs-emscripten-core';
+import { FUEL } from './meter.ts';
+
+export const MEMORY_BYTES = 32 * 1024 * 1024;
+
+/** The memory holds static data, a stack of this size, and then the heap. */
+const STACK_BYTES = 5 * 1024 * 1024;
+
+/** QuickJS throws at this depth, before the host's own stack overflows. */
+const MAX_STACK_BYTES = 160 * 1024;
+
+/** The static data and the used part of the heap. */
+export type Snapshot = readonly [data: Uint8Array, heap: Uint8Array];
+
+export interface Engine {
+  readonly context: QuickJSContext;
+  fuel: number;
+  /** Call it only between calls into QuickJS. */
+  save(): Snapshot;
+  /** Also frees every handle that is newer than the snapshot. */
+  restore(snapshot: Snapshot): void;
+  /** Zeroes the memory that the snapshot does not use, so that `save` can find the heap's end. */
+  clearAfter(snapshot: Snapshot): void;
+  /** Resets the stack pointer after a trap. A `restore` must follow. */
+  recover(): void;
+}
+
+/** @param module QuickJS with a meter (`meter.ts`) */
+export async function startEngine(module: WebAssembly.Module): Promise<Engine> {
+  // QuickJS's own memory limit does not count the size of an allocation in this build.
+  const pages = MEMORY_BYTES / 65_536;
+  const memory = new WebAssembly.Memory({ initial: pages, maximum: pages });
+  const { context, heapStart, instance } = await createContext(module, memory);
+  const bytes = new Uint8Array(memory.buffer);
+  const getFuel = () => instance.exports[FUEL] as WebAssembly.Global;
+  return {
+    context,
+    get fuel(): number {
+      return getFuel().value;
+    },
+    set fuel(value) {
+      getFuel().value = value;
+    },
+    save() {
+      const words = new Int32Array(memory.buffer);
+      let end = words.length;
+      // The allocator's last header follows all that is allocated, and is not zero.
+      while (words[end - 1] === 0) end--;
+      return [bytes.slice(0, heapStart - STACK_BYTES), bytes.slice(heapStart, 4 * end)];
+    },
+    restore([data, heap]) {
+      bytes.set(data);
+      bytes.set(heap, heapStart);
+    },
+    clearAfter: ([, heap]) => void bytes.fill(0, heapStart + heap.length),
+    recover: instance.replace,
+  };
+}
+
+interface ReplaceableInstance {
+  exports: WebAssembly.Exports;
+  replace(): void;
+}
+
+async function createContext(module: WebAssembly.Module, wasmMemory: WebAssembly.Memory) {
+  const instance: ReplaceableInstance = { exports: {}, replace() {} };
+  const instantiateWasm = (
+    imports: WebAssembly.Imports,
+    onSuccess: (instance: WebAssembly.Instance) => void,
+  ): WebAssembly.Exports => {
+    instance.replace = () => (instance.exports = new WebAssembly.Instance(module, imports).exports);
+    instance.replace();
+    // Emscripten keeps these functions, so they must lead to whichever instance is current.
+    const forwarders = Object.keys(instance.exports).map((name) => [
+      name,
+      (...args: unknown[]) => Reflect.apply(instance.exports[name] as () => unknown, null, args),
+    ]);
+    onSuccess({ exports: Object.fromEntries(forwarders) });
+    return instance.exports;
+  };
+  let heapStart = 0;
+  const importModuleLoader = async (): Promise<typeof loadGlue> => async (options) => {
+    const glue = await loadGlue({ ...options, ...{ printErr() {} } });
+    // The first allocation follows the stack and one header.
+    heapStart = glue._malloc(1) - 8;
+    return glue;
+  };
+  const quickjs = await newQuickJSWASMModuleFromVariant(
+    newVariant(
+      { type: 'sync', importFFI: async () => QuickJSFFI, importModuleLoader },
+      { wasmMemory, emscriptenModule: { instantiateWasm } },
+    ),
+  );
+  const context = quickjs.newRuntime({ maxStackSizeBytes: MAX_STACK_BYTES }).newContext();
+  return { context, heapStart, instance };
+}

@@ -1,0 +1,171 @@
+/**
+ * A sandbox in QuickJS. The code inside can call one function of the host, which returns what a claim
+ * reads. Each call starts from a snapshot of the memory, so nothing survives it: nodes cannot share
+ * data, a crash loses all that is not durable, and a call that is stopped does no damage.
+ */
+import type { QuickJSHandle } from 'quickjs-emscripten-core';
+import type { Reader, Sandbox } from '../sim-core/authoring/isolated/sandbox.ts';
+import { SOURCE_FILE } from '../sim-core/authoring/runtime/compiled-module.ts';
+import { Hash64 } from '../sim-core/base/hash.ts';
+import { err, ok, type Result } from '../sim-core/base/result.ts';
+import { MEMORY_BYTES, type Engine, type Snapshot } from './engine.ts';
+
+/** Amounts of fuel. QuickJS uses about 200 million units in a second. */
+export interface FuelLimits {
+  readonly perCall: number;
+  readonly total: number;
+}
+
+const MAX_REPLY_LENGTH = 1_000_000;
+const MAX_SNAPSHOTS = 4;
+const MAX_SNAPSHOT_BYTES = 8_000_000;
+
+/** Restoring a snapshot and validating a reply take about as long as this much fuel. */
+const FUEL_PER_CALL = 40_000;
+const FULL_TANK = 2_000_000_000;
+
+const TOO_LONG = 'The code did not finish within the sandbox’s limit. Is a loop endless?';
+const TOO_MUCH = 'The code has used up all the computing that the sandbox allows.';
+const TOO_LARGE = `The code ran out of memory. The sandbox has ${MEMORY_BYTES >> 20} MB.`;
+const TOO_DEEP = 'The code overflowed the sandbox’s stack. Is a recursion endless?';
+
+/** XState binds `console.log` when it loads. QuickJS has no other clock or source of chance. */
+const PRELUDE = `globalThis.console = { log() {}, warn() {}, error() {} };
+  delete globalThis.Date; Math.random = () => 0;`;
+
+/** @param compiled the user's code, from `compileSource` */
+export function createSandbox(
+  engine: Engine,
+  scripts: { readonly guest: string; readonly compiled: string },
+  limits: FuelLimits,
+): Result<Sandbox> {
+  const sandbox = new QuickJSSandbox(engine, limits);
+  const loaded = sandbox.load(scripts.guest, scripts.compiled);
+  return loaded.ok ? ok((...args) => sandbox.call(loaded.value, ...args)) : loaded;
+}
+
+/** The guest's function, and the memory in which it has not been called yet. */
+interface Guest {
+  readonly serve: QuickJSHandle;
+  readonly blank: Snapshot;
+}
+
+class QuickJSSandbox {
+  readonly #engine: Engine;
+  readonly #limits: FuelLimits;
+  readonly #snapshots = new Map<string, Snapshot>();
+  /** The model checker repeats a path that it has found, even if the total is spent by then. */
+  readonly #results = new Map<string, Result<string>>();
+  #spent = 0;
+  #read: Reader | undefined;
+
+  constructor(engine: Engine, limits: FuelLimits) {
+    this.#engine = engine;
+    this.#limits = limits;
+  }
+
+  load(guest: string, compiled: string): Result<Guest> {
+    const { context } = this.#engine;
+    return this.#run(() => {
+      const read = context.newFunction('read', (what) => this.#serveRead(what));
+      const script = `(function () {${PRELUDE}${guest}\nreturn bundle.connect; })()`;
+      const connect = context.evalCode(script, 'runtime.js', { type: 'global' }).unwrap();
+      const main = context.evalCode(compiled, SOURCE_FILE, { type: 'global' });
+      if (main.error) return err(this.#describeThrown(main.error));
+      const serve = context.callFunction(connect, context.undefined, main.value, read).unwrap();
+      return ok({ serve, blank: this.#engine.save() });
+    });
+  }
+
+  call(guest: Guest, preparation: string, request: string, read?: Reader): Result<string> {
+    const key = read ? '' : hash(preparation + request);
+    const known = this.#results.get(key);
+    if (this.#spent > (known ? 2 : 1) * this.#limits.total) return err(TOO_MUCH);
+    const result = known ?? this.#compute(guest, preparation, request, read);
+    this.#spent += priceTexts(request, result.ok ? result.value : '');
+    if (!read) this.#results.set(key, result);
+    return result;
+  }
+
+  #compute(guest: Guest, preparation: string, request: string, read?: Reader): Result<string> {
+    const snapshot = this.#prepare(guest, preparation);
+    if (!snapshot.ok) return snapshot;
+    this.#read = read;
+    this.#engine.restore(snapshot.value);
+    return this.#run(() => this.#ask(guest, request));
+  }
+
+  #prepare(guest: Guest, preparation: string): Result<Snapshot> {
+    const known = this.#snapshots.get(preparation);
+    if (known) return ok(known);
+    this.#read = undefined;
+    this.#engine.restore(guest.blank);
+    this.#engine.clearAfter(guest.blank);
+    const reply = this.#run(() => this.#ask(guest, preparation));
+    if (!reply.ok) return reply;
+    const snapshot = this.#engine.save();
+    if (snapshot[1].length > MAX_SNAPSHOT_BYTES) return err(TOO_LARGE);
+    const [oldest = ''] = this.#snapshots.keys();
+    if (this.#snapshots.size === MAX_SNAPSHOTS) this.#snapshots.delete(oldest);
+    this.#snapshots.set(preparation, snapshot);
+    return ok(snapshot);
+  }
+
+  #run<Value>(work: () => Result<Value>): Result<Value> {
+    const [engine, { perCall }] = [this.#engine, this.#limits];
+    let left = (engine.fuel = perCall);
+    try {
+      const result = work();
+      left = engine.fuel;
+      return result;
+    } catch (error) {
+      // The module has trapped, or the host's stack has overflowed.
+      left = engine.fuel;
+      engine.recover();
+      if (left < 0) return err(TOO_LONG);
+      return err(/stack|recursion/i.test(String(error)) ? TOO_DEEP : TOO_LARGE);
+    } finally {
+      this.#spent += FUEL_PER_CALL + perCall - left;
+    }
+  }
+
+  #ask({ serve }: Guest, request: string): Result<string> {
+    const { context } = this.#engine;
+    if (request.length > 2 * MAX_REPLY_LENGTH) return err(TOO_LARGE);
+    const reply = context.callFunction(serve, context.undefined, context.newString(request));
+    if (reply.error) return err(this.#describeThrown(reply.error));
+    const text = context.typeof(reply.value) === 'string' ? context.getString(reply.value) : '';
+    if (text.length > MAX_REPLY_LENGTH) return err('The code returned over 1 MB in one step.');
+    return ok(text);
+  }
+
+  /** A trap must not occur inside a function of the host, so the meter is off meanwhile. */
+  #serveRead(what: QuickJSHandle | undefined): QuickJSHandle {
+    const engine = this.#engine;
+    const { context, fuel } = engine;
+    engine.fuel = FULL_TANK;
+    const isNumber = what !== undefined && context.typeof(what) === 'number';
+    const text = (isNumber && this.#read?.(context.getNumber(what))) || 'null';
+    const result = context.newString(text.length > 2 * MAX_REPLY_LENGTH ? '' : text);
+    engine.fuel = Math.max(0, fuel - 10 * text.length - 1000);
+    return result;
+  }
+
+  /** The runtime catches the code's own errors, unless it has no memory left or is damaged. */
+  #describeThrown(error: QuickJSHandle): string {
+    const text = this.#engine.context.getString(error);
+    if (/^$|^null$|out of memory/.test(text)) return TOO_LARGE;
+    return `The code failed in the sandbox. ${text.slice(0, 200).replace(/\p{Cc}/gu, ' ')}`;
+  }
+}
+
+/** The host keeps replies, so the high price of a long one bounds the host's memory. */
+function priceTexts(request: string, reply: string): number {
+  return 10 * (request.length + reply.length) + 250 * Math.max(0, reply.length - 2000);
+}
+
+function hash(text: string): string {
+  const hasher = new Hash64();
+  hasher.text(text);
+  return hasher.digest();
+}

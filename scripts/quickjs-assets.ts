@@ -1,0 +1,42 @@
+/** Builds the assets of the QuickJS sandbox, and inlines them into the page and the library. */
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import type { Plugin } from 'vite';
+import type { QuickJSAssets } from '../quickjs/load.ts';
+import { bundle } from './bundle.ts';
+
+let assets: Promise<QuickJSAssets> | undefined;
+
+/** @public */
+export function buildAssets(): Promise<QuickJSAssets> {
+  const path = createRequire(import.meta.url).resolve('@jitl/quickjs-wasmfile-release-sync/wasm');
+  assets ??= bundle('sim-core/authoring/isolated/guest.ts', 'iife').then((guest) => ({
+    wasm: readFileSync(path),
+    guest,
+  }));
+  return assets;
+}
+
+/** Replaces `quickjs/assets.ts`. The assets are inline, because a sandboxed frame cannot fetch. */
+export function inlineQuickJS(): Plugin {
+  return {
+    name: 'lightcone:quickjs',
+    enforce: 'pre',
+    async load(id) {
+      if (!id.endsWith('/quickjs/assets.ts')) return null;
+      const { wasm, guest } = await buildAssets();
+      return `let assets;
+        export async function loadAssets() {
+          return (assets ??= {
+            wasm: Uint8Array.from(atob('${Buffer.from(wasm).toString('base64')}'), (one) => one.charCodeAt(0)),
+            guest: ${JSON.stringify(guest)},
+          });
+        }`;
+    },
+    // Emscripten's own URL for the file is never used, but Vite would emit a second copy for it.
+    transform: (code, id) =>
+      id.includes('/emscripten-module.')
+        ? code.replace('new URL("emscripten-module.wasm",import.meta.url)', '{}')
+        : null,
+  };
+}

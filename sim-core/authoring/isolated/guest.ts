@@ -1,0 +1,59 @@
+/**
+ * The entry point of the script that runs inside the sandbox, beside the user's code. That code can
+ * tamper with everything here, so the host trusts no reply (`isolated-program.ts`).
+ */
+import { assert } from '../../base/assert.ts';
+import { err, ok, type Result } from '../../base/result.ts';
+import type { Build, ClaimSource } from '../program/program.ts';
+import { toModule } from '../runtime/compiled-module.ts';
+import { createProgram } from '../runtime/create-program.ts';
+import { READS, type GuestRequest, type Reader } from './sandbox.ts';
+
+/** Returns the function that replies to the host's requests. Both are JSON texts. @public */
+export function connect(
+  main: (...args: unknown[]) => void,
+  read: Reader,
+): (text: string) => string {
+  let built: Result<{ title: string; build: Build }> = err('');
+  const reply = (request: GuestRequest): unknown => {
+    if (request.type === 'prepare') {
+      const program = createProgram(toModule(main));
+      if (!program.ok) return void (built = program);
+      const build = program.value.build(request.setup);
+      return void (built = build.ok
+        ? ok({ title: program.value.title, build: build.value })
+        : build);
+    }
+    if (request.type === 'describe') {
+      if (!built.ok) return { error: built.error };
+      return { title: built.value.title, declaration: built.value.build.declaration };
+    }
+    assert(built.ok, 'only a build takes steps and has claims');
+    const { build } = built.value;
+    if (request.type === 'step') return build.step(request.step);
+    if (request.type === 'call') return build.callMachine(request.call);
+    const evaluation = build.evaluate(request.claim, createSource(build, read), request.explains);
+    if (evaluation.type !== 'value' || !evaluation.reads) return evaluation;
+    // A claim with nested loops reads the same field many times.
+    const distinct = new Map(evaluation.reads.map((one) => [one.join('.'), one]));
+    return { ...evaluation, reads: [...distinct.values()] };
+  };
+  return (text) => JSON.stringify(reply(JSON.parse(text)) ?? null);
+}
+
+function createSource({ declaration }: Build, read: Reader): ClaimSource {
+  const nodes = declaration.roles.flatMap((role) => role.nodes);
+  const texts = new Map<number, string>();
+  const get = (what: number) => {
+    const text = texts.get(what) ?? read(what);
+    texts.set(what, text);
+    return JSON.parse(text);
+  };
+  return {
+    getNode: (name) => get(nodes.indexOf(name)),
+    listMessages: () => get(READS.messages),
+    getHistory: () => get(READS.history),
+    getTime: () => get(READS.time),
+    getChange: () => get(READS.change),
+  };
+}

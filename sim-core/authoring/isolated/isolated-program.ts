@@ -1,0 +1,107 @@
+/**
+ * A `Program` whose code runs in a sandbox. Every reply is validated. A reply that is invalid, and a
+ * call that exceeds a limit, count as an error in the user's code.
+ */
+import * as z from 'zod/mini';
+import { assert } from '../../base/assert.ts';
+import { ok, type Result } from '../../base/result.ts';
+import type { ClaimDeclaration, Declaration } from '../program/declaration.ts';
+import type { Build, ClaimSource, Evaluation, Program, Setup } from '../program/program.ts';
+import { failStep } from '../program/program.ts';
+import { parseDescription, type Description } from './parse-declaration.ts';
+import { createCallParser } from './parse-machine.ts';
+import { createStepParser } from './parse-step.ts';
+import { READS, type GuestRequest, type Reader, type Sandbox } from './sandbox.ts';
+import { integer, list, NAME, object, parseReply, toPrintable, type Schema } from './schemas.ts';
+
+export function createIsolatedProgram(sandbox: Sandbox): Result<Program> {
+  const connect = (setup: Setup): Ask => {
+    const preparation = JSON.stringify({ type: 'prepare', setup } satisfies GuestRequest);
+    return (request, parse, read) => {
+      const reply = sandbox(preparation, JSON.stringify(request), read);
+      return reply.ok ? parse(reply.value) : reply;
+    };
+  };
+  const describe = (ask: Ask): Result<Description> => ask({ type: 'describe' }, parseDescription);
+  const first = describe(connect({ variant: null, parameters: {} }));
+  if (!first.ok) return first;
+  return ok({
+    title: first.value.title,
+    build(setup) {
+      const ask = connect(setup);
+      const described = describe(ask);
+      return described.ok ? ok(createBuild(ask, described.value.declaration)) : described;
+    },
+  });
+}
+
+type Ask = <Value>(
+  request: GuestRequest,
+  parse: (reply: string) => Result<Value>,
+  read?: Reader,
+) => Result<Value>;
+
+function createBuild(ask: Ask, declaration: Declaration): Build {
+  const parsers = new Map(
+    declaration.roles.flatMap((role) => {
+      const parser = {
+        step: createStepParser(declaration, role),
+        call: createCallParser(declaration, role),
+      };
+      return role.nodes.map((node) => [node, parser] as const);
+    }),
+  );
+  const nodes = [...parsers.keys()];
+  return {
+    declaration,
+    step(step) {
+      const parse = parsers.get(step.node)?.step;
+      assert(parse !== undefined, 'only a declared node takes a step');
+      const reply = ask({ type: 'step', step }, (text) => parse(text, step));
+      return reply.ok ? reply.value : failStep(reply.error);
+    },
+    callMachine(call) {
+      const parse = parsers.get(call.node)?.call;
+      assert(parse !== undefined, 'only a declared node takes a step');
+      const reply = ask({ type: 'call', call }, (text) => parse(text, call));
+      return reply.ok ? reply.value : { error: reply.error };
+    },
+    evaluate(claim, source, explains) {
+      const { kind } = declaration.claims[claim] ?? {};
+      const reply = ask(
+        { type: 'evaluate', claim, explains },
+        (text) => parseReply(text, EVALUATION),
+        (what) => JSON.stringify(readSource(source, kind, nodes[what] ?? what)),
+      );
+      if (!reply.ok) return { type: 'error', error: reply.error };
+      const { value } = reply;
+      return value.type === 'error' ? { type: 'error', error: toPrintable(value.error) } : value;
+    },
+  };
+}
+
+/** Returns null for anything that this kind of claim cannot read. */
+function readSource(
+  source: ClaimSource,
+  kind: ClaimDeclaration['kind'] | undefined,
+  what: string | number,
+): unknown {
+  if (kind === 'everyStep') return what === READS.change ? source.getChange() : null;
+  if (typeof what === 'string') return source.getNode(what);
+  if (what === READS.messages) return source.listMessages();
+  if (what === READS.history) return source.getHistory();
+  return what === READS.time ? source.getTime() : null;
+}
+
+type EvaluationOf<Type> = Extract<Evaluation, { readonly type: Type }>;
+
+const EVALUATION: Schema<Evaluation> = z.union([
+  object<EvaluationOf<'value'>>({
+    type: z.literal('value'),
+    value: z.boolean(),
+    reads: z.optional(list(z.tuple([NAME, z.string().check(z.regex(/^\P{Cc}*$/u))]), 10_000)),
+    pair: z.optional(list(z.tuple([NAME, integer()]), 2)),
+  }),
+  object<EvaluationOf<'needs time'>>({ type: z.literal('needs time') }),
+  object<EvaluationOf<'error'>>({ type: z.literal('error'), error: z.string() }),
+]);

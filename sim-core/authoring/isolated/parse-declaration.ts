@@ -1,0 +1,187 @@
+/** Validates the declaration that a sandbox returns, so that the engine can rely on it. */
+import * as z from 'zod/mini';
+import { err, ok, type Result } from '../../base/result.ts';
+import { MODELS } from '../../checkers/models/all.ts';
+import { ADDED_CLAIM_IDS } from '../program/declaration.ts';
+import type * as Declared from '../program/declaration.ts';
+import type { Declaration } from '../program/declaration.ts';
+import { describeError } from '../program/errors.ts';
+import { checkBudgets } from '../runtime/declare-checks.ts';
+import { findConflict } from '../runtime/declare-faults.ts';
+import { canCreateMachine, MACHINE } from './parse-machine.ts';
+import {
+  CHANCE,
+  DATA,
+  INPUT_TYPE,
+  integer,
+  isDistinct,
+  LINE,
+  list,
+  matching,
+  NAME,
+} from './schemas.ts';
+import { object, parseReply, range, refuse, TITLE, toPrintable, type Schema } from './schemas.ts';
+
+export interface Description {
+  readonly title: string;
+  readonly declaration: Declaration;
+}
+
+export function parseDescription(text: string): Result<Description> {
+  const failure = parseReply(text, z.strictObject({ error: z.string() }));
+  if (failure.ok) return err(toPrintable(failure.value.error));
+  const parsed = parseReply(text, object<Description>({ title: TITLE, declaration: DECLARATION }));
+  if (!parsed.ok) return parsed;
+  const { declaration } = parsed.value;
+  const problem = findProblem(declaration);
+  if (problem !== null) return refuse(problem);
+  try {
+    checkBudgets(declaration);
+    return ok(parsed.value);
+  } catch (error) {
+    return err(toPrintable(describeError(error, '')));
+  }
+}
+
+const MAX_NODES = 64;
+const MAX_ITEMS = 256;
+
+const line = LINE;
+const NAMED = { line, id: matching(/^[a-z0-9]+(?:-[a-z0-9]+)*$/, 64), title: TITLE };
+const NODES = list(NAME, MAX_NODES, 1).check(z.refine(isDistinct));
+const FIELD = matching(/^(?!\$)\P{Cc}*$/u, 240);
+const FIELD_NAMES = list(FIELD, MAX_ITEMS).check(z.refine(isDistinct));
+const handlers = (name: Schema<string>) =>
+  list(object<Declared.HandlerDeclaration>({ line, name }), MAX_ITEMS);
+const VALUE = integer(Number.MIN_SAFE_INTEGER);
+const BUDGET = z.nullable(integer());
+
+const VARIANT = object<Declared.VariantDeclaration>({
+  ...NAMED,
+  breaks: list(z.strictObject({ claim: TITLE, rate: z.nullable(CHANCE) }), MAX_ITEMS),
+});
+
+const PARAMETER = object<Declared.ParameterDeclaration>({
+  ...NAMED,
+  id: matching(/^[a-z][a-z0-9]*(?:-[a-z0-9]+)*$/, 32),
+  defaultValue: VALUE,
+  min: VALUE,
+  max: VALUE,
+  unit: z.enum(['ms', '']),
+  value: VALUE,
+}).check(z.refine(({ min, defaultValue, max }) => min <= defaultValue && defaultValue <= max));
+
+const ROLE = object<Declared.RoleDeclaration>({
+  line,
+  name: NAME,
+  nodes: NODES,
+  state: z.record(FIELD, DATA),
+  durable: FIELD_NAMES,
+  show: FIELD_NAMES,
+  symmetric: z.boolean(),
+  messages: handlers(z.union([INPUT_TYPE, matching(/^(?:[^\p{Cc}$]+\.)?\*$/u, 64)])),
+  timers: handlers(NAME),
+  script: z.nullable(object<Declared.Located>({ line })),
+  machine: z.nullable(MACHINE),
+}).check(
+  z.refine(({ state, durable, show }) =>
+    [...durable, ...show].every((field) => Object.hasOwn(state, field)),
+  ),
+);
+
+const LINK = object<Declared.LinkDeclaration>({
+  line,
+  from: z.nullable(NODES),
+  to: z.nullable(NODES),
+  latency: z.optional(range()),
+  tailLatency: z.optional(z.strictObject({ chance: CHANCE, latency: range() })),
+  lossRate: z.optional(CHANCE),
+  duplicationRate: z.optional(CHANCE),
+});
+
+const FAULT = object<Declared.FaultDeclaration>({
+  line,
+  type: z.enum(['crash', 'pause', 'partition']),
+  nodes: NODES,
+  count: integer(1, MAX_NODES),
+  chance: CHANCE,
+  at: z.nullable(range()),
+  afterSending: z.nullable(INPUT_TYPE),
+  lasts: z.nullable(range()),
+  from: z.nullable(NODES),
+}).check(
+  z.refine(({ count, nodes }) => count <= nodes.length),
+  z.refine(({ type, at }) => type === 'crash' || at !== null),
+  z.refine(({ type, lasts }) => type !== 'pause' || lasts !== null),
+);
+
+const CLOCK = object<Declared.ClockDeclaration>({
+  line,
+  type: z.enum(['skew', 'drift']),
+  nodes: NODES,
+  range: range(-3_600_000_000),
+}).check(z.refine((one) => one.type === 'skew' || Math.max(-one.range.low, one.range.high) <= 5e5));
+
+const CLAIM = object<Declared.ClaimDeclaration>({
+  ...NAMED,
+  kind: z.enum(['always', 'atEnd', 'possible', 'everyStep', 'forAllPairs']),
+  usesHistory: z.boolean(),
+  isTimed: z.boolean(),
+  nodes: list(NAME, MAX_ITEMS),
+});
+
+const LINEARIZABLE = object<Declared.LinearizableDeclaration>({
+  line,
+  model: NAME,
+  initial: z.optional(DATA),
+}).check(
+  z.refine(({ model, initial }) =>
+    MODELS.some((one) => one.name === model && (initial === undefined || one.holds(initial))),
+  ),
+);
+
+const DECLARATION: Schema<Declaration> = object<Declaration>({
+  variants: list(VARIANT, MAX_ITEMS, 1),
+  parameters: list(PARAMETER, MAX_ITEMS),
+  roles: list(ROLE, MAX_NODES, 1),
+  link: z.enum(['unordered', 'fifo', 'tcp']),
+  network: list(LINK, MAX_ITEMS),
+  syncLatency: z.nullable(range()),
+  faults: list(FAULT, MAX_ITEMS),
+  clocks: list(CLOCK, MAX_ITEMS),
+  duration: integer(0, 36_000_000_000),
+  claims: list(CLAIM, MAX_ITEMS),
+  linearizable: z.nullable(LINEARIZABLE),
+  budgets: object<Declared.BudgetDeclaration>({
+    line,
+    maxTimeouts: z.record(z.string(), integer()),
+    maxCrashes: BUDGET,
+    maxLosses: BUDGET,
+    maxDuplicates: BUDGET,
+    longTimers: list(NAME, MAX_ITEMS),
+  }),
+});
+
+/** Checks that names are distinct, and that each node which is named exists. */
+function findProblem(declaration: Declaration): string | null {
+  const { variants, parameters, roles, network, faults, clocks, claims } = declaration;
+  const nodes = roles.flatMap((role) => role.nodes);
+  const names = [
+    nodes,
+    roles.map(({ name }) => name),
+    variants.map(({ id }) => id),
+    parameters.map(({ id }) => id),
+    [...ADDED_CLAIM_IDS, ...claims.map(({ id }) => id)],
+  ];
+  if (!names.every(isDistinct)) return 'it declares a name twice';
+  if (nodes.length > MAX_NODES) return `it declares over ${MAX_NODES} nodes`;
+  if (faults.some((fault) => findConflict(fault, faults))) return 'its faults conflict';
+  if (!roles.every(canCreateMachine)) return 'XState rejects one of its machines';
+  const named = [
+    ...[...faults, ...clocks, ...claims].flatMap((one) => one.nodes),
+    ...[...faults, ...network].flatMap(({ from }) => from ?? []),
+    ...network.flatMap(({ to }) => to ?? []),
+  ];
+  const unknown = named.find((node) => !nodes.includes(node));
+  return unknown === undefined ? null : `there is no node “${unknown}”`;
+}

@@ -1,0 +1,178 @@
+/** Validates the step that a sandbox returns. It may do only what a node can do through the API. */
+import * as z from 'zod/mini';
+import { getFields, type Fields } from '../../base/fields.ts';
+import { address } from '../../base/names.ts';
+import { ok, type Result } from '../../base/result.ts';
+import { MODELS } from '../../checkers/models/all.ts';
+import type { Effect, Outgoing } from '../../kernel/effects.ts';
+import type { Declaration, RoleDeclaration } from '../program/declaration.ts';
+import { ESCAPED_FIELDS, OWN_REPLY_FIELD, PAST_FIELD } from '../program/payload.ts';
+import {
+  GHOST_FIELD,
+  RUNTIME_FIELD,
+  type StepReply,
+  type StepRequest,
+} from '../program/program.ts';
+import { checkArguments, checkResult } from '../runtime/operations.ts';
+import { failStep } from '../program/program.ts';
+import { listTimers } from '../scenario/part.ts';
+import {
+  DATA,
+  FIELDS,
+  INPUT_TYPE,
+  integer,
+  isDistinct,
+  LINE,
+  list,
+  matching,
+  NAME,
+} from './schemas.ts';
+import { object, parseReply, range, refuse, TITLE, toPrintable, type Schema } from './schemas.ts';
+
+export type StepParser = (text: string, request: StepRequest) => Result<StepReply>;
+
+const MAX_EFFECTS = 10_001;
+const MAX_CHOICES = 200;
+
+export function createStepParser(declaration: Declaration, role: RoleDeclaration): StepParser {
+  const fields = [...Object.keys(role.state), RUNTIME_FIELD, GHOST_FIELD];
+  const schema = object<StepReply>({
+    changes: z.nullable(fieldsAmong(fields)),
+    effects: list(createEffectSchema(declaration, role), MAX_EFFECTS),
+    lines: z.optional(list(LINE, MAX_EFFECTS + 1)),
+  });
+  return (text, request) => {
+    const reply = parseReply(text, schema);
+    if (!reply.ok) return reply;
+    const error = findFailure(reply.value.effects);
+    if (error !== undefined) return ok(failStep(toPrintable(error)));
+    const problem =
+      findRequestProblem(reply.value, request) ??
+      findOperationProblem(declaration, reply.value, request.context);
+    return problem === null ? reply : refuse(problem);
+  };
+}
+
+export function fieldsAmong(names: readonly string[]): Schema<Fields> {
+  return FIELDS.check(z.refine((one) => Object.keys(one).every((key) => names.includes(key))));
+}
+
+function effect<Type extends string, Params>(type: Type, params: Schema<Params>) {
+  return z.strictObject({ type: z.literal(type), params });
+}
+
+const REQUEST = z
+  .union([
+    z.strictObject({ for: z.enum(['clock', 'trueTime', 'random']) }),
+    z
+      .strictObject({
+        for: z.literal('choice'),
+        options: list(matching(/^[^\p{Cs}]+$/u, 120), 1000, 1),
+        weights: list(integer(1, 2_000_000), 1000),
+      })
+      .check(z.refine(({ options, weights }) => options.length === weights.length)),
+  ])
+  .check(z.refine((request) => request.for !== 'choice' || isDistinct(request.options)));
+
+export function createEffectSchema({ roles }: Declaration, role: RoleDeclaration): Schema<Effect> {
+  const past = z.partialRecord(z.enum(roles.flatMap(({ nodes }) => nodes)), integer());
+  const message = object<Outgoing>({
+    to: z.enum(roles.flatMap(({ name, nodes }) => nodes.map((node) => address(node, name)))),
+    type: INPUT_TYPE,
+    payload: FIELDS.check(
+      z.refine((payload) => Object.keys(payload).every(isPayloadField)),
+      z.refine((payload) => past.safeParse(payload[PAST_FIELD] ?? {}).success),
+    ),
+    request: matching(/^\P{Cc}*$/u, 240),
+  });
+  const name = z.enum([...listTimers(role), ...(role.machine ? [''] : [])]);
+  const fires = role.machine ? z.union([name, INPUT_TYPE]) : name;
+  const timer = { name, fires, key: z.union([z.literal(''), TITLE]) };
+  const fact = z.discriminatedUnion('fact', [
+    z.strictObject({ fact: z.literal('marked'), label: TITLE, data: DATA, past }),
+    z.strictObject({ fact: z.literal('failed'), error: z.string() }),
+  ]);
+  const schema = z.discriminatedUnion('type', [
+    effect('send', list(message, 1, 1)),
+    effect('reply', message),
+    effect('setTimer', z.strictObject({ ...timer, range: range() })),
+    effect('clearTimer', z.strictObject(timer)),
+    z.strictObject({
+      type: z.literal('persist'),
+      params: z.exactOptional(fieldsAmong(role.durable)),
+    }),
+    effect('request', REQUEST),
+    effect('begin', z.strictObject({ operation: NAME, key: z.string(), args: FIELDS })),
+    effect(
+      'end',
+      z.strictObject({
+        outcome: z.enum(['ok', 'fail', 'info']),
+        value: z.exactOptional(DATA),
+        error: z.exactOptional(TITLE),
+      }),
+    ),
+    effect('fact', list(fact, 1, 1)),
+    effect('note', z.string().check(z.maxLength(2000))),
+    effect('exit', z.literal(1)),
+  ]);
+  // A partial record's type allows undefined, which JSON cannot hold.
+  return schema as Schema<Effect>;
+}
+
+/** The kernel merges a payload into the receiver's input, where other fields would pose as its own. */
+function isPayloadField(key: string): boolean {
+  if (!key.startsWith('$')) return !ESCAPED_FIELDS.includes(key);
+  return key === PAST_FIELD || key === OWN_REPLY_FIELD || ESCAPED_FIELDS.includes(key.slice(1));
+}
+
+/** A process exits only if it fails, and a step that fails has no other effect. */
+function findFailure(effects: readonly Effect[]): string | undefined {
+  for (const { type, params } of effects) {
+    if (type === 'exit') return 'The code ended its own process.';
+    if (type === 'fact' && params[0]?.fact === 'failed') return params[0].error;
+  }
+  return undefined;
+}
+
+/** The kernel repeats a step until it has no request, so each request must be new. */
+function findRequestProblem(
+  { changes, effects }: StepReply,
+  { input }: StepRequest,
+): string | null {
+  const request = effects.find((one) => one.type === 'request')?.params;
+  if (request === undefined) return null;
+  if (effects.length > 1 || changes !== null) return 'a request is not alone in its step';
+  const { choices = [], ...others } = getFields(input['$answers'] ?? null);
+  const isNew =
+    request.for === 'choice'
+      ? Array.isArray(choices) && choices.length < MAX_CHOICES
+      : !(request.for in others);
+  return isNew ? null : 'it repeats a request';
+}
+
+/** The context names the open operation. It is checked after each step, so it can be trusted. */
+function findOperationProblem(
+  { linearizable }: Declaration,
+  { changes, effects }: StepReply,
+  context: Fields,
+): string | null {
+  const model = MODELS.find(({ name }) => name === linearizable?.model) ?? null;
+  const getOpen = (fields: Fields) => getFields(fields[RUNTIME_FIELD] ?? null)['operation'] ?? null;
+  let open = getOpen(context);
+  try {
+    for (const { type, params } of effects) {
+      if (type === 'begin') {
+        if (open !== null) return 'an operation begins while another is open';
+        open = params.operation;
+        checkArguments(model, open, params.args);
+      } else if (type === 'end') {
+        if (typeof open !== 'string') return 'an operation ends that has not begun';
+        checkResult(model, open, params);
+        open = null;
+      }
+    }
+  } catch {
+    return 'an operation does not fit the model';
+  }
+  return getOpen({ ...context, ...changes }) === open ? null : 'it misstates its open operation';
+}
