@@ -1,6 +1,8 @@
 /** Benchmark sections. Each takes one to three minutes on two idle cores. */
+import { join } from 'node:path';
 import { chromium, type Browser } from '@playwright/test';
 import { BROWSER_ARGS, findBrowser } from '../browser.ts';
+import { ROOT } from '../command.ts';
 import { benchPageLoad } from './page-load.ts';
 import type { Figures } from './figure.ts';
 import { benchLauncher } from './launcher.ts';
@@ -21,6 +23,7 @@ export const SECTIONS: Readonly<Record<string, () => AsyncIterable<Figures>>> = 
   },
   async *explore() {
     yield* runProgram('states');
+    yield* runProgram('protocol', join(ROOT, 'scripts/bench/paxos-protocol.ts'));
     yield* runProgram('shrink');
     yield* runProgram('seeds');
   },

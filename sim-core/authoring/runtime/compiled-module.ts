@@ -33,15 +33,13 @@ export function toModule(main: (...args: unknown[]) => void): ProtocolModule {
   };
 }
 
-const ACTIONS = [
-  ...(['assign', 'cancel', 'emit', 'enqueueActions', 'forwardTo', 'log', 'raise'] as const),
-  ...(['sendParent', 'sendTo', 'spawnChild', 'stopChild'] as const),
-];
+const ACTIONS =
+  'assign cancel emit enqueueActions forwardTo log raise sendParent sendTo spawnChild stopChild';
 
 /** Wraps an action creator, so that the action's effects and errors have the line of its creation. */
-function withLine(name: (typeof ACTIONS)[number]): [string, unknown] {
+function withLine(name: string): [string, unknown] {
   const create = (...args: unknown[]): object => {
-    const action: object = Reflect.apply(xstate[name], undefined, args);
+    const action: object = Reflect.apply(Reflect.get(xstate, name), undefined, args);
     if (guards.outer !== null) ACTION_LINES.set(action, findLine(SOURCE_FILE));
     return action;
   };
@@ -50,7 +48,8 @@ function withLine(name: (typeof ACTIONS)[number]): [string, unknown] {
 
 function importModule(name: string): unknown {
   if (name === 'lightcone') return { protocol };
-  if (name === 'xstate') return { ...xstate, ...Object.fromEntries(ACTIONS.map(withLine)) };
+  if (name === 'xstate')
+    return { ...xstate, ...Object.fromEntries(ACTIONS.split(' ').map(withLine)) };
   throw new UsageError(
     `A protocol is one file, and can import only lightcone and xstate, not “${name}”.`,
   );

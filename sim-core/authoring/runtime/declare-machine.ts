@@ -39,7 +39,7 @@ export function declareMachine(definition: Definition, [name, given, settings]: 
     events: new Set(),
     functions: [{ kind: 'receive', code: null }],
   };
-  const root = describeState(source, machine.root);
+  const root = describeRoot(source, role.line);
   for (const [delay, time] of Object.entries(delays)) {
     toRange(time, `The delay “${delay}”`);
     if (source.timers.has(delay)) continue;
@@ -78,6 +78,15 @@ function createContexts(
     throw new UsageError('The context should have the same fields on every node.');
   }
   return Object.fromEntries(contexts);
+}
+
+/** A stack trace from deep inside the machine is too short to reach the user's line. */
+function describeRoot(source: MachineSource, line: number): StateDeclaration {
+  try {
+    return describeState(source, source.machine.root);
+  } catch (error) {
+    throw error instanceof UsageError ? new UsageError(error.message, error.line || line) : error;
+  }
 }
 
 function describeState(source: MachineSource, state: AnyStateNode): StateDeclaration {
@@ -125,6 +134,11 @@ function describeTransition(
 ): TransitionDeclaration {
   const { target, reenter, guard, actions }: Options =
     typeof given === 'object' ? { ...given } : { target: given };
+  const [name, named] = [getName(guard), source.machine.implementations.guards];
+  if (name !== '' && !Object.hasOwn(named, name)) {
+    const hint = suggestName(name, Object.keys(named));
+    throw new UsageError(`The machine has no guard “${name}”. ${hint}`);
+  }
   return {
     target: toList(target || []).map(String),
     reenter: Boolean(reenter),

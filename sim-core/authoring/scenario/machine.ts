@@ -102,8 +102,8 @@ class StepRunner {
       if (state.status === 'error') throw state.error;
       reply = this.finishStep(before, state.context);
     } catch (error) {
-      const { message } = Object(error);
-      const problem = /^Infinite loop/.test(message) ? ENDLESS : `XState reports: ${message}`;
+      const message = error instanceof Error ? error.message : String(error);
+      const problem = message.startsWith('Infinite loop') ? ENDLESS : `XState reports: ${message}`;
       [state, reply] = [null, failStep(this.error ?? withLine(role.line, problem))];
     }
     tracer?.(reply);
