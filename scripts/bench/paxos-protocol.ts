@@ -1,4 +1,4 @@
-/** `scenarios/models/paxos.ts` in the public API, rule for rule, so that both have the same states. */
+/** `scenarios/models/paxos.ts` in the public API, rule for rule, with the same states. */
 import { protocol } from 'lightcone';
 
 interface Messages {

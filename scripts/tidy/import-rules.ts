@@ -437,5 +437,6 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'fast-check',
     '@playwright/test',
     'puppeteer-core',
+    'lightcone',
   ],
 };

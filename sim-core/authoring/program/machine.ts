@@ -1,4 +1,4 @@
-/** A user's XState machine at the boundary: its structure as JSON, with numbers for its functions. */
+/** A user's XState machine at the boundary: its structure as JSON, with numbered functions. */
 import type { Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import type { Effect } from '../../kernel/effects.ts';

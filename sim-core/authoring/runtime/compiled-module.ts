@@ -36,7 +36,7 @@ export function toModule(main: (...args: unknown[]) => void): ProtocolModule {
 const ACTIONS =
   'assign cancel emit enqueueActions forwardTo log raise sendParent sendTo spawnChild stopChild';
 
-/** Wraps an action creator, so that the action's effects and errors have the line of its creation. */
+/** Wraps an action creator, so that the action's effects and errors have its line. */
 function withLine(name: string): [string, unknown] {
   const create = (...args: unknown[]): object => {
     const action: object = Reflect.apply(Reflect.get(xstate, name), undefined, args);

@@ -101,7 +101,7 @@ export function resolveNodes({ roleByNode }: Definition, who: unknown): readonly
   });
 }
 
-/** True if a message of this type has a handler, matches a wildcard, or may be what a script waits for. */
+/** True if a handler, a machine's wildcard or a script may take a message of this type. */
 export function canReceive({ messages, hooks }: RoleDefinition, type: string): boolean {
   if (messages.has(type) || hooks.has('script')) return true;
   return [...messages.keys()].some((one) => one.endsWith('*') && type.startsWith(one.slice(0, -1)));

@@ -1,4 +1,4 @@
-/** XState's built-in actions as data: which of them a node supports, and where they were written. */
+/** XState's built-in actions as data: which ones a node supports, and their lines. */
 import { UsageError } from '../program/errors.ts';
 import type { MachineSource } from './definition.ts';
 

@@ -114,7 +114,8 @@ describe('structure', () => {
   });
 
   test('provide replaces an action, and ignore leaves one out', () => {
-    const machine = `x.createMachine({ entry: ['greet', 'paint'] }, { actions: { greet: x.log('old'),
+    const machine = `x.createMachine({ entry: ['greet', 'paint'] }, { actions: {
+      greet: x.log('old'),
       paint() { throw 1; } } }).provide({ actions: { greet: x.log('new') } })`;
     expect(listNotes(write(machine, `ignore: ['paint']`))).toEqual(['new']);
   });
@@ -132,7 +133,8 @@ test.each([
   [`x.stateIn('#inner')`, true],
   [`x.stateIn('b')`, false],
 ])('the guard %s is %s, in a transition and in enqueueActions', (guard, isTrue) => {
-  const machine = `x.setup({ guards: { yes: () => true, equals: ({ event }, { n }) => event.n === n } })
+  const machine = `x.setup({ guards: { yes: () => true, equals: ({ event }, { n }) =>
+    event.n === n } })
     .createMachine({ context: { n: 1 }, initial: 'a',
       states: { a: { initial: 'inner', states: { inner: { id: 'inner' } } }, b: {} },
       on: { go: { guard: ${guard}, actions: x.log('guard') }, ask: { actions: x.enqueueActions(
@@ -144,7 +146,8 @@ test.each([
 
 describe('actions', () => {
   test('assign, raise, emit and log run in order, also when they are enqueued', () => {
-    const machine = `x.setup({ actions: { add: x.assign({ n: ({ context }, by) => context.n + by }) } })
+    const machine = `x.setup({ actions: { add: x.assign({ n: ({ context }, by) =>
+      context.n + by }) } })
       .createMachine({ context: { n: 0 }, on: { inner: { actions: x.log(({ event }) => event.n) } },
         entry: [{ type: 'add', params: 2 }, x.enqueueActions(({ enqueue }) => {
           enqueue.assign(({ context }) => ({ n: context.n * 10 }));
@@ -156,7 +159,8 @@ describe('actions', () => {
   test.each([`'c'`, `({ system }) => system.get('c')`, `({ event }) => event.from`])(
     'sendTo(%s) reaches a handler',
     (to) => {
-      const config = `{ on: { go: { actions: x.sendTo(${to}, ({ self }) => ({ type: 'hi', self })) } } }`;
+      const config = `{ on: { go: { actions: x.sendTo(${to}, ({ self }) => ({ type: 'hi',
+        self })) } } }`;
       const rest = `${send('go')} c.on('hi', (me, body, { from }) => console.log(from, body));`;
       expect(listNotes(write(config, '', rest))).toEqual(['m {self: "m"}']);
     },
@@ -164,10 +168,12 @@ describe('actions', () => {
 
   test.each([
     `ask: { actions: x.sendTo(({ event }) => event.from, { type: 'answer' }) }`,
-    `ask: { actions: [x.assign({ id: ({ event }) => event.callId }), x.raise({ type: 'later' }, { delay: 5 })] },
+    `ask: { actions: [x.assign({ id: ({ event }) => event.callId }), x.raise({ type: 'later' },
+      { delay: 5 })] },
      later: { actions: x.sendTo('c', ({ context }) => ({ type: 'answer', callId: context.id })) }`,
   ])('a reply reaches the caller (%#)', (on) => {
-    const rest = `sim.role('c').run((me) => me.note(me.call(m, 'ask', {}, { reply: 'answer' }).type));`;
+    const rest = `sim.role('c').run((me) => me.note(me.call(m, 'ask', {}, {
+      reply: 'answer' }).type));`;
     expect(listNotes(write(`{ context: { id: '' }, on: { ${on} } }`, '', rest))).toEqual([
       'answer',
     ]);
@@ -185,10 +191,12 @@ describe('actions', () => {
 
 describe('time', () => {
   test('after takes a number, a name or a function, and leaving the state cancels it', () => {
-    const machine = `x.setup({ delays: { fixed: 20, computed: ({ context }) => context.n, replaced: Math.random } })
+    const machine = `x.setup({ delays: { fixed: 20, computed: ({ context }) => context.n,
+      replaced: Math.random } })
       .createMachine({ context: { n: 30 }, initial: 'a', states: { b: {}, a: { after: {
         0.5: { actions: x.log('number') }, fixed: { actions: x.log('name') },
-        computed: { actions: x.log('function') }, replaced: { target: 'b', actions: x.log('option') },
+        computed: { actions: x.log('function') }, replaced: { target: 'b',
+          actions: x.log('option') },
         50: { actions: x.log('cancelled') } } } } })`;
     expect(listNotes(write(machine, 'delays: { replaced: 40 }'), true)).toEqual([
       'number at 0.5',
@@ -208,17 +216,21 @@ describe('time', () => {
 
   test('a delayed raise fires unless it is cancelled', () => {
     const machine = `x.setup({ delays: { slow: 30 } }).createMachine({
-      entry: [x.raise({ type: 'a' }, { delay: 10 }), x.raise({ type: 'b' }, { delay: 20, id: 'it' }),
+      entry: [x.raise({ type: 'a' }, { delay: 10 }), x.raise({ type: 'b' }, { delay: 20,
+        id: 'it' }),
         x.enqueueActions(({ enqueue }) => enqueue.raise({ type: 'c' }, { delay: 'slow' }))],
       on: { '*': { actions: [x.log(({ event }) => event), x.cancel('it')] } } })`;
     expect(listNotes(write(machine), true)).toEqual(['{type: "a"} at 10', '{type: "c"} at 30']);
   });
 
   test('budgets and longTimers name a delay', () => {
-    const config = `{ context: { n: 0 }, initial: 'a', on: { go: '.b' }, states: { b: {}, a: { after: {
-      5: { target: 'a', reenter: true, actions: x.assign({ n: ({ context }) => context.n + 1 }) } } } } }`;
+    const config = `{ context: { n: 0 }, initial: 'a', on: { go: '.b' }, states: { b: {}, a: {
+      after: {
+      5: { target: 'a', reenter: true, actions: x.assign({ n: ({ context }) =>
+        context.n + 1 }) } } } } }`;
     const check = (budgets: string) => {
-      const rest = `${send('go')} sim.explore({ ${budgets} }); sim.always('few', () => m.state.context.n < 3);`;
+      const rest = `${send('go')} sim.explore({ ${budgets} }); sim.always('few', () =>
+        m.state.context.n < 3);`;
       return search(load(write(config, '', rest))).findings[1]?.outcome;
     };
     expect(check(`maxTimeouts: { '5ms': 2 }`)).toBe('holds');
@@ -228,15 +240,17 @@ describe('time', () => {
 });
 
 describe('crashes', () => {
-  const config = `{ context: { kept: 0, lost: 0 }, initial: 'a', entry: x.log(({ context }) => context),
-    states: { b: {}, a: { on: { go: { target: 'b', actions: [x.sendTo('c', { type: 'one' }),
+  const config = `{ context: { kept: 0, lost: 0 }, initial: 'a',
+    entry: x.log(({ context }) => context), states: { b: {}, a: { on: { go: { target: 'b',
+    actions: [x.sendTo('c', { type: 'one' }),
       x.sendTo('c', { type: 'two' }), x.assign({ kept: 1, lost: 1 })] } } } } }`;
   const peer = `${send('go')} c.on('one', () => {}); c.on('two', () => {});`;
   const create = (rest: string) => write(config, `durable: ['kept']`, peer + rest);
 
   test('a machine restarts in its initial state with its durable fields', () => {
     const rest = `sim.crash(m, { at: 50, for: 10 }); sim.always('down', () => m.nodes.every(
-      ({ isUp, state: { value, context } }) => isUp || (value === 'a' && context.kept > context.lost)));`;
+      ({ isUp, state: { value, context } }) =>
+        isUp || (value === 'a' && context.kept > context.lost)));`;
     expect(listNotes(create(rest))).toEqual(['{kept: 0, lost: 0}', '{kept: 1, lost: 0}']);
   });
 
@@ -261,7 +275,7 @@ describe('crashes', () => {
     const scenario = load(create(''));
     const lines = scenario.findSourceLines?.(SPEC) ?? [];
     const sends = record(scenario).all.filter(({ node, kind }) => node === 'm' && kind === 'send');
-    expect(sends.map(({ index }) => lines[index])).toEqual([4, 5]);
+    expect(sends.map(({ index }) => lines[index])).toEqual([5, 6]);
   });
 });
 
@@ -324,7 +338,9 @@ test.each([
   [LOOP, /Line 4: The machine did not settle/],
   [`on: { go: { actions: x.raise({ type: 'go' }) } }`, /Line 4: The machine did not settle/],
 ])('%s violates no-errors', (fields, error) => {
-  const machine = `x.createMachine({ context: { n: 0 }, ${fields.startsWith('on') ? '' : 'on: { go: {} },'} ${fields} }, { delays: { random: () => Math.random(), negative: -1 } })`;
+  const config = `{ context: { n: 0 }, on: { go: {} }, ...{ ${fields} } }`;
+  const delays = '{ random: () => Math.random(), negative: -1 }';
+  const machine = `x.createMachine(${config}, { delays: ${delays} })`;
   const scenario = load(write(machine, '', send('go')));
   expect(record(scenario).verdicts[0]?.sentence).toMatch(error);
   expect(search(scenario).findings[0]?.outcome).toBe('violated');

@@ -55,11 +55,11 @@ export function createUserMachine(
 const MAX_MICROSTEPS = 1000;
 
 const ENDLESS =
-  'The machine did not settle after 1,000 transitions in one step. Is a cycle of “always” or raise endless?';
+  'The machine did not settle after 1,000 transitions. Is a cycle of “always” or raise endless?';
 
 /**
- * Leaves out the fields that differ between nodes, such as a list of peers, until they change. Nodes
- * that behave the same then have the same state, as symmetry reduction requires.
+ * Leaves out the fields that differ between nodes, such as a list of peers, until they change.
+ * Nodes that behave the same then have the same state, as symmetry reduction requires.
  */
 function getInitialContext({ role, node }: MachineNode, { contexts }: MachineDeclaration): Fields {
   const isKept = ([field, value]: [string, Json]): boolean =>
@@ -136,7 +136,7 @@ class StepRunner {
     this.lines.push(line);
   }
 
-  /** Runs the actions that XState adds for `after`. A delay's length is the index of its function. */
+  /** Runs the actions that XState adds for `after`. A delay's length is its function's index. */
   private runAfter({ type, params, info }: ExecutableActionObject): void {
     const { id, delay, sendId }: { id: string; delay?: number; sendId: string } = Object(params);
     if (type === 'xstate.cancel')

@@ -248,7 +248,7 @@ export class StateSearch implements Search {
       const known = this.rows.find(symmetry ? key : next);
       if (known <= parent) this.revisited.add(known);
     }
-    const { asymmetry } = this.findings.predicates;
+    const asymmetry = symmetry && this.findings.predicates.asymmetry;
     if (asymmetry) this.check?.fail(asymmetry, 'a claim distinguishes them');
   }
 
