@@ -1,3 +1,4 @@
+/** Leader election in the style of Raft, with an XState machine as the role. */
 import { protocol } from 'lightcone';
 import { assign, enqueueActions, sendTo, setup } from 'xstate';
 
