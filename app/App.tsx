@@ -18,6 +18,13 @@ const Challenges = lazyComponent(
 );
 const Teach = lazyComponent(async () => (await import('./teach/Teach.tsx')).Teach);
 const Tour = lazyComponent(async () => (await import('./tour/Tour.tsx')).Tour);
+const Playground = lazyComponent(
+  async () => {
+    Lab.preload();
+    return (await import('./playground/Playground.tsx')).Playground;
+  },
+  <Skeleton />,
+);
 const Explore = lazyComponent(async () => (await import('./explore/page/Explore.tsx')).Explore);
 const Embed = lazyComponent(async () => (await import('./lab/Embed.tsx')).Embed, <Skeleton />);
 
@@ -40,7 +47,7 @@ function Route({ state }: { readonly state: SessionState }) {
   if (problem && isEmbedded(location.hash)) return <EmbeddedProblem problem={problem} />;
   if (place === 'challenges') return <Challenges query={state.query} />;
   if (place === 'teach') return <Teach query={state.query} />;
-  if (place === 'playground') return <Skeleton />;
+  if (place === 'playground') return <Playground />;
   if (place === 'tour') return <Tour query={state.query} />;
   return isOpening(state) ? <Skeleton /> : <Gallery />;
 }

@@ -12,6 +12,7 @@ import { startPlayback } from './lab/playback.ts';
 import { startAsking } from './session/asking.ts';
 import { startAddress } from './session/address.ts';
 import { startTitle } from './session/title.ts';
+import { IS_WATCHING } from './session/watching.ts';
 import { startTheme } from './controls/theme.ts';
 
 startStorage();
@@ -22,6 +23,7 @@ startAutomation();
 startTitle();
 watchUncaughtErrors();
 startAddress();
+if (IS_WATCHING) void import('./playground/watch.ts').then(({ watchSaves }) => watchSaves());
 /** The page is not idle until it has rendered. */
 const markRendered = trackPending();
 // Must come after the URL listener, because the page is idle only once the URL is written.

@@ -36,6 +36,7 @@ export function Gallery() {
         <nav className={styles['ways']} aria-label="Places">
           <a href="#/teach">Courses</a>
           <a href="#/challenges">Challenges</a>
+          <a href="#/playground">Playground</a>
         </nav>
         <OpenFile />
         <ThemeSwitch />
@@ -62,6 +63,9 @@ function Opening() {
         <p className={styles['begin']}>
           <a className={controls['primary']} href="#/tour">
             <PlayIcon /> Take the three-minute tour
+          </a>
+          <a className={controls['button']} href="#/playground">
+            Write your own protocol
           </a>
           <a href="#/teach?course=ninety-minutes">Or follow the 90-minute course</a>
         </p>

@@ -6,7 +6,7 @@ import { Section } from '../failures/Section.tsx';
 import { DiagramOverlay } from './DiagramOverlay.tsx';
 import { player } from '../session/player.ts';
 import { current } from '../session/current.ts';
-import { hasSpec, type OpenRecording } from '../run/open-run.ts';
+import { hasSpec, type OpenRecording, type OpenRun } from '../run/open-run.ts';
 import { Announcer } from '../panels/notices/Announcer.tsx';
 import { Banners } from '../panels/notices/Banners.tsx';
 import { Drawable } from './Drawable.tsx';
@@ -19,10 +19,10 @@ import { Footer } from './Footer.tsx';
 import { Header } from './header/Header.tsx';
 import { Diagram } from '../diagram/Diagram.tsx';
 import { startKeys } from './keys/keys.ts';
-import { PANELS, panels, type Panels } from './keys/panels.ts';
+import { PANELS, panels, useIsPanelOpen, type Panels } from './keys/panels.ts';
 import { DiagramToolbar } from './DiagramToolbar.tsx';
 import { InspectorOverlay } from './InspectorOverlay.tsx';
-import { Side, SideButton } from './Side.tsx';
+import { EditorSide, PanelButton, Side, SideButton, SideSheet } from './Side.tsx';
 import { Skeleton } from './Skeleton.tsx';
 import { NARROW, PHONE, useMedia } from '../page/use-media.ts';
 import styles from './lab.module.css';
@@ -60,7 +60,8 @@ function FullLab({ run }: { readonly run: OpenRecording }) {
       <Inspector run={run} />
     </Section>
   );
-  const storyButton = story && <SideButton side="story">{story}</SideButton>;
+  const isProtocol = hasSpec(run) && run.spec.code !== undefined;
+  const hasStoryColumn = hasSpec(run) && !isProtocol;
   const inspectorButton = <SideButton side="inspector">{inspector}</SideButton>;
   return (
     <PanelLayout>
@@ -73,16 +74,19 @@ function FullLab({ run }: { readonly run: OpenRecording }) {
         <ChallengeBanner run={run} />
       </div>
       <main className={styles['main']}>
-        {story && <Side side="story">{story}</Side>}
-        {!narrow && <InspectorOverlay hasStory={hasSpec(run)}>{inspector}</InspectorOverlay>}
+        {hasStoryColumn && <Side side="story">{story}</Side>}
+        {isProtocol && <Editor run={run} />}
+        {!narrow && <InspectorOverlay hasStory={hasStoryColumn}>{inspector}</InspectorOverlay>}
         <div className={styles['picture']}>
-          {phone && story && <p className={styles['question']}>{run.lesson.question}</p>}
+          {phone && hasStoryColumn && <p className={styles['question']}>{run.lesson.question}</p>}
           <Section name="The toolbar" about={run}>
             <DiagramToolbar
               run={run}
               start={
                 <>
-                  {storyButton}
+                  {hasStoryColumn && <SideButton side="story">{story}</SideButton>}
+                  {isProtocol && <PanelButton side="editor" />}
+                  {isProtocol && <SideSheet side="story">{story}</SideSheet>}
                   {narrow && inspectorButton}
                 </>
               }
@@ -100,6 +104,18 @@ function FullLab({ run }: { readonly run: OpenRecording }) {
         <Announcer run={run} />
       </Section>
     </PanelLayout>
+  );
+}
+
+/** A user's protocol has the editor in place of the story column. */
+function Editor({ run }: { readonly run: OpenRun }) {
+  if (!useIsPanelOpen('editor')) return null;
+  return (
+    <EditorSide>
+      <Section name="The editor">
+        <EditorPanel run={run} />
+      </Section>
+    </EditorSide>
   );
 }
 
@@ -143,6 +159,9 @@ const QuestionView = lazyComponent(
 const Strip = lazyComponent(async () => (await import('../challenges/Strip.tsx')).Strip, null);
 const Presented = lazyComponent(async () => (await import('./Presentation.tsx')).Presentation);
 const Story = lazyComponent(async () => (await import('../panels/story/Story.tsx')).Story);
+const EditorPanel = lazyComponent(
+  async () => (await import('../playground/EditorPanel.tsx')).EditorPanel,
+);
 const Inspector = lazyComponent(
   async () => (await import('../panels/inspector/Inspector.tsx')).Inspector,
 );

@@ -10,15 +10,15 @@ import styles from './lab.module.css';
 import controls from '../style/controls.module.css';
 import { AfterDiagram } from '../controls/AfterDiagram.tsx';
 
-type SideName = 'story' | 'inspector';
+type SideName = 'story' | 'inspector' | 'editor';
 
 export interface SideProps {
   readonly side: SideName;
   readonly children: ReactNode;
 }
 
-const TITLES = { story: 'Story', inspector: 'Inspector' } as const;
-const SIDES = { story: 'left', inspector: 'right' } as const;
+const TITLES = { story: 'Story', inspector: 'Inspector', editor: 'Editor' } as const;
+const SIDES = { story: 'left', inspector: 'right', editor: 'left' } as const;
 
 /** Renders nothing if the panel is collapsed or the screen is narrow. */
 export function Side({ side, children }: SideProps) {
@@ -32,21 +32,32 @@ export function Side({ side, children }: SideProps) {
       <aside aria-label={TITLES[side]} tabIndex={0}>
         <AfterDiagram>{children}</AfterDiagram>
       </aside>
-      <Splitter
-        panel={side}
-        label={`Width of the ${side === 'story' ? 'story' : 'inspector'}`}
-        box={box}
-        size={size}
-      />
+      <Splitter panel={side} label={`Width of the ${side}`} box={box} size={size} />
+    </div>
+  );
+}
+
+/** The playground's editor. On a narrow screen it is above the diagram. */
+export function EditorSide({ children }: Pick<SideProps, 'children'>) {
+  const box = useRef<HTMLDivElement>(null);
+  const size = useSize(box);
+  return (
+    <div className={styles['editor']} ref={box}>
+      {children}
+      <Splitter panel="editor" label="Width of the editor" box={box} size={size} />
     </div>
   );
 }
 
 /** Toggles the panel, or opens its sheet on a narrow screen. */
 export function SideButton({ side, children }: SideProps) {
-  const open = useIsPanelOpen(side);
   const narrow = useMedia(NARROW);
   if (narrow) return <SideSheet side={side}>{children}</SideSheet>;
+  return <PanelButton side={side} />;
+}
+
+export function PanelButton({ side }: Pick<SideProps, 'side'>) {
+  const open = useIsPanelOpen(side);
   return (
     <button
       type="button"
@@ -65,7 +76,7 @@ export function SideButton({ side, children }: SideProps) {
 const NAVIGATING_CONTROLS = 'li button, [data-leaves-story]';
 
 /** The sheet covers the diagram, so it closes when a story link moves the playhead. */
-function SideSheet({ side, children }: SideProps) {
+export function SideSheet({ side, children }: SideProps) {
   const [open, setOpen] = useState(false);
   const leave = ({ target }: MouseEvent): void => {
     if (side === 'story' && target instanceof Element && target.closest(NAVIGATING_CONTROLS)) {

@@ -19,6 +19,7 @@ export interface SplitterProps {
 /** The axis and direction in which each panel grows. */
 const GROWTH = {
   story: { axis: 'x', by: 1 },
+  editor: { axis: 'x', by: 1 },
   inspector: { axis: 'x', by: -1 },
   tables: { axis: 'y', by: -1 },
 } as const;

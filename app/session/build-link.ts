@@ -9,6 +9,7 @@ import { current } from './current.ts';
 import type { OpenRun } from '../run/open-run.ts';
 import { toExploreHash } from './routes.ts';
 import { presenting } from './presenting.ts';
+import { IS_WATCHING } from './watching.ts';
 import { theme } from '../controls/theme.ts';
 import { isDefaultArrangement, writeArrangement } from '../run/arrangement.ts';
 
@@ -120,7 +121,7 @@ function withoutAnswer({ spec, view }: Link, { lesson }: OpenRun): ParsedLink {
 
 /** Returns the full URL for sharing. */
 export function toFullUrl(hash: string): string {
-  return `${location.origin}${location.pathname}${location.search}${hash}`;
+  return `${location.origin}${location.pathname}${IS_WATCHING ? '' : location.search}${hash}`;
 }
 
 /** Returns the compared run and the comparison's view state. */

@@ -35,8 +35,10 @@ function listen(framed: boolean, setOver: (over: boolean) => void): () => void {
   });
   on('drop', (event) => {
     if (!hasFile(event)) return;
-    event.preventDefault();
     setOver(false);
+    // The code editor opens the files that are dropped on it.
+    if (event.defaultPrevented) return;
+    event.preventDefault();
     const file = event.dataTransfer?.files[0];
     if (file && !framed) void openFile(file);
   });

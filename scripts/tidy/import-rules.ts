@@ -359,6 +359,23 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'cmdk',
     'react-dom',
   ],
+  // TypeScript's language service, in a worker of its own.
+  'app/playground/language': ['@ts-morph/common', 'zustand'],
+  // The code editor, which knows nothing about runs.
+  'app/playground/editor': [
+    'app/playground/language',
+    '@codemirror/autocomplete',
+    '@codemirror/commands',
+    '@codemirror/lang-javascript',
+    '@codemirror/language',
+    '@codemirror/lint',
+    '@codemirror/search',
+    '@codemirror/state',
+    '@codemirror/view',
+    '@lezer/highlight',
+  ],
+  // The playground: the user's text, drafts, examples and errors.
+  'app/playground': [...PANEL, 'app/playground/*', 'app/panels/notices', 'app/lab/keys'],
   // Variant, seed and parameters.
   'app/lab/header': [...PANEL, 'app/panels/verdicts', 'app/share', 'app/lab/keys'],
   // The lab, which arranges everything around the diagram.
@@ -374,6 +391,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'app/lab/header',
     'app/ask',
     'app/challenges',
+    'app/playground',
   ],
   // `window.lightcone` and the data attributes of `<body>`.
   'app/automation': [
@@ -396,6 +414,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'app/challenges',
     'app/teach',
     'app/tour',
+    'app/playground',
     'app/explore',
     'app/run',
     'app/controls',

@@ -114,6 +114,7 @@ function navigationGroup(run: OpenRecording): CommandGroup {
         act: () => player.setState(setAxis(axis)),
       })),
       { title: 'Present on a projector', act: () => present(true) },
+      { title: 'Playground: write your own protocol', act: () => location.assign('#/playground') },
       ...listTabs(trace).map((tab) => ({
         title: `Table: ${tabTitle(tab, trace)}`,
         act: () => showTable(tab),

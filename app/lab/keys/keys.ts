@@ -212,6 +212,8 @@ const NAVIGATION_KEYS = /^(Arrow|Home|End|Page)/;
 /** True if the focused element uses the key itself. */
 function isUsedByFocus({ target, key }: KeyboardEvent): boolean {
   if (!(target instanceof HTMLElement)) return false;
+  // The code editor is in a shadow root, so its events come from the root's host.
+  if (target.shadowRoot) return true;
   if (target.matches('input:not([type="checkbox"]), textarea, [contenteditable]')) return true;
   if (key === ' ') return target.closest('button, a, select, input, [role="radio"]') !== null;
   if (key.startsWith('Page') && target.matches('aside')) return true;

@@ -6,6 +6,7 @@ const DEFAULTS: Panels = {
   story: { size: null, open: null },
   inspector: { size: null, open: null },
   tables: { size: null, open: null },
+  editor: { size: null, open: null },
 };
 
 beforeEach(() => panels.update(() => DEFAULTS));
@@ -24,6 +25,10 @@ it('clamps a panel’s size, and collapses a panel that is dragged shut', () => 
 it('reads back the stored state', () => {
   resize('tables', 333);
   expect(readPanels(JSON.stringify(panels.getState()))).toEqual(panels.getState());
+});
+
+it('reads the state that a version without the editor stored', () => {
+  expect(readPanels('{"story":{},"inspector":{},"tables":{}}')).toEqual(DEFAULTS);
 });
 
 it.each([

@@ -1,6 +1,6 @@
 /**
- * Sizes and collapsed state of the panels around the diagram. By default only the story is open,
- * and any panel that the link refers to. The user's changes are stored for the next visit.
+ * Sizes and collapsed state of the panels around the diagram. By default only the story or the
+ * editor is open, and any panel that the link refers to. The user's changes are stored.
  */
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
@@ -10,7 +10,7 @@ import { StoredValue } from '../../page/storage.ts';
 import { current } from '../../session/current.ts';
 import { openTab, player, stopInspecting, type Tab } from '../../session/player.ts';
 
-export const PANELS = ['story', 'inspector', 'tables'] as const;
+export const PANELS = ['story', 'inspector', 'tables', 'editor'] as const;
 export type PanelName = (typeof PANELS)[number];
 
 interface Panel {
@@ -27,13 +27,19 @@ export const LIMITS: Readonly<Record<PanelName, { readonly min: number; readonly
   story: { min: 200, max: 560 },
   inspector: { min: 220, max: 640 },
   tables: { min: 96, max: 620 },
+  editor: { min: 320, max: 1200 },
 };
 
 const DEFAULT_PANEL: Panel = { size: null, open: null };
 
 export const panels = new StoredValue<Panels>({
   key: 'lightcone.panels',
-  empty: () => ({ story: DEFAULT_PANEL, inspector: DEFAULT_PANEL, tables: DEFAULT_PANEL }),
+  empty: () => ({
+    story: DEFAULT_PANEL,
+    inspector: DEFAULT_PANEL,
+    tables: DEFAULT_PANEL,
+    editor: DEFAULT_PANEL,
+  }),
   parse: (text) => readPanels(text) ?? undefined,
   serialise: (value) => JSON.stringify(value),
   merge: mergeFields,
@@ -80,7 +86,9 @@ export function readPanels(text: string): Panels | null {
   try {
     const read = JSON.parse(text) as Partial<Record<PanelName, unknown>> | null;
     const [story, inspector, tables] = PANELS.map((name) => readPanel(name, read?.[name]));
-    return story && inspector && tables ? { ...read, story, inspector, tables } : null;
+    // Earlier versions have no editor.
+    const editor = readPanel('editor', read?.editor) ?? DEFAULT_PANEL;
+    return story && inspector && tables ? { ...read, story, inspector, tables, editor } : null;
   } catch {
     return null;
   }

@@ -1,0 +1,143 @@
+/**
+ * The code editor. CodeMirror adds a style element to a document, which the page's policy forbids.
+ * In a shadow root it uses a constructed style sheet instead.
+ */
+import { closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
+import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
+import { javascript } from '@codemirror/lang-javascript';
+import { bracketMatching, indentOnInput } from '@codemirror/language';
+import { setDiagnostics } from '@codemirror/lint';
+import { searchKeymap } from '@codemirror/search';
+import { Compartment, EditorState, type Extension } from '@codemirror/state';
+import { EditorView, highlightActiveLineGutter, keymap, lineNumbers } from '@codemirror/view';
+import type { TypeProblem } from '../language/service.ts';
+import { assistance } from './assistance.ts';
+import { decorations, setLineMarks } from './decorations.ts';
+import { theme } from './theme.ts';
+
+export interface EditorHandlers {
+  readonly onEdit: (text: string) => void;
+  readonly onRun: () => void;
+  readonly onFocus: () => void;
+  readonly onDropFile: (file: File) => void;
+}
+
+export interface LineError {
+  /** 0 if the error has no line. */
+  readonly line: number;
+  readonly message: string;
+}
+
+/** An editor outlives the component that shows it, and so keeps its selection and undo history. */
+export class CodeEditor {
+  private readonly host = document.createElement('div');
+  private readonly readOnly = new Compartment();
+  private readonly handlers: EditorHandlers;
+  private readonly view: EditorView;
+  private isReadOnly = false;
+  private restore: (() => void) | null = null;
+
+  constructor(handlers: EditorHandlers) {
+    this.handlers = handlers;
+    const root = this.host.attachShadow({ mode: 'open' });
+    this.view = new EditorView({ root, parent: root });
+  }
+
+  /** Returns a function that removes the editor from the page. */
+  mount(parent: HTMLElement): () => void {
+    parent.append(this.host);
+    this.restore?.();
+    return () => {
+      const [hadFocus, scroll] = [this.view.hasFocus, this.view.scrollSnapshot()];
+      this.restore = () => {
+        this.view.dispatch({ effects: scroll });
+        if (hadFocus) this.view.focus();
+      };
+      this.host.remove();
+    };
+  }
+
+  /** Shows another file, with a new undo history. */
+  open(text: string): void {
+    const readOnly = this.readOnly.of(EditorState.readOnly.of(this.isReadOnly));
+    const extensions = [createExtensions(this.handlers), readOnly];
+    this.view.setState(EditorState.create({ doc: text, extensions }));
+  }
+
+  getText(): string {
+    return this.view.state.doc.toString();
+  }
+
+  setReadOnly(isReadOnly: boolean): void {
+    if (isReadOnly === this.isReadOnly) return;
+    this.isReadOnly = isReadOnly;
+    this.view.dispatch({ effects: this.readOnly.reconfigure(EditorState.readOnly.of(isReadOnly)) });
+  }
+
+  /** @param selectedLine 0 for none */
+  markLines(selectedLine: number, errors: readonly LineError[]): void {
+    const marks = [
+      { line: selectedLine, attributes: { 'data-selected': '' } },
+      ...errors.map(({ line, message }) => ({ line, attributes: { 'data-error': message } })),
+    ];
+    this.view.dispatch({ effects: setLineMarks.of(marks) });
+  }
+
+  underline(problems: readonly TypeProblem[]): void {
+    const diagnostics = problems.map((problem) => ({ ...problem, severity: 'error' as const }));
+    this.view.dispatch(setDiagnostics(this.view.state, diagnostics));
+  }
+
+  /** Scrolls the editor, and never the page around it. */
+  revealLine(line: number): void {
+    const { view } = this;
+    view.requestMeasure({
+      read: () => view.lineBlockAt(this.findLineStart(line)),
+      write({ top, bottom }) {
+        const { scrollTop, clientHeight } = view.scrollDOM;
+        const isVisible =
+          top >= scrollTop && bottom + view.documentPadding.top <= scrollTop + clientHeight;
+        if (!isVisible) view.scrollDOM.scrollTop = top - clientHeight / 2;
+      },
+    });
+  }
+
+  focusLine(line: number): void {
+    this.view.focus();
+    this.view.dispatch({ selection: { anchor: this.findLineStart(line) }, scrollIntoView: true });
+  }
+
+  private findLineStart(line: number): number {
+    const { doc } = this.view.state;
+    return doc.line(Math.max(1, Math.min(line, doc.lines))).from;
+  }
+}
+
+/** Tab is not bound, so it moves the focus as it does elsewhere. */
+function createExtensions({ onEdit, onRun, onFocus, onDropFile }: EditorHandlers): Extension {
+  return [
+    keymap.of([
+      { key: 'Mod-Enter', run: () => (onRun(), true) },
+      ...closeBracketsKeymap,
+      ...defaultKeymap,
+      ...searchKeymap,
+      ...historyKeymap,
+    ]),
+    EditorView.updateListener.of(({ docChanged, state }) => {
+      if (docChanged) onEdit(state.doc.toString());
+    }),
+    EditorView.domEventHandlers({
+      focus: () => onFocus(),
+      drop({ dataTransfer }) {
+        const file = dataTransfer?.files[0];
+        if (file) onDropFile(file);
+        return file !== undefined;
+      },
+    }),
+    EditorView.contentAttributes.of({ 'aria-label': 'Protocol source', tabindex: '0' }),
+    javascript({ typescript: true }),
+    [lineNumbers(), highlightActiveLineGutter(), history()],
+    [indentOnInput(), bracketMatching(), closeBrackets()],
+    [assistance, decorations, theme],
+  ];
+}

@@ -1,0 +1,56 @@
+/** The page's side of the language service. TypeScript is large, so it is fetched on request. */
+import { createStore } from 'zustand/vanilla';
+import type { LanguageAnswers, LanguageRequest } from './service.ts';
+
+export type LanguageStatus = 'off' | 'loading' | 'ready' | 'failed';
+
+export const languageStatus = createStore<LanguageStatus>(() => 'off');
+
+/** Starts the worker unless it is running. After a failed download, this tries again. */
+export function startLanguageService(): void {
+  if (worker) return;
+  worker = new Worker(new URL('./typescript.ts', import.meta.url), { type: 'module' });
+  worker.addEventListener('message', ({ data: { id, value } }: MessageEvent<LanguageReply>) => {
+    languageStatus.setState('ready');
+    waiting.get(id)?.(value);
+    waiting.delete(id);
+  });
+  worker.addEventListener('error', (event) => {
+    event.preventDefault();
+    worker?.terminate();
+    worker = null;
+    languageStatus.setState('failed');
+    for (const resolve of waiting.values()) resolve(null);
+    waiting.clear();
+  });
+  languageStatus.setState('loading');
+}
+
+/** Resolves to null if the service is not running, or cannot analyse the text. */
+export function askLanguageService<Method extends keyof LanguageAnswers>(
+  method: Method,
+  request: LanguageRequest,
+): Promise<LanguageAnswers[Method] | null> {
+  return new Promise((resolve) => {
+    if (!worker) return resolve(null);
+    const id = ++lastId;
+    // The reply with this id answers this method.
+    waiting.set(id, (value) => resolve(value as LanguageAnswers[Method] | null));
+    worker.postMessage({ id, method, request } satisfies LanguageMessage);
+  });
+}
+
+export interface LanguageMessage {
+  readonly id: number;
+  readonly method: keyof LanguageAnswers;
+  readonly request: LanguageRequest;
+}
+
+export interface LanguageReply {
+  readonly id: number;
+  readonly value: unknown;
+}
+
+let worker: Worker | null = null;
+let lastId = 0;
+const waiting = new Map<number, (value: unknown) => void>();

@@ -1,0 +1,284 @@
+/** The playground: editing, errors, the language service, drafts, links and watch mode. */
+import { expect, type Locator, type Page } from '@playwright/test';
+import { readdirSync, readFileSync } from 'node:fs';
+import { findAxeViolations } from './axe.ts';
+import { getFingerprint, getShareLink, open, test, waitForIdle } from './page-actions.ts';
+
+const SOURCE = `import { protocol } from 'lightcone';
+export default protocol<{ ping: object }>('Ping', (sim) => {
+  const client = sim.role('client');
+  const server = sim.role('server');
+  client.onStart((me) => {
+    me.send(server, 'ping');
+  });
+  server.on('ping', (me) => me.note('pinged'));
+});
+`;
+const BROKEN = SOURCE.replace("'ping');", "'ping';");
+const retitle = (title: string): string => SOURCE.replace("'Ping'", `'${title}'`);
+
+const code = (page: Page): Locator => page.getByRole('textbox', { name: 'Protocol source' });
+const errors = (page: Page): Locator => page.getByRole('log', { name: 'Errors' });
+const heading = (page: Page): Locator => page.getByRole('heading', { level: 1 });
+const button = (page: Page, name: string | RegExp): Locator =>
+  page.getByRole('button', { name, exact: true });
+
+async function write(page: Page, source: string): Promise<void> {
+  await code(page).press('ControlOrMeta+a');
+  await page.keyboard.insertText(source);
+  await waitForIdle(page);
+}
+
+async function openWith(page: Page, source: string): Promise<void> {
+  await open(page, '#/playground');
+  await write(page, source);
+}
+
+async function listDrafts(page: Page): Promise<Locator> {
+  await button(page, 'Drafts').click();
+  return page.getByRole('dialog', { name: 'Drafts' }).getByRole('listitem');
+}
+
+test(
+  'the home page leads to the playground, where an edit runs',
+  { tag: '@smoke' },
+  async ({ page }) => {
+    await open(page);
+    await page.getByRole('link', { name: 'Write your own protocol' }).click();
+    const starter = await getFingerprint(page);
+    await write(page, SOURCE);
+    await expect(heading(page)).toHaveText('Ping');
+    expect(await getFingerprint(page)).not.toBe(starter);
+    await expect(code(page)).toBeFocused();
+  },
+);
+
+test('a syntax error keeps the last run, and its text survives a reload', async ({ page }) => {
+  await openWith(page, SOURCE);
+  const fingerprint = await getFingerprint(page);
+  await write(page, BROKEN);
+  for (const isReloaded of [false, true]) {
+    if (isReloaded) await page.reload();
+    await expect(errors(page)).toContainText(/out of date.*Line 6: Syntax error/);
+    await expect(page.locator('.cm-line[data-error]')).toHaveText("me.send(server, 'ping';");
+    expect(await getFingerprint(page)).toBe(fingerprint);
+  }
+  await write(page, SOURCE);
+  await expect(errors(page)).toBeEmpty();
+});
+
+test('a draft that does not compile opens without a run, and keeps the focus when it runs', async ({
+  page,
+}) => {
+  await openWith(page, BROKEN);
+  await open(page);
+  await page.getByRole('link', { name: 'Playground' }).click();
+  await expect(page.getByText('There is no run yet')).toBeVisible();
+  await write(page, SOURCE);
+  await expect(heading(page)).toHaveText('Ping');
+  await expect(code(page)).toBeFocused();
+});
+
+test('errors in a handler and in a claim appear at their lines', async ({ page }) => {
+  await openWith(page, SOURCE.replace("me.note('pinged')", 'me.note(`${Math.random()}`)'));
+  await expect(page.locator('.cm-line[data-error*="Math.random"]')).toContainText('server.on');
+  await errors(page)
+    .getByRole('button', { name: /^Line 8:/ })
+    .click();
+  await expect(code(page)).toBeFocused();
+  await write(page, SOURCE.replace(/}\);\n$/, "sim.always('x', () => JSON.parse('{'));\n});"));
+  await expect(page.locator('.cm-line[data-error]')).toContainText('sim.always');
+});
+
+test('the language service loads on focus, and a type error does not block the run', async ({
+  page,
+}) => {
+  const requests: string[] = [];
+  page.on('request', (request) => requests.push(request.url()));
+  await open(page, '#/playground');
+  expect(requests.join()).not.toContain('/typescript-');
+  await write(page, `${SOURCE}const n: number = 'one';\n`);
+  await expect(errors(page)).toContainText('Line 10: Type error.');
+  await expect(page.locator('.cm-lintRange-error')).toHaveText('n');
+  await expect(heading(page)).toHaveText('Ping');
+  expect(requests.join()).toContain('/typescript-');
+  expect(requests.join()).not.toContain('/xstate-declarations-');
+  await code(page).getByText('protocol', { exact: true }).last().hover();
+  await expect(page.locator('.cm-help')).toContainText('Defines a protocol.');
+  await page.keyboard.type('protocol.len');
+  await expect(page.getByRole('option', { name: /^length/ })).toBeVisible();
+  await write(page, "import { createMachine } from 'xstate';\ncreateMachine({ id: 1 });");
+  await expect(errors(page)).toContainText('Line 2: Type error.');
+});
+
+test('a selected event highlights its line, while the text is the text that ran', async ({
+  page,
+}) => {
+  await openWith(page, `${'\n'.repeat(80)}${SOURCE}${'\n'.repeat(80)}`);
+  await code(page).blur();
+  const selected = page.locator('.cm-line[data-selected]');
+  await page.keyboard.press('End');
+  await expect(selected).toContainText('server.on');
+  await expect(selected).toBeInViewport();
+  await expect(code(page)).not.toBeFocused();
+  await code(page).press('(');
+  await expect(selected).toHaveCount(0);
+});
+
+test('typing fires no shortcut, Ctrl+Enter runs at once, and Tab leaves', async ({ page }) => {
+  await openWith(page, SOURCE);
+  const fingerprint = await getFingerprint(page);
+  await page.keyboard.type('// r v x ?');
+  await expect(code(page)).toContainText('// r v x ?');
+  expect(await getFingerprint(page)).toBe(fingerprint);
+  // Without timers, only the key can start the run.
+  await page.evaluate(
+    'const later = setTimeout; setTimeout = (f, ms) => ms === 300 ? 0 : later(f, ms)',
+  );
+  await page.keyboard.press('ControlOrMeta+a');
+  await page.keyboard.insertText(retitle('Now'));
+  await page.keyboard.press('ControlOrMeta+Enter');
+  await expect(heading(page)).toHaveText('Now');
+  await page.keyboard.press('Tab');
+  await expect(code(page)).not.toBeFocused();
+});
+
+test('every example runs, and none replaces a draft', async ({ page }) => {
+  await openWith(page, SOURCE);
+  const files = readdirSync('examples').filter((name) => /^[\w-]+\.ts$/.test(name));
+  const seen = new Set<string>();
+  for (const index of files.keys()) {
+    await button(page, 'Examples').click();
+    await page.getByRole('dialog', { name: 'Examples' }).getByRole('button').nth(index).click();
+    seen.add(await getFingerprint(page));
+    await expect(errors(page)).toBeEmpty();
+  }
+  expect(seen.size).toBe(files.length);
+  await button(page, 'New').click();
+  await write(page, retitle('Second'));
+  const drafts = await listDrafts(page);
+  await expect(drafts).toHaveText([/^Second/, /^Ping/]);
+  await button(page, 'Delete Second').click();
+  await button(page, 'Really delete Second').click();
+  await expect(drafts).toHaveCount(1);
+  await button(page, /^Ping/).click();
+  await expect(heading(page)).toHaveText('Ping');
+});
+
+test('two tabs that edit one draft keep both texts', async ({ page, context }) => {
+  await openWith(page, SOURCE);
+  const other = await context.newPage();
+  await openWith(other, retitle('Other'));
+  await expect(await listDrafts(other)).toHaveCount(2);
+  await write(page, retitle('First'));
+  await expect(await listDrafts(page)).toHaveText([/^First/, /^Other/]);
+});
+
+test('full storage is reported, and the protocol still runs', async ({ page }) => {
+  await page.addInitScript(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException('', 'QuotaExceededError');
+    };
+  });
+  await openWith(page, SOURCE);
+  await expect(page.getByRole('alert')).toContainText('browser storage is full');
+  await expect(heading(page)).toHaveText('Ping');
+});
+
+test('a file can be opened, dropped and downloaded', async ({ page }) => {
+  await open(page, '#/playground');
+  const choose = (name: string, text: string) =>
+    page
+      .getByLabel('Protocol file')
+      .setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
+  await choose('big.ts', ' '.repeat(100_001));
+  await expect(page.getByRole('alert')).toContainText('larger than the limit');
+  const windowsText = SOURCE.replaceAll('\n', '\r\n');
+  await choose('ping.ts', windowsText);
+  await expect(heading(page)).toHaveText('Ping');
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    button(page, 'Download').click(),
+  ]);
+  expect(download.suggestedFilename()).toBe('ping.ts');
+  expect(readFileSync(await download.path(), 'utf8')).toBe(windowsText);
+  const dataTransfer = await page.evaluateHandle((text) => {
+    const transfer = new DataTransfer();
+    transfer.items.add(new File([text], 'dropped.ts'));
+    return transfer;
+  }, retitle('Dropped'));
+  await code(page).dispatchEvent('drop', { dataTransfer });
+  await expect(heading(page)).toHaveText('Dropped');
+  await expect(page.getByRole('alert')).toHaveCount(0);
+});
+
+for (const route of ['#/', '#/explore/']) {
+  test(`a link to ${route}playground runs only after a click`, async ({ page, browser }) => {
+    await openWith(page, SOURCE);
+    const link = (await getShareLink(page)).replace('#/', route);
+    const visitor = await browser.newPage();
+    await visitor.goto(link);
+    await code(visitor).press('x');
+    await code(visitor).press('ControlOrMeta+Enter');
+    await waitForIdle(visitor);
+    await expect(code(visitor)).toContainText(/^import.*server\.on/);
+    await expect(visitor.locator('body')).not.toHaveAttribute('data-fingerprint');
+    expect(await findAxeViolations(visitor)).toEqual([]);
+    await button(visitor, 'Run this code').click();
+    expect(await getFingerprint(visitor)).toBe(await getFingerprint(page));
+    expect(visitor.url()).toContain(`${route}playground/protocol`);
+    await visitor.close();
+  });
+}
+
+test('damaged or newer code gets its error', async ({ page }) => {
+  await open(page, '#/playground/protocol?code=1.AAAA');
+  await expect(page.getByRole('alert')).toContainText('damaged');
+  await open(page, '#/playground/protocol?code=99.AAAA');
+  await expect(page.getByRole('alert')).toContainText('needs version 99');
+});
+
+test('watch mode follows a file, read-only, and shares links without ?watch', async ({ page }) => {
+  let source = SOURCE;
+  // Each response ends at once, so the browser reports a lost connection and reconnects.
+  await page.route('**/saves', (route) => {
+    const body = `retry: 1000\ndata: ${JSON.stringify({ name: 'mine.ts', source })}\n\n`;
+    return route.fulfill({ contentType: 'text/event-stream', body });
+  });
+  await page.goto('./?watch#/playground');
+  await expect(heading(page)).toHaveText('Ping');
+  await expect(page.getByText('Following mine.ts.')).toBeVisible();
+  await expect(page.getByText('The connection is lost.')).toBeVisible();
+  await expect(code(page)).toHaveAttribute('aria-readonly', 'true');
+  source = retitle('Saved');
+  await expect(heading(page)).toHaveText('Saved');
+  await expect(code(page)).toContainText('Saved');
+  expect(await getShareLink(page)).not.toContain('watch');
+});
+
+test('the editor can be resized and collapsed, and keeps its undo history', async ({ page }) => {
+  await openWith(page, SOURCE);
+  const splitter = page.getByRole('separator', { name: 'Width of the editor' });
+  await splitter.press('Home');
+  await expect(splitter).toHaveAttribute('aria-valuenow', /^3(19|20)$/);
+  await button(page, 'Editor').click();
+  await expect(code(page)).toHaveCount(0);
+  await button(page, 'Editor').click();
+  await code(page).press('ControlOrMeta+z');
+  await expect(heading(page)).not.toHaveText('Ping');
+});
+
+for (const [colorScheme, width] of [
+  ['light', 1280],
+  ['dark', 360],
+] as const) {
+  test(`the playground passes axe in the ${colorScheme} theme at ${width} px`, async ({ page }) => {
+    await page.emulateMedia({ colorScheme });
+    await page.setViewportSize({ width, height: 740 });
+    await open(page, '#/playground');
+    expect(await findAxeViolations(page)).toEqual([]);
+    await write(page, BROKEN);
+    expect(await findAxeViolations(page)).toEqual([]);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
+  });
+}
