@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { unpackCode } from '../../sim-core/spec/protocol-code.ts';
 import { SafeText } from '../controls/SafeText.tsx';
 import { SaveButton, StorageNotice } from '../panels/notices/StorageNotice.tsx';
-import { hasSpec, type OpenRun } from '../run/open-run.ts';
+import type { OpenRun } from '../run/open-run.ts';
 import { player } from '../session/player.ts';
 import { stop } from '../session/protocol/run-source.ts';
 import { protocolStore } from '../session/protocol/store.ts';
