@@ -225,8 +225,9 @@ for (const route of ['#/', '#/explore/']) {
     await expect(visitor.locator('body')).not.toHaveAttribute('data-fingerprint');
     expect(await findAxeViolations(visitor)).toEqual([]);
     await button(visitor, 'Run this code').click();
-    expect(await getFingerprint(visitor)).toBe(await getFingerprint(page));
-    expect(visitor.url()).toContain(`${route}playground/protocol`);
+    await expect(visitor).toHaveTitle(route === '#/' ? /^Ping/ : /^Explore Ping/);
+    await waitForIdle(visitor);
+    expect(visitor.url()).toContain(await getFingerprint(page));
     await visitor.close();
   });
 }

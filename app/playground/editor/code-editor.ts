@@ -128,6 +128,7 @@ function createExtensions({ onEdit, onRun, onFocus, onDropFile }: EditorHandlers
     }),
     EditorView.domEventHandlers({
       focus: () => onFocus(),
+      beforeinput: typeOverSelection,
       drop({ dataTransfer }) {
         const file = dataTransfer?.files[0];
         if (file) onDropFile(file);
@@ -140,4 +141,16 @@ function createExtensions({ onEdit, onRun, onFocus, onDropFile }: EditorHandlers
     [indentOnInput(), bracketMatching(), closeBrackets()],
     [assistance, decorations, theme],
   ];
+}
+
+/** When Chromium replaces a selection itself, it adds inline styles, which the policy forbids. */
+function typeOverSelection({ inputType, data }: InputEvent, view: EditorView): boolean {
+  const { state } = view;
+  const { from, to } = state.selection.main;
+  if (inputType !== 'insertText' || data === null || from === to || state.readOnly) return false;
+  const insert = () =>
+    state.update(state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true });
+  const handlers = state.facet(EditorView.inputHandler);
+  if (!handlers.some((handle) => handle(view, from, to, data, insert))) view.dispatch(insert());
+  return true;
 }
