@@ -7,7 +7,7 @@ const SOURCES = import.meta.glob<string>(['/examples/*.ts', '!**/*.test.ts'], {
 });
 
 /** The file that `lightcone init` writes. */
-export const STARTER: string = SOURCES['/examples/starter.ts'] ?? Object.values(SOURCES)[0] ?? '';
+export const STARTER: string = SOURCES['/examples/starter.ts'] ?? '';
 
 /** The starter comes first. */
 export const EXAMPLES: readonly string[] = [...new Set([STARTER, ...Object.values(SOURCES)])];

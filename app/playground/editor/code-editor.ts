@@ -136,6 +136,8 @@ function createExtensions({ onEdit, onRun, onFocus, onDropFile }: EditorHandlers
       },
     }),
     EditorView.contentAttributes.of({ 'aria-label': 'Protocol source', tabindex: '0' }),
+    // The list of errors grows into this margin, and so does not cover the cursor.
+    EditorView.scrollMargins.of(() => ({ bottom: 88 })),
     javascript({ typescript: true }),
     [lineNumbers(), highlightActiveLineGutter(), history()],
     [indentOnInput(), bracketMatching(), closeBrackets()],

@@ -22,7 +22,7 @@ const STYLES = EditorView.theme({
   '&': { height: '100%', color: 'var(--ink)', backgroundColor: 'var(--raised)' },
   '&.cm-focused': { outline: 'none' },
   '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.6' },
-  '.cm-content': { padding: '8px 0', caretColor: 'var(--ink)' },
+  '.cm-content': { padding: '8px 0 88px', caretColor: 'var(--ink)' },
   '.cm-line': {
     padding: '0 8px 0 calc(6px + var(--indent))',
     textIndent: 'calc(-1 * var(--indent))',
