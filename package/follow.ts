@@ -2,8 +2,9 @@
 import { suggest } from '../sim-core/base/nearest.ts';
 import { quoted } from '../sim-core/base/quoted.ts';
 import type { Intervention, Step } from '../sim-core/kernel/interventions.ts';
-import { prepareRun } from '../sim-core/run/prepare.ts';
+import { prepareRun, type PreparedRun } from '../sim-core/run/prepare.ts';
 import { runCluster } from '../sim-core/run/run.ts';
+import { findClaimId } from '../sim-core/lesson/protocol-names.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { findSteps, withSteps } from '../sim-core/run/steps.ts';
 import {
@@ -11,12 +12,13 @@ import {
   describeStep,
   describeNotApplied,
 } from '../sim-core/lesson/describe-fault.ts';
-import { toLink, toRun } from './convert.ts';
+import { toRun } from './convert.ts';
 import { InputError, unwrap } from './input-error.ts';
-import { loadScenarios } from './load.ts';
-import type { Run, RunSpec } from './runs.ts';
+import { isProtocolInput } from './protocol-input.ts';
+import type { Run, RunInput, RunOptions } from './runs.ts';
+import { withRequest } from './with-protocol.ts';
 
-export interface FollowOptions {
+export interface FollowOptions extends RunOptions {
   /** The `SCENARIOS` of a family that is not built in. */
   readonly among?: readonly { readonly lesson: { readonly id: string } }[] | undefined;
   /**
@@ -50,17 +52,25 @@ export interface Followed {
 
 export async function followSteps(
   claim: string,
-  input: RunSpec | string,
-  { among, mayMiss = [] }: FollowOptions,
+  input: RunInput,
+  { among, mayMiss = [], ...options }: FollowOptions,
 ): Promise<Followed> {
   if (!Array.isArray(mayMiss) || mayMiss.some((name) => typeof name !== 'string')) {
     throw new InputError('mayMiss should be a list of step names.');
   }
-  const request = toLink(input).spec;
-  // The Scenario type is private. A family's author gets scenarios from `scenariosOf`.
-  const scenarios =
-    (among as readonly Scenario[] | undefined) ?? (await loadScenarios(request.scenario));
-  const { cluster, spec, scenario, skipped } = unwrap(prepareRun(scenarios, request));
+  return withRequest(input, options, ({ spec }, loaded) => {
+    // The Scenario type is private. A family's author gets scenarios from `scenariosOf`.
+    const prepared = unwrap(prepareRun((among as readonly Scenario[] | undefined) ?? loaded, spec));
+    const id = isProtocolInput(input) ? findClaimId(prepared.scenario, claim) : claim;
+    return followPrepared(id, prepared, mayMiss);
+  });
+}
+
+function followPrepared(
+  claim: string,
+  { cluster, spec, scenario, skipped }: PreparedRun,
+  mayMiss: readonly string[],
+): Followed {
   const { followed, notApplied } = runCluster(cluster, spec, { fuzzySteps: true });
   const stepList = findSteps(spec);
   const found = followed?.taken.flatMap((one) => one?.step ?? []) ?? [];

@@ -1,6 +1,6 @@
 /**
- * Lightcone's public API: list lessons, run them, check their claims over many seeds, and check
- * histories for linearizability. Anything that is not exported here is private and may change.
+ * Lightcone's public API: write a protocol, run and check it or a lesson, and check histories for
+ * linearizability. Anything that is not exported here is private and may change.
  *
  * All results are plain data, and times are integer microseconds. Invalid input throws an
  * `InputError` with the message that the CLI prints. The library works in Node and in browsers, and
@@ -13,7 +13,10 @@ import type { CheckRow } from '../sim-core/lesson/check-row.ts';
 import type { Followed, FollowOptions } from './follow.ts';
 import { judgeHistory, type History, type JudgeOptions, type Judgement } from './judging.ts';
 import { listLessons, type Lesson } from './lessons.ts';
-import type { CheckOptions, Run, RunSpec, Trace } from './runs.ts';
+import { isProtocolInput, readProtocolSource } from './protocol-input.ts';
+import type { ProtocolInput, ProtocolLocation, ProtocolSource } from './protocol-input.ts';
+import type { Counterexample, ExploreOptions, ExploreRow, ShrinkOptions } from './protocols.ts';
+import type { CheckOptions, Run, RunInput, RunOptions, RunSpec, Trace } from './runs.ts';
 
 export { protocol, type Protocol } from '../sim-core/authoring/api/protocol.ts';
 export { API_VERSION } from '../sim-core/base/api-version.ts';
@@ -26,7 +29,9 @@ export type {
   History as ProtocolHistory,
 } from '../sim-core/authoring/api/history.ts';
 export { InputError } from './input-error.ts';
-export type { CheckOptions, CheckRow, Lesson, Run, RunSpec, Trace };
+export type { CheckOptions, CheckRow, Lesson, Run, RunOptions, RunSpec, Trace };
+export type { Counterexample, ExploreOptions, ExploreRow, ProtocolInput, ProtocolSource };
+export type { ShrinkOptions };
 export type { Followed, FollowOptions };
 export type { History, JudgeOptions, Judgement };
 export type { HistoryEvent } from './judging.ts';
@@ -38,14 +43,27 @@ export async function catalogue(): Promise<readonly Lesson[]> {
 }
 
 /**
- * Runs a lesson once. The same spec gives a bit-identical run on every machine.
+ * Reads a protocol for `run`, `check`, `explore`, `shrink` and `follow`. Node need not be able to
+ * import TypeScript. The file's code runs directly, so load only a file that you trust.
  *
- * @param what a run spec, or a link (a full URL or its fragment)
+ * @param location a path, a `file:` URL, or the source text itself
+ * @throws {InputError} if the file cannot be read, or has a mistake; the message names the line
+ */
+export async function loadProtocol(location: ProtocolLocation): Promise<ProtocolSource> {
+  const loaded = await readProtocolSource(location);
+  const { withProtocol } = await import('./with-protocol.ts');
+  return withProtocol(loaded, () => loaded);
+}
+
+/**
+ * Runs a lesson or a protocol once. The same spec gives a bit-identical run on every machine.
+ *
+ * @param what a run spec, a link (a full URL or its fragment), or a protocol
  * @throws {InputError} if the link is invalid, or the lesson, variant, parameter or node is unknown
  */
-export async function run(what: RunSpec | string): Promise<Run> {
+export async function run(what: RunInput, options: RunOptions = {}): Promise<Run> {
   const { makeRun } = await import('./runs.ts');
-  return makeRun(what);
+  return makeRun(what, options);
 }
 
 /**
@@ -55,9 +73,9 @@ export async function run(what: RunSpec | string): Promise<Run> {
  * @param what as for `run`
  * @throws {InputError} as `run` does
  */
-export async function trace(what: RunSpec | string): Promise<Trace> {
+export async function trace(what: RunInput, options: RunOptions = {}): Promise<Trace> {
   const { traceRun } = await import('./runs.ts');
-  return traceRun(what);
+  return traceRun(what, options);
 }
 
 /**
@@ -75,7 +93,7 @@ export async function trace(what: RunSpec | string): Promise<Trace> {
  */
 export async function follow(
   claim: string,
-  what: RunSpec | string,
+  what: RunInput,
   options: FollowOptions = {},
 ): Promise<Followed> {
   const { followSteps } = await import('./follow.ts');
@@ -87,15 +105,44 @@ export async function follow(
  * claim and variant, with `ok` set if the claim is violated as often as the lesson expects.
  * Each run takes milliseconds. The runs block the calling thread, whereas the CLI uses every core.
  *
- * @param lesson the lesson's id, such as `store/counter`
+ * A protocol is also model-checked, and a violation counts whichever method finds it.
+ *
+ * @param what a lesson's id, such as `store/counter`, or a protocol
  * @throws {InputError} if the lesson or variant is unknown, or `seeds` is out of range
  */
 export async function check(
-  lesson: string,
+  what: string | ProtocolInput,
   options: CheckOptions = {},
 ): Promise<readonly CheckRow[]> {
+  if (isProtocolInput(what)) return (await import('./protocols.ts')).checkProtocol(what, options);
   const { checkLesson } = await import('./runs.ts');
-  return checkLesson(lesson, options);
+  return checkLesson(what, options);
+}
+
+/**
+ * Model-checks one variant of a protocol, and returns one row per claim. A row whose outcome is
+ * `holds` covers every state only if `isComplete` is true.
+ *
+ * @throws {InputError} if the protocol has a mistake, or the variant or claim is unknown
+ */
+export async function explore(
+  what: ProtocolInput,
+  options: ExploreOptions = {},
+): Promise<readonly ExploreRow[]> {
+  return (await import('./protocols.ts')).exploreProtocol(what, options);
+}
+
+/**
+ * Finds a minimal counterexample of a protocol, first by model checking and then among 1,000 seeds.
+ * Returns null if there is none.
+ *
+ * @throws {InputError} as `explore` does
+ */
+export async function shrink(
+  what: ProtocolInput,
+  options: ShrinkOptions = {},
+): Promise<Counterexample | null> {
+  return (await import('./protocols.ts')).findCounterexample(what, options);
 }
 
 /**

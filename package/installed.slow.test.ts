@@ -2,7 +2,7 @@
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { writeFileSync } from 'node:fs';
+import { cpSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
@@ -98,6 +98,30 @@ describe.concurrent.each([
     expect(await once(server, 'close')).toEqual([0, null]);
   });
 
+  test('a starter file is checked, and its generated test follows a fix', async () => {
+    const lightcone = (...args: string[]) => runProgram(command, args, home);
+    expect((await lightcone('init')).out).toContain('npx lightcone check ./mine.ts');
+    expect((await lightcone('check', './mine.ts')).out).toMatch(/\nAll 6 expectations are met/);
+    const { out: generated } = await lightcone('shrink', './mine.ts', '--test');
+    const runTest = async (code: string) => {
+      writeFileSync(join(home, 'mine.test.mjs'), code);
+      return (await runProgram(process.execPath, ['--test', 'mine.test.mjs'], home)).exit;
+    };
+    expect(await runTest(generated)).toBe(0);
+    const file = join(home, 'mine.ts');
+    writeFileSync(file, readFileSync(file, 'utf8').replace('if (!forgets) ', ''));
+    expect(await runTest(generated)).toBe(1);
+    expect(await runTest(generated.replace('isViolated, true', 'isViolated, false'))).toBe(0);
+  });
+
+  test('the example protocols type-check against its declarations', async () => {
+    const copies = join(home, 'protocols');
+    cpSync(join(packageFolder, 'examples'), copies, { recursive: true });
+    writeFileSync(join(copies, 'tsconfig.json'), JSON.stringify({ compilerOptions: STRICT }));
+    const { program, args } = tool('tsc', '-p', copies);
+    expect(await runProgram(program, args)).toEqual({ exit: 0, out: '', error: '' });
+  });
+
   test('the documented library example runs and type-checks', async () => {
     const print = 'console.log(link, events.length, rows.every(({ ok }) => ok), verdict);';
     writeFileSync(join(home, 'example.mjs'), `${example}${print}`);
@@ -106,7 +130,10 @@ describe.concurrent.each([
     expect(out).toMatch(/^#\/store\/counter\?\S+ \d+ true not linearizable\n$/);
 
     writeFileSync(join(home, 'example.mts'), example);
-    writeFileSync(join(home, 'tsconfig.json'), JSON.stringify({ compilerOptions: STRICT }));
+    writeFileSync(
+      join(home, 'tsconfig.json'),
+      JSON.stringify({ compilerOptions: STRICT, files: ['example.mts'] }),
+    );
     const { program, args } = tool('tsc', '-p', home);
     expect(await runProgram(program, args)).toEqual({ exit: 0, out: '', error: '' });
   });

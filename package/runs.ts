@@ -12,15 +12,19 @@ import { DEFAULT_CHECK_SEEDS, withCoverage } from '../sim-core/run/claim-coverag
 import { findScenario, prepareRun } from '../sim-core/run/prepare.ts';
 import { resolveSpec } from '../sim-core/lesson/resolve.ts';
 import { runCluster, type RunResult } from '../sim-core/run/run.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
+import type { ParsedLink } from '../sim-core/spec/link.ts';
 import { parseSpec } from '../sim-core/spec/schema.ts';
 import type { VerdictFlags } from '../sim-core/lesson/verdict-flags.ts';
 import type { TraceEvent as RecordedEvent } from '../sim-core/trace/event.ts';
 import type { NodeSnapshot } from '../sim-core/trace/states.ts';
 import { openTrace } from '../sim-core/trace/trace.ts';
-import { omitUndefined, toLink, toRun } from './convert.ts';
-import { validateCount, unwrap } from './input-error.ts';
+import { omitUndefined, toRun } from './convert.ts';
+import { MAX_SEEDS, validateCount, unwrap } from './input-error.ts';
 import type { History } from './judging.ts';
 import { loadScenarios } from './load.ts';
+import type { ProtocolInput } from './protocol-input.ts';
+import { withRequest } from './with-protocol.ts';
 
 export type { Intervention } from '../sim-core/kernel/interventions.ts';
 
@@ -35,6 +39,15 @@ export interface RunSpec {
   readonly seed?: number | undefined;
   /** Edits to the run, such as dropped or delayed messages, crashes and partitions. */
   readonly interventions?: readonly Intervention[] | undefined;
+}
+
+/** A lesson's spec, a link, or a user's protocol. */
+export type RunInput = RunSpec | string | ProtocolInput;
+
+/** Only a protocol takes the fields of a spec as options. */
+export interface RunOptions extends Omit<RunSpec, 'scenario'> {
+  /** Runs a link's code directly, with all the rights of the caller, instead of in QuickJS. */
+  readonly trust?: boolean | undefined;
 }
 
 export interface Run {
@@ -89,16 +102,16 @@ export interface CheckOptions {
    * Runs per variant, with the seeds from 1 up. The default is 200 and the limit is one million.
    */
   readonly seeds?: number | undefined;
+  /** For a protocol: the state limit of each search. The default is 100,000, and 0 skips it. */
+  readonly states?: number | undefined;
 }
 
-const MAX_SEEDS = 1_000_000;
-
-export async function makeRun(input: RunSpec | string): Promise<Run> {
-  return (await execute(input, false)).run;
+export async function makeRun(input: RunInput, options: RunOptions): Promise<Run> {
+  return withRequest(input, options, (...found) => execute(...found, false).run);
 }
 
-export async function traceRun(input: RunSpec | string): Promise<Trace> {
-  const { run, result } = await execute(input, true);
+export async function traceRun(input: RunInput, options: RunOptions): Promise<Trace> {
+  const { run, result } = await withRequest(input, options, (...found) => execute(...found, true));
   assert(result.trace !== null, 'the run was recorded, because its trace is needed');
   const trace = openTrace(result.trace);
   const events = Array.from({ length: trace.length }, (_, index) => trace.event(index));
@@ -130,12 +143,12 @@ export async function checkLesson(
   return withCoverage(lessonRows(lesson, batches), scenario);
 }
 
-async function execute(
-  input: RunSpec | string,
+function execute(
+  request: ParsedLink,
+  scenarios: readonly Scenario[],
   record: boolean,
-): Promise<{ readonly run: Run; readonly result: RunResult }> {
-  const request = toLink(input);
-  const prepared = unwrap(prepareRun(await loadScenarios(request.spec.scenario), request.spec));
+): { readonly run: Run; readonly result: RunResult } {
+  const prepared = unwrap(prepareRun(scenarios, request.spec));
   const result = runCluster(prepared.cluster, prepared.spec, { record });
   const run = toRun(request, result, prepared.scenario.lesson);
   const skipped = prepared.skipped.map(({ intervention }) => intervention);

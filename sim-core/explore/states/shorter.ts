@@ -8,6 +8,7 @@ import type { Step } from '../../kernel/interventions.ts';
 import type { Budgets } from '../../lesson/budgets.ts';
 import { buildCluster } from '../../run/run.ts';
 import type { Scenario, MinimalModel } from '../../lesson/scenario.ts';
+import { PROTOCOL_ID } from '../../spec/protocol-code.ts';
 import type { Fault, RunSpec } from '../../spec/spec.ts';
 import { findSteps } from '../../run/steps.ts';
 import type { Search, SearchOptions } from './report.ts';
@@ -28,6 +29,7 @@ export function searchShorter(
   const { steps, goesOn } = intervention;
   const faults = steps.flatMap((step) => ('fault' in step ? [step.fault] : []));
   const cluster = buildCluster(scenario, spec);
+  const model = scenario.lesson.id === PROTOCOL_ID ? scenario.smallest?.(spec.variant) : null;
   const config: MinimalModel = {
     ...cluster,
     // Each of the run's other faults may occur once, at any time.
@@ -37,7 +39,8 @@ export function searchShorter(
       ...findUnbudgetedFaults(faults).map((fault) => ({ at: 0, fault })),
     ],
     disabled: [],
-    whenIdle: [],
+    // A protocol's author has ruled out the runs in which a long timer fires early.
+    whenIdle: model?.derived ? (model.whenIdle ?? []) : [],
     eager: [],
   };
   const search = searchStates(config, {

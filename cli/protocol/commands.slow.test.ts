@@ -1,0 +1,165 @@
+/** The commands on a user's protocol, started as a user starts them. */
+import { execFile } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, describe, expect, test } from 'vitest';
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+const folder = mkdtempSync(join(tmpdir(), 'lightcone-protocol-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const STARTER = readFileSync(join(root, 'examples/starter.ts'), 'utf8');
+const BUGGY = STARTER.replace('if (!forgets)', 'if (false)');
+const FAST = ['--seeds', '50', '--cores', '1'];
+
+function lightcone(...args) {
+  return new Promise((resolve) => {
+    execFile(
+      process.execPath,
+      [join(root, 'lightcone.js'), ...args],
+      { cwd: folder },
+      (failure, out, error) => {
+        resolve({ exit: failure?.code ?? 0, out, error });
+      },
+    );
+  });
+}
+
+function save(name, content) {
+  writeFileSync(join(folder, name), content);
+  return name;
+}
+
+const withClaim = (claim) => STARTER.replace("  sim.always('applied", `  ${claim};\n$&`);
+
+describe('files', () => {
+  test('init writes the starter once, and quotes its name in the next commands', async () => {
+    const first = await lightcone('init', 'new one.ts');
+    expect(first.out).toContain('lightcone check "new one.ts"');
+    expect(readFileSync(join(folder, 'new one.ts'), 'utf8')).toBe(STARTER);
+    save('new one.ts', 'mine');
+    expect(await lightcone('init', 'new one.ts')).toMatchObject({ exit: 2, out: '' });
+    expect(readFileSync(join(folder, 'new one.ts'), 'utf8')).toBe('mine');
+  });
+
+  test('UTF-16 with CRLF gives the same run and link', async () => {
+    const windows = Buffer.from(`\uFEFF${STARTER.replaceAll('\n', '\r\n')}`, 'utf16le');
+    const plain = await lightcone('run', save('plain.ts', STARTER));
+    expect(plain.out).toMatch(/^Deposit with a retry, main, seed 1\n/);
+    expect(await lightcone('run', join(folder, save('from windows.mts', windows)))).toEqual(plain);
+  });
+
+  test('a missing file, a folder and a mistake are invalid input', async () => {
+    mkdirSync(join(folder, 'folder'));
+    const typo = save('typo.ts', STARTER.replace("client.on('done'", "client.onn('done'"));
+    for (const [name, message] of [
+      ['./none.ts', /^\.\/none\.ts: The file does not exist/],
+      ['./folder', /^\.\/folder: This is a folder/],
+      [typo, /^typo\.ts: Line 18: .*\n {2}18 \| client\.onn/],
+    ]) {
+      const error = expect.stringMatching(message);
+      expect(await lightcone('check', name)).toEqual({ exit: 2, out: '', error });
+    }
+  });
+});
+
+describe('check', () => {
+  test('fails for a violation that only the search finds, and says why', async () => {
+    const file = save('fast.ts', BUGGY.replace('[1, 20]', '[1, 2]'));
+    const { exit, out } = await lightcone('check', file, ...FAST, '--json');
+    const [main, planted] = JSON.parse(out).filter(({ claim }) => claim.startsWith('applied'));
+    expect(exit).toBe(1);
+    expect(main).toMatchObject({ ok: false, violated: 0, search: { steps: 3 } });
+    expect(main.disagreement).toContain('timed: true');
+    expect(planted).toMatchObject({ ok: true, violated: 0 });
+  });
+
+  test('names the budgets when only the seeds find a violation', async () => {
+    const file = save(
+      'small.ts',
+      BUGGY.replace('  sim.network', '  sim.explore({ maxTimeouts: 0 });\n$&'),
+    );
+    const { exit, out } = await lightcone('check', file, ...FAST, '--variant', 'main');
+    expect(exit).toBe(1);
+    expect(out.replace(/\s+/g, ' ')).toMatch(/Only the seeds .*client\/retry never fires/);
+    expect(out).toMatch(
+      /bank\.balance = 20.*\n.*shrink small\.ts --variant main --claim applied.*\n {2}#\//,
+    );
+  });
+
+  test('passes with a claim that is not checked, and a search that stops early', async () => {
+    const file = save('timed.ts', withClaim("sim.always('soon', () => sim.now < 1000)"));
+    const { exit, out } = await lightcone('check', file, ...FAST, '--states', '2');
+    expect(exit).toBe(0);
+    expect(out).toContain('Not checked.');
+    expect(out).toContain('the search stopped early');
+  });
+
+  test('shards merge into the result of one machine', async () => {
+    const file = save('sharded.ts', STARTER);
+    for (const part of [1, 2]) {
+      await lightcone('check', file, ...FAST, '--shard', `${part}/2`, '--out', `${part}.json`);
+    }
+    const merged = await lightcone('merge', '1.json', '2.json', '--trust');
+    expect(merged).toEqual(await lightcone('check', file, ...FAST));
+  });
+});
+
+describe('explore', () => {
+  test('warns if a claim in breaks holds within the budgets of its flags', async () => {
+    const args = ['explore', save('breaks.ts', STARTER), '--variant', 'forgets requests'];
+    const { exit, error } = await lightcone(...args, '--timeouts', 'retry=0');
+    expect([exit, error]).toEqual([
+      1,
+      expect.stringContaining('should break applied-at-most-once'),
+    ]);
+  });
+
+  test('a possibility passes if it is reached, and fails if not', async () => {
+    const write = (n) =>
+      save(`p${n}.ts`, withClaim(`sim.possible('paid', () => bank.state.balance === ${n})`));
+    expect(await lightcone('explore', write(10))).toMatchObject({ exit: 0, error: '' });
+    expect(await lightcone('run', write(10))).toMatchObject({ exit: 0 });
+    expect((await lightcone('explore', write(7))).error).toContain('paid should be possible');
+  });
+
+  test('exits with 2 if the protocol claims nothing', async () => {
+    const bare = STARTER.replace(/ {2}sim\.(?:always|atEnd).*\n/g, '').replace(
+      /, \{ breaks.*\}/,
+      '',
+    );
+    expect(await lightcone('explore', save('bare.ts', bare))).toMatchObject({ exit: 2 });
+  });
+});
+
+describe('shrink', () => {
+  test.each([
+    ['by the search', [], 0],
+    ['among seeds', ['--states', '0'], 10],
+    ['from one seed', ['--seed', '5'], 1],
+  ])(
+    'finds the shortest run %s, although every variant has the bug',
+    async (_, flags, seedsTried) => {
+      const { out } = await lightcone('shrink', save('buggy.ts', BUGGY), ...flags, '--json');
+      expect(JSON.parse(out)).toMatchObject({ variant: 'main', seedsTried, steps: { length: 3 } });
+    },
+  );
+
+  test('shrinks an exception, and quotes its line', async () => {
+    const file = save('throws.ts', STARTER.replace("me.reply('done')", 'me.state.x.y = 1'));
+    expect((await lightcone('shrink', file)).out).toMatch(/no-errors.*26 \| me\.state\.x\.y/s);
+  });
+});
+
+test('a link’s code reaches the process only with --trust', async () => {
+  const probe = "sim.always('isolated', () => !('process' in globalThis))";
+  const direct = await lightcone('run', save('probe.ts', withClaim(probe)), '--json');
+  const { link } = JSON.parse(direct.out);
+  expect(direct.exit).toBe(1);
+  expect(await lightcone('run', link, '--json', '--trust')).toEqual(direct);
+  for (const command of ['run', 'explore', 'shrink']) {
+    expect((await lightcone(command, link)).out).not.toContain('“isolated” is false');
+  }
+});

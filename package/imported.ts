@@ -1,0 +1,81 @@
+/**
+ * Guards for a protocol that a test has imported. Its source was not compiled by Lightcone, so
+ * nothing watches its variables. Instead, one seed runs twice before and after the work.
+ */
+import type { Protocol } from '../sim-core/authoring/api/protocol.ts';
+import type { Program } from '../sim-core/authoring/program/program.ts';
+import { createProgram } from '../sim-core/authoring/runtime/create-program.ts';
+import { refuseNow, refuseRandom } from '../sim-core/authoring/runtime/globals.ts';
+import { createScenario } from '../sim-core/authoring/scenario/create-scenario.ts';
+import { ok } from '../sim-core/base/result.ts';
+import { toSeedSpec } from '../sim-core/explore/check-protocol.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
+import { run } from '../sim-core/run/run.ts';
+import { InputError, unwrap } from './input-error.ts';
+
+const NOT_REPEATABLE =
+  'The same seed gave two different runs. A handler or a claim probably changes a variable outside ' +
+  'the nodes, so put that variable in a role’s state. To see its line, use loadProtocol.';
+
+export function withImported<Value>(
+  protocol: Protocol,
+  work: (scenario: Scenario) => Value,
+): Value {
+  let replies: unknown[] | null = null;
+  const program = unwrap(createProgram({ file: null, load: () => protocol }));
+  const guarded = guardProgram(program, (reply) => replies?.push(reply));
+  const scenario = unwrap(createScenario(guarded, null));
+  // A fingerprint omits the nodes' states, so the code's own replies are compared.
+  const record = (): string => {
+    replies = [];
+    for (const { id } of scenario.lesson.variants) run(scenario, toSeedSpec(scenario, id, 1));
+    const text = JSON.stringify(replies);
+    replies = null;
+    return text;
+  };
+  const first = record();
+  const verify = (): void => {
+    if (record() !== first) throw new InputError(NOT_REPEATABLE);
+  };
+  verify();
+  try {
+    return work(scenario);
+  } catch (error) {
+    // The engine's invariants hold only for code that repeats itself.
+    const isBroken = error instanceof Error && error.message.startsWith('Broken invariant');
+    throw isBroken ? Object.assign(new InputError(NOT_REPEATABLE), { cause: error }) : error;
+  } finally {
+    verify();
+  }
+}
+
+function guardProgram(program: Program, onReply: (reply: unknown) => void): Program {
+  const observe = <Reply>(code: () => Reply): Reply => {
+    const reply = withoutNondeterminism(code);
+    onReply(reply);
+    return reply;
+  };
+  return {
+    title: program.title,
+    build(setup) {
+      const built = withoutNondeterminism(() => program.build(setup));
+      if (!built.ok) return built;
+      const build = built.value;
+      return ok({
+        ...build,
+        step: (request) => observe(() => build.step(request)),
+        evaluate: (...args) => observe(() => build.evaluate(...args)),
+      });
+    },
+  };
+}
+
+function withoutNondeterminism<Value>(code: () => Value): Value {
+  const [random, now] = [Math.random, Date.now];
+  [Math.random, Date.now] = [refuseRandom, refuseNow];
+  try {
+    return code();
+  } finally {
+    [Math.random, Date.now] = [random, now];
+  }
+}

@@ -1,0 +1,49 @@
+/** The forms in which the library takes a user's protocol. */
+import type { Protocol } from '../sim-core/authoring/api/protocol.ts';
+import { detectBomEncoding, NOT_TEXT_ERROR } from '../sim-core/base/encoding.ts';
+import { InputError } from './input-error.ts';
+
+/** A protocol's source text. Its code runs directly, with all the rights of the caller. */
+export interface ProtocolSource {
+  readonly source: string;
+  /** The file's name, for error messages. */
+  readonly file?: string | undefined;
+}
+
+/** An imported protocol, or its source. Only source gives links with code, and every guard. */
+export type ProtocolInput = Protocol | ProtocolSource;
+
+/** A path, a `file:` URL, or the source text itself. */
+export type ProtocolLocation = string | { readonly href: string };
+
+export function isProtocolInput(input: unknown): input is ProtocolInput {
+  return typeof input === 'object' && input !== null && ('describe' in input || 'source' in input);
+}
+
+export async function readProtocolSource(location: ProtocolLocation): Promise<ProtocolSource> {
+  const name: unknown = typeof location === 'string' ? location : location?.href;
+  if (typeof name !== 'string') {
+    throw new InputError('loadProtocol needs a path, a file URL or source text.');
+  }
+  if (/\n|\bexport default\b/.test(name)) return { source: name };
+  // An import of node:fs would break a bundle for browsers.
+  const files = globalThis.process?.getBuiltinModule?.('node:fs/promises');
+  if (!files) throw new InputError('Only Node can read a protocol’s file. Pass its source text.');
+  const bytes = await files
+    .readFile(name.startsWith('file:') ? new URL(name) : name)
+    .catch(({ code }: { readonly code?: string }) => {
+      const problem = READ_ERRORS[code ?? ''] ?? `The file cannot be read (${code}).`;
+      throw new InputError(`${name}: ${problem}`);
+    });
+  try {
+    const text = new TextDecoder(detectBomEncoding(bytes), { fatal: true }).decode(bytes);
+    return { source: text.replace(/\r\n?/g, '\n'), file: name };
+  } catch {
+    throw new InputError(`${name}: ${NOT_TEXT_ERROR}`);
+  }
+}
+
+const READ_ERRORS: Readonly<Record<string, string>> = {
+  ENOENT: 'The file does not exist.',
+  EISDIR: 'This is a folder, not a file.',
+};

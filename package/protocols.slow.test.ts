@@ -1,0 +1,95 @@
+/** The library on a user's protocol. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { loadTrustedScenario } from '../sim-core/authoring/source/load-trusted.ts';
+import { generateTest } from '../sim-core/explore/generate-test.ts';
+import { finish } from '../sim-core/explore/search-protocol.ts';
+import { shrinkProtocol } from '../sim-core/explore/shrink-protocol.ts';
+import { check, explore, follow, loadProtocol, protocol, run, shrink } from './index.ts';
+
+const FILE = new URL('../examples/starter.ts', import.meta.url);
+const SOURCE = readFileSync(FILE, 'utf8');
+
+test('checks, explores and shrinks a loaded file', async () => {
+  const starter = await loadProtocol(FILE);
+  expect((await check(starter, { seeds: 5 })).filter(({ ok }) => !ok)).toEqual([]);
+  expect(
+    await explore(starter, { variant: 'forgets requests', claim: 'applied at most once' }),
+  ).toMatchObject([{ outcome: 'violated', steps: 3 }]);
+  expect(await shrink(starter, { variant: 'main' })).toBe(null);
+  const found = await shrink(starter);
+  expect(found.steps).toHaveLength(3);
+  expect(await follow(found.claim, starter, found)).toMatchObject({ isViolated: true });
+});
+
+test('names the line of a mistake, and a missing file', async () => {
+  await expect(loadProtocol(SOURCE.replace('sim.network', 'sim.net'))).rejects.toThrow(
+    /^Line 29: /,
+  );
+  await expect(loadProtocol('./none.ts')).rejects.toThrow('./none.ts: The file does not exist.');
+});
+
+test('a link’s code reaches the caller’s realm only with trust', async () => {
+  const probe = "  sim.always('isolated', () => !('process' in globalThis));\n$&";
+  const direct = await run({ source: SOURCE.replace('  sim.network', probe) });
+  expect((await run(direct.link, { trust: true })).verdicts).toEqual(direct.verdicts);
+  const untrusted = await run(direct.link).catch(() => null);
+  expect(untrusted?.verdicts).not.toEqual(direct.verdicts);
+});
+
+describe('an imported protocol', () => {
+  const define = (getValue) =>
+    protocol('One step', (sim) => {
+      const node = sim.role('node', { state: { value: 0 } });
+      node.onStart((me) => void (me.state.value = getValue()));
+      sim.always('small', () => node.state.value < 1e6);
+    });
+
+  test('is checked', async () => {
+    expect(
+      await check(
+        define(() => 1),
+        { seeds: 2 },
+      ),
+    ).toMatchObject([{ ok: true }, { ok: true }]);
+  });
+
+  test.each(['Math.random', 'Date.now'])('cannot call %s', async (name) => {
+    const before = [Math.random, Date.now];
+    const { verdicts } = await run(
+      define(() => (name === 'Date.now' ? Date.now() : Math.random())),
+    );
+    expect(verdicts[0].sentence).toMatch(new RegExp(`Line \\d+: ${name} would give`));
+    expect([Math.random, Date.now]).toEqual(before);
+  });
+
+  test.each([0, 20])('cannot keep outer state that shows after %d calls', async (hidden) => {
+    let calls = 0;
+    const counting = define(() => Math.max(0, ++calls - hidden));
+    await expect(check(counting, { seeds: 50 })).rejects.toThrow('two different runs');
+  });
+});
+
+test.each([
+  ['a safety claim', SOURCE.replace('// The planted', '// `${\\n}` The planted'), undefined],
+  ['a claim about the end', SOURCE.replace("me.reply('done');", ''), 'the-client-is-answered'],
+])('the test of %s from the page contains the source, and passes', async (_, source, claim) => {
+  const scenario = loadTrustedScenario(source).value;
+  const found = finish(shrinkProtocol(scenario, claim ? { claim } : {})).value;
+  const body = generateTest(scenario, found.spec, found.claim).replace(
+    /^import .*;.*\n(?=import|\n\/\/ To)/gm,
+    '',
+  );
+  const tests = [];
+  const names = {
+    assert: await import('node:assert/strict'),
+    follow,
+    loadProtocol,
+    test: (_, one) => tests.push(one),
+  };
+  await new (async () => undefined).constructor(...Object.keys(names), body)(
+    ...Object.values(names),
+  );
+  expect(tests).toHaveLength(1);
+  await tests[0]();
+});

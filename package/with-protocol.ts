@@ -1,0 +1,63 @@
+/** Conversion of the library's inputs into scenarios. Each call gets a fresh scenario. */
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
+import { PROTOCOL_ID, unpackCode } from '../sim-core/spec/protocol-code.ts';
+import { findVariantId } from '../sim-core/lesson/protocol-names.ts';
+import type { ParsedLink } from '../sim-core/spec/link.ts';
+import { toLink } from './convert.ts';
+import { InputError, unwrap } from './input-error.ts';
+import { loadScenarios } from './load.ts';
+import { isProtocolInput, type ProtocolInput } from './protocol-input.ts';
+import type { RunInput, RunOptions } from './runs.ts';
+
+export async function withProtocol<Value>(
+  protocol: ProtocolInput,
+  work: (scenario: Scenario) => Value,
+): Promise<Value> {
+  if (!isProtocolInput(protocol)) {
+    throw new InputError(
+      'Pass a protocol: its file’s default export, or what loadProtocol returns.',
+    );
+  }
+  try {
+    if ('describe' in protocol) return (await import('./imported.ts')).withImported(protocol, work);
+    return work(await loadSource(protocol.source));
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    const { file } = protocol;
+    const where = file && /^Line \d+: /.test(error.message) ? `${file}: ` : '';
+    throw new InputError(where + error.message.replaceAll(PROTOCOL_ID, 'The protocol'));
+  }
+}
+
+/** Calls the work with a run's request, and the scenarios among which its own is. */
+export async function withRequest<Value>(
+  input: RunInput,
+  { trust, variant, seed, parameters, interventions }: RunOptions,
+  work: (request: ParsedLink, scenarios: readonly Scenario[]) => Value,
+): Promise<Value> {
+  if (isProtocolInput(input)) {
+    return withProtocol(input, (scenario) => {
+      const id = variant && findVariantId(scenario, variant);
+      const spec = { scenario: PROTOCOL_ID, variant: id, seed, parameters, interventions };
+      return work(toLink(spec), [scenario]);
+    });
+  }
+  if ([variant, seed, parameters, interventions].some((option) => option !== undefined)) {
+    throw new InputError(
+      'A link or a spec has its own variant, seed, parameters and interventions.',
+    );
+  }
+  const request = toLink(input);
+  const { scenario: id, code } = request.spec;
+  if (id !== PROTOCOL_ID) return work(request, await loadScenarios(id));
+  if (code === undefined) throw new InputError('This run has no code. Pass the protocol instead.');
+  const source = unwrap(unpackCode(code));
+  if (trust !== true) throw new InputError('This link has code. Pass { trust: true } to run it.');
+  return work(request, [await loadSource(source, code)]);
+}
+
+async function loadSource(source: string, code?: string): Promise<Scenario> {
+  if (typeof source !== 'string') throw new InputError('A protocol’s source should be text.');
+  const { loadTrustedScenario } = await import('../sim-core/authoring/source/load-trusted.ts');
+  return unwrap(loadTrustedScenario(source, code));
+}
