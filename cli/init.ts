@@ -6,7 +6,7 @@ import { readArguments } from './arguments.ts';
 import { commandResult, inputError, type CommandResult } from './command-result.ts';
 import { formatCommand } from './protocol/format-command.ts';
 
-/** `examples` is beside this file's folder, which is `cli` in a checkout and `lib` in the package. */
+/** This file's folder is `cli` in a checkout, and `lib` in the package. */
 const STARTER = new URL('../examples/starter.ts', import.meta.url);
 
 export function init(args: readonly string[]): CommandResult {

@@ -27,7 +27,7 @@ export async function open(args: readonly string[]): Promise<CommandResult> {
   const server = await serveProtocol(file, port.value, warn);
   if (!server.ok) return inputError(server.error);
   const address = `${server.value.address}?watch#/playground`;
-  const greeting = `${printable(file)} is at ${address} until you press Ctrl+C. Each save runs it again.`;
+  const greeting = `${printable(file)} is at ${address} until you press Ctrl+C.`;
   return serveUntilStopped(server.value, port.value, greeting);
 }
 
@@ -74,7 +74,7 @@ export async function serveProtocol(
   return ok({ ...server.value, close });
 }
 
-/** Another site can point its own name at 127.0.0.1 (DNS rebinding), but Host then has that name. */
+/** Another site can point its name at 127.0.0.1 (DNS rebinding), but Host then shows it. */
 function isFromOwnPage({ headers: { host = '', origin } }: IncomingMessage): boolean {
   const isLoopback = /^(?:localhost|127\.0\.0\.1|\[::1\])(?::\d+)?$/i.test(host);
   return isLoopback && (origin === undefined || origin === `http://${host}`);

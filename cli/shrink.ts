@@ -95,7 +95,8 @@ function shrinkFile(scenario: Scenario, context: ShrinkContext): CommandResult {
   terminal.progress('');
   if (!found.ok) return refuse(found.error, scenario, variant);
   if (found.value) return commandResult(format(scenario, found.value, context));
-  const tried = `${formatNumber(SEEDS_TO_TRY)} seeds${options.states === 0 ? '' : ' or the search'}`;
+  const search = options.states === 0 ? '' : ' or the search';
+  const tried = `${formatNumber(SEEDS_TO_TRY)} seeds${search}`;
   const advice = 'To look further, raise --states, or the budgets in sim.explore.';
   const error = `No violation was found by ${tried}, so there is nothing to shrink. ${advice}`;
   return { out: '', errors: [error], exit: 1 };
@@ -185,6 +186,7 @@ function formatText(report: ShrinkReport, scenario: Scenario, { ink, width }: Te
   const seeds = `the best of ${count(report.seedsTried, 'failing seed')}`;
   const advice = shorter.isGivenUp ? ` ${ADVICE}` : '';
   const isSearched = report.seedsTried === 0;
+  const seed = isSearched ? '' : `, seed ${report.seed}`;
   const origin = getOrigin(scenario);
   const [line] = origin && verdict ? quoteLine(verdict.sentence, origin) : [];
   const sizes = [
@@ -204,7 +206,7 @@ function formatText(report: ShrinkReport, scenario: Scenario, { ink, width }: Te
     facts,
   ];
   return [
-    `${getDisplayName(scenario.lesson)}, ${report.variant}${isSearched ? '' : `, seed ${report.seed}`}`,
+    `${getDisplayName(scenario.lesson)}, ${report.variant}${seed}`,
     ...tables
       .filter(({ length }) => length > 0)
       .map((one) => indent(formatTable(one, width - 2), 2)),

@@ -1,8 +1,8 @@
+/** A client retries a deposit, and the bank must apply it only once. */
 import { protocol } from 'lightcone';
 
 type Messages = { deposit: { id: number; amount: number }; done: object };
 
-// A client sends a deposit, and sends it again if the reply is late. The bank must apply it once.
 export default protocol<Messages>('Deposit with a retry', (sim) => {
   // The planted bug. Each variant names the claim that it should break.
   const forgets = sim.variant('forgets requests', { breaks: 'applied at most once' });

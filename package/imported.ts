@@ -14,8 +14,8 @@ import { run } from '../sim-core/run/run.ts';
 import { InputError, unwrap } from './input-error.ts';
 
 const NOT_REPEATABLE =
-  'The same seed gave two different runs. A handler or a claim probably changes a variable outside ' +
-  'the nodes, so put that variable in a role’s state. To see its line, use loadProtocol.';
+  'The same seed gave two different runs. A handler or a claim probably changes a variable ' +
+  'outside the nodes. Put that variable in a role’s state. To see its line, use loadProtocol.';
 
 export function withImported<Value>(
   protocol: Protocol,

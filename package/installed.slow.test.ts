@@ -102,11 +102,14 @@ describe.concurrent.each([
     const lightcone = (...args: string[]) => runProgram(command, args, home);
     expect((await lightcone('init')).out).toContain('npx lightcone check ./mine.ts');
     expect((await lightcone('check', './mine.ts')).out).toMatch(/\nAll 6 expectations are met/);
+    const documented = extract('docs/api.md', /^```js\n(import assert.*?)^```$/ms);
     const { out: generated } = await lightcone('shrink', './mine.ts', '--test');
     const runTest = async (code: string) => {
       writeFileSync(join(home, 'mine.test.mjs'), code);
       return (await runProgram(process.execPath, ['--test', 'mine.test.mjs'], home)).exit;
     };
+    expect(documented).toContain('loadProtocol');
+    expect(await runTest(documented)).toBe(0);
     expect(await runTest(generated)).toBe(0);
     const file = join(home, 'mine.ts');
     writeFileSync(file, readFileSync(file, 'utf8').replace('if (!forgets) ', ''));

@@ -16,6 +16,18 @@ export type ProtocolInput = Protocol | ProtocolSource;
 /** A path, a `file:` URL, or the source text itself. */
 export type ProtocolLocation = string | { readonly href: string };
 
+/** The parts of the host that reading a file needs. The library assumes no host's types. */
+interface Host {
+  readonly URL: new (url: string) => object;
+  readonly TextDecoder: new (
+    encoding: string,
+    options: { readonly fatal: boolean },
+  ) => { decode(bytes: Uint8Array): string };
+  readonly process?: {
+    getBuiltinModule?(id: string): { readFile(file: string | object): Promise<Uint8Array> };
+  };
+}
+
 export function isProtocolInput(input: unknown): input is ProtocolInput {
   return typeof input === 'object' && input !== null && ('describe' in input || 'source' in input);
 }
@@ -26,8 +38,9 @@ export async function readProtocolSource(location: ProtocolLocation): Promise<Pr
     throw new InputError('loadProtocol needs a path, a file URL or source text.');
   }
   if (/\n|\bexport default\b/.test(name)) return { source: name };
-  // An import of node:fs would break a bundle for browsers.
-  const files = globalThis.process?.getBuiltinModule?.('node:fs/promises');
+  // An import of node:fs would break a bundle for browsers. Every host has the other two.
+  const { process, TextDecoder, URL } = globalThis as unknown as Host;
+  const files = process?.getBuiltinModule?.('node:fs/promises');
   if (!files) throw new InputError('Only Node can read a protocol’s file. Pass its source text.');
   const bytes = await files
     .readFile(name.startsWith('file:') ? new URL(name) : name)

@@ -76,7 +76,7 @@ export function concludeProtocol(
   }
   if (unchecked.length === 0) return commandResult(out);
   const isNothing = unchecked.length === own.length;
-  const problem = `The search did not check ${formatList(unchecked)}. The check command also runs seeds.`;
+  const problem = `The search did not check ${formatList(unchecked)}. Use check to run seeds.`;
   return {
     out,
     errors: [isNothing ? `Nothing was checked. ${problem}` : problem],

@@ -1,6 +1,6 @@
 /**
- * Loading of a user's protocol. A file is the user's own code, and runs in this process. The code in
- * a link or a shard is untrusted, and runs in QuickJS unless `--trust` is given.
+ * Loading of a user's protocol. A file is the user's own code, and runs in this process. The code
+ * in a link or a shard is untrusted, and runs in QuickJS unless `--trust` is given.
  */
 import { printable } from '../../sim-core/base/quoted.ts';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';

@@ -119,11 +119,11 @@ function explainDisagreement(
 }
 
 const MID_STEP =
-  'A node crashes in the middle of a step, which seeds try only with sim.crash(…, { midStep: true }).';
+  'A node crashes in the middle of a step. Seeds need sim.crash with { midStep: true }.';
 
 const RARE_OR_LATE =
-  'Its order of events may be rare, or a message may arrive later than the declared latency allows.';
+  'Its order of events may be rare, or a message may be later than the declared latency.';
 
 const RELY_ON_TIME =
-  'If the protocol may rely on that latency, give the claim { timed: true }, or name the timer in ' +
-  'sim.explore({ longTimers }).';
+  'If the protocol may rely on that latency, give the claim { timed: true }, or name the timer ' +
+  'in sim.explore({ longTimers }).';

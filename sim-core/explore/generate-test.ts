@@ -87,8 +87,10 @@ function callProtocol(
     ? specLines(scenario, spec, steps)
     : [toSource({ variant, seed, parameters, interventions })];
   const source = unpackCode(scenario.lesson.code ?? '');
-  const toLoader = (path: string): string =>
-    `await loadProtocol(new URL(${toSource(path.replace(/[%#?]/g, encodeURIComponent))}, import.meta.url))`;
+  const toLoader = (path: string): string => {
+    const url = toSource(path.replace(/[%#?]/g, encodeURIComponent));
+    return `await loadProtocol(new URL(${url}, import.meta.url))`;
+  };
   const escaped = source.ok ? source.value.replace(/[\\`]|\$(?=\{)/g, '\\$&') : '';
   const loading =
     file === undefined
