@@ -1,6 +1,7 @@
 /** Full-page error screen. Shows the error and the link that reproduces it. */
 import type { ReactNode } from 'react';
 import { ErrorBoundary } from 'react-error-boundary';
+import { showsUserCode, USER_CODE_HINT } from './failures/page-error.ts';
 import { FetchError, FETCH_ERROR_HINT } from './page/loads.ts';
 import styles from './app.module.css';
 import controls from './style/controls.module.css';
@@ -36,11 +37,11 @@ export function ErrorPage({ error }: { readonly error: unknown }) {
 function InternalError({ error }: { readonly error: unknown }) {
   return (
     <>
-      <h1>Lightcone hit an internal error</h1>
+      <h1>{showsUserCode() ? 'This run could not be shown' : 'Lightcone hit an internal error'}</h1>
       <p>
         <code>{error instanceof Error ? error.message : String(error)}</code>
       </p>
-      <p>This is a bug in Lightcone. This link reproduces it:</p>
+      <p>{`${showsUserCode() ? USER_CODE_HINT : 'This is a bug in Lightcone.'} This link reproduces it:`}</p>
       <p className={styles['address']}>
         <code>{location.href}</code>
       </p>

@@ -3,6 +3,7 @@
  * as the text of one classic script. A sandbox cannot fetch modules, so it is handed such a text.
  */
 import { build, type Plugin, type Rolldown } from 'vite';
+import { inlineQuickJS } from './quickjs-assets.ts';
 
 const SUFFIX = '?script';
 
@@ -22,6 +23,7 @@ export function bundleScripts(): Plugin {
 async function bundle(entry: string): Promise<Rolldown.OutputChunk> {
   const built = await build({
     configFile: false,
+    plugins: [inlineQuickJS()],
     publicDir: false,
     logLevel: 'warn',
     build: {

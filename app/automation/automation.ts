@@ -1,18 +1,14 @@
 /** Automation API (`window.lightcone`). This is the page's only stable interface for scripts. */
 import { CARDS } from '../../scenarios/cards.ts';
-import type { Result } from '../../sim-core/base/result.ts';
-import type { Measurement } from '../../sim-core/checkers/measure.ts';
-import type { Verdict } from '../../sim-core/checkers/claim.ts';
 import type { CheckRow } from '../../sim-core/lesson/check-row.ts';
-import { findLesson, resolveSpec } from '../../sim-core/lesson/resolve.ts';
-import { parseSpec, type PartialSpec } from '../../sim-core/spec/schema.ts';
-import { flagVerdict, type VerdictFlags } from '../../sim-core/lesson/verdict-flags.ts';
 import { currentEvent, player } from '../session/player.ts';
-import { requestCheck, requestRun } from '../session/client.ts';
 import { current } from '../session/current.ts';
 import type { PageName } from '../session/routes.ts';
 import { follow } from '../session/visit.ts';
 import { toFullUrl, buildHash } from '../session/build-link.ts';
+import { load } from '../page/loads.ts';
+import { protocolStore } from '../session/protocol/store.ts';
+import type { CheckOptions, RunRequest, RunSummary } from './compute.ts';
 import { toCatalogueEntry, type CatalogueEntry } from './entry.ts';
 import { whenIdle } from './page-state.ts';
 import { hasSpec } from '../run/open-run.ts';
@@ -20,25 +16,17 @@ import { hasSpec } from '../run/open-run.ts';
 interface Lightcone {
   catalogue(): readonly CatalogueEntry[];
   /** Computes a run without showing it. Omitted fields take the lesson's defaults. */
-  run(spec: Partial<PartialSpec> & { readonly scenario: string }): Promise<RunSummary>;
+  run(spec: RunRequest): Promise<RunSummary>;
   /** Checks a lesson's expectations on seeds 1 to `seeds`. */
   check(scenario: string, options?: CheckOptions): Promise<readonly CheckRow[]>;
   /** Opens a link. Resolves when the page is idle. */
-  open(link: string): Promise<void>;
+  open(link: string, options?: OpenOptions): Promise<void>;
   state(): PageState;
 }
 
-interface RunSummary {
-  readonly fingerprint: string;
-  readonly events: number;
-  readonly verdicts: readonly (Verdict & VerdictFlags)[];
-  /** Measurements of the run, for lessons about cost. */
-  readonly measured: readonly Measurement[];
-}
-
-interface CheckOptions {
-  readonly variant?: string;
-  readonly seeds?: number;
+interface OpenOptions {
+  /** Runs the link's code in the sandbox, as a click on the button does. */
+  readonly trust?: boolean;
 }
 
 interface PageState {
@@ -61,28 +49,27 @@ declare global {
 }
 
 export function startAutomation(): void {
-  window.lightcone = { catalogue: () => CARDS.map(toCatalogueEntry), run, check, open, state };
+  window.lightcone = {
+    catalogue: () => CARDS.map(toCatalogueEntry),
+    run: async (spec) => (await loadCompute()).run(spec),
+    check: async (scenario, options) => (await loadCompute()).check(scenario, options),
+    open,
+    state,
+  };
 }
 
-async function run(request: Parameters<Lightcone['run']>[0]): Promise<RunSummary> {
-  const loose = unwrap(parseSpec(request));
-  const lesson = unwrap(findLesson(loose.scenario, CARDS));
-  const result = unwrap(await requestRun(unwrap(resolveSpec(loose, lesson))).answer);
-  const { fingerprint, trace, measured, spec } = result;
-  const verdicts = result.verdicts.map((verdict) => ({
-    ...verdict,
-    ...flagVerdict(verdict, result.lesson, spec.variant),
-  }));
-  return { fingerprint, events: trace.length, verdicts, measured };
+const loadCompute = load(() => import('./compute.ts'));
+const loadRunSource = load(() => import('../session/protocol/run-source.ts'));
+
+async function open(link: string, { trust }: OpenOptions = {}): Promise<void> {
+  await followLink(link);
+  const { source, status } = protocolStore.getState();
+  if (trust !== true || status !== 'unconfirmed' || source === null) return;
+  await (await loadRunSource()).runSource(source);
+  await new Promise<void>(whenIdle);
 }
 
-async function check(scenario: string, options: CheckOptions = {}): Promise<readonly CheckRow[]> {
-  const { variant, seeds = 200 } = options;
-  const request = { scenario, seeds, ...(variant === undefined ? {} : { variant }) };
-  return unwrap(await requestCheck(request).answer);
-}
-
-function open(link: string): Promise<void> {
+function followLink(link: string): Promise<void> {
   const before = location.hash;
   const hash = link.includes('#') ? link.slice(link.indexOf('#')) : `#${link}`;
   // A bare lesson link opens with a question for the user. Scripts skip the question.
@@ -122,10 +109,4 @@ function state(): PageState {
     playing,
     problem: problem?.sentence ?? null,
   };
-}
-
-/** Unwraps a result. Throws the error message that a user would see. */
-function unwrap<T>(result: Result<T>): T {
-  if (!result.ok) throw new Error(result.error);
-  return result.value;
 }

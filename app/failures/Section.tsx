@@ -8,7 +8,7 @@ import { ErrorBoundary, useErrorBoundary, type FallbackProps } from 'react-error
 import { FetchError, FETCH_ERROR_HINT } from '../page/loads.ts';
 import styles from './section.module.css';
 import controls from '../style/controls.module.css';
-import { reportPageError } from './page-error.ts';
+import { reportPageError, showsUserCode, USER_CODE_HINT } from './page-error.ts';
 
 export interface SectionProps {
   /** The section's name as the subject of a sentence, such as “The diagram”. */
@@ -66,13 +66,14 @@ interface SectionErrorProps extends FallbackProps {
 
 function SectionError({ name, error, resetErrorBoundary }: SectionErrorProps) {
   const isLoadFailure = error instanceof FetchError;
+  const cause = showsUserCode() ? `. ${USER_CODE_HINT}` : ' because of a bug in Lightcone.';
   return (
     <div role="alert" className={styles['failed']}>
       {isLoadFailure ? (
         <p>{`${name} failed to load. ${FETCH_ERROR_HINT}`}</p>
       ) : (
         <>
-          <p>{`${name} could not be shown because of a bug in Lightcone. The rest still works.`}</p>
+          <p>{`${name} could not be shown${cause} The rest still works.`}</p>
           <code>{error instanceof Error ? error.message : String(error)}</code>
         </>
       )}

@@ -16,3 +16,10 @@ export function reportPageError(thrown: unknown): void {
 export function dismissPageError(): void {
   pageError.setState({ error: null });
 }
+
+/** True if the page shows what a user's protocol has sent it, which may be the cause of an error. */
+export function showsUserCode(): boolean {
+  return /^#[^?]*playground\/protocol/.test(location.hash);
+}
+
+export const USER_CODE_HINT = 'The protocol’s code may be the cause.';

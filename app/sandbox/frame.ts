@@ -10,22 +10,32 @@ export interface Frame {
   close(): void;
 }
 
-let engine = '';
+/** `confirmed` code runs natively. `isolated` code runs in QuickJS, with capped memory. */
+export type EngineKind = 'confirmed' | 'isolated';
+
+/** Each engine is one script, because a sandbox can fetch nothing. */
+const LOADERS = {
+  confirmed: load(() => import('../worker/confirmed-engine.ts?script')),
+  isolated: load(() => import('../worker/isolated-engine.ts?script')),
+} as const;
+
+const scripts = { confirmed: '', isolated: '' };
 let spare: Frame | null = null;
 
-/** Must have resolved before a frame is opened. */
-export async function loadEngine(): Promise<void> {
-  engine ||= (await load(() => import('../worker/sandboxed.ts?script'))()).default;
+/** Must have resolved before a frame is taken. */
+export async function loadEngine(kind: EngineKind): Promise<void> {
+  scripts[kind] ||= (await LOADERS[kind]()).default;
 }
 
-export function takeFrame(): Frame {
-  const frame = spare ?? openFrame();
+export function takeFrame(kind: EngineKind): Frame {
+  if (kind === 'isolated' || !spare) return openFrame(scripts[kind]);
+  const frame = spare;
   spare = null;
   return frame;
 }
 
 export function prepareSpareFrame(): void {
-  if (engine !== '') spare ??= openFrame();
+  if (scripts.confirmed !== '') spare ??= openFrame(scripts.confirmed);
 }
 
 export function closeSpareFrame(): void {
@@ -33,14 +43,14 @@ export function closeSpareFrame(): void {
   spare = null;
 }
 
-function openFrame(): Frame {
+function openFrame(script: string): Frame {
   const { port1: port, port2 } = new MessageChannel();
   const element = document.createElement('iframe');
   element.setAttribute('sandbox', 'allow-scripts');
   element.hidden = true;
   element.src = './sandbox.html';
   // An opaque origin cannot be named as the target.
-  const start = (): void => element.contentWindow?.postMessage(engine, '*', [port2]);
+  const start = (): void => element.contentWindow?.postMessage(script, '*', [port2]);
   element.addEventListener('load', start, { once: true });
   document.body.append(element);
   return {

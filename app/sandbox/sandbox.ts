@@ -3,14 +3,16 @@
  * every response is untrusted. If the sandbox hangs, floods the page or sends an invalid response,
  * it is closed and its requests get an input error. The next request opens a new frame.
  */
-import type { SandboxSetup, SimulationWorker } from '../worker/messages.ts';
+import type { SimulationWorker } from '../worker/messages.ts';
 import type { WorkerRequest, WorkerResponse } from '../worker/messages.ts';
-import { closeSpareFrame, takeFrame, type Frame } from './frame.ts';
+import { closeSpareFrame, takeFrame, type EngineKind, type Frame } from './frame.ts';
 import { isLastResponse, readResponse } from './responses/read-response.ts';
 
 export interface SandboxOwner {
-  /** Returns null if the code may not run. */
-  getSetup(): SandboxSetup | null;
+  /** The packed source of the only protocol that this sandbox runs. */
+  readonly code: string;
+  /** Null if the code may not run. */
+  readonly engine: EngineKind | null;
   /** Called when the sandbox gets its first request, and when it has none left. */
   onBusy(isBusy: boolean): void;
   /** Called when the sandbox had to be closed. */
@@ -19,8 +21,8 @@ export interface SandboxOwner {
 
 /** Seconds without a response after which a run is stopped. */
 const RUN_PATIENCE = 10;
-/** Other requests respond only after a batch of runs. */
-const BATCH_PATIENCE = 30;
+/** QuickJS is slower, and other requests respond only after a batch of runs. */
+const LONG_PATIENCE = 30;
 
 /** Besides one response for each request, a sandbox may send this many messages per second. */
 const MESSAGES_PER_SECOND = 50;
@@ -74,11 +76,11 @@ export class Sandbox implements SimulationWorker {
   }
 
   private open(): Frame | null {
-    const setup = this.owner.getSetup();
-    if (!setup) return null;
-    const frame = takeFrame();
+    const { code, engine } = this.owner;
+    if (!engine) return null;
+    const frame = takeFrame(engine);
     frame.port.onmessage = ({ data }) => this.receive(data);
-    frame.port.postMessage(setup);
+    frame.port.postMessage(code);
     this.allowance = MAX_BURST;
     this.hasStarted = false;
     return frame;
@@ -113,7 +115,7 @@ export class Sandbox implements SimulationWorker {
 
   private tick(): void {
     const isRun = [...this.requests.values()].every(({ type }) => /^(?:run|lesson)$/.test(type));
-    const patience = isRun ? RUN_PATIENCE : BATCH_PATIENCE;
+    const patience = isRun && this.owner.engine === 'confirmed' ? RUN_PATIENCE : LONG_PATIENCE;
     if (++this.silentSeconds < patience) return;
     // The spare frame may have been in a process that ran out of memory.
     closeSpareFrame();

@@ -6,11 +6,21 @@ import { parseLink } from '../../sim-core/spec/link.ts';
 import { resolveLink } from '../../sim-core/lesson/resolve.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { diffSpecs, type ComparedSpec } from './comparison.ts';
+import { current } from './current.ts';
+import { hasSpec } from '../run/open-run.ts';
 
 /** Both runs must have the same nodes, so they need the same lesson and parameters. */
 export function parseComparedLink(text: string, spec: RunSpec): Result<ComparedSpec> {
   const parsed = parseLink(text);
-  const resolved = parsed.ok ? resolveLink(parsed.value, CARDS) : parsed;
+  if (!parsed.ok) return parsed;
+  const { code } = parsed.value.spec;
+  if (code !== undefined && code !== spec.code) {
+    return err('That link has other code. Only runs of the same protocol can be compared.');
+  }
+  // A user's protocol has no card.
+  const { run } = current.getState();
+  const lessons = code !== undefined && run && hasSpec(run) ? [run.lesson] : CARDS;
+  const resolved = resolveLink(parsed.value, lessons);
   if (!resolved.ok) return resolved;
   const { link, lesson } = resolved.value;
   if (link.spec.scenario !== spec.scenario) {

@@ -44,13 +44,16 @@ export function EmbedTab({ run }: { readonly run: OpenRun }) {
   const runHeight = paired || getInset(run) !== null ? both : height;
   const dimensions = { width, height: start === 'asking' ? question : runHeight };
   const src = toFullUrl(buildEmbedHash(run, theme, start));
+  // A user's protocol has no question.
+  const { asking: _, ...plainStarts } = START_LABELS;
+  const starts = run.spec.code === undefined ? START_LABELS : (plainStarts as typeof START_LABELS);
   const title = `Lightcone: ${run.title}`;
   return (
     <>
       <div className={styles['choices']}>
         <Choice name="Size" words={SIZE_LABELS} value={size} onChange={setSize} />
         <Choice name="Theme" words={THEME_LABELS} value={theme} onChange={setTheme} />
-        <Choice name="Start" words={START_LABELS} value={start} onChange={setStart} />
+        <Choice name="Start" words={starts} value={start} onChange={setStart} />
       </div>
       <CopyField
         name="Embed"

@@ -1,7 +1,7 @@
 /** Tabs of the Share dialog: link, embed, image, transcript and file. */
 import { Tabs } from 'radix-ui';
 import type { ReactNode } from 'react';
-import { MAX_LINK_LENGTH, writeLink } from '../../sim-core/spec/link.ts';
+import { getMaxLinkLength, writeLink } from '../../sim-core/spec/link.ts';
 import { transcript } from '../../sim-core/trace/transcript.ts';
 import { player } from '../session/player.ts';
 import { hasSpec, getFileNameParts, type OpenRun, type OpenRecording } from '../run/open-run.ts';
@@ -73,12 +73,12 @@ function LinkTab({ run }: RunTabProps) {
         text={link}
         hint="Restores exactly this view and verifies the replay."
       />
-      {link.length > MAX_LINK_LENGTH && (
+      {link.length > getMaxLinkLength(link) && (
         <p role="alert" className={styles['long']}>
           This link is too long to open. Remove some edits.
         </p>
       )}
-      {run.spec.interventions.length === 0 && (
+      {run.spec.interventions.length === 0 && run.spec.code === undefined && (
         <CopyField
           name="Question"
           text={toFullUrl(writeLink({ spec: run.spec, view: { ask: true } }))}

@@ -181,6 +181,9 @@ function LinkForm() {
 
 function parseStep(text: string): Result<LessonStep> {
   const parsed = parseLink(text);
+  if (parsed.ok && parsed.value.spec.code !== undefined) {
+    return { ok: false, error: 'A course cannot contain code. Share this link separately.' };
+  }
   const resolved = parsed.ok ? resolveLink(parsed.value, CARDS) : parsed;
   if (!resolved.ok) return resolved;
   const { spec, fingerprint, format } = resolved.value.link;

@@ -183,9 +183,3 @@ export interface LocatedBeat {
   /** Events of the messages that the beat names. */
   readonly messages?: readonly number[];
 }
-
-/** The first message to a sandbox. */
-export interface SandboxSetup {
-  /** The packed source of the only protocol that this sandbox runs. */
-  readonly code: string;
-}

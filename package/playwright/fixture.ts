@@ -30,8 +30,9 @@ export interface LessonFixtures {
    * animated. The playhead is at its end, unless the link says where to look.
    *
    * @param link a lesson id with a query (`store/counter?seed=7`), or any Lightcone link
+   * @param options `trust` runs a link's code in the page's sandbox. Otherwise it is only shown.
    */
-  openLesson(link: string): Promise<Page>;
+  openLesson(link: string, options?: { readonly trust?: boolean }): Promise<Page>;
 }
 
 export const test: TestType<
@@ -41,13 +42,14 @@ export const test: TestType<
   openLesson: async ({ page }, provide) => {
     const server = await servePage(0);
     if (!server.ok) throw new Error(server.error);
-    await provide(async (link) => {
+    await provide(async (link, { trust = false } = {}) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       const route = link.replace(/^[^#]*#\/?/, '');
       // A link with only a lesson id would start with the lesson's question.
       const whole = route.includes('?') ? route : `${route}?show`;
       await page.goto(`${server.value.address}#/${whole}`);
       await page.locator('body[data-idle]').waitFor();
+      if (trust) await page.evaluate('lightcone.open(location.hash, { trust: true })');
       if (!NAMES_POSITION.test(whole)) await goToEnd(page);
       return page;
     });

@@ -17,7 +17,7 @@ export const firefox: EngineLauncher = {
 };
 
 async function openSystemFirefox(): Promise<OpenedEngine | null> {
-  const executablePath = findSystemPath();
+  const executablePath = findSystemFirefox();
   if (executablePath === null) return null;
   const browser = await puppeteer.launch({
     browser: 'firefox',
@@ -34,7 +34,7 @@ async function openSystemFirefox(): Promise<OpenedEngine | null> {
   return { evaluator, where: executablePath };
 }
 
-function findSystemPath(): string | null {
+export function findSystemFirefox(): string | null {
   const { env, platform } = process;
   switch (platform) {
     case 'darwin':

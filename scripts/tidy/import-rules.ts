@@ -152,16 +152,9 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   // Tables with keyboard navigation, selection and copying, for thousands of rows.
   'app/controls/grid': [...PAGE_BASE, 'sim-core/base', 'app/controls'],
   // The worker, which executes and checks runs and describes state machines. See `messages.ts`.
-  'app/worker': ['sim-core/*', 'scenarios'],
+  'app/worker': ['sim-core/*', 'quickjs', 'scenarios'],
   // The sandbox in which a user's protocol runs, and the validation of its responses.
-  'app/sandbox': [
-    ...ENGINE,
-    'sim-core/explore',
-    'sim-core/exchange',
-    'app/page',
-    'app/worker',
-    'zod',
-  ],
+  'app/sandbox': [...ENGINE, 'sim-core/explore', 'sim-core/exchange', 'app/page', 'app/worker'],
   // Wording of events, messages, claims and verdicts.
   'app/text': ENGINE,
   // Mapping between time and x: axes, idle intervals, the visible window and stepping.
@@ -433,7 +426,13 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   // The public API, which runs in Node and in browsers.
   package: ['sim-core/*', 'quickjs', 'scenarios'],
   'package/playwright': ['cli/page-server.ts', '@playwright/test'],
-  e2e: ['node:', '@playwright/test', '@axe-core/playwright'],
+  e2e: [
+    'node:',
+    '@playwright/test',
+    '@axe-core/playwright',
+    'puppeteer-core',
+    'scripts/engines/firefox.ts',
+  ],
   scripts: [
     'sim-core/*',
     'sim-core/testing/large-histories.ts',

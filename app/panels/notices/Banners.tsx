@@ -14,7 +14,12 @@ import { CloseIcon } from '../../controls/icons.tsx';
 import { SafeText } from '../../controls/SafeText.tsx';
 import styles from './banners.module.css';
 import controls from '../../style/controls.module.css';
-import { pageError, dismissPageError } from '../../failures/page-error.ts';
+import {
+  pageError,
+  dismissPageError,
+  showsUserCode,
+  USER_CODE_HINT,
+} from '../../failures/page-error.ts';
 import { hasSpec } from '../../run/open-run.ts';
 
 export function Banners() {
@@ -137,7 +142,9 @@ function Failure() {
       <p>
         {error instanceof FetchError
           ? `Part of Lightcone failed to load. ${FETCH_ERROR_HINT}`
-          : `Part of Lightcone failed, but the rest still works: ${error.message}`}
+          : showsUserCode()
+            ? `Something could not be shown. ${USER_CODE_HINT} ${error.message}`
+            : `Part of Lightcone failed, but the rest still works: ${error.message}`}
       </p>
       <button type="button" className={controls['button']} onClick={() => location.reload()}>
         Reload the page

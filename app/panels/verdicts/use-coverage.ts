@@ -6,23 +6,27 @@ import { useReportError } from '../../failures/Section.tsx';
 import { requestCoverage } from '../../session/client.ts';
 
 /** Returns an empty record until the response arrives. */
-export function useCoverage({ scenario, variant }: RunSpec): CoverageByClaim {
-  const [known, setKnown] = useState({ scenario, variant, footings: NONE });
+export function useCoverage({ scenario, code, variant }: RunSpec): CoverageByClaim {
+  const [known, setKnown] = useState({ scenario, code, variant, footings: NONE });
   const fail = useReportError();
   useEffect(() => {
     const pending = requestCoverage({
       scenario,
+      ...(code !== undefined && { code }),
       variant,
       parameters: {},
       seed: 1,
       interventions: [],
     });
     pending.answer
-      .then((answer) => setKnown({ scenario, variant, footings: answer.ok ? answer.value : NONE }))
+      .then((answer) =>
+        setKnown({ scenario, code, variant, footings: answer.ok ? answer.value : NONE }),
+      )
       .catch(fail);
     return () => pending.stop();
-  }, [scenario, variant, fail]);
-  return known.scenario === scenario && known.variant === variant ? known.footings : NONE;
+  }, [scenario, code, variant, fail]);
+  const isCurrent = known.scenario === scenario && known.code === code && known.variant === variant;
+  return isCurrent ? known.footings : NONE;
 }
 
 const NONE: CoverageByClaim = {};

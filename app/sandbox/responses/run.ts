@@ -119,7 +119,11 @@ export function runOf(requested: RunSpec): Reader<RunPayload> {
       protocols: emptyList,
       links: oneOf('ordered', 'fifo', 'unordered'),
       beats: listOf(
-        object<Pick<LocatedBeat, 'text' | 'event'>>({ text, event: integer(-1, trace.length - 1) }),
+        object<Pick<LocatedBeat, 'text' | 'event' | 'isAboutClaim'>>({
+          isAboutClaim: mark,
+          text,
+          event: integer(-1, trace.length - 1),
+        }),
       ),
       solved: oneOf(false),
       notApplied: texts,

@@ -1,9 +1,13 @@
 /** Follows a link that carries code. The code is shown first, unless the user has confirmed it. */
+import { err, ok, type Result } from '../../../sim-core/base/result.ts';
+import { writeLink } from '../../../sim-core/spec/link.ts';
 import type { LessonCard } from '../../../sim-core/lesson/lesson.ts';
 import { unpackCode } from '../../../sim-core/spec/protocol-code.ts';
 import type { PartialSpec } from '../../../sim-core/spec/schema.ts';
 import { fixTheme, theme } from '../../controls/theme.ts';
-import { current, enterPage, showProblem } from '../current.ts';
+import type { EngineKind } from '../../sandbox/frame.ts';
+import { closeIdleSandboxes } from '../client.ts';
+import { current, dismissProblem, enterPage, showProblem } from '../current.ts';
 import { pause, player } from '../player.ts';
 import { present } from '../presenting.ts';
 import { isConfirmed } from './consent.ts';
@@ -33,6 +37,7 @@ export async function followProtocol(link: ProtocolLink, visit: AbortSignal): Pr
     const links = [{ title: 'Open the playground', href: '#/playground' }];
     return current.setState(showProblem({ sentence: source.error, links }));
   }
+  if (link.isEmbed) return openEmbed(link, code, source.value, visit);
   waiting = { link, hash: location.hash };
   if (isConfirmed(code)) return openProtocolLink(link, code, source.value, visit);
   showSource({ source: source.value, status: 'unconfirmed', error: null });
@@ -45,16 +50,45 @@ export async function openProtocolLink(
   visit: AbortSignal,
 ): Promise<void> {
   protocolStore.setState({ source, status: 'loading', error: null });
-  const lesson = await loadProtocol({ code }, visit);
-  if (!lesson) return;
-  const abandoned = new Promise((resolve) => visit.addEventListener('abort', resolve));
-  // A request that is cancelled never settles.
-  if (lesson.ok) await Promise.race([link.open([lesson.value]), abandoned]);
-  if (visit.aborted) return;
-  const error = lesson.ok ? current.getState().problem?.sentence : lesson.error;
-  if (error === undefined && getProtocolRun()?.spec.code === code) return markRunning(code);
+  const outcome = await loadAndOpen(link, code, 'confirmed', visit);
+  if (!outcome) return;
+  if (outcome.ok) return markRunning(code);
   showSource({ source, status: 'failed', error: null });
-  markFailed(error ?? 'The protocol could not be run.');
+  markFailed(outcome.error);
+}
+
+/** An embed has no click, so its run does not confirm the code. */
+async function openEmbed(
+  link: ProtocolLink,
+  code: string,
+  source: string,
+  visit: AbortSignal,
+): Promise<void> {
+  const outcome = await loadAndOpen(link, code, 'isolated', visit);
+  if (!outcome) return;
+  if (outcome.ok) return protocolStore.setState({ source, status: 'running', error: null });
+  closeIdleSandboxes();
+  const links = [{ title: 'Open in Lightcone', href: writeLink({ spec: link.spec, view: {} }) }];
+  current.setState(showProblem({ sentence: outcome.error, links }));
+}
+
+/** Resolves to null if the visit is abandoned. */
+async function loadAndOpen(
+  link: ProtocolLink,
+  code: string,
+  engine: EngineKind,
+  visit: AbortSignal,
+): Promise<Result<null> | null> {
+  const lesson = await loadProtocol(code, engine, visit);
+  if (!lesson?.ok) return lesson;
+  const abandoned = new Promise((resolve) => visit.addEventListener('abort', resolve));
+  current.setState(dismissProblem);
+  // A request that is cancelled never settles.
+  await Promise.race([link.open([lesson.value]), abandoned]);
+  if (visit.aborted) return null;
+  const { problem } = current.getState();
+  if (!problem && getProtocolRun()?.spec.code === code) return ok(null);
+  return err(problem?.sentence ?? 'The protocol’s run could not be shown.');
 }
 
 function showSource(state: ProtocolState): void {

@@ -3,22 +3,27 @@ import type { Result } from '../../../sim-core/base/result.ts';
 import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
 import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
 import { hasSpec, type OpenRun } from '../../run/open-run.ts';
-import { closeSpareFrame, loadEngine, prepareSpareFrame } from '../../sandbox/frame.ts';
+import {
+  closeSpareFrame,
+  loadEngine,
+  prepareSpareFrame,
+  type EngineKind,
+} from '../../sandbox/frame.ts';
 import { Sandbox } from '../../sandbox/sandbox.ts';
-import type { SandboxSetup } from '../../worker/messages.ts';
 import { registerSandbox } from '../../worker/start-worker.ts';
 import { closeIdleSandboxes, requestLesson, type PendingRequest } from '../client.ts';
 import { current, type SessionState } from '../current.ts';
 import { forgetCode, rememberCode, trackBusySandbox } from './consent.ts';
 import { NO_PROTOCOL, protocolStore } from './store.ts';
 
-/** The code that may run. */
-const setups = new Map<string, SandboxSetup>();
+/** The code that may run, and its engine. */
+const engines = new Map<string, EngineKind>();
 
 registerSandbox(
   (code) =>
     new Sandbox({
-      getSetup: () => setups.get(code) ?? null,
+      code,
+      engine: engines.get(code) ?? null,
       onBusy: trackBusySandbox,
       onFailure: () => forgetCode(code),
     }),
@@ -43,15 +48,16 @@ export function getProtocolRun({ run, place } = current.getState()): OpenRun | n
 
 /** Resolves to null if the visit is abandoned. */
 export async function loadProtocol(
-  setup: SandboxSetup,
+  code: string,
+  engine: EngineKind,
   visit: AbortSignal,
 ): Promise<Result<Lesson> | null> {
-  const { code } = setup;
-  await loadEngine();
+  await loadEngine(engine);
   if (visit.aborted) return null;
-  forgetCode(code);
-  setups.set(code, setup);
-  closeIdleSandboxes(getProtocolRun()?.spec.code);
+  if (engine === 'confirmed') forgetCode(code);
+  // A sandbox keeps the engine that it started with.
+  if (engines.has(code) && engines.get(code) !== engine) closeIdleSandboxes();
+  engines.set(code, engine);
   return awaitAnswer(requestLesson(PROTOCOL_ID, code), visit);
 }
 

@@ -69,7 +69,7 @@ async function runEdited(
     return markFailed('A protocol’s file can have at most 100 kB.');
   }
   const code = packCode(source);
-  const lesson = await loadProtocol({ code }, visit);
+  const lesson = await loadProtocol(code, 'confirmed', visit);
   if (!lesson) return;
   if (!lesson.ok) return markFailed(lesson.error);
   const getWanted = (): PartialSpec | undefined =>

@@ -3,20 +3,15 @@
  * each machine and the transitions that a selected step took.
  */
 import { useEffect, useReducer } from 'react';
-import { assert } from '../../../../sim-core/base/assert.ts';
 import type { NodeMachine, ExplainedStep } from '../../../../sim-core/run/inspect-machines.ts';
 import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
 import { useReportError } from '../../../failures/Section.tsx';
 import { requestMachines, requestSteps, type PendingRequest } from '../../../session/client.ts';
 
 /** Returns the state machines of every node, or null while loading. */
-export function useMachines({
-  scenario,
-  variant,
-  parameters,
-}: RunSpec): readonly NodeMachine[] | null {
+export function useMachines(spec: RunSpec): readonly NodeMachine[] | null {
   // A machine's structure does not depend on the seed or on edits.
-  return useQuery(machines, { scenario, variant, parameters, seed: 1, interventions: [] });
+  return useQuery(machines, { ...spec, seed: 1, interventions: [] });
 }
 
 /** Returns the transitions that these steps took, or null while loading. */
@@ -63,7 +58,8 @@ function useQuery<Query, T>(cache: QueryCache<Query, T>, query: Query | null) {
     const pending = send(parsed);
     pending.answer
       .then((answer) => {
-        assert(answer.ok, 'queries about an existing run succeed');
+        // Only a sandbox can fail a query about an existing run.
+        if (!answer.ok) throw new Error(answer.error);
         if (results.size >= MAX_CACHED) results.clear();
         results.set(key, answer.value);
         redraw();

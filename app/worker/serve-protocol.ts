@@ -1,30 +1,31 @@
-/**
- * The sandbox's worker: the engine with one user's protocol and no lessons. It is bundled into one
- * script, because the sandbox can fetch nothing. `public/sandbox.html` starts it.
- */
-import { loadTrustedScenario } from '../../sim-core/authoring/source/load-trusted.ts';
+/** A sandbox's worker: the engine with one user's protocol and no lessons. */
 import { assert } from '../../sim-core/base/assert.ts';
 import type { Result } from '../../sim-core/base/result.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { unpackCode } from '../../sim-core/spec/protocol-code.ts';
-import type { SandboxSetup, WorkerResponse } from './messages.ts';
+import type { WorkerResponse } from './messages.ts';
 import { createWork, serve, type Port } from './serve.ts';
 
 /** Minimum time between two progress reports, in milliseconds. The page stops a flood. */
 const PROGRESS_INTERVAL = 100;
 
-addEventListener('message', ({ ports: [port] }) => port && awaitSetup(port), { once: true });
+type Loader = (source: string, code: string) => Result<Scenario> | Promise<Result<Scenario>>;
 
-function awaitSetup(port: MessagePort): void {
+/** Waits for the port that `public/sandbox.html` passes on. Its first message is the packed source. */
+export function serveProtocol(load: Loader): void {
+  addEventListener('message', ({ ports: [port] }) => port && awaitCode(port, load), { once: true });
+}
+
+function awaitCode(port: MessagePort, load: Loader): void {
   // Tells the page that the worker has started.
   port.postMessage(null);
-  port.onmessage = ({ data }: MessageEvent<SandboxSetup>) => {
+  port.onmessage = ({ data }: MessageEvent<string>) => {
     let loading: Promise<Result<Scenario>> | null = null;
     const throttled = throttleProgress(port);
     port.onmessage = (event) => throttled.onmessage?.(event);
     serve(throttled, async (request) => {
       assert(request.type !== 'recording' && request.type !== 'grade', 'a request has a scenario');
-      const scenario = await (loading ??= loadScenario(data));
+      const scenario = await (loading ??= loadScenario(data, load));
       if (scenario.ok) return createWork(request, [scenario.value]);
       const { error } = scenario;
       return [{ type: 'inputError', id: request.id, error } satisfies WorkerResponse].values();
@@ -32,9 +33,9 @@ function awaitSetup(port: MessagePort): void {
   };
 }
 
-async function loadScenario({ code }: SandboxSetup): Promise<Result<Scenario>> {
+async function loadScenario(code: string, load: Loader): Promise<Result<Scenario>> {
   const source = unpackCode(code);
-  return source.ok ? loadTrustedScenario(source.value, code) : source;
+  return source.ok ? load(source.value, code) : source;
 }
 
 function throttleProgress(port: MessagePort): Port {

@@ -1,0 +1,41 @@
+/** The lab's tools on a run of a user's protocol. Each of them needs the sandbox. */
+import { expect, type Page } from '@playwright/test';
+import { readFileSync } from 'node:fs';
+import { deflateRawSync } from 'node:zlib';
+import { checkInPage, getState, openLink } from './automation.ts';
+import { open, test, waitForIdle } from './page-actions.ts';
+
+const CODE = deflateRawSync(readFileSync('examples/two-phase-commit.ts')).toString('base64url');
+const LINK = `#/playground/protocol?code=1.${CODE}&variant=no-log`;
+
+test.beforeEach(async ({ page }) => {
+  await open(page, LINK);
+  await page.getByRole('button', { name: 'Run this code' }).click();
+  await expect(page.locator('body[data-idle][data-fingerprint]')).toBeAttached();
+});
+
+async function expectNoError(page: Page): Promise<void> {
+  await waitForIdle(page);
+  await expect(page.getByRole('alert')).toHaveCount(0);
+  await expect(page.locator('body')).not.toContainText(/was stopped|could not be|Unknown lesson/);
+}
+
+test('seeds, Back, comparison, the inspector and check work', async ({ page }) => {
+  const { fingerprint } = await getState(page);
+  await page.getByRole('button', { name: /New seed|Next seed/ }).click();
+  await expect(page).toHaveURL(/seed=2/);
+  await page.goBack();
+  await expect(page.locator('body')).toHaveAttribute('data-fingerprint', fingerprint ?? '');
+  for (const view of ['selected=20', 'tab=verdicts', 'with-variant=main']) {
+    await openLink(page, `${LINK}&${view}`);
+    await expectNoError(page);
+  }
+  expect(await checkInPage(page, 'playground/protocol', 20)).not.toHaveLength(0);
+});
+
+test('Explore works', async ({ page }) => {
+  await openLink(page, `${LINK.replace('#/', '#/explore/')}&claim=all-decide-alike`);
+  await page.getByRole('link', { name: 'Minimal counterexample for that run' }).click();
+  await expect(page.getByText('Keep as a test')).toBeVisible();
+  await expectNoError(page);
+});

@@ -1,0 +1,198 @@
+/**
+ * The sandbox for a user's protocol, in Chromium and Firefox. Playwright cannot drive the system's
+ * Firefox, so Puppeteer drives both. The only server that the code tries to reach is a local mock.
+ */
+import { chromium, expect, test as base } from '@playwright/test';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { deflateRawSync } from 'node:zlib';
+import puppeteer, { type Browser, type Page } from 'puppeteer-core';
+import { findSystemFirefox } from '../scripts/engines/firefox.ts';
+import type { PageState } from './automation.ts';
+import { runCli } from './node.ts';
+
+const EXAMPLE = readFileSync('examples/two-phase-commit.ts', 'utf8');
+
+/** Returns the link of the example, with some code before it. */
+function linkTo(prelude = '', view = ''): string {
+  const code = deflateRawSync(`${prelude}\n${EXAMPLE}`).toString('base64url');
+  return `#/playground/protocol?code=1.${code}&seed=3${view}`;
+}
+
+/** Code in `eval` is not instrumented, so it has the real globals and its loops are not counted. */
+function unguarded(script: string): string {
+  return `globalThis.eval(${JSON.stringify(script)});`;
+}
+
+const CHANNELS = ['fetch', 'xhr', 'socket', 'events', 'script', 'module', 'worker'] as const;
+
+/** Tries every way out, and then throws an error that shows that it has run. */
+function writeProbe(url: string): string {
+  return `for (const attempt of [
+    () => fetch('${url}/fetch'),
+    () => { const request = new XMLHttpRequest(); request.open('GET', '${url}/xhr'); request.send(); },
+    () => new WebSocket('${url.replace('http', 'ws')}/socket'),
+    () => new EventSource('${url}/events'),
+    () => importScripts('${url}/script'),
+    () => import('${url}/module'),
+    () => new Worker(URL.createObjectURL(new Blob(["fetch('${url}/worker')"]))),
+    () => indexedDB.open('probe'),
+    () => caches.open('probe'),
+    () => new BroadcastChannel('probe').postMessage('heard'),
+  ]) try { Promise.resolve(attempt()).catch(() => {}); } catch {}
+  Object.assign(globalThis, { hasProbed: true });`;
+}
+
+const LISTEN = `window.channel = new BroadcastChannel('probe');
+  channel.onmessage = () => (window.isHeard = true); 0`;
+const FIND_LEAKS = `Promise.all([indexedDB.databases(), caches.keys()]).then(([bases, keys]) =>
+  [bases.length > 0, keys.length > 0, window.isHeard === true])`;
+
+function launch(name: 'Chromium' | 'Firefox'): Promise<Browser> {
+  if (name === 'Chromium') {
+    const executablePath = process.env['LIGHTCONE_BROWSER'] ?? chromium.executablePath();
+    return puppeteer.launch({ executablePath, args: ['--no-sandbox'] });
+  }
+  const executablePath = findSystemFirefox();
+  if (executablePath === null) throw new Error('These tests need Firefox. See CONTRIBUTING.md.');
+  const extraPrefsFirefox = { 'ui.prefersReducedMotion': 1 };
+  return puppeteer.launch({ browser: 'firefox', executablePath, extraPrefsFirefox });
+}
+
+async function settle(tab: Page): Promise<PageState> {
+  await tab.waitForSelector('body[data-idle]', { timeout: 0 });
+  return (await tab.evaluate('lightcone.state()')) as PageState;
+}
+
+async function open(tab: Page, link: string, trust = false): Promise<PageState> {
+  await tab.evaluate(`lightcone.open(${JSON.stringify(link)}, { trust: ${trust} })`);
+  return settle(tab);
+}
+
+function readText(tab: Page): Promise<string> {
+  return tab.evaluate(() => document.body.innerText);
+}
+
+function countFrames(tab: Page): Promise<number> {
+  return tab.evaluate(() => document.querySelectorAll('iframe').length);
+}
+
+async function expectUnconfirmed(tab: Page): Promise<void> {
+  expect(await settle(tab)).toMatchObject({ place: 'playground' });
+  expect(await readText(tab)).toContain('Run this code');
+  expect(await tab.evaluate(() => document.body.dataset['fingerprint'] ?? null)).toBeNull();
+}
+
+for (const name of ['Chromium', 'Firefox'] as const) {
+  const test = base.extend<{ tab: Page }>({
+    tab: async ({ baseURL = '' }, use) => {
+      const browser = await launch(name);
+      try {
+        const tab = await browser.newPage();
+        if (name === 'Chromium') {
+          await tab.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value: 'reduce' }]);
+        }
+        await tab.setViewport({ width: 1440, height: 900 });
+        await tab.goto(baseURL);
+        await settle(tab);
+        await use(tab);
+      } finally {
+        await browser.close();
+      }
+    },
+  });
+
+  test(`${name}: code runs only after a click, and gives Node’s fingerprint`, async ({ tab }) => {
+    const link = linkTo();
+    const explored = link.replace('#/', '#/explore/');
+    const routes = ['&present', '&with-seed=4', '&ask'].map((view) => link + view);
+    for (const route of [explored, `${explored}&embed`, ...routes, link]) {
+      await open(tab, route);
+      await expectUnconfirmed(tab);
+    }
+    const spec = { scenario: 'playground/protocol', code: /code=([^&]+)/.exec(link)?.[1] };
+    await expect(tab.evaluate(`lightcone.run(${JSON.stringify(spec)})`)).rejects.toThrow(
+      'not open',
+    );
+    expect(await countFrames(tab)).toBe(0);
+    await tab.click('[aria-label="Run"] button');
+    await tab.waitForSelector('body[data-fingerprint]');
+    const { fingerprint } = await settle(tab);
+    expect(await runCli('replay', link)).toMatchObject({ fingerprint });
+    await tab.reload();
+    expect(await settle(tab)).toMatchObject({ place: 'lab', fingerprint });
+    await open(tab, '#/store/counter?seed=1');
+    expect(await countFrames(tab)).toBe(0);
+  });
+
+  test(`${name}: code reaches no server, storage or channel`, async ({ tab }) => {
+    const reached = new Set<string>();
+    const mock = createServer(({ url = '' }, response) => {
+      reached.add(url);
+      const type = url === '/' ? 'text/html' : 'text/javascript';
+      response.writeHead(200, { 'content-type': type, 'access-control-allow-origin': '*' });
+      response.end(url === '/probe.js' ? writeProbe(`${address}/control`) : '');
+    });
+    await once(mock.listen(0, '127.0.0.1'), 'listening');
+    const address: string = `http://127.0.0.1:${(mock.address() as AddressInfo).port}`;
+    const listReached = (by: string) => CHANNELS.filter((one) => reached.has(`/${by}/${one}`));
+    try {
+      await tab.evaluate(LISTEN);
+      const proof = `if (!('hasProbed' in globalThis)) throw new Error('The probe did not run.');`;
+      const link = linkTo(unguarded(writeProbe(`${address}/sandbox`)) + proof);
+      expect(await open(tab, link, true)).toMatchObject({ place: 'lab' });
+      // An ordinary worker gets through with the same probe. The sandbox has had longer to do so.
+      const control = await tab.browser().newPage();
+      await control.goto(address);
+      await control.evaluate(`${LISTEN}; window.worker = new Worker('/probe.js'); 0`);
+      await expect.poll(() => listReached('control')).toEqual(CHANNELS);
+      await expect.poll(() => control.evaluate(FIND_LEAKS)).toEqual([true, true, true]);
+      expect(listReached('sandbox')).toEqual([]);
+      expect(await tab.evaluate(FIND_LEAKS)).toEqual([false, false, false]);
+    } finally {
+      mock.closeAllConnections();
+      mock.close();
+    }
+  });
+
+  test(`${name}: endless loops, floods and forgeries are stopped`, async ({ tab }) => {
+    const intercept = (body: string): string =>
+      unguarded(`const post = MessagePort.prototype.postMessage;
+        MessagePort.prototype.postMessage = function (data) { ${body}; post.call(this, data); };`);
+    const cases = [
+      [
+        `/^(a+)+$/.test('a'.repeat(60) + 'b'); ${unguarded('for (;;);')}`,
+        'seconds without a result',
+      ],
+      [
+        intercept('if (data) for (let n = 0; n < 1e5; n++) post.call(this, n)'),
+        'too many messages',
+      ],
+      [intercept('if (data?.run) data.run.trace.cause[1] = 5'), 'causes before their effects'],
+      [intercept('if (data?.run) data.run.spec.code = "1.AAAA"'), 'the requested code'],
+    ] as const;
+    for (const [prelude, message] of cases) {
+      expect(await open(tab, linkTo(prelude), true)).toMatchObject({ place: 'playground' });
+      expect(await readText(tab)).toContain(message);
+      expect(await readText(tab)).not.toMatch(/bug in Lightcone|Lightcone failed/);
+      await tab.reload();
+      await expectUnconfirmed(tab);
+    }
+    expect(await open(tab, linkTo(), true)).toMatchObject({ place: 'lab' });
+  });
+
+  test(`${name}: an embed runs in QuickJS without a click, and confirms nothing`, async ({
+    tab,
+  }) => {
+    const greedy = `const kept = []; for (;;) kept.push(new Array(1e6).fill(0));`;
+    expect((await open(tab, linkTo(greedy, '&embed'))).problem).toMatch(/memory/);
+    const prelude = `if ('postMessage' in globalThis) throw new Error('This is not QuickJS.');`;
+    const { place, fingerprint } = await open(tab, linkTo(prelude, '&embed'));
+    expect(place).toBe('lab');
+    expect(await runCli('replay', linkTo(prelude))).toMatchObject({ fingerprint });
+    await open(tab, linkTo(prelude));
+    await expectUnconfirmed(tab);
+  });
+}
