@@ -8,10 +8,25 @@ import type { Edit } from './offers/edit.ts';
 import { editorStore, openMenu } from './editor-state.ts';
 import { withIntervention } from './offers/interventions.ts';
 import { messageAt } from './offers/message.ts';
-import { findEdit } from './offers/offers.ts';
+import type * as Offers from './offers/offers.ts';
+import { reportPageError } from '../failures/page-error.ts';
+import { load } from '../page/loads.ts';
 import type { EditTarget } from './offers/edit-context.ts';
-import { toolEdit, findTool } from './tools.ts';
+import { findTool } from './tools.ts';
 import type { ClientPoint } from '../timeline/props.ts';
+
+/** The offers are loaded when a tool is first selected, or an edit's key is first pressed. */
+const loadOffers = load(() => import('./offers/offers.ts'));
+let offers: typeof Offers | null = null;
+
+editorStore.subscribe(({ tool }) => tool !== null && withOffers(() => undefined));
+
+function withOffers(act: (loaded: typeof Offers) => void): void {
+  if (offers) return act(offers);
+  loadOffers()
+    .then((loaded) => act((offers = loaded)))
+    .catch(reportPageError);
+}
 
 export function applyEdit({ interventions }: Edit): void {
   void intervene((before) => interventions.reduce(withIntervention, before));
@@ -20,9 +35,11 @@ export function applyEdit({ interventions }: Edit): void {
 /** Applies the selected tool to the target. Without a tool, opens the edit menu. */
 export function handlePointer(run: OpenRecording, target: EditTarget, at: ClientPoint): void {
   if (!isEditable(run)) return;
-  const edit = getSelectedToolEdit(run, target);
-  if (edit) applyEdit(edit);
-  if (editorStore.getState().tool === null) editorStore.setState(openMenu(run, target, at));
+  if (editorStore.getState().tool === null) return editorStore.setState(openMenu(run, target, at));
+  withOffers(() => {
+    const edit = getSelectedToolEdit(run, target);
+    if (edit) applyEdit(edit);
+  });
 }
 
 /** Handles a click on an event in a list. Applies the selected tool, or else jumps to the event. */
@@ -35,23 +52,26 @@ export function chooseEvent(run: OpenRecording, event: number): void {
 /** Returns the edit that the selected tool would make on the target, or null. */
 export function getSelectedToolEdit(run: OpenRecording, target: EditTarget): Edit | null {
   const tool = findTool(editorStore.getState().tool);
-  return tool && isEditable(run) ? toolEdit(run, tool, target, laneOrder(run)) : null;
+  if (!tool || !offers || !isEditable(run)) return null;
+  return offers.toolEdit(run, tool, target, laneOrder(run));
 }
 
 /**
- * Applies the first of these edits that the inspected target allows. Returns false if there is
- * none.
+ * Applies the first of these edits that the inspected target allows.
+ * @param otherwise called if there is none
  */
-export function editInspected(run: OpenRecording, ids: readonly string[]): boolean {
-  if (!isEditable(run)) return false;
+export function editInspected(
+  run: OpenRecording,
+  edits: readonly string[],
+  otherwise?: () => void,
+): void {
+  if (!isEditable(run)) return;
   const target = inspectedTarget(run);
-  for (const id of ids) {
-    const edit = findEdit(run, target, id);
-    if (!edit) continue;
-    applyEdit(edit);
-    return true;
-  }
-  return false;
+  withOffers(({ toolEdit }) => {
+    const edit = toolEdit(run, { edits }, target);
+    if (edit) applyEdit(edit);
+    else otherwise?.();
+  });
 }
 
 /** Returns the inspected event as a target, or its node if the playhead has left the event. */

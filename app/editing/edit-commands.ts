@@ -20,9 +20,7 @@ export function crashNode(): void {
  * inspected.
  */
 export function partition(): void {
-  withRun((run) => {
-    if (!editInspected(run, ['partition'])) openInspectedMenu();
-  });
+  withRun((run) => editInspected(run, ['partition'], openInspectedMenu));
 }
 
 export function listCommands(): void {

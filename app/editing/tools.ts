@@ -1,9 +1,5 @@
 /** Edit tools. The selected tool applies one edit to whatever the user clicks next. */
-import type { OpenRun } from '../run/open-run.ts';
 import type { TargetKind } from '../timeline/aim.ts';
-import type { Edit } from './offers/edit.ts';
-import { findEdit } from './offers/offers.ts';
-import type { EditTarget } from './offers/edit-context.ts';
 
 export type ToolId = 'drop' | 'delay' | 'duplicate' | 'crash' | 'pause' | 'wall';
 
@@ -65,18 +61,4 @@ export const TOOLS: readonly Tool[] = [
 
 export function findTool(id: ToolId | null): Tool | null {
   return TOOLS.find((tool) => tool.id === id) ?? null;
-}
-
-/** Returns the edit that the tool would make on the target, or null. */
-export function toolEdit(
-  run: OpenRun,
-  tool: Tool,
-  target: EditTarget,
-  order?: readonly number[],
-): Edit | null {
-  for (const id of tool.edits) {
-    const found = findEdit(run, target, id, order);
-    if (found) return found;
-  }
-  return null;
 }

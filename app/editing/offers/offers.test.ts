@@ -7,9 +7,9 @@ import { SCENARIOS } from '../../../scenarios/all.ts';
 import { prepareRun } from '../../../sim-core/run/prepare.ts';
 import { SAMPLE, sampleRun } from '../../testing/sample-run.ts';
 import { withIntervention } from './interventions.ts';
-import { findEdit, flattenEdits, getLocalEditGroups, getEditGroups } from './offers.ts';
+import { findEdit, flattenEdits, getLocalEditGroups, getEditGroups, toolEdit } from './offers.ts';
 import { resolveTarget, type EditTarget } from './edit-context.ts';
-import { toolEdit, TOOLS, findTool } from '../tools.ts';
+import { TOOLS, findTool } from '../tools.ts';
 import type { OpenRun } from '../../run/open-run.ts';
 
 const store = sampleRun();
