@@ -37,7 +37,10 @@ export const coverage = union<Coverage, 'on'>('on', {
   seeds: { seeds: count, why: text },
 });
 
-export const checkRow = object<Omit<CheckRow, 'choices'>>({
+/** The page's check runs only seeds, so it has none of the omitted fields. */
+export const checkRow = object<
+  Omit<CheckRow, 'choices' | 'observation' | 'search' | 'disagreement' | 'example'>
+>({
   scenario: text,
   variant: word,
   claim: word,
