@@ -87,7 +87,7 @@ async function expectUnconfirmed(tab: Page): Promise<void> {
 
 for (const name of ['Chromium', 'Firefox'] as const) {
   const test = base.extend<{ tab: Page }>({
-    tab: async ({ baseURL = '' }, use) => {
+    tab: async ({ baseURL }, use) => {
       const browser = await launch(name);
       try {
         const tab = await browser.newPage();
@@ -95,7 +95,7 @@ for (const name of ['Chromium', 'Firefox'] as const) {
           await tab.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value: 'reduce' }]);
         }
         await tab.setViewport({ width: 1440, height: 900 });
-        await tab.goto(baseURL);
+        await tab.goto(baseURL ?? '');
         await settle(tab);
         await use(tab);
       } finally {
