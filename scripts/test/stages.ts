@@ -36,6 +36,7 @@ export const TIERS: readonly Tier[] = [
       staticCheck('types of sim-core', tool('tsc', '-p', 'sim-core')),
       staticCheck('types of scenarios', tool('tsc', '-p', 'scenarios')),
       staticCheck('types of app', tool('tsc', '-p', 'app')),
+      staticCheck('types of examples', tool('tsc', '-p', 'examples')),
       staticCheck('types of the rest', tool('tsc', '-p', '.')),
       staticCheck('lint', tool('oxlint', '--deny-warnings')),
       staticCheck('format', tool('oxfmt', '--check')),

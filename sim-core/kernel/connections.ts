@@ -47,6 +47,11 @@ export function isConnected(world: World, { from, to }: LinkState, cause: number
   const index = a.index * world.nodes.length + b.index;
   const { connections } = world.transport;
   const existing = connections[index];
+  if (existing?.up === false && world.spec.network.connectsOnSend && a.running && b.running) {
+    cancel(existing, 'connecting');
+    existing.up = true;
+    for (const side of getSides(existing)) recordLink(world, 'linkUp', side, cause);
+  }
   if (existing !== undefined) return existing.up;
   const created = (connections[index] = newConnection(a, b));
   if (!created.up) {

@@ -71,6 +71,13 @@ type Entry = QueueEntry<PendingAction>;
 /** Starts all nodes. A step names a start only to give its decisions. Returns those steps. */
 function startNodes(world: World, steps: readonly Step[]): Map<Step, TakenStep> {
   const starts = new Map<Step, TakenStep>();
+  // As in a timed run, a user's protocol starts with the clocks that it has declared.
+  const isDeclared = world.nodes.some(({ parts }) => parts[0]?.spec.crashPoints);
+  for (const step of isDeclared ? steps : []) {
+    if (!('fault' in step) || step.at !== 0 || !step.fault.type.startsWith('clock')) break;
+    const taken = takeFaultStep(world, step);
+    if (taken !== null && taken !== 'time') starts.set(step, taken);
+  }
   for (const entry of world.queue.pending()) {
     const take = getEntryName(entry);
     const step = steps.find((one) => 'take' in one && one.take === take);

@@ -48,6 +48,9 @@ export function resumeEffects(
   const { node, part } = stepContext;
   const { lives } = node;
   let done = within;
+  // A write that had to wait for the disk reaches its crash point only now.
+  if (effects[next - 1]?.type === 'persist' && crashAtPoint(world, stepContext, effects, next - 1))
+    return;
   for (let index = next; index < effects.length; index++) {
     const effect = effects[index];
     if (effect === undefined) return;
@@ -64,12 +67,21 @@ export function resumeEffects(
       awaitDisk(part.thread, { stepContext, effects, ...rest });
     }
     if (world.faultSchedule.boundaries.length > 0 && crashIfDue(world, part, effect.type)) return;
-    if (blocked) return;
-    const crashPoint = part.spec.crashPoints ? passCrashPoint(world, part, effects, index) : null;
-    if (crashPoint === null) continue;
-    const skipped = listOutputs(effects.slice(index + 1));
-    return void crash(world, node, { cause: stepContext.step, crashPoint, skipped });
+    if (blocked || crashAtPoint(world, stepContext, effects, index)) return;
   }
+}
+
+/** Passes the crash point after this effect, if there is one. Returns true if the node crashes. */
+function crashAtPoint(
+  world: World,
+  { node, part, step }: StepContext,
+  effects: readonly Effect[],
+  index: number,
+): boolean {
+  const crashPoint = part.spec.crashPoints ? passCrashPoint(world, part, effects, index) : null;
+  if (crashPoint === null) return false;
+  const skipped = listOutputs(effects.slice(index + 1));
+  return crash(world, node, { cause: step, crashPoint, skipped });
 }
 
 /**

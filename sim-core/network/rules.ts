@@ -66,6 +66,8 @@ export type LinkKind = 'ordered' | 'fifo' | 'unordered';
 
 export interface Network {
   readonly links: LinkKind;
+  /** If true, a message between two running nodes reopens their broken connection at once. */
+  readonly connectsOnSend?: boolean;
   /**
    * The rules for a link are tried in order. The first one that drops, delays or duplicates the
    * message decides its outcome.

@@ -38,6 +38,7 @@ export function findChoice(trace: Trace, event: TraceEvent): ScheduledChoice | n
         ? { take: servedName(trace.event(event.cause)) }
         : null;
     case 'linkUp':
+      if (event.cause >= 0 && trace.kind(event.cause) === 'step') return null;
       return node < event.peer ? { take: `connect ${node}<>${event.peer}` } : null;
     case 'linkDown':
       return isReset(trace, event)

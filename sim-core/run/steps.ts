@@ -25,7 +25,7 @@ export function withSteps(
 
 /** True for the start of a node that decides nothing in it. Every run begins with these. */
 export function isPlainStart(step: Step): boolean {
-  const isStart = 'take' in step && step.take.startsWith('start ');
+  const isStart = 'take' in step && /^start [^>/]*$/.test(step.take);
   return isStart && step.choices === undefined && step.crashAt === undefined;
 }
 

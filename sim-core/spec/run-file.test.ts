@@ -184,6 +184,10 @@ test.each<readonly [object | string, RegExp]>([
   [{ ...VALID_FILE, spec: { ...VALID_FILE.spec, seed: -1 } }, /seed must not be negative/],
   [
     { ...VALID_FILE, spec: { ...VALID_FILE.spec, code: 'alert(1)' } },
+    /The code in this link is damaged/,
+  ],
+  [
+    { ...VALID_FILE, spec: { ...VALID_FILE.spec, script: 'alert(1)' } },
     /with only the fields scenario/,
   ],
   [{ ...VALID_FILE, spec: { ...VALID_FILE.spec, parameters: { seed: 1 } } }, /“seed” is reserved/],

@@ -43,7 +43,7 @@ export interface Sim<M> {
   atEnd(name: string, condition: Condition, options?: ClaimOptions): void;
   /** Claims that a condition is true at some point of some run, and finds such a run. */
   possible(name: string, condition: Condition, options?: ClaimOptions): void;
-  /** Claims something about every change of a node's state, including a crash. */
+  /** Claims something about every change of a node's state, including one by a crash. */
   everyStep<S>(
     name: string,
     role: Nodes<S>,

@@ -43,6 +43,8 @@ export function unpack(value: Json): unknown {
 
 const MAX_DEPTH = 64;
 const MAX_PATH = 6;
+/** Stops a list or a string that doubles in each step, long before it fills the memory. */
+const MAX_LENGTH = 100_000;
 const ALLOWED = 'States and messages can hold only JSON values, sets and maps.';
 
 /** Not an `Error`, because the path is collected while it propagates and no trace is needed. */
@@ -56,6 +58,8 @@ class InvalidData {
 }
 
 function packValue(value: unknown, before: Json | undefined, depth: number): Json {
+  if (typeof value === 'string' && value.length > MAX_LENGTH)
+    throw new InvalidData('has over 100,000 characters.');
   if (value === null || typeof value === 'string' || typeof value === 'boolean') return value;
   if (typeof value === 'number') {
     // Adding zero turns -0 into 0.
@@ -95,6 +99,7 @@ function packObject(value: Record<string, unknown>, before: Fields | null, depth
 }
 
 function packList(list: readonly unknown[], before: Json | undefined, depth: number): Json[] {
+  if (list.length > MAX_LENGTH) throw new InvalidData('has over 100,000 items.');
   const old: Json[] | null = Array.isArray(before) ? before : null;
   const items: Json[] = [];
   let isUnchanged = old?.length === list.length;

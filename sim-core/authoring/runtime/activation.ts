@@ -12,6 +12,7 @@ import { findLine, suggestName, UsageError } from '../program/errors.ts';
 import type { VectorClock } from '../program/program.ts';
 import { show } from './arguments.ts';
 import type { Definition, RoleDefinition } from './definition.ts';
+import { guards } from './guards.ts';
 
 /** Thrown to stop the user's code. It is not an `Error`, because a stack trace is slow. */
 export const STOP = Object.freeze({ message: 'Lightcone pauses this code here. Do not catch it.' });
@@ -67,6 +68,8 @@ export class Activation {
   journal: Journal | null = null;
   /** Why the code was stopped. If it catches the stop and continues, that has no effect. */
   stopped: Request | 'waiting' | null = null;
+  /** True while a `where` or the condition of `me.waitUntil` runs. */
+  isTesting = false;
   private readonly answers: Answers;
   private choices = 0;
   private draws = 0;
@@ -81,7 +84,20 @@ export class Activation {
   /** True if an action should take effect. Throws if the code has been stopped. */
   get mayAct(): boolean {
     if (this.stopped !== null) throw STOP;
-    return this.isLive;
+    if (!this.isTesting) return this.isLive;
+    throw new UsageError('A condition can only read me.state and its message. Act after the wait.');
+  }
+
+  /** Wraps a condition. It must not act, because a resumed script does not repeat its tests. */
+  guardCondition(condition: (...args: unknown[]) => unknown): (...args: unknown[]) => unknown {
+    return (...args) => {
+      this.isTesting = true;
+      try {
+        return condition(...args);
+      } finally {
+        this.isTesting = false;
+      }
+    };
   }
 
   emit(effect: Effect): void {
@@ -95,6 +111,8 @@ export class Activation {
 
   stop(reason: Request | 'waiting'): never {
     this.stopped ??= reason;
+    // A loop that catches the stop ends with its next iteration.
+    guards.iterations = Infinity;
     throw STOP;
   }
 

@@ -46,7 +46,13 @@ export function toName(value: unknown, what: string): string {
     const expected = `up to ${MAX_NAME_LENGTH} letters, digits, spaces, hyphens or underscores`;
     throw new UsageError(`${what} should be ${expected}, not ${show(value)}.`);
   }
-  return value;
+  return refuseInherited(value, what);
+}
+
+/** Names become keys of objects, so a name must not be one that every object inherits. */
+export function refuseInherited(name: string, what: string): string {
+  if (!(name in Object.prototype)) return name;
+  throw new UsageError(`${what} cannot be “${name}”, because JavaScript uses that name.`);
 }
 
 /** Validates the type of a machine's event, which may also have dots. */

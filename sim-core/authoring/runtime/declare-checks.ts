@@ -43,7 +43,8 @@ export function toNamed(
   const maxLength = kind === 'parameter' ? MAX_ID_LENGTH : 2 * MAX_ID_LENGTH;
   const base = words.join('-').slice(0, maxLength).replace(/-$/, '');
   let id = base;
-  for (let n = 2; earlier.some((one) => one.id === id); n++) id = `${base}-${n}`;
+  for (let n = 2; id in Object.prototype || earlier.some((one) => one.id === id); n++)
+    id = `${base}-${n}`;
   return { id, title, line: findLine(file) };
 }
 

@@ -15,6 +15,7 @@ const LINKS = ['unordered', 'fifo', 'tcp'] as const;
 const LINK_SETTINGS = ['latency', 'tailLatency', 'lossRate', 'duplicationRate'];
 const MID_STEP_PROBABILITY = 0.2;
 const DEFAULT_DURATION = ms(2000);
+const MAX_DURATION = ms(3_600_000);
 
 /** By default a run continues for this long after its last fault. */
 const RECOVERY_TIME = ms(1000);
@@ -102,7 +103,7 @@ export function declareClock(
 /** Returns the duration of a protocol that declares none. */
 export function getDefaultDuration(faults: readonly FaultDeclaration[]): Micros {
   const ends = faults.map((fault) => getLatestEnd(fault, faults) + RECOVERY_TIME);
-  return Math.max(DEFAULT_DURATION, ...ends);
+  return Math.min(Math.max(DEFAULT_DURATION, ...ends), MAX_DURATION);
 }
 
 /** Checks the declarations against each other, once all of them are known. */

@@ -4,7 +4,7 @@ import { majoritySize } from '../../base/integers.ts';
 import { pack } from '../program/data.ts';
 import { findLine, suggestName, UsageError } from '../program/errors.ts';
 import { show, toFunction, toInteger, toList, toName, toOptions } from './arguments.ts';
-import type { Options } from './arguments.ts';
+import { refuseInherited, type Options } from './arguments.ts';
 import { requireDescribing } from './definition.ts';
 import type { Definition, RoleDefinition, UserFunction } from './definition.ts';
 import { API_OBJECTS } from './guards.ts';
@@ -119,7 +119,7 @@ export function packInitialState(state: unknown, name: string): Fields {
   const packed = getFields(pack(state, name));
   return Object.fromEntries(
     Object.keys(state).map((field) => [
-      field,
+      refuseInherited(field, 'A field of the state'),
       packed[field] ?? pack(Reflect.get(state, field), `${name}.${field}`),
     ]),
   );

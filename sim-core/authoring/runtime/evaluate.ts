@@ -6,9 +6,20 @@ import { show } from './arguments.ts';
 import type { ClaimDefinition, Definition, Reading } from './definition.ts';
 import { guards } from './guards.ts';
 import { findPosition, readHistory } from './read-history.ts';
-import { readState, TIME_IS_UNKNOWN } from './read-system.ts';
+import { readState } from './read-system.ts';
 
 export function evaluateClaim(
+  definition: Definition,
+  claim: ClaimDefinition,
+  source: ClaimSource,
+  explains: boolean,
+): Evaluation {
+  guards.needsTime = false;
+  const evaluation = runCondition(definition, claim, source, explains);
+  return guards.needsTime ? { type: 'needs time' } : evaluation;
+}
+
+function runCondition(
   definition: Definition,
   claim: ClaimDefinition,
   source: ClaimSource,
@@ -28,7 +39,6 @@ export function evaluateClaim(
       ? { type: 'value', value, reads: reading.reads }
       : { type: 'value', value };
   } catch (error) {
-    if (error === TIME_IS_UNKNOWN) return { type: 'needs time' };
     return { type: 'error', error: describeError(error, definition.file, claim.line) };
   } finally {
     definition.reading = null;

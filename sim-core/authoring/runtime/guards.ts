@@ -21,6 +21,8 @@ export const API_OBJECTS = new WeakSet<object>();
 
 export const guards = {
   iterations: 0,
+  /** True if the current claim asked for an unknown time, even if it caught the error. */
+  needsTime: false,
   /** Collects variables while code runs outside all handlers. Otherwise null. */
   outer: null as OuterVariable[] | null,
   /** Receives `console.log` while a node takes a step. */
@@ -73,8 +75,16 @@ function digest(value: unknown, depth: number): string {
   if (isOpaque(value) || depth > MAX_DEPTH) return '';
   const isCollection = value instanceof Set || value instanceof Map;
   let text = '{';
-  for (const [key, item] of isCollection ? value.entries() : Object.entries(value)) {
+  for (const [key, item] of isCollection ? value.entries() : listFields(value)) {
     text += `${digest(key, depth + 1)}:${digest(item, depth + 1)},`;
   }
   return `${text}}`;
+}
+
+/** Does not call getters, because they are the user's code. */
+function listFields(object: object): [string, unknown][] {
+  return Object.keys(object).map((key) => [
+    key,
+    Object.getOwnPropertyDescriptor(object, key)?.value,
+  ]);
 }

@@ -70,7 +70,9 @@ export class HandlerNode implements Record<keyof HandlerContext<never, never>, u
     if (typeof request !== 'object' || request === null || !('from' in request)) {
       throw new UsageError(`me.replyTo takes a received message first, not ${show(request)}.`);
     }
-    const callId = 'callId' in request && request.callId ? String(request.callId) : '';
+    const given = 'callId' in request && request.callId ? String(request.callId) : '';
+    // A call ends with its reply, so a reply to that reply is an ordinary message.
+    const callId = request.from !== this.name && given.startsWith(`${this.name}#`) ? '' : given;
     sendMessage(this.#activation, request.from, { type, body, callId, isReply: true });
   }
 
@@ -198,7 +200,8 @@ export class HandlerNode implements Record<keyof HandlerContext<never, never>, u
 }
 
 export function addNote(activation: Activation, text: string): void {
-  if (activation.mayAct) activation.emit({ type: 'note', params: text.slice(0, MAX_NOTE_LENGTH) });
+  if (activation.isTesting || !activation.mayAct) return;
+  activation.emit({ type: 'note', params: text.slice(0, MAX_NOTE_LENGTH) });
 }
 
 function refuseWait(method: string): never {

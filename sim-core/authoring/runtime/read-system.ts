@@ -7,9 +7,10 @@ import { unpack } from '../program/data.ts';
 import { UsageError } from '../program/errors.ts';
 import { toBody } from '../program/payload.ts';
 import type { Definition, Reading, RoleDefinition } from './definition.ts';
+import { guards } from './guards.ts';
 
 /** Thrown if a claim reads a time during model checking. */
-export const TIME_IS_UNKNOWN = new UsageError('The model checker has no time.');
+const TIME_IS_UNKNOWN = new UsageError('The model checker has no time.');
 
 export interface NodeReading {
   readonly name: string;
@@ -96,8 +97,9 @@ export function readTime(definition: Definition): number {
 }
 
 export function toMilliseconds(micros: number | null | undefined): number {
-  if (micros === null || micros === undefined) throw TIME_IS_UNKNOWN;
-  return micros / 1000;
+  if (micros !== null && micros !== undefined) return micros / 1000;
+  guards.needsTime = true;
+  throw TIME_IS_UNKNOWN;
 }
 
 function requireClaim({ reading }: Definition, message: string): Reading {

@@ -64,7 +64,7 @@ export class ScriptNode
   }
 
   override waitUntil(given: unknown, options?: unknown): boolean {
-    const condition = toFunction(given, 'The condition of me.waitUntil');
+    const condition = this.#toCondition(given, 'The condition of me.waitUntil');
     const timer = toTimeout(toOptions(options, 'me.waitUntil', ['timeout']));
     this.#wait({ types: [], count: 1, condition, timer });
     return Boolean(condition());
@@ -81,9 +81,13 @@ export class ScriptNode
     if (rest > 0) this.sleep(rest / 1000);
   }
 
+  #toCondition(given: unknown, what: string): (...args: unknown[]) => unknown {
+    return this.#activation.guardCondition(toFunction(given, what));
+  }
+
   #gather(count: number, type: unknown, options: Options): unknown[] {
     const where =
-      options['where'] === undefined ? undefined : toFunction(options['where'], '“where”');
+      options['where'] === undefined ? undefined : this.#toCondition(options['where'], '“where”');
     return this.#wait({ types: toTypes(type), count, where, timer: toTimeout(options) }).map(
       unpackMessage,
     );
@@ -103,7 +107,9 @@ export class ScriptNode
 }
 
 function toTypes(given: unknown): string[] {
-  return toList(given).map((type) => toName(type, 'A message type'));
+  const types = toList(given).map((type) => toName(type, 'A message type'));
+  if (types.length > 0) return types;
+  throw new UsageError('The list of message types is empty, so no message could end this wait.');
 }
 
 function toTimeout({ timeout }: Options): Wait['timer'] {

@@ -14,6 +14,7 @@ import { compareNames } from '../../base/names.ts';
 import { pack, unpack } from '../program/data.ts';
 import { findLine, UsageError } from '../program/errors.ts';
 import { createDivergence, type Activation, type Journal, type MessageData } from './activation.ts';
+import { guards } from './guards.ts';
 import { unpackMessage } from './messages.ts';
 import { unpackState } from './read-system.ts';
 import { ScriptNode, type Wait } from './script-node.ts';
@@ -134,7 +135,7 @@ class Round {
       if (!activation.isLive) throw createDivergence();
       this.keepState();
     }
-    if (activation.stopped === 'waiting') activation.stopped = null;
+    if (activation.stopped === 'waiting') [activation.stopped, guards.iterations] = [null, 0];
     activation.journal = null;
     activation.isLive = true;
     return this.result;

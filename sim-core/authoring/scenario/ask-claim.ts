@@ -1,5 +1,6 @@
 /** Evaluates a claim's condition, and records what it read. */
 import { assert } from '../../base/assert.ts';
+import { canonical } from '../../base/json.ts';
 import type { NodeView, SystemView } from '../../trace/event.ts';
 import type { ClaimDeclaration } from '../program/declaration.ts';
 import type { Build, Evaluation, HistoryData } from '../program/program.ts';
@@ -68,6 +69,15 @@ export function isReported({ kind }: UserClaim, evaluation: Evaluation): boolean
 }
 
 /** True if an `everyStep` claim applies to this change of a node. */
-export function isRelevantChange({ nodes }: UserClaim, before: NodeView, after: NodeView): boolean {
-  return before.status !== 'not started' && nodes.includes(after.name);
+export function isRelevantChange(claim: UserClaim, before: NodeView, after: NodeView): boolean {
+  if (before.status === 'not started' || !claim.nodes.includes(after.name)) return false;
+  // A step that changes nothing leaves no trace in a search, so it does not count in a run either.
+  const role = claim.build.declaration.roles.find(({ nodes }) => nodes.includes(after.name));
+  const initial = role?.machine?.contexts[after.name] ?? role?.state ?? {};
+  const describe = ({ value, fields }: NodeView): string =>
+    canonical([
+      role?.machine ? (value ?? role.machine.value) : null,
+      Object.keys(initial).map((field) => (field in fields ? fields : initial)[field] ?? null),
+    ]);
+  return describe(before) !== describe(after);
 }

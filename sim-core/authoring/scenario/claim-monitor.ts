@@ -55,7 +55,11 @@ export class ClaimMonitor implements Monitor {
     if (claim.kind === 'atEnd' && system !== null) {
       this.evaluate(events - 1, { system, history: this.history?.data ?? null });
       if (this.judgement && cut) return unknown('The run stopped too early to decide.');
-      return this.judgement ?? holds(`${name} is true when the run ends.`, 1);
+      if (!this.judgement) return holds(`${name} is true when the run ends.`, 1);
+      const { duration } = claim.build.declaration;
+      if (system.getTime() !== duration) return this.judgement;
+      const busy = `The run was still busy after ${duration / 1000} ms, which sim.duration sets.`;
+      return { ...this.judgement, sentence: `${this.judgement.sentence} ${busy}` };
     }
     if (claim.kind === 'possible')
       return this.judgement ?? holds(`${name} does not happen in this run.`, 1);

@@ -36,9 +36,24 @@ export function findGap(searched: SearchedClaim, limits: LimitsMet): Gap | null 
     const advice = `To accept a bound, declare it, as in sim.explore({ ${options} }).`;
     return { why: `No violation was found, but ${cause}. ${advice}`, isDeclared: false };
   }
-  if (usedUp.length === 0) return null;
-  const bounds = describeBudgets(usedUp, limits.budgets);
-  return { why: `States beyond these bounds are not checked: ${bounds}.`, isDeclared: true };
+  const bounds = [
+    ...(usedUp.length > 0 ? [describeBudgets(usedUp, limits.budgets)] : []),
+    ...listAssumptions(searched.declaration, limits.budgets),
+  ];
+  if (bounds.length === 0) return null;
+  const limit = `States beyond these bounds are not checked: ${bounds.join('; ')}.`;
+  return { why: limit, isDeclared: true };
+}
+
+/** Lists the bounds that exclude runs even if they never hold back a step. */
+function listAssumptions({ faults, budgets }: Declaration, { crashes }: Budgets): string[] {
+  const declared = faults
+    .filter(({ type, chance }) => type === 'crash' && chance.num > 0)
+    .reduce((total, { count }) => total + count, 0);
+  return [
+    ...(crashes < declared ? [describeLimit('a crash', 'occurs', crashes)] : []),
+    ...budgets.longTimers.map((timer) => `“${timer}” fires only when nothing else can happen`),
+  ];
 }
 
 /** Returns a clause about a declared fault that the claim may depend on, or null. */

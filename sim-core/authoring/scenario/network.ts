@@ -17,7 +17,7 @@ export function createNetwork(declaration: Declaration): Network {
     : nodes.flatMap((from) =>
         nodes.flatMap((to) => toRules(getLinkSettings(declaration, from, to), { from, to })),
       );
-  return { links: link === 'tcp' ? 'ordered' : link, rules };
+  return { links: link === 'tcp' ? 'ordered' : link, connectsOnSend: true, rules };
 }
 
 export function getLinkSettings({ network }: Declaration, from: string, to: string): LinkSettings {

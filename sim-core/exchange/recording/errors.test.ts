@@ -35,7 +35,7 @@ describe('a file is rejected if it', () => {
     [
       'has an unknown link type',
       buildRecordingFile([], { links: 'tcp' }),
-      'In the recording, “links” must be “ordered” or “unordered”, not “tcp”.',
+      'In the recording, “links” must be “ordered”, “fifo” or “unordered”, not “tcp”.',
     ],
     [
       'lists a node twice',

@@ -12,7 +12,8 @@ export const CUT_OFF =
   'The claim is false in a state where only a timer’s budget stops the run. ' +
   'The run may never make it true.';
 
-export const CYCLE = 'The claim stays false on a cycle of states, so a run may never make it true.';
+export const CYCLE =
+  'The claim is false on a cycle of states, so a run may never settle with it true.';
 
 const UNTIMED_ONLY =
   'The search ignores time and found a violation, but the same steps do not violate the claim ' +

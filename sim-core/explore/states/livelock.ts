@@ -1,7 +1,7 @@
 /**
  * Detection of cycles of states. A claim about the end of a run says nothing about a run that never
- * ends, so a search must not report that it holds if a cycle keeps it false. Fairness is ignored:
- * the cycle may exist only because a message is never delivered.
+ * ends, so a search must not report that it holds if it is false on a cycle. Fairness is
+ * ignored: the cycle may exist only because a message is never delivered.
  */
 import { newRow, type Row, type StateSet } from './rows.ts';
 import { createMoveList, type StateSpace } from './space.ts';
@@ -14,18 +14,18 @@ export interface StateGraph {
 }
 
 /**
- * True if a cycle has only states that pass `isOnCycle`. This is a depth-first search.
+ * True if a cycle has a state that passes `isWanted`. This depth-first search merges strongly
+ * connected components as it finds them (Couvreur, "On-the-fly verification of linear temporal
+ * logic", 1999).
  * @param roots states that include at least one of each cycle
  */
 export function hasCycle(
   { space, rows, symmetry }: StateGraph,
   roots: Iterable<number>,
-  isOnCycle: (row: Row) => boolean,
+  isWanted: (row: Row) => boolean,
 ): boolean {
   const [row, next, key, moves] = [newRow(), newRow(), newRow(), createMoveList()];
-  const listSuccessors = (state: number): number[] => {
-    rows.read(state, row);
-    if (!isOnCycle(row)) return [];
+  const listSuccessors = (): number[] => {
     space.listAllMoves(row, moves);
     return moves.moves.slice(0, moves.count).map((move, i) => {
       space.take(row, move, moves.positions[i] ?? 0, next);
@@ -33,18 +33,35 @@ export function hasCycle(
       return rows.find(symmetry ? key : next);
     });
   };
-  const isOnPath = new Map<number, boolean>();
-  const path = [{ state: -1, successors: [...roots] }];
+  /** The states of unfinished components. */
+  const open: number[] = [];
+  /** Each visited state's index in `open`, or `FINISHED`. */
+  const indexes = new Map<number, number>();
+  const components: { readonly first: number; readonly hasWanted: boolean }[] = [];
+  const path = [{ index: -1, successors: [...roots] }];
   for (let top = path.at(-1); top !== undefined; top = path.at(-1)) {
     const state = top.successors.pop();
     if (state === undefined) {
-      isOnPath.set(top.state, false);
       path.pop();
-    } else if (isOnPath.get(state)) return true;
-    else if (state >= 0 && !isOnPath.has(state)) {
-      isOnPath.set(state, true);
-      path.push({ state, successors: listSuccessors(state) });
+      if (components.at(-1)?.first !== top.index) continue;
+      components.pop();
+      for (const one of open.splice(top.index)) indexes.set(one, FINISHED);
+      continue;
+    }
+    const known = state < 0 ? FINISHED : indexes.get(state);
+    if (known === undefined) {
+      const index = open.push(state) - 1;
+      indexes.set(state, index);
+      rows.read(state, row);
+      components.push({ first: index, hasWanted: isWanted(row) });
+      path.push({ index, successors: listSuccessors() });
+    } else if (known !== FINISHED) {
+      const oldest = components.findLastIndex(({ first }) => first <= known);
+      if (components.slice(oldest).some(({ hasWanted }) => hasWanted)) return true;
+      components.length = oldest + 1;
     }
   }
   return false;
 }
+
+const FINISHED = -1;

@@ -169,6 +169,7 @@ export class StateSearch implements Search {
   private begin(): void {
     const { check, next } = this;
     this.space.first(next);
+    if (next.length < 0) return this.end('memory');
     check?.checkFirst(next);
     if (!check?.asymmetry) this.visit(NO_PARENT, 0);
     if (check?.asymmetry) this.restartWithLessSymmetry(check);

@@ -1,0 +1,216 @@
+/** Runs, steps, searches and traces of the same protocols must agree with each other. */
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { canonical } from '../base/json.ts';
+import { shrink } from '../explore/shrink.ts';
+import { searchStates } from '../explore/states/search.ts';
+import { mergeShards, toShardResult } from '../explore/states/shards.ts';
+import { referenceStepper } from '../kernel/stepper.ts';
+import { extractSteps } from '../run/extract-steps.ts';
+import type { RunResult } from '../run/run.ts';
+import { withSteps } from '../run/steps.ts';
+import { getRunTrace, getVerdict, listEvents, loadBody } from '../testing/user-protocol.ts';
+import { replayLink, toLink, unwrap } from '../testing/user-protocol.ts';
+import { lightCone, relation } from '../trace/causality.ts';
+
+/** A leader picks a value for two followers. The claim `outcome` fails with the final state. */
+const toBody = (faults: string, names: string, outcomes: readonly string[] = []) => `
+  const [first, ...others] = ${names};
+  const leader = sim.role(first, { state: { acks: 0, tries: 0 }, durable: ['tries'] });
+  const followers = sim.role('follower', { names: others, state: { value: 0 },
+    durable: ['value'] });
+  leader.run((me) => {
+    if (me.state.tries++ > 0) return;
+    me.mark('start');
+    const value = me.choose([1, 2]);
+    me.state.acks = me.callMany(followers, 'set', { value }, { reply: 'ack', timeout: 12 }).length;
+    me.mark('end');
+  });
+  followers.on('set', (me, { value }) => {
+    if (me.chance(0.2)) return;
+    me.mark('set');
+    me.reply('ack');
+    me.state.value = value;
+    me.sync();
+  });
+  ${faults};
+  const values = () => followers.states.map(({ value }) => value);
+  const outcome = () => [leader.state.acks, ...values()].join('');
+  sim.always('stored', () => values().filter(Boolean).length >= leader.state.acks);
+  sim.atEnd('agree', () => values()[0] === values()[1]);
+  sim.everyStep('grows', followers, (before, after) => after.value > before.value);
+  sim.forAllPairs('ordered', (a, b) =>
+    a.label !== 'set' || b.label !== 'end' || sim.happensBefore(a, b));
+  for (const one of ${JSON.stringify(outcomes)}) sim.atEnd('not ' + one, () => outcome() !== one);`;
+
+const NAMES = `['leader', 'F1', 'F2']`;
+const CASES = [
+  ['', NAMES],
+  ['sim.network({ lossRate: 0.3 }); sim.explore({ maxLosses: 4 })', NAMES],
+  [`sim.network({ to: 'F2', lossRate: 0.3, duplicationRate: 0.1 })`, NAMES],
+  [`sim.network({ link: 'fifo' }); sim.crash(followers, { at: [0, 15], for: 3, count: 1 })`, NAMES],
+  [`sim.network({ link: 'tcp' }); sim.crash(leader, { midStep: true, for: 3 })`, NAMES],
+  [`sim.network({ link: 'tcp' }); sim.crash(followers, { at: [0, 9], for: 1, count: 1 })`, NAMES],
+  [`sim.disk({ syncLatency: [1, 3] }); sim.crash([leader, 'F1'], { midStep: true })`, NAMES],
+  [`sim.pause(followers, { at: [0, 5], for: 6 }); sim.crash(leader, { at: 9, for: 1 })`, NAMES],
+  [
+    `sim.crash(followers, { afterSending: 'ack', probability: 0.4 })`,
+    `['start here', 'ack', 'set']`,
+  ],
+  [`sim.crash(followers, { at: [0, 9], count: 1 })`, `['główny', 'é', 'é 2']`],
+];
+
+const OUTCOMES = [0, 1, 2].flatMap((acks) =>
+  ['00', '01', '10', '11', '02', '20', '22'].map((values) => `${acks}${values}`),
+);
+
+function listOutcomes(all: readonly { claim: string; outcome: string }[]): string[] {
+  return all.map(({ claim, outcome }) => `${claim} ${outcome}`);
+}
+
+function replayAsSteps(result: RunResult): RunResult {
+  const steps = extractSteps(getRunTrace(result)).map(({ step }) => step);
+  return replayLink(toLink(withSteps(result.spec, steps)));
+}
+
+describe.each(CASES)('with “%s” and %s', (faults, names) => {
+  const protocol = loadBody(toBody(faults, names));
+
+  it('the search finds every final state and violation that a seed finds', () => {
+    const all = loadBody(toBody(faults, names, OUTCOMES));
+    const seeded = all
+      .runSeeds(1000, { skipFingerprint: true })
+      .flatMap(({ verdicts }) => verdicts);
+    const violations = new Set(listOutcomes(seeded).filter((one) => one.endsWith('violated')));
+    expect(violations.size).toBeGreaterThan(5);
+    expect(violations).not.toContain('no-errors violated');
+    const found = listOutcomes(all.search().findings);
+    expect([...violations].filter((one) => !found.includes(one))).toEqual([]);
+  });
+
+  it('symmetry changes no verdict, and each counterexample replays from its link', () => {
+    const { findings } = protocol.search();
+    expect(listOutcomes(findings)).toEqual(
+      listOutcomes(protocol.search({ symmetry: false }).findings),
+    );
+    for (const finding of findings.filter(({ outcome }) => outcome === 'violated')) {
+      const replayed = protocol.replayCounterexample(finding.claim, finding);
+      expect(getVerdict(replayed, finding.claim).outcome).toBe('violated');
+    }
+  });
+
+  it('shards agree with one search', () => {
+    const options = { depth: 40, symmetry: false };
+    const parts = [1, 2].map((part) => {
+      const search = searchStates(protocol.model, { ...options, shard: { part, of: 2 } });
+      search.advance(Infinity);
+      return toShardResult(search);
+    });
+    const [merged, { states, findings }] = [mergeShards(parts), protocol.search(options)];
+    expect(merged).toMatchObject({ states, findings });
+  });
+
+  it('each run repeats as steps, and with the reference stepper', () => {
+    for (const result of protocol.runSeeds(20, { record: true })) {
+      const replayed = replayAsSteps(result);
+      expect(replayed.notApplied).toEqual([]);
+      expect(listOutcomes(replayed.verdicts)).toEqual(listOutcomes(result.verdicts));
+      const reference = protocol.run(result.spec.seed, { stepper: referenceStepper() });
+      expect(reference.fingerprint).toBe(result.fingerprint);
+    }
+  });
+
+  it('the order of marks is the causality of the trace', () => {
+    for (const result of protocol.runSeeds(30, { record: true })) {
+      const trace = getRunTrace(result);
+      const marks = listEvents(result, 'fact').filter(({ type }) => type === 'marked');
+      const resets = listEvents(result, 'linkDown');
+      for (const later of marks) {
+        const cone = lightCone(trace, later.index);
+        for (const { index, node, data } of marks.filter((one) => one !== later)) {
+          const isBefore = data.past[node] <= (later.data.past[node] ?? 0);
+          const isInCone = relation(trace, cone, later.index, index) === 'past';
+          // The trace also links a crash to the peer's broken connection, which no protocol sees.
+          const hasReset = resets.some((one) => index < one.index && one.index < later.index);
+          if (isBefore || !hasReset) expect(isBefore).toBe(isInCone);
+        }
+      }
+    }
+  });
+});
+
+it('symmetry reduces the states of nodes that behave alike', () => {
+  const protocol = loadBody(toBody('', NAMES));
+  expect(protocol.search().states).toBeLessThan(protocol.search({ symmetry: false }).states);
+});
+
+it('steps repeat what a node reads from a skewed clock when it starts', () => {
+  const result = loadBody(`
+    const a = sim.role('a', { count: 2 });
+    a.run((me) => { me.note(me.now()); me.sleep(5); me.note([me.now(), me.random(0, 999)]); });
+    sim.skew(a, [-50, 50]); sim.drift(a, [-0.1, 0.1]);`).run();
+  const listNotes = (one: RunResult) => listEvents(one, 'note').map(({ data }) => data);
+  expect(listNotes(replayAsSteps(result))).toEqual(listNotes(result));
+});
+
+it('shrinking keeps the choices and the crash point that matter', () => {
+  const protocol = loadBody(toBody(`sim.crash(followers, { midStep: true })`, NAMES));
+  const failing = protocol
+    .runSeeds(30)
+    .find((one) => getVerdict(one, 'stored').outcome !== 'holds');
+  const { spec, steps } = unwrap(shrink(protocol.scenario, failing.spec, { claim: 'stored' }));
+  expect(getVerdict(replayLink(toLink(spec)), 'stored').outcome).toBe('violated');
+  expect(steps).toContainEqual(expect.objectContaining({ choices: ['no'], crashAt: 1 }));
+  expect(steps.length).toBeLessThanOrEqual(5);
+});
+
+it('choices follow their weights', () => {
+  const protocol = loadBody(`
+    const a = sim.role('a', { state: { pick: '' } });
+    a.onStart((me) => {
+      me.state.pick = me.choose(['x', 'y', 'z', 'x'], { weights: [1, 6, 0, 1] });
+    });
+    for (const one of 'xz') sim.possible(one, () => a.state.pick === one);`);
+  expect(Math.abs(protocol.countViolations('x', 2000) / 2000 - 0.25)).toBeLessThan(0.03);
+  expect(protocol.countViolations('z', 200)).toBe(0);
+  expect(protocol.find('z').outcome).toBe('holds');
+});
+
+it('each event has the line that caused it', () => {
+  const protocol = loadBody(`
+    const [a, b] = [sim.role('a'), sim.role('b')];
+    a.run((me) => {
+      me.send(b, 'ping');
+      me.receive('pong');
+    });
+    b.on('ping', (me) => {
+      me.reply('pong');
+    });`);
+  const lines = protocol.scenario.findSourceLines?.(protocol.spec) ?? [];
+  const events = listEvents(protocol.run(), 'send', 'deliver');
+  expect(events.map(({ index }) => lines[index])).toEqual([3, 6, 7, 4]);
+});
+
+it('a script behaves like a plain loop over its inbox', () => {
+  const type = fc.constantFrom('x', 'y', 'z');
+  const waits = fc.array(fc.uniqueArray(type, { minLength: 1 }), { maxLength: 8 });
+  const property = fc.property(fc.array(type, { maxLength: 8 }), waits, (sent, wanted) => {
+    const notes = loadBody(`
+      const a = sim.role('a');
+      a.onStart((me) => ${canonical(sent)}.forEach((type, n) => me.send(a, type, { n })));
+      a.run((me) => {
+        me.note(${canonical(wanted)}.map((types) =>
+          me.receive(types, { timeout: 20 })?.body.n ?? -1));
+        me.receive('never');
+      });
+      sim.network({ link: 'fifo' });`).listNotes();
+    const inbox: (string | null)[] = [...sent];
+    const expected = wanted.map((types) => {
+      const index = inbox.findIndex((one) => types.some((wish) => wish === one));
+      if (index >= 0) inbox[index] = null;
+      return index;
+    });
+    expect(notes).toEqual([expected.join()]);
+  });
+  fc.assert(property);
+});
