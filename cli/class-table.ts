@@ -25,6 +25,7 @@ export function formatClassTable(graded: GradedClass, terminal: Terminal): strin
     formatQuestions(graded, terminal),
     ...formatMisconceptions(graded, terminal),
     ...formatFreeText(graded, terminal),
+    ...graded.students.flatMap((student) => formatFailure(student, terminal)),
   ].join('\n\n');
 }
 
@@ -128,6 +129,16 @@ function formatMisconceptions({ commonest }: GradedClass, { width }: Terminal): 
     return link === '' ? row : `${row}\n${indent(link, who.length + 2)}`;
   });
   return [`Most common wrong answers:\n${indent(formatted.join('\n'), 2)}`];
+}
+
+function formatFailure({ called, failure }: GradedStudent, { width }: Terminal): readonly string[] {
+  if (!failure) return [];
+  const { claim, sentence, seed, steps, reproduce } = failure;
+  const title = `${called} fails${claim ? ` ${claim}` : ''}${seed ? ` with seed ${seed}` : ''}:`;
+  const rows = (steps ?? []).map((step, index) => [String(index + 1), printable(step)]);
+  const why = formatTable([['', printable(sentence)]], width);
+  const details = steps ? formatTable(rows, width - 2) : printable(reproduce);
+  return [`${printable(title)}\n${why}\n${indent(details, 2)}`];
 }
 
 /** Formats the free-text answers to each question. */

@@ -9,6 +9,7 @@ import type { MarkedAnswer } from '../sim-core/teaching/mark.ts';
 import { fullName, type Pack, type Step } from '../sim-core/teaching/pack.ts';
 import { findStepAnswer } from '../sim-core/teaching/match-step.ts';
 import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
+import type { Failure } from './grade/find-failure.ts';
 import { describeOwner, nameKey } from './grade/owner.ts';
 import { groupByStudent, sortByTime, type SubmissionGroup } from './grade/students.ts';
 import type { Submission } from './submissions.ts';
@@ -51,6 +52,8 @@ export interface Student {
 export interface GradedStudent extends Student {
   /** One mark per question; null if the student did not answer. */
   readonly marks: readonly (MarkedAnswer | null)[];
+  /** Only with `--protocol`. Null if the code passes. `reproduce` is a command. */
+  readonly failure?: (Failure & { readonly reproduce: string }) | null;
 }
 
 /** A wrong answer and the number of students who gave it. */

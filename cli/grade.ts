@@ -2,6 +2,7 @@
  * `lightcone grade files…`: grades students' submissions and prints a class table. Every answer is
  * marked by replaying its run.
  */
+import { resolve } from 'node:path';
 import { COURSES } from '../scenarios/courses/all.ts';
 import { suggest } from '../sim-core/base/nearest.ts';
 import { printable } from '../sim-core/base/quoted.ts';
@@ -14,7 +15,7 @@ import { fullName, type Pack } from '../sim-core/teaching/pack.ts';
 import { readPack } from '../sim-core/teaching/read-pack.ts';
 import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
 import { commandResult, toJson, inputError, type CommandResult } from './command-result.ts';
-import { readArguments } from './arguments.ts';
+import { readArguments, type Arguments } from './arguments.ts';
 import { formatClassTable, computeScore, type GradedClass } from './class-table.ts';
 import {
   listQuestions,
@@ -26,12 +27,15 @@ import {
   type MarkAnswer,
   type Student,
 } from './class.ts';
+import { findCode } from './grade/code.ts';
 import { writeGradebook } from './grade/gradebook.ts';
+import { describeOwner } from './grade/owner.ts';
 import { readText } from './grade/read-file.ts';
 import { describeUnreadable, listWarnings } from './grade/warnings.ts';
 import {
   collectSubmissions,
   type CollectedSubmissions,
+  type Submission,
   type UnreadableEntry,
 } from './submissions.ts';
 import type { Terminal } from './terminal.ts';
@@ -48,46 +52,95 @@ export async function grade(
   library: GradingLibrary,
   terminal: Terminal,
 ): Promise<CommandResult> {
-  const read = readArguments(args, { switches: ['json', 'csv'], values: ['pack'] });
+  const read = readArguments(args, OPTIONS);
   if (!read.ok) return inputError(read.error);
   const { names, switches, values } = read.value;
   if (names.length === 0) return inputError('Name the files or links to grade, such as *.json.');
   if (switches.has('json') && switches.has('csv'))
     return inputError('Choose either --json or --csv.');
-  const gathered = collectSubmissions(names);
-  const pack = choosePack(values.get('pack'), gathered);
-  if (!pack.ok) return inputError(pack.error);
+  const gathered = selectSubmissions(collectSubmissions(names), values.get('protocol'));
+  const grader = await chooseGrader(read.value, gathered, library, terminal);
+  if (!grader.ok) return inputError(grader.error);
   const { unreadable, notices, handed } = gathered;
   const broken = unreadable.map(describeUnreadable).map(printable);
   if (handed.length === 0) {
     const none = broken.length > 0 ? broken : ['There are no answers in these files.'];
     return { out: '', errors: none, exit: 2 };
   }
-  const students = listStudents(handed);
   const warnings = new Set<string>();
-  const mark = createMarker(pack.value, await loadAnsweredScenarios(students, library), library);
-  const questions = listQuestions(pack.value, students, library);
-  const graded: GradedStudent[] = [];
-  for (const student of students) {
-    terminal.progress(`${graded.length} of ${students.length} students`);
-    graded.push(await gradeStudent(student, questions, mark, (warning) => warnings.add(warning)));
-  }
-  terminal.progress('');
-  const title = pack.value?.title ?? null;
-  const whole = {
-    title,
-    asked: questions,
-    students: graded,
-    commonest: findMisconceptions(graded, questions),
-  };
+  const whole = await grader.value(listStudents(handed), warnings);
   const write = (): string => {
     if (switches.has('csv')) return writeGradebook(whole);
     return switches.has('json')
       ? toJson(toJsonReport(whole, unreadable))
       : formatClassTable(whole, terminal);
   };
-  const errors = [...broken, ...listWarnings(graded), ...notices, ...warnings];
+  const errors = [...broken, ...listWarnings(whole.students), ...notices, ...warnings];
   return { ...commandResult(write(), broken.length > 0 ? 1 : 0), errors: errors.map(printable) };
+}
+
+const OPTIONS = {
+  switches: ['json', 'csv', 'trust', 'steps'],
+  values: ['pack', 'protocol', 'seeds', 'states'],
+  lists: ['role'],
+};
+
+const NEEDS_PROTOCOL =
+  'This is a protocol’s code. To grade it, name your assignment: --protocol ./assignment.ts.';
+const HAS_NO_CODE = 'These are answers, not code. Grade them without --protocol.';
+
+/** Keeps the code if there is an assignment, and otherwise the answers. The rest is reported. */
+function selectSubmissions(
+  all: CollectedSubmissions,
+  assignment: string | undefined,
+): CollectedSubmissions {
+  const needsCode = assignment !== undefined;
+  const fits = ({ answers }: Submission) => (findCode(answers) !== null) === needsCode;
+  const others = all.handed.filter(({ file }) => !needsCode || file !== resolve(assignment));
+  const misfits = others
+    .filter((one) => !fits(one))
+    .map(({ from, owner, typedName }) => {
+      const name = describeOwner(owner) ?? typedName ?? null;
+      return { from, name, error: needsCode ? HAS_NO_CODE : NEEDS_PROTOCOL };
+    });
+  return { ...all, handed: others.filter(fits), unreadable: [...all.unreadable, ...misfits] };
+}
+
+type Grader = (students: readonly Student[], warnings: Set<string>) => Promise<GradedClass>;
+
+async function chooseGrader(
+  args: Arguments,
+  gathered: CollectedSubmissions,
+  library: GradingLibrary,
+  terminal: Terminal,
+): Promise<Result<Grader>> {
+  const { switches, values, lists } = args;
+  const file = values.get('protocol');
+  if (file !== undefined) {
+    if (values.has('pack')) return err('Choose either --pack or --protocol.');
+    const { gradeAssignment, readAssignment } = await import('./grade/assignment.ts');
+    const assignment = readAssignment(file, args);
+    if (!assignment.ok) return assignment;
+    return ok((students) => gradeAssignment(assignment.value, students, terminal));
+  }
+  const given = [...switches, ...values.keys(), ...lists.keys()];
+  const stray = given.find((option) => !['json', 'csv', 'pack'].includes(option));
+  if (stray !== undefined) return err(`--${stray} needs --protocol.`);
+  const chosen = choosePack(values.get('pack'), gathered);
+  if (!chosen.ok) return chosen;
+  const pack = chosen.value;
+  return ok(async (students, warnings) => {
+    const mark = createMarker(pack, await loadAnsweredScenarios(students, library), library);
+    const asked = listQuestions(pack, students, library);
+    const graded: GradedStudent[] = [];
+    for (const student of students) {
+      terminal.progress(`${graded.length} of ${students.length} students`);
+      graded.push(await gradeStudent(student, asked, mark, (warning) => warnings.add(warning)));
+    }
+    terminal.progress('');
+    const commonest = findMisconceptions(graded, asked);
+    return { title: pack?.title ?? null, asked, students: graded, commonest };
+  });
 }
 
 /**
@@ -178,6 +231,7 @@ function toJsonReport(
       ...computeScore(student),
       marks: student.marks.map((marked) => marked?.mark ?? null),
       said: student.marks.map((marked) => marked?.said ?? null),
+      ...(student.failure !== undefined && { failure: student.failure }),
     })),
     commonest: commonest.map(({ question: { id, variant }, marked, students, sure }) => {
       const { ask, said, right, link } = marked;

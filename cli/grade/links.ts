@@ -2,6 +2,7 @@
 import { printable } from '../../sim-core/base/quoted.ts';
 import { err, type Result } from '../../sim-core/base/result.ts';
 import { readAnswersInLink, type ParsedSubmission } from '../../sim-core/teaching/read-answers.ts';
+import { readCode } from './code.ts';
 import { unwrapLinks } from './unwrap-link.ts';
 
 export type SubmissionResult = Result<ParsedSubmission>;
@@ -79,13 +80,16 @@ export function hasAddress(text: string): boolean {
 }
 
 /**
- * Matches packed answers. The second alternative finds them even if the URL before them is damaged.
+ * Matches packed answers or a protocol's code. The second alternative finds answers even if the URL
+ * before them is damaged.
  */
-const PACKED = /answers=(\d*\.?[\w-]*?)(?=https?:|[^\w-]|$)|1\.[\w-]{40,}/g;
+const PACKED = /(?:answers=|[?&;]code=(?=\d+\.[\w-]))(\d*\.?[\w-]*?)(?=https?:|[^\w-]|$)|1\.[\w-]{40,}/g;
 const ADDRESS = new RegExp(
   String.raw`(?:\b(?:https?|file)://|\bwww\.|#/|\b${SHORTENER})[^\s<>"|,;\]]*`,
   'gi',
 );
+
+type Parser = (packed: string) => SubmissionResult;
 
 interface Span {
   readonly start: number;
@@ -99,8 +103,9 @@ function findSubmissions(text: string): readonly Span[] {
   for (const { 0: whole, 1: labelled, index: start } of text.matchAll(PACKED)) {
     if (start < (spans.at(-1)?.end ?? 0)) continue;
     const packed = labelled ?? whole;
-    const span = { start, end: start + whole.length, packed, read: readPacked(packed) };
-    const best = span.read.ok ? span : (rejoin(span, text) ?? span);
+    const parse = /^.code=/.test(whole) ? readCode : readAnswersInLink;
+    const span = { start, end: start + whole.length, packed, read: readPacked(packed, parse) };
+    const best = span.read.ok ? span : (rejoin(span, text, parse) ?? span);
     // Without `answers=` before it, text that cannot be unpacked may be anything.
     if (best.read.ok || labelled !== undefined) spans.push(best);
   }
@@ -108,10 +113,10 @@ function findSubmissions(text: string): readonly Span[] {
 }
 
 /** `_` and `-` are both base64url digits and punctuation, as in Markdown's `_link_`. */
-function readPacked(packed: string): SubmissionResult {
-  const read = readAnswersInLink(packed);
+function readPacked(packed: string, parse: Parser): SubmissionResult {
+  const read = parse(packed);
   for (let cut = 1; !read.ok && cut <= 4 && /[_-]/.test(packed.at(-cut) ?? ''); cut++) {
-    const shorter = readAnswersInLink(packed.slice(0, -cut));
+    const shorter = parse(packed.slice(0, -cut));
     if (shorter.ok) return shorter;
   }
   return read;
@@ -124,7 +129,7 @@ const MAX_PIECES = 200;
  * Rejoins a wrapped link by appending the following words until the answers can be read. Returns
  * null if they never can.
  */
-function rejoin(span: Span, text: string): Span | null {
+function rejoin(span: Span, text: string, parse: Parser): Span | null {
   const piece = /=?\s[\s>]*(\d*\.?[\w-]*)/y;
   piece.lastIndex = span.end;
   let { packed } = span;
@@ -132,7 +137,7 @@ function rejoin(span: Span, text: string): Span | null {
     const next = piece.exec(text)?.[1];
     if (!next) break;
     packed += next;
-    const read = readPacked(packed);
+    const read = readPacked(packed, parse);
     if (read.ok) return { start: span.start, end: piece.lastIndex, packed, read };
   }
   return null;

@@ -1,11 +1,13 @@
 /** File input for `grade`: decodes a file, detects its kind, and returns its entries. */
 import { detectBomEncoding } from '../../sim-core/base/encoding.ts';
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
+import { MAX_SOURCE_BYTES, packCode } from '../../sim-core/spec/protocol-code.ts';
 import { MAX_SUBMISSION_SIZE } from '../../sim-core/teaching/submission.ts';
 import { MAX_PACK_SIZE } from '../../sim-core/teaching/pack.ts';
 import { readAnswers } from '../../sim-core/teaching/read-answers.ts';
 import { detectFormat } from '../../sim-core/teaching/parse-helpers.ts';
 import { readBytes } from '../input.ts';
+import { readCode } from './code.ts';
 import { readCsv } from './csv.ts';
 import { NO_LINK, type Entry } from './entry.ts';
 import { isHtml, readHtml } from './html.ts';
@@ -61,6 +63,10 @@ export function readEntries(text: string, file: string): readonly Entry[] {
     handIns: [submission],
   });
   if (text.trim() === '') return [whole(err('This file is empty.'))];
+  if (/\.m?[jt]s$/i.test(file)) {
+    const isSmall = Buffer.byteLength(text) <= MAX_SOURCE_BYTES;
+    return [whole(isSmall ? readCode(packCode(text)) : err('This code is larger than 100 kB.'))];
+  }
   if (isOwnFormat(text)) return [whole(readAnswers(text))];
   const structured = readStructure(text, file);
   const entries = [...structured, ...findOverlooked(text, structured)];

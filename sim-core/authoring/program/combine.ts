@@ -1,0 +1,94 @@
+/**
+ * Combines an assignment with a submission. The submission supplies only the state and the code of
+ * the roles under test. Nodes, parameters, faults, budgets, claims and other roles are the assignment's.
+ */
+import { formatList } from '../../base/format.ts';
+import { err, ok, type Result } from '../../base/result.ts';
+import type { Declaration, RoleDeclaration } from './declaration.ts';
+import { suggestName } from './errors.ts';
+import { failStep, type Build, type Program } from './program.ts';
+
+/** Returns the named roles. The default is the roles without a script, or else all of them. */
+export function selectRoles({ roles }: Declaration, named: readonly string[]): Result<string[]> {
+  const all = roles.map(({ name }) => name);
+  const unknown = named.find((name) => !all.includes(name));
+  if (unknown !== undefined) {
+    return err(`The assignment has no role “${unknown}”. ${suggestName(unknown, all)}`);
+  }
+  const servers = roles.filter(({ script }) => script === null).map(({ name }) => name);
+  return ok(named.length > 0 ? [...named] : servers.length > 0 ? servers : all);
+}
+
+/** The result has only the assignment's default variant, in which every claim should hold. */
+export function combinePrograms(
+  assignment: Program,
+  submission: Program,
+  testedRoles: readonly string[],
+): Program {
+  return {
+    title: assignment.title,
+    build(setup) {
+      const given = assignment.build({ ...setup, variant: null });
+      if (!given.ok) return given;
+      const values = given.value.declaration.parameters.map(({ id, value }) => [id, value]);
+      const own = submission.build({ variant: null, parameters: Object.fromEntries(values) });
+      if (!own.ok) return own;
+      const misfit = findMisfit(given.value.declaration, own.value.declaration, testedRoles);
+      return misfit === null ? ok(combineBuilds(given.value, own.value, testedRoles)) : err(misfit);
+    },
+  };
+}
+
+const FORGED_OPERATION = 'Only the assignment’s clients may record operations. Remove me.invoke.';
+
+function combineBuilds(given: Build, own: Build, tested: readonly string[]): Build {
+  const { declaration } = given;
+  const ownRoles = own.declaration.roles.filter(({ name }) => tested.includes(name));
+  const ownNodes = new Set(ownRoles.flatMap(({ nodes }) => nodes));
+  const clients = new Set(listTestedClients(declaration, tested).flatMap(({ nodes }) => nodes));
+  const roles = declaration.roles.map((role) => {
+    const replacement = ownRoles.find(({ name }) => name === role.name);
+    if (!replacement) return role;
+    return { ...replacement, symmetric: role.symmetric && replacement.symmetric };
+  });
+  const variants = declaration.variants.slice(0, 1).map((one) => ({ ...one, breaks: [] }));
+  return {
+    declaration: { ...declaration, roles, variants },
+    step(request) {
+      if (!ownNodes.has(request.node)) return given.step(request);
+      const reply = own.step(request);
+      const records = reply.effects.some(({ type }) => type === 'begin' || type === 'end');
+      return records && !clients.has(request.node) ? failStep(FORGED_OPERATION) : reply;
+    },
+    callMachine: (request) => (ownNodes.has(request.node) ? own : given).callMachine(request),
+    evaluate: (...args) => given.evaluate(...args),
+  };
+}
+
+/** Any other role could make a wrong read look right, by recording a write that nobody requested. */
+function listTestedClients({ roles }: Declaration, tested: readonly string[]): RoleDeclaration[] {
+  const isAllTested = roles.every(({ name }) => tested.includes(name));
+  return roles.filter(({ name, script }) => isAllTested || (script && tested.includes(name)));
+}
+
+function findMisfit(given: Declaration, own: Declaration, tested: readonly string[]): string | null {
+  const extra = own.roles.find(({ name }) => !given.roles.some((one) => one.name === name));
+  if (extra) return `The assignment has no role “${extra.name}”. Use the assignment’s roles.`;
+  for (const { name, nodes, state, machine } of given.roles) {
+    const role = own.roles.find((one) => one.name === name);
+    if (!role) return `The role “${name}” is missing. Declare it as the assignment does.`;
+    if (role.nodes.join() !== nodes.join()) {
+      const problem = `“${name}” should have the nodes ${formatList(nodes)}`;
+      return `${problem}, not ${formatList(role.nodes)}. Declare it as the assignment does.`;
+    }
+    if (!tested.includes(name)) continue;
+    if (machine && !role.machine) return `“${name}” should be a machine. Use sim.machine.`;
+    const field = Object.keys(state).find((one) => !Object.hasOwn(role.state, one));
+    if (field === undefined) continue;
+    return `The state of “${name}” has no field “${field}”, which the claims may read. Add it.`;
+  }
+  const model = given.linearizable?.model;
+  const needsModel = model !== undefined && listTestedClients(given, tested).length > 0;
+  if (!needsModel || own.linearizable?.model === model) return null;
+  return `The operations should be those of a ${model}. Add sim.linearizable('${model}').`;
+}
