@@ -47,7 +47,8 @@ lightcone replay "<link>" [--json | --transcript | --history | --recording]
     Replays a link, and checks that the run has the link's fingerprint. Give a full URL or its
     fragment, in quotes, because the shell interprets # and &. A run file (lightcone-run.json) also
     works, and - reads either from standard input. If the lesson has been corrected since, replay
-    says how, and suggests the nearest seed that shows the bug.`,
+    says how, and suggests the nearest seed that shows the bug. A link's code runs in QuickJS
+    unless --trust is given, and replay says which.`,
   shrink: `
 lightcone shrink <"link" | ./mine.ts [--variant v] [--seed n]>
                  [--claim c] [--seeds n] [--states n] [--json | --test]
@@ -77,13 +78,21 @@ lightcone judge [--model m] [--initial json] [--budget n] [--strict] [--json] fi
     --strict       Treats a warning as a failure.`,
   grade: `
 lightcone grade [--pack file] [--json | --csv] files…
+lightcone grade --protocol ./assignment.ts [--role r]... [--seeds n] [--states n] [--steps]
+                [--trust] [--json | --csv] files…
     Grades students' submissions. Prints a class table, and the three most common wrong answers with
     a link to each run. Accepts answers files, links, folders, and tables, exports or chat logs that
     contain links (CSV, HTML, JSON, text); *.json works in every shell. Every row and link is graded
     or reported as unreadable. See docs/teaching.md.
     --pack         The course: a pack file with its solutions, ninety-minutes, or semester. A pack
                    among the files is found automatically.
-    --csv          Prints one row per student, for a gradebook.`,
+    --csv          Prints one row per student, for a gradebook.
+    --protocol     Grades code instead: .ts files and playground links. Only the handlers under test
+                   are the student's, and they run in QuickJS. Your file supplies all the rest.
+    --role         A role under test (default: the roles without a script, or else all).
+    --seeds        The number of runs per student (default 100).
+    --states       Limits the search after the runs (default 20000); 0 skips it.
+    --steps        Prints the steps of each run that fails.`,
   explore: `
 lightcone explore <id | ./mine.ts> [--variant v] [--claim c]... [--json] [--memory mb]
                   [--crashes n] [--losses n] [--duplicates n] [--timeouts [part/timer=]n]...

@@ -13,6 +13,7 @@ import type { SkippedEdit } from '../sim-core/run/stale-edits.ts';
 import { toJson, inputError, type CommandResult } from './command-result.ts';
 import { readArguments } from './arguments.ts';
 import { isFile, readSmallFile, STANDARD_INPUT } from './input.ts';
+import { getOrigin } from './protocol/load.ts';
 import { OUTPUT_FORMATS, chooseFormat, needsTrace, report, type OutputFormat } from './report.ts';
 import { readStandardInput } from './standard-input.ts';
 import { indent, formatTable, type Terminal } from './terminal.ts';
@@ -38,12 +39,17 @@ export function replayLink(
   const answer = report(reported, format.value, terminal, replay);
   const correction = replay.same ? null : explainCorrection(link, prepared.value);
   const notices = [...(link.notices ?? []), ...skipped.map(({ sentence }) => sentence)];
+  const origin = getOrigin(scenario);
+  if (origin) notices.push(origin.isTrusted ? RAN_DIRECTLY : RAN_ISOLATED);
   // If an edit was skipped, later edits may not apply either. That is not invalid input.
   const isExcused = skipped.length > 0 && getExceededBound(result) === null && answer.out !== '';
   const exit = isExcused ? (replay.same === false ? 1 : 0) : answer.exit;
   const withNotices = { ...answer, exit, errors: [...notices, ...answer.errors] };
   return addChanges(withNotices, { correction, skipped }, format.value, terminal);
 }
+
+const RAN_DIRECTLY = 'The run’s code ran directly on this machine, because of --trust.';
+const RAN_ISOLATED = 'The run’s code ran in QuickJS, with no access to this machine.';
 
 /** Changes to a run since its link was released. */
 interface Changes {

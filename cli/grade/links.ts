@@ -83,7 +83,8 @@ export function hasAddress(text: string): boolean {
  * Matches packed answers or a protocol's code. The second alternative finds answers even if the URL
  * before them is damaged.
  */
-const PACKED = /(?:answers=|[?&;]code=(?=\d+\.[\w-]))(\d*\.?[\w-]*?)(?=https?:|[^\w-]|$)|1\.[\w-]{40,}/g;
+const PACKED =
+  /(?:answers=|[?&;]code=(?=\d+\.[\w-]))(\d*\.?[\w-]*?)(?=https?:|[^\w-]|$)|1\.[\w-]{40,}/g;
 const ADDRESS = new RegExp(
   String.raw`(?:\b(?:https?|file)://|\bwww\.|#/|\b${SHORTENER})[^\s<>"|,;\]]*`,
   'gi',

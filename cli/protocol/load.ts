@@ -2,6 +2,7 @@
  * Loading of a user's protocol. A file is the user's own code, and runs in this process. The code
  * in a link or a shard is untrusted, and runs in QuickJS unless `--trust` is given.
  */
+import { loadProtocolSource } from '../../quickjs/load-source.ts';
 import { printable } from '../../sim-core/base/quoted.ts';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import { utf8Length } from '../../sim-core/base/utf8.ts';
@@ -27,9 +28,7 @@ export async function loadProtocolScenario(
 ): Promise<Result<ProtocolScenario>> {
   const source = unpackCode(origin.code);
   if (!source.ok) return source;
-  if (!origin.isTrusted) return err('This link has code. Add --trust to run it on this machine.');
-  const { loadTrustedScenario } = await import('../../sim-core/authoring/source/load-trusted.ts');
-  const loaded = loadTrustedScenario(source.value, origin.code);
+  const loaded = await loadProtocolSource(source.value, origin.code, origin.isTrusted);
   return loaded.ok ? ok({ ...loaded.value, origin }) : err(locateError(loaded.error, origin));
 }
 

@@ -71,7 +71,11 @@ function listTestedClients({ roles }: Declaration, tested: readonly string[]): R
   return roles.filter(({ name, script }) => isAllTested || (script && tested.includes(name)));
 }
 
-function findMisfit(given: Declaration, own: Declaration, tested: readonly string[]): string | null {
+function findMisfit(
+  given: Declaration,
+  own: Declaration,
+  tested: readonly string[],
+): string | null {
   const extra = own.roles.find(({ name }) => !given.roles.some((one) => one.name === name));
   if (extra) return `The assignment has no role “${extra.name}”. Use the assignment’s roles.`;
   for (const { name, nodes, state, machine } of given.roles) {

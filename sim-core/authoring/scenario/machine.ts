@@ -53,6 +53,7 @@ export function createUserMachine(
 }
 
 const MAX_MICROSTEPS = 1000;
+const MAX_EFFECTS = 10_000;
 
 const ENDLESS =
   'The machine did not settle after 1,000 transitions. Is a cycle of “always” or raise endless?';
@@ -132,7 +133,7 @@ class StepRunner {
   }
 
   private emit(effect: Effect, line = 0): void {
-    this.effects.push(effect);
+    if (this.effects.push(effect) > MAX_EFFECTS) throw new Error('one step has too many effects.');
     this.lines.push(line);
   }
 

@@ -1,0 +1,17 @@
+/** Loads a protocol's source directly or in QuickJS, and imports only the loader that it uses. */
+import type { Result } from '../sim-core/base/result.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
+
+export async function loadProtocolSource(
+  source: string,
+  code: string,
+  isTrusted: boolean,
+): Promise<Result<Scenario>> {
+  if (isTrusted) {
+    const { loadTrustedScenario } = await import('../sim-core/authoring/source/load-trusted.ts');
+    return loadTrustedScenario(source, code);
+  }
+  const { loadIsolatedScenario } = await import('./load.ts');
+  const { loadAssets } = await import('./assets.ts');
+  return loadIsolatedScenario(await loadAssets(), source, code);
+}

@@ -1,0 +1,33 @@
+/** A protocol behaves the same inside QuickJS and outside. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { loadTrustedScenario } from '../sim-core/authoring/source/load-trusted.ts';
+import { toSeedSpec } from '../sim-core/explore/check-protocol.ts';
+import { finish, searchProtocol } from '../sim-core/explore/search-protocol.ts';
+import { run } from '../sim-core/run/run.ts';
+import { loadAssets } from './assets.ts';
+import { loadIsolatedScenario } from './load.ts';
+
+const FILES = readdirSync('examples').filter((name) => /^[\w-]+\.ts$/.test(name));
+
+test.each(FILES)('%s has the same runs, lines and states in every variant', async (file) => {
+  const source = readFileSync(`examples/${file}`, 'utf8');
+  const inside = (await loadIsolatedScenario(await loadAssets(), source)).value;
+  const outside = loadTrustedScenario(source).value;
+  expect(inside.lesson).toEqual(outside.lesson);
+  for (const { id } of outside.lesson.variants) {
+    const observe = (scenario) => ({
+      runs: [1, 2, 3].map((seed) => {
+        const { fingerprint, verdicts } = run(scenario, toSeedSpec(scenario, id, seed));
+        return { fingerprint, verdicts };
+      }),
+      lines: scenario.findSourceLines(toSeedSpec(scenario, id, 1)),
+      search: finish(searchProtocol(scenario, id, { states: 500 })),
+    });
+    const [actual, expected] = [observe(inside), observe(outside)];
+    expect(actual.runs).toEqual(expected.runs);
+    expect(actual.lines).toEqual(expected.lines);
+    expect(actual.search.states).toBe(expected.search.states);
+    expect(actual.search.findings).toEqual(expected.search.findings);
+  }
+});
