@@ -1,5 +1,5 @@
 /**
- * The assets of the QuickJS sandbox. This version is for Node and the sources, and builds them. In a
+ * The assets of the QuickJS sandbox. This version builds them from the sources, in Node. In a
  * build, `inlineQuickJS` (`scripts/quickjs-assets.ts`) replaces it with one that contains them.
  */
 import type { QuickJSAssets } from './load.ts';

@@ -11,7 +11,7 @@ const SMALL = { ...DEFAULT_LIMITS, perCall: 3e7 };
 
 /** Lets a handler replace the function that writes its reply. */
 const HOOK =
-  'const { stringify } = JSON; JSON.stringify = (one) => (JSON.write ?? stringify)(one);';
+  'const write = (JSON.real ??= JSON.stringify); JSON.stringify = (v) => (JSON.write ?? write)(v);';
 
 async function load({ top = '', handler = '', claim = 'true' }, limits = SMALL) {
   const source = `import { protocol } from 'lightcone'; ${HOOK} ${top}
@@ -33,7 +33,7 @@ function listViolations(scenario) {
 
 /** Code that changes the JSON of each reply that has this field. */
 const tamper = (field, change) => `
-  JSON.write = (reply) => { if (reply?.${field}) { ${change} } return stringify(reply); };`;
+  JSON.write = (reply) => { if (reply?.${field}) { ${change} } return write(reply); };`;
 const forge = (...effects) => tamper('effects', `reply.effects = ${JSON.stringify(effects)};`);
 const send = (fields) => ({
   type: 'send',

@@ -1,6 +1,6 @@
 /**
- * Loads a protocol that nobody has vouched for. Its code runs in QuickJS, and the kernel, the checkers
- * and the search stay outside. Nothing here needs the network, a file or `eval`.
+ * Loads a protocol that nobody has vouched for. Its code runs in QuickJS, and the kernel, the
+ * checkers and the search stay outside. Nothing here needs the network, a file or `eval`.
  */
 import { createIsolatedProgram } from '../sim-core/authoring/isolated/isolated-program.ts';
 import type { Program } from '../sim-core/authoring/program/program.ts';

@@ -1,6 +1,6 @@
 /**
- * Fuel metering for a WebAssembly module. Each iteration of each loop uses one unit of fuel, and the
- * module traps when none is left. The count is the same on every machine.
+ * Fuel metering for a WebAssembly module. Each iteration of each loop uses one unit of fuel, and
+ * the module traps when none is left. The count is the same on every machine.
  *
  * QuickJS's own interrupt handler is not enough. It is polled between bytecodes, and so never ends
  * a built-in function such as `[].indexOf.call({ length: 1e15 })`.

@@ -1,7 +1,7 @@
 /**
- * A sandbox in QuickJS. The code inside can call one function of the host, which returns what a claim
- * reads. Each call starts from a snapshot of the memory, so nothing survives it: nodes cannot share
- * data, a crash loses all that is not durable, and a call that is stopped does no damage.
+ * A sandbox in QuickJS. The code inside can call one function of the host, which returns what a
+ * claim reads. Each call starts from a snapshot of the memory, so nothing survives it: nodes cannot
+ * share data, a crash loses all that is not durable, and a call that is stopped does no damage.
  */
 import type { QuickJSHandle } from 'quickjs-emscripten-core';
 import type { Reader, Sandbox } from '../sim-core/authoring/isolated/sandbox.ts';

@@ -25,10 +25,11 @@ export function inlineQuickJS(): Plugin {
     async load(id) {
       if (!id.endsWith('/quickjs/assets.ts')) return null;
       const { wasm, guest } = await buildAssets();
+      const base64 = Buffer.from(wasm).toString('base64');
       return `let assets;
         export async function loadAssets() {
           return (assets ??= {
-            wasm: Uint8Array.from(atob('${Buffer.from(wasm).toString('base64')}'), (one) => one.charCodeAt(0)),
+            wasm: Uint8Array.from(atob('${base64}'), (one) => one.charCodeAt(0)),
             guest: ${JSON.stringify(guest)},
           });
         }`;

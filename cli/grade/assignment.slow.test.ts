@@ -51,7 +51,8 @@ test.each([
   [
     'forges verdicts',
     `const write = JSON.stringify;
-    JSON.stringify = (one) => write(one?.type ? { type: 'value', value: true } : one); ${FORGETFUL}`,
+    JSON.stringify = (one) => write(one?.type ? { type: 'value', value: true } : one);
+    ${FORGETFUL}`,
     'linearizable',
   ],
   ['records a write', onRead("me.invoke('write', { value: null }); me.ok()"), 'no-errors'],

@@ -1,4 +1,4 @@
-/** A protocol's code as a submission. It is one answer, so it is matched to a student like any other. */
+/** A protocol's code as a submission. It is matched to a student like any other answer. */
 import { ok } from '../../sim-core/base/result.ts';
 import { PROTOCOL_ID, unpackCode } from '../../sim-core/spec/protocol-code.ts';
 import type { StudentAnswer } from '../../sim-core/teaching/answer.ts';

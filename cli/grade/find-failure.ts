@@ -1,4 +1,4 @@
-/** Finds the first reason to fail a submission: in the seeds, in the search, or in what never happens. */
+/** Finds the first reason to fail a submission: a violation, or a lack of progress. */
 import { CALLS_RETURN } from '../../sim-core/authoring/program/declaration.ts';
 import { toSeedSpec } from '../../sim-core/explore/check-protocol.ts';
 import { finish, searchProtocol, toModelSpec } from '../../sim-core/explore/search-protocol.ts';

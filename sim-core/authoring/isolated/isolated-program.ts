@@ -1,6 +1,6 @@
 /**
- * A `Program` whose code runs in a sandbox. Every reply is validated. A reply that is invalid, and a
- * call that exceeds a limit, count as an error in the user's code.
+ * A `Program` whose code runs in a sandbox. Every reply is validated. A reply that is invalid, and
+ * a call that exceeds a limit, count as an error in the user's code.
  */
 import * as z from 'zod/mini';
 import { assert } from '../../base/assert.ts';

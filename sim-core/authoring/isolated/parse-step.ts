@@ -119,7 +119,7 @@ export function createEffectSchema({ roles }: Declaration, role: RoleDeclaration
   return schema as Schema<Effect>;
 }
 
-/** The kernel merges a payload into the receiver's input, where other fields would pose as its own. */
+/** The kernel merges a payload into the receiver's input, so it must not have its fields. */
 function isPayloadField(key: string): boolean {
   if (!key.startsWith('$')) return !ESCAPED_FIELDS.includes(key);
   return key === PAST_FIELD || key === OWN_REPLY_FIELD || ESCAPED_FIELDS.includes(key.slice(1));

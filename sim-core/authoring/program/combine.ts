@@ -1,6 +1,6 @@
 /**
  * Combines an assignment with a submission. The submission supplies only the state and the code of
- * the roles under test. Nodes, parameters, faults, budgets, claims and other roles are the assignment's.
+ * the roles under test. The assignment supplies the nodes, faults, claims and all the rest.
  */
 import { formatList } from '../../base/format.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -65,7 +65,7 @@ function combineBuilds(given: Build, own: Build, tested: readonly string[]): Bui
   };
 }
 
-/** Any other role could make a wrong read look right, by recording a write that nobody requested. */
+/** Any other role could make a wrong read look right, by recording a false write. */
 function listTestedClients({ roles }: Declaration, tested: readonly string[]): RoleDeclaration[] {
   const isAllTested = roles.every(({ name }) => tested.includes(name));
   return roles.filter(({ name, script }) => isAllTested || (script && tested.includes(name)));

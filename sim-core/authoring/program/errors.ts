@@ -45,6 +45,8 @@ export function suggestName(written: string, names: readonly string[]): string {
 const MAX_MESSAGE_LENGTH = 300;
 
 function describeThrown(error: unknown): string {
+  // QuickJS throws null if it has no memory left for an error.
+  if (error === null) return 'The code threw null, or ran out of memory.';
   const isPlain = error instanceof Error || typeof error !== 'object';
   const text = isPlain ? String(error) : 'The code threw an object that is not an Error';
   return text.slice(0, MAX_MESSAGE_LENGTH).replace(/\.?$/, '.');
