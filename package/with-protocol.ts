@@ -1,4 +1,5 @@
 /** Conversion of the library's inputs into scenarios. Each call gets a fresh scenario. */
+import { loadProtocolSource } from '../quickjs/load-source.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { PROTOCOL_ID, unpackCode } from '../sim-core/spec/protocol-code.ts';
 import { findVariantId } from '../sim-core/lesson/protocol-names.ts';
@@ -52,12 +53,10 @@ export async function withRequest<Value>(
   if (id !== PROTOCOL_ID) return work(request, await loadScenarios(id));
   if (code === undefined) throw new InputError('This run has no code. Pass the protocol instead.');
   const source = unwrap(unpackCode(code));
-  if (trust !== true) throw new InputError('This link has code. Pass { trust: true } to run it.');
-  return work(request, [await loadSource(source, code)]);
+  return work(request, [unwrap(await loadProtocolSource(source, code, trust === true))]);
 }
 
-async function loadSource(source: string, code?: string): Promise<Scenario> {
+async function loadSource(source: string): Promise<Scenario> {
   if (typeof source !== 'string') throw new InputError('A protocol’s source should be text.');
-  const { loadTrustedScenario } = await import('../sim-core/authoring/source/load-trusted.ts');
-  return unwrap(loadTrustedScenario(source, code));
+  return unwrap(await loadProtocolSource(source, undefined, true));
 }

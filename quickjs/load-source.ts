@@ -4,7 +4,7 @@ import type { Scenario } from '../sim-core/lesson/scenario.ts';
 
 export async function loadProtocolSource(
   source: string,
-  code: string,
+  code: string | undefined,
   isTrusted: boolean,
 ): Promise<Result<Scenario>> {
   if (isTrusted) {
