@@ -85,7 +85,7 @@ describe('a fault that the search does not model', () => {
   ])('leaves “%s” not checked: %s', (claim, faults) => {
     const protocol = loadBody(greeting(faults));
     expect(protocol.countViolations(claim, 3)).toBe(3);
-    expect(protocol.find(claim)).toMatchObject(notChecked(/the partition in line 6/));
+    expect(protocol.find(claim)).toMatchObject(notChecked(/the partition in line 7/));
   });
 
   it('does not matter where a delay has the same effect', () => {
@@ -97,7 +97,7 @@ describe('a fault that the search does not model', () => {
 
   it('is named if it can outlast a long timer', () => {
     const faults = `sim.pause(a, { at: 1, for: 9 }); sim.explore({ longTimers: ['slow'] })`;
-    expect(loadBody(greeting(faults)).find('short')).toMatchObject(notChecked(/pause in line 6/));
+    expect(loadBody(greeting(faults)).find('short')).toMatchObject(notChecked(/pause in line 7/));
   });
 
   it('is named if a node crashes twice, and the second time for good', () => {
