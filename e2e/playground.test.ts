@@ -103,8 +103,8 @@ test('the language service loads on focus, and a type error does not block the r
   await expect(heading(page)).toHaveText('Ping');
   expect(requests.join()).toContain('/typescript-');
   expect(requests.join()).not.toContain('/xstate-declarations-');
-  await code(page).getByText('role', { exact: true }).first().hover();
-  await expect(page.locator('.cm-help')).toContainText(/^[A-Z].*\(method\) Sim/s);
+  await code(page).getByText('note', { exact: true }).first().hover();
+  await expect(page.locator('.cm-help')).toContainText(/^[A-Z].*\(method\) .*note/s);
   await page.keyboard.type('protocol.len');
   await expect(page.getByRole('option', { name: /^length/ })).toBeVisible();
   await write(page, "import { createMachine } from 'xstate';\ncreateMachine({ id: 1 });");

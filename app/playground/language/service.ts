@@ -6,7 +6,7 @@ import { ts } from '@ts-morph/common';
 import { DECLARATIONS, ENTRY_FILES } from './declarations.ts';
 
 /** Positions are offsets into the source. */
-export interface SourceRange {
+interface SourceRange {
   readonly from: number;
   readonly to: number;
 }
@@ -16,7 +16,7 @@ export interface TypeProblem extends SourceRange {
   readonly message: string;
 }
 
-export interface Completions {
+interface Completions {
   readonly from: number;
   readonly options: readonly { label: string; kind: string; isLocal: boolean }[];
 }
