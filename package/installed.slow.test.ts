@@ -39,16 +39,34 @@ describe.concurrent.each([
   const packageFolder = join(home, 'node_modules/lightcone');
   const command = join(home, 'node_modules/.bin/lightcone');
 
-  test('it installs six dependencies and every exported file', () => {
+  test('it installs only the expected dependencies, and every exported file', () => {
     const packages = readdirSync(join(home, 'node_modules')).filter(
       (name) => !name.startsWith('.'),
     );
     expect(packages).toEqual([
+      '@jitl',
+      '@jridgewell',
+      '@lezer',
+      'acorn',
+      'any-promise',
+      'commander',
       'csv-parse',
       'entities',
+      'fdir',
       'fflate',
       'jsonc-parser',
       'lightcone',
+      'lines-and-columns',
+      'mz',
+      'object-assign',
+      'picomatch',
+      'pirates',
+      'quickjs-emscripten-core',
+      'sucrase',
+      'thenify',
+      'thenify-all',
+      'tinyglobby',
+      'ts-interface-checker',
       'xstate',
       'zod',
     ]);

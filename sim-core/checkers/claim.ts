@@ -110,8 +110,18 @@ export function isExercised({
   return outcome !== 'holds' || premises > 0;
 }
 
+export interface Monitors {
+  readonly see: (event: TraceEvent) => void;
+  /** Use this instead of `see` while the kernel runs, because a claim may read states. */
+  readonly recorder: {
+    readonly event: Monitors['see'];
+    readonly changed?: (event: number, system: SystemView) => void;
+  };
+  verdicts(run: RunEnd): Verdict[];
+}
+
 /** Creates monitors for several claims. Pass every event to `see`, then call `verdicts`. */
-export function createMonitors(claims: readonly Claim[]) {
+export function createMonitors(claims: readonly Claim[]): Monitors {
   const monitors = claims.map((claim) => ({ claim, monitor: claim.monitor() }));
   const see = (event: TraceEvent): void => {
     for (const { monitor } of monitors) monitor.see(event);
@@ -121,7 +131,6 @@ export function createMonitors(claims: readonly Claim[]) {
   };
   return {
     see,
-    /** Use this instead of `see` while the kernel runs, because a claim may read states. */
     recorder: { event: see, ...(monitors.some(({ monitor }) => monitor.seeSystem) && { changed }) },
     verdicts(run: RunEnd): Verdict[] {
       return monitors.map(({ claim, monitor }) => {
