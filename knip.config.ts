@@ -22,6 +22,7 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
     // Scripts refer to these files by path, to bundle them or open them in a browser.
     'scripts/*/{page,*program}.{ts,css}!',
     'scripts/update/search-worker.ts!',
+    'sim-core/authoring/isolated/guest.ts!',
     'scripts/bench/paxos-protocol.ts!',
     // All of its exports are public API for outside families.
     'scenarios/vocabulary.ts!',
