@@ -5,7 +5,7 @@
 import { unreachable } from '../base/assert.ts';
 import type { Expectation, Lesson } from '../lesson/lesson.ts';
 import type { CheckRow } from '../lesson/check-row.ts';
-import { judgeRow } from './expectations.ts';
+import { describeGoal, judgeRow } from './expectations.ts';
 import { NO_OUTCOMES, type Outcomes, type Tally } from './tally.ts';
 
 /**
@@ -21,7 +21,11 @@ export function checkRows(lesson: Lesson, variant: string, tally: Tally): CheckR
   const rows = [...listed, ...unlisted].map((claim) => {
     const expectation = expect[claim] ?? { is: 'holds' };
     const outcomes = tally.claims[claim] ?? NO_OUTCOMES;
-    return createRow({ scenario: lesson.id, variant, claim }, expectation, outcomes, tally.runs);
+    const subject = { scenario: lesson.id, variant, claim };
+    const row = createRow(subject, expectation, outcomes, tally.runs);
+    const isGoal = lesson.claims.some(({ name, kind }) => name === claim && kind === 'eventually');
+    const isOptional = expectation.is === 'sometimes' && expectation.isOptional;
+    return isGoal && isOptional ? { ...row, sentence: describeGoal(outcomes, tally.runs) } : row;
   });
   const isTested = rows.some(({ tested }) => tested > 0);
   return isTested ? rows : rows.map((row) => ({ ...row, ok: false }));

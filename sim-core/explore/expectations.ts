@@ -37,6 +37,12 @@ export function judgeRow(expectation: Expectation, outcomes: Outcomes, runs: num
   }
 }
 
+/** Describes an observation that something good happens, which a run is allowed to miss. */
+export function describeGoal({ violated }: Outcomes, runs: number): string {
+  if (violated.times === 0) return `True in ${formatAllRuns(runs)}.`;
+  return `False in ${violated.times} of ${formatRuns(runs)}, first with seed ${violated.first}.`;
+}
+
 function judgeHolds({ violated, unknown, tested }: Outcomes, runs: number): RowJudgement {
   if (violated.times > 0) {
     const where = `${violated.times} of ${formatRuns(runs)}, first with seed ${violated.first}`;

@@ -12,6 +12,7 @@ export interface Sim<M> {
   defaultVariant(name: string, options?: VariantOptions): boolean;
   /** Declares an integer that the user can change, and returns its value. */
   parameter(name: string, defaultValue: number, options: ParameterOptions): number;
+  /** Declares a group of nodes that run the same handlers. */
   role<S extends object = Record<never, never>>(name: string, options?: RoleOptions<S>): Role<M, S>;
   /** Declares a role whose nodes run an XState machine. */
   machine<Value, Context, Input>(
