@@ -25,12 +25,24 @@ export function getLessonVerdicts({ lesson, verdicts }: OpenRun): readonly Displ
 export function selectVerdict(run: OpenRun, requested: string | null): DisplayVerdict {
   const { lesson, variant } = run;
   const verdicts = getLessonVerdicts(run);
-  const stakes = [variant, ...lesson.variants].map((one) => findMainClaim(lesson, one));
+  const variants = [variant, ...lesson.variants];
+  const stakes = verdicts[0]?.isLiteral
+    ? listUserStakes(run)
+    : variants.map((one) => findMainClaim(lesson, one));
   const [verdict = verdicts[0]] = [requested, findFailedClaim(run), ...stakes].flatMap((name) =>
     verdicts.filter(({ claim }) => claim === name),
   );
   assert(verdict !== undefined, 'a variant must have at least one claim');
   return verdict;
+}
+
+/** Lists the claims of a user's protocol that a variant breaks, and then its other guarantees. */
+function listUserStakes({ lesson, variant, verdicts }: OpenRun): string[] {
+  const claims = verdicts.filter(({ isObservation }) => !isObservation).map(({ claim }) => claim);
+  const broken = [variant, ...lesson.variants].flatMap(({ expect }) =>
+    claims.filter((claim) => (expect[claim]?.is ?? 'holds') !== 'holds'),
+  );
+  return [...broken, ...claims];
 }
 
 /** Returns an `href` that opens a run in the lab. */

@@ -4,7 +4,7 @@ import { displayValues } from '../../sim-core/trace/display-message.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { memoize } from '../page/memoize.ts';
 import { fillTemplates } from '../text/label-templates.ts';
-import { getMessageLabels, isErrorReply } from '../text/labels.ts';
+import { getLiteralLabels, getMessageLabels, isErrorReply } from '../text/labels.ts';
 
 export interface MessageLabels {
   /** From longest to shortest. */
@@ -19,6 +19,8 @@ export function getLabelsOfMessage(trace: Trace, sent: number): MessageLabels {
   const byEvent = memoize(cache, trace, () => new Map<number, MessageLabels>());
   return memoize(byEvent, sent, () => {
     const event = trace.event(sent);
+    if (event.said?.isLiteral)
+      return { texts: getLiteralLabels(event.type, event.said.data), isError: false };
     const { type, data, short } = event.said ?? { ...event, short: undefined };
     const custom = fillMessageTemplates(trace, sent);
     const texts = custom.length > 0 ? custom : getMessageLabels(type, data, short);

@@ -3,6 +3,8 @@
  */
 import type { ClaimInfo, Verdict } from '../../sim-core/checkers/claim.ts';
 import type { Lesson, Variant } from '../../sim-core/lesson/lesson.ts';
+import { isObservationIn } from '../../sim-core/lesson/observation.ts';
+import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
 import { findMainClaim } from './race-rates.ts';
 import type { LocatedBeat } from '../worker/messages.ts';
 import type { OpenRun } from './open-run.ts';
@@ -14,8 +16,16 @@ interface CheckedRun {
   readonly beats: readonly LocatedBeat[];
 }
 
-/** True if the race occurred. If no claim depends on the seed, the story's steps decide. */
+/**
+ * True if the race occurred. If no claim depends on the seed, the story's steps decide. In a user's
+ * protocol, any violation counts.
+ */
 export function hasRaceOccurred({ lesson, variant, verdicts, beats }: CheckedRun): boolean {
+  if (lesson.id === PROTOCOL_ID) {
+    return verdicts.some(
+      ({ claim, outcome }) => outcome === 'violated' && !isObservationIn(lesson, variant, claim),
+    );
+  }
   const race = findRaceClaims(lesson, variant);
   if (race.length === 0)
     return beats.some(({ event }, index) => event >= 0 && !variant.story[index]?.isContext);

@@ -35,8 +35,11 @@ export function formatMarkLabel(verdict: VerdictText): string {
   }
   // This claim is built into the engine, and its id means nothing to the user.
   if (claim === 'run-is-bounded') return 'The run was cut off';
-  return happened ?? (kind === 'never' ? name : sentence.split(/[;:] |\.(?= |$)/)[0] || name);
+  return happened ?? (kind === 'never' ? name : FIRST_CLAUSE.exec(sentence)?.[0] || name);
 }
+
+/** A quoted claim name at its start may contain any punctuation. */
+const FIRST_CLAUSE = /^(?:(?:The claim )?“.*?”)?.*?(?=[;:] |\.(?: |$)|$)/s;
 
 /**
  * Returns the outcome and the claim's name, for display side by side. A `never` claim that holds is
@@ -56,6 +59,7 @@ export function splitVerdict(words: string, verdict: VerdictText): readonly [str
   const { sentence, outcome, kind } = verdict;
   if (sentence.startsWith(words)) return [words, sentence.slice(words.length)];
   if (outcome === 'holds' && words === formatClaimName(verdict)) {
+    if (sentence.startsWith(`“${words}”`)) return [`“${words}”`, sentence.slice(words.length + 2)];
     // The sentence of an `eventually` claim often restates the claim, so it is set apart.
     return [`Holds: ${words}.`, kind === 'eventually' ? ` (${sentence})` : ` ${sentence}`];
   }

@@ -1,9 +1,11 @@
 /** Compact formatting of data for sentences and lists, without quotes. */
+import { formatData as formatPacked, isUnordered } from '../../sim-core/base/packed.ts';
 import type { Json } from '../../sim-core/base/json.ts';
 import { ms, seconds, formatTime, type Micros } from '../../sim-core/base/time.ts';
 import type { DisplayNames } from '../../sim-core/trace/guide.ts';
 import { displayTimer, displayValues } from '../../sim-core/trace/display-message.ts';
 import type { Operation } from '../../sim-core/trace/spans.ts';
+import type { Trace } from '../../sim-core/trace/trace.ts';
 
 export type DataFields = { readonly [field: string]: Json };
 
@@ -57,6 +59,7 @@ export function formatResult(value: Json): string {
 
 /** Formats any data. A nested record is shown as its fields in parentheses. */
 export function formatData(data: Json): string {
+  if (isUnordered(data)) return formatPacked(data);
   if (Array.isArray(data)) return `[${data.map((each) => formatData(each as Json)).join(', ')}]`;
   if (data === null || typeof data !== 'object') return data === null ? 'none' : formatValue(data);
   const { op, command, term, sequenceNum } = getFields(data);
@@ -70,6 +73,11 @@ export function formatData(data: Json): string {
   }
   const words = formatFields(data);
   return words === '' ? 'nothing' : `(${words})`;
+}
+
+/** Returns the formatter of states and payloads. A user's protocol shows them as they are. */
+export function getFormatter({ data }: Trace): (value: Json) => string {
+  return data.guide?.words?.isLiteral ? formatPacked : formatData;
 }
 
 /** Formats a log entry's command: `write 3`. An entry without a command is a leader's no-op. */

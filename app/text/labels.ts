@@ -2,8 +2,9 @@
  * Diagram labels. Functions return alternatives from longest to shortest, so that a mark can use
  * the first that fits.
  */
-import { isObject, type Fields } from '../../sim-core/base/fields.ts';
+import { getFields, isObject, type Fields } from '../../sim-core/base/fields.ts';
 import type { Json } from '../../sim-core/base/json.ts';
+import { formatShortData } from '../../sim-core/base/packed.ts';
 import { count } from '../../sim-core/base/format.ts';
 import type { Guide } from '../../sim-core/trace/guide.ts';
 import type { Operation } from '../../sim-core/trace/spans.ts';
@@ -18,6 +19,7 @@ import { fillTemplates } from './label-templates.ts';
 /** Longer values are truncated. The table and the inspector show them in full. */
 const MAX_VALUE_LENGTH = 22;
 const MAX_SUMMARY_LENGTH = 30;
+const MAX_LITERAL_LENGTH = 48;
 
 /**
  * Returns an operation's labels: `put car=roadster  ok`, `put roadster  ok`, `put  ok` and `ok`.
@@ -29,10 +31,17 @@ export function getOperationLabels(raw: Operation, guide: Guide = {}): string[] 
   const fields = { key, result: value, error, outcome: ended < 0 ? 'pending' : operation.outcome };
   const custom = fillTemplates(guide.labels?.operations, raw.name, [args, raw.args, fields]);
   if (custom.length > 0) return custom;
-  const outcome = formatOutcome(operation);
+  const isLiteral = guide.words?.isLiteral;
+  const hasResult = isLiteral && operation.outcome === 'ok' && value !== null;
+  const outcome = hasResult
+    ? `→ ${formatShortData(value, MAX_VALUE_LENGTH)}`
+    : formatOutcome(operation);
   // An arrow needs only one space.
   const gap = outcome.startsWith('→') ? ' ' : '  ';
-  const calls = getCallLabels(name, args).map((call) => `${call}${gap}${outcome}`);
+  const names = isLiteral
+    ? getLiteralLabels(name, { ...(key !== '' && { key }), ...args })
+    : getCallLabels(name, args);
+  const calls = names.map((call) => `${call}${gap}${outcome}`);
   return [...calls, outcome];
 }
 
@@ -48,6 +57,17 @@ export function getMessageLabels(type: string, data: Json, short?: string): stri
   if (isResponse(type)) return getResponseLabels(type, data);
   const fields = isObject(data) ? data : {};
   return getConsensusLabels(type, fields) ?? [...new Set(getCallLabels(type, fields))];
+}
+
+/** Labels a message or call of a user's protocol: `write token=2 value=1`, `write 2 1`, `write`. */
+export function getLiteralLabels(type: string, body: Json): string[] {
+  const fields = Object.entries(getFields(body)).map(
+    ([field, value]) => [field, formatShortData(value, MAX_VALUE_LENGTH)] as const,
+  );
+  const forms = [fields.map((pair) => pair.join('=')), fields.map(([, value]) => value), []];
+  return [
+    ...new Set(forms.map((words) => truncate([type, ...words].join(' '), MAX_LITERAL_LENGTH))),
+  ];
 }
 
 /** True for reply types named as in Flux: `kvs.lookup response`. */

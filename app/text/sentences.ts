@@ -2,6 +2,9 @@
  * Event sentences: the text equivalent of the diagram, for table rows, titles and announcements.
  */
 import type { Json } from '../../sim-core/base/json.ts';
+import { formatData, formatWithFields } from '../../sim-core/base/packed.ts';
+import { describeSkipped, describeUserFact } from '../../sim-core/trace/user-events.ts';
+import { describeUserTimeout, formatUserCall } from '../../sim-core/trace/user-events.ts';
 import { formatTime } from '../../sim-core/base/time.ts';
 import type { Fault } from '../../sim-core/spec/spec.ts';
 import { describeFault } from '../../sim-core/lesson/describe-fault.ts';
@@ -19,7 +22,9 @@ import type { DisplayEvent } from '../../sim-core/trace/trace.ts';
 
 /** Returns a sentence without a full stop: "put from A to server was lost: partition". */
 export function describeEvent(event: DisplayEvent): string {
-  return SENTENCES[event.kind](withThreadAsSubject(event));
+  if (!event.said?.isLiteral) return SENTENCES[event.kind](withThreadAsSubject(event));
+  // A node of a user's protocol has one part, which needs no name.
+  return (USER_SENTENCES[event.kind] ?? SENTENCES[event.kind])({ ...event, part: '' });
 }
 
 /** Makes the thread the subject if the node's threads have separate lanes. */
@@ -115,6 +120,22 @@ const SENTENCES: Readonly<Record<EventKind, (event: DisplayEvent) => string>> = 
   bound: ({ why }) => `the run is cut off: it reached its limit on ${why}`,
 };
 
+const USER_SENTENCES: Partial<typeof SENTENCES> = {
+  crash: ({ node, data }) =>
+    'exit' in getFields(data)
+      ? `${node} stops after its error`
+      : `${node} crashes${describeSkipped(data)}`,
+  timerFired: describeUserTimeout,
+  synced: ({ node }) => `${node}’s write is synced to disk`,
+  begin: ({ node, type, data }) => `${node} calls ${formatUserCall(type, data)}`,
+  end: (event) => {
+    const { value } = getFields(event.data);
+    const outcome = value === undefined ? describeOutcome(event) : `returned ${formatData(value)}`;
+    return `${event.node}’s ${event.type} ${outcome}`;
+  },
+  fact: ({ node, type, data }) => `${node} ${describeUserFact(type, data)}`,
+};
+
 /** Returns "server’s store", or only the node if the event names no part. */
 function describePart({ node, part }: TraceEvent): string {
   return part === '' ? node : `${node}’s ${part}`;
@@ -160,6 +181,8 @@ function describeSlowSync(node: string, data: Json): string {
 
 /** `put (alias car)`, `RequestVoteReply (vote: no, term 3)`. */
 function describeMessage(event: DisplayEvent): string {
+  if (event.said?.isLiteral)
+    return formatWithFields(nameMessage(event), getFields(event.said.data));
   const fields = formatFields((event.said ?? event).data).replace(/^value /, 'value: ');
   const words = nameMessage(event);
   if (fields === '') return words;

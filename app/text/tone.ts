@@ -28,6 +28,8 @@ export interface DisplayVerdict extends Verdict {
   readonly didNotHappen?: string | undefined;
   /** The family's display name for the claim. */
   readonly words?: string | undefined;
+  /** True for a claim of a user's protocol. Its name is shown as it was written. */
+  readonly isLiteral?: boolean;
 }
 
 /** Tones from most to least severe. */
@@ -50,12 +52,18 @@ export function annotateVerdicts(
   verdicts: readonly Verdict[],
   lesson: Pick<Lesson, 'claims'>,
   variant: Pick<Variant, 'expect'>,
-  guide: Pick<Guide, 'happened' | 'didNotHappen' | 'claims'> = {},
+  guide: Pick<Guide, 'happened' | 'didNotHappen' | 'claims' | 'words'> = {},
 ): readonly DisplayVerdict[] {
+  const isLiteral = guide.words?.isLiteral;
   return sortBySeverity(
     verdicts.map((verdict) => ({
       ...verdict,
-      tone: getTone(verdict, lesson, variant),
+      // The `never` claims of a user's protocol are possibilities, which need not occur in a run.
+      tone:
+        isLiteral && verdict.kind === 'never' && verdict.outcome === 'holds'
+          ? 'absent'
+          : getTone(verdict, lesson, variant, isLiteral),
+      ...(isLiteral && { isLiteral }),
       isObservation: isObservationIn(lesson, variant, verdict.claim),
       happened: guide.happened?.[verdict.claim],
       didNotHappen: guide.didNotHappen?.[verdict.claim],
@@ -65,7 +73,16 @@ export function annotateVerdicts(
 }
 
 export function sortBySeverity(verdicts: readonly DisplayVerdict[]): readonly DisplayVerdict[] {
-  return verdicts.toSorted((a, b) => ORDER.indexOf(a.tone) - ORDER.indexOf(b.tone));
+  return verdicts.toSorted((a, b) => getRank(a) - getRank(b));
+}
+
+/** The id of the claim that a user's code throws no error. */
+export const NO_ERRORS = 'no-errors';
+
+/** In a user's protocol, observations and the absence of errors rank just below a claim that holds. */
+function getRank({ tone, claim, isLiteral }: DisplayVerdict): number {
+  const isQuiet = isLiteral && (tone === 'observed' || (tone === 'holds' && claim === NO_ERRORS));
+  return isQuiet ? ORDER.indexOf('holds') + (tone === 'holds' ? 0.3 : 0.6) : ORDER.indexOf(tone);
 }
 
 /**
@@ -78,9 +95,15 @@ export function isMarked({ tone, kind, witness }: DisplayVerdict): boolean {
 }
 
 /** Returns the outcome as a short label: "happened" for `never`, "holds" for `always`. */
-export function formatOutcome({ tone, kind }: Pick<DisplayVerdict, 'tone' | 'kind'>): string {
+export function formatOutcome({
+  tone,
+  kind,
+  isLiteral,
+}: Pick<DisplayVerdict, 'tone' | 'kind' | 'isLiteral'>): string {
   const words = OUTCOMES[tone];
-  return typeof words === 'string' ? words : words[kind];
+  return typeof words === 'string'
+    ? words
+    : words[isLiteral && kind === 'eventually' ? 'always' : kind];
 }
 
 const OUTCOMES = {
@@ -98,6 +121,7 @@ function getTone(
   { claim, kind, outcome, premises }: Verdict,
   lesson: Pick<Lesson, 'claims'>,
   variant: Pick<Variant, 'expect'>,
+  isLiteral = false,
 ): Tone {
   const conflict = lesson.claims.find(({ name }) => name === claim)?.conflict;
   const shown = conflict?.when === outcome && premises > 0 ? conflict.is : null;
@@ -109,5 +133,5 @@ function getTone(
   // An event is optional only if some runs have it. If no run has it, its absence stays a
   // violation.
   const isOptional = kind === 'eventually' && variant.expect[claim]?.is === 'sometimes';
-  return outcome === 'violated' && isOptional ? 'absent' : outcome;
+  return outcome === 'violated' && isOptional && !isLiteral ? 'absent' : outcome;
 }

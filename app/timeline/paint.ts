@@ -58,6 +58,7 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
   MARKS.attempts.paintWords,
   MARKS.decided.paintWords,
   MARKS.races.paintWords,
+  MARKS.notes.paint,
   MARKS.captions.paint,
   MARKS.steps.paint,
 ];

@@ -5,6 +5,7 @@
  * order, and any that remain count as added or removed.
  */
 import { canonical, type Json } from '../../sim-core/base/json.ts';
+import { isUnordered } from '../../sim-core/base/packed.ts';
 
 type DifferenceKind = 'same' | 'changed' | 'added' | 'removed';
 
@@ -122,5 +123,6 @@ function diffLists(before: readonly Json[], after: readonly Json[]): readonly Di
 
 function getShape(value: Json): DifferenceBranch['holds'] {
   if (Array.isArray(value)) return 'list';
+  if (isUnordered(value)) return 'leaf';
   return value !== null && typeof value === 'object' ? 'record' : 'leaf';
 }

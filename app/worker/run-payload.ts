@@ -14,12 +14,14 @@ import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { recordRunHistory } from '../../sim-core/lesson/run-history.ts';
 import { withQuestionParameters } from '../../sim-core/lesson/question.ts';
 import { poseLessonQuestion } from '../../sim-core/run/pose-question.ts';
-import { getParameters, runCluster } from '../../sim-core/run/run.ts';
+import { getParameters, runCluster, type RunResult } from '../../sim-core/run/run.ts';
 import { parseSpec } from '../../sim-core/spec/schema.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { PartialSpec } from '../../sim-core/spec/schema.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { describeSteps } from '../../sim-core/run/describe-steps.ts';
+import { describeWitnessSteps } from '../../sim-core/run/witness-steps.ts';
+import { isObservation } from '../../sim-core/lesson/observation.ts';
 import { findSteps } from '../../sim-core/run/steps.ts';
 import { watchStory, type StoryWatcher } from '../../sim-core/lesson/story.ts';
 import { describeNotApplied } from '../../sim-core/lesson/describe-fault.ts';
@@ -70,7 +72,10 @@ export function buildRunPayload(
     verdicts: result.verdicts,
     measured: result.measured,
     trace,
-    beats: stepsAsBeats(trace, spec) ?? locateBeats(story, watch, verdicts),
+    beats:
+      stepsAsBeats(trace, spec) ??
+      witnessAsBeats(trace, scenario, result) ??
+      locateBeats(story, watch, verdicts),
     ...(scenario.findSourceLines && { lines: scenario.findSourceLines(spec) }),
     protocols: scenario.family?.protocols ?? [],
     links: cluster.network.links,
@@ -126,6 +131,23 @@ function stepsAsBeats(trace: TraceData, spec: RunSpec): LocatedBeat[] | null {
   if (!steps) return null;
   const described = describeSteps(openTrace(trace), steps.length);
   return described.map(({ sentence, event }) => ({ text: `${sentence}.`, event }));
+}
+
+/** Tells the story of a user's protocol from its first violation. Returns null for a lesson. */
+function witnessAsBeats(
+  trace: TraceData,
+  { lesson }: Scenario,
+  { spec, verdicts }: RunResult,
+): LocatedBeat[] | null {
+  if (!trace.guide?.words?.isLiteral) return null;
+  const violated = verdicts.filter(({ outcome }) => outcome === 'violated');
+  const main = violated.find(({ claim }) => !isObservation(lesson, spec.variant, claim));
+  const described = describeWitnessSteps(openTrace(trace), (main ?? violated[0])?.witness ?? []);
+  return described.map(({ sentence, event }) => ({
+    text: `${sentence}.`,
+    event,
+    isAboutClaim: true,
+  }));
 }
 
 function getStory({ lesson }: Scenario, variant: string): readonly Beat[] {

@@ -75,6 +75,8 @@ export interface ModelSummary {
   readonly isMinimalModel: boolean;
   readonly nodes: readonly string[];
   readonly budgets: Budgets;
+  /** The parameter values of a model that is derived from a user's protocol. */
+  readonly parameters?: { readonly [name: string]: number };
   /**
    * Inputs that are disabled, whatever the budgets. Inputs in `whenIdle` occur only when nothing
    * else can happen.

@@ -110,6 +110,7 @@ function* listModels(
     return {
       variant,
       isMinimalModel,
+      ...(config.derived && { parameters: config.derived.parameters }),
       hasScript: config.script.length > 0,
       disabled: config.disabled,
       whenIdle: config.whenIdle ?? [],

@@ -5,6 +5,11 @@ import type { Json } from './json.ts';
 /** The fields whose lists have no order. */
 export const [SET, MAP] = ['$set', '$map'];
 
+/** True for a set or a map. */
+export function isUnordered(value: Json): boolean {
+  return isObject(value) && (SET in value || MAP in value);
+}
+
 /** Formats a packed value for a sentence: `{"P1", "P2"}`, `{term: 2}`, `"abort"`. */
 export function formatData(value: Json): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);

@@ -18,7 +18,7 @@ import type { RunResult } from './run.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import { extractSteps, type TraceStep } from './extract-steps.ts';
 import { describeUserActions, describeUserMessage } from './describe-user-step.ts';
-import { describeUserTimeout } from './describe-user-step.ts';
+import { describeUserTimeout } from '../trace/user-events.ts';
 import { capitalise, describeFault } from '../lesson/describe-fault.ts';
 
 export interface StepDescription {

@@ -10,8 +10,7 @@ import { canonical, type Json } from '../base/json.ts';
 import { formatData, formatShortData, formatWithFields } from '../base/packed.ts';
 import { MAP, SET, shorten } from '../base/packed.ts';
 import type { DisplayEvent, PartSnapshot, Trace } from '../trace/trace.ts';
-import { describeSkipped, describeUserFact } from '../trace/user-events.ts';
-import { SLEEP_TIMER, WAIT_TIMER } from '../trace/user-events.ts';
+import { describeSkipped, describeUserFact, formatUserCall } from '../trace/user-events.ts';
 import { listMailbox } from '../trace/user-script.ts';
 
 const MAX_CHANGES = 5;
@@ -22,12 +21,6 @@ const MAX_WHOLE_VALUE_LENGTH = 40;
 /** `decision (outcome: commit)` */
 export function describeUserMessage({ type, said }: DisplayEvent): string {
   return formatWithFields(type, getFields(said?.data ?? null));
-}
-
-export function describeUserTimeout({ node, type, peerPart: key }: DisplayEvent): string {
-  if (type === SLEEP_TIMER) return `${node} wakes up`;
-  if (type === WAIT_TIMER) return `${node}’s wait times out`;
-  return `${node}’s “${type}” timer${key === '' ? '' : ` for ${key}`} fires`;
 }
 
 /**
@@ -77,12 +70,8 @@ function describeAction(
     }
     case 'persist':
       return [describeWrite(trace, event, events)];
-    case 'begin': {
-      const { key = '', args = null } = getFields(data);
-      return [
-        `calls ${formatWithFields(type, { ...(key !== '' && { key }), ...getFields(args) })}`,
-      ];
-    }
+    case 'begin':
+      return [`calls ${formatUserCall(type, data)}`];
     case 'end':
       return [describeEnd(event)];
     case 'fact':
@@ -141,7 +130,7 @@ function describeChanges(trace: Trace, { index, type }: DisplayEvent): string[] 
   const changes = formatChanges(before?.context ?? {}, after.context);
   const state = formatShortData(after.value);
   const hasMoved = state !== '{}' && state !== formatShortData(before?.value ?? null);
-  const isKept = listMailbox(after.context).length > listMailbox(before?.context ?? {}).length;
+  const isKept = listMailbox(after.runtime).length > listMailbox(before?.runtime).length;
   return [
     ...(hasMoved ? [`enters ${state}`] : []),
     ...(changes === '' ? [] : [`${isStart ? 'now has' : 'sets'} ${changes}`]),
@@ -150,9 +139,9 @@ function describeChanges(trace: Trace, { index, type }: DisplayEvent): string[] 
 }
 
 function formatChanges(before: Fields, after: Fields): string {
-  const changes = Object.entries(after)
-    .filter(([field]) => !field.startsWith('$'))
-    .flatMap(([field, value]) => listChanges(field, before[field], value));
+  const changes = Object.entries(after).flatMap(([field, value]) =>
+    listChanges(field, before[field], value),
+  );
   return [...changes.slice(0, MAX_CHANGES), ...(changes.length > MAX_CHANGES ? ['…'] : [])].join(
     ', ',
   );

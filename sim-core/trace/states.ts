@@ -21,6 +21,8 @@ export interface PartSnapshot {
   readonly value: Json;
   readonly context: { readonly [field: string]: Json };
   readonly durable: Json;
+  /** For a user's protocol: the runtime's own state, which `context` then omits. */
+  readonly runtime?: Json;
 }
 
 /** A change of a state machine's state or context. The value is null if the part was removed. */

@@ -1,12 +1,13 @@
 /** Trace reader. Gives random access to events and node states without replaying the run. */
+import { getFields } from '../base/fields.ts';
 import type { NodeId } from '../base/names.ts';
 import { parseLocation } from './locations.ts';
 import type { Instant } from '../base/time.ts';
 import type { NarrowArray, NodeInfo, TraceData } from './columns.ts';
 import { openDetails } from './details.ts';
 import { EVENT_KINDS, type EventKind, type TraceEvent } from './event.ts';
-import { displayEvent, type DisplayMessage } from './display-message.ts';
-import { openStates, type StateAt } from './states.ts';
+import { displayEvent, toOwnData, type DisplayMessage } from './display-message.ts';
+import { openStates, type PartSnapshot, type StateAt } from './states.ts';
 import { openTexts } from './texts.ts';
 import { openValues } from './values.ts';
 
@@ -56,6 +57,7 @@ export function openTrace(data: TraceData): Trace {
   const kind = (index: number): EventKind => EVENT_KINDS[data.kind[index] ?? 0] ?? 'note';
   const detail = (index: number) => data.detail[index] ?? 0;
   const words = data.guide?.words;
+  const stateAt = openStates(data, openValues(data, text));
   const unfolded = data.nodes.map(({ group }) => data.guide?.unfolds?.includes(group) ?? false);
   /** The peer of a call between threads is the calling thread. */
   const getThreads = ({ node, part, peer, peerPart, cause }: TraceEvent, lane: number) => {
@@ -97,8 +99,22 @@ export function openTrace(data: TraceData): Trace {
       const displayed = words ? { ...event, said: displayEvent(event, words) } : event;
       return { ...displayed, ...getThreads(event, lane) };
     },
-    stateAt: openStates(data, openValues(data, text)),
+    stateAt: words?.isLiteral ? hideRuntime(stateAt) : stateAt,
     lastBefore: (at) => upperBound(data.at, data.length, at) - 1,
+  };
+}
+
+/** Leaves only the user's own fields in the states of a user's protocol. */
+function hideRuntime(stateAt: StateAt): StateAt {
+  const hide = ({ context, durable, ...part }: PartSnapshot): PartSnapshot => ({
+    ...part,
+    context: getFields(toOwnData(context)),
+    durable: toOwnData(durable),
+    ...('$runtime' in context && { runtime: context['$runtime'] }),
+  });
+  return (lane, event) => {
+    const state = stateAt(lane, event);
+    return state && { ...state, parts: state.parts.map(hide) };
   };
 }
 

@@ -9,7 +9,7 @@ import { canonical, type Json } from '../base/json.ts';
 import { formatData } from '../base/packed.ts';
 import type { EventKind, TraceEvent } from './event.ts';
 import type { DisplayEvent, NodeSnapshot, Trace } from './trace.ts';
-import { describeSkipped, describeUserFact, SLEEP_TIMER } from './user-events.ts';
+import { describeSkipped, describeUserFact, formatUserCall, SLEEP_TIMER } from './user-events.ts';
 import { describeScript } from './user-script.ts';
 
 /** Event kinds that are omitted by default, because they add little to the previous line. */
@@ -127,10 +127,7 @@ const USER_FORMATTERS: Partial<typeof FORMATTERS> = {
     type === SLEEP_TIMER ? 'wakes up' : `${type}${key === '' ? '' : ` ${key}`} fired`,
   timerCancelled: ({ type }) => `${type} cancelled`,
   synced: () => 'synced',
-  begin: ({ type, data }) => {
-    const { key = '', args = null } = getFields(data);
-    return `[ ${type} ${formatData({ ...(key !== '' && { key }), ...getFields(args) })}`;
-  },
+  begin: ({ type, data }) => `[ ${formatUserCall(type, data)}`,
   fact: ({ type, data }) => `: ${describeUserFact(type, data)}`,
 };
 
@@ -164,11 +161,10 @@ function formatChanges(trace: Trace, step: number): string {
 }
 
 function flattenUserState(state: NodeSnapshot | null): Map<string, string> {
-  const { value = null, context = {} } = state?.parts[0] ?? {};
-  const own = Object.entries(context).filter(([field]) => !field.startsWith('$'));
-  const fields = new Map(own.map(([field, held]) => [field, formatData(held)]));
+  const { value = null, context = {}, runtime } = state?.parts[0] ?? {};
+  const fields = new Map(Object.entries(context).map(([field, held]) => [field, formatData(held)]));
   if (value !== null && canonical(value) !== '{}') fields.set('(state)', formatData(value));
-  if ('$runtime' in context) fields.set('(script)', describeScript(context) || 'ended');
+  if (runtime !== undefined) fields.set('(script)', describeScript(runtime) || 'ended');
   return fields;
 }
 

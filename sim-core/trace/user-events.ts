@@ -1,11 +1,26 @@
-/** Phrases for the events of a user's protocol. Each follows a node's name, in the present tense. */
+/** Phrases for the events of a user's protocol. They are in the present tense. */
 import { getFields, type Fields } from '../base/fields.ts';
 import { formatList } from '../base/format.ts';
 import type { Json } from '../base/json.ts';
-import { formatShortData } from '../base/packed.ts';
+import { formatShortData, formatWithFields } from '../base/packed.ts';
+import type { TraceEvent } from './event.ts';
 
 /** The timers of a script. */
-export const [SLEEP_TIMER, WAIT_TIMER] = ['sleep', 'wait timeout'];
+export const SLEEP_TIMER = 'sleep';
+const WAIT_TIMER = 'wait timeout';
+
+/** Formats an operation with its arguments: `put (key: x, value: 1)`. */
+export function formatUserCall(name: string, begin: Json): string {
+  const { key = '', args = null } = getFields(begin);
+  return formatWithFields(name, { ...(key !== '' && { key }), ...getFields(args) });
+}
+
+/** Describes the timer event of a script or a handler. It includes the node's name. */
+export function describeUserTimeout({ node, type, peerPart: key }: TraceEvent): string {
+  if (type === SLEEP_TIMER) return `${node} wakes up`;
+  if (type === WAIT_TIMER) return `${node}’s wait times out`;
+  return `${node}’s “${type}” timer${key === '' ? '' : ` for ${key}`} fires`;
+}
 
 /** Describes the facts `marked` and `failed`. */
 export function describeUserFact(fact: string, given: Json): string {

@@ -1,12 +1,13 @@
 /** The state of a waiting script, in words. `authoring/runtime/script.ts` defines that state. */
 import { getFields, type Fields } from '../base/fields.ts';
 import { count, formatList } from '../base/format.ts';
+import type { Json } from '../base/json.ts';
 
 const MAX_NAMED_MESSAGES = 3;
 
 /** Returns "waiting for vote; mailbox: ack from B", or '' if the node has no waiting script. */
-export function describeScript(context: Fields): string {
-  const { waiting } = getScript(context);
+export function describeScript(runtime: Json = null): string {
+  const { waiting } = getScript(runtime);
   if (waiting === undefined) return '';
   const { types, received, hasCondition } = getFields(waiting);
   const awaited = Array.isArray(types) ? types.join(' or ') : '';
@@ -14,7 +15,7 @@ export function describeScript(context: Fields): string {
   const soFar = senders.length === 0 ? '' : ` (so far from ${formatList(senders)})`;
   const activity =
     awaited || hasCondition ? `waiting for ${awaited || 'its condition'}${soFar}` : 'sleeping';
-  const mailbox = listMailbox(context).map(({ type, from }) => `${type} from ${from}`);
+  const mailbox = listMailbox(runtime).map(({ type, from }) => `${type} from ${from}`);
   if (mailbox.length === 0) return activity;
   const named = mailbox.slice(0, MAX_NAMED_MESSAGES);
   const rest = mailbox.length - named.length;
@@ -22,11 +23,11 @@ export function describeScript(context: Fields): string {
 }
 
 /** Returns the messages that no handler and no wait has taken. */
-export function listMailbox(context: Fields): Fields[] {
-  const { mailbox } = getScript(context);
+export function listMailbox(runtime: Json = null): Fields[] {
+  const { mailbox } = getScript(runtime);
   return Array.isArray(mailbox) ? mailbox.map(getFields) : [];
 }
 
-function getScript(context: Fields): Fields {
-  return getFields(getFields(context['$runtime'] ?? null)['script'] ?? null);
+function getScript(runtime: Json): Fields {
+  return getFields(getFields(runtime)['script'] ?? null);
 }

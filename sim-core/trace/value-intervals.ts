@@ -1,5 +1,6 @@
 /** Intervals during which a node held each value, such as `car = roadster`. */
 import type { Json } from '../base/json.ts';
+import { formatShortData } from '../base/packed.ts';
 import { matchesFields, type Pattern } from '../kernel/pattern.ts';
 import { listMachineChanges, type MachineChange } from './states.ts';
 import type { TraceData } from './columns.ts';
@@ -41,7 +42,11 @@ export function findValueIntervals(
     const name = data.nodes[change.lane]?.name ?? '';
     if (change.part !== part || change.field !== field || !(nodes?.includes(name) ?? true))
       continue;
-    const text = formatLabel(location, valueAt(change.value, inside));
+    const value = valueAt(change.value, inside);
+    const text = formatLabel(
+      location,
+      (data.guide?.words?.isLiteral ? formatOwn : formatValue)(value),
+    );
     const before = open.get(change.lane);
     if (before?.text === text) continue;
     if (before) before.until = change.step;
@@ -82,9 +87,12 @@ function valueAt(value: Json, path: readonly string[]): Json {
   return here ?? null;
 }
 
-function formatLabel({ name }: ValueLocation, value: Json): string {
-  const words = formatValue(value);
+function formatLabel({ name }: ValueLocation, words: string): string {
   return words === '' || name === '' ? words : `${name} = ${words}`;
+}
+
+function formatOwn(value: Json): string {
+  return formatShortData(value).replace(/^(?:null|\{\}|\[\])$/, '');
 }
 
 /** Empty values yield '', so that lanes do not show them. */

@@ -33,12 +33,13 @@ export function Shortest({ run, verdict }: ExploreTarget) {
     );
   }
   if (verdict.outcome === 'violated') return <Counterexample run={run} verdict={verdict} />;
+  const title =
+    verdict.isLiteral && verdict.isObservation
+      ? 'It does not happen in this run, so there is no example to shrink'
+      : 'This run does not violate the claim, so there is no counterexample to shrink';
   return (
-    <Finding
-      name={NAME}
-      title="This run does not violate the claim, so there is no counterexample to shrink"
-    >
-      <NoFailure run={run} claim={verdict.claim} />
+    <Finding name={NAME} title={title}>
+      <NoFailure run={run} verdict={verdict} />
     </Finding>
   );
 }

@@ -1,18 +1,22 @@
 /** Search for a violating seed, shown when the current run does not violate the claim. */
 import { useMemo } from 'react';
 import { formatNumber } from '../../../sim-core/base/format.ts';
-import type { OpenRun } from '../../run/open-run.ts';
 import { toExploreHash } from '../../session/routes.ts';
-import { labLink } from '../target.ts';
+import { labLink, type ExploreTarget } from '../target.ts';
 import { Progress } from '../Finding.tsx';
 import { useSearch } from './use-search.ts';
 
 const SEEDS = 2000;
 
-/** Searches another variant if the run's own variant is not expected to fail. */
-export function NoFailure({ run, claim }: { readonly run: OpenRun; readonly claim: string }) {
+/**
+ * Searches another variant if a lesson's variant is not expected to fail. Any variant of a user's
+ * protocol may fail.
+ */
+export function NoFailure({ run, verdict }: ExploreTarget) {
+  const { claim, isLiteral, isObservation } = verdict;
+  const isWanted = isLiteral && isObservation;
   const failing = [run.variant, ...run.lesson.variants].find(({ expect }) => {
-    return (expect[claim]?.is ?? 'holds') !== 'holds';
+    return isLiteral || (expect[claim]?.is ?? 'holds') !== 'holds';
   });
   const search = useMemo(() => {
     if (!failing) return null;
@@ -30,18 +34,24 @@ export function NoFailure({ run, claim }: { readonly run: OpenRun; readonly clai
     );
   }
   if (is === 'running') {
-    const words = `Searching for a violating run: ${formatNumber(tried)} seeds tried.`;
+    const words = `Searching for ${isWanted ? 'an example' : 'a violating run'}: ${formatNumber(tried)} seeds tried.`;
     return <Progress label={words} fraction={tried / SEEDS} onStop={stop} />;
   }
   const of = failing === run.variant ? '' : ` of “${failing.title}”`;
+  const verb = isWanted ? 'shows' : 'violates';
   if (seed === undefined) {
-    return <p>{trouble ?? `None of the first ${formatNumber(tried)} seeds${of} violates it.`}</p>;
+    const advice = isLiteral
+      ? ' Model checking, below, also finds runs that are too rare for seeds.'
+      : '';
+    return (
+      <p>{trouble ?? `None of the first ${formatNumber(tried)} seeds${of} ${verb} it.${advice}`}</p>
+    );
   }
   const link = toExploreHash(labLink({ ...search.spec, seed }, { claim }));
   return (
     <p>
-      {`Seed ${seed}${of} violates it. `}
-      <a href={link}>Minimal counterexample for that run</a>
+      {`Seed ${seed}${of} ${verb} it. `}
+      <a href={link}>{`Minimal ${isWanted ? 'example' : 'counterexample'} for that run`}</a>
     </p>
   );
 }

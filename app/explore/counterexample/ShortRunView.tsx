@@ -4,7 +4,7 @@ import { assert } from '../../../sim-core/base/assert.ts';
 import { count } from '../../../sim-core/base/format.ts';
 import { writeLink } from '../../../sim-core/spec/link.ts';
 import { ENGINE_FORMAT } from '../../../sim-core/trace/fingerprint.ts';
-import { ViolatedIcon } from '../../controls/icons.tsx';
+import { NoticedIcon, ViolatedIcon } from '../../controls/icons.tsx';
 import { openRun, type OpenRun } from '../../run/open-run.ts';
 import controls from '../../style/controls.module.css';
 import { splitVerdict, describeVerdict } from '../../text/claim-text.ts';
@@ -102,9 +102,10 @@ function Verdict({ verdict, hasWitness }: VerdictProps) {
             'frozen.',
           '',
         ];
+  const isWanted = verdict.isLiteral && verdict.isObservation;
   return (
-    <p className={styles['verdict']}>
-      <ViolatedIcon />
+    <p className={styles['verdict']} data-wanted={isWanted || undefined}>
+      {isWanted ? <NoticedIcon /> : <ViolatedIcon />}
       <span>
         <strong>{words}</strong>
         {rest}

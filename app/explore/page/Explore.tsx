@@ -95,7 +95,9 @@ function Heading({ run, verdict }: ExploreTarget) {
   const changes = spec.interventions.length > 0 ? ` · ${editLabel}` : '';
   return (
     <div className={styles['head']}>
-      <p className={styles['note']}>{`${lesson.id} · seed ${spec.seed}${changes}`}</p>
+      <p
+        className={styles['note']}
+      >{`${verdict.isLiteral ? 'Your protocol' : lesson.id} · seed ${spec.seed}${changes}`}</p>
       <h1 ref={title} tabIndex={-1}>{`Explore: ${lesson.title}`}</h1>
       <Choices run={run} verdict={verdict} />
       <p className={styles['verdict']} data-tone={verdict.tone}>

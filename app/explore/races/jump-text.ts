@@ -32,7 +32,10 @@ export function describeJump(run: Run, { event, drawn }: Jump): string {
 /** Returns a short label for the curve: "S1 sends vote". */
 export function formatJumpLabel({ trace }: Run, { event, drawn }: Jump): string {
   if (drawn.includes('when')) return 'a possible fault';
+  if (drawn.includes('fault')) return 'the faults are chosen';
+  if (drawn.includes('crash point')) return 'a possible crash';
   const traceEvent = trace.event(event);
+  if (drawn.includes('choice')) return `${traceEvent.node} chooses`;
   if (traceEvent.kind === 'send') return `${traceEvent.node} sends ${traceEvent.type}`;
   if (traceEvent.kind === 'lose') return `${traceEvent.type} is lost`;
   if (traceEvent.kind === 'deliver') return `${traceEvent.node} receives ${traceEvent.type}`;
@@ -57,6 +60,10 @@ function describeHiddenChoice({ kind }: DisplayEvent, domain: string): string | 
 const HIDDEN_CHOICES: ReadonlyMap<string, string> = new Map([
   ['duplication', 'A random choice here decided whether it is duplicated.'],
   ['luck', 'The node drew a random number.'],
+  ['random', 'The node drew a random number.'],
+  ['choice', 'The node made a random choice.'],
+  ['fault', 'The run’s faults and clock offsets were chosen at random here.'],
+  ['crash point', 'A random choice here decided whether the node crashes in the middle of a step.'],
   ['tie', 'Simultaneous events were ordered at random.'],
   ['when', 'A random choice here decided whether a fault is injected.'],
   ['swarm', 'The upcoming faults were chosen at random here.'],

@@ -22,7 +22,9 @@ export function formatSeedsTitle(
 ): string {
   if (runs === 0) return 'What happens with other seeds?';
   const words = describeEnding(verdict, 'violated');
-  const name = capitalise(formatClaimName(verdict));
+  const name = verdict.isLiteral
+    ? `“${formatClaimName(verdict)}”`
+    : capitalise(formatClaimName(verdict));
   if (untested === runs) return `${name}: not exercised ${describeSample(runs)}`;
   if (violated > 0) {
     const rate = `${formatNumber(violated)} of ${formatNumber(runs)} runs`;
@@ -36,10 +38,10 @@ export function formatSeedsTitle(
 
 /** "happened", "holds", "not exercised". */
 export function describeEnding(
-  { kind }: Pick<DisplayVerdict, 'kind'>,
+  verdict: Pick<DisplayVerdict, 'kind' | 'isLiteral'>,
   ending: ClaimOutcome,
 ): string {
-  return formatOutcome({ tone: ending, kind });
+  return formatOutcome({ ...verdict, tone: ending });
 }
 
 /**

@@ -3,7 +3,9 @@ import type { FormEvent, Ref } from 'react';
 import { formatList, formatNumber } from '../../../sim-core/base/format.ts';
 import type { SearchOptions } from '../../../sim-core/explore/states/report.ts';
 import { isMessage } from '../../../sim-core/lesson/budgets.ts';
+import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
 import type { DisplayNames } from '../../../sim-core/trace/guide.ts';
+import { unpackCode } from '../../../sim-core/spec/protocol-code.ts';
 import controls from '../../style/controls.module.css';
 import type { ModelSummary } from '../../worker/search-messages.ts';
 import { listAssumptions } from './results.ts';
@@ -15,6 +17,7 @@ export interface LimitsProps {
   readonly configuration: ModelSummary;
   /** Display names of the timers. */
   readonly words: DisplayNames | undefined;
+  readonly lesson: Lesson;
   readonly onStates: (options: SearchOptions) => void;
   readonly onSeeds: () => void;
   readonly onChange: () => void;
@@ -25,7 +28,7 @@ export interface LimitsProps {
 }
 
 export function Limits(props: LimitsProps) {
-  const { configuration, words, claim, onStates, onSeeds, onChange, ref } = props;
+  const { configuration, words, lesson, claim, onStates, onSeeds, onChange, ref } = props;
   const limits = getLimits(configuration, words);
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
@@ -34,11 +37,11 @@ export function Limits(props: LimitsProps) {
   };
   return (
     <form className={styles['limits']} onSubmit={submit} onChange={onChange}>
-      <p className={styles['small']}>{describeConfiguration(configuration, claim)}</p>
+      <p className={styles['small']}>{describeConfiguration(configuration, lesson, claim)}</p>
       <fieldset>
         <legend className={controls['hidden']}>Budgets and limits</legend>
         {limits.map(({ name, title, initial, min, max, empty }) => (
-          <label key={name}>
+          <label key={name} hidden={isUnused(name, lesson)}>
             <span>{title}</span>
             <input
               type="number"
@@ -65,16 +68,28 @@ export function Limits(props: LimitsProps) {
   );
 }
 
-function describeConfiguration(configuration: ModelSummary, claim: string): string {
+/** Every script has a budget for the timeouts of its waits, even if its source sets none. */
+function isUnused(limit: string, { code }: Lesson): boolean {
+  if (code === undefined || !/\/wait timeout$|\*$/.test(limit)) return false;
+  const source = unpackCode(code);
+  return limit.endsWith('*') || (source.ok && !/\btimeout\b/.test(source.value));
+}
+
+function describeConfiguration(configuration: ModelSummary, lesson: Lesson, claim: string): string {
   const { isMinimalModel, nodes, budgets, disabled, leftOut } = configuration;
   const timers = disabled.filter((name) => !isMessage(name));
   const except = timers.length > 0 ? `, except that ${formatList(timers)} cannot fire` : '';
   const why = leftOut[claim];
+  const values = lesson.parameters.flatMap(({ name, title, unit }) => {
+    const value = configuration.parameters?.[name];
+    return value === undefined ? [] : `${title} = ${value} ${unit}`.trimEnd();
+  });
   return [
     isMinimalModel
       ? `The minimal model has ${formatList(nodes)}.`
       : `This variant has no minimal model. The full lesson, with ${formatList(nodes)}, can be ` +
         'searched to a fixed depth.',
+    ...(values.length > 0 ? [`Its parameters are ${formatList(values)}.`] : []),
     ...(why === undefined ? [] : [`This claim is not model-checked. ${why}`]),
     ...listAssumptions(configuration),
     ...(budgets.mortal ? [`Only ${formatList(budgets.mortal)} can crash.`] : []),

@@ -76,6 +76,9 @@ function CheckForm({ run, verdict, spec, configuration }: CheckFormProps) {
   const subject = {
     claims,
     observations,
+    possibilities: claims
+      .filter(({ kind }) => verdict.isLiteral && kind === 'never')
+      .map(({ name }) => name),
     doubts,
     leftOut,
     claim: verdict.claim,
@@ -87,6 +90,7 @@ function CheckForm({ run, verdict, spec, configuration }: CheckFormProps) {
         ref={startButton}
         configuration={configuration}
         words={subject.guide?.words}
+        lesson={run.lesson}
         onStates={onStates}
         claim={verdict.claim}
         onSeeds={() => start(null)}

@@ -14,6 +14,8 @@ export interface CheckSubject {
   /** The selected claim. */
   readonly claim: string;
   readonly observations: ModelSummary['observations'];
+  /** The observations of a user's protocol that should happen in some run. */
+  readonly possibilities: readonly string[];
   readonly doubts: ModelSummary['doubts'];
   readonly leftOut: ModelSummary['leftOut'];
   readonly guide: Guide | undefined;
@@ -27,7 +29,7 @@ export interface ResultViewProps {
   /** Caveats shown below the figure. */
   readonly caption: string;
   /** Renders a link to a run that violates a claim. */
-  readonly renderLink: (answer: Extract<ClaimResult, { is: 'violated' }>) => ReactNode;
+  readonly renderLink: (answer: Extract<ClaimResult, { is: 'violated' | 'possible' }>) => ReactNode;
 }
 
 export function ResultView({
@@ -58,13 +60,13 @@ export function ResultView({
           <li key={answer.claim} data-is={answer.is}>
             {answer.is === 'never' && <CoverageIcon on={answer.coverage.on} />}
             {answer.is === 'violated' && <ViolatedIcon />}
-            {answer.is === 'observation' && <NoticedIcon />}
+            {(answer.is === 'observation' || answer.is === 'possible') && <NoticedIcon />}
             {(answer.is === 'not judged' || answer.is === 'not exercised') && <UntestedIcon />}
             <span>
               {`${describeClaimResult(subject, answer)[0]}: `}
               <strong>{describeClaimResult(subject, answer)[1]}</strong>
               <small>{getCaveat(subject, answer)}</small>
-              {answer.is === 'violated' && <> {renderLink(answer)}</>}
+              {'how' in answer && <> {renderLink(answer)}</>}
             </span>
           </li>
         ))}

@@ -18,7 +18,11 @@ export interface SamplingResultsProps {
 
 export function SamplingResults({ spec, subject, onStop }: SamplingResultsProps) {
   const { tallies, isRunning, trouble, stop } = useTallies(spec);
-  const answers = markObservations(getSampleResults(tallies), subject.observations);
+  const answers = markObservations(
+    getSampleResults(tallies),
+    subject.observations,
+    subject.possibilities,
+  );
   const first = findSelectedResult(subject, answers);
   const limits = first?.is === 'never' ? `${describeCoverageLimits(first.coverage)} ` : '';
   return (
@@ -42,7 +46,7 @@ export function SamplingResults({ spec, subject, onStop }: SamplingResultsProps)
         answers={answers}
         isRunning={isRunning}
         shape={<Threads />}
-        caption={`${limits}These runs use the full lesson and its own faults.`}
+        caption={`${limits}These runs use ${subject.guide?.words?.isLiteral ? 'the current parameters and the declared faults' : 'the full lesson and its own faults'}.`}
         renderLink={({ claim, seed }) =>
           seed !== null && <a href={labLink({ ...spec, seed }, { claim })}>{`Open seed ${seed}`}</a>
         }

@@ -36,9 +36,13 @@ export function SearchResults({
   const { found, is, trouble, stop } = useSearch<'states'>(search);
   const { report, milliseconds = 0, violations = [] } = found;
   const [chosen, choose] = useState<string | null>(null);
-  const answers = markObservations(report ? getSearchResults(report) : [], subject.observations);
+  const answers = markObservations(
+    report ? getSearchResults(report) : [],
+    subject.observations,
+    subject.possibilities,
+  );
   const first = findSelectedResult(subject, answers);
-  const claim = chosen ?? (first?.is === 'violated' ? first.claim : null);
+  const claim = chosen ?? (first && 'how' in first ? first.claim : null);
   const shown = violations.find((one) => one.claim === claim);
   const isRunning = is === 'running';
   return (
@@ -71,13 +75,20 @@ export function SearchResults({
               aria-pressed={answer.claim === claim}
               onClick={() => choose(answer.claim)}
             >
-              Minimal counterexample
+              {answer.is === 'possible' ? 'Minimal example' : 'Minimal counterexample'}
             </button>
           )}
         />
       )}
       {report && !isRunning && <End report={report} onSeeds={onSeeds} />}
-      {report && shown && <Violation short={shown} report={report} configuration={configuration} />}
+      {report && shown && (
+        <Violation
+          short={shown}
+          report={report}
+          configuration={configuration}
+          isExample={subject.possibilities.includes(shown.claim)}
+        />
+      )}
     </>
   );
 }
@@ -105,13 +116,14 @@ function End({ report, onSeeds }: { readonly report: SearchReport; readonly onSe
 interface ViolationProps extends Pick<SearchResultsProps, 'configuration'> {
   readonly short: CounterexampleRun;
   readonly report: SearchReport;
+  readonly isExample: boolean;
 }
 
 /**
  * Shows a counterexample and the conditions under which it is minimal. The full lesson may have a
  * shorter one, because the lesson has other nodes and its runs need not terminate.
  */
-function Violation({ short, report, configuration }: ViolationProps) {
+function Violation({ short, report, configuration, isExample }: ViolationProps) {
   const finding = report.findings.find(({ claim }) => claim === short.claim);
   if (finding?.outcome === 'violated' && finding.missedBySearch) {
     return <ShortRunView short={short} caption={MISSED_BY_SEARCH} />;
@@ -123,7 +135,7 @@ function Violation({ short, report, configuration }: ViolationProps) {
     (configuration.hasScript ? PLUS_SCRIPT : '');
   const caption = (
     <>
-      <strong>{`Minimal counterexample${of}${ends}: ${count(short.steps.length, 'step')}.`}</strong>
+      <strong>{`Minimal ${isExample ? 'example' : 'counterexample'}${of}${ends}: ${count(short.steps.length, 'step')}.`}</strong>
       {` No shorter run exists within these budgets: ${budgets}.`}
     </>
   );

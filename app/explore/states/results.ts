@@ -23,7 +23,12 @@ import { describeConfidence } from '../seeds/seed-text.ts';
 export type ClaimResult = { readonly claim: string } &
   /** If `atRest` is true, the result covers only runs that terminate. */
   (
-    | { readonly is: 'never'; readonly coverage: Coverage; readonly atRest: boolean }
+    | {
+        readonly is: 'never';
+        readonly coverage: Coverage;
+        readonly atRest: boolean;
+        readonly why?: string;
+      }
     /**
      * `how` is text such as "in 8 steps". `seed` is the first violating seed, or null for a search.
      */
@@ -38,6 +43,8 @@ export type ClaimResult = { readonly claim: string } &
      * safety property.
      */
     | { readonly is: 'observation' }
+    /** A possibility of a user's protocol has a run that shows it. */
+    | { readonly is: 'possible'; readonly how: string; readonly seed: number | null }
     | { readonly is: 'not judged' | 'not exercised'; readonly why: string }
   );
 
@@ -54,7 +61,13 @@ export function getSearchResults(report: SearchReport): readonly ClaimResult[] {
       return { claim, is: 'not exercised', why: describeVacuity(finding.vacuity, finding.hint) };
     }
     if (finding.outcome === 'holds') {
-      return { claim, is: 'never', coverage: getCoverage(report), atRest: finding.atRest === true };
+      return {
+        claim,
+        is: 'never',
+        coverage: getCoverage(report),
+        atRest: finding.atRest === true,
+        ...(finding.limit && { why: finding.limit }),
+      };
     }
     if (finding.outcome === 'not judged') return { claim, is: 'not judged', why: finding.why };
     const how = `in ${count(finding.steps.length, 'step')}`;
@@ -102,12 +115,14 @@ export function getSampleResults(tallies: readonly Tally[]): readonly ClaimResul
 export function markObservations(
   results: readonly ClaimResult[],
   observations: readonly string[],
+  possibilities: readonly string[] = [],
 ): readonly ClaimResult[] {
   return results.map((result) => {
-    const { claim, is } = result;
-    return is === 'violated' && observations.includes(claim)
-      ? { claim, is: 'observation' }
-      : result;
+    const { claim } = result;
+    if (result.is !== 'violated') return result;
+    if (possibilities.includes(claim))
+      return { claim, is: 'possible', how: result.how, seed: result.seed };
+    return observations.includes(claim) ? { claim, is: 'observation' } : result;
   });
 }
 
@@ -130,6 +145,7 @@ export function formatHeading(result: ClaimResult, kind: ClaimKind): string {
 /** Returns the text that follows a claim's name. A `never` claim is named after the bad event. */
 export function describeResult(result: ClaimResult, kind: ClaimKind): string {
   if (result.is === 'observation') return describeObservation(kind);
+  if (result.is === 'possible') return `happens ${result.how}`;
   if (result.is === 'violated') return `${kind === 'never' ? 'happens' : 'violated'} ${result.how}`;
   if (result.is !== 'never') return result.is === 'not judged' ? 'not checked' : result.is;
   return (

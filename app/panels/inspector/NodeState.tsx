@@ -6,10 +6,17 @@ import { useMemo } from 'react';
 import type { Micros } from '../../../sim-core/base/time.ts';
 import type { NodeMoment } from '../../../sim-core/trace/moment.ts';
 import type { TimerSpan } from '../../../sim-core/trace/spans.ts';
+import { describeScript } from '../../../sim-core/trace/user-script.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { findInputRange, partsAfter, type PartView } from '../../trace-index/changes.ts';
-import { Tree } from './context/Tree.tsx';
-import { getFields, formatShortTime, formatTimerName, joinUnits } from '../../text/format-data.ts';
+import { Tree, type TreeProps } from './context/Tree.tsx';
+import {
+  getFields,
+  getFormatter,
+  formatShortTime,
+  formatTimerName,
+  joinUnits,
+} from '../../text/format-data.ts';
 import styles from './inspector.module.css';
 import controls from '../../style/controls.module.css';
 
@@ -25,13 +32,15 @@ export function NodeState({ run, event }: NodeStateProps) {
   const { last } = findInputRange(trace, event);
   const moment = run.momentAt(last);
   const timers = moment.timers.filter((timer) => timer.lane === lane);
+  const script = describeScript(trace.stateAt(lane, last)?.parts[0]?.runtime);
   const status = describeStatus(moment.nodes[lane]);
   return (
     <>
       {status !== '' && <p className={styles['fine']}>{status}</p>}
       {parts.map((part) => (
-        <PartState key={part.name} part={part} />
+        <PartState key={part.name} part={part} format={getFormatter(trace)} />
       ))}
+      {script !== '' && <p className={styles['fine']}>{`Its script is ${script}.`}</p>}
       {timers.length > 0 && (
         <ul className={styles['timers']} aria-label="Pending timers">
           {timers.map((timer) => (
@@ -51,7 +60,11 @@ function describeStatus(node: NodeMoment | undefined): string {
     : '';
 }
 
-function PartState({ part: { name, value, was, fields } }: { readonly part: PartView }) {
+interface PartStateProps extends Pick<TreeProps, 'format'> {
+  readonly part: PartView;
+}
+
+function PartState({ part: { name, value, was, fields }, format }: PartStateProps) {
   return (
     <>
       <h4 className={styles['part']}>
@@ -66,7 +79,9 @@ function PartState({ part: { name, value, was, fields } }: { readonly part: Part
           {value}
         </span>
       </h4>
-      {fields.branches.length > 0 && <Tree label={`Context of ${name}`} root={fields} />}
+      {fields.branches.length > 0 && (
+        <Tree label={`Context of ${name}`} root={fields} format={format} />
+      )}
     </>
   );
 }

@@ -35,7 +35,8 @@ export function VerdictDetails({ run }: { readonly run: OpenRecording }) {
       </h2>
       {claimed && (
         <p className={styles['claim']}>
-          {CLAIM_PREFIXES[claimed.kind]} {claimed.sentence}
+          {verdict.isLiteral ? `${claimed.source}:` : CLAIM_PREFIXES[claimed.kind]}{' '}
+          {claimed.sentence}
         </p>
       )}
       {sentence !== `${words}.` && <p className={styles['sentence']}>{sentence}</p>}
@@ -65,7 +66,7 @@ export function VerdictDetails({ run }: { readonly run: OpenRecording }) {
           </li>
         ))}
       </ul>
-      {verdict.outcome === 'holds' && hasSpec(run) && (
+      {verdict.outcome === 'holds' && !verdict.isLiteral && hasSpec(run) && (
         <SafetyClaims run={run} claims={[verdict.claim]} />
       )}
     </section>

@@ -22,7 +22,9 @@ export function Next({ run }: { readonly run: OpenRun }) {
   const { next } = findLessonPosition(lesson.id);
   return (
     <>
-      {!hasRaceOccurred(run) && <AnotherSeed key={run.fingerprint} />}
+      {!hasRaceOccurred(run) && (
+        <AnotherSeed key={run.fingerprint} label="Find a seed where the race occurs" />
+      )}
       {fixed.length > 0 && <SafetyClaims run={run} claims={fixed} />}
       <h3 className={controls['heading']}>
         {lesson.isOurAdvice ? 'Advice' : 'Advice from the source'}
@@ -75,7 +77,7 @@ function findFixedClaims({ lesson, variant }: OpenRun): readonly string[] {
 }
 
 /** Tries the following seeds until the race occurs, then opens that run. */
-function AnotherSeed() {
+export function AnotherSeed({ label }: { readonly label: string }) {
   const [status, setStatus] = useState('');
   const search = async () => {
     setStatus('Searching …');
@@ -84,7 +86,7 @@ function AnotherSeed() {
   return (
     <p className={styles['another']}>
       <button type="button" className={controls['button']} onClick={() => void search()}>
-        Find a seed where the race occurs
+        {label}
       </button>
       <span role="status">{status}</span>
     </p>

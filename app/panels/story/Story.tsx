@@ -4,6 +4,7 @@
  */
 import { useStore } from 'zustand';
 import { describeSetting } from '../../../sim-core/lesson/lesson.ts';
+import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
 import { lazyComponent } from '../../controls/lazy-component.tsx';
 import { Timestamp } from '../../controls/Timestamp.tsx';
 import { showVerdict } from '../../session/navigate.ts';
@@ -46,7 +47,26 @@ const UnexpectedViolation = lazyComponent(
   null,
 );
 
+/** Loaded lazily, because no lesson needs it. */
+const ProtocolNext = lazyComponent(
+  async () => (await import('./ProtocolNext.tsx')).ProtocolNext,
+  null,
+);
+
 export function Story({ run }: { readonly run: OpenRun }) {
+  if (run.lesson.id !== PROTOCOL_ID) return <LessonStory run={run} />;
+  return (
+    <div className={styles['story']}>
+      <h2>{run.lesson.title}</h2>
+      <Beats run={run} />
+      <Outcome run={run} />
+      <ExploreLinks run={run} />
+      <ProtocolNext run={run} />
+    </div>
+  );
+}
+
+function LessonStory({ run }: { readonly run: OpenRun }) {
   const { lesson } = run;
   const { source } = lesson;
   const setting = describeSetting(lesson, run.variant);
@@ -137,7 +157,7 @@ function Beat({ beat, run, now }: BeatProps) {
       >
         <StepNumber step={beat} />
         <span>
-          <Prose text={text} />{' '}
+          {run.lesson.id === PROTOCOL_ID ? text : <Prose text={text} />}{' '}
           <small>
             <Timestamp at={trace.at(event)} />
           </small>

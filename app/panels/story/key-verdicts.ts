@@ -1,15 +1,17 @@
 /** Selection of the verdicts that summarise a run. */
 import { describeVerdict } from '../../text/claim-text.ts';
-import { isMarked, type DisplayVerdict } from '../../text/tone.ts';
+import { isMarked, NO_ERRORS, type DisplayVerdict } from '../../text/tone.ts';
 
 /**
  * Returns all violations, or else the most severe conflict outcome, plus one claim that holds.
  *
  * Next to a violation, the holding claim is an `always` claim if possible. Otherwise it is the
  * lesson's first claim that holds. Omits unexercised claims and verdicts that a more specific
- * verdict subsumes.
+ * verdict subsumes. For a user's protocol, returns all of its own claims.
  */
 export function selectKeyVerdicts(verdicts: readonly DisplayVerdict[]): readonly DisplayVerdict[] {
+  if (verdicts[0]?.isLiteral)
+    return verdicts.filter((one) => !isRoutine(one) || verdicts.length === 1);
   const violated = verdicts.filter(({ tone }) => tone === 'violated');
   const worst = verdicts.find((verdict) => verdict.tone !== 'holds' && isMarked(verdict));
   const distinct = violated.filter((one) => !violated.some((other) => isMoreSpecific(other, one)));
@@ -18,6 +20,13 @@ export function selectKeyVerdicts(verdicts: readonly DisplayVerdict[]): readonly
   const invariant = failures.length > 0 && holding.find(({ kind }) => kind === 'always');
   const held = invariant || holding[0];
   return held ? [...failures, held] : failures;
+}
+
+/** True if a claim that Lightcone adds to a user's protocol has nothing to report. */
+function isRoutine({ claim, outcome, kind, isObservation }: DisplayVerdict): boolean {
+  return (
+    outcome === 'holds' && (claim === NO_ERRORS || (kind !== 'never' && isObservation === true))
+  );
 }
 
 /**

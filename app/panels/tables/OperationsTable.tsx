@@ -4,9 +4,15 @@ import { useStore } from 'zustand';
 import { compareNames } from '../../../sim-core/base/names.ts';
 import { formatTime } from '../../../sim-core/base/time.ts';
 import type { Operation } from '../../../sim-core/trace/spans.ts';
+import { formatUserCall } from '../../../sim-core/trace/user-events.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { Timestamp } from '../../controls/Timestamp.tsx';
-import { formatResult, displayOperation, formatArguments } from '../../text/format-data.ts';
+import {
+  formatResult,
+  getFormatter,
+  displayOperation,
+  formatArguments,
+} from '../../text/format-data.ts';
 import { currentEvent, goTo, player } from '../../session/player.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { Grid } from '../../controls/grid/Grid.tsx';
@@ -112,12 +118,13 @@ function formatCells(operation: Operation | undefined, trace: Trace): readonly s
   if (!operation) return [];
   const shown = displayOperation(operation, trace.data.guide?.words);
   const { begun, node, name, args } = shown;
+  const isLiteral = trace.data.guide?.words?.isLiteral;
   return [
     formatTime(trace.at(begun)),
     formatTime(getDuration(operation, trace)),
     node,
-    `${name} ${formatArguments(args)}`,
-    describeOutcome(shown),
+    isLiteral ? formatUserCall(name, trace.event(begun).data) : `${name} ${formatArguments(args)}`,
+    describeOutcome(shown, isLiteral ? getFormatter(trace) : formatResult),
   ];
 }
 
@@ -125,8 +132,11 @@ function getDuration({ begun, ended }: Operation, trace: Trace): number {
   return trace.at(ended) - trace.at(begun);
 }
 
-function describeOutcome({ outcome, value, error }: Operation): string {
+function describeOutcome(
+  { outcome, value, error }: Operation,
+  format: typeof formatResult,
+): string {
   if (outcome === 'info') return `unknown: ${error}`;
   if (outcome === 'fail') return `failed: ${error}`;
-  return value === null ? 'ok' : `ok: ${formatResult(value)}`;
+  return value === null ? 'ok' : `ok: ${format(value)}`;
 }

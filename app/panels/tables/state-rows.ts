@@ -2,8 +2,9 @@
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
 import type { NodeMoment } from '../../../sim-core/trace/moment.ts';
 import type { PartSnapshot } from '../../../sim-core/trace/states.ts';
+import { describeScript } from '../../../sim-core/trace/user-script.ts';
 import { formatState } from '../../trace-index/changes.ts';
-import { formatData, getFields } from '../../text/format-data.ts';
+import { getFields, getFormatter } from '../../text/format-data.ts';
 import { isShown } from '../../axis/steps.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 
@@ -33,7 +34,7 @@ export function getStateRows(run: OpenRecording, event: number, all: boolean): r
   const before = stepBefore(run, event, all);
   return momentAt(event).nodes.flatMap((node, lane) => {
     const old = before < 0 ? null : trace.stateAt(lane, before);
-    return getNodeRows(node, old?.parts ?? null, event);
+    return getNodeRows(node, old?.parts ?? null, event, getFormatter(trace));
   });
 }
 
@@ -52,6 +53,7 @@ function getNodeRows(
   moment: NodeMoment,
   before: readonly PartSnapshot[] | null,
   event: number,
+  format: (value: Json) => string,
 ): readonly PartRow[] {
   const { name: node, state, down } = moment;
   const step = state?.step ?? event;
@@ -69,21 +71,31 @@ function getNodeRows(
       node,
       part: name,
       step,
-      state: describeState(moment, value),
+      state: describeState(moment, part),
       stateWas: isNew ? formatState(old.value) : null,
-      fields: getFieldRows(down ? part.durable : part.context, old && !down ? old.context : null),
+      fields: getFieldRows(
+        down ? part.durable : part.context,
+        old && !down ? old.context : null,
+        format,
+      ),
     };
   });
 }
 
-function describeState({ down, paused }: NodeMoment, value: Json): string {
-  return down ? 'down (disk contents)' : `${paused ? 'paused · ' : ''}${formatState(value)}`;
+function describeState({ down, paused }: NodeMoment, { value, runtime }: PartSnapshot): string {
+  if (down) return 'down (disk contents)';
+  const parts = [paused ? 'paused' : '', formatState(value), describeScript(runtime)];
+  return parts.filter((words) => words !== '').join(' · ') || 'up';
 }
 
-function getFieldRows(held: Json, before: PartSnapshot['context'] | null): readonly FieldRow[] {
+function getFieldRows(
+  held: Json,
+  before: PartSnapshot['context'] | null,
+  format: (value: Json) => string,
+): readonly FieldRow[] {
   return Object.entries(getFields(held)).map(([name, value]) => {
     const old = before?.[name] ?? null;
     const isNew = before !== null && canonical(old) !== canonical(value);
-    return { name, words: formatData(value), was: isNew ? formatData(old) : null };
+    return { name, words: format(value), was: isNew ? format(old) : null };
   });
 }

@@ -13,7 +13,12 @@ import { memoize } from '../../page/memoize.ts';
 import type { Point } from '../../canvas/geometry.ts';
 import { getTimeScale } from '../../axis/time-scale.ts';
 import { findSpanByEvent, getTraceIndex } from '../../trace-index/trace-index.ts';
-import { getDelayLabel, getLossLabel, getMessageLabels } from '../../text/labels.ts';
+import {
+  getDelayLabel,
+  getLiteralLabels,
+  getLossLabel,
+  getMessageLabels,
+} from '../../text/labels.ts';
 import {
   crosses,
   computeCuts,
@@ -212,8 +217,11 @@ function getLabels(trace: Trace, spans: Spans, span: MessageSpan): MessageLabels
     const number = traceIndex.spanByEvent[span.from] ?? -1;
     const event = trace.event(span.sent);
     const { type, data, short } = event.said ?? { ...event, short: undefined };
+    const words = event.said?.isLiteral
+      ? getLiteralLabels(type, data)
+      : getMessageLabels(type, data, short);
     const shape = traceIndex.replies[number] === 1 ? 'reply' : 'request';
-    return { event: span.from, shape, words: getMessageLabels(type, data, short) };
+    return { event: span.from, shape, words };
   });
 }
 

@@ -9,6 +9,7 @@ import { toWitness } from '../../checkers/stated.ts';
 import type { NodeView } from '../../trace/event.ts';
 import { describeScript } from '../../trace/user-script.ts';
 import { formatData } from '../program/data.ts';
+import { RUNTIME_FIELD } from '../program/program.ts';
 import { HISTORY, type Answer, type Subject, type UserClaim } from './ask-claim.ts';
 import type { HistoryRecorder } from './history.ts';
 
@@ -83,7 +84,10 @@ export function explainResult(claim: UserClaim, answer: Answer, run: RunSoFar): 
  */
 export function describeWaitingScripts(nodes: readonly NodeView[]): string {
   const waiting = nodes
-    .map(({ name, status, fields }) => [name, status === 'up' ? describeScript(fields) : ''])
+    .map(({ name, status, fields }) => [
+      name,
+      status === 'up' ? describeScript(fields[RUNTIME_FIELD]) : '',
+    ])
     .filter(([, script]) => script !== '')
     .map(([name, script]) => ` ${name} is still ${script}.`);
   const rest = waiting.length - MAX_SCRIPTS;

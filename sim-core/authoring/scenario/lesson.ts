@@ -1,12 +1,10 @@
 /** The lesson data of a protocol: its variants, parameters and claims, and their display names. */
-import { isObject } from '../../base/fields.ts';
 import type { ClaimInfo } from '../../checkers/claim.ts';
 import type { Family } from '../../lesson/family.ts';
 import type { Expectation, HeldValue, Lesson, Parameter, Variant } from '../../lesson/lesson.ts';
 import { isReserved } from '../../spec/link.ts';
 import { PROTOCOL_ID } from '../../spec/protocol-code.ts';
 import type { DisplayNames, Guide } from '../../trace/guide.ts';
-import { SET } from '../program/data.ts';
 import { CALLS_RETURN, NO_ERRORS } from '../program/declaration.ts';
 import type { Declaration, RoleDeclaration, VariantDeclaration } from '../program/declaration.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
@@ -152,11 +150,8 @@ function listParameters(built: readonly BuiltVariant[]): Parameter[] {
   });
 }
 
-function listHeldValues({ name: part, show, state }: RoleDeclaration): HeldValue[] {
-  return show.map((name) => {
-    const value = state[name];
-    return { name, part, path: isObject(value) && SET in value ? [name, SET] : [name] };
-  });
+function listHeldValues({ name: part, show }: RoleDeclaration): HeldValue[] {
+  return show.map((name) => ({ name, part, path: [name] }));
 }
 
 function keepFirst<Item>(items: readonly Item[], getKey: (item: Item) => string): Item[] {

@@ -7,7 +7,7 @@ import type { OpenRecording } from '../../../run/open-run.ts';
 import { diffValues } from '../../../trace-index/difference.ts';
 import { Tree } from '../context/Tree.tsx';
 import { Fold } from '../../../controls/Fold.tsx';
-import { getFields, joinUnits } from '../../../text/format-data.ts';
+import { getFields, getFormatter, joinUnits } from '../../../text/format-data.ts';
 import { getEventDetails, type DetailGroup, type DetailRow } from './rows.ts';
 import styles from './about.module.css';
 
@@ -42,7 +42,7 @@ function Topic({
       {rows.map((row) => (
         <Row key={`${row.name} ${row.words}`} run={run} row={row} />
       ))}
-      <Payload data={data} />
+      <Payload run={run} data={data} />
     </dl>
   );
 }
@@ -66,14 +66,14 @@ function Row({ run: { trace }, row }: { readonly run: OpenRecording; readonly ro
   );
 }
 
-function Payload({ data }: { readonly data: Json }) {
+function Payload({ run, data }: { readonly run: OpenRecording; readonly data: Json }) {
   const root = useMemo(() => diffValues('payload', data, data), [data]);
   if (Object.keys(getFields(data)).length === 0) return null;
   return (
     <div className={styles['payload']}>
       <dt>payload</dt>
       <dd>
-        <Tree label="Payload" root={root} />
+        <Tree label="Payload" root={root} format={getFormatter(run.trace)} />
       </dd>
     </div>
   );

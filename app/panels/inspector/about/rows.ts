@@ -3,6 +3,7 @@
  * event.
  */
 import { formatTime, type Micros } from '../../../../sim-core/base/time.ts';
+import { formatData as formatPacked } from '../../../../sim-core/base/packed.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { MessageSpan, Operation, TimerSpan } from '../../../../sim-core/trace/spans.ts';
 import { displayValues } from '../../../../sim-core/trace/display-message.ts';
@@ -54,16 +55,16 @@ function getMessageDetails({ trace, spans }: OpenRecording, event: number): Deta
   const span = findSpanByEvent(trace, spans, event);
   if (!span) return null;
   const { sent, copy } = span;
-  const { node, peer, peerPart, type, n, request, data } = trace.event(sent);
+  const { node, peer, peerPart, type, n, request, data, said } = trace.event(sent);
   const others = spans.messages.filter((other) => other.sent === sent && other !== span);
   return {
     title: 'Message',
     rows: [
       row('type', type),
       row('from', node),
-      row('to', peerPart === '' ? peer : `${peer} (part: ${peerPart})`),
+      row('to', peerPart === '' || said?.isLiteral ? peer : `${peer} (part: ${peerPart})`),
       ...(n + copy === 0 ? [] : [row('number', formatNumber(type, n, copy))]),
-      ...(request === '' ? [] : [row('request', describeRequest(trace, sent))]),
+      ...(request === '' || said?.isLiteral ? [] : [row('request', describeRequest(trace, sent))]),
       row('sent', formatTime(trace.at(sent)), sent),
       ...span.delays.map((delay) =>
         row(
@@ -77,7 +78,7 @@ function getMessageDetails({ trace, spans }: OpenRecording, event: number): Deta
         row(other.copy === 0 ? 'original' : 'duplicate', describeOutcome(trace, other), other.from),
       ),
     ],
-    data: displayValues(data, trace.data.guide?.words),
+    data: said?.isLiteral ? said.data : displayValues(data, trace.data.guide?.words),
   };
 }
 
@@ -140,7 +141,8 @@ function getOperationDetails({ trace, spans }: OpenRecording, event: number): De
   );
   if (!operation) return null;
   const { name, args, begun, ended } = operation;
-  const argsText = formatFields(args);
+  const isLiteral = trace.data.guide?.words?.isLiteral;
+  const argsText = isLiteral ? formatPacked(args).slice(1, -1) : formatFields(args);
   return {
     title: 'Operation',
     rows: [
@@ -150,8 +152,11 @@ function getOperationDetails({ trace, spans }: OpenRecording, event: number): De
       row('invoked', formatTime(trace.at(begun)), begun),
       row(outcomeName(operation), formatTime(trace.at(ended)), ended),
       row('took', duration(trace, operation)),
-      ...getResultRows(displayOperation(operation, trace.data.guide?.words)),
-      ...getThreadRows(trace, trace.event(begun).request),
+      ...getResultRows(
+        displayOperation(operation, trace.data.guide?.words),
+        isLiteral ? formatPacked : formatResult,
+      ),
+      ...(isLiteral ? [] : getThreadRows(trace, trace.event(begun).request)),
     ],
     data: null,
   };
@@ -165,8 +170,11 @@ function outcomeName({ outcome }: Operation): string {
   return { ok: 'succeeded', fail: 'failed', info: 'unknown' }[outcome];
 }
 
-function getResultRows({ outcome, value, error }: Operation): readonly DetailRow[] {
-  const returned = value === null ? [] : [row('returned', formatResult(value))];
+function getResultRows(
+  { outcome, value, error }: Operation,
+  format: (value: Json) => string,
+): readonly DetailRow[] {
+  const returned = value === null ? [] : [row('returned', format(value))];
   return error === '' ? returned : [...returned, row(outcome === 'fail' ? 'error' : 'why', error)];
 }
 
@@ -207,7 +215,9 @@ function getDataDetails(
   event: number,
   operation: DetailGroup | null,
 ): DetailGroup | null {
-  const { type, data, request } = trace.event(event);
+  const { kind, type, data, request, said } = trace.event(event);
+  // The sentence of a user's protocol has all the details of these events.
+  if (said?.isLiteral && ['fact', 'crash', 'step', 'note'].includes(kind)) return null;
   const displayed = displayValues(data, trace.data.guide?.words);
   const fields = Object.entries(getFields(displayed)).filter(([, value]) => value !== null);
   const rows = [

@@ -2,7 +2,7 @@
  * Expandable tree view of a value, with keyboard navigation. Marks the changes that an event made.
  */
 import { useMemo, useRef, useState, type CSSProperties, type KeyboardEvent } from 'react';
-import { formatData } from '../../../text/format-data.ts';
+import type { Json } from '../../../../sim-core/base/json.ts';
 import type { DifferenceBranch } from '../../../trace-index/difference.ts';
 import { buildRows, type ListLengths, type ExpandedPaths, type ContextRow } from './rows.ts';
 import styles from './tree.module.css';
@@ -11,9 +11,10 @@ import controls from '../../../style/controls.module.css';
 export interface TreeProps {
   readonly label: string;
   readonly root: DifferenceBranch;
+  readonly format: (value: Json) => string;
 }
 
-export function Tree({ label, root }: TreeProps) {
+export function Tree({ label, root, format }: TreeProps) {
   const [opened, setOpened] = useState<ExpandedPaths>({});
   const [lengths, setLengths] = useState<ListLengths>({});
   const [current, setCurrent] = useState('');
@@ -46,19 +47,25 @@ export function Tree({ label, root }: TreeProps) {
   return (
     <ul ref={list} role="tree" aria-label={label} className={styles['tree']} onKeyDown={handleKey}>
       {rows.map((row, place) => (
-        <Row key={row.path} row={row} isCurrent={place === here} onToggle={toggle} />
+        <Row
+          key={row.path}
+          row={row}
+          isCurrent={place === here}
+          format={format}
+          onToggle={toggle}
+        />
       ))}
     </ul>
   );
 }
 
-interface RowProps {
+interface RowProps extends Pick<TreeProps, 'format'> {
   readonly row: ContextRow;
   readonly isCurrent: boolean;
   readonly onToggle: (row: ContextRow) => void;
 }
 
-function Row({ row, isCurrent, onToggle }: RowProps) {
+function Row({ row, isCurrent, format, onToggle }: RowProps) {
   const { branch, level, open, more, place, of } = row;
   return (
     <li
@@ -80,7 +87,7 @@ function Row({ row, isCurrent, onToggle }: RowProps) {
       {more > 0 ? (
         <span className={styles['more']}>… {more} more</span>
       ) : (
-        <RowText branch={branch} open={open} />
+        <RowText branch={branch} open={open} format={format} />
       )}
     </li>
   );
@@ -92,12 +99,10 @@ const PREFIXES = { same: '', added: '+ ', removed: '− ', changed: '' } as cons
 function RowText({
   branch,
   open,
-}: {
-  readonly branch: DifferenceBranch;
-  readonly open: boolean | null;
-}) {
+  format,
+}: Pick<ContextRow, 'branch' | 'open'> & Pick<TreeProps, 'format'>) {
   const { name, became, value, was, holds, branches } = branch;
-  const text = holds !== 'leaf' && open === true ? formatSize(branch) : formatData(value);
+  const text = holds !== 'leaf' && open === true ? formatSize(branch) : format(value);
   const isNew = became === 'changed' && (holds === 'leaf' || branches.length === 0);
   return (
     <>
@@ -108,7 +113,7 @@ function RowText({
       <span className={styles['value']}>
         {isNew && (
           <>
-            <del>{formatData(was)}</del> <span aria-hidden="true">→</span>
+            <del>{format(was)}</del> <span aria-hidden="true">→</span>
             <span className={controls['hidden']}> is now</span>{' '}
           </>
         )}

@@ -1,0 +1,18 @@
+/** End of the story of a user's protocol: a search for a seed that violates a claim. */
+import type { OpenRun } from '../../run/open-run.ts';
+import { hasRaceOccurred } from '../../run/race.ts';
+import { AnotherSeed } from './Next.tsx';
+import styles from './story.module.css';
+
+export function ProtocolNext({ run }: { readonly run: OpenRun }) {
+  if (hasRaceOccurred(run)) return null;
+  return (
+    <>
+      <p className={styles['otherwise']}>
+        One run proves little. Explore tries thousands of seeds, and model checking tries every
+        order of events.
+      </p>
+      <AnotherSeed key={run.fingerprint} label="Find a seed that violates a claim" />
+    </>
+  );
+}

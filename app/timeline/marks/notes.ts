@@ -1,0 +1,66 @@
+/** The marks, notes and errors of a user's protocol, as a few words beside their lanes. */
+import { getFields } from '../../../sim-core/base/fields.ts';
+import { shorten } from '../../../sim-core/base/packed.ts';
+import type { TraceEvent } from '../../../sim-core/trace/event.ts';
+import type { Trace } from '../../../sim-core/trace/trace.ts';
+import { drawLabel, type Brush } from '../../canvas/brush.ts';
+import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
+import type { Label } from '../../canvas/geometry.ts';
+import { findFirst } from '../../canvas/label-placer.ts';
+import type { Palette } from '../../canvas/palette.ts';
+import { memoize } from '../../page/memoize.ts';
+import { getEmphasis, type Drawing } from '../plot/drawing.ts';
+import { eventsOfKind } from './dots.ts';
+
+export interface NoteMark {
+  readonly label: Label;
+  readonly color: 'bad' | 'ink' | 'soft';
+  readonly weight: Emphasis;
+}
+
+const MAX_NOTES = 60;
+const MAX_LENGTH = 32;
+/** Distances from the lane's edge to a label's centre, in pixels. A negative one is above it. */
+const OFFSETS = [-11, 11, -25, 25];
+
+const cache = new WeakMap<Trace, readonly number[]>();
+
+export const notes = {
+  /** A label with no free place is omitted. The table of events has them all. */
+  layOut(drawing: Drawing): readonly NoteMark[] {
+    const { traceIndex, plot, placer, furniture } = drawing;
+    const { trace } = traceIndex;
+    if (!trace.data.guide?.words?.isLiteral || furniture === 'bare') return [];
+    // Errors and marks choose their places first.
+    const inView = memoize(cache, trace, () => [
+      ...eventsOfKind(trace, 'fact'),
+      ...eventsOfKind(trace, 'note'),
+    ]).filter((event) => plot.xOf(event) >= plot.area.left && plot.xOf(event) <= plot.area.right);
+    return inView.slice(0, MAX_NOTES).flatMap((event) => {
+      const row = plot.rowOf(event);
+      if (!row || row.folded) return [];
+      const [text, color] = describeNote(trace.event(event));
+      const label = findFirst(OFFSETS, (offset) => {
+        const y = row.y + Math.sign(offset) * row.half + offset;
+        return findFirst(['center', 'left', 'right'] as const, (align) =>
+          placer.place(shorten(text, MAX_LENGTH), 'words', { x: plot.xOf(event), y, align }),
+        );
+      });
+      return label ? { label, color, weight: getEmphasis(drawing, event) } : [];
+    });
+  },
+
+  paint(brush: Brush, { notes }: { readonly notes: readonly NoteMark[] }, palette: Palette): void {
+    for (const { label, color, weight } of notes) {
+      brush.globalAlpha = OPACITY[weight];
+      drawLabel(brush, label, { face: 'words', color: palette[color], halo: palette.paper });
+    }
+    brush.globalAlpha = 1;
+  },
+};
+
+function describeNote({ kind, type, data }: TraceEvent): readonly [string, NoteMark['color']] {
+  const { label, error } = getFields(data);
+  if (kind === 'note') return [String(data), 'soft'];
+  return type === 'failed' ? [String(error), 'bad'] : [`◆ ${String(label)}`, 'ink'];
+}
