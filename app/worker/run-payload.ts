@@ -146,7 +146,6 @@ function witnessAsBeats(
   return described.map(({ sentence, event }) => ({
     text: `${sentence}.`,
     event,
-    isAboutClaim: true,
   }));
 }
 

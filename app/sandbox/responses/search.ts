@@ -81,6 +81,7 @@ const model = object<ModelSummary>({
   isMinimalModel: flag,
   nodes: texts,
   budgets,
+  parameters: optional(recordOf(number)),
   disabled: texts,
   whenIdle: texts,
   hasScript: flag,
