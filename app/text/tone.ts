@@ -79,7 +79,7 @@ export function sortBySeverity(verdicts: readonly DisplayVerdict[]): readonly Di
 /** The id of the claim that a user's code throws no error. */
 export const NO_ERRORS = 'no-errors';
 
-/** In a user's protocol, observations and the absence of errors rank just below a claim that holds. */
+/** In a user's protocol, observations and `no-errors` rank just below a claim that holds. */
 function getRank({ tone, claim, isLiteral }: DisplayVerdict): number {
   const isQuiet = isLiteral && (tone === 'observed' || (tone === 'holds' && claim === NO_ERRORS));
   return isQuiet ? ORDER.indexOf('holds') + (tone === 'holds' ? 0.3 : 0.6) : ORDER.indexOf(tone);

@@ -27,7 +27,7 @@ import { leases } from './marks/strips/leases.ts';
 import { layOutMinimap } from './marks/minimap.ts';
 import { order } from './marks/order.ts';
 import { outages } from './marks/outages.ts';
-import { notes } from './marks/notes.ts';
+import { notes } from './marks/protocol/notes.ts';
 import { profiles } from './marks/profiles.ts';
 import { races } from './marks/races.ts';
 import { readRounds } from './marks/strips/read-rounds.ts';

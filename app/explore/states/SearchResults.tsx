@@ -81,14 +81,7 @@ export function SearchResults({
         />
       )}
       {report && !isRunning && <End report={report} onSeeds={onSeeds} />}
-      {report && shown && (
-        <Violation
-          short={shown}
-          report={report}
-          configuration={configuration}
-          isExample={subject.possibilities.includes(shown.claim)}
-        />
-      )}
+      {report && shown && <Violation short={shown} report={report} configuration={configuration} />}
     </>
   );
 }
@@ -116,18 +109,18 @@ function End({ report, onSeeds }: { readonly report: SearchReport; readonly onSe
 interface ViolationProps extends Pick<SearchResultsProps, 'configuration'> {
   readonly short: CounterexampleRun;
   readonly report: SearchReport;
-  readonly isExample: boolean;
 }
 
 /**
  * Shows a counterexample and the conditions under which it is minimal. The full lesson may have a
  * shorter one, because the lesson has other nodes and its runs need not terminate.
  */
-function Violation({ short, report, configuration, isExample }: ViolationProps) {
+function Violation({ short, report, configuration }: ViolationProps) {
   const finding = report.findings.find(({ claim }) => claim === short.claim);
   if (finding?.outcome === 'violated' && finding.missedBySearch) {
     return <ShortRunView short={short} caption={MISSED_BY_SEARCH} />;
   }
+  const isExample = configuration.parameters && configuration.observations.includes(short.claim);
   const of = configuration.isMinimalModel ? ' in the minimal model' : '';
   const ends = finding?.outcome === 'violated' && finding.atRest ? ' among terminating runs' : '';
   const budgets =

@@ -37,20 +37,24 @@ test('a step shows its message, choices, marks and changes', () => {
   expect(listSteps('main').toSorted()).toEqual([
     'backup receives copy (key: x) from server: backup sets keys = {"x"}',
     'client receives done from server: client sets done = true',
-    'client wakes up: client chooses x (a key), marks “asks” and sends put (from: "", key: x) to server',
-    'server receives put (from: "", key: x) from client: server sets entries = {"x" → ""}, writes to disk, sends done to client and sends copy (key: x) to backup',
+    'client wakes up: client chooses x (a key), marks “asks” and sends put (from: "", ' +
+      'key: x) to server',
+    'server receives put (from: "", key: x) from client: server sets entries = {"x" → ' +
+      '""}, writes to disk, sends done to client and sends copy (key: x) to backup',
   ]);
 });
 
 test('a crash within a step says what was and was not written or sent', () => {
   expect(listSteps('crashes')[1]).toContain(
-    'server writes entries = {"x" → ""} to disk and sends done to client, then crashes before it sends copy to backup',
+    'server writes entries = {"x" → ""} to disk and sends done to client, then crashes ' +
+      'before it sends copy to backup',
   );
 });
 
 test('a false claim about the end names the waiting script and its mailbox', () => {
   expect(runVariant('misspelt').verdicts.at(-1)?.sentence).toBe(
-    '“Client ends” is false when the run ends: client.done = false. client is still waiting for dnoe; mailbox: done from server.',
+    '“Client ends” is false when the run ends: client.done = false. client is still ' +
+      'waiting for dnoe; mailbox: done from server.',
   );
 });
 

@@ -1,16 +1,16 @@
 /** The marks, notes and errors of a user's protocol, as a few words beside their lanes. */
-import { getFields } from '../../../sim-core/base/fields.ts';
-import { shorten } from '../../../sim-core/base/packed.ts';
-import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { drawLabel, type Brush } from '../../canvas/brush.ts';
-import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
-import type { Label } from '../../canvas/geometry.ts';
-import { findFirst } from '../../canvas/label-placer.ts';
-import type { Palette } from '../../canvas/palette.ts';
-import { memoize } from '../../page/memoize.ts';
-import { getEmphasis, type Drawing } from '../plot/drawing.ts';
-import { eventsOfKind } from './dots.ts';
+import { getFields } from '../../../../sim-core/base/fields.ts';
+import { shorten } from '../../../../sim-core/base/packed.ts';
+import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
+import type { Trace } from '../../../../sim-core/trace/trace.ts';
+import { drawLabel, type Brush } from '../../../canvas/brush.ts';
+import { OPACITY, type Emphasis } from '../../../canvas/emphasis.ts';
+import type { Label } from '../../../canvas/geometry.ts';
+import { findFirst } from '../../../canvas/label-placer.ts';
+import type { Palette } from '../../../canvas/palette.ts';
+import { memoize } from '../../../page/memoize.ts';
+import { getEmphasis, type Drawing } from '../../plot/drawing.ts';
+import { eventsOfKind } from '../dots.ts';
 
 export interface NoteMark {
   readonly label: Label;
