@@ -1,4 +1,4 @@
-/** Packed values: JSON in which `{ $set: [member, …] }` and `{ $map: [[key, value], …] }` occur. */
+/** Packed values: JSON with sets, `{ $set: [member] }`, and maps, `{ $map: [[key, value]] }`. */
 import { isObject, type Fields } from './fields.ts';
 import type { Json } from './json.ts';
 

@@ -34,7 +34,8 @@ export function NoFailure({ run, verdict }: ExploreTarget) {
     );
   }
   if (is === 'running') {
-    const words = `Searching for ${isWanted ? 'an example' : 'a violating run'}: ${formatNumber(tried)} seeds tried.`;
+    const target = isWanted ? 'an example' : 'a violating run';
+    const words = `Searching for ${target}: ${formatNumber(tried)} seeds tried.`;
     return <Progress label={words} fraction={tried / SEEDS} onStop={stop} />;
   }
   const of = failing === run.variant ? '' : ` of “${failing.title}”`;

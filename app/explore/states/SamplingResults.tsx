@@ -24,6 +24,9 @@ export function SamplingResults({ spec, subject, onStop }: SamplingResultsProps)
     subject.possibilities,
   );
   const first = findSelectedResult(subject, answers);
+  const setting = subject.guide?.words?.isLiteral
+    ? 'the current parameters and the declared faults'
+    : 'the full lesson and its own faults';
   const limits = first?.is === 'never' ? `${describeCoverageLimits(first.coverage)} ` : '';
   return (
     <>
@@ -46,7 +49,7 @@ export function SamplingResults({ spec, subject, onStop }: SamplingResultsProps)
         answers={answers}
         isRunning={isRunning}
         shape={<Threads />}
-        caption={`${limits}These runs use ${subject.guide?.words?.isLiteral ? 'the current parameters and the declared faults' : 'the full lesson and its own faults'}.`}
+        caption={`${limits}These runs use ${setting}.`}
         renderLink={({ claim, seed }) =>
           seed !== null && <a href={labLink({ ...spec, seed }, { claim })}>{`Open seed ${seed}`}</a>
         }

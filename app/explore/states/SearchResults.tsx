@@ -121,6 +121,7 @@ function Violation({ short, report, configuration }: ViolationProps) {
     return <ShortRunView short={short} caption={MISSED_BY_SEARCH} />;
   }
   const isExample = configuration.parameters && configuration.observations.includes(short.claim);
+  const noun = isExample ? 'example' : 'counterexample';
   const of = configuration.isMinimalModel ? ' in the minimal model' : '';
   const ends = finding?.outcome === 'violated' && finding.atRest ? ' among terminating runs' : '';
   const budgets =
@@ -128,7 +129,7 @@ function Violation({ short, report, configuration }: ViolationProps) {
     (configuration.hasScript ? PLUS_SCRIPT : '');
   const caption = (
     <>
-      <strong>{`Minimal ${isExample ? 'example' : 'counterexample'}${of}${ends}: ${count(short.steps.length, 'step')}.`}</strong>
+      <strong>{`Minimal ${noun}${of}${ends}: ${count(short.steps.length, 'step')}.`}</strong>
       {` No shorter run exists within these budgets: ${budgets}.`}
     </>
   );

@@ -79,7 +79,9 @@ interface HeadProps {
   readonly event: number;
 }
 
-function Head({ run: { trace }, event: index }: HeadProps) {
+function Head({ run, event: index }: HeadProps) {
+  const { trace } = run;
+  const line = (hasSpec(run) && run.lines?.[index]) || 0;
   const hasSelection = useStore(player, (state) => state.selected !== null);
   const clearable = useStore(player, ({ selected, claim }) => selected !== null || claim !== null);
   const event = trace.event(index);
@@ -107,6 +109,7 @@ function Head({ run: { trace }, event: index }: HeadProps) {
       </p>
       <p className={styles['fine']}>
         <code>{formatKind(event.kind)}</code> · event {event.index} · {formatTime(event.at)}
+        {line > 0 && ` · line ${line}`}
       </p>
       {findTerms(sentence, trace.data.guide?.terms).map(([name, about]) => (
         <p key={name} className={styles['fine']}>

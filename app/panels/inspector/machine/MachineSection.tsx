@@ -121,7 +121,7 @@ function PartMachine({ run: { trace, protocols }, event, part, machine, taken }:
         <MachineDialog diagram={diagram} lit={lit} label={label} />
       </MachineWindow>
       <Transitions diagram={diagram} steps={mine} use={use} onUse={showRule} />
-      {use && (
+      {use && !words?.isLiteral && (
         <Fold name="source" title="Source of" of={use.rule} defaultOpen={false}>
           <Suspense fallback={<p className={styles['refused']}>Loading the source …</p>}>
             <RuleSource protocols={protocols} diagram={diagram} use={use} />
