@@ -16,8 +16,10 @@ test('the story, the inspector and Explore describe a protocol in its own words'
   }, code);
   await open(page, `#/playground/protocol?variant=no-log&code=${code}&seed=35`);
   const body = page.locator('body');
+  await page.getByRole('button', { name: 'Story', exact: true }).click();
   await expect(body).toContainText('P2 sets outcome = "abort"');
   await expect(body).not.toContainText('Predict it first');
+  await page.keyboard.press('Escape');
 
   await page.getByRole('button', { name: /^Verdict: “all decide alike” is false/ }).click();
   await expect(page.getByRole('group', { name: 'Transitions taken' })).toContainText('handler in');
