@@ -57,7 +57,7 @@ function describeSearch(search: ClaimSearch | undefined): (readonly [string, str
   const { states, isComplete, varying, budgets } = search;
   const grows = varying ? ` Growing most: ${describeVarying(varying)}.` : '';
   const extent = isComplete
-    ? ', all explored'
+    ? ', all within the budgets explored'
     : `; the search stopped early.${grows} Raise --states, or make the model smaller.`;
   const parameters = describeParameters(search.parameters);
   return [

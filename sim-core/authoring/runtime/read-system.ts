@@ -4,7 +4,7 @@ import { canonical } from '../../base/json.ts';
 import { compareNames } from '../../base/names.ts';
 import type { NodeView } from '../../kernel/system-view.ts';
 import { unpack } from '../program/data.ts';
-import { UsageError } from '../program/errors.ts';
+import { suggestName, UsageError } from '../program/errors.ts';
 import { toBody } from '../program/payload.ts';
 import type { Definition, Reading, RoleDefinition } from './definition.ts';
 import { guards } from './guards.ts';
@@ -52,8 +52,23 @@ export function readState(role: RoleDefinition, view: NodeView, reads: Reading['
   };
 }
 
+/** The prototype of a state in a claim. A misspelt field could otherwise make the claim hold. */
+const NO_OTHER_FIELDS = new Proxy(
+  {},
+  {
+    get(target, field, state: object) {
+      if (typeof field === 'symbol' || field in target || field === 'toJSON') {
+        return Reflect.get(target, field, state);
+      }
+      const hint = suggestName(field, Object.keys(state));
+      throw new UsageError(`The state has no field “${field}”. ${hint}`);
+    },
+    getPrototypeOf: () => null,
+  },
+);
+
 function readFields(role: RoleDefinition, view: NodeView, reads: Reading['reads']): object {
-  const state = unpackState(role, view.fields);
+  const state: object = Object.setPrototypeOf(unpackState(role, view.fields), NO_OTHER_FIELDS);
   if (reads === null) return state;
   return new Proxy(state, {
     get(target, field) {

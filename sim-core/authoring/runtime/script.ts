@@ -16,6 +16,7 @@ import { findLine, UsageError } from '../program/errors.ts';
 import { createDivergence, type Activation, type Journal, type MessageData } from './activation.ts';
 import { guards } from './guards.ts';
 import { unpackMessage } from './messages.ts';
+import { addNote } from './node.ts';
 import { unpackState } from './read-system.ts';
 import { ScriptNode, type Wait } from './script-node.ts';
 
@@ -156,8 +157,10 @@ class Round {
     const received: Record<string, MessageData> = {};
     this.mailbox = this.mailbox.filter((message) => {
       const isTaken = wait.callId === undefined && accepts(wait, received, message);
-      if (isTaken) received[message.from] = message;
-      return !isTaken;
+      if (!isTaken) return true;
+      received[message.from] = message;
+      addNote(this.activation, `takes ${message.type} from ${message.from} out of its mailbox`);
+      return false;
     });
     if (isSatisfied(wait, received)) return toEntry(received, {});
     const { types, callId, condition, timer } = wait;

@@ -156,3 +156,21 @@ describe('a claim about the history', () => {
     expect(verdict.sentence).toBe('writer’s write never returned.');
   });
 });
+
+it('reports a misspelt field in a claim instead of letting the claim hold', () => {
+  const protocol = loadBody(`
+    const a = sim.role('a', { state: { mode: 'held' } });
+    sim.always('claim', () => a.states.every((state) => state.mod !== 'held'));`);
+  expect(getVerdict(protocol.run(), 'claim').sentence).toContain('Did you mean “mode”?');
+  expect(protocol.find('claim').outcome).toBe('violated');
+});
+
+it('notes a message that a wait takes out of the mailbox', () => {
+  const protocol = loadBody(`
+    const a = sim.role('a');
+    const b = sim.role('b');
+    a.onStart((me) => me.send(b, 'early'));
+    b.run((me) => { me.sleep(50); me.receive('early'); });`);
+  const notes = listEvents(protocol.run(), 'note').map(({ data }) => data);
+  expect(notes).toEqual(['takes early from a out of its mailbox']);
+});
