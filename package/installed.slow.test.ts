@@ -138,7 +138,10 @@ describe.concurrent.each([
   test('the example protocols type-check against its declarations', async () => {
     const copies = join(home, 'protocols');
     cpSync(join(packageFolder, 'examples'), copies, { recursive: true });
-    writeFileSync(join(copies, 'tsconfig.json'), JSON.stringify({ compilerOptions: STRICT }));
+    // One example imports XState, whose declarations need the DOM and inexact optional properties.
+    const lib = ['es2023', 'dom'];
+    const compilerOptions = { ...STRICT, lib, exactOptionalPropertyTypes: false };
+    writeFileSync(join(copies, 'tsconfig.json'), JSON.stringify({ compilerOptions }));
     const { program, args } = tool('tsc', '-p', copies);
     expect(await runProgram(program, args)).toEqual({ exit: 0, out: '', error: '' });
   });

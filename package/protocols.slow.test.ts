@@ -33,8 +33,8 @@ test('a link’s code reaches the caller’s realm only with trust', async () =>
   const probe = "  sim.always('isolated', () => !('process' in globalThis));\n$&";
   const direct = await run({ source: SOURCE.replace('  sim.network', probe) });
   expect((await run(direct.link, { trust: true })).verdicts).toEqual(direct.verdicts);
-  const untrusted = await run(direct.link);
-  expect(untrusted.verdicts).not.toEqual(direct.verdicts);
+  expect(direct.verdicts[1]).toMatchObject({ claim: 'isolated', outcome: 'violated' });
+  expect((await run(direct.link)).verdicts[1]).toMatchObject({ outcome: 'holds' });
 });
 
 describe('an imported protocol', () => {
