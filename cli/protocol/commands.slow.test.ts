@@ -160,6 +160,8 @@ test('a link’s code reaches the process only with --trust', async () => {
   expect(direct.exit).toBe(1);
   expect(await lightcone('run', link, '--json', '--trust')).toEqual(direct);
   for (const command of ['run', 'explore', 'shrink']) {
-    expect((await lightcone(command, link)).out).not.toContain('“isolated” is false');
+    const { out, exit } = await lightcone(command, link, '--json');
+    expect(exit).toBeLessThan(2);
+    expect(out).not.toContain('“isolated” is false');
   }
 });

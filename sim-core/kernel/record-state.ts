@@ -2,7 +2,7 @@
 import { draftForPart, record, setData } from './emit.ts';
 import type { NodeReading, PartReading } from './recorder.ts';
 import { isBlocking, readState } from './stepper.ts';
-import { viewWorld } from './system-view.ts';
+import { viewWorld } from './view-world.ts';
 import { armedTimers, timerLabel } from './timers.ts';
 import type { NodeState, PartState, World } from './world.ts';
 

@@ -36,7 +36,7 @@ import {
   type SavedEnvironment,
 } from '../../kernel/saved/environment.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
-import { viewFlight, viewInbox, viewNode } from '../../kernel/system-view.ts';
+import { viewFlight, viewInbox, viewNode } from '../../kernel/view-world.ts';
 import type { MessageView, NodeView } from '../../kernel/system-view.ts';
 import { BOUNDS, type NodeState, type World } from '../../kernel/world.ts';
 import type { Cluster } from '../../lesson/scenario.ts';
