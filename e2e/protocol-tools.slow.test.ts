@@ -36,6 +36,31 @@ test('seeds, Back, comparison, the inspector and check work', async ({ page }) =
 test('Explore works', async ({ page }) => {
   await openLink(page, `${LINK.replace('#/', '#/explore/')}&claim=all-decide-alike`);
   await page.getByRole('link', { name: 'Minimal counterexample for that run' }).click();
-  await expect(page.getByText('Keep as a test')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Save as a test' })).toBeVisible();
+  await page.getByRole('button', { name: 'Run the model checker' }).click();
+  await expect(page.getByRole('list', { name: 'Claims' })).toBeVisible();
   await expectNoError(page);
+});
+
+test('a saved run asks again in another browser, and a recording has no code', async ({ page }) => {
+  const { fingerprint } = await getState(page);
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await page.getByRole('tab', { name: 'File' }).click();
+  const files: string[] = [];
+  for (const name of ['Download lightcone-run.json', 'Save the recording']) {
+    const download = page.waitForEvent('download');
+    await page.getByRole('button', { name }).click();
+    files.push(await (await download).path());
+  }
+  const [run = '', recording = ''] = files;
+  await page.evaluate(() => localStorage.clear());
+  await open(page);
+  await page.getByLabel('Run file').setInputFiles(run);
+  await page.getByRole('button', { name: 'Run this code' }).click();
+  await expect(page.locator('body')).toHaveAttribute('data-fingerprint', fingerprint ?? '');
+  await open(page);
+  await page.getByLabel('Run file').setInputFiles(recording);
+  await expect(page.getByRole('button', { name: 'Share', exact: true })).toBeVisible();
+  await expectNoError(page);
+  await expect(page.locator('iframe')).toHaveCount(0);
 });

@@ -87,7 +87,7 @@ async function expectUnconfirmed(tab: Page): Promise<void> {
 
 for (const name of ['Chromium', 'Firefox'] as const) {
   const test = base.extend<{ tab: Page }>({
-    tab: async ({ baseURL }, use) => {
+    tab: async ({ baseURL }, provide) => {
       const browser = await launch(name);
       try {
         const tab = await browser.newPage();
@@ -97,7 +97,7 @@ for (const name of ['Chromium', 'Firefox'] as const) {
         await tab.setViewport({ width: 1440, height: 900 });
         await tab.goto(baseURL ?? '');
         await settle(tab);
-        await use(tab);
+        await provide(tab);
       } finally {
         await browser.close();
       }
@@ -120,7 +120,7 @@ for (const name of ['Chromium', 'Firefox'] as const) {
     await tab.click('[aria-label="Run"] button');
     await tab.waitForSelector('body[data-fingerprint]');
     const { fingerprint } = await settle(tab);
-    expect(await runCli('replay', link)).toMatchObject({ fingerprint });
+    expect(await runCli('replay', link, '--trust')).toMatchObject({ fingerprint });
     await tab.reload();
     expect(await settle(tab)).toMatchObject({ place: 'lab', fingerprint });
     await open(tab, '#/store/counter?seed=1');
@@ -163,7 +163,8 @@ for (const name of ['Chromium', 'Firefox'] as const) {
         MessagePort.prototype.postMessage = function (data) { ${body}; post.call(this, data); };`);
     const cases = [
       [
-        `/^(a+)+$/.test('a'.repeat(60) + 'b'); ${unguarded('for (;;);')}`,
+        // Firefox gives up on this regular expression, so an uncounted loop follows it.
+        `try { /^(a+)+$/.test('a'.repeat(60) + 'b'); } catch {} ${unguarded('for (;;);')}`,
         'seconds without a result',
       ],
       [

@@ -184,3 +184,12 @@ function swapViews({ verdicts }: OpenRun, selected: number | null): PlayerChange
     order: 0,
   });
 }
+
+/** Extracts the compared run's spec from a link, without its view state. */
+export function toComparedSpec({ variant, seed, interventions }: ComparedRun): ComparedSpec {
+  return {
+    ...(variant === undefined ? {} : { variant }),
+    ...(seed === undefined ? {} : { seed }),
+    ...(interventions === undefined ? {} : { interventions }),
+  };
+}

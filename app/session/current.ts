@@ -151,3 +151,13 @@ export function reportRunFailure(thrown: unknown): void {
   current.setState({ pending: null });
   reportPageError(thrown);
 }
+
+/**
+ * Returns notices for edits that had no effect, and for verdicts on claims that the lesson does not
+ * list. One such claim is built in: that a run stays within its limits.
+ */
+export function collectNotices({ lesson, verdicts, notApplied }: OpenRun): readonly string[] {
+  const listed = lesson.claims.map(({ name }) => name);
+  const unlisted = verdicts.filter(({ claim }) => !listed.includes(claim));
+  return [...notApplied, ...unlisted.map(({ sentence }) => sentence)];
+}

@@ -14,7 +14,6 @@ import { load } from '../page/loads.ts';
 import { NO_PROTOCOL, protocolStore, startVisit } from './protocol/store.ts';
 import { compareReplay, type Replay } from '../../sim-core/spec/replay.ts';
 import { resolveLink, resolveSpec } from '../../sim-core/lesson/resolve.ts';
-import type { ComparedRun } from '../../sim-core/spec/schema.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { followGallery, isGallery } from './gallery-filter.ts';
 import { parseExploreHash, parsePageRoute } from './routes.ts';
@@ -26,12 +25,13 @@ import { arriveAfterIntervention, arriveByLink, arriveAfterChange, startOver } f
 import { arriveAsking, restoreAnswer, skipsQuestions } from './asking.ts';
 import { toPageProblem } from './page-problem.ts';
 import { present } from './presenting.ts';
-import { nextComparedSpec, loadComparedRun, type ComparedSpec } from './comparison.ts';
+import { nextComparedSpec, loadComparedRun, toComparedSpec } from './comparison.ts';
 import { requestCorrection, requestRun, type PendingRequest } from './client.ts';
 import { applyCourseHiding } from './course.ts';
 import {
   addNotices,
   beginRun,
+  collectNotices,
   reportRunFailure,
   current,
   enterGallery,
@@ -389,23 +389,4 @@ export function showNewRun(run: OpenRun, arrived: Player, place: RunRoute = 'lab
     asking: null,
   });
   void loadComparedRun();
-}
-
-/** Extracts the compared run's spec from a link, without its view state. */
-function toComparedSpec({ variant, seed, interventions }: ComparedRun): ComparedSpec {
-  return {
-    ...(variant === undefined ? {} : { variant }),
-    ...(seed === undefined ? {} : { seed }),
-    ...(interventions === undefined ? {} : { interventions }),
-  };
-}
-
-/**
- * Returns notices for edits that had no effect, and for verdicts on claims that the lesson does not
- * list. One such claim is built in: that a run stays within its limits.
- */
-function collectNotices({ lesson, verdicts, notApplied }: OpenRun): readonly string[] {
-  const listed = lesson.claims.map(({ name }) => name);
-  const unlisted = verdicts.filter(({ claim }) => !listed.includes(claim));
-  return [...notApplied, ...unlisted.map(({ sentence }) => sentence)];
 }
