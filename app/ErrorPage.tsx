@@ -35,13 +35,14 @@ export function ErrorPage({ error }: { readonly error: unknown }) {
 }
 
 function InternalError({ error }: { readonly error: unknown }) {
+  const cause = showsUserCode() ? USER_CODE_HINT : 'This is a bug in Lightcone.';
   return (
     <>
       <h1>{showsUserCode() ? 'This run could not be shown' : 'Lightcone hit an internal error'}</h1>
       <p>
         <code>{error instanceof Error ? error.message : String(error)}</code>
       </p>
-      <p>{`${showsUserCode() ? USER_CODE_HINT : 'This is a bug in Lightcone.'} This link reproduces it:`}</p>
+      <p>{`${cause} This link reproduces it:`}</p>
       <p className={styles['address']}>
         <code>{location.href}</code>
       </p>

@@ -32,7 +32,7 @@ const CHANNELS = ['fetch', 'xhr', 'socket', 'events', 'script', 'module', 'worke
 function writeProbe(url: string): string {
   return `for (const attempt of [
     () => fetch('${url}/fetch'),
-    () => { const request = new XMLHttpRequest(); request.open('GET', '${url}/xhr'); request.send(); },
+    () => { const xhr = new XMLHttpRequest(); xhr.open('GET', '${url}/xhr'); xhr.send(); },
     () => new WebSocket('${url.replace('http', 'ws')}/socket'),
     () => new EventSource('${url}/events'),
     () => importScripts('${url}/script'),

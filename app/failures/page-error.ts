@@ -17,7 +17,7 @@ export function dismissPageError(): void {
   pageError.setState({ error: null });
 }
 
-/** True if the page shows what a user's protocol has sent it, which may be the cause of an error. */
+/** True if the page shows the results of a user's protocol, which may cause an error. */
 export function showsUserCode(): boolean {
   return /^#[^?]*playground\/protocol/.test(location.hash);
 }

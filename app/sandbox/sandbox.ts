@@ -31,7 +31,8 @@ const MAX_BURST = 1000;
 
 const NOT_ALLOWED = 'This protocol’s code has not been allowed to run. Open its link and run it.';
 const NOT_STARTED =
-  'The sandbox for protocols did not start. Check the connection, and that this site allows sandbox.html in a frame.';
+  'The sandbox for protocols did not start. Check the connection, and that this site ' +
+  'allows sandbox.html in a frame.';
 const FLOOD = 'The protocol was stopped, because its code sent too many messages to the page.';
 
 export class Sandbox implements SimulationWorker {

@@ -11,7 +11,7 @@ const PROGRESS_INTERVAL = 100;
 
 type Loader = (source: string, code: string) => Result<Scenario> | Promise<Result<Scenario>>;
 
-/** Waits for the port that `public/sandbox.html` passes on. Its first message is the packed source. */
+/** Waits for a port from `public/sandbox.html`. Its first message is the packed source. */
 export function serveProtocol(load: Loader): void {
   addEventListener('message', ({ ports: [port] }) => port && awaitCode(port, load), { once: true });
 }

@@ -34,7 +34,7 @@ export function startWorker(link: string): void {
 
 /**
  * Returns the worker that was started early on the first call, and a new worker on each later call.
- * @param code a user's protocol, which gets a sandbox instead. The page's own worker cannot load it.
+ * @param code a user's protocol, which gets a sandbox instead. The page's worker cannot load it.
  */
 export function nextWorker(code: string | undefined): SimulationWorker {
   if (code !== undefined && openSandbox) return openSandbox(code);

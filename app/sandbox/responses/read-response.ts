@@ -1,4 +1,4 @@
-/** Validation of a sandbox's responses. The protocol's code can send anything in the engine's name. */
+/** Validation of a sandbox's responses. The protocol's code can send anything. */
 import { shorten } from '../../../sim-core/base/packed.ts';
 import { err, ok, type Result } from '../../../sim-core/base/result.ts';
 import { MAX_RECORDING_BYTES } from '../../../sim-core/exchange/recording/recording.ts';

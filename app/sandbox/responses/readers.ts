@@ -1,5 +1,5 @@
 /**
- * Readers of untrusted data. A reader returns a value of its type, without unknown fields, or throws.
+ * Readers of untrusted data. A reader returns its value without unknown fields, or throws.
  * They are not zod schemas, because every feature of zod that is used joins the page's first load.
  */
 import type { Json } from '../../../sim-core/base/json.ts';

@@ -1,4 +1,4 @@
-/** Loads a protocol into the sandbox. No code runs in the page unless `loadProtocol` was given it. */
+/** Loads a protocol into the sandbox. No code runs unless `loadProtocol` was given it. */
 import type { Result } from '../../../sim-core/base/result.ts';
 import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
 import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';

@@ -21,8 +21,8 @@ import { markFailed, markRunning } from './load-protocol.ts';
 import { protocolStore, startVisit } from './store.ts';
 
 /**
- * Shows a run of the source, with the variant, seed, parameters and edits that still apply. Resolves
- * when `protocolStore` has the outcome, or when another source or link has taken over.
+ * Shows a run of the source, with the variant, seed, parameters and edits that still apply.
+ * Resolves when `protocolStore` has the outcome, or when another source or link has taken over.
  */
 export async function runSource(source: string): Promise<void> {
   const visit = startVisit();
