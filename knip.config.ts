@@ -24,6 +24,8 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
     'scripts/update/search-worker.ts!',
     'sim-core/authoring/isolated/guest.ts!',
     'scripts/bench/paxos-protocol.ts!',
+    // The playground and `init` read these files as text.
+    'examples/*.ts!',
     // All of its exports are public API for outside families.
     'scenarios/vocabulary.ts!',
     ...RELEASED_PATHS.filter(isDeprecatedPath).map((path) => `${path}!`),

@@ -85,7 +85,7 @@ export interface HandlerContext<M, S> extends NodeIdentity {
   note(text: string): void;
 }
 
-export interface ChoiceSettings {
+interface ChoiceSettings {
   /** The relative probability of each option in a run. By default they are equally likely. */
   readonly weights?: readonly number[];
   /** What is being chosen, for the diagram. */

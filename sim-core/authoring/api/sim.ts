@@ -76,18 +76,18 @@ export interface Sim<M> {
 }
 
 /** A claim that takes the history as a parameter makes the model checker's states more numerous. */
-export type Condition = (history: History) => boolean;
+type Condition = (history: History) => boolean;
 
-export type InFlightMessage<M, T extends MessageType<M> = MessageType<M>> = T extends T
+type InFlightMessage<M, T extends MessageType<M> = MessageType<M>> = T extends T
   ? { readonly type: T; readonly from: string; readonly to: string; readonly body: M[T] }
   : never;
 
-export interface ClaimOptions {
+interface ClaimOptions {
   /** True if the claim relies on the declared latencies, so that only seeded runs can check it. */
   readonly timed?: boolean;
 }
 
-export interface VariantOptions {
+interface VariantOptions {
   /**
    * The claims that the variant violates in at least one run. An object gives each claim's expected
    * rate of violations, from 0 to 1.
@@ -95,7 +95,7 @@ export interface VariantOptions {
   readonly breaks?: string | readonly string[] | Readonly<Record<string, number>>;
 }
 
-export interface ParameterOptions {
+interface ParameterOptions {
   readonly min: number;
   readonly max: number;
   /** The value for model checking. Defaults to the parameter's default value. */
@@ -103,7 +103,7 @@ export interface ParameterOptions {
   readonly unit?: 'ms';
 }
 
-export interface NetworkSettings {
+interface NetworkSettings {
   /**
    * The kind of all links. `unordered` is the default. `fifo` keeps the order between two nodes.
    * `tcp` also holds messages during a partition, and loses them only if a node crashes.
@@ -122,7 +122,7 @@ export interface NetworkSettings {
   readonly to?: Who;
 }
 
-export interface FaultOptions {
+interface FaultOptions {
   readonly for?: Time;
   /** The probability that the fault occurs on a node. Defaults to 1. */
   readonly probability?: number;
@@ -131,7 +131,7 @@ export interface FaultOptions {
 }
 
 /** Give one of `at`, `afterSending` and `midStep`. The model checker tries every point anyway. */
-export interface CrashOptions extends FaultOptions {
+interface CrashOptions extends FaultOptions {
   /** Crashes at this time. */
   readonly at?: Time;
   /** Crashes just after sending a message of this type, with `probability` each time. */
@@ -140,13 +140,13 @@ export interface CrashOptions extends FaultOptions {
   readonly midStep?: boolean;
 }
 
-export interface PartitionOptions extends FaultOptions {
+interface PartitionOptions extends FaultOptions {
   readonly at: Time;
   /** The other side. Defaults to all other nodes. */
   readonly from?: Who;
 }
 
-export interface ExploreBudgets {
+interface ExploreBudgets {
   /** How often each timer may fire on a node, or limits by timer, role or node. Defaults to 1. */
   readonly maxTimeouts?: number | Readonly<Record<string, number>>;
   /** Defaults to the number of declared crashes. */

@@ -15,7 +15,7 @@ import type { Definition, RoleDefinition } from './definition.ts';
 import { guards } from './guards.ts';
 
 /** Thrown to stop the user's code. It is not an `Error`, because a stack trace is slow. */
-export const STOP = Object.freeze({ message: 'Lightcone pauses this code here. Do not catch it.' });
+const STOP = Object.freeze({ message: 'Lightcone pauses this code here. Do not catch it.' });
 
 const MAX_EFFECTS = 10_000;
 const MAX_CHOICES = 200;
