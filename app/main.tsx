@@ -6,11 +6,12 @@ import { RootErrorBoundary } from './ErrorPage.tsx';
 import { startAutomation } from './automation/automation.ts';
 import { startPageState } from './automation/page-state.ts';
 import { watchUncaughtErrors } from './failures/uncaught.ts';
-import { trackPending } from './page/loads.ts';
+import { load, trackPending } from './page/loads.ts';
 import { startStorage } from './page/storage.ts';
 import { startPlayback } from './lab/playback.ts';
 import { startAsking } from './session/asking.ts';
 import { startAddress } from './session/address.ts';
+import { onProtocolLink } from './session/visit.ts';
 import { startTitle } from './session/title.ts';
 import { IS_WATCHING } from './session/watching.ts';
 import { startTheme } from './controls/theme.ts';
@@ -22,6 +23,10 @@ startAsking();
 startAutomation();
 startTitle();
 watchUncaughtErrors();
+onProtocolLink(async (link, visit) => {
+  const { followProtocol } = await load(() => import('./session/protocol/follow-protocol.ts'))();
+  if (!visit.aborted) await followProtocol(link, visit);
+});
 startAddress();
 if (IS_WATCHING) void import('./playground/watch.ts').then(({ watchSaves }) => watchSaves());
 /** The page is not idle until it has rendered. */

@@ -7,7 +7,7 @@ import type { PageName } from '../session/routes.ts';
 import { follow } from '../session/visit.ts';
 import { toFullUrl, buildHash } from '../session/build-link.ts';
 import { load } from '../page/loads.ts';
-import { protocolStore } from '../session/protocol/store.ts';
+import { protocolStore } from '../session/protocol-store.ts';
 import type { CheckOptions, RunRequest, RunSummary } from './compute.ts';
 import { toCatalogueEntry, type CatalogueEntry } from './entry.ts';
 import { whenIdle } from './page-state.ts';

@@ -7,7 +7,7 @@ import { SaveButton, StorageNotice } from '../panels/notices/StorageNotice.tsx';
 import type { OpenRun } from '../run/open-run.ts';
 import { player } from '../session/player.ts';
 import { stop } from '../session/protocol/run-source.ts';
-import { protocolStore } from '../session/protocol/store.ts';
+import { protocolStore } from '../session/protocol-store.ts';
 import { IS_WATCHING } from '../session/watching.ts';
 import { drafts } from './drafts.ts';
 import { editor, typeProblems } from './editor-instance.ts';

@@ -6,7 +6,7 @@ import { PlayIcon } from '../controls/icons.tsx';
 import { ThemeSwitch } from '../controls/ThemeSwitch.tsx';
 import { panels } from '../lab/keys/panels.ts';
 import { Banners } from '../panels/notices/Banners.tsx';
-import { protocolStore, type ProtocolState } from '../session/protocol/store.ts';
+import { protocolStore, type ProtocolState } from '../session/protocol-store.ts';
 import { IS_WATCHING } from '../session/watching.ts';
 import { EditorPanel } from './EditorPanel.tsx';
 import { runWatchedFile } from './watch.ts';

@@ -1,6 +1,6 @@
 /** The page's one code editor, connected to the workspace and the language service. */
 import { createStore } from 'zustand/vanilla';
-import { protocolStore } from '../session/protocol/store.ts';
+import { protocolStore } from '../session/protocol-store.ts';
 import { IS_WATCHING } from '../session/watching.ts';
 import { CodeEditor } from './editor/code-editor.ts';
 import { openSourceFile } from './files.ts';

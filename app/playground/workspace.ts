@@ -5,7 +5,7 @@
 import { createStore } from 'zustand/vanilla';
 import { trackPending } from '../page/loads.ts';
 import { runSource } from '../session/protocol/run-source.ts';
-import { protocolStore } from '../session/protocol/store.ts';
+import { protocolStore } from '../session/protocol-store.ts';
 import { IS_WATCHING } from '../session/watching.ts';
 import { deleteDraft, drafts, saveDraft } from './drafts.ts';
 import { STARTER } from './examples.ts';

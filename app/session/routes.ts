@@ -1,6 +1,6 @@
 /** Routes other than runs, such as `#/challenges?level=2`. */
 
-/** `playground` shows a protocol's source while there is no run of it (`protocol/store.ts`). */
+/** `playground` shows a protocol's source while there is no run of it (`protocol-store.ts`). */
 export type PageName =
   | 'gallery'
   | 'lab'

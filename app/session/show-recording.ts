@@ -6,7 +6,7 @@ import { requestRecording } from './client.ts';
 import { current, reportRunFailure } from './current.ts';
 import { NO_HISTORY } from './history.ts';
 import { player } from './player.ts';
-import { startVisit } from './protocol/store.ts';
+import { startVisit } from './protocol-store.ts';
 import { cancelRequests } from './visit.ts';
 
 /** @returns an error message if the file is invalid */

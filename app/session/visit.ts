@@ -10,8 +10,7 @@ import { err, type Result } from '../../sim-core/base/result.ts';
 import { startsWithQuestion, parseLink, type Link } from '../../sim-core/spec/link.ts';
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
 import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
-import { load } from '../page/loads.ts';
-import { NO_PROTOCOL, protocolStore, startVisit } from './protocol/store.ts';
+import { NO_PROTOCOL, protocolStore, startVisit, type ProtocolLink } from './protocol-store.ts';
 import { compareReplay, type Replay } from '../../sim-core/spec/replay.ts';
 import { resolveLink, resolveSpec } from '../../sim-core/lesson/resolve.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
@@ -86,12 +85,19 @@ export async function follow(hash: string): Promise<void> {
   const spec = { variant: '', seed: 0, ...parsed.value.spec };
   current.setState(beginRun({ spec, history: NO_HISTORY }));
   try {
-    const { followProtocol } = await load(() => import('./protocol/follow-protocol.ts'))();
     const isEmbed = place === 'lab' && parsed.value.view.embed === true;
-    if (!visit.aborted) await followProtocol({ spec: parsed.value.spec, isEmbed, open }, visit);
+    await followProtocol({ spec: parsed.value.spec, isEmbed, open }, visit);
   } catch (error) {
     reportRunFailure(error);
   }
+}
+
+type ProtocolFollower = (link: ProtocolLink, visit: AbortSignal) => Promise<void>;
+let followProtocol: ProtocolFollower = async () => undefined;
+
+/** Sets the function that follows a link with code. */
+export function onProtocolLink(follower: ProtocolFollower): void {
+  followProtocol = follower;
 }
 
 /** Opens the link read from a run file, and shows the file's notices with the run. */

@@ -1,9 +1,7 @@
 /** Follows a link that carries code. The code is shown first, unless the user has confirmed it. */
 import { err, ok, type Result } from '../../../sim-core/base/result.ts';
 import { writeLink } from '../../../sim-core/spec/link.ts';
-import type { LessonCard } from '../../../sim-core/lesson/lesson.ts';
 import { unpackCode } from '../../../sim-core/spec/protocol-code.ts';
-import type { PartialSpec } from '../../../sim-core/spec/schema.ts';
 import { fixTheme, theme } from '../../controls/theme.ts';
 import type { EngineKind } from '../../sandbox/frame.ts';
 import { closeIdleSandboxes } from '../client.ts';
@@ -12,14 +10,12 @@ import { pause, player } from '../player.ts';
 import { present } from '../presenting.ts';
 import { isConfirmed } from './consent.ts';
 import { getProtocolRun, loadProtocol, markFailed, markRunning } from './load-protocol.ts';
-import { NO_PROTOCOL, protocolStore, type ProtocolState } from './store.ts';
-
-export interface ProtocolLink {
-  readonly spec: PartialSpec;
-  readonly isEmbed: boolean;
-  /** Opens the link as it would open that of a lesson. */
-  open(lessons: readonly LessonCard[]): Promise<void>;
-}
+import {
+  NO_PROTOCOL,
+  protocolStore,
+  type ProtocolLink,
+  type ProtocolState,
+} from '../protocol-store.ts';
 
 let waiting: { readonly link: ProtocolLink; readonly hash: string } | null = null;
 

@@ -14,7 +14,7 @@ import { registerSandbox } from '../../worker/start-worker.ts';
 import { closeIdleSandboxes, requestLesson, type PendingRequest } from '../client.ts';
 import { current, type SessionState } from '../current.ts';
 import { forgetCode, rememberCode, trackBusySandbox } from './consent.ts';
-import { NO_PROTOCOL, protocolStore } from './store.ts';
+import { NO_PROTOCOL, protocolStore } from '../protocol-store.ts';
 
 /** The code that may run, and its engine. */
 const engines = new Map<string, EngineKind>();

@@ -18,7 +18,7 @@ import { cancelRequests, showNewRun } from '../visit.ts';
 import { getWaitingLink, openProtocolLink } from './follow-protocol.ts';
 import { awaitAnswer, getProtocolRun, loadProtocol } from './load-protocol.ts';
 import { markFailed, markRunning } from './load-protocol.ts';
-import { protocolStore, startVisit } from './store.ts';
+import { protocolStore, startVisit } from '../protocol-store.ts';
 
 /**
  * Shows a run of the source, with the variant, seed, parameters and edits that still apply.

@@ -1,5 +1,7 @@
-/** The state of a user's protocol. Everything else in this folder is loaded on demand. */
+/** The state of a user's protocol. The modules in `protocol/` are loaded on demand. */
 import { createStore } from 'zustand/vanilla';
+import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
+import type { PartialSpec } from '../../sim-core/spec/schema.ts';
 
 export interface ProtocolState {
   /** The source in the link that was followed, or the one last given to `runSource`. */
@@ -15,6 +17,13 @@ export interface ProtocolState {
 export const NO_PROTOCOL: ProtocolState = { source: null, status: 'none', error: null };
 
 export const protocolStore = createStore<ProtocolState>(() => NO_PROTOCOL);
+
+export interface ProtocolLink {
+  readonly spec: PartialSpec;
+  readonly isEmbed: boolean;
+  /** Opens the link as it would open that of a lesson. */
+  open(lessons: readonly LessonCard[]): Promise<void>;
+}
 
 let visit = new AbortController();
 
