@@ -9,7 +9,7 @@ import { compareWith, stopComparing, type ComparedSpec } from '../session/compar
 import { current } from '../session/current.ts';
 import type { OpenRun } from '../run/open-run.ts';
 import { parseSeed, seedAfter } from '../session/seeds.ts';
-import { parseComparedLink } from '../session/pasted.ts';
+import { parseComparedLink } from './pasted.ts';
 import styles from './menu.module.css';
 import controls from '../style/controls.module.css';
 

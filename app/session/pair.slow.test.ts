@@ -11,7 +11,7 @@ import {
 } from './comparison.ts';
 import { current } from './current.ts';
 import { SAMPLE, sampleRun } from '../testing/sample-run.ts';
-import { parseComparedLink } from './pasted.ts';
+import { parseComparedLink } from '../compare/pasted.ts';
 import {
   countDifferences,
   listDifferences,

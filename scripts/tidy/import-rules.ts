@@ -255,6 +255,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   // Two runs on one axis, and where they diverge.
   'app/compare': [
     ...PANEL,
+    'scenarios/cards.ts',
     'app/timeline/plot',
     'app/editing/offers',
     'app/diagram',

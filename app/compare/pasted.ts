@@ -5,8 +5,8 @@ import { ok, err, type Result } from '../../sim-core/base/result.ts';
 import { parseLink } from '../../sim-core/spec/link.ts';
 import { resolveLink } from '../../sim-core/lesson/resolve.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
-import { diffSpecs, type ComparedSpec } from './comparison.ts';
-import { current } from './current.ts';
+import { diffSpecs, type ComparedSpec } from '../session/comparison.ts';
+import { current } from '../session/current.ts';
 import { hasSpec } from '../run/open-run.ts';
 
 /** Both runs must have the same nodes, so they need the same lesson and parameters. */
