@@ -18,7 +18,7 @@ export default defineConfig({
     bundleScripts(),
     inlineQuickJS(),
     compileEagerly(['page', 'lab']),
-    emitFontLicenses(),
+    emitOtherLicenses(),
     relaxDevPolicy(),
     absoluteCardUrl(),
   ],
@@ -167,19 +167,25 @@ function serializeLists(lists: Readonly<Record<string, unknown>>): string {
     .join('\n');
 }
 
-/**
- * Emits the fonts' licences, which must ship with the fonts. The bundler collects only the licences
- * of scripts.
- */
-function emitFontLicenses(): Plugin {
+/** Emits the licences that the bundler does not collect: of fonts, and of workers' packages. */
+function emitOtherLicenses(): Plugin {
+  const workerPackages = [
+    ...['xstate', 'acorn', 'sucrase', 'ts-interface-checker', 'lines-and-columns'],
+    ...['@jridgewell/gen-mapping', '@jridgewell/sourcemap-codec', '@ts-morph/common'],
+    ...['quickjs-emscripten-core', '@jitl/quickjs-wasmfile-release-sync'],
+  ];
   return {
-    name: 'lightcone:fonts',
+    name: 'lightcone:licenses',
     apply: 'build',
     generateBundle() {
       for (const font of ['inter', 'jetbrains-mono']) {
         const source = readFileSync(`node_modules/@fontsource-variable/${font}/LICENSE`, 'utf8');
         this.emitFile({ type: 'asset', fileName: `licenses-${font}.txt`, source });
       }
+      const texts = workerPackages.map(
+        (name) => `## ${name}\n\n${readFileSync(`node_modules/${name}/LICENSE`, 'utf8')}`,
+      );
+      this.emitFile({ type: 'asset', fileName: 'licenses-workers.md', source: texts.join('\n') });
     },
   };
 }

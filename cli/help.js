@@ -77,9 +77,8 @@ lightcone judge [--model m] [--initial json] [--budget n] [--strict] [--json] fi
     --budget       Limits the search steps, divided among the keys (default 20000000).
     --strict       Treats a warning as a failure.`,
   grade: `
-lightcone grade [--pack file] [--json | --csv] files…
-lightcone grade --protocol ./assignment.ts [--role r]... [--seeds n] [--states n] [--steps]
-                [--trust] [--json | --csv] files…
+lightcone grade [--pack file | --protocol ./assignment.ts [--role r]... [--seeds n] [--states n]
+                [--steps] [--trust]] [--json | --csv] files…
     Grades students' submissions. Prints a class table, and the three most common wrong answers with
     a link to each run. Accepts answers files, links, folders, and tables, exports or chat logs that
     contain links (CSV, HTML, JSON, text); *.json works in every shell. Every row and link is graded

@@ -96,12 +96,13 @@ export class TestProtocol {
     return results.filter((result) => getVerdict(result, claim).outcome === 'violated').length;
   }
 
-  /** Returns the notes of a run. Throws if the protocol's code fails. */
+  /** Returns the notes of a run, except those about the mailbox. Throws if the code fails. */
   listNotes(seed = 1): string[] {
     const result = this.run(seed);
     const { outcome, sentence } = getVerdict(result, 'no-errors');
     if (outcome !== 'holds') throw new Error(sentence);
-    return listEvents(result, 'note').map(({ data }) => String(data));
+    const notes = listEvents(result, 'note').map(({ data }) => String(data));
+    return notes.filter((note) => !note.endsWith('out of its mailbox'));
   }
 
   search(options: SearchOptions = {}): SearchReport {
