@@ -16,11 +16,13 @@ import { compareNames } from '../base/names.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import { packInterventions, unpackInterventions } from './pack-interventions.ts';
 import { MAX_CODE_LENGTH, PROTOCOL_ID } from './protocol-code.ts';
+import { decodeText, restoreHash, restoreQuery, splitQuery } from './repair-link.ts';
 import { PARAMETER, parseSpec, parseView, quoted } from './schema.ts';
 import type { LinkView, PartialSpec } from './schema.ts';
 import type { RunSpec, Settings } from './spec.ts';
 import { isText, readText, writeText } from './typed-text.ts';
 
+export { trimPunctuation } from './repair-link.ts';
 export type { LinkView } from './schema.ts';
 
 export interface Link {
@@ -136,32 +138,6 @@ export function parseLink(text: string): Result<ParsedLink> {
   return fields.ok ? buildLink(scenario, fields.value) : fields;
 }
 
-/**
- * Restores a `#` that an email or chat program percent-encoded, possibly more than once (`%2523`).
- * An encoded `#` inside the query is part of a search text and is left alone.
- */
-function restoreHash(address: string): string {
-  return address.replace(/^([^?#]*?)%(?:25)*23(?=\/|%(?:25)*2f)/i, '$1#');
-}
-
-/** Removes trailing punctuation, which some email and chat programs include in a link. */
-export function trimPunctuation(link: string): string {
-  return link.replace(/[.,;:!?)>\]}"'’”»]+$/, '');
-}
-
-/** Restores a percent-encoded `?`, as `restoreHash` does for `#`. */
-function restoreQuery(hash: string): string {
-  let restored = trimPunctuation(hash);
-  for (let times = 0; times < MAX_ENCODING_LAYERS; times++) {
-    if (restored.includes('?') || !/%(?:25)*3f/i.test(restored)) break;
-    restored = decodeText(restored);
-  }
-  return restored;
-}
-
-/** Maximum number of layers of percent-encoding to undo. */
-const MAX_ENCODING_LAYERS = 4;
-
 type Fields = ReadonlyMap<string, string>;
 
 const NO_SCENARIO =
@@ -250,30 +226,8 @@ function parseQuery(query: string): Result<Fields> {
   return ok(fields);
 }
 
-/**
- * Splits a query, reading `seed%3D7%26at%3D12` as `seed=7&at=12`. Only the search text and text
- * parameters (`t.`) may contain an encoded `=` or `&`.
- */
-function splitQuery(query: string, times = 0): string[] {
-  return query.split(/&(?:amp;)?/).flatMap((written) => {
-    const isWhole = /^find=|=t\./.test(written) || !/^[^=]*%(?:25)*3d|%(?:25)*26/i.test(written);
-    return isWhole || times === MAX_ENCODING_LAYERS
-      ? [written]
-      : splitQuery(decodeText(written), times + 1);
-  });
-}
-
 /** Tracking fields that email and social media services append. They are ignored. */
 const TRACKING = /^(?:utm_\w*|(?:fb|g|d|ms|y)clid|igshid|mc_[ce]id|mkt_tok|_hs(?:enc|mi)|_g[al])$/;
-
-/** Percent-decodes a string, or returns it unchanged if the encoding is invalid. */
-function decodeText(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
-}
 
 function buildLink(scenario: string, fields: Fields): Result<ParsedLink> {
   // A lesson of an outside family may have a parameter with this name.

@@ -11,7 +11,7 @@ function holdsWithin(limit: RegExp) {
 }
 
 describe('a claim about the end of a run', () => {
-  it('is not checked if a client may poll for ever', () => {
+  it('is not checked if a client may poll forever', () => {
     const protocol = loadBody(`
       const client = sim.role('client', { state: { done: false } });
       const server = sim.role('server', { state: { isSpent: false } });

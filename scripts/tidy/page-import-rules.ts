@@ -1,0 +1,305 @@
+/** The page's rows of the import table (`import-rules.ts`). */
+
+/** Run specs, lessons, and the code that runs them. */
+export const RUNS = ['sim-core/spec', 'sim-core/lesson', 'sim-core/run'];
+
+/** The engine folders that the page may import: base types, runs, traces, verdicts and teaching. */
+const ENGINE = [
+  'sim-core/base',
+  ...RUNS,
+  'sim-core/trace',
+  'sim-core/checkers',
+  'sim-core/teaching',
+];
+
+/** Generic page infrastructure, unrelated to runs. */
+const PAGE_BASE = ['app/page', 'app/style', 'app/failures', 'react', 'zustand'];
+
+/** A run's data and its wording. */
+const RUN = ['app/text', 'app/axis', 'app/trace-index', 'app/figure', 'app/run'];
+
+/** Imports allowed for a panel, which shows information about the open run beside the diagram. */
+const PANEL = [...ENGINE, ...PAGE_BASE, ...RUN, 'app/controls', 'app/session', 'radix-ui'];
+
+/** The lowest layer comes first. Layers below `session` do not know which run is open. */
+export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
+  // JSX runtime. It wraps each text node that has siblings in its own element.
+  'app/jsx': ['react'],
+  // Browser services: the animation frame loop, lazy loading, sizes, focus, keys and storage.
+  'app/page': ['react', 'zustand'],
+  // Colours and button styles.
+  'app/style': [],
+  // Error boundaries, which confine a failure to its section.
+  'app/failures': ['app/page', 'app/style', 'react', 'react-error-boundary', 'zustand'],
+  // Generic controls: dialogs, menus, collapsible sections, icons and the theme.
+  'app/controls': [...PAGE_BASE, 'sim-core/base', 'radix-ui'],
+  // Tables with keyboard navigation, selection and copying, for thousands of rows.
+  'app/controls/grid': [...PAGE_BASE, 'sim-core/base', 'app/controls'],
+  // The worker, which executes and checks runs and describes state machines. See `messages.ts`.
+  'app/worker': ['sim-core/*', 'quickjs', 'scenarios'],
+  // The sandbox in which a user's protocol runs, and the validation of its responses.
+  'app/sandbox': [...ENGINE, 'sim-core/explore', 'sim-core/exchange', 'app/page', 'app/worker'],
+  // Wording of events, messages, claims and verdicts.
+  'app/text': ENGINE,
+  // Mapping between time and x: axes, idle intervals, the visible window and stepping.
+  'app/axis': ['sim-core/trace', 'app/page', 'd3-array'],
+  // Trace index, computed once: intervals, states, requests and the owner of each event.
+  'app/trace-index': [...ENGINE, 'app/page', 'app/text', 'app/axis'],
+  // A run's figure: its steps, key messages and window, and the room that they need.
+  'app/figure': [
+    ...ENGINE,
+    'app/page',
+    'app/text',
+    'app/axis',
+    'app/trace-index',
+    'app/canvas/label-placer.ts',
+    'app/worker/messages.ts',
+  ],
+  // The page's representation of a run, and comparison of two runs.
+  'app/run': [
+    ...ENGINE,
+    'sim-core/exchange',
+    'app/page',
+    'app/text',
+    'app/axis',
+    'app/figure',
+    'app/worker/messages.ts',
+  ],
+  // Canvas drawing: brush, palette, geometry, label placement and layers.
+  'app/canvas': [...PAGE_BASE, 'sim-core/base', 'app/text'],
+  // Plot area: positions of lanes and times, and the input to each mark's layout.
+  'app/timeline/plot': [...ENGINE, ...RUN, 'app/page', 'app/canvas'],
+  // Marks, one per file, each with its layout, painting and legend entry.
+  'app/timeline/marks': [
+    ...ENGINE,
+    ...RUN,
+    'app/page',
+    'app/canvas',
+    'app/timeline/plot',
+    'd3-array',
+  ],
+  // The space-time diagram: `scene.ts` lists the marks, `layout.ts` is pure, `paint.ts` paints.
+  'app/timeline': [
+    ...ENGINE,
+    ...RUN,
+    ...PAGE_BASE,
+    'app/canvas',
+    'app/timeline/plot',
+    'app/timeline/marks',
+    'app/controls',
+    'radix-ui',
+    'd3-selection',
+    'd3-zoom',
+  ],
+  // The open run: worker, URL, undo, the compared run and the user's view.
+  'app/session': [
+    ...ENGINE,
+    ...RUN,
+    ...PAGE_BASE,
+    'app/controls',
+    'app/worker/messages.ts',
+    'app/worker/start-worker.ts',
+    'app/sandbox',
+    'scenarios/cards.ts',
+    'sim-core/exchange',
+    'sim-core/explore',
+  ],
+  // Edit offers: the edits that are available at a position in a run, as interventions.
+  'app/editing/offers': [...ENGINE, ...RUN, 'app/session', 'app/timeline'],
+  // Editing tools, menus, the list of edits and the previous run.
+  'app/editing': [...PANEL, 'app/timeline', 'app/timeline/plot', 'app/editing/offers'],
+  // The diagram of the open run.
+  'app/diagram': [...PANEL, 'app/timeline', 'app/editing', 'app/editing/offers'],
+  // Verdict summary.
+  'app/panels/verdicts': PANEL,
+  // Notices above the run, and screen reader announcements.
+  'app/panels/notices': [...PANEL, 'app/editing'],
+  // The lesson, and its story in this run.
+  'app/panels/story': [...PANEL, 'app/panels/verdicts', 'app/worker/messages.ts'],
+  // Event inspector: message, state machine, rule and causes.
+  'app/panels/inspector': [...PANEL, 'app/panels/verdicts', 'app/editing', 'elkjs'],
+  // Stored data at the playhead.
+  'app/panels/stores': [...PANEL, 'sim-core/conditions'],
+  // Wait-for graph at the playhead.
+  'app/panels/waits': [...PANEL, 'app/canvas'],
+  // Nodes and links at the playhead, and replicated logs.
+  'app/panels/topology': [...PANEL, 'app/canvas', 'app/timeline', 'app/editing'],
+  // Quorum membership at the playhead.
+  'app/panels/majorities': [...PANEL, 'app/canvas', 'app/panels/topology'],
+  // Searchable tables of events, states, operations and verdicts.
+  'app/panels/tables': [
+    ...PANEL,
+    'app/controls/grid',
+    'app/editing',
+    'app/panels/majorities',
+    'app/panels/stores',
+    'app/panels/verdicts',
+    'app/panels/waits',
+  ],
+  // Two runs on one axis, and where they diverge.
+  'app/compare': [
+    ...PANEL,
+    'scenarios/cards.ts',
+    'app/timeline/plot',
+    'app/editing/offers',
+    'app/diagram',
+    'app/panels/verdicts',
+  ],
+  // Sharing as links, files, images and embedded frames.
+  'app/share': [
+    ...PANEL,
+    'app/canvas',
+    'sim-core/exchange',
+    'app/timeline',
+    'app/timeline/plot',
+    'app/timeline/marks',
+  ],
+  // The gallery of lessons.
+  'app/gallery': [
+    ...PANEL,
+    'app/timeline',
+    'app/panels/notices',
+    'app/share',
+    'scenarios/cards.ts',
+  ],
+  // A lesson's question, its answer and the outcome rate.
+  'app/ask': [
+    ...PANEL,
+    'app/panels/notices',
+    'app/panels/story',
+    'app/diagram',
+    'app/panels/verdicts',
+    'scenarios/cards.ts',
+    'd3-array',
+    'd3-scale',
+    'sim-core/explore',
+  ],
+  // Courses, packs and student submissions.
+  'app/teach': [
+    'scenarios/courses/all.ts',
+    'scenarios/courses/semester.ts',
+    'scenarios/readings.ts',
+    ...PANEL,
+    'app/gallery/search.ts',
+    'app/panels/notices',
+    'app/panels/story',
+    'app/share',
+    'app/worker/messages.ts',
+    'scenarios/cards.ts',
+    'scenarios/challenges/all.ts',
+  ],
+  // Challenges (cause, fix, order or predict) and their results.
+  'app/challenges': [
+    ...PANEL,
+    'app/panels/notices',
+    'app/panels/story',
+    'app/timeline',
+    'app/diagram',
+    'app/editing',
+    'app/editing/offers',
+    'app/worker/messages.ts',
+    'scenarios/cards.ts',
+    'scenarios/challenges/all.ts',
+    'app/teach',
+  ],
+  // The tour, which teaches how to read the diagram and drop a message.
+  'app/tour': [
+    ...PANEL,
+    'app/canvas',
+    'app/timeline',
+    'app/editing',
+    'app/editing/offers',
+    'app/panels/notices',
+  ],
+  // Exploration: minimal counterexamples, races, other seeds and model checking.
+  'app/explore': [
+    ...PANEL,
+    'app/canvas',
+    'app/timeline',
+    'app/timeline/plot',
+    'app/timeline/marks',
+    'app/panels/notices',
+    'app/panels/verdicts',
+    'app/worker/messages.ts',
+    'sim-core/explore',
+    'app/worker/start-worker.ts',
+    'app/worker/search-messages.ts',
+    'app/share',
+    'd3-array',
+    'd3-scale',
+  ],
+  // Keyboard shortcuts, the command palette and panel visibility.
+  'app/lab/keys': [
+    ...PANEL,
+    'app/timeline',
+    'app/editing',
+    'app/editing/offers',
+    'cmdk',
+    'react-dom',
+  ],
+  // TypeScript's language service, in a worker of its own.
+  'app/playground/language': ['@ts-morph/common', 'zustand'],
+  // The code editor, which knows nothing about runs.
+  'app/playground/editor': [
+    'app/playground/language',
+    '@codemirror/autocomplete',
+    '@codemirror/commands',
+    '@codemirror/lang-javascript',
+    '@codemirror/language',
+    '@codemirror/lint',
+    '@codemirror/search',
+    '@codemirror/state',
+    '@codemirror/view',
+    '@lezer/highlight',
+  ],
+  // The playground: the user's text, drafts, examples and errors.
+  'app/playground': [...PANEL, 'app/playground/*', 'app/panels/notices', 'app/lab/keys'],
+  // Variant, seed and parameters.
+  'app/lab/header': [...PANEL, 'app/panels/verdicts', 'app/share', 'app/lab/keys'],
+  // The lab, which arranges everything around the diagram.
+  'app/lab': [
+    ...PANEL,
+    'app/timeline',
+    'app/editing',
+    'app/diagram',
+    'app/panels/*',
+    'app/compare',
+    'app/share',
+    'app/lab/keys',
+    'app/lab/header',
+    'app/ask',
+    'app/challenges',
+    'app/playground',
+  ],
+  // `window.lightcone` and the data attributes of `<body>`.
+  'app/automation': [
+    ...ENGINE,
+    ...PAGE_BASE,
+    'app/controls',
+    'app/run',
+    'app/session',
+    'scenarios/cards.ts',
+  ],
+  // The page's entry point.
+  app: [
+    ...PAGE_BASE,
+    'app/session',
+    'app/share',
+    'app/gallery',
+    'app/lab',
+    'app/automation',
+    'app/ask',
+    'app/challenges',
+    'app/teach',
+    'app/tour',
+    'app/playground',
+    'app/explore',
+    'app/run',
+    'app/controls',
+    'app/worker/start-worker.ts',
+    'react-dom',
+    'react-error-boundary',
+    '@fontsource-variable/inter',
+    '@fontsource-variable/jetbrains-mono',
+  ],
+};
