@@ -68,7 +68,7 @@ describe('only the hostile node fails, in a run and in the search', () => {
     ['small objects', 'let a = []; for (;;) a = [a, {}, {}, {}, {}];', /memory|did not finish/],
     ['recursion', 'const f = () => 1 + f(); f();', /stack/],
     ['deep JSON', "JSON.parse('['.repeat(1e6));", /stack/],
-    ['a huge state', "me.state.n = 'x'.repeat(2e6);", /over 1 MB/],
+    ['a huge state', "me.state.n = Array(30).fill('x'.repeat(9e4));", /over 1 MB/],
     ['a reply that is not JSON', "JSON.write = () => '{';", /not JSON/],
     ['a reply that is not text', 'JSON.write = () => ({});', /not JSON/],
     ['toJSON', 'Object.prototype.toJSON = () => 1;', /wrong form/],

@@ -26,9 +26,12 @@ function loadExample(file: string): { scenario: Scenario; spec: RunSpec } {
 async function ask(scenario: Scenario, request: ScenarioRequest): Promise<WorkerResponse[]> {
   const work = await createWork(request, [scenario]);
   const responses: WorkerResponse[] = [];
-  for (let next = work.next(); !next.done && responses.length < MAX_RESPONSES; next = work.next()) {
+  // Chunks depend on the computer's speed, and the test needs the failing seed.
+  const isFailure = request.type === 'search' && request.search.for === 'failure';
+  const most = isFailure ? Infinity : MAX_RESPONSES;
+  for (let next = work.next(); !next.done && responses.length < most; next = work.next()) {
     const response = structuredClone(next.value);
-    expect(response.type, request.type).not.toMatch(/Error/);
+    expect(response, request.type).not.toHaveProperty('error');
     expect(readResponse(response, request), request.type).toEqual({ ok: true, value: response });
     responses.push(response);
   }
