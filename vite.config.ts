@@ -7,14 +7,18 @@ import { defineConfig, type Plugin, type Rolldown } from 'vite';
 import * as cards from './scenarios/cards.ts';
 import * as challenges from './scenarios/challenges/all.ts';
 import * as readings from './scenarios/readings.ts';
+import { bundleScripts } from './scripts/bundle-scripts.ts';
+import { inlineQuickJS } from './scripts/quickjs-assets.ts';
 
 export default defineConfig({
   base: './',
   plugins: [
     react({ jsxImportSource: '#jsx' }),
     inlineCards(),
+    bundleScripts(),
+    inlineQuickJS(),
     compileEagerly(['page', 'lab']),
-    emitFontLicenses(),
+    emitOtherLicenses(),
     relaxDevPolicy(),
     absoluteCardUrl(),
   ],
@@ -29,7 +33,7 @@ export default defineConfig({
     // The content security policy forbids data URLs.
     assetsInlineLimit: 0,
     // `e2e/bundle-size.test.ts` limits the size of the first load.
-    chunkSizeWarningLimit: 1000,
+    chunkSizeWarningLimit: Infinity,
     rolldownOptions: {
       // Plugin timings are not a useful warning for someone who only starts the app.
       checks: { bundlerTimings: false },
@@ -163,19 +167,25 @@ function serializeLists(lists: Readonly<Record<string, unknown>>): string {
     .join('\n');
 }
 
-/**
- * Emits the fonts' licences, which must ship with the fonts. The bundler collects only the licences
- * of scripts.
- */
-function emitFontLicenses(): Plugin {
+/** Emits the licences that the bundler does not collect: of fonts, and of workers' packages. */
+function emitOtherLicenses(): Plugin {
+  const workerPackages = [
+    ...['xstate', 'acorn', 'sucrase', 'ts-interface-checker', 'lines-and-columns'],
+    ...['@jridgewell/gen-mapping', '@jridgewell/sourcemap-codec', '@ts-morph/common'],
+    ...['quickjs-emscripten-core', '@jitl/quickjs-wasmfile-release-sync'],
+  ];
   return {
-    name: 'lightcone:fonts',
+    name: 'lightcone:licenses',
     apply: 'build',
     generateBundle() {
       for (const font of ['inter', 'jetbrains-mono']) {
         const source = readFileSync(`node_modules/@fontsource-variable/${font}/LICENSE`, 'utf8');
         this.emitFile({ type: 'asset', fileName: `licenses-${font}.txt`, source });
       }
+      const texts = workerPackages.map(
+        (name) => `## ${name}\n\n${readFileSync(`node_modules/${name}/LICENSE`, 'utf8')}`,
+      );
+      this.emitFile({ type: 'asset', fileName: 'licenses-workers.md', source: texts.join('\n') });
     },
   };
 }

@@ -16,3 +16,10 @@ export function reportPageError(thrown: unknown): void {
 export function dismissPageError(): void {
   pageError.setState({ error: null });
 }
+
+/** True if the page shows the results of a user's protocol, which may cause an error. */
+export function showsUserCode(): boolean {
+  return /^#[^?]*playground\/protocol/.test(location.hash);
+}
+
+export const USER_CODE_HINT = 'The protocol’s code may be the cause.';

@@ -13,8 +13,9 @@ import type { Address } from '../base/names.ts';
 import type { Begin, Effect, End, Outgoing, PartCall, Payload, ReplyEffect } from './effects.ts';
 import { draftForStep, estimateBytes, record, setData, countEvent } from './emit.ts';
 import type { Fact, OnBehalf } from './facts.ts';
+import { listOutputs, passCrashPoint } from './decisions.ts';
 import { persist } from './disk.ts';
-import { closeInstance, exit, openInstance } from './lifecycle.ts';
+import { closeInstance, crash, exit, openInstance } from './lifecycle.ts';
 import { callThread } from './thread-calls.ts';
 import { noteResult } from './repeats.ts';
 import { crashIfDue } from './inject-fault.ts';
@@ -47,6 +48,9 @@ export function resumeEffects(
   const { node, part } = stepContext;
   const { lives } = node;
   let done = within;
+  // A write that had to wait for the disk reaches its crash point only now.
+  if (effects[next - 1]?.type === 'persist' && crashAtPoint(world, stepContext, effects, next - 1))
+    return;
   for (let index = next; index < effects.length; index++) {
     const effect = effects[index];
     if (effect === undefined) return;
@@ -63,8 +67,21 @@ export function resumeEffects(
       awaitDisk(part.thread, { stepContext, effects, ...rest });
     }
     if (world.faultSchedule.boundaries.length > 0 && crashIfDue(world, part, effect.type)) return;
-    if (blocked) return;
+    if (blocked || crashAtPoint(world, stepContext, effects, index)) return;
   }
+}
+
+/** Passes the crash point after this effect, if there is one. Returns true if the node crashes. */
+function crashAtPoint(
+  world: World,
+  { node, part, step }: StepContext,
+  effects: readonly Effect[],
+  index: number,
+): boolean {
+  const crashPoint = part.spec.crashPoints ? passCrashPoint(world, part, effects, index) : null;
+  if (crashPoint === null) return false;
+  const skipped = listOutputs(effects.slice(index + 1));
+  return crash(world, node, { cause: step, crashPoint, skipped });
 }
 
 /**
@@ -114,7 +131,7 @@ function runEffect(
       });
     }
     case 'persist':
-      return persist(world, stepContext) ? null : { again: false, within: 0 };
+      return persist(world, stepContext, effect.params) ? null : { again: false, within: 0 };
     default:
       runImmediateEffect(world, stepContext, effect);
       return null;
@@ -147,6 +164,8 @@ function runImmediateEffect(world: World, stepContext: StepContext, effect: Imme
       );
     case 'exit':
       return exit(world, stepContext, effect.params);
+    case 'request':
+      return assert(false, 'a request must be the only effect of its step');
     case 'setTimer':
       return setTimer(world, stepContext, effect.params);
     case 'clearTimer':

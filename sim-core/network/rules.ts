@@ -59,12 +59,15 @@ export type Rule =
 /**
  * `unordered` links carry datagrams, each with its own delivery outcome. `ordered` links behave
  * like TCP. They are FIFO, retransmit a lost packet while later ones wait, hold messages during a
- * partition and never duplicate.
+ * partition and never duplicate. `fifo` links keep the order, but have no connection: they lose
+ * single messages like datagrams, and never duplicate.
  */
-export type LinkKind = 'ordered' | 'unordered';
+export type LinkKind = 'ordered' | 'fifo' | 'unordered';
 
 export interface Network {
   readonly links: LinkKind;
+  /** If true, a message between two running nodes reopens their broken connection at once. */
+  readonly connectsOnSend?: boolean;
   /**
    * The rules for a link are tried in order. The first one that drops, delays or duplicates the
    * message decides its outcome.

@@ -15,11 +15,14 @@ import { assert } from '../base/assert.ts';
 import { compareNames } from '../base/names.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import { packInterventions, unpackInterventions } from './pack-interventions.ts';
+import { MAX_CODE_LENGTH, PROTOCOL_ID } from './protocol-code.ts';
+import { decodeText, restoreHash, restoreQuery, splitQuery } from './repair-link.ts';
 import { PARAMETER, parseSpec, parseView, quoted } from './schema.ts';
 import type { LinkView, PartialSpec } from './schema.ts';
 import type { RunSpec, Settings } from './spec.ts';
 import { isText, readText, writeText } from './typed-text.ts';
 
+export { trimPunctuation } from './repair-link.ts';
 export type { LinkView } from './schema.ts';
 
 export interface Link {
@@ -44,7 +47,8 @@ export function startsWithQuestion({ spec, view, fingerprint, format }: ParsedLi
   if (view.ask !== undefined) return view.ask;
   const { variant, seed, parameters, interventions } = spec;
   const fields = [variant, seed, fingerprint, format, ...Object.values(parameters)];
-  const isSpecific = fields.some((one) => one !== undefined) || interventions.length > 0;
+  const isSpecific =
+    spec.code !== undefined || fields.some((one) => one !== undefined) || interventions.length > 0;
   return !isSpecific && Object.keys(view).length === 0;
 }
 
@@ -52,6 +56,11 @@ export function startsWithQuestion({ spec, view, fingerprint, format }: ParsedLi
  * Longer links are rejected. `writeLink` can exceed this length, and such links must not be shared.
  */
 export const MAX_LINK_LENGTH = 8192;
+
+/** A link that carries a protocol's source may be longer. */
+export function getMaxLinkLength(link: string): number {
+  return MAX_LINK_LENGTH + (link.includes(PROTOCOL_ID) ? MAX_CODE_LENGTH : 0);
+}
 
 /** Query field names that cannot be used as parameter names. */
 export const RESERVED = [
@@ -103,6 +112,7 @@ export function writeLink({ spec, view, fingerprint, format }: ParsedLink): stri
     // `x` must not come last, because it may end in a character that GitHub treats as sentence
     // punctuation.
     writeField('x', interventions),
+    writeField('code', spec.code),
     writeField('seed', spec.seed),
     ...Object.entries(spec.parameters)
       .sort(([a], [b]) => compareNames(a, b))
@@ -116,7 +126,8 @@ export function writeLink({ spec, view, fingerprint, format }: ParsedLink): stri
 
 /** @param text a full URL, or its fragment with or without the `#` */
 export function parseLink(text: string): Result<ParsedLink> {
-  if (text.length > MAX_LINK_LENGTH) return err(describeTooLong(text.length));
+  const maxLength = getMaxLinkLength(text);
+  if (text.length > maxLength) return err(describeTooLong(text.length, maxLength));
   const hash = restoreQuery(restoreHash(text.trim()).replace(/^[a-z]+:[^#]*$|^[^#]*#/, ''));
   const question = hash.indexOf('?');
   const path = question < 0 ? hash : hash.slice(0, question);
@@ -127,39 +138,13 @@ export function parseLink(text: string): Result<ParsedLink> {
   return fields.ok ? buildLink(scenario, fields.value) : fields;
 }
 
-/**
- * Restores a `#` that an email or chat program percent-encoded, possibly more than once (`%2523`).
- * An encoded `#` inside the query is part of a search text and is left alone.
- */
-function restoreHash(address: string): string {
-  return address.replace(/^([^?#]*?)%(?:25)*23(?=\/|%(?:25)*2f)/i, '$1#');
-}
-
-/** Removes trailing punctuation, which some email and chat programs include in a link. */
-export function trimPunctuation(link: string): string {
-  return link.replace(/[.,;:!?)>\]}"'’”»]+$/, '');
-}
-
-/** Restores a percent-encoded `?`, as `restoreHash` does for `#`. */
-function restoreQuery(hash: string): string {
-  let restored = trimPunctuation(hash);
-  for (let times = 0; times < MAX_ENCODING_LAYERS; times++) {
-    if (restored.includes('?') || !/%(?:25)*3f/i.test(restored)) break;
-    restored = decodeText(restored);
-  }
-  return restored;
-}
-
-/** Maximum number of layers of percent-encoding to undo. */
-const MAX_ENCODING_LAYERS = 4;
-
 type Fields = ReadonlyMap<string, string>;
 
 const NO_SCENARIO =
   'This link names no lesson. Add one after the #, as in #/store/put-versus-update.';
 
-function describeTooLong(length: number): string {
-  return `This link is ${length} characters long. The maximum is ${MAX_LINK_LENGTH}.`;
+function describeTooLong(length: number, maxLength: number): string {
+  return `This link is ${length} characters long. The maximum is ${maxLength}.`;
 }
 
 /** A true flag is written as its name alone. False and undefined values are omitted. */
@@ -241,39 +226,22 @@ function parseQuery(query: string): Result<Fields> {
   return ok(fields);
 }
 
-/**
- * Splits a query, reading `seed%3D7%26at%3D12` as `seed=7&at=12`. Only the search text and text
- * parameters (`t.`) may contain an encoded `=` or `&`.
- */
-function splitQuery(query: string, times = 0): string[] {
-  return query.split(/&(?:amp;)?/).flatMap((written) => {
-    const isWhole = /^find=|=t\./.test(written) || !/^[^=]*%(?:25)*3d|%(?:25)*26/i.test(written);
-    return isWhole || times === MAX_ENCODING_LAYERS
-      ? [written]
-      : splitQuery(decodeText(written), times + 1);
-  });
-}
-
 /** Tracking fields that email and social media services append. They are ignored. */
 const TRACKING = /^(?:utm_\w*|(?:fb|g|d|ms|y)clid|igshid|mc_[ce]id|mkt_tok|_hs(?:enc|mi)|_g[al])$/;
 
-/** Percent-decodes a string, or returns it unchanged if the encoding is invalid. */
-function decodeText(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
-}
-
 function buildLink(scenario: string, fields: Fields): Result<ParsedLink> {
-  const parameters = parseParameters(fields);
+  // A lesson of an outside family may have a parameter with this name.
+  const code = scenario === PROTOCOL_ID ? fields.get('code') : undefined;
+  const parameters = parseParameters(
+    code === undefined ? fields : new Map([...fields].filter(([name]) => name !== 'code')),
+  );
   if (!parameters.ok) return parameters;
   const packed = fields.get('x');
   const interventions = packed === undefined ? ok([]) : unpackInterventions(packed);
   if (!interventions.ok) return interventions;
   const spec = parseSpec({
     scenario,
+    ...optionalField('code', code),
     ...optionalField('variant', fields.get('variant')),
     ...optionalField('seed', asNumber(fields.get('seed'))),
     parameters: parameters.value,

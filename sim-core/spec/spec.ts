@@ -6,6 +6,8 @@ import type { Intervention } from '../kernel/interventions.ts';
 
 export interface RunSpec {
   readonly scenario: string;
+  /** For a user's protocol, its packed source (`protocol-code.ts`). */
+  readonly code?: string;
   readonly variant: string;
   /** Only the parameters that differ from the lesson's defaults. */
   readonly parameters: Settings;

@@ -36,9 +36,13 @@ export function SearchResults({
   const { found, is, trouble, stop } = useSearch<'states'>(search);
   const { report, milliseconds = 0, violations = [] } = found;
   const [chosen, choose] = useState<string | null>(null);
-  const answers = markObservations(report ? getSearchResults(report) : [], subject.observations);
+  const answers = markObservations(
+    report ? getSearchResults(report) : [],
+    subject.observations,
+    subject.possibilities,
+  );
   const first = findSelectedResult(subject, answers);
-  const claim = chosen ?? (first?.is === 'violated' ? first.claim : null);
+  const claim = chosen ?? (first && 'how' in first ? first.claim : null);
   const shown = violations.find((one) => one.claim === claim);
   const isRunning = is === 'running';
   return (
@@ -71,7 +75,7 @@ export function SearchResults({
               aria-pressed={answer.claim === claim}
               onClick={() => choose(answer.claim)}
             >
-              Minimal counterexample
+              {answer.is === 'possible' ? 'Minimal example' : 'Minimal counterexample'}
             </button>
           )}
         />
@@ -116,6 +120,8 @@ function Violation({ short, report, configuration }: ViolationProps) {
   if (finding?.outcome === 'violated' && finding.missedBySearch) {
     return <ShortRunView short={short} caption={MISSED_BY_SEARCH} />;
   }
+  const isExample = configuration.parameters && configuration.observations.includes(short.claim);
+  const noun = isExample ? 'example' : 'counterexample';
   const of = configuration.isMinimalModel ? ' in the minimal model' : '';
   const ends = finding?.outcome === 'violated' && finding.atRest ? ' among terminating runs' : '';
   const budgets =
@@ -123,7 +129,7 @@ function Violation({ short, report, configuration }: ViolationProps) {
     (configuration.hasScript ? PLUS_SCRIPT : '');
   const caption = (
     <>
-      <strong>{`Minimal counterexample${of}${ends}: ${count(short.steps.length, 'step')}.`}</strong>
+      <strong>{`Minimal ${noun}${of}${ends}: ${count(short.steps.length, 'step')}.`}</strong>
       {` No shorter run exists within these budgets: ${budgets}.`}
     </>
   );

@@ -8,6 +8,7 @@ import type { Step } from '../../kernel/interventions.ts';
 import type { Budgets } from '../../lesson/budgets.ts';
 import { buildCluster } from '../../run/run.ts';
 import type { Scenario, MinimalModel } from '../../lesson/scenario.ts';
+import { PROTOCOL_ID } from '../../spec/protocol-code.ts';
 import type { Fault, RunSpec } from '../../spec/spec.ts';
 import { findSteps } from '../../run/steps.ts';
 import type { Search, SearchOptions } from './report.ts';
@@ -28,6 +29,7 @@ export function searchShorter(
   const { steps, goesOn } = intervention;
   const faults = steps.flatMap((step) => ('fault' in step ? [step.fault] : []));
   const cluster = buildCluster(scenario, spec);
+  const model = scenario.lesson.id === PROTOCOL_ID ? scenario.smallest?.(spec.variant) : null;
   const config: MinimalModel = {
     ...cluster,
     // Each of the run's other faults may occur once, at any time.
@@ -37,12 +39,13 @@ export function searchShorter(
       ...findUnbudgetedFaults(faults).map((fault) => ({ at: 0, fault })),
     ],
     disabled: [],
-    whenIdle: [],
+    // A protocol's author has ruled out the runs in which a long timer fires early.
+    whenIdle: model?.derived ? (model.whenIdle ?? []) : [],
     eager: [],
   };
   const search = searchStates(config, {
     claims: [claim],
-    budgets: deriveBudgets(steps, faults),
+    budgets: deriveBudgets(steps),
     depth: goesOn ? 0 : Math.max(0, steps.length - 1),
     endsAtViolation: true,
     seed: spec.seed,
@@ -73,7 +76,7 @@ export function findUnbudgetedFaults(faults: readonly Fault[]): Fault[] {
  * Derives budgets from a run. Every node gets the largest budget that any node used, and a timer
  * that never fired may fire once.
  */
-function deriveBudgets(steps: readonly Step[], faults: readonly Fault[]): Budgets {
+function deriveBudgets(steps: readonly Step[]): Budgets {
   const takes = steps.flatMap((step) => ('take' in step ? [step] : []));
   const timeouts: Record<string, number> = { '*': 1 };
   const counts = new Map<string, number>();
@@ -87,7 +90,9 @@ function deriveBudgets(steps: readonly Step[], faults: readonly Fault[]): Budget
   }
   return {
     timeouts,
-    crashes: faults.filter(({ type }) => type === 'crash').length,
+    crashes: steps.filter(
+      (step) => step.crashAt || ('fault' in step && step.fault.type === 'crash'),
+    ).length,
     mortal: null,
     losses: takes.filter(({ fate }) => fate === 'lose').length,
     duplicates: takes.filter(({ fate }) => fate === 'duplicate').length,

@@ -1,0 +1,108 @@
+/** A described protocol on the runtime's side: its declarations, with the user's functions. */
+import type { AnyStateMachine } from 'xstate';
+import type { Fields } from '../../base/fields.ts';
+import type { AnyModel } from '../../checkers/models/all.ts';
+import type { ClaimDeclaration, Located } from '../program/declaration.ts';
+import { suggestName, UsageError } from '../program/errors.ts';
+import type { MachineDeclaration } from '../program/machine.ts';
+import type { ClaimSource } from '../program/program.ts';
+import { show, toList, type Options } from './arguments.ts';
+
+export interface UserFunction extends Located {
+  readonly call: (...args: unknown[]) => unknown;
+}
+
+export interface RoleDefinition extends Located {
+  readonly name: string;
+  readonly nodes: readonly string[];
+  /** Packed, in the order in which the fields were written. */
+  readonly state: Fields;
+  readonly durable: readonly string[];
+  readonly show: readonly string[];
+  readonly symmetric: boolean;
+  readonly messages: Map<string, UserFunction>;
+  readonly timers: Map<string, UserFunction>;
+  /** `until` is present exactly if the script repeats. */
+  readonly hooks: Map<'onStart' | 'onRestart' | 'script' | 'until', UserFunction>;
+  /** For a machine, only the keys of `messages` and `timers` are used. */
+  machine: MachineDefinition | null;
+}
+
+/** A user's XState machine, with what `sim.machine` collects while it describes the machine. */
+export interface MachineSource {
+  readonly machine: AnyStateMachine;
+  /** By node. */
+  readonly inputs: ReadonlyMap<string, unknown>;
+  /** The lengths of the named delays. */
+  readonly delays: Options;
+  readonly ignore: readonly unknown[];
+  /** By timer, its delay as the machine gives it: a name, a number or a function. */
+  readonly timers: Map<string, unknown>;
+  readonly events: Set<string>;
+  readonly functions: MachineFunction[];
+}
+
+export interface MachineDefinition extends MachineSource {
+  readonly declaration: MachineDeclaration;
+}
+
+export interface MachineFunction {
+  readonly kind: 'guard' | 'action' | 'delay' | 'output' | 'receive';
+  /** As written in the machine's configuration. */
+  readonly code: unknown;
+}
+
+export interface ClaimDefinition extends ClaimDeclaration {
+  readonly condition: UserFunction['call'];
+}
+
+/** The evaluation of a claim that is in progress. */
+export interface Reading {
+  readonly source: ClaimSource;
+  /** True for an `everyStep` claim, which may read only its parameters. */
+  readonly isAboutChange: boolean;
+  /** Collects the fields that the claim reads, if it is being explained. */
+  readonly reads: [node: string, field: string][] | null;
+}
+
+export interface Definition {
+  /** The user's file, as stack traces name it. */
+  readonly file: string;
+  readonly roles: RoleDefinition[];
+  readonly roleByNode: Map<string, RoleDefinition>;
+  readonly claims: ClaimDefinition[];
+  model: AnyModel | null;
+  isDescribing: boolean;
+  reading: Reading | null;
+}
+
+/** Throws if a declaration is made in a handler or a claim. */
+export function requireDescribing({ isDescribing }: Definition, what: string): void {
+  if (isDescribing) return;
+  throw new UsageError(
+    `${what} cannot be called during a run. Move it out of the handler or claim.`,
+  );
+}
+
+/** Returns the names of the nodes, and throws if one does not exist. */
+export function resolveNodes({ roleByNode }: Definition, who: unknown): readonly string[] {
+  if (typeof who === 'string' && roleByNode.has(who)) return [who];
+  const names = toList(who instanceof Set ? [...who] : who).flatMap((one) =>
+    typeof one === 'object' && one !== null && 'names' in one ? toList(one.names) : [one],
+  );
+  return names.map((name) => {
+    if (typeof name !== 'string') {
+      throw new UsageError(`Expected a role, a node’s name or a list of these, not ${show(name)}.`);
+    }
+    if (roleByNode.has(name)) return name;
+    throw new UsageError(
+      `There is no node “${name}”. ${suggestName(name, [...roleByNode.keys()])}`,
+    );
+  });
+}
+
+/** True if a handler, a machine's wildcard or a script may take a message of this type. */
+export function canReceive({ messages, hooks }: RoleDefinition, type: string): boolean {
+  if (messages.has(type) || hooks.has('script')) return true;
+  return [...messages.keys()].some((one) => one.endsWith('*') && type.startsWith(one.slice(0, -1)));
+}

@@ -1,0 +1,43 @@
+/** Phrases for the events of a user's protocol. They are in the present tense. */
+import { getFields, type Fields } from '../base/fields.ts';
+import { formatList } from '../base/format.ts';
+import type { Json } from '../base/json.ts';
+import { formatShortData, formatWithFields } from '../base/packed.ts';
+import type { TraceEvent } from './event.ts';
+
+/** The timers of a script. */
+export const SLEEP_TIMER = 'sleep';
+const WAIT_TIMER = 'wait timeout';
+
+/** Formats an operation with its arguments: `put (key: x, value: 1)`. */
+export function formatUserCall(name: string, begin: Json): string {
+  const { key = '', args = null } = getFields(begin);
+  return formatWithFields(name, { ...(key !== '' && { key }), ...getFields(args) });
+}
+
+/** Describes the timer event of a script or a handler. It includes the node's name. */
+export function describeUserTimeout({ node, type, peerPart: key }: TraceEvent): string {
+  if (type === SLEEP_TIMER) return `${node} wakes up`;
+  if (type === WAIT_TIMER) return `${node}’s wait times out`;
+  return `${node}’s “${type}” timer${key === '' ? '' : ` for ${key}`} fires`;
+}
+
+/** Describes the facts `marked` and `failed`. */
+export function describeUserFact(fact: string, given: Json): string {
+  const { label, data = null, error } = getFields(given);
+  if (fact === 'failed') return `fails (${String(error).replace(/\.$/, '')})`;
+  return `marks “${String(label)}”${data === null ? '' : ` with ${formatShortData(data)}`}`;
+}
+
+/** Returns what a crash cut off, such as " before it sends decision to P2 and P3", or ''. */
+export function describeSkipped(crash: Json): string {
+  const { skipped } = getFields(crash);
+  const outputs: Fields[] = Array.isArray(skipped) ? skipped.map(getFields) : [];
+  const phrases = outputs.map(({ effect, type }) => {
+    if (effect === 'persist') return 'writes to disk';
+    if (effect === 'end') return 'ends its operation';
+    const recipients = outputs.filter((one) => one['type'] === type).map(({ to }) => String(to));
+    return `sends ${String(type)} to ${formatList([...new Set(recipients)])}`;
+  });
+  return phrases.length === 0 ? '' : ` before it ${formatList([...new Set(phrases)])}`;
+}
