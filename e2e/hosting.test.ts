@@ -100,7 +100,18 @@ test('npm run dev serves the sources', async ({ page }) => {
  */
 async function copySources(): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'lightcone-start-'));
-  const folders = ['app', 'cli', 'package', 'public', 'scenarios', 'scripts', 'sim-core'];
+  const folders = [
+    'app',
+    'cli',
+    'docs',
+    'examples',
+    'package',
+    'public',
+    'quickjs',
+    'scenarios',
+    'scripts',
+    'sim-core',
+  ];
   const files = ['index.html', 'lightcone.js', 'package.json', 'package-lock.json'];
   const settings = ['vite.config.ts', 'tsconfig.json', 'tsconfig.base.json'];
   for (const name of [...folders, ...files, ...settings]) {
