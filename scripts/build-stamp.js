@@ -35,7 +35,7 @@ const SHARED = [
 export const PAGE = {
   configFile: 'vite.config.ts',
   outDir: 'dist',
-  sources: [...SHARED, 'app', 'index.html'],
+  sources: [...SHARED, 'app', 'examples', 'index.html', 'scripts/bundle-scripts.ts'],
   assets: ['public'],
 };
 

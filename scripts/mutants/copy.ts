@@ -12,6 +12,7 @@ const COPIED = [
   'app',
   'cli',
   'quickjs',
+  'examples',
   'scripts',
   'package.json',
   'tsconfig.base.json',
