@@ -38,19 +38,14 @@ function isInScope({ scope }: Ban, path: string, source: string, index: number):
 const LOADERS = /^scenarios\/(?:challenges\/)?load\.ts$/;
 
 /** These files name the banned APIs in order to ban them in a user's protocol. */
-const PROTOCOL_GUARDS = /^sim-core\/authoring\/(?:runtime\/globals|source\/compile)\.ts$/;
+const GLOBALS_GUARD = 'sim-core/authoring/runtime/globals.ts';
+const SYNTAX_GUARD = 'sim-core/authoring/source/compile.ts';
 
 const isEngineFile = (path: string) =>
-  isSource(path) &&
-  !isTest(path) &&
-  /^(?:sim-core|scenarios)\//.test(path) &&
-  !PROTOCOL_GUARDS.test(path);
+  isSource(path) && !isTest(path) && /^(?:sim-core|scenarios)\//.test(path);
 const isTestFile = (path: string) => isSource(path) && (isTest(path) || path.startsWith('e2e/'));
 const isPageFile = (path: string) =>
-  isSource(path) &&
-  !isTest(path) &&
-  /^(?:sim-core|scenarios|app)\//.test(path) &&
-  !PROTOCOL_GUARDS.test(path);
+  isSource(path) && !isTest(path) && /^(?:sim-core|scenarios|app)\//.test(path);
 const isAnyFile = (path: string) => path !== 'package-lock.json';
 
 /** Joins two halves of a string, so that this file does not violate its own bans. */
@@ -68,14 +63,14 @@ export const BANS: readonly Ban[] = [
     sentence: 'lint cannot check an alias of Math; call its functions by name',
     pattern: /\bMath\b(?!\.)/g,
     scope: 'code',
-    appliesTo: isEngineFile,
+    appliesTo: (path) => isEngineFile(path) && path !== GLOBALS_GUARD,
     example: ['sim-core/base/a.ts', 'const maths = Math;'],
   },
   {
     sentence: 'the result depends on the machine’s locale; compare code units',
     pattern: /\blocaleCompare\b|\btoLocale\w*/g,
     scope: 'code',
-    appliesTo: isEngineFile,
+    appliesTo: (path) => isEngineFile(path) && path !== SYNTAX_GUARD,
     example: ['scenarios/a.ts', 'names.sort((a, b) => a.localeCompare(b));'],
   },
   {
@@ -83,14 +78,15 @@ export const BANS: readonly Ban[] = [
     pattern: /\basync\b|\bawait\b|\bPromise\b|\bset(?:Interval|Immediate)\b|\bqueueMicrotask\b/g,
     scope: 'code',
     // Only the loaders are asynchronous, and they finish before a run starts.
-    appliesTo: (path) => isEngineFile(path) && !LOADERS.test(path),
+    appliesTo: (path) =>
+      isEngineFile(path) && !LOADERS.test(path) && path !== GLOBALS_GUARD && path !== SYNTAX_GUARD,
     example: ['sim-core/kernel/a.ts', 'export async function run() {}'],
   },
   {
     sentence: 'the engine does no I/O and uses no host APIs',
     pattern: /\bdeclare (?!.*unique symbol)|\bstructuredClone\b|\bprocess\.(?!\w+\s*=)|\bfetch\(/g,
     scope: 'code',
-    appliesTo: isEngineFile,
+    appliesTo: (path) => isEngineFile(path) && path !== GLOBALS_GUARD,
     example: ['sim-core/kernel/a.ts', 'const copy = structuredClone(state);'],
   },
   {
@@ -133,7 +129,7 @@ export const BANS: readonly Ban[] = [
     sentence: 'never log an error and continue; return a Result, or assert',
     pattern: /\bconsole\b/g,
     scope: 'code',
-    appliesTo: isPageFile,
+    appliesTo: (path) => isPageFile(path) && path !== GLOBALS_GUARD,
     example: ['app/a.ts', "console.log('here');"],
   },
   {
