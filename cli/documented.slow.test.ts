@@ -8,8 +8,9 @@ import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } 
 import { symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { SCENARIOS } from '../scenarios/all.ts';
 import { replayLink } from './replay.ts';
 
@@ -31,13 +32,6 @@ const EXIT_WITH_1 = [
 ];
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const folder = mkdtempSync(join(tmpdir(), 'lightcone-documented-'));
-for (const name of ['package.json', 'lightcone.js', 'node_modules', 'docs']) {
-  symlinkSync(join(root, name), join(folder, name));
-}
-mkdirSync(join(folder, 'handed-in'));
-afterAll(() => rmSync(folder, { recursive: true }));
-
 const docs = readdirSync(join(root, 'docs')).filter((name) => name.endsWith('.md'));
 const pages = ['README.md', ...docs.map((name) => `docs/${name}`)].map((name) => {
   const text = readFileSync(join(root, name), 'utf8');
@@ -54,9 +48,10 @@ describe.each(pages.filter(({ commands }) => commands.length > 0))('$name', (pag
 
   // The commands run in order, because some read files that earlier ones wrote.
   test('has commands that exit as documented', async () => {
-    writeExamples(page.text);
+    const folder = createFolder();
+    writeExamples(page.text, folder);
     const exits: (readonly [command: string, exit: number])[] = [];
-    for (const command of typed) exits.push([command, await runCommand(command)]);
+    for (const command of typed) exits.push([command, await runCommand(command, folder)]);
     expect(exits).toEqual(typed.map((command) => [command, EXIT_WITH_1.includes(command) ? 1 : 0]));
   });
 });
@@ -80,7 +75,18 @@ function findBlocks(text: string, language: string): string[] {
   return [...found].map(([, block = '']) => block);
 }
 
-function writeExamples(text: string): void {
+/** Each page gets its own folder, because two pages may create the same file. */
+function createFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'lightcone-documented-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const name of ['package.json', 'lightcone.js', 'node_modules', 'docs']) {
+    symlinkSync(join(root, name), join(folder, name));
+  }
+  mkdirSync(join(folder, 'handed-in'));
+  return folder;
+}
+
+function writeExamples(text: string, folder: string): void {
   for (const example of findBlocks(text, 'json')) {
     const names = {
       'lightcone-run': ['lightcone-run.json'],
@@ -99,11 +105,20 @@ function writeExamples(text: string): void {
 
 const HISTORIES = ['history.json', 'one.json', 'two.json'];
 
-/** Runs the command in the system's shell. */
-async function runCommand(command: string): Promise<number> {
+/** Runs the command in the system's shell. A server gets Ctrl+C as soon as it asks for it. */
+async function runCommand(command: string, folder: string): Promise<number> {
   const path = `${folder}${delimiter}${process.env['PATH']}`;
   const env = { ...process.env, PATH: path };
-  const child = spawn(command, { cwd: folder, env, shell: true, stdio: 'ignore' });
+  // With `exec`, the command replaces the shell and so receives the signal itself.
+  const child = spawn(`exec ${command}`, {
+    cwd: folder,
+    env,
+    shell: true,
+    stdio: ['ignore', 'pipe', 'ignore'],
+  });
+  createInterface(child.stdout).on('line', (line) => {
+    if (line.endsWith('until you press Ctrl+C.')) child.kill('SIGINT');
+  });
   const [exit] = await once(child, 'close');
   return exit as number;
 }
