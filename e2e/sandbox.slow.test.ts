@@ -9,7 +9,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { deflateRawSync } from 'node:zlib';
 import puppeteer, { type Browser, type Page } from 'puppeteer-core';
-import { findSystemFirefox } from '../scripts/engines/firefox.ts';
+import { BROWSER_ARGS, findSystemFirefox } from '../scripts/browser.ts';
 import type { PageState } from './automation.ts';
 import { runCli } from './node.ts';
 
@@ -53,7 +53,7 @@ const FIND_LEAKS = `Promise.all([indexedDB.databases(), caches.keys()]).then(([b
 function launch(name: 'Chromium' | 'Firefox'): Promise<Browser> {
   if (name === 'Chromium') {
     const executablePath = process.env['LIGHTCONE_BROWSER'] ?? chromium.executablePath();
-    return puppeteer.launch({ executablePath, args: ['--no-sandbox'] });
+    return puppeteer.launch({ executablePath, args: BROWSER_ARGS });
   }
   const executablePath = findSystemFirefox();
   if (executablePath === null) throw new Error('These tests need Firefox. See CONTRIBUTING.md.');

@@ -1,6 +1,6 @@
 /** Browser discovery on fake machines. */
 import { describe, expect, it } from 'vitest';
-import { findBrowser, systemPlaces, type Machine } from './browser.ts';
+import { findBrowser, findOrInstallFirefox, systemPlaces, type Machine } from './browser.ts';
 import type { ToolCommand } from './command.ts';
 
 const OWN = '/cache/ms-playwright/chromium/chrome';
@@ -62,6 +62,24 @@ describe('installing a browser', () => {
     expect(path).toBeNull();
     expect(sentence).toMatch(/none was found, and none could be installed\.$/);
     expect(machine.asked.join()).not.toMatch(/apt-get|--with-deps/);
+  });
+});
+
+describe('Firefox', () => {
+  it('is installed with apt only if it is missing', async () => {
+    const machine = createMachine([]);
+    machine.onRun = (command) => {
+      if (/^apt-get install .* firefox-esr$/.test(command)) machine.put('/usr/bin/firefox-esr');
+    };
+    expect((await findOrInstallFirefox(machine)).path).toBe('/usr/bin/firefox-esr');
+    await findOrInstallFirefox(machine);
+    expect(machine.asked).toHaveLength(2);
+  });
+
+  it('must be installed by a user who is not root', async () => {
+    const machine = createMachine([], { isRoot: false });
+    expect((await findOrInstallFirefox(machine)).sentence).toContain('Install it');
+    expect(machine.asked).toEqual([]);
   });
 });
 

@@ -1,6 +1,7 @@
 /**
  * Browser discovery for tests. Tries Playwright's own browser, then the system's Chrome or
  * Chromium, then installs one with Playwright or apt. The result includes a one-line report.
+ * The tests of the sandbox also need the system's Firefox.
  */
 import { chromium } from '@playwright/test';
 import { existsSync } from 'node:fs';
@@ -62,11 +63,41 @@ export function systemPlaces({ platform, env }: Pick<Machine, 'platform' | 'env'
         `${env[name]}\\Google\\Chrome\\Application\\chrome.exe`,
         `${env[name]}\\Chromium\\Application\\chrome.exe`,
       ]);
-    default: {
-      const folders = (env['PATH'] ?? '').split(delimiter).filter((folder) => folder !== '');
-      return ON_PATH.flatMap((name) => folders.map((folder) => join(folder, name)));
-    }
+    default:
+      return listOnPath(ON_PATH, env);
   }
+}
+
+export function findSystemFirefox(machine: Machine = thisMachine()): string | null {
+  const paths = [
+    ...listOnPath(['firefox-esr', 'firefox'], machine.env),
+    '/Applications/Firefox.app/Contents/MacOS/firefox',
+    `${machine.env['PROGRAMFILES']}\\Mozilla Firefox\\firefox.exe`,
+  ];
+  return paths.find((path) => machine.exists(path)) ?? null;
+}
+
+export async function findOrInstallFirefox(machine: Machine = thisMachine()): Promise<Browser> {
+  if (findSystemFirefox(machine) === null && canUseApt(machine)) {
+    await runApt(machine, 'update');
+    await runApt(machine, ...APT_INSTALL, 'firefox-esr');
+  }
+  const path = findSystemFirefox(machine);
+  const sentence =
+    path === null
+      ? 'The tests of the sandbox need Firefox. Install it, and run them again.'
+      : `The tests of the sandbox also use Firefox at ${path}.`;
+  return { path, sentence };
+}
+
+/** Returns the path of this program on the PATH, or null. */
+export function findOnPath(name: string): string | null {
+  return listOnPath([name], process.env).find((path) => existsSync(path)) ?? null;
+}
+
+function listOnPath(names: readonly string[], env: Machine['env']): string[] {
+  const folders = (env['PATH'] ?? '').split(delimiter).filter((folder) => folder !== '');
+  return names.flatMap((name) => folders.map((folder) => join(folder, name)));
 }
 
 /** The headless shell comes first. It has the same engine, and runs the tests a third faster. */
@@ -80,6 +111,8 @@ const ON_PATH = [
 
 /** The apt packages to try. Debian has both. Some derived distributions have only the second. */
 const PACKAGES = ['chromium-headless-shell', 'chromium'];
+
+const APT_INSTALL = ['install', '--yes', '--no-install-recommends'];
 
 async function findPlaywrightBrowser(machine: Machine, origin: string): Promise<Browser | null> {
   return machine.exists(machine.own) ? probeBrowser(machine, machine.own, origin) : null;
@@ -101,17 +134,23 @@ async function installWithPlaywright(machine: Machine): Promise<Browser | null> 
 }
 
 async function installWithApt(machine: Machine): Promise<Browser | null> {
-  if (machine.platform !== 'linux' || !machine.isRoot) return null;
-  const env = { DEBIAN_FRONTEND: 'noninteractive' };
-  const aptGet = (...args: string[]) =>
-    machine.run({ program: 'apt-get', args, env, limitSeconds: 300 });
-  await aptGet('update');
+  if (!canUseApt(machine)) return null;
+  await runApt(machine, 'update');
   for (const name of PACKAGES) {
-    await aptGet('install', '--yes', '--no-install-recommends', name);
+    await runApt(machine, ...APT_INSTALL, name);
     const browser = await findSystemBrowser(machine, 'a freshly installed');
     if (browser) return browser;
   }
   return null;
+}
+
+function canUseApt(machine: Machine): boolean {
+  return machine.platform === 'linux' && machine.isRoot;
+}
+
+async function runApt(machine: Machine, ...args: string[]): Promise<void> {
+  const env = { DEBIAN_FRONTEND: 'noninteractive' };
+  await machine.run({ program: 'apt-get', args, env, limitSeconds: 300 });
 }
 
 /** Accepts a browser only if it reports its version, because some systems install only a stub. */

@@ -2,10 +2,9 @@
  * Firefox launcher. Uses Playwright's build, or else the system's. Playwright can drive only its
  * own patched build, so the system's is driven through Firefox's native WebDriver BiDi.
  */
-import { join } from 'node:path';
 import puppeteer from 'puppeteer-core';
+import { findSystemFirefox } from '../browser.ts';
 import type { EngineLauncher, OpenedEngine } from './engine.ts';
-import { findExisting, findOnPath } from './executables.ts';
 import { openBundledFirefox } from './playwright.ts';
 
 /** Timeout for one call, which may record all runs of a variant. */
@@ -32,16 +31,4 @@ async function openSystemFirefox(): Promise<OpenedEngine | null> {
     close: () => browser.close(),
   };
   return { evaluator, where: executablePath };
-}
-
-export function findSystemFirefox(): string | null {
-  const { env, platform } = process;
-  switch (platform) {
-    case 'darwin':
-      return findExisting(['/Applications/Firefox.app/Contents/MacOS/firefox']);
-    case 'win32':
-      return findExisting([join(env['PROGRAMFILES'] ?? '', 'Mozilla Firefox', 'firefox.exe')]);
-    default:
-      return findOnPath('firefox-esr', 'firefox');
-  }
 }

@@ -2,7 +2,7 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { findBrowser } from '../browser.ts';
+import { findBrowser, findOrInstallFirefox } from '../browser.ts';
 import { runCommand, tool, type ToolCommand } from '../command.ts';
 import { ONE_FAILED, countCheck, countPlaywright, countVitest, type TestCounts } from './tally.ts';
 
@@ -52,7 +52,7 @@ export const TIERS: readonly Tier[] = [
     stages: [
       BUILD,
       { name: 'slow unit tests', run: () => runVitest('--project=slow*') },
-      { name: 'all browser tests', run: () => runBrowserTests() },
+      { name: 'all browser tests', run: runAllBrowserTests },
     ],
   },
 ];
@@ -87,6 +87,13 @@ function extractMeasurements(output: string): string {
   const frame = /^\s*(?:RUN|Test Files|Tests|Start at|Duration|JSON report)\b/;
   const lines = output.split('\n').filter((line) => line.trim() !== '' && !frame.test(line));
   return lines.filter((line) => /^(?!\w*Error)[A-Z][^:]*: .*\d/.test(line)).join('\n');
+}
+
+/** Without Firefox, the tests that need it fail, and the others still run. */
+async function runAllBrowserTests(): Promise<Outcome> {
+  const firefox = await findOrInstallFirefox();
+  const outcome = await runBrowserTests();
+  return { ...outcome, sentence: `${outcome.sentence}\n${firefox.sentence}` };
 }
 
 async function runBrowserTests(...filters: readonly string[]): Promise<Outcome> {

@@ -132,7 +132,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     '@playwright/test',
     '@axe-core/playwright',
     'puppeteer-core',
-    'scripts/engines/firefox.ts',
+    'scripts/browser.ts',
   ],
   scripts: [
     'sim-core/*',
