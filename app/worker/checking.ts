@@ -8,7 +8,6 @@ import { addTallies, NO_RUNS, tallyRuns, type Tally } from '../../sim-core/explo
 import type { WorkerRequest, WorkerResponse } from './messages.ts';
 
 type CheckRequest = Extract<WorkerRequest, { type: 'check' }>;
-type WithoutId<T> = T extends unknown ? Omit<T, 'id'> : never;
 
 /** Batch size. Other requests are served between batches. */
 const SEEDS_PER_BATCH = 20;
@@ -17,10 +16,11 @@ const MAX_SEEDS = 10_000;
 export function* checkInChunks(
   scenarios: readonly Scenario[],
   request: CheckRequest,
-): Generator<WithoutId<WorkerResponse>> {
+): Generator<WorkerResponse> {
+  const { id } = request;
   const target = resolveTarget(scenarios, request);
   if (typeof target === 'string') {
-    yield { type: 'inputError', error: target };
+    yield { type: 'inputError', id, error: target };
     return;
   }
   const { scenario, variants } = target;
@@ -33,11 +33,11 @@ export function* checkInChunks(
     for (let first = 1; first <= request.seeds; first += SEEDS_PER_BATCH) {
       const last = Math.min(first + SEEDS_PER_BATCH - 1, request.seeds);
       tally = addTallies(tally, tallyRuns(scenario, lot, { first, last }));
-      yield { type: 'progress', done: index * request.seeds + last, of };
+      yield { type: 'progress', id, done: index * request.seeds + last, of };
     }
     tallied.push({ ...lot, tally });
   }
-  yield { type: 'check', rows: withCoverage(lessonRows(lesson, tallied), scenario) };
+  yield { type: 'check', id, rows: withCoverage(lessonRows(lesson, tallied), scenario) };
 }
 
 interface CheckTarget {
@@ -56,7 +56,7 @@ function resolveTarget(
   if (!Number.isInteger(seeds) || seeds < 1 || seeds > MAX_SEEDS) {
     return `The number of seeds must be an integer from 1 to ${MAX_SEEDS}.`;
   }
-  const variantIds = scenario.value.lesson.variants.map(({ id }) => id);
+  const variantIds = scenario.value.lesson.variants.map((one) => one.id);
   if (variant !== undefined && !variantIds.includes(variant)) {
     return (
       `${request.scenario} has no variant “${variant}”. Its variants are ` +

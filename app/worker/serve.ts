@@ -10,11 +10,7 @@ import { computeCoverage } from '../../sim-core/run/claim-coverage.ts';
 import { findScenario, prepareRun } from '../../sim-core/run/prepare.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { getBuffers } from '../../sim-core/trace/columns.ts';
-import { checkInChunks } from './checking.ts';
 import type { RunPayload, WorkerRequest, WorkerResponse } from './messages.ts';
-import { describeMachines, describeSteps } from './machines.ts';
-import { explainLink } from './correcting.ts';
-import { exploreInChunks, computeEndings } from './exploring.ts';
 import { buildRunPayload } from './run-payload.ts';
 
 /** The page's end of a worker. */
@@ -96,6 +92,7 @@ function getTransferables(response: WorkerResponse): readonly ArrayBufferLike[] 
   return response.type === 'recording' ? getBuffers(response.recording.trace) : [];
 }
 
+/** Larger modules that the first diagram does not need are loaded on first use. */
 export async function createWork(
   request: ScenarioRequest,
   scenarios: readonly Scenario[],
@@ -108,24 +105,30 @@ export async function createWork(
     case 'run':
       return runWork(request, scenarios);
     case 'check':
-      return checkWork(request, scenarios);
+      return (await import('./checking.ts')).checkInChunks(scenarios, request);
     case 'outcomes':
       return outcomesWork(request, scenarios);
     case 'tally':
       return tallyWork(request, scenarios);
-    case 'samples':
+    case 'samples': {
+      const { computeEndings } = await import('./exploring.ts');
       return singleChunk(() => computeEndings(scenarios, request));
+    }
     case 'races':
     case 'probability':
-      return exploreInChunks(scenarios, request);
-    case 'machines':
+      return (await import('./exploring.ts')).exploreInChunks(scenarios, request);
+    case 'machines': {
+      const { describeMachines } = await import('./machines.ts');
       return singleChunk(() => describeMachines(scenarios, request));
+    }
     case 'coverage':
       return coverageWork(request, scenarios);
-    case 'steps':
+    case 'steps': {
+      const { describeSteps } = await import('./machines.ts');
       return singleChunk(() => describeSteps(scenarios, request));
+    }
     case 'correction':
-      return explainLink(scenarios, request);
+      return (await import('./correcting.ts')).explainLink(scenarios, request);
     default:
       return unreachable(request);
   }
@@ -184,11 +187,4 @@ function* coverageWork({ id, spec }: CoverageRequest, scenarios: readonly Scenar
 
 function* singleChunk(compute: () => WorkerResponse): Work {
   yield compute();
-}
-
-type CheckRequest = Extract<WorkerRequest, { type: 'check' }>;
-
-function* checkWork(request: CheckRequest, scenarios: readonly Scenario[]): Work {
-  const { id } = request;
-  for (const chunk of checkInChunks(scenarios, request)) yield { ...chunk, id };
 }
