@@ -283,3 +283,14 @@ for (const [colorScheme, width] of [
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
   });
 }
+
+test('the diagram’s toolbar fits beside the editor at every width', async ({ page }) => {
+  await open(page, '#/playground');
+  const toolbar = page.getByRole('toolbar', { name: 'Diagram' });
+  const measureOverflow = () => toolbar.evaluate((bar) => bar.scrollWidth - bar.clientWidth);
+  // Narrowing shows the controls of the wider layout until the toolbar has adapted.
+  for (let width = 1920; width >= 360; width -= 20) {
+    await page.setViewportSize({ width, height: 800 });
+    await expect.poll(measureOverflow, `at ${width} px`).toBe(0);
+  }
+});

@@ -39,6 +39,8 @@ const MIN_WIDTH = { axis: 870, tools: 660, show: 480 } as const;
  * text labels.
  */
 const LABEL_WIDTH = 70;
+/** Extra width of the playground's toolbar, which has buttons for both the editor and the story. */
+const PLAYGROUND_WIDTH = 70;
 
 const LanesList = lazy(load(() => import('./LanesList.tsx')));
 
@@ -51,7 +53,9 @@ export interface DiagramToolbarProps {
 
 export function DiagramToolbar({ run, start, end }: DiagramToolbarProps) {
   const box = useRef<HTMLDivElement>(null);
-  const width = (useSize(box)?.width ?? 0) - (end ? 0 : LABEL_WIDTH);
+  const isPlayground = hasSpec(run) && run.spec.code !== undefined;
+  const reserved = (end ? 0 : LABEL_WIDTH) + (isPlayground ? PLAYGROUND_WIDTH : 0);
+  const width = (useSize(box)?.width ?? 0) - reserved;
   const showsTimeline = useStore(player, (state) => state.show === 'timeline');
   const arranged = useStore(player, ({ lanes }) => lanes !== null);
   const hasTool = useStore(editorStore, ({ tool }) => tool !== null);
