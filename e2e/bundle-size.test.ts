@@ -31,7 +31,11 @@ test('a worker that shows one family loads none of the others', () => {
 
 test('XState is bundled only with the worker, which runs the state machines', () => {
   for (const script of findInitialScripts('lab')) expect(read(script)).not.toContain('xstate.');
-  expect(read(assets().find((file) => file.includes('/worker-')) ?? '')).toContain('xstate.');
+  const worker = read(assets().find((file) => file.includes('/worker-')) ?? '');
+  const imported = [...worker.matchAll(/from"\.\/([^"]+)"/g)].map(([, file]) =>
+    read(`assets/${file}`),
+  );
+  expect([worker, ...imported].some((script) => script.includes('xstate.'))).toBe(true);
 });
 
 test('popovers and dialogs load after the first diagram: use `OverlayButton.tsx`', () => {

@@ -3,6 +3,7 @@
  * outside input as text.
  */
 import { expect, test as plain, type Page } from '@playwright/test';
+import { parse } from 'acorn';
 import { readdirSync, readFileSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
 import { waitForIdle, open, test } from './page-actions.ts';
@@ -72,9 +73,25 @@ plain('the policy is strict, and the browser enforces it', { tag: '@smoke' }, as
   );
 });
 
-test('nothing in the build evaluates text', () => {
+/** Skips strings, because the page holds the sandbox's script as one and never runs it. */
+function findEvaluations(script: string): string[] {
+  const texts: string[] = [];
+  parse(script, {
+    ecmaVersion: 'latest',
+    sourceType: 'module',
+    onToken: ({ start, end, type }) =>
+      texts.push(type.label === 'name' ? script.slice(start, end) : type.label),
+  });
+  return texts.filter((text, index) => {
+    if (texts[index - 1] === '.') return false;
+    return text === 'eval' || (text === 'Function' && texts[index + 1] === '(');
+  });
+}
+
+test('nothing in the page or its workers evaluates text', () => {
+  expect(findEvaluations('eval(a); (0, eval)(b); new Function(c); "eval(d)"')).toHaveLength(3);
   const calls = readScripts().flatMap(([file, text]) =>
-    [...text.matchAll(/(?<![.\w])(?:eval|Function)\([^)]*\)/g)].map(([call]) => `${file}: ${call}`),
+    findEvaluations(text).map((call) => `${file}: ${call}`),
   );
   expect(calls).toEqual([]);
   expect(readFileSync('dist/index.html', 'utf8')).not.toMatch(

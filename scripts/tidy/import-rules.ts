@@ -131,6 +131,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'node:',
     '@playwright/test',
     '@axe-core/playwright',
+    'acorn',
     'puppeteer-core',
     'scripts/browser.ts',
   ],
