@@ -58,7 +58,7 @@ export default protocol('Leader election in XState', (sim) => {
     delays: { election: [150, 300] },
   });
   sim.network({ latency: [10, 150] });
-  sim.explore({ maxTimeouts: { S3: 0 } });
+  sim.explore({ maxTimeouts: { S1: 1, S2: 1, S3: 0 } });
 
   sim.always('one leader per term', () => {
     const leaders = servers.states.filter(({ value }) => value === 'leader');

@@ -42,7 +42,7 @@ export function concludeExplore(
 
 /**
  * For a user's protocol, also exits with 1 if a complete search contradicts `breaks` or `possible`.
- * A witness of a possibility counts as a checked claim, and `no-errors` alone does not.
+ * It exits with 2 if a claim was not checked, and none except `no-errors` was shown to hold.
  */
 export function concludeProtocol(
   out: string,
@@ -76,10 +76,11 @@ export function concludeProtocol(
   }
   if (unchecked.length === 0) return commandResult(out);
   const isNothing = unchecked.length === own.length;
+  const hasProof = own.some((one) => one.outcome === 'holds' && !one.vacuity);
   const problem = `The search did not check ${formatList(unchecked)}. Use check to run seeds.`;
   return {
     out,
     errors: [isNothing ? `Nothing was checked. ${problem}` : problem],
-    exit: isNothing || options.claims ? 2 : 0,
+    exit: !hasProof || options.claims ? 2 : 0,
   };
 }

@@ -110,3 +110,15 @@ test('code without an assignment, and answers with one, are reported', async () 
   const mixed = await gradeClass({ 'a.ts': SOLUTION, 'b.txt': ADA });
   expect(mixed).toMatchObject({ exit: 1, errors: [expect.stringMatching(/answers, not code/)] });
 });
+
+test('a message is checked against the file that supplies its receiver', async () => {
+  const files = {
+    'a.ts': SOLUTION.replace(/\.run\(.*?\n {2}\}\)/s, ''),
+    'b.ts': SOLUTION.replace(/server.on\('read'.*/, ''),
+  };
+  expect(files['a.ts']).toContain("sim.role('client');");
+  expect(JSON.parse((await gradeClass(files, '--json')).out).students).toMatchObject([
+    { failure: null },
+    { failure: { sentence: expect.stringContaining('server has no handler for “read”') } },
+  ]);
+});

@@ -2,6 +2,7 @@
 import { NO_ERRORS } from '../../sim-core/authoring/program/declaration.ts';
 import { count, formatNumber } from '../../sim-core/base/format.ts';
 import { printable } from '../../sim-core/base/quoted.ts';
+import { hasClaimError } from '../../sim-core/explore/check-protocol.ts';
 import { describeParameters, describeVarying } from '../../sim-core/explore/search-protocol.ts';
 import { describeBudgets } from '../../sim-core/lesson/budgets.ts';
 import type { CheckRow, ClaimSearch } from '../../sim-core/lesson/check-row.ts';
@@ -20,7 +21,10 @@ export function formatCheck(
     const own = rows.filter((row) => row.variant === variant);
     const claims = own.flatMap((row) => formatClaim(row, ink));
     const facts = describeSearch(own[0]?.search).map(([name, text]) => [ink.soft(name), text]);
-    const tables = [claims, facts].map((one) => indent(formatTable(one, width - 2), 2));
+    const warnings = (own[0]?.warnings ?? []).map((one) => [ink.unsure('warning'), printable(one)]);
+    const tables = [claims, [...facts, ...warnings]].map((one) =>
+      indent(formatTable(one, width - 2), 2),
+    );
     return [`${getDisplayName(protocol.lesson)}, ${variant}\n${tables.join('\n\n')}`];
   });
   return [...sections, conclude(rows, protocol, terminal)].join('\n\n');
@@ -40,11 +44,11 @@ function formatClaim(row: CheckRow, ink: Ink): string[][] {
   ];
 }
 
-function describeFinding({ observation, expect }: CheckRow, search: ClaimSearch): string {
+function describeFinding({ ok, observation, expect }: CheckRow, search: ClaimSearch): string {
   const { outcome, steps = 0, why, limit, isComplete, depth, exercised } = search;
   if (outcome === 'not judged') return `Not checked. ${why}`;
   if (outcome === 'violated') {
-    const intended = observation || expect === 'holds' ? '' : ', as the variant declares';
+    const intended = !ok || observation || expect === 'holds' ? '' : ', as the variant declares';
     return `${observation ? 'Reached' : 'Violated'} in ${count(steps, 'step')}${intended}.`;
   }
   if (exercised === false) return 'Not exercised.';
@@ -80,7 +84,7 @@ function conclude(
   const verb = failed.length === 1 ? 'is' : 'are';
   const summary = ink.bad(`${failed.length} of ${rows.length} expectations ${verb} not met.`);
   const heading = `${summary}\n\n${claim}, in ${variant}`;
-  if (expect !== 'holds' || !example) {
+  if (!example || (expect !== 'holds' && !hasClaimError(first))) {
     const wanted = observation ? 'It should be possible' : 'The variant should break it';
     return `${heading}\n${indent(formatTable([[`${wanted}. ${first.sentence}`]], width - 2), 2)}`;
   }
@@ -101,7 +105,9 @@ function listGaps(rows: readonly CheckRow[]): string[] {
     return expect === 'holds' && !(search?.outcome === 'holds' && search.isComplete);
   });
   const hasClaim = rows.some(({ claim }) => claim !== NO_ERRORS);
+  const warnings = rows.flatMap((row) => row.warnings ?? []).length;
   return [
+    ...(warnings > 0 ? [`See ${count(warnings, 'warning')} above.`] : []),
     ...(sampled.length > 0 ? [`The search did not fully check ${sampled.length} of them.`] : []),
     ...(hasClaim ? [] : ['The protocol has no claim of its own. Add one with sim.always.']),
   ];

@@ -165,3 +165,28 @@ test('a link’s code reaches the process only with --trust', async () => {
     expect(out).not.toContain('“isolated” is false');
   }
 });
+
+test('check does not take an error in a claim for the planted bug', async () => {
+  const file = save('throws.ts', STARTER.replace('bank.state.balance <=', 'bank.state.total <='));
+  const { exit, out } = await lightcone('check', file, '--variant', 'forgets-requests', ...FAST);
+  expect(out).toContain('has an error');
+  expect(exit).toBe(1);
+});
+
+test('check warns of a crash that never occurs', async () => {
+  const file = save('idle.ts', withClaim(`sim.crash(bank, { afterSending: 'deposit' })`));
+  expect((await lightcone('check', file, ...FAST)).out).toMatch(/warning +In 50 runs, the crash/);
+});
+
+test('a seed shrinks to the shortest run, even if a node can crash while it starts', async () => {
+  const args = [
+    'shrink',
+    join(root, 'examples/two-phase-commit.ts'),
+    '--variant',
+    'no-log',
+    '--json',
+  ];
+  const searched = JSON.parse((await lightcone(...args)).out);
+  const seeded = JSON.parse((await lightcone(...args, '--seed', '35')).out);
+  expect([searched.steps.length, seeded.steps.length]).toEqual([9, 9]);
+});

@@ -25,7 +25,8 @@ export function checkProtocolRows(
   tally: Tally,
   report: SearchReport | null,
 ): CheckRow[] {
-  return checkRows(scenario.lesson, variant, tally).map((row) => {
+  const warnings = scenario.findWarnings?.(variant, tally.runs) ?? [];
+  return checkRows(scenario.lesson, variant, tally).map((row, index) => {
     const { claim } = row;
     const finding = report && findClaim(report, claim);
     const steps = finding?.outcome === 'violated' ? finding.steps : null;
@@ -35,18 +36,26 @@ export function checkProtocolRows(
     const spec = steps
       ? toModelSpec(scenario, variant, steps)
       : seed !== null && toSeedSpec(scenario, variant, seed);
-    const disagreement = search && explainDisagreement(scenario, row, search, steps);
+    const example = spec && runExample(scenario, spec, claim);
+    const found = { ...row, ...(example && { example }) };
+    const disagreement = search && explainDisagreement(scenario, found, search, steps);
     // A declared rate is a statement about seeds alone.
     const hasRate = row.stated > 0;
+    const isExpected = steps === null || hasRate ? row.ok : row.expect !== 'holds';
     return {
-      ...row,
-      ok: steps === null || hasRate ? row.ok : row.expect !== 'holds',
+      ...found,
+      ok: isExpected && !hasClaimError(found),
       ...(isObservation(scenario.lesson, variant, claim) && { observation: true }),
       ...(search && { search }),
       ...(disagreement && { disagreement }),
-      ...(spec && { example: runExample(scenario, spec, claim) }),
+      ...(index === 0 && warnings.length > 0 && { warnings }),
     };
   });
+}
+
+/** True if the claim's own code threw. That is never the bug that a variant plants. */
+export function hasClaimError({ example }: CheckRow): boolean {
+  return /^The claim “.*” has an error\./.test(example?.sentence ?? '');
 }
 
 export function toSeedSpec({ lesson }: Scenario, variant: string, seed: number): RunSpec {
@@ -103,6 +112,7 @@ function explainDisagreement(
 ): string | null {
   if (row.violated > 0 && search.outcome === 'holds') {
     const start = 'Only the seeds found such a run.';
+    if (row.example?.sentence.includes('sim.duration')) return `${start} ${STILL_BUSY}`;
     if (!search.isComplete) return `${start} The search stopped early, so raise its state limit.`;
     const changed = Object.entries(search.parameters).filter(([name, value]) =>
       lesson.parameters.some((one) => one.name === name && one.usual !== value),
@@ -117,6 +127,8 @@ function explainDisagreement(
   if (steps.some(({ crashAt }) => crashAt !== undefined)) return `${start} ${MID_STEP}`;
   return `${start} ${RARE_OR_LATE}${row.expect === 'holds' ? ` ${RELY_ON_TIME}` : ''}`;
 }
+
+const STILL_BUSY = 'It was still busy when it ended, so it may need a longer sim.duration.';
 
 const MID_STEP =
   'A node crashes in the middle of a step. Seeds need sim.crash with { midStep: true }.';

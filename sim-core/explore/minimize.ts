@@ -6,7 +6,7 @@
 import { count, formatNumber } from '../base/format.ts';
 import { ok, type Result } from '../base/result.ts';
 import { describeBudgets } from '../lesson/budgets.ts';
-import { run } from '../run/run.ts';
+import { buildCluster, run } from '../run/run.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import type { RunSpec, Step } from '../spec/spec.ts';
 import { findSteps, withSteps } from '../run/steps.ts';
@@ -17,6 +17,7 @@ import {
   type ShrinkReport,
 } from './shrink.ts';
 import { findSafeVariants } from './shrink/safe-variants.ts';
+import { keepsClocks } from './shrink/trials.ts';
 import type { Search, SearchReport } from './states/report.ts';
 import { findUnbudgetedFaults, searchShorter } from './states/shorter.ts';
 
@@ -118,9 +119,10 @@ function conclude(scenario: Scenario, shrunk: ShrinkReport, search: SearchReport
   const otherFaults =
     findUnbudgetedFaults(faults).length > 0 ? ', plus the other faults of this run' : '';
   const within = `within these budgets: ${describeBudgets(budgets)}${otherFaults}.${readings}`;
-  if (finding?.outcome === 'violated')
+  // The search of a user's protocol may go deep enough to find a run that is no shorter.
+  if (finding?.outcome === 'violated' && finding.steps.length < shrunk.steps.length)
     return acceptShorter(scenario, shrunk, finding.steps, within);
-  if (reach === 'all' || reach === 'depth') {
+  if (finding?.outcome === 'violated' || reach === 'all' || reach === 'depth') {
     return {
       isProven: true,
       shorter: `No shorter run exists ${within} The search covered ${tried}.`,
@@ -155,6 +157,9 @@ function acceptShorter(
     return {
       shorter: `${MAY_BE_SHORTER} ${found}, but it does not violate the claim in a timed run.`,
     };
+  }
+  if (!keepsClocks(buildCluster(scenario, original), original, steps)) {
+    return { shorter: `${MAY_BE_SHORTER} ${found}, but its clocks are not the declared ones.` };
   }
   const safeVariant = findSafeVariants(scenario, original, claim).find(({ passes }) => {
     return passes(original) && !passes(spec);

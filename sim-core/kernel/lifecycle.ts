@@ -9,7 +9,7 @@ import { closeAsUnknown, draft, draftForStep, record, setData } from './emit.ts'
 import { wake } from './inbox.ts';
 import { newPart } from './nodes.ts';
 import { ACTION_CLASS } from './scheduler.ts';
-import { recordBlocking, recordNodeState } from './record-state.ts';
+import { recordBlocking, recordNodeOnly, recordSystem } from './record-state.ts';
 import { dropTimers } from './timers.ts';
 import { nodeCrashed, nodeRestarted } from './transport.ts';
 import type { NodeState, PartState, StepContext, World } from './world.ts';
@@ -57,8 +57,9 @@ export function crash(world: World, node: NodeState, details: CrashDetails): boo
     thread.waiting = null;
     thread.syncing = [];
   }
-  recordNodeState(world, crashEvent, node);
+  recordNodeOnly(world, crashEvent, node);
   nodeCrashed(world, node, crashEvent);
+  recordSystem(world, crashEvent);
   return true;
 }
 

@@ -8,8 +8,13 @@ import type { NodeState, PartState, World } from './world.ts';
 
 /** Records the node's state after this event. */
 export function recordNodeState(world: World, event: number, node: NodeState): void {
-  world.recorder?.settled?.(event, readNode(node));
+  recordNodeOnly(world, event, node);
   recordSystem(world, event);
+}
+
+/** Like `recordNodeState`, for an event whose effect on the messages is still to come. */
+export function recordNodeOnly(world: World, event: number, node: NodeState): void {
+  world.recorder?.settled?.(event, readNode(node));
 }
 
 /** Shows the nodes and messages after this event to a recorder that reads them. */

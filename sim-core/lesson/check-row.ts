@@ -36,6 +36,8 @@ export interface CheckRow {
   readonly disagreement?: string;
   /** For a user's protocol: the search's counterexample, or else the first seed that failed. */
   readonly example?: ExampleRun;
+  /** For a user's protocol, in a variant's first row: what the seeds never exercised. */
+  readonly warnings?: readonly string[];
 }
 
 /** The model checker's result for one claim. For a possibility, `violated` means reached. */

@@ -34,7 +34,7 @@ export interface CrashLimit {
 /** The limits that a search met. */
 export interface LimitsMet {
   readonly budgets: Budgets;
-  /** The budgets that held back a step: `losses`, `duplicates` or `part/timer`. */
+  /** The budgets that held back a step: `losses`, `duplicates` or `node/part/timer`. */
   readonly usedUp: readonly string[];
   /** True if a node read a clock or drew a random number. */
   readonly hasReadings: boolean;

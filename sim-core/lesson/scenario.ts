@@ -16,7 +16,7 @@ import type { Family } from './family.ts';
 import type { Lesson } from './lesson.ts';
 import type { Question } from './question.ts';
 import type { SearchesByLesson, SearchesByVariant } from './stored-search.ts';
-import type { Intervention, RunSpec } from '../spec/spec.ts';
+import type { Intervention, RunSpec, Step } from '../spec/spec.ts';
 
 export interface Scenario {
   readonly lesson: Lesson;
@@ -47,6 +47,8 @@ export interface Scenario {
   readonly searched?: SearchesByVariant;
   /** For a user's protocol: returns the error message if `build` would throw, or else null. */
   readonly findError?: (variant: string, parameters: Parameters) => string | null;
+  /** For a user's protocol: describes what it declares, but none of these seeds exercises. */
+  readonly findWarnings?: (variant: string, seeds: number) => string[];
   /** For a user's protocol: returns the source line of each event of a run, or 0. */
   readonly findSourceLines?: (spec: RunSpec) => readonly number[];
 }
@@ -158,7 +160,9 @@ export interface Cluster {
   /** Timed and triggered faults. */
   readonly script: readonly ScriptedFault[];
   /** Draws more faults for each seed. */
-  readonly drawFaults?: FaultDrawer;
+  readonly drawFaults?: FaultDrawer | undefined;
+  /** For a user's protocol: true if these steps set the clocks as a seeded run could. */
+  readonly hasDeclaredClocks?: (steps: readonly Step[]) => boolean;
   readonly claims: readonly Claim[];
   /** One entry for each measure that the lesson names. */
   readonly measures?: readonly Measure[];

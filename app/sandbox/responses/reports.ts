@@ -39,7 +39,7 @@ export const coverage = union<Coverage, 'on'>('on', {
 
 /** The page's check runs only seeds, so it has none of the omitted fields. */
 export const checkRow = object<
-  Omit<CheckRow, 'choices' | 'observation' | 'search' | 'disagreement' | 'example'>
+  Omit<CheckRow, 'choices' | 'observation' | 'search' | 'disagreement' | 'example' | 'warnings'>
 >({
   scenario: text,
   variant: word,

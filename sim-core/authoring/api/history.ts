@@ -1,10 +1,11 @@
 /** The history of a run, as a claim sees it. */
 
-export interface History {
-  /** All operations so far. An operation comes after those that precede it. */
+/** The type argument is the type of the marks' data. */
+export interface History<Data = unknown> {
+  /** All operations so far, in the order in which they started. */
   readonly operations: readonly HistoryOperation[];
-  /** All events of `me.mark` so far. A mark comes after those that happen before it. */
-  readonly marks: readonly Mark[];
+  /** All events of `me.mark` so far, in the order in which they occurred. */
+  readonly marks: readonly Mark<Data>[];
 }
 
 export interface HistoryOperation {

@@ -39,11 +39,11 @@ export interface Sim<M> {
   duration(time: number): void;
 
   /** Claims that a condition is true after every step. */
-  always(name: string, condition: Condition, options?: ClaimOptions): void;
+  always<Data = unknown>(name: string, condition: Condition<Data>, options?: ClaimOptions): void;
   /** Claims that a condition is true when a run ends. */
-  atEnd(name: string, condition: Condition, options?: ClaimOptions): void;
+  atEnd<Data = unknown>(name: string, condition: Condition<Data>, options?: ClaimOptions): void;
   /** Claims that a condition is true at some point of some run, and finds such a run. */
-  possible(name: string, condition: Condition, options?: ClaimOptions): void;
+  possible<Data = unknown>(name: string, condition: Condition<Data>, options?: ClaimOptions): void;
   /** Claims something about every change of a node's state, including one by a crash. */
   everyStep<S>(
     name: string,
@@ -76,7 +76,7 @@ export interface Sim<M> {
 }
 
 /** A claim that takes the history as a parameter makes the model checker's states more numerous. */
-type Condition = (history: History) => boolean;
+type Condition<Data> = (history: History<Data>) => boolean;
 
 type InFlightMessage<M, T extends MessageType<M> = MessageType<M>> = T extends T
   ? { readonly type: T; readonly from: string; readonly to: string; readonly body: M[T] }

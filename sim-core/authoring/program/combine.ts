@@ -31,12 +31,29 @@ export function combinePrograms(
       const given = assignment.build({ ...setup, variant: null });
       if (!given.ok) return given;
       const values = given.value.declaration.parameters.map(({ id, value }) => [id, value]);
-      const own = submission.build({ variant: null, parameters: Object.fromEntries(values) });
+      const own = submission.build({
+        variant: null,
+        parameters: Object.fromEntries(values),
+        foreignRoles: listReceivers(given.value, (role) => !testedRoles.includes(role)),
+      });
       if (!own.ok) return own;
       const misfit = findMisfit(given.value.declaration, own.value.declaration, testedRoles);
-      return misfit === null ? ok(combineBuilds(given.value, own.value, testedRoles)) : err(misfit);
+      if (misfit !== null) return err(misfit);
+      const foreignRoles = listReceivers(own.value, (role) => testedRoles.includes(role));
+      const linked = assignment.build({ ...setup, variant: null, foreignRoles });
+      return linked.ok ? ok(combineBuilds(linked.value, own.value, testedRoles)) : linked;
     },
   };
+}
+
+/** A sender must check its message against the file that supplies the receiver's code. */
+function listReceivers(
+  { declaration }: Build,
+  isSupplied: (role: string) => boolean,
+): [string, string[]][] {
+  return declaration.roles
+    .filter(({ name }) => isSupplied(name))
+    .map(({ name, script, messages }) => [name, script ? ['*'] : messages.map((one) => one.name)]);
 }
 
 const FORGED_OPERATION = 'Only the assignment’s clients may record operations. Remove me.invoke.';

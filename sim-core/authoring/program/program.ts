@@ -27,6 +27,8 @@ export interface Setup {
   readonly variant: string | null;
   /** Values by parameter id, or `explore` for the values of model checking. */
   readonly parameters: { readonly [id: string]: number } | 'explore';
+  /** The message types of each role whose code is in another file. `*` matches all types. */
+  readonly foreignRoles?: readonly (readonly [role: string, types: readonly string[]])[];
 }
 
 /** A protocol with one variant and one setting of its parameters. */
@@ -119,6 +121,8 @@ export type OperationData = {
   readonly error: string;
   /** For each node, the number of its last operation that had returned when this one started. */
   readonly past: VectorClock;
+  /** The number of operations that started earlier, or 0 if the order is not kept. */
+  readonly order: number;
   readonly startedAt?: Micros;
   readonly endedAt?: Micros;
 };
@@ -128,5 +132,7 @@ export type MarkData = {
   readonly data: Json;
   /** For each node, the number of its last mark that is this one or happens before it. */
   readonly past: VectorClock;
+  /** The number of earlier marks, or 0 if the order is not kept. */
+  readonly order: number;
   readonly time?: Micros;
 };

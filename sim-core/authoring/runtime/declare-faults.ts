@@ -120,7 +120,7 @@ export function checkEnvironment(definition: Definition, declaration: Declaratio
   for (const fault of faults) {
     const problem = findProblem(definition, fault) ?? findConflict(fault, faults);
     if (problem) throw new UsageError(problem, fault.line);
-    if (fault.at === null || getLatestEnd(fault, faults) < duration) continue;
+    if (getLatestEnd(fault, faults) < duration) continue;
     const ends = `the run ends at ${duration / 1000} ms`;
     throw new UsageError(
       `This ${fault.type} may not fit, because ${ends}. Raise sim.duration.`,

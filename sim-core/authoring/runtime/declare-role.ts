@@ -8,7 +8,7 @@ import { refuseInherited, type Options } from './arguments.ts';
 import { requireDescribing } from './definition.ts';
 import type { Definition, RoleDefinition, UserFunction } from './definition.ts';
 import { API_OBJECTS } from './guards.ts';
-import { readNodes } from './read-system.ts';
+import { guardNode, readNodes } from './read-system.ts';
 
 /** Links allow this many nodes in a partition. */
 const MAX_NODES = 64;
@@ -143,7 +143,7 @@ export function createHandle(
     count: role.nodes.length,
     majority: majoritySize(role.nodes.length),
     get nodes() {
-      return readNodes(definition, role);
+      return readNodes(definition, role).map(guardNode);
     },
     get states() {
       return readNodes(definition, role).map(({ state }) => state);

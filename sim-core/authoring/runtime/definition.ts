@@ -70,6 +70,8 @@ export interface Definition {
   readonly file: string;
   readonly roles: RoleDefinition[];
   readonly roleByNode: Map<string, RoleDefinition>;
+  /** `Setup.foreignRoles`. */
+  readonly foreignRoles: ReadonlyMap<string, readonly string[]>;
   readonly claims: ClaimDefinition[];
   model: AnyModel | null;
   isDescribing: boolean;
@@ -104,5 +106,12 @@ export function resolveNodes({ roleByNode }: Definition, who: unknown): readonly
 /** True if a handler, a machine's wildcard or a script may take a message of this type. */
 export function canReceive({ messages, hooks }: RoleDefinition, type: string): boolean {
   if (messages.has(type) || hooks.has('script')) return true;
-  return [...messages.keys()].some((one) => one.endsWith('*') && type.startsWith(one.slice(0, -1)));
+  return matchesType([...messages.keys()], type);
+}
+
+/** A pattern that ends in `*` matches every type with its prefix. */
+export function matchesType(patterns: readonly string[], type: string): boolean {
+  return patterns.some((one) =>
+    one.endsWith('*') ? type.startsWith(one.slice(0, -1)) : one === type,
+  );
 }

@@ -28,6 +28,7 @@ export function describeProtocol({ describe, file }: Protocol, setup: Setup): De
     file,
     roles: [],
     roleByNode: new Map(),
+    foreignRoles: new Map(setup.foreignRoles),
     claims: [],
     model: null,
     isDescribing: true,

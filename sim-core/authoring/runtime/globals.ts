@@ -7,6 +7,9 @@ import { guards } from './guards.ts';
 const USE_CLOCK = 'would give a different run each time. Use me.now().';
 const USE_CHOICE = 'would give a different run each time. Use me.choose, me.chance or me.random.';
 const USE_TIMER = 'waits in real time. Use me.setTimer, or me.sleep in a script.';
+const NO_PROMISES = 'A protocol has no promises. Use me.setTimer, or wait in a script.';
+
+const PROMISE_METHODS = 'all allSettled any race reject resolve try withResolvers'.split(' ');
 
 export const refuseRandom = refuse(`Math.random ${USE_CHOICE}`);
 export const refuseNow = refuse(`Date.now ${USE_CLOCK}`);
@@ -22,6 +25,11 @@ export const REPLACED_GLOBALS: Readonly<Record<string, unknown>> = {
   },
   setTimeout: refuse(`setTimeout ${USE_TIMER}`),
   setInterval: refuse(`setInterval ${USE_TIMER}`),
+  queueMicrotask: refuse(NO_PROMISES),
+  Promise: Object.assign(
+    refuse(NO_PROMISES),
+    Object.fromEntries(PROMISE_METHODS.map((name) => [name, refuse(NO_PROMISES)])),
+  ),
   fetch: refuse('A protocol has no real network. Use me.send.'),
   // QuickJS has no structuredClone, and a run must not depend on the JavaScript engine.
   structuredClone: clone,

@@ -11,6 +11,7 @@ const MAX_ITERATIONS = 1_000_000;
 export interface OuterVariable {
   readonly name: string;
   readonly line: number;
+  readonly isConstant: boolean;
   readonly read: () => unknown;
   /** Its value after `describe`, as text. */
   digest: string;
@@ -35,23 +36,25 @@ export const guards = {
   },
 
   watch(line: number, name: string, isConstant: boolean, read: () => unknown): void {
-    const value = read();
-    const canChange = !isConstant || (typeof value === 'object' && !isOpaque(value));
-    if (canChange) guards.outer?.push({ name, line, read, digest: '' });
+    guards.outer?.push({ name, line, isConstant, read, digest: '' });
   },
 };
 
-/** Runs code outside all handlers, and returns the variables that it declares. */
+/** Runs code outside all handlers, and returns those of its variables that can change. */
 export function watchDeclarations(code: () => void): OuterVariable[] {
   const variables: OuterVariable[] = [];
   guards.outer = variables;
   guards.iterations = 0;
+  // An error of createMachine is more than V8's ten frames away from the user's line.
+  const stackTraceLimit: unknown = Reflect.get(Error, 'stackTraceLimit');
+  Object.assign(Error, { stackTraceLimit: 100 });
   try {
     code();
   } finally {
     guards.outer = null;
+    Object.assign(Error, { stackTraceLimit });
   }
-  return variables;
+  return variables.filter(({ isConstant, read }) => !isConstant || hasFields(read()));
 }
 
 /** Records the current values as those that the variables must keep. */
@@ -65,14 +68,16 @@ export function findChangedVariable(variables: readonly OuterVariable[]): OuterV
 
 const MAX_DEPTH = 8;
 
-function isOpaque(value: object | null): boolean {
-  return value === null || API_OBJECTS.has(value) || 'getInitialSnapshot' in value;
+/** True if the value can hold state of the user's, as a class does in a static field. */
+function hasFields(value: unknown): value is object {
+  if (typeof value === 'function') return Object.keys(value).length > 0;
+  if (typeof value !== 'object' || value === null) return false;
+  return !API_OBJECTS.has(value) && !('getInitialSnapshot' in value);
 }
 
 function digest(value: unknown, depth: number): string {
-  if (typeof value === 'function') return 'function';
-  if (typeof value !== 'object' || value === null) return String(value);
-  if (isOpaque(value) || depth > MAX_DEPTH) return '';
+  if (Object(value) !== value) return String(value);
+  if (!hasFields(value) || depth > MAX_DEPTH) return '';
   const isCollection = value instanceof Set || value instanceof Map;
   let text = '{';
   for (const [key, item] of isCollection ? value.entries() : listFields(value)) {

@@ -7,7 +7,7 @@ import { OWN_REPLY_FIELD, PAST_FIELD, toBody, toPayload } from '../program/paylo
 import type { VectorClock } from '../program/program.ts';
 import type { Activation, MessageData } from './activation.ts';
 import { show, toEventType, toName } from './arguments.ts';
-import { canReceive, resolveNodes } from './definition.ts';
+import { canReceive, matchesType, resolveNodes } from './definition.ts';
 
 export interface Outgoing {
   readonly type: unknown;
@@ -26,8 +26,9 @@ export function sendMessage(activation: Activation, who: unknown, message: Outgo
   const payload = past ? { ...body, [PAST_FIELD]: past } : body;
   for (const name of resolveNodes(definition, who)) {
     const role = definition.roleByNode.get(name);
-    if (!role || !canReceive(role, type)) {
-      const hint = suggestName(type, [...(role?.messages.keys() ?? [])]);
+    const foreign = role && definition.foreignRoles.get(role.name);
+    if (!role || !(foreign ? matchesType(foreign, type) : canReceive(role, type))) {
+      const hint = suggestName(type, foreign ?? [...(role?.messages.keys() ?? [])]);
       throw new UsageError(`${name} has no handler for “${type}”. ${hint}`);
     }
     if (role.machine) toEventType(message.type);

@@ -27,6 +27,8 @@ describe('a mistake in a handler is a verdict, in a run and in the search', () =
     [`me.send('S3', 'ping')`, 'Line 5: There is no node “S3”. Did you mean “S1”?'],
     ['Math.random()', 'Line 5: Math.random would give a different run each time. Use me.choose,'],
     ['Date.now()', 'Line 5: Date.now would give a different run each time. Use me.now().'],
+    ['new Promise(() => {})', 'Line 5: A protocol has no promises.'],
+    ['Promise.resolve().then(() => {})', 'Line 5: A protocol has no promises.'],
     ['new Date()', 'Line 5: Date would give a different run each time.'],
     ['setTimeout(() => {}, 1)', 'Line 5: setTimeout waits in real time.'],
     ['me.state.seen.push({ done() {} })', 'Line 4: me.state.seen[0].done is a function.'],
@@ -195,4 +197,35 @@ describe('a mistake in a declaration is an error when the file loads', () => {
       error: expect.stringContaining(message),
     });
   });
+});
+
+describe('a counter outside the nodes', () => {
+  const withCounter = (declaration) => `
+    ${declaration}
+    const a = sim.role('a', { state: { id: 0 } });
+    a.onStart((me) => me.send(a, 'hello', { id: next() }));
+    a.on('hello', (me, { id }) => { me.state.id = id; });
+    sim.always('claim', () => a.state.id === 0);`;
+
+  it.each([
+    ['n', 'const next = ((n) => () => ++n)(0);'],
+    ['n', 'function from(n) { return () => (n += 1); } const next = from(0);'],
+    ['Ids', 'class Ids { static last = 0 } const next = () => ++Ids.last;'],
+    ['next', 'function next() { return ++next.last; } next.last = 0;'],
+  ])('is named: %s in %s', (name, declaration) => {
+    expectFailure(withCounter(declaration), `Line 1: “${name}” is declared outside the nodes`);
+  });
+
+  it('is no internal error if it is private', () => {
+    const body = withCounter(
+      'const { next } = class C { static #n = 0; static next = () => ++C.#n };',
+    );
+    expect(loadBody(body).find('claim').why).toContain('keeps data outside me.state');
+  });
+});
+
+it('gives the line of an error from deep inside XState', () => {
+  const body = `const { createMachine } = require('xstate');
+    sim.machine('m', createMachine({ initial: 'z', states: { x: {} } }));`;
+  expect(() => loadBody(body)).toThrow(/^Line 2: .*Initial state/);
 });

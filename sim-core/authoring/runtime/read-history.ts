@@ -4,6 +4,7 @@ import type { History, HistoryOperation, Mark } from '../api/history.ts';
 import { unpack } from '../program/data.ts';
 import { UsageError } from '../program/errors.ts';
 import type { ClaimSource, MarkData, OperationData, VectorClock } from '../program/program.ts';
+import { createFieldGuard } from './field-guard.ts';
 import { toMilliseconds } from './read-system.ts';
 
 /** An operation's or a mark's place in its partial order. */
@@ -15,6 +16,9 @@ export interface Position {
   readonly number: number;
   readonly past: VectorClock;
 }
+
+const guardOperation = createFieldGuard('An operation');
+const guardMark = createFieldGuard('A mark');
 
 const POSITIONS = new WeakMap<object, Position>();
 
@@ -50,19 +54,15 @@ function isBefore(a: unknown, b: unknown, usage: string): boolean {
   return !isSame && first.number <= (second.past[first.node] ?? 0);
 }
 
-/** The sum of a vector clock grows along the partial order, so sorting by it keeps that order. */
-function flatten<Data extends { readonly past: VectorClock }, Entry extends object>(
+function flatten<Data extends { readonly order: number }, Entry extends object>(
   byNode: { readonly [node: string]: readonly Data[] },
   convert: (data: Data, node: string, index: number) => Entry,
 ): Entry[] {
   return Object.entries(byNode)
     .flatMap(([node, list]) =>
-      list.map((data, index) => {
-        const sum = Object.values(data.past).reduce((total, count) => total + count, 0);
-        return { sum, node, entry: convert(data, node, index) };
-      }),
+      list.map((data, index) => ({ order: data.order, node, entry: convert(data, node, index) })),
     )
-    .sort((a, b) => a.sum - b.sum || compareNames(a.node, b.node))
+    .sort((a, b) => a.order - b.order || compareNames(a.node, b.node))
     .map(({ entry }) => entry);
 }
 
@@ -75,14 +75,14 @@ function toOperation(data: OperationData, node: string, index: number): HistoryO
   defineTime(operation, 'startedAt', data.startedAt);
   if (hasReturned) defineTime(operation, 'endedAt', data.endedAt);
   POSITIONS.set(operation, { node, index, number: hasReturned ? index + 1 : Infinity, past });
-  return operation;
+  return guardOperation(operation);
 }
 
 function toMark({ label, data, past, time }: MarkData, node: string, index: number): Mark {
   const mark = { node, label, data: unpack(data), time: 0 };
   defineTime(mark, 'time', time);
   POSITIONS.set(mark, { node, index, number: past[node] ?? 0, past });
-  return mark;
+  return guardMark(mark);
 }
 
 /** A time is not enumerable, so copying or comparing an entry does not count as reading it. */

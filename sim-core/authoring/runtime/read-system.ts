@@ -4,13 +4,18 @@ import { canonical } from '../../base/json.ts';
 import { compareNames } from '../../base/names.ts';
 import type { NodeView } from '../../kernel/system-view.ts';
 import { unpack } from '../program/data.ts';
-import { suggestName, UsageError } from '../program/errors.ts';
+import { UsageError } from '../program/errors.ts';
 import { toBody } from '../program/payload.ts';
 import type { Definition, Reading, RoleDefinition } from './definition.ts';
+import { createFieldGuard } from './field-guard.ts';
 import { guards } from './guards.ts';
 
 /** Thrown if a claim reads a time during model checking. */
 const TIME_IS_UNKNOWN = new UsageError('The model checker has no time.');
+
+const guardState = createFieldGuard('The state');
+const guardMessage = createFieldGuard('A message');
+export const guardNode = createFieldGuard('A node');
 
 export interface NodeReading {
   readonly name: string;
@@ -43,32 +48,17 @@ export function readState(role: RoleDefinition, view: NodeView, reads: Reading['
   if (role.machine === null) return readFields(role, view, reads);
   const { contexts, value } = role.machine.declaration;
   const fields = { ...contexts[view.name], ...view.fields };
-  return {
+  return guardState({
     get value() {
       reads?.push([view.name, '$value']);
       return unpack(view.value ?? value);
     },
     context: readFields(role, { ...view, fields }, reads),
-  };
+  });
 }
 
-/** The prototype of a state in a claim. A misspelt field could otherwise make the claim hold. */
-const NO_OTHER_FIELDS = new Proxy(
-  {},
-  {
-    get(target, field, state: object) {
-      if (typeof field === 'symbol' || field in target || field === 'toJSON') {
-        return Reflect.get(target, field, state);
-      }
-      const hint = suggestName(field, Object.keys(state));
-      throw new UsageError(`The state has no field “${field}”. ${hint}`);
-    },
-    getPrototypeOf: () => null,
-  },
-);
-
 function readFields(role: RoleDefinition, view: NodeView, reads: Reading['reads']): object {
-  const state: object = Object.setPrototypeOf(unpackState(role, view.fields), NO_OTHER_FIELDS);
+  const state: object = guardState(unpackState(role, view.fields));
   if (reads === null) return state;
   return new Proxy(state, {
     get(target, field) {
@@ -100,7 +90,7 @@ export function readInFlight(definition: Definition): object[] {
       text: canonical([message.from, message.to, message.type, message.body]),
     }))
     .sort((a, b) => compareNames(a.text, b.text))
-    .map(({ message }) => ({ ...message, body: unpack(message.body) }));
+    .map(({ message }) => guardMessage({ ...message, body: unpack(message.body) }));
 }
 
 export function readTime(definition: Definition): number {

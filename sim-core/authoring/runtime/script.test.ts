@@ -206,3 +206,15 @@ describe('repeat', () => {
     expect(notes).toEqual(['1', '2', '3']);
   });
 });
+
+it('keeps the fields of a state and of a body apart from those of the API', () => {
+  const protocol = loadBody(`
+    const a = sim.role('a', { state: { index: 7, name: 'mine' } });
+    a.run((me) => {
+      me.send(a, 'transfer', { from: 'checking', type: 'wire', request: 1, replyTo: 2 });
+      const { from, body } = me.receive('transfer');
+      me.note([me.index, me.name, ++me.state.index, me.state.name]);
+      me.note([from, body.from, body.type, body.request, body.replyTo]);
+    });`);
+  expect(protocol.listNotes()).toEqual(['0,a,8,mine', 'a,checking,wire,1,2']);
+});

@@ -20,7 +20,7 @@ export class ClaimMonitor implements Monitor {
 
   constructor(claim: UserClaim) {
     this.claim = claim;
-    this.history = claim.usesHistory ? new HistoryRecorder(true) : null;
+    this.history = claim.usesHistory ? new HistoryRecorder('times') : null;
     this.changes = claim.allNodes.map(() => []);
   }
 

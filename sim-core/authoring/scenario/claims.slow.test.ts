@@ -174,3 +174,42 @@ it('notes a message that a wait takes out of the mailbox', () => {
   const notes = listEvents(protocol.run(), 'note').map(({ data }) => data);
   expect(notes).toEqual(['takes early from a out of its mailbox']);
 });
+
+it.each([
+  ['marks', `me.mark('here')`],
+  ['operations', `me.invoke('read')`],
+])('lists concurrent %s in the order of occurrence, and searches both orders', (list, action) => {
+  const protocol = loadBody(`
+    sim.role('a').run((me) => { me.sleep(50); ${action}; });
+    sim.role('b').run((me) => { me.sleep(1); ${action}; });
+    for (const node of 'ab') sim.atEnd(node, (history) => history.${list}[0].node === node);`);
+  expect(['a', 'b'].map((claim) => protocol.countViolations(claim, 3))).toEqual([3, 0]);
+  expect(['a', 'b'].map((claim) => protocol.find(claim).outcome)).toEqual(['violated', 'violated']);
+});
+
+it.each([
+  ['a.nodes', 'A node'],
+  ['history.marks', 'A mark'],
+  ['history.operations', 'An operation'],
+  ['sim.inFlight', 'A message'],
+])('reports a misspelt field of %s', (list, subject) => {
+  const protocol = loadBody(`
+    const a = sim.role('a');
+    a.run((me) => { me.mark('here'); me.invoke('read'); me.send(a, 'hello'); });
+    sim.always('claim', (history) => !${list}.some((one) => one.bad));`);
+  expect(getVerdict(protocol.run(), 'claim').sentence).toContain(
+    `Line 3: ${subject} has no field “bad”.`,
+  );
+});
+
+it('sees no message in flight on the tcp link of a crashed node', () => {
+  const protocol = loadBody(`
+    const [a, b] = [sim.role('a'), sim.role('b')];
+    a.onStart((me) => me.send(b, 'hello'));
+    b.on('hello', () => {});
+    sim.network({ link: 'tcp', latency: 10 });
+    sim.crash(a, { at: 5 });
+    sim.always('claim', () => a.nodes[0].isUp || sim.inFlight.length === 0);`);
+  expect(protocol.countViolations('claim', 1)).toBe(0);
+  expect(protocol.find('claim').outcome).toBe('holds');
+});

@@ -15,7 +15,7 @@ import type { UserClaim } from './ask-claim.ts';
 import { ClaimMonitor } from './claim-monitor.ts';
 import { createPredicate } from './claim-predicate.ts';
 import { describeWaitingScripts } from './explain-result.ts';
-import { HISTORY_EVENTS, HistoryRecorder, isLeftOpen } from './history.ts';
+import { HISTORY_EVENTS, HistoryRecorder, isLeftOpen, type HistoryDetail } from './history.ts';
 
 /** `possible` is a *never* claim that should be violated, so that every tool can find its run. */
 const KINDS: Readonly<Record<UserClaim['kind'], ClaimKind>> = {
@@ -48,7 +48,7 @@ function createUserClaim(claim: UserClaim, onReadsMessages: () => void): Claim {
   const memory: ClaimMemory = {
     eventKinds: usesHistory ? HISTORY_EVENTS : [],
     ...(kind === 'atEnd' && { isAboutTheEnd: true }),
-    monitor: createHistoryMonitor,
+    monitor: () => createHistoryMonitor(kind === 'forAllPairs' ? 'none' : 'order'),
   };
   return {
     name: id,
@@ -63,8 +63,8 @@ function createUserClaim(claim: UserClaim, onReadsMessages: () => void): Claim {
 }
 
 /** During a search the monitor only keeps the history, and the predicate gives the verdict. */
-function createHistoryMonitor(): Monitor {
-  const history = new HistoryRecorder(false);
+function createHistoryMonitor(detail: HistoryDetail): Monitor {
+  const history = new HistoryRecorder(detail);
   return {
     see: (event) => history.see(event),
     state: () => history.data,

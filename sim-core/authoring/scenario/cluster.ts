@@ -4,6 +4,7 @@ import type { Cluster } from '../../lesson/scenario.ts';
 import type { Declaration } from '../program/declaration.ts';
 import type { Build, StepReply } from '../program/program.ts';
 import { createClaims } from './claims.ts';
+import { hasDeclaredClocks } from './declared-clocks.ts';
 import { drawFaults } from './draw-faults.ts';
 import { WORDS } from './lesson.ts';
 import { createUserMachine } from './machine.ts';
@@ -25,6 +26,9 @@ export function createCluster(build: Build, tracer: LineTracer | null): Cluster 
     script: [],
     ...(faults.length + clocks.length > 0 && {
       drawFaults: (choices) => drawFaults(declaration, choices),
+    }),
+    ...(clocks.length > 0 && {
+      hasDeclaredClocks: (steps) => hasDeclaredClocks(declaration, steps),
     }),
     claims: createClaims(build),
     guide: { words: WORDS },

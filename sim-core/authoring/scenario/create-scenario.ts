@@ -10,6 +10,9 @@ import { createCluster, type LineTracer } from './cluster.ts';
 import { createFamily, createLesson, type BuiltVariant } from './lesson.ts';
 import { createModel } from './model.ts';
 import { findSourceLines } from './source-lines.ts';
+import { findWarnings } from './warnings.ts';
+
+const ONLY_IN_MODEL = 'This happens when the parameters have their “explore” values.';
 
 const MAX_VARIANTS = 32;
 
@@ -46,7 +49,8 @@ function assemble(program: Program, code: string | null): Scenario {
     tryBuild({ variant: id === variants[0]?.id ? null : id, parameters });
   const built = variants.map((variant): BuiltVariant => {
     const build = unwrap(find(variant.id, {}));
-    unwrap(find(variant.id, 'explore'));
+    const model = find(variant.id, 'explore');
+    if (!model.ok) throw new UsageError(`${model.error} ${ONLY_IN_MODEL}`);
     return { variant, declaration: build.declaration, claims: createClaims(build) };
   });
   const lesson = createLesson(program.title, built, code);
@@ -62,6 +66,7 @@ function assemble(program: Program, code: string | null): Scenario {
       const build = find(variant, parameters);
       return build.ok ? null : build.error;
     },
+    findWarnings: (variant, seeds) => findWarnings(unwrap(find(variant, {})), seeds),
     findSourceLines: (spec) =>
       findSourceLines((tracer) => buildCluster(withTracer(tracer), spec), spec),
   };

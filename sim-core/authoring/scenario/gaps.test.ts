@@ -226,3 +226,25 @@ describe('budgets', () => {
     expect(protocol.find('claim', { mostBytes: 3_000_000 })).toMatchObject(notChecked(/memory/));
   });
 });
+
+it('does not take the timer budget of one node as declared for its peers', () => {
+  const protocol = loadBody(`
+    const servers = sim.role('server', { count: 2, state: { n: 0 } });
+    servers.onStart((me) => me.setTimer('tick', 5));
+    servers.onTimer('tick', (me) => { if (++me.state.n < 3) me.setTimer('tick', 5); });
+    sim.explore({ maxTimeouts: { S1: 5 } });
+    sim.always('claim', () => servers.states[1].n < 2);`);
+  expect(protocol.find('claim')).toMatchObject({
+    outcome: 'not judged',
+    why: expect.stringContaining('the “tick” timer of S2 fires at most once'),
+  });
+});
+
+it('reports no violation that needs a clock outside the declared skew', () => {
+  const protocol = loadBody(`
+    const a = sim.role('a', { state: { offset: 0 } });
+    a.onStart((me) => { me.state.offset = me.now() - me.trueTime(); });
+    sim.skew(a, [50, 60]);
+    sim.always('claim', () => a.state.offset >= 50);`);
+  expect(protocol.find('claim').outcome).toBe('not judged');
+});

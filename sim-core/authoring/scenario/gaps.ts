@@ -94,13 +94,12 @@ function isChosen({ declaration, budgets }: SearchedClaim, used: Budgets, budget
   if (budget === 'losses') return maxLosses !== null || used.losses !== budgets.losses;
   if (budget === 'duplicates')
     return maxDuplicates !== null || used.duplicates !== budgets.duplicates;
-  const [roleName = '', timer = ''] = budget.split('/');
-  const nodes = declaration.roles.find(({ name }) => name === roleName)?.nodes ?? [];
+  const [node = '', role = '', timer = ''] = budget.split('/');
+  const key = `${role}/${timer}`;
   const isSet = (name: string): boolean => Object.hasOwn(maxTimeouts, name);
   return (
-    ['*', roleName, timer].some(isSet) ||
-    nodes.some(isSet) ||
-    used.timeouts[budget] !== budgets.timeouts[budget]
+    ['*', node, role, timer].some(isSet) ||
+    [budget, key].some((one) => used.timeouts[one] !== budgets.timeouts[one])
   );
 }
 
@@ -110,21 +109,17 @@ function getOption(budget: string): string {
 }
 
 function describeBudgets(names: readonly string[], budgets: Budgets): string {
-  return formatList(
-    names.map((name) => {
-      if (name === 'losses') return describeLimit('a loss', 'occurs', budgets.losses);
-      if (name === 'duplicates') return describeLimit('a duplicate', 'occurs', budgets.duplicates);
-      const limits = Object.entries(budgets.timeouts).filter(([key]) =>
-        `/${key}`.endsWith(`/${name}`),
-      );
-      const max =
-        limits.length > 0
-          ? Math.max(...limits.map(([, limit]) => limit))
-          : (budgets.timeouts['*'] ?? 0);
-      const [role, timer] = name.split('/');
-      return describeLimit(`the “${timer}” timer of ${role}`, 'fires', max);
-    }),
-  );
+  return formatList([...new Set(names.map((name) => describeBudget(name, budgets)))]);
+}
+
+function describeBudget(name: string, { losses, duplicates, timeouts }: Budgets): string {
+  if (name === 'losses') return describeLimit('a loss', 'occurs', losses);
+  if (name === 'duplicates') return describeLimit('a duplicate', 'occurs', duplicates);
+  const [node, role, timer] = name.split('/');
+  const key = `${role}/${timer}`;
+  const differsByNode = Object.keys(timeouts).some((one) => one.endsWith(`/${key}`));
+  const max = timeouts[name] ?? timeouts[key] ?? timeouts['*'] ?? 0;
+  return describeLimit(`the “${timer}” timer of ${differsByNode ? node : role}`, 'fires', max);
 }
 
 function describeLimit(subject: string, verb: string, max: number): string {

@@ -15,6 +15,12 @@ export function isLeftOpen({ kind, why, data }: TraceEvent): boolean {
   );
 }
 
+/**
+ * What is kept besides the partial orders. A run keeps `times` and the order of occurrence. The
+ * model checker has no times, and has fewer states if the claim cannot see the `order` either.
+ */
+export type HistoryDetail = 'times' | 'order' | 'none';
+
 export class HistoryRecorder {
   /** A new object after each change. */
   data: HistoryData = { operations: {}, marks: {} };
@@ -23,11 +29,14 @@ export class HistoryRecorder {
   /** The last event that changed the history. */
   lastEvent = -1;
   private readonly keepsTimes: boolean;
+  private readonly keepsOrder: boolean;
   private returned: VectorClock = {};
+  private operationCount = 0;
+  private markCount = 0;
 
-  /** @param keepsTimes false for model checking */
-  constructor(keepsTimes: boolean) {
-    this.keepsTimes = keepsTimes;
+  constructor(detail: HistoryDetail) {
+    this.keepsTimes = detail === 'times';
+    this.keepsOrder = detail !== 'none';
   }
 
   see(event: TraceEvent): void {
@@ -44,6 +53,7 @@ export class HistoryRecorder {
       name: type,
       args: { ...getFields(args), ...(key !== '' && { key }) },
       ...{ outcome: 'pending', value: null, error: '', past: this.returned },
+      order: this.keepsOrder ? this.operationCount++ : 0,
       ...(this.keepsTimes && { startedAt: at }),
     };
     this.setOperations(node, [...this.getOperations(node), operation]);
@@ -74,6 +84,7 @@ export class HistoryRecorder {
       label: fact.label,
       data: fact.data,
       past,
+      order: this.keepsOrder ? this.markCount++ : 0,
       ...(this.keepsTimes && { time: at }),
     };
     const { marks } = this.data;

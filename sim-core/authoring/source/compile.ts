@@ -4,7 +4,7 @@
  * number, so a stack trace needs no source map.
  */
 import { parser } from '@lezer/javascript';
-import { parse, type AnyNode, type Pattern, type VariableDeclaration } from 'acorn';
+import { parse, type AnyNode, type Function as FunctionNode, type Pattern } from 'acorn';
 import { transform } from 'sucrase';
 import { err, ok, type Result } from '../../base/result.ts';
 import { utf8Length } from '../../base/utf8.ts';
@@ -68,12 +68,34 @@ function instrument(node: AnyNode, parent: AnyNode | null, insertions: Insertion
   if (refusal !== null) throw new UsageError(refusal, line);
   const body = LOOPS.test(node.type) && 'body' in node && isNode(node.body) ? node.body : null;
   if (body) insertions.push([body.start, `{${GUARDS}.countIteration(${line});`]);
-  for (const child of Object.values(node).flat())
-    if (isNode(child)) instrument(child, node, insertions);
+  const [before, after] = 'params' in node ? watchParameters(node, line) : [];
+  if (before) insertions.push(before);
+  for (const child of listChildren(node)) instrument(child, node, insertions);
+  if (after) insertions.push(after);
   if (body) insertions.push([body.end, '}']);
   const isStatement = parent?.type === 'Program' || parent?.type === 'BlockStatement';
-  if (node.type === 'VariableDeclaration' && isStatement)
-    insertions.push([node.end, writeWatches(node, line)]);
+  const names = isStatement ? listDeclared(node) : [];
+  const isConstant = node.type !== 'VariableDeclaration' || node.kind === 'const';
+  if (names.length > 0) insertions.push([node.end, `;${writeWatches(names, isConstant, line)};`]);
+}
+
+/** A closure can keep a counter in a parameter. Returns the insertions around the body. */
+function watchParameters({ params, body }: FunctionNode, line: number): Insertion[] {
+  const names = params.flatMap(listNames).filter((name) => isAssigned(name, body));
+  if (names.length === 0) return [];
+  const watches = writeWatches(names, false, line);
+  if (body.type === 'BlockStatement') return [[body.start + 1, `${watches};`]];
+  return [
+    [body.start, `(${watches},`],
+    [body.end, ')'],
+  ];
+}
+
+function isAssigned(name: string, node: AnyNode): boolean {
+  const isVariable = (one: AnyNode): boolean => one.type === 'Identifier' && one.name === name;
+  if (node.type === 'UpdateExpression' && isVariable(node.argument)) return true;
+  if (node.type === 'AssignmentExpression' && isVariable(node.left)) return true;
+  return listChildren(node).some((child) => isAssigned(name, child));
 }
 
 /** Returns why the node would make a run differ between JavaScript engines, or null. */
@@ -91,18 +113,22 @@ function findRefusal(node: AnyNode): string | null {
   return `${name} depends on the computer’s language. To sort strings, use sort() or <.`;
 }
 
-function writeWatches({ declarations, kind }: VariableDeclaration, line: number): string {
-  const names = declarations.flatMap(({ id, init }) => {
+function listDeclared(node: AnyNode): string[] {
+  if (node.type === 'FunctionDeclaration' || node.type === 'ClassDeclaration')
+    return listNames(node.id);
+  if (node.type !== 'VariableDeclaration') return [];
+  return node.declarations.flatMap(({ id, init }) => {
     const isImport =
       init?.type === 'CallExpression' &&
       'name' in init.callee &&
       /^_?(?:require|interop)/.test(init.callee.name);
     return isImport ? [] : listNames(id);
   });
-  const calls = names.map(
-    (name) => `${GUARDS}.watch(${line},'${name}',${kind === 'const'},()=>${name});`,
-  );
-  return `;if(${GUARDS}.outer){${calls.join('')}}`;
+}
+
+function writeWatches(names: readonly string[], isConstant: boolean, line: number): string {
+  const calls = names.map((name) => `${GUARDS}.watch(${line},'${name}',${isConstant},()=>${name})`);
+  return `${GUARDS}.outer&&(${calls.join()})`;
 }
 
 function listNames(pattern: Pattern | null): string[] {
@@ -122,6 +148,10 @@ function listNames(pattern: Pattern | null): string[] {
     default:
       return [];
   }
+}
+
+function listChildren(node: AnyNode): AnyNode[] {
+  return Object.values(node).flat().filter(isNode);
 }
 
 function isNode(value: unknown): value is AnyNode {

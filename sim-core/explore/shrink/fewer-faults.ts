@@ -56,11 +56,11 @@ export class FaultShrinker {
 
   private attempt(faults: readonly Intervention[], unrepaired: ReadonlySet<string>): boolean {
     const { trials, original } = this;
-    const { interventions, ...faultFree } = withoutRandomFaults({
+    const { interventions, network, script, drawFaults } = withoutRandomFaults({
       ...trials.whole,
       ...original.spec,
     });
-    const cluster = { ...trials.whole, network: faultFree.network, script: faultFree.script };
+    const cluster = { ...trials.whole, network, script, drawFaults };
     const spec = { ...original.spec, interventions: [...interventions, ...faults] };
     const result = trials.run(spec, { record: true }, cluster);
     if (result === null || (original.ended === 'quiet' && result.ended !== 'quiet')) return false;

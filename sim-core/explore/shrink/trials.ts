@@ -117,6 +117,7 @@ export class Trials {
    * @param end `stopped` needs an irreversible violation; the others check the claim at that end
    */
   follow(spec: RunSpec, pieces: readonly TracedStep[], end: TrialEnd = 'stopped'): Failure | null {
+    if (!keepsClocks(this.whole, spec, pieces.map(getStep))) return null;
     const flags: Pick<Steps, 'smallest' | 'goesOn'> = {
       ...(findSteps(spec)?.smallest && { smallest: true }),
       ...(end === 'goes on' && { goesOn: true }),
@@ -140,6 +141,17 @@ export class Trials {
 }
 
 export type TrialEnd = 'stopped' | 'goes on' | 'quiet';
+
+/** False if the spec's run has a protocol's declared clocks, and these steps do not. */
+export function keepsClocks(
+  { hasDeclaredClocks }: Cluster,
+  spec: RunSpec,
+  steps: readonly Step[],
+): boolean {
+  if (!hasDeclaredClocks || hasDeclaredClocks(steps)) return true;
+  const original = findSteps(spec);
+  return original !== null && !hasDeclaredClocks(original.steps);
+}
 
 export function getStep({ step }: TracedStep): Step {
   return step;

@@ -14,7 +14,7 @@ type Counts = { readonly [key: string]: number };
  */
 interface Account {
   readonly name: string;
-  /** `losses`, `duplicates`, `part/timer`, or '' for a crash or a restart. */
+  /** `losses`, `duplicates`, `node/part/timer`, or '' for a crash or a restart. */
   readonly budget: string;
   readonly pay: (counts: Counts) => Counts | null;
 }
@@ -74,7 +74,9 @@ export class Accounts {
     const name = key === '' ? `${node}/${timer}` : `${node}/${timer}#${key}`;
     const max = getMaxTimeouts(this.budgets, node, timer);
     if (max === Infinity) return FREE;
-    return this.account(`${name} ${max}`, timer, (counts) => increment(counts, name, max));
+    return this.account(`${name} ${max}`, `${node}/${timer}`, (counts) =>
+      increment(counts, name, max),
+    );
   }
 
   /** An account's name, which includes a timer's budget. */

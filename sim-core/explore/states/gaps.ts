@@ -17,7 +17,9 @@ export const CYCLE =
 
 const UNTIMED_ONLY =
   'The search ignores time and found a violation, but the same steps do not violate the claim ' +
-  'when time passes.';
+  'in a timed run. The code depends on time, or keeps data outside me.state.';
+
+const OTHER_CLOCKS = 'The search found a violation, but without the declared skew or drift.';
 
 /** The search that the statuses come from. */
 export interface SearchExtent extends LimitsMet {
@@ -36,6 +38,9 @@ export function addGap(
   // Only a claim about a history has a premise. Any state exercises the others.
   const status = claim.historyModel ? plain : { ...plain, hasSeenEvent: true, hasMetPremise: true };
   if (status.violation) {
+    if (extent.hasReadings && config.hasDeclaredClocks?.(status.violation.steps) === false) {
+      return { ...status, violation: null, gap: { why: OTHER_CLOCKS, isDeclared: false } };
+    }
     if (isRepeatedInTime(config, claim, status.violation.steps, extent.seed)) return status;
     return { ...status, violation: null, gap: { why: UNTIMED_ONLY, isDeclared: false } };
   }

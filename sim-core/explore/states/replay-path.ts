@@ -9,8 +9,9 @@ import { canonical } from '../../base/json.ts';
 import { createMonitors, type Claim, type Verdict } from '../../checkers/claim.ts';
 import { readDecisions } from '../../kernel/decisions.ts';
 import { closeOperations } from '../../kernel/emit.ts';
+import type { QueueEntry } from '../../kernel/event-queue.ts';
 import type { ScheduledChoice } from '../../kernel/scheduler.ts';
-import { getActionName } from '../../kernel/perform.ts';
+import { getActionName, type PendingAction } from '../../kernel/perform.ts';
 import { standardStepper, type Stepper } from '../../kernel/stepper.ts';
 import type { World } from '../../kernel/world.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
@@ -58,6 +59,8 @@ export function replayPath(
     // leave a copy.
     const arrivesAgain = () => path.slice(index + 1).some(({ text }) => text === move.text);
     const isKept = config.messages === 'kept' && 'fate' in move.does && arrivesAgain();
+    // A user's code can hide state from the guards. `gaps.ts` rejects steps that prove nothing.
+    if (config.derived && !('fault' in move.does) && !findEntry(world, move.text)) return [];
     const { events } = world;
     const step = executeMove(world, isKept ? { ...move, does: { fate: 'duplicate' } } : move);
     // A scripted fault that does not apply is not a step. Neither is work for a crashed node.
@@ -80,8 +83,7 @@ function executePlainMove(world: World, { does, text, decisions }: Move): Schedu
     executeAction(world, toAction(does.fault), 'deliver', decisions);
     return does;
   }
-  const pending = world.queue.pending().sort((a, b) => a.seq - b.seq || a.copy - b.copy);
-  const entry = pending.find(({ action }) => identifyAction(action) === text);
+  const entry = findEntry(world, text);
   assert(entry !== undefined, 'every move on a path must be possible in a real run');
   const { action } = entry;
   const fate = 'fate' in does ? does.fate : 'deliver';
@@ -90,4 +92,9 @@ function executePlainMove(world: World, { does, text, decisions }: Move): Schedu
   executeAction(world, action, fate, decisions);
   if (action.happens === 'fault') return { fault: action.fault };
   return fate === 'deliver' ? { take } : { take, fate };
+}
+
+function findEntry({ queue }: World, text: string): QueueEntry<PendingAction> | undefined {
+  const pending = queue.pending().sort((a, b) => a.seq - b.seq || a.copy - b.copy);
+  return pending.find(({ action }) => identifyAction(action) === text);
 }

@@ -277,8 +277,9 @@ export class StateSearch implements Search {
 
 /** A derived model has a budget for every timer that its code could set. */
 function withoutUnusedTimers(budgets: Budgets, { accounts }: StateSpace): Budgets {
-  const used = accounts.listBudgets();
-  const isUsed = (key: string) => key === '*' || used.includes(key.split('/').slice(-2).join('/'));
+  const dropNode = (key: string): string => key.split('/').slice(-2).join('/');
+  const used = accounts.listBudgets().map(dropNode);
+  const isUsed = (key: string) => key === '*' || used.includes(dropNode(key));
   const timeouts = Object.entries(budgets.timeouts).filter(([key]) => isUsed(key));
   return { ...budgets, timeouts: Object.fromEntries(timeouts) };
 }

@@ -5,7 +5,9 @@
  */
 import { assert } from '../../base/assert.ts';
 import type { Step } from '../../kernel/interventions.ts';
+import { standardStepper } from '../../kernel/stepper.ts';
 import type { Budgets } from '../../lesson/budgets.ts';
+import type { DerivedModel } from '../../lesson/derived-model.ts';
 import { buildCluster } from '../../run/run.ts';
 import type { Scenario, MinimalModel } from '../../lesson/scenario.ts';
 import { PROTOCOL_ID } from '../../spec/protocol-code.ts';
@@ -13,6 +15,7 @@ import type { Fault, RunSpec } from '../../spec/spec.ts';
 import { findSteps } from '../../run/steps.ts';
 import type { Search, SearchOptions } from './report.ts';
 import { searchStates } from './search.ts';
+import { findLateStarts } from './untimed-world.ts';
 
 /**
  * If the claim holds and the reach is `depth` or `all`, no shorter run within the budgets exists.
@@ -42,11 +45,17 @@ export function searchShorter(
     // A protocol's author has ruled out the runs in which a long timer fires early.
     whenIdle: model?.derived ? (model.whenIdle ?? []) : [],
     eager: [],
+    ...(model?.derived && { derived: allowFaultsOfRun(model.derived, steps) }),
   };
+  const crashed = faults.flatMap((fault) => (fault.type === 'crash' ? [fault.node] : []));
+  const mortal = model && [...new Set([...(model.budgets?.mortal ?? []), ...crashed])];
+  const budgets = { ...deriveBudgets(steps), ...(mortal && mortal.length > 0 && { mortal }) };
   const search = searchStates(config, {
     claims: [claim],
-    budgets: deriveBudgets(steps),
-    depth: goesOn ? 0 : Math.max(0, steps.length - 1),
+    budgets,
+    depth: goesOn
+      ? 0
+      : Math.max(0, steps.length - 1 + countPlainStarts(config, spec.seed, budgets)),
     endsAtViolation: true,
     seed: spec.seed,
     ...(mostBytes === undefined ? {} : { mostBytes }),
@@ -55,6 +64,35 @@ export function searchShorter(
   const why = 'The run continues after its last step, and model checking ignores time.';
   const findings = [{ claim, outcome: 'not judged', why }] as const;
   return { advance: () => false, report: () => ({ ...search.report(), findings }) };
+}
+
+/** A shorter run may have only the faults that the protocol declares or the given run has. */
+function allowFaultsOfRun(derived: DerivedModel, steps: readonly Step[]): DerivedModel {
+  const restarted = steps.flatMap((step) =>
+    'fault' in step && step.fault.type === 'restart' ? [step.fault.node] : [],
+  );
+  const hasFaultOn = (link: string): boolean =>
+    steps.some((step) => 'fate' in step && step.take.startsWith(link));
+  return {
+    ...derived,
+    crashLimits: [],
+    stayDown: derived.stayDown.filter((node) => !restarted.includes(node)),
+    canOccur: (fault, from, to) =>
+      derived.canOccur(fault, from, to) || hasFaultOn(`${from}>${to}:`),
+    // The result names the budgets.
+    findGap: () => null,
+  };
+}
+
+/** A start in which a node could crash is a move of the search, but a step only if it crashes. */
+function countPlainStarts(
+  config: MinimalModel,
+  seed: number,
+  { crashes, mortal }: Budgets,
+): number {
+  const count = (mayCrash: (node: string) => boolean): number =>
+    findLateStarts(config, { seed, stepper: standardStepper() }, mayCrash).length;
+  return count((node) => crashes > 0 && (mortal?.includes(node) ?? true)) - count(() => false);
 }
 
 /**

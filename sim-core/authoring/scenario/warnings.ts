@@ -1,0 +1,81 @@
+/**
+ * Warnings about what seeded runs never exercise: a crash that never occurs, a timer that outlasts
+ * the run, and an operation that never succeeds. A claim may hold only for such a reason, and the
+ * declarations alone do not show it.
+ */
+import { getFields } from '../../base/fields.ts';
+import { count } from '../../base/format.ts';
+import { standardStepper } from '../../kernel/stepper.ts';
+import { runCluster } from '../../run/run.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import type { Declaration } from '../program/declaration.ts';
+import type { Build } from '../program/program.ts';
+import { createCluster } from './cluster.ts';
+
+/** The first seeds always run. The others run only while a warning remains. */
+const [MIN_SEEDS, MAX_SEEDS] = [10, 200];
+
+export function findWarnings(build: Build, seeds: number): string[] {
+  const cluster = { ...createCluster(build, null), claims: [] };
+  const usage = new Usage(build.declaration);
+  const recorder = { event: (event: TraceEvent) => usage.see(event) };
+  const options = { recorder, stepper: standardStepper(), skipFingerprint: true };
+  let warnings: string[] = [];
+  for (let seed = 1; seed <= Math.min(seeds, warnings.length > 0 ? MAX_SEEDS : MIN_SEEDS); seed++) {
+    const spec = { scenario: '', variant: '', parameters: {}, seed, interventions: [] };
+    const { ended } = runCluster(cluster, spec, options);
+    // A run that hits a bound is slow, and has a verdict of its own.
+    if (ended !== 'quiet' && ended !== 'planned') return [];
+    warnings = usage.listUnused().map((text) => `In ${count(seed, 'run')}, ${text}`);
+  }
+  return warnings;
+}
+
+/** What the runs so far have exercised. */
+class Usage {
+  private readonly declaration: Declaration;
+  private readonly crashedMidStep = new Set<string>();
+  /** By timer: true if it has ever fired or been cancelled. */
+  private readonly timers = new Map<string, boolean>();
+  /** By operation: true if it has ever succeeded. */
+  private readonly operations = new Map<string, boolean>();
+
+  constructor(declaration: Declaration) {
+    this.declaration = declaration;
+  }
+
+  see({ kind, node, part, type, why, data }: TraceEvent): void {
+    if (kind === 'crash' && 'crashPoint' in getFields(data)) this.crashedMidStep.add(node);
+    if (kind === 'end') raiseFlag(this.operations, type, why === 'ok');
+    if (kind.startsWith('timer'))
+      raiseFlag(this.timers, `“${type}” timer of ${part}`, kind !== 'timerSet');
+  }
+
+  listUnused(): string[] {
+    const { faults, duration } = this.declaration;
+    const crashes = faults
+      .filter(({ at, chance }) => at === null && chance.num > 0)
+      .filter(({ nodes }) => !nodes.some((node) => this.crashedMidStep.has(node)))
+      .map(({ line, afterSending }) => {
+        const need =
+          afterSending === null ? 'has a step with two outputs' : `sends “${afterSending}”`;
+        return `the crash in line ${line} never occurred. Check that its node ${need}.`;
+      });
+    const tooShort = `A run ends after ${duration / 1000} ms, unless sim.duration allows more.`;
+    const useReply = 'If it uses me.call, check that the receiver uses me.reply and not me.send.';
+    return [
+      ...crashes,
+      ...listFalse(this.timers).map((timer) => `the ${timer} was set but never fired. ${tooShort}`),
+      ...listFalse(this.operations).map((name) => `“${name}” never ended with me.ok. ${useReply}`),
+    ];
+  }
+}
+
+/** A flag that is true stays true. */
+function raiseFlag(flags: Map<string, boolean>, key: string, value: boolean): void {
+  if (!flags.get(key)) flags.set(key, value);
+}
+
+function listFalse(flags: ReadonlyMap<string, boolean>): string[] {
+  return [...flags].filter(([, value]) => !value).map(([key]) => key);
+}
