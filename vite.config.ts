@@ -22,7 +22,15 @@ export default defineConfig({
     relaxDevPolicy(),
     absoluteCardUrl(),
   ],
-  worker: { format: 'es', rolldownOptions: { output: { keepNames: true } } },
+  worker: {
+    format: 'es',
+    rolldownOptions: {
+      checks: { bundlerTimings: false },
+      // TypeScript loads this module only in Node. Vite would warn that browsers lack it.
+      external: ['perf_hooks'],
+      output: { keepNames: true },
+    },
+  },
   // Scan for dependencies at start-up, including those of the Web Worker. If Vite finds a
   // dependency later, it reloads the page.
   optimizeDeps: { entries: ['index.html', 'app/worker/worker.ts'] },
