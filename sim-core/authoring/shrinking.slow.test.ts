@@ -49,3 +49,13 @@ it('crashes no other node to get a shorter run', () => {
     sim.always('claim', () => b.nodes[0].isUp && (a.nodes[0].isUp || a.state.n === 0));`);
   expect(listFaults(report)).toMatchObject([{ type: 'crash', node: 'a' }]);
 });
+
+it('claims no proof if the search ends at a run of the same length', () => {
+  const report = shrinkSeed(`
+    const [a, b] = [sim.role('a'), sim.role('b')];
+    a.onStart((me) => me.send(b, 'hello'));
+    b.on('hello', () => {});
+    sim.crash(a, { afterSending: 'hello' });
+    sim.always('claim', () => a.nodes[0].isUp);`);
+  expect(report).toMatchObject({ isProven: false, shorter: expect.stringContaining('no shorter') });
+});

@@ -119,10 +119,9 @@ function conclude(scenario: Scenario, shrunk: ShrinkReport, search: SearchReport
   const otherFaults =
     findUnbudgetedFaults(faults).length > 0 ? ', plus the other faults of this run' : '';
   const within = `within these budgets: ${describeBudgets(budgets)}${otherFaults}.${readings}`;
-  // The search of a user's protocol may go deep enough to find a run that is no shorter.
-  if (finding?.outcome === 'violated' && finding.steps.length < shrunk.steps.length)
+  if (finding?.outcome === 'violated')
     return acceptShorter(scenario, shrunk, finding.steps, within);
-  if (finding?.outcome === 'violated' || reach === 'all' || reach === 'depth') {
+  if (reach === 'all' || reach === 'depth') {
     return {
       isProven: true,
       shorter: `No shorter run exists ${within} The search covered ${tried}.`,
@@ -145,13 +144,17 @@ function lower(sentence: string): string {
 /** Accepts the search's untimed counterexample only if it shows the same failure in a timed run. */
 function acceptShorter(
   scenario: Scenario,
-  { spec: original, claim }: ShrinkReport,
+  { spec: original, claim, steps: shrunkSteps }: ShrinkReport,
   steps: readonly Step[],
   within: string,
 ): Conclusion {
   const spec = withSteps(original, steps, findSteps(original)?.smallest ? { smallest: true } : {});
   const { verdicts, events, notApplied } = run(scenario, spec);
   const found = `The search found a sequence of ${count(steps.length, 'step')}`;
+  // A crash while a node starts adds a step, but does not add to the depth of the search.
+  if (steps.length >= shrunkSteps.length) {
+    return { shorter: `${MAY_BE_SHORTER} ${found}, which is no shorter.` };
+  }
   const isViolated = verdicts.some((one) => one.claim === claim && one.outcome === 'violated');
   if (!isViolated || notApplied.some((one) => one.do === 'steps')) {
     return {
