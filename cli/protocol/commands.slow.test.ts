@@ -190,3 +190,11 @@ test('a seed shrinks to the shortest run, even if a node can crash while it star
   const seeded = JSON.parse((await lightcone(...args, '--seed', '35')).out);
   expect([searched.steps.length, seeded.steps.length]).toEqual([9, 9]);
 });
+
+test('explore exits with 2 if it checks only a possibility', async () => {
+  const source = withClaim(`sim.possible('paid', () => bank.state.balance > 0)`);
+  const file = save('clock.ts', source.replace('me.reply(', 'me.now(); me.reply('));
+  const { exit, error } = await lightcone('explore', file);
+  expect(error).toContain('The search did not check applied-at-most-once');
+  expect(exit).toBe(2);
+});
