@@ -95,3 +95,8 @@ function describeDefaultLimit(max: number, timer: string): string {
   if (max === 0) return `no ${timer} fires`;
   return `each ${timer} fires at most ${formatTimes(max)} per node`;
 }
+
+/** Returns how often a timer (`part/timer`) may fire on a node. */
+export function getMaxTimeouts({ timeouts }: Budgets, node: string, timer: string): number {
+  return timeouts[`${node}/${timer}`] ?? timeouts[timer] ?? timeouts['*'] ?? Infinity;
+}

@@ -47,7 +47,7 @@ export interface Scenario {
   readonly searched?: SearchesByVariant;
   /** For a user's protocol: returns the error message if `build` would throw, or else null. */
   readonly findError?: (variant: string, parameters: Parameters) => string | null;
-  /** For a user's protocol: describes what it declares, but none of these seeds exercises. */
+  /** For a user's protocol: warns of crashes, timers and operations that no seed exercises. */
   readonly findWarnings?: (variant: string, seeds: number) => string[];
   /** For a user's protocol: returns the source line of each event of a run, or 0. */
   readonly findSourceLines?: (spec: RunSpec) => readonly number[];

@@ -62,8 +62,9 @@ function describeUserStep(trace: Trace, found: TraceStep, after: readonly Displa
   const first = trace.event(found.event);
   const own = after.filter(({ node }) => node === first.node);
   // A declared clock is set before the nodes start, and their starts are not its effects.
-  if (first.kind === 'clock' && first.at === 0) return describeStep(trace, found, []);
-  const actions = first.kind === 'crash' ? '' : describeUserActions(trace, first, own);
+  const isInitialClock = first.kind === 'clock' && first.at === 0;
+  const actions =
+    first.kind === 'crash' || isInitialClock ? '' : describeUserActions(trace, first, own);
   const cause = describeStep(trace, found, []);
   return actions === '' ? cause : `${cause}: ${actions}`;
 }

@@ -70,7 +70,7 @@ export interface Definition {
   readonly file: string;
   readonly roles: RoleDefinition[];
   readonly roleByNode: Map<string, RoleDefinition>;
-  /** `Setup.foreignRoles`. */
+  /** The message types of each role whose code is in another file. */
   readonly foreignRoles: ReadonlyMap<string, readonly string[]>;
   readonly claims: ClaimDefinition[];
   model: AnyModel | null;

@@ -36,6 +36,7 @@ export const guards = {
   },
 
   watch(line: number, name: string, isConstant: boolean, read: () => unknown): void {
+    if (isConstant && isPrimitive(read())) return;
     guards.outer?.push({ name, line, isConstant, read, digest: '' });
   },
 };
@@ -68,7 +69,11 @@ export function findChangedVariable(variables: readonly OuterVariable[]): OuterV
 
 const MAX_DEPTH = 8;
 
-/** True if the value can hold state of the user's, as a class does in a static field. */
+function isPrimitive(value: unknown): boolean {
+  return Object(value) !== value;
+}
+
+/** True if the user's code can keep state in the value, such as in a class's static field. */
 function hasFields(value: unknown): value is object {
   if (typeof value === 'function') return Object.keys(value).length > 0;
   if (typeof value !== 'object' || value === null) return false;
@@ -76,7 +81,7 @@ function hasFields(value: unknown): value is object {
 }
 
 function digest(value: unknown, depth: number): string {
-  if (Object(value) !== value) return String(value);
+  if (isPrimitive(value)) return String(value);
   if (!hasFields(value) || depth > MAX_DEPTH) return '';
   const isCollection = value instanceof Set || value instanceof Map;
   let text = '{';

@@ -7,7 +7,7 @@
  * flight, on a `fifo` link, or if long timers wait for all messages.
  */
 import { formatList, formatTimes } from '../../base/format.ts';
-import type { Budgets } from '../../lesson/budgets.ts';
+import { getMaxTimeouts, type Budgets } from '../../lesson/budgets.ts';
 import type { Gap, LimitsMet } from '../../lesson/derived-model.ts';
 import type { Declaration } from '../program/declaration.ts';
 
@@ -112,13 +112,14 @@ function describeBudgets(names: readonly string[], budgets: Budgets): string {
   return formatList([...new Set(names.map((name) => describeBudget(name, budgets)))]);
 }
 
-function describeBudget(name: string, { losses, duplicates, timeouts }: Budgets): string {
+function describeBudget(name: string, budgets: Budgets): string {
+  const { losses, duplicates, timeouts } = budgets;
   if (name === 'losses') return describeLimit('a loss', 'occurs', losses);
   if (name === 'duplicates') return describeLimit('a duplicate', 'occurs', duplicates);
-  const [node, role, timer] = name.split('/');
+  const [node = '', role, timer] = name.split('/');
   const key = `${role}/${timer}`;
   const differsByNode = Object.keys(timeouts).some((one) => one.endsWith(`/${key}`));
-  const max = timeouts[name] ?? timeouts[key] ?? timeouts['*'] ?? 0;
+  const max = getMaxTimeouts(budgets, node, key);
   return describeLimit(`the “${timer}” timer of ${differsByNode ? node : role}`, 'fires', max);
 }
 

@@ -1,5 +1,5 @@
 /** Budget accounting. The amount of each budget that a run has spent is one piece of its state. */
-import type { Budgets } from '../../lesson/budgets.ts';
+import { getMaxTimeouts, type Budgets } from '../../lesson/budgets.ts';
 import type { CrashLimit } from '../../lesson/derived-model.ts';
 import { ValueMap, type Values } from './values.ts';
 
@@ -108,11 +108,6 @@ export class Accounts {
     if (!this.known.has(value)) this.known.set(value, { counts, after: [] });
     return value;
   }
-}
-
-/** Returns how often a timer (`part/timer`) may fire on a node. */
-export function getMaxTimeouts({ timeouts }: Budgets, node: string, timer: string): number {
-  return timeouts[`${node}/${timer}`] ?? timeouts[timer] ?? timeouts['*'] ?? Infinity;
 }
 
 function increment(counts: Counts, key: string, max: number): Counts | null {

@@ -7,9 +7,8 @@
  */
 import { assert } from '../../base/assert.ts';
 import { compareNames, type NodeId } from '../../base/names.ts';
-import type { Budgets } from '../../lesson/budgets.ts';
+import { getMaxTimeouts, type Budgets } from '../../lesson/budgets.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
-import { getMaxTimeouts } from './accounts.ts';
 import type { Row } from './rows.ts';
 import type { StateSpace } from './space.ts';
 import { mix32, type Rename } from './values.ts';
