@@ -111,6 +111,16 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   // Grading of a student's code.
   'sim-core/grading': ['sim-core/base', ...RUNS, 'sim-core/explore', 'sim-core/authoring/*'],
   'sim-core/exchange': ['sim-core/base', 'sim-core/trace', 'sim-core/checkers', ...RUNS],
+  // Readers of other tools' files.
+  'sim-core/imports': [
+    'sim-core/base',
+    'sim-core/trace',
+    'sim-core/checkers',
+    'sim-core/exchange',
+    'fflate',
+    'jsonc-parser',
+    're2js',
+  ],
   scenarios: [
     'sim-core/base',
     'sim-core/network',

@@ -12,6 +12,7 @@
  */
 import type { NodeId } from '../base/names.ts';
 import type { Instant } from '../base/time.ts';
+import type { Annotations } from './annotations.ts';
 import type { Guide } from './guide.ts';
 
 /** A numeric column with the narrowest element type that fits its largest value. */
@@ -45,6 +46,8 @@ export interface TraceData {
   readonly marks: Uint32Array;
   /** Display names and hints. Omitted if the protocol's own names are clear enough. */
   readonly guide?: Guide;
+  /** Present if the trace comes from a recording that has annotations. */
+  readonly annotations?: Annotations;
 }
 
 export interface NodeInfo {

@@ -31,6 +31,8 @@ export type TimeUnit = (typeof TIME_UNITS)[number];
 export interface Recording {
   /** Empty if there is no title. */
   readonly title: string;
+  /** What a converter recognised and assumed. */
+  readonly summary?: string;
   readonly links: LinkKind;
   /** The log's timestamp at trace time 0, in microseconds. */
   readonly begins: number;
@@ -43,6 +45,10 @@ export interface Recording {
 
 /** A verdict with the details of its claim that the page needs. */
 export interface RecordedVerdict extends Verdict {
+  /** A few words that name the outcome, such as "Key 2 is not linearizable". */
+  readonly title?: string;
+  /** The event that fails, at which the page opens. For an operation, its `begin`. */
+  readonly culprit?: number;
   /** The claim as a sentence. */
   readonly promise?: string;
   /** The document that the claim comes from. */
