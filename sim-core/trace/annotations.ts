@@ -24,6 +24,11 @@ export type SpanKind = (typeof SPAN_KINDS)[number];
 /** The microseconds of trace time that stand for one step of logical time. */
 export const STEP = 1000;
 
+/** Returns the step of logical time that contains a trace time. */
+export function toStep(at: number): number {
+  return Math.floor(at / STEP);
+}
+
 /** The annotations of one event. Events are referred to by index. */
 export interface Annotation {
   /** The line of the source file, from 1. */
