@@ -3,6 +3,8 @@ import { bisectRight } from 'd3-array';
 import { isInTransit, type EventKind } from '../../sim-core/trace/event.ts';
 import type { MessageSpan } from '../../sim-core/trace/spans.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
+import { getContent } from '../../sim-core/trace/annotations.ts';
+import { isLogEdge, listReceivers, listSenders } from '../../sim-core/trace/relatives.ts';
 
 /** Event kinds that are hidden by default, because neighbouring events imply them. */
 const BOOKKEEPING: ReadonlySet<EventKind> = new Set<EventKind>([
@@ -22,11 +24,16 @@ export function isShown(kind: EventKind, showAll: boolean): boolean {
   return showAll || !BOOKKEEPING.has(kind);
 }
 
+/** A log's edges are never shown, because they are part of its entries. */
+export function isEventShown(trace: Trace, event: number, showAll: boolean): boolean {
+  return isShown(trace.kind(event), showAll) && !isLogEdge(trace, event);
+}
+
 /** Returns the indices of the visible events, in order. */
 export function listVisibleEvents(trace: Trace, showAll: boolean): readonly number[] {
   const visible: number[] = [];
   for (let index = 0; index < trace.length; index++) {
-    if (isShown(trace.kind(index), showAll)) visible.push(index);
+    if (isEventShown(trace, index, showAll)) visible.push(index);
   }
   return visible;
 }
@@ -65,6 +72,9 @@ export function findOtherEnd(
   from: number,
   by: Direction,
 ): number | null {
+  if (getContent(trace.data) === 'log') {
+    return (by === 1 ? listReceivers : listSenders)(trace, from)[0] ?? null;
+  }
   const kind = trace.kind(from);
   if (by === -1) {
     const hasMessage = kind === 'deliver' || isInTransit(kind);

@@ -1,7 +1,15 @@
 /** Expanded state of the inspector's sections. It lasts until the page is reloaded. */
 import { createStore } from 'zustand/vanilla';
 
-export type FoldName = 'about' | 'operation' | 'chart' | 'source' | 'context' | 'why' | 'hand';
+export type FoldName =
+  | 'about'
+  | 'operation'
+  | 'chart'
+  | 'source'
+  | 'context'
+  | 'why'
+  | 'file'
+  | 'hand';
 
 /** Sections that the user has toggled. The others use their default. */
 export type Folds = { readonly [name in FoldName]?: boolean };

@@ -16,6 +16,7 @@ import { AfterDiagram } from '../controls/AfterDiagram.tsx';
 import { BarMenu } from './BarMenu.tsx';
 import { leaveFocus } from '../page/leave-focus.ts';
 import { hasSpec, isEditable, type OpenRecording } from '../run/open-run.ts';
+import { hasTopology } from '../session/tabs.ts';
 import styles from './diagram-bar.module.css';
 
 const VIEW_LABELS = { timeline: 'Timeline', topology: 'Topology' } as const;
@@ -60,12 +61,13 @@ export function DiagramToolbar({ run, start, end }: DiagramToolbarProps) {
   const arranged = useStore(player, ({ lanes }) => lanes !== null);
   const hasTool = useStore(editorStore, ({ tool }) => tool !== null);
   const lanes = <LanesList run={run} />;
+  const viewSwitch = hasTopology(run.trace) && <ViewSwitch />;
   const editableRun = isEditable(run) ? run : null;
   return (
     <div className={styles['bar']} role="toolbar" aria-label="Diagram" ref={box}>
       <AfterDiagram>
         {start}
-        {width >= MIN_WIDTH.show && <ViewSwitch />}
+        {width >= MIN_WIDTH.show && viewSwitch}
         {width >= MIN_WIDTH.axis && showsTimeline && (
           <>
             <AxisSwitch />
@@ -76,7 +78,7 @@ export function DiagramToolbar({ run, start, end }: DiagramToolbarProps) {
         )}
         {width < MIN_WIDTH.axis && (showsTimeline || width < MIN_WIDTH.show) && (
           <BarMenu name="View" highlighted={arranged}>
-            {width < MIN_WIDTH.show && <ViewSwitch />}
+            {width < MIN_WIDTH.show && viewSwitch}
             {showsTimeline && <AxisSwitch />}
             {showsTimeline && lanes}
           </BarMenu>

@@ -15,6 +15,7 @@ import type { OpenRecording } from '../run/open-run.ts';
 import { isMarked, type DisplayVerdict } from '../text/tone.ts';
 import { showVerdict, step, toEnd, toStart } from '../session/navigate.ts';
 import { formatPosition } from './position.ts';
+import { hasLogicalTime } from '../../sim-core/trace/annotations.ts';
 import styles from './transport.module.css';
 import type { TimeScale } from '../axis/axis.ts';
 
@@ -44,7 +45,7 @@ export function Scrubber({ run }: { readonly run: OpenRecording }) {
         <Slider.Thumb
           className={styles['thumb'] ?? ''}
           aria-label="Time"
-          aria-valuetext={formatPosition(at, span.ends)}
+          aria-valuetext={formatPosition(at, span.ends, hasLogicalTime(trace.data))}
         />
       </Slider.Root>
       <Faults run={run} share={share} />

@@ -14,6 +14,7 @@ import {
 import { step, toEnd, togglePlay, toStart } from '../session/navigate.ts';
 import { lazyComponent } from '../controls/lazy-component.tsx';
 import { formatPosition } from './position.ts';
+import { hasLogicalTime } from '../../sim-core/trace/annotations.ts';
 import styles from './transport.module.css';
 import controls from '../style/controls.module.css';
 
@@ -81,7 +82,9 @@ function Play({ run }: { readonly run: OpenRecording }) {
 
 function Position({ run }: { readonly run: OpenRecording }) {
   const { ends } = useSpan(run);
-  const text = useStore(player, ({ at }) => formatPosition(at, ends));
+  const text = useStore(player, ({ at }) =>
+    formatPosition(at, ends, hasLogicalTime(run.trace.data)),
+  );
   return <span className={styles['position']}>{text}</span>;
 }
 

@@ -1,4 +1,5 @@
 /** Playhead time formatting, with one decimal and a suitable unit. */
+import { toStep } from '../../sim-core/trace/annotations.ts';
 
 interface Unit {
   readonly name: string;
@@ -12,8 +13,9 @@ const UNITS: readonly Unit[] = [
   MICROSECOND,
 ];
 
-/** Returns "40.4 / 60.0 ms", or "73.8 ms / 60.1 s" while the end is far away. */
-export function formatPosition(at: number, ends: number): string {
+/** Returns "40.4 / 60.0 ms", "73.8 ms / 60.1 s" while the end is far away, or "step 4 / 86". */
+export function formatPosition(at: number, ends: number, isLogical = false): string {
+  if (isLogical) return `step ${toStep(at)} / ${toStep(ends)}`;
   const endUnit = unitFor(ends / 3);
   const isEndFar = ends > 100 * at && at > 0;
   const playheadUnit = isEndFar ? unitFor(at) : endUnit;

@@ -3,7 +3,7 @@
  * light cone.
  */
 import type { EvidenceOrder } from '../../sim-core/checkers/evidence.ts';
-import { lightCone, type LightCone } from '../../sim-core/trace/causality.ts';
+import { hasLightCone, lightCone, type LightCone } from '../../sim-core/trace/causality.ts';
 import type { OpenRun } from './open-run.ts';
 import type { Tone } from '../text/tone.ts';
 
@@ -36,8 +36,7 @@ export function computeHighlights(
   const path = openVerdict?.evidence?.orders[order] ?? null;
   // While an order is shown, the cone appears only if the user selects another event.
   const wantsCone = cone && (path === null || selected !== witness.at(-1));
-  // A network-wide event is on no lane, so it has no causal past and no light cone.
-  const hasCone = wantsCone && selected !== null && trace.lane(selected) >= 0;
+  const hasCone = wantsCone && selected !== null && hasLightCone(trace, selected);
   return { witness, tone, order: path, cone: hasCone ? lightCone(trace, selected) : null };
 }
 

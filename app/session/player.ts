@@ -12,6 +12,7 @@ import { isShown } from '../axis/steps.ts';
 import type { Axis, TimedRun } from '../axis/axis.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
 import { keepVisible, reveal, type TimeView } from '../axis/view.ts';
+import { findEntry } from '../../sim-core/trace/relatives.ts';
 
 export const TABS = [
   ...(['store', 'waits', 'majorities'] as const),
@@ -118,7 +119,8 @@ export function seek(at: number, span: TimedRun): PlayerChange {
 }
 
 /** Moves the playhead to an event and selects it. */
-export function goTo(event: number, trace: Trace): PlayerChange {
+export function goTo(target: number, trace: Trace): PlayerChange {
+  const event = findEntry(trace, target);
   return (before) => {
     const at = trace.at(event);
     const chosen = { stepped: event, selected: event, isInspecting: true, causes: NO_CAUSES };
@@ -267,7 +269,7 @@ export function inspectedEvent(state: Player, trace: Trace): number {
   if (state.selected !== null) return state.selected;
   let event = currentEvent(state, trace);
   while (event > 0 && !isShown(trace.kind(event), state.all)) event--;
-  return event;
+  return event < 0 ? event : findEntry(trace, event);
 }
 
 export function isAtEnd({ at }: Player, trace: TimedRun): boolean {

@@ -7,6 +7,7 @@ import type { Trace } from '../../sim-core/trace/trace.ts';
 import { memoize } from '../page/memoize.ts';
 import { hasChangingMembers } from '../trace-index/logs/members.ts';
 import { TABS, type Player, type Tab } from './player.ts';
+import { getContent, hasLogicalTime } from '../../sim-core/trace/annotations.ts';
 
 /** Returns the stored data that has a tab, or null. */
 export function findStoredData(trace: Trace): StateTableSpec | null {
@@ -39,9 +40,25 @@ export function listTabs(trace: Trace): readonly [Tab, ...Tab[]] {
     ...(hasWaits(trace) ? [waits] : []),
     ...(hasChangingMembers(trace) ? [majorities] : []),
     events,
-    ...others,
+    ...others.filter((tab) => hasContent(trace, tab)),
   ];
   return [first, ...rest];
+}
+
+/** An annotated recording has only the tables that its kind of content can fill. */
+function hasContent(trace: Trace, tab: Tab): boolean {
+  const content = getContent(trace.data);
+  if (tab === 'state') return hasNodeStates(trace);
+  return content !== 'log' && (content !== 'spans' || tab === 'operations');
+}
+
+export function hasNodeStates({ data }: Trace): boolean {
+  return !data.annotations || data.states.step.length > 0;
+}
+
+/** The topology animates messages in real time. */
+export function hasTopology({ data }: Trace): boolean {
+  return getContent(data) === 'messages' && !hasLogicalTime(data);
 }
 
 /** True if the run has facts about waiting for a resource or a reply. */
@@ -82,6 +99,7 @@ const ENDS = new Set(['holds', 'releases', 'resumes']);
 
 /** Returns a tab's title, such as "Events" or "KVS". */
 export function tabTitle(tab: Tab, trace: Trace): string {
+  if (tab === 'operations' && getContent(trace.data) === 'spans') return 'Spans';
   return (tab === 'store' ? findStoredData(trace)?.title : null) ?? TITLES[tab];
 }
 

@@ -14,10 +14,11 @@ import { formatOutcome, type DisplayVerdict } from './tone.ts';
 
 type ClaimNames = Pick<DisplayVerdict, 'claim' | 'kind' | 'happened' | 'words'>;
 type VerdictText = ClaimNames &
-  Pick<DisplayVerdict, 'outcome' | 'premises' | 'sentence' | 'didNotHappen'>;
+  Pick<DisplayVerdict, 'outcome' | 'premises' | 'sentence' | 'didNotHappen' | 'title'>;
 
 /** Returns the verdict as a headline. */
 export function describeVerdict(verdict: VerdictText): string {
+  if (verdict.title) return verdict.title;
   const words = formatMarkLabel(verdict);
   const isNamed = verdict.happened !== undefined || verdict.kind === 'never';
   const isNounPhrase = verdict.outcome === 'violated' && isNamed && /^[a-z]/.test(words);
@@ -26,7 +27,8 @@ export function describeVerdict(verdict: VerdictText): string {
 
 /** Returns the verdict as a label for its mark in the diagram, without the "Observed:" prefix. */
 export function formatMarkLabel(verdict: VerdictText): string {
-  const { claim, kind, outcome, premises, sentence, happened } = verdict;
+  const { claim, kind, outcome, premises, sentence, happened, title } = verdict;
+  if (title) return title;
   const name = formatClaimName(verdict);
   if (outcome === 'unknown') return `${name}?`;
   if (outcome === 'holds') {
@@ -46,7 +48,8 @@ const FIRST_CLAUSE = /^(?:(?:The claim )?“.*?”)?.*?(?=[;:] |\.(?: |$)|$)/s;
  * phrased positively if possible: "holds" and "no update was lost".
  */
 export function labelVerdict(verdict: DisplayVerdict): readonly [outcome: string, claim: string] {
-  const { tone, kind, didNotHappen } = verdict;
+  const { tone, kind, didNotHappen, title } = verdict;
+  if (title) return [formatOutcome(verdict), title];
   if (tone !== 'holds' || kind !== 'never')
     return [formatOutcome(verdict), formatClaimName(verdict)];
   return didNotHappen

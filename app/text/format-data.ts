@@ -2,6 +2,7 @@
 import { formatData as formatPacked, isUnordered } from '../../sim-core/base/packed.ts';
 import type { Json } from '../../sim-core/base/json.ts';
 import { ms, seconds, formatTime, type Micros } from '../../sim-core/base/time.ts';
+import type { Content } from '../../sim-core/trace/annotations.ts';
 import type { DisplayNames } from '../../sim-core/trace/guide.ts';
 import { displayTimer, displayValues } from '../../sim-core/trace/display-message.ts';
 import type { Operation } from '../../sim-core/trace/spans.ts';
@@ -75,8 +76,9 @@ export function formatData(data: Json): string {
   return words === '' ? 'nothing' : `(${words})`;
 }
 
-/** Returns the formatter of states and payloads. A user's protocol shows them as they are. */
+/** Returns the formatter of states and payloads. A user's own data is shown as it is. */
 export function getFormatter({ data }: Trace): (value: Json) => string {
+  if (data.annotations) return formatValue;
   return data.guide?.words?.isLiteral ? formatPacked : formatData;
 }
 
@@ -131,8 +133,8 @@ export function formatTimerName(name: string, words?: DisplayNames): string {
 }
 
 /** Returns the display name of an event kind. */
-export function formatKind(kind: string): string {
-  return KIND_NAMES.get(kind) ?? kind;
+export function formatKind(kind: string, content: Content = 'messages'): string {
+  return KIND_NAMES.get(`${content} ${kind}`) ?? KIND_NAMES.get(kind) ?? kind;
 }
 
 const KIND_NAMES = new Map([
@@ -140,6 +142,10 @@ const KIND_NAMES = new Map([
   ['begin', 'start of a call'],
   ['end', 'end of a call'],
   ['fact', 'fact reported by a node'],
+  ['spans begin', 'start of a span'],
+  ['spans end', 'end of a span'],
+  ['spans note', 'span event'],
+  ['log note', 'log entry'],
 ]);
 
 /** Returns an operation with display names in its arguments, result and error. */

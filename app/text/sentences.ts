@@ -19,9 +19,13 @@ import {
   formatValue,
 } from './format-data.ts';
 import type { DisplayEvent } from '../../sim-core/trace/trace.ts';
+import { toStep } from '../../sim-core/trace/annotations.ts';
+import { describeRecordedEvent } from './recorded-sentences.ts';
 
 /** Returns a sentence without a full stop: "put from A to server was lost: partition". */
 export function describeEvent(event: DisplayEvent): string {
+  const recorded = describeRecordedEvent(event);
+  if (recorded !== null) return recorded;
   if (!event.said?.isLiteral) return SENTENCES[event.kind](withThreadAsSubject(event));
   // A node of a user's protocol has one part, which needs no name.
   return (USER_SENTENCES[event.kind] ?? SENTENCES[event.kind])({ ...event, part: '' });
@@ -41,12 +45,16 @@ export function getSubject({ node, threads }: DisplayEvent): string {
 
 /** Returns the time and the sentence, for screen readers: "12.4 ms, A crashes". */
 export function describeTimedEvent(event: DisplayEvent): string {
-  return `${formatTime(event.at)}, ${describeEvent(event)}`;
+  return `${formatEventTime(event)}, ${describeEvent(event)}`;
 }
 
 /** Returns the time and the sentence with a full stop, for use on its own. */
 export function describeEventFully(event: DisplayEvent): string {
-  return `${formatTime(event.at)}: ${describeEvent(event)}.`;
+  return `${formatEventTime(event)}: ${describeEvent(event)}.`;
+}
+
+function formatEventTime({ at, recorded }: DisplayEvent): string {
+  return recorded?.isLogical ? `step ${toStep(at)}` : formatTime(at);
 }
 
 /** Returns the name and summary of a sent or delivered message. */

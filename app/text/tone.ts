@@ -20,6 +20,8 @@ export type Tone =
 
 export interface DisplayVerdict extends Verdict {
   readonly tone: Tone;
+  /** A recording's own headline for the verdict. It is shown as it was written. */
+  readonly title?: string;
   /** The claim is not a safety property of this variant. */
   readonly isObservation?: boolean;
   /** The family's description of a violation. */

@@ -2,8 +2,15 @@
 import { lightCone, relation } from '../../sim-core/trace/causality.ts';
 import { isInTransit, type EventKind } from '../../sim-core/trace/event.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import { isShown } from '../axis/steps.ts';
+import { isEventShown, isShown } from '../axis/steps.ts';
 import { findInputSteps } from './changes.ts';
+import { getContent } from '../../sim-core/trace/annotations.ts';
+import {
+  findOwningSpan,
+  isGuessedCause,
+  listSenders,
+  listSpanSources,
+} from '../../sim-core/trace/relatives.ts';
 
 /** The immediate predecessors of an event. Each is null if there is none. */
 export interface Causes {
@@ -27,6 +34,49 @@ export function findCauses(trace: Trace, event: number, showAll: boolean): Cause
   return { cause, before: isRemote ? findPreviousVisible(trace, event, showAll) : null };
 }
 
+/** An event that "Why?" leads to. A `previous` event is only the previous one on the lane. */
+export interface Reason {
+  readonly event: number;
+  readonly kind: 'cause' | 'guess' | 'previous' | 'parent' | 'link' | 'span';
+}
+
+/**
+ * Returns the events that "Why?" leads to, the direct cause first.
+ * @param isRecorded true for a recording, which may omit causes. The lane then leads further back.
+ */
+export function listReasons(
+  trace: Trace,
+  event: number,
+  { showAll, isRecorded }: { readonly showAll: boolean; readonly isRecorded: boolean },
+): readonly Reason[] {
+  const content = getContent(trace.data);
+  if (content === 'spans') return listSpanReasons(trace, event);
+  const { cause, before } = findCauses(trace, event, showAll);
+  const causes = content === 'log' ? listSenders(trace, event) : cause === null ? [] : [cause];
+  const followsLane = isRecorded && trace.lane(event) >= 0 && (cause === null || content === 'log');
+  const previous = followsLane ? findPreviousVisible(trace, event, showAll) : before;
+  return [
+    ...causes.map((one): Reason => ({
+      event: one,
+      kind: isGuessedCause(trace, one, event) ? 'guess' : 'cause',
+    })),
+    ...(previous === null ? [] : [{ event: previous, kind: 'previous' } as const]),
+  ];
+}
+
+/** A service is not one thread, so the previous event on its lane explains nothing. */
+function listSpanReasons(trace: Trace, event: number): readonly Reason[] {
+  const span = findOwningSpan(trace, event);
+  const cause = trace.cause(event);
+  if (trace.kind(event) === 'deliver' && cause >= 0) return [{ event: cause, kind: 'cause' }];
+  if (span !== event) return span < 0 ? [] : [{ event: span, kind: 'span' }];
+  const parent = trace.data.annotations?.parent[span];
+  return listSpanSources(trace, span).map((source) => ({
+    event: source,
+    kind: source === parent ? 'parent' : 'link',
+  }));
+}
+
 /**
  * A `timerCancelled` event points to the step that set the timer, but its real cause is the step
  * that cancelled the timer.
@@ -40,7 +90,7 @@ function getDirectCause(trace: Trace, event: number): number {
 function findPreviousVisible(trace: Trace, event: number, showAll: boolean): number | null {
   for (let index = event - 1; index >= 0; index--) {
     if (trace.lane(index) !== trace.lane(event) || isInTransit(trace.kind(index))) continue;
-    if (isShown(trace.kind(index), showAll)) return index;
+    if (isEventShown(trace, index, showAll)) return index;
   }
   return null;
 }

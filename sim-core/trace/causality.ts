@@ -12,8 +12,13 @@
  * The loss, duplication or delay of a message is drawn on the receiver's lane. Its past is that of
  * the send, and no node observes it. Both ends are notified when a connection breaks or reconnects,
  * so such an event carries information from the other end.
+ *
+ * In a distributed trace a lane is a service, which is not one thread. There, the past of a span is
+ * its ancestors and the future is its descendants, by parents and links.
  */
+import { getContent } from './annotations.ts';
 import { isInTransit } from './event.ts';
+import { findOwningSpan, listSpanSources, mapSpanTargets } from './relatives.ts';
 import type { Trace } from './trace.ts';
 
 export interface LightCone {
@@ -21,10 +26,20 @@ export interface LightCone {
   readonly past: readonly number[];
   /** Per lane: the first event that this one could affect, or the trace's length. */
   readonly future: readonly number[];
+  /** For spans: the ancestors and descendants, by their `begin`. The frontiers are then empty. */
+  readonly relatives?: ReadonlyMap<number, 'past' | 'future'>;
+}
+
+/** False for a network-wide event, and in a history, which has no causality between lanes. */
+export function hasLightCone(trace: Trace, event: number): boolean {
+  return trace.lane(event) >= 0 && getContent(trace.data) !== 'history';
 }
 
 /** Computes the causal past and future of an event. O(events). */
 export function lightCone(trace: Trace, event: number): LightCone {
+  if (getContent(trace.data) === 'spans') {
+    return { past: [], future: [], relatives: findRelatives(trace, findOwningSpan(trace, event)) };
+  }
   return { past: computePast(trace, event), future: computeFuture(trace, event) };
 }
 
@@ -56,6 +71,11 @@ export type Relation = 'self' | 'past' | 'future' | 'concurrent';
 /** Returns the causal relation of `other` to the cone's event. */
 export function relation(trace: Trace, cone: LightCone, event: number, other: number): Relation {
   if (other === event) return 'self';
+  if (cone.relatives) {
+    const span = findOwningSpan(trace, other);
+    if (span === findOwningSpan(trace, event)) return other < event ? 'past' : 'future';
+    return cone.relatives.get(span) ?? 'concurrent';
+  }
   const lane = trace.lane(other);
   if (lane < 0) return 'concurrent';
   if (isInTransit(trace.kind(other))) {
@@ -64,6 +84,21 @@ export function relation(trace: Trace, cone: LightCone, event: number, other: nu
   }
   if (other <= (cone.past[lane] ?? -1)) return 'past';
   return isAfter(trace, cone, other) ? 'future' : 'concurrent';
+}
+
+function findRelatives(trace: Trace, span: number): ReadonlyMap<number, 'past' | 'future'> {
+  const targets = mapSpanTargets(trace);
+  const relatives = new Map<number, 'past' | 'future'>();
+  for (const side of ['past', 'future'] as const) {
+    // The iteration also visits the spans that it adds.
+    const reached = new Set([span]);
+    for (const from of reached) {
+      const next = side === 'past' ? listSpanSources(trace, from) : (targets.get(from) ?? []);
+      for (const other of next) reached.add(other);
+      if (from !== span) relatives.set(from, side);
+    }
+  }
+  return relatives;
 }
 
 function isAfter(trace: Trace, cone: LightCone, other: number): boolean {

@@ -3,6 +3,7 @@ import { getFields } from '../base/fields.ts';
 import type { NodeId } from '../base/names.ts';
 import { parseLocation } from './locations.ts';
 import type { Instant } from '../base/time.ts';
+import type { Annotations } from './annotations.ts';
 import type { NarrowArray, NodeInfo, TraceData } from './columns.ts';
 import { openDetails } from './details.ts';
 import { EVENT_KINDS, type EventKind, type TraceEvent } from './event.ts';
@@ -18,6 +19,13 @@ export interface DisplayEvent extends TraceEvent {
   readonly said?: DisplayMessage;
   /** If the node's threads have separate lanes: the event's own thread and the peer thread. */
   readonly threads?: { readonly own: string; readonly other: string };
+  /** Present if the trace has annotations. */
+  readonly recorded?: RecordedContext;
+}
+
+export interface RecordedContext extends Pick<Annotations, 'content' | 'isLogical'> {
+  /** The name of the span that a message or a note belongs to, or the key of an `end`. */
+  readonly subject: string;
 }
 
 export interface Trace {
@@ -65,6 +73,14 @@ export function openTrace(data: TraceData): Trace {
     const caller = getLocation(data.place, cause).part;
     return { threads: { own: part, other: peer === node ? peerPart || caller : '' } };
   };
+  const getRecorded = (event: TraceEvent, { content, isLogical, parent }: Annotations) => {
+    const hasKey = event.kind === 'end' && content !== 'spans' && event.cause >= 0;
+    const span = event.kind === 'begin' ? -1 : (parent[event.index] ?? -1);
+    const subject = hasKey
+      ? getFields(details.all(detail(event.cause), kind(event.cause)).data)['key']
+      : data.types[data.type[span] ?? -1];
+    return { content, isLogical, subject: typeof subject === 'string' ? subject : '' };
+  };
   return {
     data,
     length: data.length,
@@ -96,6 +112,7 @@ export function openTrace(data: TraceData): Trace {
         n: data.n[index] ?? 0,
         ...details.all(detail(index), kind(index)),
       };
+      if (data.annotations) return { ...event, recorded: getRecorded(event, data.annotations) };
       const displayed = words ? { ...event, said: displayEvent(event, words) } : event;
       return { ...displayed, ...getThreads(event, lane) };
     },

@@ -7,7 +7,10 @@
 import { getFields } from '../base/fields.ts';
 import { canonical, type Json } from '../base/json.ts';
 import { formatData } from '../base/packed.ts';
+import { printable } from '../base/quoted.ts';
+import { toStep } from './annotations.ts';
 import type { EventKind, TraceEvent } from './event.ts';
+import { isLogEdge, listSenders } from './relatives.ts';
 import type { DisplayEvent, NodeSnapshot, Trace } from './trace.ts';
 import { describeSkipped, describeUserFact, formatUserCall, SLEEP_TIMER } from './user-events.ts';
 import { describeScript } from './user-script.ts';
@@ -27,8 +30,10 @@ export function transcript(trace: Trace, { all = false }: TranscriptOptions = {}
   const lines: string[] = [];
   const width = nameWidth(trace);
   for (let index = 0; index < trace.length; index++) {
+    if (isLogEdge(trace, index)) continue;
     const event = trace.event(index);
-    const changed = event.kind === 'step' ? formatChanges(trace, index) : '';
+    const changed =
+      event.kind === 'step' ? formatChanges(trace, index) : formatSenders(trace, event);
     if (!all && BOOKKEEPING.has(event.kind) && changed === '') continue;
     lines.push(formatLine(event, width, changed).trimEnd());
   }
@@ -47,8 +52,36 @@ function nameWidth({ nodes }: Trace): number {
 }
 
 function formatLine(event: DisplayEvent, width: number, changed: string): string {
-  const time = formatMillis(event.at).padStart(10);
-  return `${time}  ${formatNodes(event).padEnd(2 * width + 4)}  ${what(event)}${changed}`;
+  const { at, recorded } = event;
+  const time = (recorded?.isLogical ? `step ${toStep(at)}` : formatMillis(at)).padStart(10);
+  const hasPeers = recorded?.content !== 'history' && recorded?.content !== 'log';
+  const nodes = formatNodes(event).padEnd(hasPeers ? 2 * width + 4 : width);
+  if (!recorded) return `${time}  ${nodes}  ${what(event)}${changed}`;
+  // A text from a file must not break the line or control a terminal.
+  const line = `${time}  ${nodes}  ${formatRecorded(event) ?? what(event)}${changed}`;
+  return printable(line.replace(/[\t\n\r]+/g, ' '));
+}
+
+/** Formats a span, a log entry or the start of an operation. Returns null for other events. */
+function formatRecorded({ kind, type, why, data, text, recorded }: DisplayEvent): string | null {
+  const { key = '', error } = getFields(data);
+  if (kind === 'note') {
+    return `${recorded?.content === 'log' ? '' : '# '}${typeof data === 'string' ? data : text}`;
+  }
+  if (recorded?.content !== 'spans') {
+    return kind === 'begin' && key !== '' ? `[ ${type} key ${key} ${formatArgs(data)}` : null;
+  }
+  if (kind !== 'end') return kind === 'begin' ? `[ ${type}` : null;
+  if (why === 'fail' || error !== undefined)
+    return `] ${type} failed${error === undefined ? '' : `: ${error}`}`;
+  return `] ${type}${why === 'ok' ? '' : ' (no recorded end)'}`;
+}
+
+/** Names the hosts that a log entry heard from. */
+function formatSenders(trace: Trace, { index, recorded }: DisplayEvent): string {
+  const senders = recorded?.content === 'log' ? listSenders(trace, index) : [];
+  const hosts = senders.map((sender) => trace.event(sender).node);
+  return hosts.length === 0 ? '' : `  <- ${hosts.join(', ')}`;
 }
 
 function formatMillis(micros: number): string {

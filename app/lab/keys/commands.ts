@@ -6,7 +6,7 @@ import { showTable } from './panels.ts';
 import { showVerdict } from '../../session/navigate.ts';
 import { present } from '../../session/presenting.ts';
 import { player, setAxis, setViewKind, VIEW_KINDS } from '../../session/player.ts';
-import { listTabs, tabTitle } from '../../session/tabs.ts';
+import { hasTopology, listTabs, tabTitle } from '../../session/tabs.ts';
 import { describeVerdict } from '../../text/claim-text.ts';
 import { hasSpec, type OpenRecording } from '../../run/open-run.ts';
 import { findFailedClaim } from '../../run/race.ts';
@@ -105,7 +105,7 @@ function navigationGroup(run: OpenRecording): CommandGroup {
         act: () => void vary(() => ({ variant: id })),
       })),
       ...exploreCommands(run),
-      ...VIEW_KINDS.map((show) => ({
+      ...(hasTopology(trace) ? VIEW_KINDS : []).map((show) => ({
         title: VIEW_LABELS[show],
         act: () => player.setState(setViewKind(show)),
       })),

@@ -2,9 +2,8 @@
  * Inspector panel. Shows the selected verdict and event: its details, its causes, its effect on the
  * node, and the available edits.
  */
-import { lazy, Suspense } from 'react';
+import { lazy, Suspense, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { formatTime } from '../../../sim-core/base/time.ts';
 import { load } from '../../page/loads.ts';
 import { Section } from '../../failures/Section.tsx';
 import { EditActions } from '../../editing/EditActions.tsx';
@@ -22,6 +21,9 @@ import { formatKind } from '../../text/format-data.ts';
 import { isClassic } from '../code/is-classic.ts';
 import { LazyProtocolSource } from '../code/LazyProtocolSource.tsx';
 import { Why } from './Why.tsx';
+import { getContent } from '../../../sim-core/trace/annotations.ts';
+import { hasNodeStates } from '../../session/tabs.ts';
+import { formatTraceTime } from '../../text/trace-time.ts';
 import styles from './inspector.module.css';
 import controls from '../../style/controls.module.css';
 
@@ -33,7 +35,7 @@ export function Inspector({ run }: { readonly run: OpenRecording }) {
   if (index < 0 || index >= trace.length) return null;
   const node = trace.nodes[trace.lane(index)];
   return (
-    <div className={styles['inspector']}>
+    <div className={styles['inspector']} data-recorded={run.recorded ? '' : undefined}>
       <Section name="The event" about={index}>
         <VerdictDetails run={run} />
         <Head run={run} event={index} />
@@ -64,7 +66,7 @@ export function Inspector({ run }: { readonly run: OpenRecording }) {
             <LazyProtocolSource lessonId={openRun.lesson.id} />
           </Fold>
         )}
-        {node && (
+        {node && hasNodeStates(trace) && (
           <Fold name="context" title="State of" of={node.name} defaultOpen about={index}>
             <NodeState run={run} event={index} />
           </Fold>
@@ -88,11 +90,14 @@ interface HeadProps {
 
 function Head({ run, event: index }: HeadProps) {
   const { trace } = run;
-  const line = (hasSpec(run) && run.lines?.[index]) || 0;
+  const line = (hasSpec(run) ? run.lines : trace.data.annotations?.line)?.[index] ?? 0;
   const hasSelection = useStore(player, (state) => state.selected !== null);
   const clearable = useStore(player, ({ selected, claim }) => selected !== null || claim !== null);
   const event = trace.event(index);
   const sentence = describeEvent(event);
+  const content = getContent(trace.data);
+  // Brackets in a log line or in a span's name are part of that text.
+  const isQuoted = content === 'spans' || (run.recorded !== null && event.kind === 'note');
   return (
     <>
       <div className={styles['head']}>
@@ -109,14 +114,13 @@ function Head({ run, event: index }: HeadProps) {
           </button>
         )}
       </div>
-      <p className={styles['sentence']}>
-        {sentence
-          .split(/( \(.+\))/)
-          .map((words) => (words.startsWith(' (') ? <span key={words}>{words}</span> : words))}
+      <p className={styles['sentence']} data-network={event.node === '' || undefined}>
+        {isQuoted ? sentence : dimBrackets(sentence)}
       </p>
       <p className={styles['fine']}>
-        <code>{formatKind(event.kind)}</code> · event {event.index} · {formatTime(event.at)}
-        {line > 0 && ` · line ${line}`}
+        <code>{formatKind(event.kind, content)}</code> · event {event.index} ·{' '}
+        {formatTraceTime(trace, event.at)}
+        {line > 0 && ` · line ${line}${run.recorded ? ' of the file' : ''}`}
       </p>
       {findTerms(sentence, trace.data.guide?.terms).map(([name, about]) => (
         <p key={name} className={styles['fine']}>
@@ -125,4 +129,10 @@ function Head({ run, event: index }: HeadProps) {
       ))}
     </>
   );
+}
+
+function dimBrackets(sentence: string): readonly ReactNode[] {
+  return sentence
+    .split(/( \(.+\))/)
+    .map((words) => (words.startsWith(' (') ? <span key={words}>{words}</span> : words));
 }

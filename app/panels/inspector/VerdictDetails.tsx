@@ -9,6 +9,9 @@ import { lazyComponent } from '../../controls/lazy-component.tsx';
 import { Timestamp } from '../../controls/Timestamp.tsx';
 import { Orders } from './Orders.tsx';
 import { describeEvent } from '../../text/sentences.ts';
+import { showVerdict } from '../../session/navigate.ts';
+import { formatStep } from '../../text/trace-time.ts';
+import { LongList, LongText } from './Expandable.tsx';
 import styles from './inspector.module.css';
 import controls from '../../style/controls.module.css';
 
@@ -18,9 +21,8 @@ const SafetyClaims = lazyComponent(
 );
 
 export function VerdictDetails({ run }: { readonly run: OpenRecording }) {
-  const { claims, trace, verdicts } = run;
+  const { claims, verdicts } = run;
   const claim = useStore(player, (state) => state.claim);
-  const selected = useStore(player, (state) => state.selected);
   const verdict = verdicts.find((one) => one.claim === claim);
   if (!verdict) return null;
   const { tone, sentence, witness, evidence } = verdict;
@@ -30,6 +32,7 @@ export function VerdictDetails({ run }: { readonly run: OpenRecording }) {
   const claimed = claims.find(({ name }) => name === claim);
   return (
     <section aria-label="Verdict" className={styles['judged']} data-tone={tone}>
+      {verdict.title && verdicts.length > 1 && <VerdictChoice run={run} claim={verdict.claim} />}
       <h2>
         <ToneIcon tone={tone} /> {words}
       </h2>
@@ -39,7 +42,11 @@ export function VerdictDetails({ run }: { readonly run: OpenRecording }) {
           {claimed.sentence}
         </p>
       )}
-      {sentence !== `${words}.` && <p className={styles['sentence']}>{sentence}</p>}
+      {sentence !== `${words}.` && (
+        <p className={styles['sentence']}>
+          {run.recorded ? <LongText text={sentence} /> : sentence}
+        </p>
+      )}
       {correctStoreText !== null && LINEARIZABLE.test(verdict.claim) && worst && (
         <p className={styles['sentence']}>
           {correctStoreText}. {describeVerdict(worst)}.
@@ -52,24 +59,57 @@ export function VerdictDetails({ run }: { readonly run: OpenRecording }) {
       )}
       {evidence && <Orders run={run} verdict={verdict} />}
       {witness.length > 0 && <h3 className={controls['heading']}>Witness</h3>}
-      <ul className={styles['causes']}>
-        {witness.map((event) => (
-          <li key={event}>
-            <button
-              type="button"
-              className={styles['cause']}
-              aria-current={event === selected || undefined}
-              onClick={() => player.setState(goTo(event, trace))}
-            >
-              <Timestamp at={trace.at(event)} /> {describeEvent(trace.event(event))}
-            </button>
-          </li>
-        ))}
-      </ul>
+      <Witness key={verdict.claim} run={run} events={witness} />
       {verdict.outcome === 'holds' && hasSpec(run) && run.spec.code === undefined && (
         <SafetyClaims run={run} claims={[verdict.claim]} />
       )}
     </section>
+  );
+}
+
+/** A recording may have a verdict for each of many keys. */
+function VerdictChoice({ run, claim }: { readonly run: OpenRecording; readonly claim: string }) {
+  const { verdicts } = run;
+  return (
+    <select
+      className={controls['field']}
+      aria-label="Choose a verdict"
+      value={verdicts.findIndex((one) => one.claim === claim)}
+      onChange={({ target }) => showVerdict(verdicts[target.selectedIndex]!)}
+    >
+      {verdicts.map((one, index) => (
+        <option key={one.claim} value={index}>
+          {`${index + 1} of ${verdicts.length}: ${describeVerdict(one)}`}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+interface WitnessProps {
+  readonly run: OpenRecording;
+  readonly events: readonly number[];
+}
+
+function Witness({ run: { trace }, events }: WitnessProps) {
+  const selected = useStore(player, (state) => state.selected);
+  const renderEvent = (event: number) => (
+    <li key={event}>
+      <button
+        type="button"
+        className={styles['cause']}
+        aria-current={event === selected || undefined}
+        onClick={() => player.setState(goTo(event, trace))}
+      >
+        <Timestamp at={trace.at(event)} step={formatStep(trace, trace.at(event))} />{' '}
+        {describeEvent(trace.event(event))}
+      </button>
+    </li>
+  );
+  return (
+    <LongList items={events}>
+      {(shown) => <ul className={styles['causes']}>{shown.map(renderEvent)}</ul>}
+    </LongList>
   );
 }
 

@@ -1,5 +1,5 @@
 /** Causes of an event, one step at a time, and the size of its light cone. */
-import { useMemo, type ReactNode } from 'react';
+import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { count as counted } from '../../../sim-core/base/format.ts';
 import { goTo, goToCause, player, toggleCone } from '../../session/player.ts';
@@ -7,7 +7,11 @@ import { listVisibleEvents } from '../../axis/steps.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { Timestamp } from '../../controls/Timestamp.tsx';
 import { describeEvent } from '../../text/sentences.ts';
-import { describeNoCause, findCauses, countCone } from '../../trace-index/causes.ts';
+import { describeNoCause, listReasons, countCone, type Reason } from '../../trace-index/causes.ts';
+import { getContent, type Content } from '../../../sim-core/trace/annotations.ts';
+import { hasLightCone } from '../../../sim-core/trace/causality.ts';
+import { findOwningSpan } from '../../../sim-core/trace/relatives.ts';
+import { formatStep } from '../../text/trace-time.ts';
 import styles from './inspector.module.css';
 import controls from '../../style/controls.module.css';
 
@@ -19,40 +23,61 @@ export interface WhyProps {
 export function Why({ run, event }: WhyProps) {
   const { trace } = run;
   const all = useStore(player, (state) => state.all);
-  const { cause, before } = findCauses(trace, event, all);
+  const isRecorded = run.recorded !== null;
+  const reasons = listReasons(trace, event, { showAll: all, isRecorded });
+  const cause = reasons.find(({ kind }) => kind !== 'previous')?.event ?? null;
+  const noCause = isRecorded
+    ? NO_CAUSE[getContent(trace.data)]
+    : describeNoCause(trace.kind(event));
   return (
     <>
-      {cause === null && <p className={styles['fine']}>{describeNoCause(trace.kind(event))}</p>}
+      {cause === null && <p className={styles['fine']}>{noCause}</p>}
       <ul className={styles['causes']}>
-        {cause !== null && <Reason run={run} event={event} cause={cause} />}
-        {before !== null && (
-          <Reason run={run} event={event} cause={before}>
-            <p className={styles['last']}>Previous event on {trace.event(event).node}:</p>
-          </Reason>
-        )}
+        {reasons.map((reason) => (
+          <ReasonItem key={reason.event} run={run} event={event} reason={reason} />
+        ))}
       </ul>
       <BackLink run={run} />
-      {trace.lane(event) >= 0 && <ConeCounts run={run} event={event} cause={cause} />}
+      {hasLightCone(trace, event) && <ConeCounts run={run} event={event} cause={cause} />}
     </>
   );
 }
 
+const NO_CAUSE: Readonly<Record<Content, string>> = {
+  messages: 'The recording names no cause for this event.',
+  history: 'A history does not record what caused this event.',
+  spans: 'This span has no parent in the recording.',
+  log: 'This entry’s clock shows nothing new from another host.',
+};
+
+const CAPTIONS: Readonly<Record<Exclude<Reason['kind'], 'previous'>, string>> = {
+  cause: '',
+  guess: 'A guess, because the file does not name the cause:',
+  parent: 'Parent span:',
+  link: 'Linked span:',
+  span: 'Start of its span:',
+};
+
 interface ReasonProps extends WhyProps {
-  readonly cause: number;
-  /** Shown above the cause. */
-  readonly children?: ReactNode;
+  readonly reason: Reason;
 }
 
-function Reason({ run: { trace }, event, cause, children }: ReasonProps) {
+function ReasonItem({ run: { trace, recorded }, event, reason }: ReasonProps) {
+  const { event: cause, kind } = reason;
+  const doubt = recorded ? ' (not necessarily a cause)' : '';
+  const caption =
+    kind === 'previous' ? `Previous event on ${trace.event(event).node}${doubt}:` : CAPTIONS[kind];
   return (
     <li>
-      {children}
+      {caption !== '' && <p className={styles['last']}>{caption}</p>}
       <button
         type="button"
         className={styles['cause']}
+        data-kind={kind}
         onClick={() => player.setState(goToCause(cause, event, trace))}
       >
-        <Timestamp at={trace.at(cause)} /> {describeEvent(trace.event(cause))}
+        <Timestamp at={trace.at(cause)} step={formatStep(trace, trace.at(cause))} />{' '}
+        {describeEvent(trace.event(cause))}
       </button>
     </li>
   );
@@ -86,21 +111,30 @@ function ConeCounts({ run: { trace }, event, cause }: ConeCountsProps) {
   const cone = useStore(player, (state) => state.cone);
   const hasSelection = useStore(player, (state) => state.selected !== null);
   const all = useStore(player, (state) => state.all);
-  const { past, future, concurrent } = useMemo(
-    () => countCone(trace, event, listVisibleEvents(trace, all), cause),
-    [trace, event, all, cause],
-  );
+  const isSpan = getContent(trace.data) === 'spans';
+  const { past, future, concurrent } = useMemo(() => {
+    const visible = listVisibleEvents(trace, all);
+    if (!isSpan) return countCone(trace, event, visible, cause);
+    const spans = visible.filter((other) => trace.kind(other) === 'begin');
+    return countCone(trace, findOwningSpan(trace, event), spans);
+  }, [trace, event, all, cause, isSpan]);
   return (
     <>
       <ul className={styles['standing']}>
-        <li data-relation="past">{counted(past, 'event')} could have caused it</li>
-        <li data-relation="future">it could affect {counted(future, 'event')}</li>
-        <li data-relation="concurrent">{counted(concurrent, 'concurrent event')}</li>
+        <li data-relation="past">
+          {isSpan ? counted(past, 'ancestor') : `${counted(past, 'event')} could have caused it`}
+        </li>
+        <li data-relation="future">
+          {isSpan ? counted(future, 'descendant') : `it could affect ${counted(future, 'event')}`}
+        </li>
+        <li data-relation="concurrent">
+          {counted(concurrent, isSpan ? 'other span' : 'concurrent event')}
+        </li>
       </ul>
       {hasSelection && (
         <label className={styles['check']}>
           <input type="checkbox" checked={cone} onChange={() => player.setState(toggleCone)} />
-          Show the light cone
+          {isSpan ? 'Dim the other spans' : 'Show the light cone'}
         </label>
       )}
     </>

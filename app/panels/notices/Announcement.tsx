@@ -14,20 +14,22 @@ import {
   describeVerdictFully,
 } from '../../text/claim-text.ts';
 import { hasSpec, type OpenRecording } from '../../run/open-run.ts';
+import { shorten } from '../../text/recorded-sentences.ts';
 
 export function Announcement({ run }: { readonly run: OpenRecording }) {
   const selected = useStore(player, ({ selected: event, playing }) => (playing ? null : event));
   const claim = useStore(player, (state) => state.claim);
   const before = useStore(current, (state) => state.before);
   const isNew = useIsNew(run, selected, claim);
-  return (
-    <span>
-      {isNew && before && hasSpec(run)
-        ? describeEdit(before, run)
-        : describeSelection(run, isNew ? null : selected, claim)}
-    </span>
-  );
+  const text =
+    isNew && before && hasSpec(run)
+      ? describeEdit(before, run)
+      : describeSelection(run, isNew ? null : selected, claim);
+  return <span>{run.recorded ? shorten(text, MAX_RECORDED_LENGTH) : text}</span>;
 }
+
+/** A sentence from a file may be of any length. The inspector has all of it. */
+const MAX_RECORDED_LENGTH = 500;
 
 function describeSelection(
   run: OpenRecording,
@@ -36,7 +38,11 @@ function describeSelection(
 ): string {
   const { trace, verdicts } = run;
   const verdict = verdicts.find((one) => one.claim === claim);
-  if (verdict && (selected === null || selected === verdict.witness.at(-1))) {
+  const culprit = run.recorded?.verdicts.find((one) => one.claim === claim)?.culprit;
+  if (
+    verdict &&
+    (selected === null || selected === verdict.witness.at(-1) || selected === culprit)
+  ) {
     return describeVerdictFully(verdict);
   }
   if (selected !== null && selected < trace.length) {

@@ -2,7 +2,6 @@
 import { useId, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { count as counted, formatNumber } from '../../../sim-core/base/format.ts';
-import { formatTime } from '../../../sim-core/base/time.ts';
 import { chooseEvent } from '../../editing/apply-edit.ts';
 import { Timestamp } from '../../controls/Timestamp.tsx';
 import { describeEvent, getSubject } from '../../text/sentences.ts';
@@ -22,6 +21,8 @@ import { validateQuery } from './search.ts';
 import { PHONE, useMedia } from '../../page/use-media.ts';
 import { useSearch, type SearchProgress } from './use-search.ts';
 import { SafeText } from '../../controls/SafeText.tsx';
+import { getContent, hasLogicalTime } from '../../../sim-core/trace/annotations.ts';
+import { formatStep, formatTraceTime } from '../../text/trace-time.ts';
 import styles from './tables.module.css';
 
 const TIME: GridColumn = { title: 'Time', width: '88px' };
@@ -38,7 +39,7 @@ const FEW_COLUMNS: readonly GridColumn[] = [TIME, WHAT];
 export function EventsTable({ run }: { readonly run: OpenRecording }) {
   const { trace } = run;
   const words = useStore(player, (state) => state.find);
-  const find = useMemo(() => parseQuery(words), [words]);
+  const find = useMemo(() => parseQuery(words, hasLogicalTime(trace.data)), [words, trace]);
   const searched = useMatches(trace, find);
   const { found } = searched.search;
   const current = useStore(player, (state) => countUpTo(found, inspectedEvent(state, trace)) - 1);
@@ -54,14 +55,14 @@ export function EventsTable({ run }: { readonly run: OpenRecording }) {
         keyOf={(row) => found[row] ?? -1}
         cells={(row) => {
           const event = trace.event(found[row] ?? 0);
-          const time = <Timestamp key="time" at={event.at} />;
+          const time = <Timestamp key="time" at={event.at} step={formatStep(trace, event.at)} />;
           const sentence = describeRow(run, event);
           const number = <code key="event">{event.index}</code>;
           return phone ? [time, sentence] : [time, getSubject(event), sentence, number];
         }}
         text={(row) => {
           const event = trace.event(found[row] ?? 0);
-          const [time, sentence] = [formatTime(event.at), describeRow(run, event)];
+          const [time, sentence] = [formatTraceTime(trace, event.at), describeRow(run, event)];
           return phone
             ? [time, sentence]
             : [time, getSubject(event), sentence, String(event.index)];
@@ -107,10 +108,12 @@ function Tools({ trace, find, searched }: ToolsProps) {
   return (
     <>
       <div className={styles['tools']}>
-        <label className={styles['check']}>
-          <input type="checkbox" checked={all} onChange={() => player.setState(toggleAll)} />
-          Show all events
-        </label>
+        {getContent(trace.data) === 'messages' && (
+          <label className={styles['check']}>
+            <input type="checkbox" checked={all} onChange={() => player.setState(toggleAll)} />
+            Show all events
+          </label>
+        )}
         <FindField trace={trace} errorId={errors.length > 0 ? id : undefined} />
         <Count searched={searched} asked={find.terms.length > 0} />
         <FindHelp trace={trace} />

@@ -19,6 +19,11 @@ import { Grid } from '../../controls/grid/Grid.tsx';
 import type { GridColumn, GridSort } from '../../controls/grid/grid-props.ts';
 import { ROW_OF_TWO_LINES } from '../../controls/grid/rows.ts';
 import { PHONE, useMedia } from '../../page/use-media.ts';
+import { getContent, hasLogicalTime } from '../../../sim-core/trace/annotations.ts';
+import { memoize } from '../../page/memoize.ts';
+import { tabTitle } from '../../session/tabs.ts';
+import { formatRecordedCall, shorten } from '../../text/recorded-sentences.ts';
+import { formatStep, formatTraceTime, getKnownDuration } from '../../text/trace-time.ts';
 
 const [START, DURATION, CLIENT, CALL, OUTCOME] = [
   'Start',
@@ -65,26 +70,49 @@ export function OperationsTable({ run: { trace, spans } }: { readonly run: OpenR
     return latest ? operations.indexOf(latest) : -1;
   });
   const getRowText = (row: number) => formatCells(operations[row], trace);
+  const layout = phone ? STACKED : WIDE;
+  const isSpans = getContent(trace.data) === 'spans';
+  const isLogical = hasLogicalTime(trace.data);
+  const select = <Cell,>(cells: readonly Cell[]) =>
+    cells.filter((_, column) => !isLogical || SORTED_BY[column] !== DURATION);
+  const columns = isSpans ? toSpanColumns(layout.columns, phone) : layout.columns;
   return (
     <Grid
-      label="Operations"
-      {...(phone ? STACKED : WIDE)}
+      label={tabTitle('operations', trace)}
+      {...layout}
+      columns={select(columns)}
       count={operations.length}
       current={current}
-      sorted={{ ...order, by: SORTED_BY, onSort: (column) => setOrder(nextOrder(order, column)) }}
+      sorted={{
+        ...order,
+        by: columns.map(({ title }) => title),
+        onSort: (column) => setOrder(nextOrder(order, column)),
+      }}
       keyOf={(row) => operations[row]?.begun ?? -1}
       cells={(row) => {
         const operation = operations[row];
         const [, , ...words] = getRowText(row);
         if (!operation) return [];
-        const from = <Timestamp key="from" at={trace.at(operation.begun)} />;
-        return [from, <Timestamp key="took" at={getDuration(operation, trace)} />, ...words];
+        const [at, duration] = [trace.at(operation.begun), getKnownDuration(trace, operation)];
+        const from = <Timestamp key="from" at={at} step={formatStep(trace, at)} />;
+        const took = duration === null ? '' : <Timestamp key="took" at={duration} />;
+        return select([from, took, ...words]);
       }}
-      text={getRowText}
+      text={(row) => select(getRowText(row))}
       onEnter={(row) => player.setState(goTo(operations[row]?.begun ?? 0, trace))}
       empty="No client operations in this run."
     />
   );
+}
+
+/** A span has a service and a name, and no outcome unless it failed. */
+const SPAN_TITLES: readonly string[] = [START, DURATION, 'Service', 'Span', 'Error'];
+
+function toSpanColumns(columns: readonly GridColumn[], phone: boolean): readonly GridColumn[] {
+  return columns.map(({ title, width }, column) => ({
+    title: SPAN_TITLES[column] ?? title,
+    width: title === CLIENT && !phone ? 'minmax(48px, 180px)' : width,
+  }));
 }
 
 type Order = Pick<GridSort, 'column' | 'down'>;
@@ -108,9 +136,15 @@ function sortOperations(
 
 function createComparator(column: string, trace: Trace): (a: Operation, b: Operation) => number {
   if (column === START) return (a, b) => a.begun - b.begun;
-  if (column === DURATION) return (a, b) => getDuration(a, trace) - getDuration(b, trace);
-  const index = SORTED_BY.findIndex((title) => title === column);
-  const words = (operation: Operation) => formatCells(operation, trace)[index] ?? '';
+  const duration = (operation: Operation) => getKnownDuration(trace, operation) ?? -1;
+  if (column === DURATION) return (a, b) => duration(a) - duration(b);
+  const index = Math.max(
+    SORTED_BY.findIndex((title) => title === column),
+    SPAN_TITLES.indexOf(column),
+  );
+  const cache = new Map<Operation, string>();
+  const words = (operation: Operation) =>
+    memoize(cache, operation, () => formatCells(operation, trace)[index] ?? '');
   return (a, b) => compareNames(words(a), words(b));
 }
 
@@ -119,24 +153,36 @@ function formatCells(operation: Operation | undefined, trace: Trace): readonly s
   const shown = displayOperation(operation, trace.data.guide?.words);
   const { begun, node, name, args } = shown;
   const isLiteral = trace.data.guide?.words?.isLiteral;
-  return [
-    formatTime(trace.at(begun)),
-    formatTime(getDuration(operation, trace)),
+  const duration = getKnownDuration(trace, operation);
+  const start = [
+    formatTraceTime(trace, trace.at(begun)),
+    duration === null ? '' : formatTime(duration),
     node,
+  ];
+  if (trace.data.annotations) {
+    const isSpan = getContent(trace.data) === 'spans';
+    const outcome = isSpan
+      ? describeFailure(operation)
+      : describeOutcome(operation, getFormatter(trace));
+    return [...start, formatRecordedCall(operation), shorten(outcome)];
+  }
+  return [
+    ...start,
     isLiteral ? formatUserCall(name, trace.event(begun).data) : `${name} ${formatArguments(args)}`,
     describeOutcome(shown, isLiteral ? getFormatter(trace) : formatResult),
   ];
 }
 
-function getDuration({ begun, ended }: Operation, trace: Trace): number {
-  return trace.at(ended) - trace.at(begun);
+function describeFailure({ outcome, error }: Operation): string {
+  if (error !== '') return `failed: ${error}`;
+  return outcome === 'fail' ? 'failed' : '';
 }
 
 function describeOutcome(
   { outcome, value, error }: Operation,
   format: typeof formatResult,
 ): string {
-  if (outcome === 'info') return `unknown: ${error}`;
-  if (outcome === 'fail') return `failed: ${error}`;
+  const reason = error === '' ? '' : `: ${error}`;
+  if (outcome !== 'ok') return `${outcome === 'fail' ? 'failed' : 'unknown'}${reason}`;
   return value === null ? 'ok' : `ok: ${format(value)}`;
 }

@@ -31,16 +31,22 @@ const STACKED = {
   stacked: true,
 } as const;
 
-export function VerdictsTable({ run: { verdicts } }: { readonly run: OpenRecording }) {
+export function VerdictsTable({ run: { verdicts, recorded } }: { readonly run: OpenRecording }) {
   const phone = useMedia(PHONE);
   const narrow = useMedia(NARROW);
   const current = useStore(player, ({ claim }) =>
     verdicts.findIndex((verdict) => verdict.claim === claim),
   );
+  const layout = phone ? STACKED : narrow ? MEDIUM : WIDE;
+  // A title states the result, which may be the opposite of the claim.
+  const hasTitles = verdicts.some(({ title }) => title);
   return (
     <Grid
       label="Verdicts"
-      {...(phone ? STACKED : narrow ? MEDIUM : WIDE)}
+      {...layout}
+      columns={layout.columns.map((one) =>
+        hasTitles && one.title === CLAIM ? { ...one, title: 'Result' } : one,
+      )}
       count={verdicts.length}
       current={current}
       keyOf={(row) => verdicts[row]?.claim ?? row}
@@ -65,7 +71,7 @@ export function VerdictsTable({ run: { verdicts } }: { readonly run: OpenRecordi
         const verdict = verdicts[row];
         if (verdict) showVerdict(verdict);
       }}
-      empty="This variant has no claims."
+      empty={recorded ? 'Nothing was checked in this recording.' : 'This variant has no claims.'}
     />
   );
 }

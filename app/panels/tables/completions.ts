@@ -13,6 +13,7 @@ import {
 } from './query.ts';
 import { formatKind } from '../../text/format-data.ts';
 import { getNodeNames } from './search.ts';
+import { hasLogicalTime } from '../../../sim-core/trace/annotations.ts';
 
 export interface Completion {
   /** The whole query after accepting the completion. */
@@ -58,7 +59,11 @@ export function getCompletions(trace: Trace, line: string, caret: number): reado
   };
   if (is === '')
     return matchKeywords(name, value).map(([one, operator]) =>
-      complete(one + operator, HINTS[one], after(operator)),
+      complete(
+        one + operator,
+        one === 'at' && hasLogicalTime(trace.data) ? 'step: at>12' : HINTS[one],
+        after(operator),
+      ),
     );
   const field = NAME_FIELDS.find((one) => one === name.toLowerCase());
   const prefix = value.replaceAll('"', '').toLowerCase();

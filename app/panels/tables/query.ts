@@ -10,6 +10,7 @@ import { nearest } from '../../../sim-core/base/nearest.ts';
 import { quoted } from '../../../sim-core/base/quoted.ts';
 import type { Micros } from '../../../sim-core/base/time.ts';
 import { EVENT_KINDS } from '../../../sim-core/trace/event.ts';
+import { STEP } from '../../../sim-core/trace/annotations.ts';
 
 /** Fields that are compared as whole names, ignoring case. */
 export const NAME_FIELDS = ['node', 'kind', 'type', 'peer', 'part', 'why', 'request'] as const;
@@ -55,12 +56,15 @@ export interface Query {
   readonly errors: readonly string[];
 }
 
-/** Parses the valid terms of a query. Never throws. */
-export function parseQuery(text: string): Query {
+/**
+ * Parses the valid terms of a query. Never throws.
+ * @param isLogical true if a time is a step number
+ */
+export function parseQuery(text: string, isLogical = false): Query {
   const terms: Term[] = [];
   const errors: string[] = [];
   for (const word of tokenize(text)) {
-    const term = parseTerm(word);
+    const term = parseTerm(word, isLogical);
     if (typeof term === 'string') errors.push(term);
     else terms.push(term);
   }
@@ -88,7 +92,7 @@ export function tokenize(line: string): readonly Token[] {
 const WORD = /^(?<minus>-?)(?<name>[a-z]*)(?<is>!=|<=|>=|=|<|>|:)(?<value>.*)$/is;
 
 /** Returns a term, or an error message. */
-function parseTerm({ text }: Token): Term | string {
+function parseTerm({ text }: Token, isLogical: boolean): Term | string {
   const { minus = '', name = '', is = '', value = '' } = WORD.exec(text)?.groups ?? {};
   if (is === '') return parseTextOrSide(text);
   const field = name.toLowerCase();
@@ -100,7 +104,7 @@ function parseTerm({ text }: Token): Term | string {
     oneOf(SIDES, field),
   ];
   if (named) return parseNameTerm(named, given);
-  if (counted) return parseNumberTerm(counted, given);
+  if (counted) return parseNumberTerm(counted, given, isLogical);
   return side ? parseSideTerm(side, given) : describeUnknownField(name);
 }
 
@@ -129,10 +133,16 @@ function parseNameTerm(field: NameField, { is, value, not }: Comparison): Term |
   return { by: 'name', field, value, not: not !== (is === '!=') };
 }
 
-function parseNumberTerm(field: NumberField, { is, value, not }: Comparison): Term | string {
-  const number = field === 'at' ? parseTime(value) : parseInteger(value);
+function parseNumberTerm(
+  field: NumberField,
+  { is, value, not }: Comparison,
+  isLogical: boolean,
+): Term | string {
+  const isTime = field === 'at' && !isLogical;
+  const parsed = isTime ? parseTime(value) : parseInteger(value);
+  const number = parsed !== null && field === 'at' && isLogical ? parsed * STEP : parsed;
   if (number !== null) return { by: 'number', field, is: not ? OPPOSITE[is] : is, value: number };
-  const expected = field === 'at' ? 'a time such as 12ms or 1.5s' : 'an integer';
+  const expected = isTime ? 'a time such as 12ms or 1.5s' : 'an integer';
   return `“${field}” must be ${expected}${value === '' ? '.' : `, not ${quoted(value)}.`}`;
 }
 

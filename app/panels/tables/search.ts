@@ -5,7 +5,7 @@
 import { unreachable } from '../../../sim-core/base/assert.ts';
 import { parseLocation } from '../../../sim-core/trace/locations.ts';
 import { quoted } from '../../../sim-core/base/quoted.ts';
-import { lightCone, relation } from '../../../sim-core/trace/causality.ts';
+import { hasLightCone, lightCone, relation } from '../../../sim-core/trace/causality.ts';
 import { EVENT_KINDS } from '../../../sim-core/trace/event.ts';
 import type { NarrowArray } from '../../../sim-core/trace/columns.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
@@ -13,6 +13,9 @@ import { openTexts } from '../../../sim-core/trace/texts.ts';
 import { describeEvent } from '../../text/sentences.ts';
 import { isShown } from '../../axis/steps.ts';
 import { isSameName, type Comparator, type Query, type NameField, type Term } from './query.ts';
+import { getContent, readText, type Annotations } from '../../../sim-core/trace/annotations.ts';
+import { isLogEdge } from '../../../sim-core/trace/relatives.ts';
+import { describeRecordedEvent } from '../../text/recorded-sentences.ts';
 
 export interface SearchRequest {
   readonly find: Query;
@@ -38,7 +41,8 @@ type Test = (event: number) => boolean;
 export function startSearch(trace: Trace, { find, all, selected }: SearchRequest): Search {
   const includesInternal = all || find.terms.some(isForInternalEvents);
   const kinds = EVENT_KINDS.map((kind) => isShown(kind, includesInternal));
-  const isCandidate: Test = (event) => kinds[trace.data.kind[event] ?? 0] ?? true;
+  const isCandidate: Test = (event) =>
+    (kinds[trace.data.kind[event] ?? 0] ?? true) && !isLogEdge(trace, event);
   const tests = compileTerms(trace, find.terms, selected);
   const found: number[] = [];
   let [among, next] = [0, 0];
@@ -79,6 +83,11 @@ export function getNodeNames({ nodes }: Trace): readonly string[] {
 
 function validateCone(term: Term & { by: 'cone' }, trace: Trace, selected: number | null) {
   const { side, of } = term;
+  const content = getContent(trace.data);
+  if (content === 'history') return `A history records no causes, so “${side}” does not apply.`;
+  if (content === 'spans' && side === 'concurrent') {
+    return 'Spans do not show concurrency. Use past for ancestors and future for descendants.';
+  }
   if (of === null && selected === null) {
     return `Select an event first, or give “${side}” an event number, as in ${side}=42.`;
   }
@@ -206,7 +215,8 @@ function matchDetails({ data }: Trace, word: number, value: string): Test {
 function coneTest(trace: Trace, term: Term & { by: 'cone' }, selected: number | null): Test {
   const { side, not } = term;
   const event = term.of ?? selected;
-  if (event === null || event >= trace.length || trace.lane(event) < 0) return () => false;
+  if (event === null || validateCone(term, trace, selected) !== null) return () => false;
+  if (event >= trace.length || !hasLightCone(trace, event)) return () => false;
   const cone = lightCone(trace, event);
   return negateIf((other) => relation(trace, cone, event, other) === side, not);
 }
@@ -216,6 +226,7 @@ function coneTest(trace: Trace, term: Term & { by: 'cone' }, selected: number | 
  * on the event's time, ordinal or cause.
  */
 function textTest(trace: Trace, words: string): Test {
+  if (trace.data.annotations) return recordedTextTest(trace, trace.data.annotations, words);
   const { kind, place, peer, type, detail, places, types } = trace.data;
   const known = new Map<number, Map<number, boolean>>();
   const hasText = (event: number) =>
@@ -229,5 +240,22 @@ function textTest(trace: Trace, words: string): Test {
     const result = same.get(row) ?? hasText(event);
     same.set(row, result);
     return result;
+  };
+}
+
+/**
+ * Returns a test on an event's uncut sentence, its trace id and its details. The details are
+ * searched as JSON text, in which `name=value` stands for a field.
+ */
+function recordedTextTest(trace: Trace, annotations: Annotations, words: string): Test {
+  const escaped = JSON.stringify(words).slice(1, -1);
+  const forms = [...new Set(['=', '":', '":"'].map((sign) => escaped.replace('=', sign)))];
+  return (index) => {
+    const details = readText(annotations.details, index).toLowerCase();
+    if (forms.some((form) => details.includes(form))) return true;
+    if (readText(annotations.trace, index).toLowerCase() === words) return true;
+    const event = trace.event(index);
+    const sentence = describeRecordedEvent(event, Infinity) ?? describeEvent(event);
+    return sentence.toLowerCase().includes(words);
   };
 }

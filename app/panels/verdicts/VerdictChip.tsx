@@ -54,6 +54,7 @@ export function VerdictChip({ run }: { readonly run: OpenRecording }) {
 /** "An update was lost", "every claim holds" or "every exercised claim holds". */
 function summariseVerdicts({ verdicts, conflict }: OpenRecording): string {
   const worst = verdicts[0];
+  if (worst?.title) return worst.title;
   if (worst?.tone === 'absent') return 'nothing went wrong';
   if (worst?.tone === 'untested') return 'no claim was exercised';
   if (!worst || worst.tone === 'holds') {

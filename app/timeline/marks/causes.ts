@@ -8,12 +8,15 @@ import type { Drawing } from '../plot/drawing.ts';
 import { between, clipX, type Polyline, type Point } from '../../canvas/geometry.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
+import { isGuessedCause } from '../../../sim-core/trace/relatives.ts';
 
 export interface CausesMark {
   /** The path in causal order, from the earliest cause to the original event. */
   readonly points: Polyline;
   /** The chain's events, each with its distance in steps from the original event. */
   readonly events: readonly (Point & { readonly event: number; readonly depth: number })[];
+  /** The segments of the path whose cause is a guess. */
+  readonly guesses: readonly Polyline[];
 }
 
 interface Causes {
@@ -22,7 +25,7 @@ interface Causes {
 
 export const causes = {
   /** Skips events on hidden lanes. */
-  layOut({ plot, causes, selection }: Drawing): CausesMark | null {
+  layOut({ plot, causes, selection, traceIndex: { trace } }: Drawing): CausesMark | null {
     if (causes.length === 0 || selection === null) return null;
     const chain = [...causes.filter((event) => event !== selection), selection];
     const events = chain.flatMap((event, depth) => {
@@ -33,7 +36,12 @@ export const causes = {
     const { left, right } = plot.area;
     const points = clipX(causalOrder, left - 20, right + 20);
     const visible = events.filter(({ x }) => x >= left && x <= right);
-    return points.length < 2 && visible.length === 0 ? null : { points, events: visible };
+    const guesses = events.flatMap((effect, index) => {
+      const cause = events[index + 1];
+      if (!cause || !isGuessedCause(trace, cause.event, effect.event)) return [];
+      return [clipX([cause, effect], left - 20, right + 20)];
+    });
+    return points.length < 2 && visible.length === 0 ? null : { points, events: visible, guesses };
   },
 
   /** Paints a line heavier than any message. Each segment has an arrowhead from cause to effect. */
@@ -42,14 +50,23 @@ export const causes = {
     const { points } = causes;
     strokePath(brush, points, { color: palette.paper, width: STYLE.rim });
     strokePath(brush, points, { color: palette.past, width: STYLE.width });
+    for (const guess of causes.guesses) {
+      strokePath(brush, guess, { color: palette.paper, width: STYLE.rim, dash: [4, 6] });
+    }
     points.slice(1).forEach((tip, i) => {
       const from = points[i];
       if (from) fillPath(brush, arrowHead(from, between(from, tip, 0.58), 13), palette.past);
     });
   },
 
-  /** Numbers the steps. 1 is the direct cause of the original event. */
+  /** Numbers the steps. 1 is the direct cause of the original event. Labels each guess. */
   paintNumbers(brush: Brush, { causes }: Causes, palette: Palette): void {
+    for (const [from, to] of causes?.guesses ?? []) {
+      if (!from || !to) continue;
+      const { x, y } = between(from, to, 0.5);
+      const label = { x, y: y - 2 * STYLE.disc, text: 'guess', align: 'center' } as const;
+      drawLabel(brush, label, { face: 'words', color: palette.past, halo: palette.paper });
+    }
     for (const { x, y, depth } of causes?.events ?? []) {
       if (depth === 0) continue;
       brush.fillStyle = palette.past;

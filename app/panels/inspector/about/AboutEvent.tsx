@@ -8,8 +8,12 @@ import { diffValues } from '../../../trace-index/difference.ts';
 import { Tree } from '../context/Tree.tsx';
 import { Fold } from '../../../controls/Fold.tsx';
 import { getFields, getFormatter, joinUnits } from '../../../text/format-data.ts';
-import { getEventDetails, type DetailGroup, type DetailRow } from './rows.ts';
+import { LongList, LongText } from '../Expandable.tsx';
+import { getRecordedDetails } from './recorded-rows.ts';
+import type { DetailGroup, DetailRow } from './rows.ts';
 import styles from './about.module.css';
+
+const FILE: DetailGroup['title'] = 'From the file';
 
 export interface AboutEventProps {
   readonly run: OpenRecording;
@@ -17,13 +21,13 @@ export interface AboutEventProps {
 }
 
 export function AboutEvent({ run, event }: AboutEventProps) {
-  const topics = useMemo(() => getEventDetails(run, event), [run, event]);
+  const topics = useMemo(() => getRecordedDetails(run, event), [run, event]);
   return topics.map((about, place) => (
     <Fold
       key={about.title}
-      name={place === 0 ? 'about' : 'operation'}
+      name={about.title === FILE ? 'file' : place === 0 ? 'about' : 'operation'}
       title={about.title}
-      defaultOpen={place === 0}
+      defaultOpen={place === 0 || about.title === FILE}
     >
       <Topic run={run} about={about} />
     </Fold>
@@ -32,22 +36,32 @@ export function AboutEvent({ run, event }: AboutEventProps) {
 
 function Topic({
   run,
-  about: { rows, data },
+  about: { title, rows, data },
 }: {
   readonly run: OpenRecording;
   readonly about: DetailGroup;
 }) {
   return (
-    <dl className={styles['about']}>
-      {rows.map((row) => (
-        <Row key={`${row.name} ${row.words}`} run={run} row={row} />
-      ))}
-      <Payload run={run} data={data} />
-    </dl>
+    <LongList items={rows}>
+      {(shown) => (
+        <dl className={styles['about']} data-file={title === FILE || undefined}>
+          {shown.map((row, place) => (
+            <Row key={`${row.name} ${place}`} run={run} row={row} />
+          ))}
+          <Payload run={run} data={data} />
+        </dl>
+      )}
+    </LongList>
   );
 }
 
-function Row({ run: { trace }, row }: { readonly run: OpenRecording; readonly row: DetailRow }) {
+function Row({
+  run: { trace, recorded },
+  row,
+}: {
+  readonly run: OpenRecording;
+  readonly row: DetailRow;
+}) {
   const { name, words, event } = row;
   const isHere = useStore(player, ({ selected }) => selected === event);
   return (
@@ -55,7 +69,11 @@ function Row({ run: { trace }, row }: { readonly run: OpenRecording; readonly ro
       <dt>{name}</dt>
       <dd>
         {event < 0 || isHere ? (
-          joinUnits(words)
+          recorded ? (
+            <LongText text={words} />
+          ) : (
+            joinUnits(words)
+          )
         ) : (
           <button type="button" onClick={() => player.setState(goTo(event, trace))}>
             {joinUnits(words)}

@@ -2,7 +2,7 @@
  * Event details as rows, for the event's message, operation or timer. A row can link to another
  * event.
  */
-import { formatTime, type Micros } from '../../../../sim-core/base/time.ts';
+import { formatTime } from '../../../../sim-core/base/time.ts';
 import { formatData as formatPacked } from '../../../../sim-core/base/packed.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { MessageSpan, Operation, TimerSpan } from '../../../../sim-core/trace/spans.ts';
@@ -19,9 +19,16 @@ import {
   formatData,
   getFields,
   formatFields,
+  getFormatter,
   formatTimerName,
 } from '../../../text/format-data.ts';
 import { findThread } from './requests.ts';
+import { formatRawFields } from '../../../text/recorded-sentences.ts';
+import {
+  formatTraceDuration,
+  formatTraceTime,
+  getKnownDuration,
+} from '../../../text/trace-time.ts';
 
 export interface DetailRow {
   readonly name: string;
@@ -32,7 +39,14 @@ export interface DetailRow {
 
 /** A group of rows, with its payload. */
 export interface DetailGroup {
-  readonly title: 'Message' | 'Operation' | 'Timer' | 'Details';
+  readonly title:
+    | 'Message'
+    | 'Operation'
+    | 'Timer'
+    | 'Details'
+    | 'Span'
+    | 'Entry'
+    | 'From the file';
   readonly rows: readonly DetailRow[];
   readonly data: Json;
 }
@@ -47,8 +61,18 @@ export function getEventDetails(run: OpenRecording, event: number): readonly Det
   return [primary, details, operation].filter((about) => about !== null);
 }
 
-function row(name: string, words: string, event = -1): DetailRow {
+export function row(name: string, words: string, event = -1): DetailRow {
   return { name, words, event };
+}
+
+function formatAt(trace: Trace, event: number): string {
+  return formatTraceTime(trace, trace.at(event));
+}
+
+/** Returns a row for the time between two events, or no row with logical time. */
+function getDurationRows(trace: Trace, name: string, from: number, until: number): DetailRow[] {
+  const duration = formatTraceDuration(trace, trace.at(until) - trace.at(from));
+  return duration === null ? [] : [row(name, duration)];
 }
 
 function getMessageDetails({ trace, spans }: OpenRecording, event: number): DetailGroup | null {
@@ -65,13 +89,9 @@ function getMessageDetails({ trace, spans }: OpenRecording, event: number): Deta
       row('to', peerPart === '' || said?.isLiteral ? peer : `${peer} (part: ${peerPart})`),
       ...(n + copy === 0 ? [] : [row('number', formatNumber(type, n, copy))]),
       ...(request === '' || said?.isLiteral ? [] : [row('request', describeRequest(trace, sent))]),
-      row('sent', formatTime(trace.at(sent)), sent),
+      row('sent', formatAt(trace, sent), sent),
       ...span.delays.map((delay) =>
-        row(
-          'delayed',
-          `${formatTime(trace.at(delay))}: ${describeReason(trace.why(delay))}`,
-          delay,
-        ),
+        row('delayed', `${formatAt(trace, delay)}: ${describeReason(trace.why(delay))}`, delay),
       ),
       ...getOutcomeRows(trace, span),
       ...others.map((other) =>
@@ -92,16 +112,22 @@ function getOutcomeRows(
   { from, until, fate: outcome }: MessageSpan,
 ): readonly DetailRow[] {
   if (until < 0) return [row('outcome', 'in flight when the run ends')];
-  const took = formatTime((trace.at(until) - trace.at(from)) as Micros);
   const name = outcome === 'delivered' ? 'arrived' : 'lost';
   const why = outcome === 'lost' ? [row('why', describeReason(trace.why(until)))] : [];
-  return [row(name, formatTime(trace.at(until)), until), ...why, row('took', took)];
+  // A file does not say when a message was lost.
+  if (outcome === 'lost' && trace.data.annotations)
+    return [row(name, 'never received', until), ...why];
+  return [
+    row(name, formatAt(trace, until), until),
+    ...why,
+    ...getDurationRows(trace, 'took', from, until),
+  ];
 }
 
 function describeOutcome(trace: Trace, { until, fate: outcome, why }: MessageSpan): string {
   if (until < 0) return 'in flight when the run ends';
   const lost = outcome === 'lost' ? `: ${describeReason(why)}` : '';
-  return `${outcome} at ${formatTime(trace.at(until))}${lost}`;
+  return `${outcome} at ${formatAt(trace, until)}${lost}`;
 }
 
 function getTimerDetails({ trace, spans }: OpenRecording, event: number): DetailGroup | null {
@@ -115,7 +141,7 @@ function getTimerDetails({ trace, spans }: OpenRecording, event: number): Detail
     title: 'Timer',
     rows: [
       row('name', formatTimerName(name, trace.data.guide?.words)),
-      row('set', formatTime(trace.at(set)), set),
+      row('set', formatAt(trace, set), set),
       ...due,
       ...getTimerEndRows(trace, span),
     ],
@@ -125,12 +151,11 @@ function getTimerDetails({ trace, spans }: OpenRecording, event: number): Detail
 
 function getTimerEndRows(trace: Trace, { set, ended }: TimerSpan): readonly DetailRow[] {
   if (ended < 0) return [row('end', 'pending when the run ends')];
-  const after = formatTime((trace.at(ended) - trace.at(set)) as Micros);
   const kind = trace.kind(ended);
   const names = { timerFired: 'fired', timerCancelled: 'cancelled' } as const;
   const name = kind === 'timerFired' || kind === 'timerCancelled' ? names[kind] : 'gone';
-  const end = row(name, formatTime(trace.at(ended)), ended);
-  return kind === 'timerFired' ? [end] : [end, row('after', after)];
+  const end = row(name, formatAt(trace, ended), ended);
+  return kind === 'timerFired' ? [end] : [end, ...getDurationRows(trace, 'after', set, ended)];
 }
 
 function getOperationDetails({ trace, spans }: OpenRecording, event: number): DetailGroup | null {
@@ -140,30 +165,31 @@ function getOperationDetails({ trace, spans }: OpenRecording, event: number): De
     ({ begun, ended }) => begun === event || ended === event || begun === thread?.begun,
   );
   if (!operation) return null;
-  const { name, args, begun, ended } = operation;
+  const { name, key, args, begun, ended } = operation;
+  const isRecorded = trace.data.annotations !== undefined;
+  const duration = getKnownDuration(trace, operation);
   const isLiteral = trace.data.guide?.words?.isLiteral;
-  const argsText = isLiteral ? formatPacked(args).slice(1, -1) : formatFields(args);
+  const argsText = isLiteral
+    ? formatPacked(args).slice(1, -1)
+    : (isRecorded ? formatRawFields : formatFields)(args);
   return {
     title: 'Operation',
     rows: [
       row('name', name),
       row('caller', getSubject(trace.event(begun))),
+      ...(isRecorded && key !== '' ? [row('key', key)] : []),
       ...(argsText === '' ? [] : [row('arguments', argsText)]),
-      row('invoked', formatTime(trace.at(begun)), begun),
-      row(outcomeName(operation), formatTime(trace.at(ended)), ended),
-      row('took', duration(trace, operation)),
+      row('invoked', formatAt(trace, begun), begun),
+      row(outcomeName(operation), formatAt(trace, ended), ended),
+      ...(duration === null ? [] : [row('took', formatTime(duration))]),
       ...getResultRows(
         displayOperation(operation, trace.data.guide?.words),
-        isLiteral ? formatPacked : formatResult,
+        isLiteral || isRecorded ? getFormatter(trace) : formatResult,
       ),
       ...(isLiteral ? [] : getThreadRows(trace, trace.event(begun).request)),
     ],
     data: null,
   };
-}
-
-function duration(trace: Trace, { begun, ended }: Operation): string {
-  return formatTime((trace.at(ended) - trace.at(begun)) as Micros);
 }
 
 function outcomeName({ outcome }: Operation): string {
@@ -185,7 +211,7 @@ function getThreadRows(trace: Trace, request: string): readonly DetailRow[] {
   const { sends, copies, executed, recalled } = thread;
   const at = (name: string, events: readonly number[]) =>
     events.map((event) =>
-      row(name, `${trace.event(event).node}, ${formatTime(trace.at(event))}`, event),
+      row(name, `${trace.event(event).node}, ${formatAt(trace, event)}`, event),
     );
   return [
     row('request', describeRequest(trace, thread.begun < 0 ? (sends[0] ?? -1) : thread.begun)),

@@ -1,0 +1,46 @@
+/** Long texts and long lists. Their start is shown, and the rest on request. */
+import { useState, type ReactNode } from 'react';
+import { formatNumber } from '../../../sim-core/base/format.ts';
+import { shorten } from '../../text/recorded-sentences.ts';
+import controls from '../../style/controls.module.css';
+
+const MAX_TEXT_LENGTH = 300;
+const PAGE_SIZE = 50;
+
+export function LongText({ text }: { readonly text: string }) {
+  const [expanded, setExpanded] = useState<string | null>(null);
+  if (text.length <= MAX_TEXT_LENGTH) return text;
+  const isWhole = expanded === text;
+  return (
+    <>
+      {isWhole ? text : shorten(text, MAX_TEXT_LENGTH / 2)}{' '}
+      <button
+        type="button"
+        className={controls['link']}
+        aria-expanded={isWhole}
+        onClick={() => setExpanded(isWhole ? null : text)}
+      >
+        {isWhole ? 'Show less' : `Show all ${formatNumber(text.length)} characters`}
+      </button>
+    </>
+  );
+}
+
+interface LongListProps<Item> {
+  readonly items: readonly Item[];
+  readonly children: (shown: readonly Item[]) => ReactNode;
+}
+
+export function LongList<Item>({ items, children }: LongListProps<Item>) {
+  const [length, setLength] = useState(PAGE_SIZE);
+  return (
+    <>
+      {children(items.slice(0, length))}
+      {items.length > length && (
+        <button type="button" className={controls['link']} onClick={() => setLength(4 * length)}>
+          … {formatNumber(items.length - length)} more
+        </button>
+      )}
+    </>
+  );
+}

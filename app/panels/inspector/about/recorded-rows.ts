@@ -1,0 +1,97 @@
+/** Event details for an annotated recording: its span or log entry, and the file's own fields. */
+import { formatTime } from '../../../../sim-core/base/time.ts';
+import { getContent, readAnnotation } from '../../../../sim-core/trace/annotations.ts';
+import {
+  findOwningSpan,
+  isGuessedCause,
+  listReceivers,
+  listSenders,
+  mapSpanTargets,
+} from '../../../../sim-core/trace/relatives.ts';
+import type { Trace } from '../../../../sim-core/trace/trace.ts';
+import type { OpenRecording } from '../../../run/open-run.ts';
+import { formatValue } from '../../../text/format-data.ts';
+import { shorten } from '../../../text/recorded-sentences.ts';
+import { describeEvent } from '../../../text/sentences.ts';
+import { formatTraceTime, getKnownDuration } from '../../../text/trace-time.ts';
+import { getEventDetails, row, type DetailGroup, type DetailRow } from './rows.ts';
+
+/** Returns the details of any event. An event without annotations has those of a simulated run. */
+export function getRecordedDetails(run: OpenRecording, event: number): readonly DetailGroup[] {
+  const { trace } = run;
+  if (!trace.data.annotations) return getEventDetails(run, event);
+  const content = getContent(trace.data);
+  const groups =
+    content === 'spans'
+      ? [group('Span', getSpanRows(run, findOwningSpan(trace, event)))]
+      : content === 'log'
+        ? [group('Entry', getEntryRows(trace, event))]
+        : getEventDetails(run, event);
+  const all = [...groups, group('From the file', getFileRows(trace, event))];
+  return all.filter(({ rows }) => rows.length > 0);
+}
+
+function group(title: DetailGroup['title'], rows: readonly DetailRow[]): DetailGroup {
+  return { title, rows, data: null };
+}
+
+function getSpanRows({ trace, spans }: OpenRecording, begun: number): readonly DetailRow[] {
+  const operation = spans.operations.find((one) => one.begun === begun);
+  if (!operation) return [];
+  const { name, node, ended, outcome, error } = operation;
+  const { span, trace: id, parent, links = [], moved } = readAnnotation(trace.data, begun);
+  const duration = getKnownDuration(trace, operation);
+  const link = (relation: string, other: number) =>
+    row(relation, `${trace.nodes[trace.lane(other)]?.name}: ${shorten(trace.type(other))}`, other);
+  return [
+    row('name', name),
+    row('service', node),
+    ...(span ? [row('kind', span)] : []),
+    row('start', formatTraceTime(trace, trace.at(begun)), begun),
+    ...(outcome === 'info' ? [] : [row('end', formatTraceTime(trace, trace.at(ended)), ended)]),
+    row('duration', duration === null ? 'not recorded' : formatTime(duration)),
+    ...(outcome === 'fail' || error !== '' ? [row('failed', error || 'no message')] : []),
+    ...(moved ? [row('moved', describeMove(moved))] : []),
+    ...(id ? [row('trace', id)] : []),
+    ...(parent === undefined ? [] : [link('parent', parent)]),
+    ...links.map((other) => link('links to', other)),
+    ...(mapSpanTargets(trace).get(begun) ?? []).map((other) =>
+      link(trace.data.annotations?.parent[other] === begun ? 'child' : 'linked from', other),
+    ),
+  ];
+}
+
+function describeMove(by: number): string {
+  const direction = by > 0 ? 'later' : 'earlier';
+  return `${formatTime(Math.abs(by))} ${direction} than logged, to correct clock skew`;
+}
+
+function getEntryRows(trace: Trace, entry: number): readonly DetailRow[] {
+  const { node, data } = trace.event(entry);
+  const link = (name: string, other: number, isGuess: boolean) =>
+    row(isGuess ? `${name} (a guess)` : name, describeEvent(trace.event(other)), other);
+  return [
+    row('host', node),
+    row('text', formatValue(data)),
+    ...listSenders(trace, entry).map((from) =>
+      link('heard from', from, isGuessedCause(trace, from, entry)),
+    ),
+    ...listReceivers(trace, entry).map((to) =>
+      link('heard by', to, isGuessedCause(trace, entry, to)),
+    ),
+  ];
+}
+
+/** An `end` adds its details to those of its `begin`. A note has its text, if that was cut. */
+function getFileRows(trace: Trace, event: number): readonly DetailRow[] {
+  const { kind, cause, data, recorded } = trace.event(event);
+  const { details = {} } = readAnnotation(trace.data, event);
+  const inherited = kind === 'end' ? readAnnotation(trace.data, cause).details : {};
+  const text = kind === 'note' && recorded?.content !== 'log' ? formatValue(data) : '';
+  return [
+    ...(shorten(text) === text ? [] : [row('text', text)]),
+    ...Object.entries({ ...inherited, ...details }).map(([name, value]) =>
+      row(name, formatValue(value)),
+    ),
+  ];
+}
