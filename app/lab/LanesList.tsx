@@ -4,7 +4,12 @@ import { arrange, player } from '../session/player.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { OpenRecording } from '../run/open-run.ts';
 import { defaultArrangement, isDefaultArrangement, type Arrangement } from '../run/arrangement.ts';
-import { showAllLanes, listLaneEdits, type LaneEdit } from '../timeline/arranging.ts';
+import {
+  showAllLanes,
+  listGroupEdits,
+  listLaneEdits,
+  type LaneEdit,
+} from '../timeline/arranging.ts';
 import styles from './lanes-list.module.css';
 import controls from '../style/controls.module.css';
 
@@ -30,6 +35,16 @@ export default function LanesList({ run: { trace } }: { readonly run: OpenRecord
         ))}
       </ul>
       <div className={styles['foot']}>
+        {listGroupEdits(lanes, trace).map(({ group, label, next }) => (
+          <button
+            key={group}
+            type="button"
+            className={controls['button']}
+            onClick={() => set(next, trace)}
+          >
+            {label}
+          </button>
+        ))}
         <button
           type="button"
           className={controls['button']}

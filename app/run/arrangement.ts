@@ -19,6 +19,8 @@ export interface ArrangedLane {
   readonly folded: boolean;
   /** Split into one lane per thread. This is independent of `folded`. */
   readonly unfolded: boolean;
+  /** Shares one row with the other merged lanes of its group. Only recordings offer this. */
+  readonly merged: boolean;
 }
 
 const FLAGS = [
@@ -26,19 +28,39 @@ const FLAGS = [
   ['pinned', 'p'],
   ['folded', 'f'],
   ['unfolded', 'u'],
+  ['merged', 'm'],
 ] as const satisfies readonly (readonly [keyof ArrangedLane, string])[];
+
+/** With more clients than this above them, the servers would start below the screen. */
+const MAX_CLIENTS_ABOVE = 10;
 
 /**
  * Returns the default arrangement. A node whose group is in `guide.unfolds` gets a lane per thread.
  */
-export function defaultArrangement({ nodes, data }: Pick<Trace, 'nodes' | 'data'>): Arrangement {
+export function defaultArrangement(trace: Pick<Trace, 'nodes' | 'data'>): Arrangement {
+  return arrangeAround(trace, []);
+}
+
+/**
+ * Returns an arrangement with these lanes first. In a recording, the other clients are merged into
+ * one row if they would push every server off the screen.
+ */
+export function arrangeAround(
+  { nodes, data }: Pick<Trace, 'nodes' | 'data'>,
+  first: readonly number[],
+): Arrangement {
   const unfolds = data.guide?.unfolds ?? [];
-  const { lanes } = plainArrangement(nodes.length);
+  const order = [...new Set([...first, ...nodes.keys()])].filter((lane) => nodes[lane]);
+  const getGroup = (lane: number): string => nodes[lane]?.group ?? '';
+  // The clients of a history are all that it shows, unless some of them were chosen.
+  const canMerge = data.annotations && (data.annotations.content !== 'history' || first.length > 0);
+  const isCrowded = order.findIndex((lane) => getGroup(lane) === 'servers') > MAX_CLIENTS_ABOVE;
   return {
-    lanes: lanes.map((one) => {
-      const group = nodes[one.lane]?.group ?? '';
-      return { ...one, unfolded: unfolds.includes(group) };
-    }),
+    lanes: order.map((lane) => ({
+      ...plainLane(lane),
+      unfolded: unfolds.includes(getGroup(lane)),
+      merged: !!canMerge && isCrowded && getGroup(lane) === 'clients' && !first.includes(lane),
+    })),
   };
 }
 
@@ -75,6 +97,6 @@ export function isDefaultArrangement(
   return writeArrangement(arrangement) === writeArrangement(defaultArrangement(trace));
 }
 
-function plainLane(lane: number): ArrangedLane {
-  return { lane, hidden: false, pinned: false, folded: false, unfolded: false };
+export function plainLane(lane: number): ArrangedLane {
+  return { lane, hidden: false, pinned: false, folded: false, unfolded: false, merged: false };
 }

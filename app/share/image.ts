@@ -27,7 +27,8 @@ import { line } from '../canvas/geometry.ts';
 import { listSteps } from '../figure/steps.ts';
 import { findStoryView } from '../run/story-view.ts';
 import { PARTING_LABEL } from '../run/parting.ts';
-import { computeGutter } from '../timeline/plot/gutter.ts';
+import { computeGutter, fitLaneNames } from '../timeline/plot/gutter.ts';
+import { getRowTitle } from '../timeline/plot/lane-names.ts';
 import { getLaneSubtitle } from '../timeline/plot/lane-subtitle.ts';
 import { withOffset } from './offset.ts';
 import { legendHeight, paintLegend, placeLegend } from './swatches.ts';
@@ -99,7 +100,7 @@ export function createImage(
       withOffset(brush, 0, diagramTop, () => {
         if (parting !== null) paintParting(brush, scene, parting, palette);
         paint(brush, scene, palette);
-        paintNames(brush, scene, listSubtitles(run, scene, playhead), palette);
+        paintNames(brush, scene, listNames(run, scene, playhead), palette);
         extras.paint(brush, palette);
         if (playhead) paintPlayhead(brush, layOutPlayhead(scene, playhead.at), palette);
       });
@@ -150,10 +151,21 @@ function layOutScene(
   return computeLayout(index, { ...frame, gutter: computeGutter(trace, WIDTH) }, shown);
 }
 
-/** Returns the second line of each lane's name, at the playhead or else at the end of the view. */
-function listSubtitles({ trace }: OpenRecording, { plot }: Scene, playhead: Player | null) {
+/** Returns each row's name, and its second line at the playhead or else at the end of the view. */
+function listNames({ trace }: OpenRecording, { plot }: Scene, playhead: Player | null) {
   const event = playhead?.stepped ?? trace.lastBefore(playhead?.at ?? plot.view.until);
-  return plot.rows.map((row) => getLaneSubtitle(trace, plot.rows, row, event));
+  const room = plot.area.left - EDGE - 6;
+  return plot.rows.map((row) => {
+    const isFitted = trace.data.annotations && row.members.length === 1;
+    const title = isFitted
+      ? (fitLaneNames(trace, WIDTH)[row.lane] ?? '')
+      : shorten(getRowTitle(row), room / CHARACTER_WIDTH.name);
+    const text = shorten(
+      getLaneSubtitle(trace, plot.rows, row, event),
+      room / CHARACTER_WIDTH.subtitle,
+    );
+    return { title: row.first ? title : '', text };
+  });
 }
 
 const CHARACTER_WIDTH = { name: 7.5, subtitle: 6 } as const;
@@ -162,13 +174,11 @@ const CHARACTER_WIDTH = { name: 7.5, subtitle: 6 } as const;
 function paintNames(
   brush: Brush,
   { plot }: Scene,
-  subtitles: readonly string[],
+  names: readonly { readonly title: string; readonly text: string }[],
   { ink, soft }: Palette,
 ): void {
-  const room = plot.area.left - EDGE - 6;
-  plot.rows.forEach(({ name, y, first, strand }, row) => {
-    const title = first ? shorten(name, room / CHARACTER_WIDTH.name) : '';
-    const text = shorten(subtitles[row] ?? '', room / CHARACTER_WIDTH.subtitle);
+  plot.rows.forEach(({ y, strand }, row) => {
+    const { title = '', text = '' } = names[row] ?? {};
     const isThread = strand !== null;
     writeAt(brush, { x: EDGE, y: isThread ? y - 18 : y, text: title, font: NAME_FONT }, ink);
     const spot = isThread ? { x: EDGE + 6, y } : { x: EDGE, y: y + 15 };

@@ -7,10 +7,12 @@ import { load } from '../page/loads.ts';
 import { OverlayBoundary } from '../failures/Section.tsx';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Arrangement } from '../run/arrangement.ts';
-import { moveLane } from './arranging.ts';
+import { listGroupEdits, moveLane } from './arranging.ts';
 import type { Scene } from './scene.ts';
 import type { Row } from './plot/plot.ts';
 import { findTerms } from '../text/terms.ts';
+import { fitLaneNames } from './plot/gutter.ts';
+import { getRowTitle } from './plot/lane-names.ts';
 import { getLaneSubtitle } from './plot/lane-subtitle.ts';
 import { useLaneDrag, type LaneDrag } from './use-lane-drag.ts';
 import styles from './lane-heads.module.css';
@@ -25,38 +27,90 @@ export interface LaneHeadsProps {
   readonly isFixed?: boolean;
   readonly arrangement: Arrangement;
   readonly onArrange: (arrangement: Arrangement) => void;
+  /** Scrolls a row into view. */
+  readonly onReveal: (row: Row) => void;
 }
 
 export function LaneHeads(props: LaneHeadsProps) {
   const { scene, trace, playhead, stepped, arrangement, onArrange } = props;
   const until = stepped ?? trace.lastBefore(playhead);
-  const { area, half, rows } = scene.plot;
+  const { area, half, rows, overflow } = scene.plot;
   const drag = useLaneDrag(rows, arrangement, onArrange);
   const list = useRestoreFocus();
   return (
-    <ol
-      ref={list}
-      className={styles['heads']}
-      style={{ width: area.left - half }}
-      aria-label="Nodes"
-      inert={props.isFixed}
+    <>
+      <ol
+        ref={list}
+        className={styles['heads']}
+        style={{ width: area.left - half, ...(overflow > 0 && { height: area.bottom }) }}
+        data-scrolls={overflow > 0 || undefined}
+        aria-label="Nodes"
+        inert={props.isFixed}
+      >
+        {rows.map((row) => (
+          <li
+            key={`${row.lane} ${row.strand ?? ''}`}
+            className={styles['row']}
+            data-folded={row.folded || undefined}
+            data-apart={(row.first && row.strand !== null) || undefined}
+            style={{ top: row.y }}
+            onFocus={() => props.onReveal(row)}
+          >
+            {row.members.length > 1 ? (
+              <GroupHead {...props} row={row} />
+            ) : (
+              row.first && <Head {...props} row={row} drag={drag} />
+            )}
+            <Subtitle row={row} text={getLaneSubtitle(trace, rows, row, until)} />
+          </li>
+        ))}
+        {drag.line !== null && (
+          <li className={styles['drop']} style={{ top: drag.line }} aria-hidden="true" />
+        )}
+      </ol>
+      <MoreLanes {...props} />
+    </>
+  );
+}
+
+/** Says how many lanes are scrolled out below, because a scroll bar may be invisible. */
+function MoreLanes({ scene: { plot }, onReveal }: LaneHeadsProps) {
+  const { rows, area } = plot;
+  const below = rows.filter(({ y }) => y > area.bottom);
+  const next = below.findLast(({ y }) => y < 2 * area.bottom - 80) ?? below[0];
+  if (!next) return null;
+  return (
+    <button
+      type="button"
+      className={styles['more']}
+      style={{ top: area.bottom }}
+      title="Scroll to the lanes below"
+      onClick={() => onReveal(next)}
     >
-      {rows.map((row) => (
-        <li
-          key={`${row.lane} ${row.strand ?? ''}`}
-          className={styles['row']}
-          data-folded={row.folded || undefined}
-          data-apart={(row.first && row.strand !== null) || undefined}
-          style={{ top: row.y }}
-        >
-          {row.first && <Head {...props} row={row} drag={drag} />}
-          <Subtitle row={row} text={getLaneSubtitle(trace, rows, row, until)} />
-        </li>
-      ))}
-      {drag.line !== null && (
-        <li className={styles['drop']} style={{ top: drag.line }} aria-hidden="true" />
-      )}
-    </ol>
+      {`↓ ${below.length} more`}
+    </button>
+  );
+}
+
+/** The header of a folded group. It unfolds the group. */
+function GroupHead({ row, trace, arrangement, onArrange }: Omit<HeadProps, 'drag'>) {
+  const unfold = (): void => {
+    const edit = listGroupEdits(arrangement, trace).find(({ group }) => group === row.group);
+    if (edit) onArrange(edit.next);
+  };
+  const title = getRowTitle(row);
+  return (
+    <button
+      type="button"
+      className={styles['head']}
+      data-lane={row.lane}
+      data-group
+      aria-expanded={false}
+      title={`Unfold ${title}`}
+      onClick={unfold}
+    >
+      <span className={styles['name']}>{title}</span>
+    </button>
   );
 }
 
@@ -75,6 +129,7 @@ function Head({ row, drag, ...props }: HeadProps) {
   const { arrangement, onArrange } = props;
   const [open, setOpen] = useState(false);
   const [[, definition] = []] = findTerms(name, props.trace.data.guide?.terms);
+  const short = fitLaneNames(props.trace, props.scene.plot.width)[lane] ?? name;
   const onKeyDown = (event: KeyboardEvent): void => {
     const by = event.altKey ? KEY_DIRECTIONS[event.key] : undefined;
     if (by === undefined) return;
@@ -91,6 +146,7 @@ function Head({ row, drag, ...props }: HeadProps) {
         data-lane={lane}
         aria-haspopup="menu"
         aria-expanded={open}
+        aria-label={short === name ? undefined : name}
         aria-description={definition}
         title={definition ? undefined : `${name}: ${LANE_KEYS}`}
         onKeyDown={onKeyDown}
@@ -99,7 +155,7 @@ function Head({ row, drag, ...props }: HeadProps) {
           if (!drag.wasMoved()) setOpen(!open);
         }}
       >
-        <LaneName name={name} />
+        <LaneName name={short} />
         {pinned && <span className={styles['pinned']} aria-label="pinned" role="img" />}
       </button>
       {definition && (

@@ -3,7 +3,7 @@ import { DropdownMenu } from 'radix-ui';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Arrangement } from '../run/arrangement.ts';
 import { findTerms } from '../text/terms.ts';
-import { listLaneEdits } from './arranging.ts';
+import { listGroupEdits, listLaneEdits } from './arranging.ts';
 import styles from './lane-heads.module.css';
 
 export interface LaneMenuProps {
@@ -15,8 +15,10 @@ export interface LaneMenuProps {
 }
 
 export default function LaneMenu({ lane, trace, arrangement, onArrange, onClose }: LaneMenuProps) {
-  const { name = '' } = trace.nodes[lane] ?? {};
+  const { name = '', group } = trace.nodes[lane] ?? {};
   const [[, definition] = []] = findTerms(name, trace.data.guide?.terms);
+  const groupEdits = listGroupEdits(arrangement, trace).filter((edit) => edit.group === group);
+  const edits = [...listLaneEdits(arrangement, lane, trace), ...groupEdits];
   return (
     <DropdownMenu.Root open modal={false} onOpenChange={(open) => !open && onClose()}>
       <DropdownMenu.Trigger asChild>
@@ -37,9 +39,9 @@ export default function LaneMenu({ lane, trace, arrangement, onArrange, onClose 
           {definition && (
             <DropdownMenu.Label className={styles['told'] ?? ''}>{definition}</DropdownMenu.Label>
           )}
-          {listLaneEdits(arrangement, lane, trace).map(({ id, label, next }) => (
+          {edits.map(({ label, next }) => (
             <DropdownMenu.Item
-              key={id}
+              key={label}
               className={styles['item'] ?? ''}
               disabled={next === null}
               onSelect={() => next && onArrange(next)}

@@ -4,10 +4,10 @@
  */
 import { lazy, Suspense, useMemo, useRef, useState, type UIEvent } from 'react';
 import { count } from '../../sim-core/base/format.ts';
-import { formatTime } from '../../sim-core/base/time.ts';
 import { AfterDiagram } from '../controls/AfterDiagram.tsx';
 import { OverlayBoundary } from '../failures/Section.tsx';
 import { load } from '../page/loads.ts';
+import { formatTraceDuration } from '../text/trace-time.ts';
 import { Caption } from './Caption.tsx';
 import { defaultArrangement } from '../run/arrangement.ts';
 import { showAllLanes } from './arranging.ts';
@@ -24,6 +24,7 @@ import { computeMinHeight } from './plot/plot.ts';
 import { Surface } from './Surface.tsx';
 import { getTraceIndex } from '../trace-index/trace-index.ts';
 import { useDisplayState } from './use-display-state.ts';
+import { useLaneScroll } from './use-lane-scroll.ts';
 import { useSize, type Size } from '../page/use-size.ts';
 import { fit } from '../axis/view.ts';
 import styles from './timeline.module.css';
@@ -33,21 +34,27 @@ export function Timeline(props: TimelineProps) {
   const { trace, spans } = props;
   const plot = useRef<HTMLDivElement>(null);
   const size = useSize(plot);
-  const traceIndex = getTraceIndex(trace, spans);
   const lanes = useMemo(() => defaultArrangement(trace), [trace]);
   const arrangement = props.arrangement ?? lanes;
   const [scrolled, setScrolled] = useState(0);
+  const onScroll = ({ currentTarget }: UIEvent): void => setScrolled(currentTarget.scrollTop);
   const hasPinned = arrangement.lanes.some(({ pinned }) => pinned);
   const logs = size && !props.isInset ? logsWidth(trace, size.width, props.inset) : 0;
-  const scene = useScene(props, size, { logs, scrolled: hasPinned ? scrolled : 0 });
-  const minHeight = computeMinHeight(traceIndex, arrangement);
+  // A recording's sheet stays in place with its axis, and the plot moves the lanes.
+  const isSticky = trace.data.annotations !== undefined && !props.inset;
+  const scene = useScene(props, size, { logs, scrolled: hasPinned || isSticky ? scrolled : 0 });
+  const minHeight = isSticky ? 0 : computeMinHeight(getTraceIndex(trace, spans), arrangement);
+  const scroller = useRef<HTMLDivElement>(null);
+  const reveal = useLaneScroll(scroller, scene?.plot ?? null, { ...props, scrolled });
   return (
     <figure className={styles.timeline}>
       {scene && props.above?.(scene.plot)}
-      <div className={styles.scroller} onScroll={(event) => setScrolled(getScrollTop(event))}>
-        <div ref={plot} className={styles.sheet} style={{ minHeight }}>
+      <div ref={scroller} className={styles.scroller} onScroll={onScroll}>
+        <div ref={plot} className={isSticky ? styles.sticky : styles.sheet} style={{ minHeight }}>
           {scene && <Surface {...props} scene={scene} title={describeDiagram(props)} />}
-          {scene && <LaneHeads {...props} scene={scene} arrangement={arrangement} />}
+          {scene && (
+            <LaneHeads {...props} scene={scene} arrangement={arrangement} onReveal={reveal} />
+          )}
           {scene && props.overlay?.(scene)}
           {scene && logs > 0 && (
             <OverlayBoundary>
@@ -60,6 +67,7 @@ export function Timeline(props: TimelineProps) {
             {scene && !props.isFixed && <FitButton {...props} timeScale={scene.plot.timeScale} />}
           </AfterDiagram>
         </div>
+        {isSticky && <div style={{ flex: `0 0 ${scene?.plot.overflow ?? 0}px` }} />}
         {size && <InsetSlot {...props} width={size.width} />}
       </div>
       {!props.isFixed && (
@@ -83,10 +91,6 @@ export function Timeline(props: TimelineProps) {
 }
 
 const LaneLogs = lazy(load(() => import('./logs/LaneLogs.tsx')));
-
-function getScrollTop({ currentTarget }: UIEvent<HTMLElement>): number {
-  return currentTarget.scrollTop;
-}
 
 function HiddenNote({
   count: lanes,
@@ -149,9 +153,11 @@ function useScene(
   ]);
 }
 
-function describeDiagram({ trace: { nodes, length, ends }, isFixed }: TimelineProps): string {
+function describeDiagram({ trace, isFixed }: TimelineProps): string {
+  const { nodes, length, ends } = trace;
   const names = nodes.map(({ name }) => name).join(', ');
-  const summary = `${length} events in ${formatTime(ends)}`;
+  const duration = formatTraceDuration(trace, ends);
+  const summary = `${length} events${duration === null ? '' : ` in ${duration}`}`;
   const alternative = isFixed ? '' : ' The event table lists them.';
   return `Space-time diagram of ${names}: ${summary}.${alternative}`;
 }

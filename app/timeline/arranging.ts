@@ -1,7 +1,8 @@
 /** Lane arrangement edits: fold, pin, move and hide. Each returns a new arrangement. */
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import type { ArrangedLane, Arrangement } from '../run/arrangement.ts';
+import { plainLane, type ArrangedLane, type Arrangement } from '../run/arrangement.ts';
 import { getStrands } from '../trace-index/strands.ts';
+import { describeGroup } from './plot/lane-names.ts';
 
 /** An action in the lane menu. */
 export interface LaneEdit {
@@ -39,6 +40,30 @@ export function listLaneEdits(arrangement: Arrangement, lane: number, trace: Tra
   ];
 }
 
+/** An action that folds a group's lanes into one row, or unfolds them. */
+export interface GroupEdit {
+  readonly group: string;
+  readonly label: string;
+  readonly next: Arrangement;
+}
+
+/** Returns an action for each group of a recording that has several visible lanes. */
+export function listGroupEdits({ lanes }: Arrangement, { nodes, data }: Trace): GroupEdit[] {
+  if (!data.annotations) return [];
+  return [...new Set(nodes.map(({ group }) => group))].flatMap((group) => {
+    const isMember = ({ lane }: ArrangedLane): boolean => nodes[lane]?.group === group;
+    const members = lanes.filter((one) => isMember(one) && !one.hidden);
+    if (members.length < 2) return [];
+    const folded = members.filter((one) => one.merged).length;
+    const merged = folded < 2;
+    const label = merged
+      ? `Fold ${describeGroup(group, members.length)} into one lane`
+      : `Unfold ${describeGroup(group, folded)}`;
+    const next = { lanes: lanes.map((one) => (isMember(one) ? { ...one, merged } : one)) };
+    return [{ group, label, next }];
+  });
+}
+
 type Flag = Exclude<keyof ArrangedLane, 'lane'>;
 
 function toggleFlag({ lanes }: Arrangement, lane: number, flag: Flag): Arrangement {
@@ -52,7 +77,12 @@ function toggleFlag({ lanes }: Arrangement, lane: number, flag: Flag): Arrangeme
 export function moveLane(arrangement: Arrangement, lane: number, by: -1 | 1): Arrangement | null {
   const peers = findPeers(arrangement, lane);
   const index = peers.indexOf(lane);
-  const other = peers[index + by];
+  // Merged lanes share a row, so a lane passes them in one move.
+  const isInner = (i: number): boolean =>
+    [i, i + by].every((one) => findLane(arrangement, peers[one] ?? -1).merged);
+  let target = index + by;
+  while (isInner(target)) target += by;
+  const other = peers[target];
   if (other === undefined) return null;
   return by === 1
     ? moveLaneBefore(arrangement, other, lane)
@@ -90,6 +120,5 @@ function canToggleHidden({ hidden }: ArrangedLane, visibleCount: number): boolea
 }
 
 function findLane({ lanes }: Arrangement, lane: number): ArrangedLane {
-  const none = { lane, hidden: false, pinned: false, folded: false, unfolded: false };
-  return lanes.find((one) => one.lane === lane) ?? none;
+  return lanes.find((one) => one.lane === lane) ?? plainLane(lane);
 }

@@ -18,6 +18,7 @@ const PRIORITY_TESTS: readonly EventHitTest[] = [
   MARKS.executions.eventAt,
   MARKS.drops.eventAt,
   MARKS.dots.eventAt,
+  MARKS.logNotes.eventAt,
   MARKS.arrows.lossAt,
   MARKS.steps.eventAt,
   MARKS.bars.eventAt,
@@ -44,7 +45,7 @@ export function hitTest(scene: Scene, point: Point, selection: number | null = n
   if (point.x < plot.area.left - HIT_RADIUS) return { on: 'plot' };
   for (const eventAt of HIT_TESTS) {
     const event = eventAt(scene, point, selection);
-    if (event !== null) return { on: 'event', event };
+    if (event !== null) return { on: 'event', event: plot.entryOf(event) };
   }
   return { on: 'plot' };
 }

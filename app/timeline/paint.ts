@@ -31,6 +31,7 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
   MARKS.causes.paint,
   MARKS.inbox.paint,
   MARKS.dots.paint,
+  MARKS.logNotes.paint,
   MARKS.batches.paint,
   MARKS.breaks.paint,
   MARKS.arrows.paintReasons,
@@ -72,7 +73,9 @@ export function paint(brush: Brush, scene: Scene, palette: Palette): void {
 
 /** Paints everything except the minimap's background, which is on a canvas below. */
 export function paintForeground(brush: Brush, scene: Scene, palette: Palette): void {
-  const { area, height } = scene.plot;
+  const { area, overflow } = scene.plot;
+  // Lanes that scroll disappear behind the axis.
+  const height = overflow > 0 ? area.bottom : scene.plot.height;
   brush.save();
   brush.beginPath();
   brush.rect(area.left - 1, 0, area.right - area.left + 2, height);

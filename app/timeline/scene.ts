@@ -25,6 +25,7 @@ import { holdings } from './marks/locks.ts';
 import { inbox } from './marks/inbox.ts';
 import { lanes } from './marks/lanes.ts';
 import { leases } from './marks/strips/leases.ts';
+import { logNotes } from './marks/log/log-notes.ts';
 import { layOutMinimap } from './marks/minimap.ts';
 import { order } from './marks/order.ts';
 import { outages } from './marks/outages.ts';
@@ -69,6 +70,7 @@ export const MARKS = {
   readRounds,
   attempts,
   captions,
+  logNotes,
   arrows,
   notes,
   bands,

@@ -6,6 +6,7 @@
  * the index for everything that overlaps the window. If there is too much, the layout asks only for
  * the longest intervals or a density profile, and the diagram says what was omitted.
  */
+import { getContent } from '../../sim-core/trace/annotations.ts';
 import { parseLocation } from '../../sim-core/trace/locations.ts';
 import type { MessageSpan, Operation, Spans } from '../../sim-core/trace/spans.ts';
 import { EVENT_KINDS, type EventKind } from '../../sim-core/trace/event.ts';
@@ -66,6 +67,8 @@ const MARKED: ReadonlySet<EventKind> = new Set<EventKind>([
   ...(['linkDown', 'linkUp', 'clock', 'slowSync'] as const),
 ]);
 const IS_MARKED = Uint8Array.from(EVENT_KINDS, (kind) => (MARKED.has(kind) ? 1 : 0));
+/** In a log, a note stands for its whole entry. */
+const IS_NOTE = Uint8Array.from(EVENT_KINDS, (kind) => (kind === 'note' ? 1 : 0));
 
 const MAX_ROWS = 5;
 
@@ -164,8 +167,9 @@ function groupMarkedEvents(
   tracks: number,
 ): Uint32Array[] {
   const { kind, place } = data;
+  const isMarked = getContent(data) === 'log' ? IS_NOTE : IS_MARKED;
   const trackAt = (event: number): number =>
-    IS_MARKED[kind[event] ?? 0] === 1 ? (trackOf[place[event] ?? 0] ?? -1) : -1;
+    isMarked[kind[event] ?? 0] === 1 ? (trackOf[place[event] ?? 0] ?? -1) : -1;
   const sizes = new Uint32Array(tracks);
   for (let event = 0; event < length; event++) {
     const track = trackAt(event);

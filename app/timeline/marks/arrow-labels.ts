@@ -3,6 +3,7 @@
  * Each arrow first gets its shortest label. It then gets the longest and largest one that still
  * has a clear place, so that a long label never costs a neighbour its own.
  */
+import { getContent } from '../../../sim-core/trace/annotations.ts';
 import { between, boxAround, crossesBox, distance, longestSegment } from '../../canvas/geometry.ts';
 import type { Label, Point, Polyline } from '../../canvas/geometry.ts';
 import { findFirst, FONT_SIZE, labelBox, textWidth } from '../../canvas/label-placer.ts';
@@ -84,6 +85,8 @@ function improveLabels(
 
 function needsLabel({ traceIndex: { trace } }: Drawing, arrow: ArrowMark): boolean {
   if (arrow.copy || arrow.fades !== null || arrow.isBackground) return false;
+  // An edge of a log has no text. The entries at its ends have.
+  if (getContent(trace.data) === 'log') return false;
   const { transport = [], polls } = trace.data.guide ?? {};
   const isMinor = transport.includes(trace.type(arrow.sent)) || (polls !== undefined && arrow.idle);
   return !isMinor || arrow.weight === 'lit' || arrow.isKey;

@@ -7,6 +7,7 @@ import { paintGlyph, type DotShape } from './glyphs.ts';
 import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
 import { before } from '../../axis/intervals.ts';
 import { getBackground } from '../../trace-index/background.ts';
+import { getContent } from '../../../sim-core/trace/annotations.ts';
 import type { EventKind } from '../../../sim-core/trace/event.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { nearest } from '../plot/nearest.ts';
@@ -142,8 +143,12 @@ function getVisibleEvents(drawing: Drawing): readonly (readonly Uint32Array[])[]
       timeScale.firstEvent(timeScale.toAxis(view.from)),
       timeScale.firstEvent(timeScale.toAxis(view.until)),
     ];
-    return rows.map(({ tracks }) =>
-      tracks.map(({ events }) => events.subarray(before(events, first), before(events, end))),
+    // The entries of a log have their own mark.
+    if (getContent(drawing.traceIndex.trace.data) === 'log') return [];
+    return rows.map(({ tracks, isOffscreen }) =>
+      (isOffscreen ? [] : tracks).map(({ events }) =>
+        events.subarray(before(events, first), before(events, end)),
+      ),
     );
   });
 }
@@ -261,6 +266,7 @@ function layOutMarkedDots(drawing: Drawing): DotMark[] {
   return [...marked].flatMap((event) => {
     const row = plot.rowOf(event);
     if (!row || trace.kind(event) === 'lose') return [];
+    if (trace.data.annotations && trace.kind(event) === 'note') return [];
     const shape = chooseShape(drawing, [event]);
     const differs = drawing.differs?.[event] === 1;
     const spot = { x: plot.xOf(event), y: row.y };

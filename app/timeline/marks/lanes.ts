@@ -20,7 +20,10 @@ export const lanes = {
     const { area } = plot;
     const left = Math.max(area.left, plot.x(0));
     const right = Math.min(area.right, plot.x(traceIndex.trace.ends));
-    return plot.rows.map((row) => ({ ...row, left, right, gaps: findLaneGaps(drawing, row.lane) }));
+    return plot.rows.map((row) => {
+      const gaps = row.members.length > 1 ? [] : findLaneGaps(drawing, row.lane);
+      return { ...row, left, right, gaps };
+    });
   },
 
   paint(brush: Brush, { lanes }: { readonly lanes: readonly LaneMark[] }, palette: Palette): void {

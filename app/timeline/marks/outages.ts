@@ -8,6 +8,7 @@ import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { findFirst, textWidth } from '../../canvas/label-placer.ts';
 import { formatDuration } from '../../text/labels.ts';
+import { formatTraceDuration } from '../../text/trace-time.ts';
 
 export interface OutageMark extends Box {
   readonly kind: Outage['kind'];
@@ -91,9 +92,10 @@ function findVisibleOutages(
 
 /** An outage that lasts until the run ends has no duration, which would suggest a recovery. */
 function listLabels({ traceIndex }: Drawing, { kind, from, until }: Outage): readonly string[] {
-  return until >= traceIndex.trace.ends
+  const duration = formatTraceDuration(traceIndex.trace, until - from, formatDuration);
+  return until >= traceIndex.trace.ends || duration === null
     ? [kind]
-    : [`${kind} ${formatDuration(until - from)}`, kind];
+    : [`${kind} ${duration}`, kind];
 }
 
 function getExtent({ plot }: Drawing, { from, until }: Outage): Pick<Box, 'left' | 'right'> {

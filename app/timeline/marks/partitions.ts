@@ -13,7 +13,7 @@ import type { Drawing } from '../plot/drawing.ts';
 import { contains, line, type Box, type Label, type Point } from '../../canvas/geometry.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { findFirst } from '../../canvas/label-placer.ts';
+import { findFirst, textWidth } from '../../canvas/label-placer.ts';
 import type { Row, Plot } from '../plot/plot.ts';
 
 export interface PartitionMark extends Box {
@@ -21,6 +21,8 @@ export interface PartitionMark extends Box {
   /** The blocked direction. */
   readonly blocks: 'both' | 'down' | 'up';
   readonly label: Label | null;
+  /** Height of the arrowheads of a one-way partition. */
+  readonly head: number;
 }
 
 interface PartitionLayer {
@@ -41,9 +43,11 @@ export const partitions = {
   layOut(drawing: Drawing): readonly PartitionMark[] {
     const strips = getStrips(drawing);
     for (const strip of strips) drawing.placer.block(strip);
+    if (drawing.plot.partitionCaption !== null) return layOutCaptioned(drawing, strips);
     const named = new Set<number>();
     return strips.map(({ partition, blocks, left, right, top, bottom }) => {
-      const mark = { event: partition.started, blocks, left, right, top, bottom, label: null };
+      const box = { left, right, top, bottom };
+      const mark = { ...box, event: partition.started, blocks, head: 6, label: null };
       if (drawing.furniture === 'bare' || named.has(partition.started)) return mark;
       if (named.size >= MAX_LABELS && drawing.plot.timeScale.axis === 'story') return mark;
       const label = placeLabel(drawing, partition.wall, mark);
@@ -86,6 +90,8 @@ export const partitions = {
 const THICKNESS = 12;
 /** On the Story axis, further partitions leave the room to the messages' labels. */
 const MAX_LABELS = 2;
+/** A caption of fewer characters would say nothing. */
+const MIN_CAPTION = 10;
 
 const cache = new WeakMap<Drawing, readonly PartitionStrip[]>();
 
@@ -126,6 +132,35 @@ export function findStripBetween(
   );
   crossed.sort((a, b) => Math.abs(a.gap + 0.5 - row) - Math.abs(b.gap + 0.5 - row));
   return crossed[0] ?? null;
+}
+
+/**
+ * Lays out a recording's partitions, whose lanes have no room for text between them. Partitions
+ * that begin together share one label in the caption line, and one strip per gap.
+ */
+function layOutCaptioned(drawing: Drawing, strips: readonly PartitionStrip[]): PartitionMark[] {
+  const { plot, placer } = drawing;
+  const starts = [...new Set(strips.map(({ from }) => from))];
+  return starts.flatMap((start, i) => {
+    const together = strips.filter(({ from }) => from === start);
+    const x = Math.max(plot.x(start), plot.area.left) + 2;
+    const end = Math.min(plot.area.right, plot.x(starts[i + 1] ?? plot.visible.until));
+    const length = Math.floor((end - x - 12) / textWidth(' ', 'words'));
+    const whole = [
+      ...new Set(together.map(({ partition }) => describePartition(partition.wall))),
+    ].join('; ');
+    const text = whole.length > length ? `${whole.slice(0, length - 1)}…` : whole;
+    const spot = { x, y: plot.partitionCaption ?? 0, align: 'left' } as const;
+    const label = length < MIN_CAPTION ? null : placer.place(text, 'words', spot);
+    const marks = new Map<string, PartitionMark>();
+    for (const { partition, gap, until, left, right, top, bottom, ...strip } of together) {
+      const other = marks.get(`${gap} ${until}`);
+      const blocks = other && other.blocks !== strip.blocks ? 'both' : strip.blocks;
+      const mark = { event: partition.started, left, right, top, bottom, head: 3, label: null };
+      marks.set(`${gap} ${until}`, { ...(other ?? mark), blocks });
+    }
+    return [...marks.values()].map((mark, number) => (number === 0 ? { ...mark, label } : mark));
+  });
 }
 
 function placeLabel(
@@ -225,17 +260,17 @@ const ARROW_SPACING = 34;
 
 /** Paints arrowheads that point in the blocked direction and touch the blocking side. */
 function paintDirection(brush: Brush, partition: PartitionMark, palette: Palette): void {
-  const { left, right, top, bottom, blocks } = partition;
+  const { left, right, top, bottom, blocks, head: size } = partition;
   const down = blocks === 'down';
-  const [from, to] = down ? [top - 7, top - 1] : [bottom + 7, bottom + 1];
+  const [from, to] = down ? [top - 1 - size, top - 1] : [bottom + 1 + size, bottom + 1];
   const count = Math.max(1, Math.floor((right - left) / ARROW_SPACING));
   const spacing = (right - left) / count;
   for (let i = 0; i < count; i++) {
     const x = left + (i + 0.5) * spacing;
     const head = [
-      { x: x - 5, y: from },
+      { x: x - (size * 5) / 6, y: from },
       { x, y: to },
-      { x: x + 5, y: from },
+      { x: x + (size * 5) / 6, y: from },
     ];
     fillPath(brush, head, palette.wall);
   }

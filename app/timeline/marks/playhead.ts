@@ -64,9 +64,9 @@ export function layOutPlayhead(
     segments: subtractGaps({ top: area.top, bottom }, findCrossedLabels(scene, x)),
     veil: isPlain ? { ...area, left } : null,
     reached: findReachedSteps(scene, x),
-    inFlight: arrows.flatMap(({ points, isBackground }) =>
-      isBackground ? [] : (inFlightPoint(points, x) ?? []),
-    ),
+    inFlight: arrows
+      .flatMap(({ points, isBackground }) => (isBackground ? [] : (inFlightPoint(points, x) ?? [])))
+      .filter(({ y }) => plot.overflow === 0 || y <= area.bottom),
     batch: at < scene.ends && x < area.right - 1 ? findBatchAt(scene, x) : null,
   };
 }

@@ -1,7 +1,9 @@
 /** Gutter: the space for lane names on the left of the diagram. */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { measureEms } from '../../canvas/label-placer.ts';
+import { memoize } from '../../page/memoize.ts';
 import { getSockets } from '../../trace-index/sockets.ts';
+import { measureName, shortenLaneNames } from './lane-names.ts';
 
 /**
  * Width of a socket state, in characters of a lane name. "REQ waiting" needs nine in its smaller
@@ -12,8 +14,23 @@ const SOCKET_CHARS = 9;
 /** Font size of a name, with an allowance for its bold type. */
 const NAME_SIZE = 15;
 
+/** Sizes in lane-heads.module.css: a name's font, and the space around a name in a recording. */
+const HEAD = { font: 13.5, phoneFont: 12, padding: 28 } as const;
+/** Room for the name of a folded group, such as "25 clients" with its arrow. */
+const GROUP_EMS = 6;
+
+const cache = new WeakMap<Trace, Map<number, readonly string[]>>();
+
+/** Returns the names of the lanes as they fit into the gutter of a diagram of this width. */
+export function fitLaneNames(trace: Trace, width: number): readonly string[] {
+  const [font, widest] = width < 600 ? [HEAD.phoneFont, 104] : [HEAD.font, 200];
+  const byFont = memoize(cache, trace, () => new Map<number, readonly string[]>());
+  return memoize(byFont, font, () => shortenLaneNames(trace, (widest - HEAD.padding) / font));
+}
+
 /** Returns a gutter width that fits the longest name, within limits. */
 export function computeGutter(trace: Trace, width: number): number {
+  if (trace.data.annotations) return computeRecordingGutter(trace, width);
   const longest = Math.max(
     getSockets(trace).length > 0 ? SOCKET_CHARS : 0,
     ...trace.nodes.map(({ name, group }) => Math.max(name.length, group.length)),
@@ -24,4 +41,9 @@ export function computeGutter(trace: Trace, width: number): number {
     isPhone ? 92 : 172,
     Math.max(56, Math.max(longest * 7.6, ...names) + (isPhone ? 24 : 30)),
   );
+}
+
+function computeRecordingGutter(trace: Trace, width: number): number {
+  const ems = Math.max(GROUP_EMS, ...fitLaneNames(trace, width).map(measureName));
+  return Math.ceil(ems * (width < 600 ? HEAD.phoneFont : HEAD.font)) + HEAD.padding;
 }

@@ -14,10 +14,13 @@ const TWO_LINE_HEIGHT = 34;
 export function getLaneSubtitle(
   trace: Trace,
   rows: readonly Row[],
-  { strand, lane, name, group, folded }: Row,
+  { strand, lane, name, group, folded, members, row: number }: Row,
   event: number,
 ): string {
   if (strand !== null) return strand === '' ? 'main' : strand;
+  // A recording names a group once, at its first lane, and only if there are others.
+  const isRepeated = rows[number - 1]?.group === group || rows.every((one) => one.group === group);
+  if (trace.data.annotations && (isRepeated || members.length > 1)) return '';
   const isTight = rows.some(({ y }, row) => y - (rows[row - 1]?.y ?? -Infinity) < TWO_LINE_HEIGHT);
   return isTight || folded ? '' : getSocketLabel(trace, lane, event) || describeRole(name, group);
 }

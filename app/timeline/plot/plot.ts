@@ -15,6 +15,8 @@ import { getTimeScale } from '../../axis/time-scale.ts';
 import { getFigure } from '../../figure/figure.ts';
 import { rowWeight, weighGaps } from './gaps.ts';
 import { getRowAssignment, type RowSpec, type RowAssignment } from './rows.ts';
+import { hasHangingBars, measureStack } from './stack.ts';
+import { getEntries } from '../../trace-index/notes.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
 import type { TimeView } from '../../axis/view.ts';
 import type { Axis, TimeScale } from '../../axis/axis.ts';
@@ -43,6 +45,12 @@ export interface Plot {
   readonly hidden: readonly number[];
   /** Scale factor for bar heights. Less than 1 when lanes are crowded. */
   readonly barScale: number;
+  /** The side of its lane on which a recording's bar rests. Null in a simulated run. */
+  readonly barSide: 'above' | 'below' | null;
+  /** Height of a recording's rows that does not fit into the area. They scroll by this much. */
+  readonly overflow: number;
+  /** The y of the line that describes a recording's partitions. */
+  readonly partitionCaption: number | null;
   /** The radius of an event's dot. */
   readonly dot: number;
   /** Top of the fault strip above the lanes. */
@@ -55,11 +63,13 @@ export interface Plot {
   at(x: number): number;
   /** Returns an event's x. Simultaneous events may have distinct positions. */
   xOf(event: number): number;
+  /** Returns the event whose mark stands for this one. In a log, that is the entry's note. */
+  entryOf(event: number): number;
   /** Returns an event's row, or null for hidden nodes and network-wide events. */
   rowOf(event: number): Row | null;
   /** Returns the row of an event's peer. */
   peerRowOf(event: number): Row | null;
-  /** Returns all rows of a node, from top to bottom. */
+  /** Returns a node's own rows, from top to bottom. A folded group's row is not one of them. */
   rowsOf(lane: number): readonly Row[];
 }
 
@@ -71,6 +81,10 @@ export interface Row extends RowSpec {
   readonly half: number;
   /** Top of the space that the row and its bars occupy. The last row has its bars below it. */
   readonly ceiling: number;
+  /** Bottom of the bars that hang below the row. */
+  readonly floor: number;
+  /** True if the row and its bars are scrolled out of the plot area. */
+  readonly isOffscreen: boolean;
 }
 
 /**
@@ -124,6 +138,12 @@ const BARS = { labelled: 1, fair: 0.8, least: 0.5 } as const;
 /** Scale factor for bars in a figure that is short of height. They still hold a label. */
 const SLIM_BARS = 0.72;
 
+/** Scale factor for a recording's bars, unless each row has `SPARE` pixels to spare. */
+const COMPACT_BARS = 18 / BAR_HEIGHT;
+const SPARE = 8;
+/** A recording's plot has a minimap if it is this high, even if its lanes scroll. */
+const MINIMAP_PLOT = 280;
+
 /** Space above the first lane and below the last, as a fraction of the gap between lanes. */
 const EDGE_FRACTION = 0.32;
 /** Half the height of a folded lane's line. */
@@ -140,7 +160,8 @@ export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
   const assignment = getRowAssignment(traceIndex, arrangement);
   const links = timeScale.axis === 'story' ? getFigure(traceIndex.trace)?.links : undefined;
   const wanted = lanesHeight(traceIndex, assignment.specs, links ? 'labelled' : 'fair');
-  const footer = layOutFooter(options, wanted);
+  const isRecording = whole && traceIndex.trace.data.annotations !== undefined;
+  const footer = isRecording ? layOutFixedFooter(options) : layOutFooter(options, wanted);
   const side = whole ? 16 : 0;
   const area = {
     left: gutter,
@@ -153,8 +174,11 @@ export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
   const maxScale = whole ? (isShort ? SLIM_BARS : 1) : 0.5;
   const lanesArea = links && whole ? { ...area, top: area.top + STEP_HEADROOM } : area;
   const weights = weighGaps(assignment, links);
-  const { rows, half, barScale } = positionRows(lanesArea, assignment.specs, weights, maxScale);
-  const visibleRows = keepPinned(rows, scrolled);
+  const { rows, ...sizes } = isRecording
+    ? stackRows(traceIndex, area, assignment.specs)
+    : positionRows(lanesArea, assignment.specs, weights, maxScale);
+  const shift = Math.min(scrolled, sizes.overflow);
+  const visibleRows = keepPinned(rows, scrolled).map((row) => row && scrollRow(row, shift, area));
   const scale = createScale(traceIndex, timeScale, view, area);
   return {
     width,
@@ -162,21 +186,21 @@ export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
     area,
     view,
     timeScale,
-    half,
-    barScale,
+    ...sizes,
+    partitionCaption: sizes.partitionCaption && sizes.partitionCaption - shift,
     ...scale,
     rows: visibleRows.filter((row) => row !== null),
     ...createRowLookup(traceIndex, assignment, visibleRows),
     hidden: assignment.hidden,
     dot: whole ? 3 : 2,
-    strip: EDGE,
+    strip: EDGE - shift,
     stop: options.hasQuestion ? scale.x(traceIndex.trace.ends) : null,
     axis: whole ? Math.floor(area.bottom + footer.verdicts) + 0.5 : null,
     minimap: footer.minimap > 0 ? minimap : null,
   };
 }
 
-type Scale = Pick<Plot, 'x' | 'at' | 'xOf' | 'visible' | 'pixel'>;
+type Scale = Pick<Plot, 'x' | 'at' | 'xOf' | 'entryOf' | 'visible' | 'pixel'>;
 
 function createScale(
   { trace }: TraceIndex,
@@ -191,10 +215,13 @@ function createScale(
     from: first < trace.length ? Math.min(view.from, trace.at(first)) : view.from,
     until: beyond > 0 ? Math.max(view.until, trace.at(beyond - 1)) : view.until,
   };
+  const entries = getEntries(trace);
+  const entryOf = (event: number): number => entries?.[event] ?? event;
   return {
+    entryOf,
     x: (at) => left + (timeScale.toAxis(at) - start) * scale,
     at: (x) => timeScale.at(start + (x - left) / scale),
-    xOf: (event) => left + (timeScale.position(event) - start) * scale,
+    xOf: (event) => left + (timeScale.position(entryOf(event)) - start) * scale,
     visible: visibleRange,
     pixel: timeScale.axis === 'physical' ? 1 / scale : 0,
   };
@@ -214,7 +241,8 @@ function createRowLookup(
   return {
     rowOf: (event) => rowAt(place[event]),
     peerRowOf: (event) => rowAt(peer[event]),
-    rowsOf: (lane) => rows.filter((row) => row !== null).filter((row) => row.lane === lane),
+    rowsOf: (lane) =>
+      rows.filter((row): row is Row => row?.lane === lane && row.members.length === 1),
   };
 }
 
@@ -228,9 +256,17 @@ function keepPinned(rows: readonly Row[], scrolled: number): readonly (Row | nul
   let number = 0;
   return rows.map((row) => {
     if (!row.pinned && row.y < edge) return null;
-    const by = row.pinned ? scrolled : 0;
-    return { ...row, row: number++, y: row.y + by, ceiling: row.ceiling + by };
+    return { ...moveRow(row, row.pinned ? scrolled : 0), row: number++ };
   });
+}
+
+function moveRow(row: Row, by: number): Row {
+  return { ...row, y: row.y + by, ceiling: row.ceiling + by, floor: row.floor + by };
+}
+
+function scrollRow(row: Row, by: number, area: Box): Row {
+  const isOffscreen = row.floor - by < -row.half || row.ceiling - by > area.bottom + LANE.least;
+  return { ...moveRow(row, -by), isOffscreen };
 }
 
 /** Returns the minimum height for the lanes and the axis. Below it, the plot scrolls. */
@@ -239,7 +275,12 @@ export function computeMinHeight(
   arrangement: Arrangement | null = null,
 ): number {
   const { specs } = getRowAssignment(traceIndex, arrangement);
-  return lanesHeight(traceIndex, specs, 'least') + VERDICT_ROW + TICK_LABELS + 2 * EDGE;
+  const lanes = traceIndex.trace.data.annotations
+    ? measureStack(traceIndex, specs, ROW_PITCH * COMPACT_BARS).height +
+      stripHeight(traceIndex) +
+      MINIMAP
+    : lanesHeight(traceIndex, specs, 'least');
+  return lanes + VERDICT_ROW + TICK_LABELS + 2 * EDGE;
 }
 
 interface Footer {
@@ -257,6 +298,12 @@ function layOutFooter({ height, furniture, isFixed }: PlotOptions, lanes: number
   return { verdicts, minimap, height: verdicts + TICK_LABELS + minimap + EDGE };
 }
 
+/** A recording's lanes scroll, so its footer does not depend on them. */
+function layOutFixedFooter({ height, isFixed }: PlotOptions): Footer {
+  const minimap = !isFixed && height >= MINIMAP_PLOT ? MINIMAP : 0;
+  return { verdicts: VERDICT_ROW, minimap, height: VERDICT_ROW + TICK_LABELS + minimap + EDGE };
+}
+
 function lanesHeight(
   traceIndex: TraceIndex,
   specs: readonly RowSpec[],
@@ -271,7 +318,28 @@ function stripHeight({ faults }: TraceIndex): number {
   return FAULT_ROW * Math.max(0, ...faults.map(({ row }) => row + 1));
 }
 
-type Rows = Pick<Plot, 'half' | 'rows' | 'barScale'>;
+type Rows = Pick<Plot, 'half' | 'rows' | 'barScale' | 'barSide' | 'overflow' | 'partitionCaption'>;
+
+/** Positions a recording's rows. Each gets an equal share of the spare height. */
+function stackRows(traceIndex: TraceIndex, area: Box, specs: readonly RowSpec[]): Rows {
+  const space = area.bottom - area.top;
+  const isRoomy = measureStack(traceIndex, specs, ROW_PITCH).height + SPARE * specs.length <= space;
+  const barScale = isRoomy ? 1 : COMPACT_BARS;
+  const { extents, height } = measureStack(traceIndex, specs, ROW_PITCH * barScale);
+  const share = Math.min(MAX_GAP, Math.max(0, space - height) / specs.length);
+  const half = Math.min(6, 3 + share / 16);
+  let y = area.top - share / 2;
+  let partitionCaption: number | null = null;
+  const rows = extents.map(({ gap, above, below, caption }, row): Row => {
+    const spec = specs[row]!;
+    y += gap + share;
+    if (caption !== null) partitionCaption = y - caption;
+    const place = { row, y, ceiling: y - above, floor: y + below, isOffscreen: false };
+    return { ...spec, ...place, half: spec.folded ? FOLDED : half };
+  });
+  const barSide = hasHangingBars(traceIndex) ? 'below' : 'above';
+  return { rows, half, barScale, barSide, overflow: Math.max(0, height - space), partitionCaption };
+}
 
 /**
  * Positions the rows in the height that the bars do not need. The outer margins are smaller than
@@ -295,9 +363,11 @@ function positionRows(
   const rows = specs.map((spec, row): Row => {
     const above = hasBarsBelow(row, specs.length) ? 0 : (barHeights[row] ?? 0) * scale;
     y += (row === 0 ? 0 : (weights[row] ?? 1) * gap) + above;
-    return { ...spec, row, y, half: spec.folded ? FOLDED : half, ceiling: y - above };
+    const place = { row, y, ceiling: y - above, floor: y, isOffscreen: false };
+    return { ...spec, ...place, half: spec.folded ? FOLDED : half };
   });
-  return { half, rows, barScale: maxScale * scale };
+  const barScale = maxScale * scale;
+  return { half, rows, barScale, barSide: null, overflow: 0, partitionCaption: null };
 }
 
 /** No messages pass below the last row, so its bars go there. */
@@ -316,13 +386,16 @@ export function getBarLevel(traceIndex: TraceIndex, { strand }: Row, operation: 
 
 /** Returns the vertical extent of a bar at this stacking level. */
 export function barBox(
-  { barScale, rows }: Plot,
-  { row, y }: Row,
+  { barScale, barSide, half, rows }: Plot,
+  { row, y, members }: Row,
   level: number,
 ): Pick<Box, 'top' | 'bottom'> {
-  const near = (BAR_LIFT + level * ROW_PITCH) * barScale;
+  if (members.length > 1) return { top: y - half - 2, bottom: y + half + 2 };
+  const near = barSide
+    ? half + level * ROW_PITCH * barScale
+    : (BAR_LIFT + level * ROW_PITCH) * barScale;
   const far = near + BAR_HEIGHT * barScale;
-  return hasBarsBelow(row, rows.length)
+  return (barSide ? barSide === 'below' : hasBarsBelow(row, rows.length))
     ? { top: y + near, bottom: y + far }
     : { top: y - far, bottom: y - near };
 }

@@ -7,6 +7,7 @@
  *     unfolded    S2  ── raft
  *                     ── jobs
  *     folded      S3
+ *     merged      25 clients       one row for the merged lanes of a group
  *     hidden                       no row: its messages are stubs
  */
 import { memoize } from '../../page/memoize.ts';
@@ -18,6 +19,8 @@ import type { TraceIndex, Track } from '../../trace-index/trace-index.ts';
 export interface RowSpec {
   /** Index of the node. */
   readonly lane: number;
+  /** The nodes in this row: only `lane`, unless the row is a folded group. */
+  readonly members: readonly number[];
   /** A thread or part of the node, or null for the whole node. */
   readonly strand: string | null;
   /** The node's name. */
@@ -63,7 +66,13 @@ function assignRows(traceIndex: TraceIndex, { lanes }: Arrangement): RowAssignme
     ...visible.filter(({ pinned }) => pinned),
     ...visible.filter((one) => !one.pinned),
   ];
-  const specs = inOrder.flatMap((lane) => createRowSpecs(traceIndex, lane));
+  const getGroup = ({ lane }: ArrangedLane) => traceIndex.trace.nodes[lane]?.group;
+  const merged = inOrder.filter((one) => one.merged && !one.pinned);
+  const specs = inOrder.flatMap((lane) => {
+    const members = merged.filter((one) => getGroup(one) === getGroup(lane));
+    if (members.length < 2 || !members.includes(lane)) return createRowSpecs(traceIndex, lane);
+    return lane === members[0] ? mergeRows(traceIndex, members) : [];
+  });
   const rowByTrack = Int16Array.from(traceIndex.tracks, (track) => {
     return specs.findIndex(({ tracks }) => tracks.includes(track));
   });
@@ -72,6 +81,15 @@ function assignRows(traceIndex: TraceIndex, { lanes }: Arrangement): RowAssignme
     rowByTrack,
     hidden: lanes.filter(({ hidden }) => hidden).map(({ lane }) => lane),
   };
+}
+
+/** Returns the one row of a folded group. Its bars lie on the lane, so they need no levels. */
+function mergeRows(traceIndex: TraceIndex, lanes: readonly ArrangedLane[]): RowSpec[] {
+  const specs = lanes.flatMap((lane) => createRowSpecs(traceIndex, lane));
+  const members = lanes.map(({ lane }) => lane);
+  const tracks = specs.flatMap((spec) => spec.tracks);
+  const shared = { members, tracks, strand: null, folded: false, bars: 0 };
+  return specs.slice(0, 1).map((spec) => ({ ...spec, ...shared }));
 }
 
 function createRowSpecs(
@@ -89,6 +107,6 @@ function createRowSpecs(
     const bars = folded ? 0 : Math.max(0, ...needed);
     const strand = isSplit ? (rowTracks[0]?.strand ?? null) : null;
     const fields = { lane, strand, name, group, folded, pinned, first: number === 0 };
-    return { ...fields, bars, tracks: rowTracks };
+    return { ...fields, members: [lane], bars, tracks: rowTracks };
   });
 }

@@ -16,6 +16,7 @@ import { figureFixtures } from './figures.ts';
 import { faultFixtures } from './faults.ts';
 import { messageFixtures } from './messages.ts';
 import { buildIndex } from './build-trace.ts';
+import { buildLog } from './recordings.ts';
 import { stateFixtures } from './states.ts';
 
 export interface Fixture {
@@ -37,6 +38,7 @@ export const FIXTURES: readonly Fixture[] = [
   ...highlightFixtures,
   ...figureFixtures,
   ...drawingFixtures,
+  { name: 'log-entries', trace: buildLog() },
 ];
 
 export function layOutFixture(fixture: Fixture): Scene {

@@ -1,5 +1,6 @@
 /** Axis layout: ticks and breaks. */
 import { formatNumber } from '../../../../sim-core/base/format.ts';
+import { hasLogicalTime, STEP } from '../../../../sim-core/trace/annotations.ts';
 import { tickStep } from 'd3-array';
 import type { Drawing } from '../../plot/drawing.ts';
 import { textWidth } from '../../../canvas/label-placer.ts';
@@ -7,6 +8,7 @@ import type { BreakMark, Tick } from '../../plot/footer.ts';
 import type { Plot } from '../../plot/plot.ts';
 import type { TimeView } from '../../../axis/view.ts';
 import { formatDuration } from '../../../text/labels.ts';
+import { formatTraceDuration, formatTraceTime } from '../../../text/trace-time.ts';
 import type { TimeScale } from '../../../axis/axis.ts';
 import { compressions } from './compressions.ts';
 
@@ -29,8 +31,8 @@ export function computeTicks(drawing: Drawing): Tick[] {
   const length = timeScale.elastic
     ? view.until - view.from
     : timeScale.toAxis(view.until) - timeScale.toAxis(view.from);
-  const unit = chooseUnit(length / count);
-  const step = tickStep(0, length / unit.micros, count);
+  const unit = chooseUnit(drawing, length / count);
+  const step = Math.max(unit.least, tickStep(0, length / unit.micros, count));
   const digits = Math.max(0, -Math.floor(Math.log10(step)));
   const ticks: Tick[] = [];
   const breaks = layOutBreaks(drawing);
@@ -38,7 +40,7 @@ export function computeTicks(drawing: Drawing): Tick[] {
     const first = Math.ceil(Math.max(0, from) / unit.micros / step);
     const last = Math.floor(until / unit.micros / step);
     for (let i = first; i <= last; i++) {
-      const text = i === 0 ? '0' : `${formatTick(i * step, digits)} ${unit.name}`;
+      const text = i === 0 ? '0' : unit.format(formatTick(i * step, digits));
       const tick = { x: snapToPixel(plot.x(i * step * unit.micros)), text };
       if (!isUnderBreak(breaks, tick)) addTick(plot, ticks, tick);
     }
@@ -69,14 +71,16 @@ function computeLogicalTicks({ traceIndex, plot }: Drawing): Tick[] {
  * Ticks of a non-linear axis: the roundest time near each evenly spaced position. The precision
  * depends on how much time lies to either side.
  */
-function computeWarpedTicks({ traceIndex, plot }: Drawing): Tick[] {
+function computeWarpedTicks(drawing: Drawing): Tick[] {
+  const { traceIndex, plot } = drawing;
   const { area, view } = plot;
-  const unit = chooseUnit((view.until - view.from) / TICKS_PER_VIEW);
+  const unit = chooseUnit(drawing, (view.until - view.from) / TICKS_PER_VIEW);
   const ticks: Tick[] = [];
   for (let x = area.left; x <= area.right; x += TICK_SPACING) {
     const [before, after] = [plot.at(x - TICK_SPACING / 3), plot.at(x + TICK_SPACING / 3)];
     const at = findRoundestTime(Math.max(0, before), Math.min(after, traceIndex.trace.ends));
-    if (at !== null && plot.x(at) >= area.left)
+    const isWhole = unit.least === 0 || (at ?? 0) % unit.micros === 0;
+    if (at !== null && isWhole && plot.x(at) >= area.left)
       addTick(plot, ticks, { x: snapToPixel(plot.x(at)), text: formatInstant(at, unit) });
   }
   return ticks;
@@ -133,38 +137,44 @@ function findBusyRanges(timeScale: TimeScale, { from, until }: TimeView): TimeVi
  * Lays out the visible breaks. Each is labelled with its duration, so that the axis does not
  * mislead.
  */
-export function layOutBreaks({ plot }: Drawing): BreakMark[] {
+export function layOutBreaks({ plot, traceIndex: { trace } }: Drawing): BreakMark[] {
   const { area, timeScale } = plot;
   return timeScale.breaks.flatMap(({ from, until }) => {
     const [left, right] = [plot.x(from), plot.x(until)];
     if (right < area.left || left > area.right) return [];
     const within = { left: Math.max(left, area.left), right: Math.min(right, area.right) };
     const middle = (within.left + within.right) / 2;
-    const text = `${formatDuration(until - from)} later`;
+    const duration = formatTraceDuration(trace, until - from, formatDuration);
+    const text = duration === null ? `to ${formatTraceTime(trace, until)}` : `${duration} later`;
     const fits = textWidth(text, 'words') + 8 < within.right - within.left;
     const label = { text, x: middle, y: (plot.axis ?? 0) + 13, align: 'center' } as const;
     return [{ ...within, label: fits && plot.axis !== null ? label : null }];
   });
 }
 
-function formatInstant(at: number, { name, micros }: Unit): string {
+function formatInstant(at: number, { format, micros }: Unit): string {
   if (at === 0) return '0';
   const [whole = '', rest = ''] = (at / micros)
     .toFixed(6)
     .replace(/\.?0+$/, '')
     .split('.');
-  return `${formatNumber(Number(whole))}${rest === '' ? '' : `.${rest}`} ${name}`;
+  return format(`${formatNumber(Number(whole))}${rest === '' ? '' : `.${rest}`}`);
 }
 
 interface Unit {
-  readonly name: string;
+  readonly format: (number: string) => string;
   readonly micros: number;
+  /** The least distance between ticks, in this unit. A step cannot be divided. */
+  readonly least: number;
 }
 
-/** Chooses seconds, milliseconds or microseconds from the tick spacing. */
-function chooseUnit(spacing: number): Unit {
-  if (spacing >= 500_000) return { name: 's', micros: 1_000_000 };
-  return spacing < 10 ? { name: 'µs', micros: 1 } : { name: 'ms', micros: 1000 };
+/** Chooses steps for logical time. Otherwise the tick spacing decides. */
+function chooseUnit({ traceIndex: { trace } }: Drawing, spacing: number): Unit {
+  if (hasLogicalTime(trace.data))
+    return { format: (step) => `step ${step}`, micros: STEP, least: 1 };
+  const [name, micros] =
+    spacing >= 500_000 ? ['s', 1_000_000] : spacing < 10 ? ['µs', 1] : ['ms', 1000];
+  return { format: (number) => `${number} ${name}`, micros, least: 0 };
 }
 
 /** Formats a tick value with the given decimals and thousands separators. */

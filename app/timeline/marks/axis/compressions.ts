@@ -1,4 +1,5 @@
 /** Compressed periods of the Story axis, each drawn as a spring in the axis with its duration. */
+import { hasLogicalTime } from '../../../../sim-core/trace/annotations.ts';
 import { drawLabel, strokePath, type Brush } from '../../../canvas/brush.ts';
 import { line } from '../../../canvas/geometry.ts';
 import { LabelPlacer } from '../../../canvas/label-placer.ts';
@@ -57,7 +58,8 @@ export const compressions = {
 /** The longest periods are labelled first. A period with no room for its label is not marked. */
 function layOutCompressions({ plot, traceIndex }: Drawing): BreakMark[] {
   const { area, view, axis, timeScale } = plot;
-  if (axis === null || !timeScale.elastic) return [];
+  // Logical time has no durations to compress.
+  if (axis === null || !timeScale.elastic || hasLogicalTime(traceIndex.trace.data)) return [];
   const placer = new LabelPlacer({ left: 0, right: plot.width, top: 0, bottom: Infinity });
   return timeScale.elastic.compressed
     .map(({ from, until }) => ({

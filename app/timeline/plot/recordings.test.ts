@@ -1,0 +1,140 @@
+import { describe, expect, it } from 'vitest';
+import type { Trace } from '../../../sim-core/trace/trace.ts';
+import { AXES } from '../../axis/axis.ts';
+import { getTimeScale } from '../../axis/time-scale.ts';
+import { fit } from '../../axis/view.ts';
+import { overlaps } from '../../canvas/geometry.ts';
+import { labelBox } from '../../canvas/label-placer.ts';
+import { arrangeAround, defaultArrangement } from '../../run/arrangement.ts';
+import { listGroupEdits } from '../arranging.ts';
+import { hitTest } from '../hit.ts';
+import { computeLayout } from '../layout.ts';
+import { getRowTitle, measureName, shortenLaneNames } from './lane-names.ts';
+import type { PlotOptions } from './plot.ts';
+import { buildIndex, buildTrace, type EventSpec } from '../testing/build-trace.ts';
+import { buildLog, buildRecording } from '../testing/recordings.ts';
+
+describe('the lanes of a recording', () => {
+  const [clients, servers] = [listNames('c', 25), listNames('n', 5)];
+  const crowd = buildRecording('messages', [...clients, ...servers], clients.flatMap(call));
+
+  it('scroll behind an axis that stays in place, up to the last of 256', () => {
+    const names = listNames('c', 256);
+    const trace = buildRecording('history', names, names.flatMap(call));
+    const { plot, bars } = layOut(trace);
+    const end = layOut(trace, { scrolled: plot.overflow }).plot;
+    expect(plot.rows.filter(({ y }) => y < plot.area.bottom).length).toBeGreaterThanOrEqual(14);
+    expect(end.axis).toBe(plot.axis);
+    expect(end.rows[0]).toMatchObject({ isOffscreen: true });
+    expect(end.rows[255]).toMatchObject({ isOffscreen: false });
+    expect(end.rows[255]!.y).toBeCloseTo(end.area.bottom - 12);
+    expect(bars[0]!.bottom - bars[0]!.top).toBeCloseTo(18);
+  });
+
+  it('fold the clients that would hide the servers, except those that come first', () => {
+    expect(listTitles(crowd, defaultArrangement(crowd))).toEqual(['25 clients', ...servers]);
+    expect(listTitles(crowd, arrangeAround(crowd, [7]))).toEqual(['c7', '24 clients', ...servers]);
+    const serversFirst = buildRecording('messages', [...servers, ...clients], call('c0', 0));
+    expect(listTitles(serversFirst, defaultArrangement(serversFirst))).toHaveLength(30);
+  });
+
+  it('unfold and fold a group, which a simulated run does not offer', () => {
+    const [unfold, fold] = listGroupEdits(defaultArrangement(crowd), crowd);
+    expect([unfold?.label, fold?.label]).toEqual([
+      'Unfold 25 clients',
+      'Fold 5 servers into one lane',
+    ]);
+    expect(listTitles(crowd, unfold!.next)).toHaveLength(30);
+    expect(listTitles(crowd, fold!.next)).toEqual(['25 clients', '5 servers']);
+    const run = buildTrace(servers, []);
+    expect(listGroupEdits(defaultArrangement(run), run)).toEqual([]);
+  });
+
+  it('have names that fit and differ', () => {
+    const threads = listNames('4711@storeThread[socket-server-', 12).map((one) => `${one},5,main]`);
+    const pods = ['a', 'b'].map((one) => `production/${one}/checkout-service-7d9f8b6c5d`);
+    expect(shorten(threads)[11]).toBe('…11…');
+    const short = shorten([...threads, ...pods, 'node0', 'node2']);
+    expect(new Set(short).size).toBe(16);
+    expect(short.slice(-2)).toEqual(['node0', 'node2']);
+    expect(Math.max(...short.map(measureName))).toBeLessThanOrEqual(8);
+  });
+
+  it('describe simultaneous partitions once, above the servers', () => {
+    const cut = (from: string, to: string): EventSpec => {
+      return { ms: 1, kind: 'partition', data: { type: 'oneWay', from: [from], to: [to] } };
+    };
+    const events = [cut('n0', 'n1'), cut('n1', 'n0'), ...call('c0', 5)];
+    const { partitions, plot } = layOut(buildRecording('messages', ['c0', ...servers], events));
+    expect(partitions).toMatchObject([{ blocks: 'both' }]);
+    const { text, y } = partitions[0]!.label!;
+    expect(text).toBe('one-way partition n0 → n1; one-way partition n1 → n0');
+    expect(y).toBeGreaterThan(plot.rows[0]!.y + 12);
+    expect(y).toBeLessThan(plot.rows[1]!.y - 12);
+  });
+});
+
+describe('a log', () => {
+  it.each(AXES)('joins its entries with unlabelled arrows on the %s axis', (axis) => {
+    const trace = buildLog();
+    const scene = layOut(trace, { axis, view: fit(getTimeScale(trace, axis)) });
+    const [from, to] = [0, 3].map((note) => scene.logNotes.find((one) => one.events[0] === note)!);
+    const { points, label } = scene.arrows[0]!;
+    expect([label, scene.dots]).toEqual([null, []]);
+    expect(Math.abs(points[0]!.x - from!.x)).toBeLessThan(6);
+    expect(Math.abs(points.at(-1)!.x - to!.x)).toBeLessThan(6);
+    const onArrow = { x: from!.x * 0.2 + to!.x * 0.8, y: from!.y * 0.2 + to!.y * 0.8 };
+    expect([from!, onArrow].map((point) => hitTest(scene, point))).toEqual([
+      { on: 'event', event: 0 },
+      { on: 'event', event: 3 },
+    ]);
+    expect(scene.ticks.length).toBeGreaterThan(0);
+    for (const { text } of scene.ticks) expect(text).toMatch(/^(?:0|step \d+|#\d+)$/);
+  });
+
+  it('folds a long log into a few marks that count every entry', () => {
+    const { logNotes } = layOut(buildEntries(3000));
+    expect(logNotes.length).toBeLessThan(60);
+    expect(logNotes.reduce((sum, { events }) => sum + events.length, 0)).toBe(3000);
+  });
+
+  it('wraps the text of each entry of a short log, without overlap', () => {
+    const { logNotes } = layOut(buildEntries(28));
+    const texts = logNotes.map(({ lines }) => lines.map(({ text }) => text).join(' '));
+    expect(texts[5]).toBe('Sending the request 10 to a peer');
+    expect(texts).not.toContain('');
+    const boxes = logNotes.flatMap(({ lines }) =>
+      lines.map((one) => labelBox(one.text, 'code', one)),
+    );
+    expect(boxes.filter((a) => boxes.some((b) => a !== b && overlaps(a, b)))).toEqual([]);
+  });
+});
+
+function layOut(trace: Trace, options: Partial<PlotOptions> = {}) {
+  const plot = { width: 1100, height: 500, gutter: 100, furniture: 'whole' } as const;
+  return computeLayout(buildIndex(trace), { ...plot, view: fit(getTimeScale(trace)), ...options });
+}
+
+function listTitles(trace: Trace, arrangement: NonNullable<PlotOptions['arrangement']>): string[] {
+  return layOut(trace, { arrangement }).plot.rows.map(getRowTitle);
+}
+
+function shorten(names: readonly string[]): readonly string[] {
+  return shortenLaneNames(buildRecording('log', names, []), 8);
+}
+
+function listNames(prefix: string, length: number): string[] {
+  return Array.from({ length }, (_, number) => `${prefix}${number}`);
+}
+
+function call(node: string, number: number): EventSpec[] {
+  return [{ ms: number + 1, kind: 'begin', node, type: 'read', data: { args: {} } }];
+}
+
+function buildEntries(length: number): Trace {
+  const events = Array.from({ length }, (_, i): EventSpec => {
+    const data = `Sending the request ${i} to a peer`;
+    return { ms: 1 + Math.floor(i / 2), kind: 'note', node: `n${i % 2}`, data };
+  });
+  return buildRecording('log', ['n0', 'n1'], events);
+}
