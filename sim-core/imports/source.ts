@@ -53,6 +53,8 @@ export interface Source {
 
 /** The user's choices. A reader ignores those that do not apply to its format. */
 export interface ImportOptions {
+  /** The name of the input to open, if the files hold several. */
+  readonly input?: string;
   /** The name of a model, or `NO_MODEL`. By default, the operations' names decide. */
   readonly model?: string;
   /** The initial value of every key that `initialByKey` does not name. */
@@ -86,11 +88,13 @@ export interface Conversion {
 
 /** The options that apply to a file, with their current values. */
 export interface Choices {
+  /** Present if the files hold several inputs, such as the runs of a `store` folder. */
+  readonly inputs?: { readonly chosen: string; readonly names: readonly string[] };
   readonly model?: ModelChoice;
   readonly parts?: PartChoice;
   /** Present if some spans need a correction, whether or not it is switched on. */
   readonly skew?: { readonly spans: number; readonly isCorrected: boolean };
-  /** Present if only a stretch of time is shown. Microseconds after the first event. */
+  /** Present for a large or long file. Microseconds after the first event. */
   readonly stretch?: { readonly from: number; readonly until: number; readonly total: number };
 }
 

@@ -3,6 +3,7 @@
  * and abandoned as soon as the output exceeds the limit.
  */
 import { Inflate, deflateSync } from 'fflate';
+import { concatenate } from '../base/bytes.ts';
 
 /**
  * DEFLATE expands a byte to at most 1,032 bytes, so one chunk exceeds the limit by at most 66 kB.
@@ -42,14 +43,4 @@ function tryPush(inflater: Inflate, piece: Uint8Array, last: boolean): boolean {
   } catch {
     return false;
   }
-}
-
-function concatenate(chunks: readonly Uint8Array[], size: number): Uint8Array {
-  const result = new Uint8Array(size);
-  let offset = 0;
-  for (const chunk of chunks) {
-    result.set(chunk, offset);
-    offset += chunk.length;
-  }
-  return result;
 }

@@ -1,18 +1,18 @@
 /** Conversion of an ordered log to a trace, with the same recorder that a run uses. */
 import type { Instant, Micros } from '../../base/time.ts';
+import { packAnnotations, type Annotation, type Annotations } from '../../trace/annotations.ts';
 import type { NodeInfo, TraceData } from '../../trace/columns.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { recordTrace, type TraceRecorder } from '../../trace/record.ts';
 import type { Fields } from '../../base/fields.ts';
 import type { Log } from './log.ts';
 import { NodeStates } from './node-states.ts';
-import type { FindEvent } from './read-verdicts.ts';
 import { completeEvent, type EventPosition } from './complete-event.ts';
 import { Defaults } from './defaults.ts';
 
 export interface OrderedLog {
   readonly nodes: readonly NodeInfo[];
-  readonly log: Log;
+  readonly log: Pick<Log, 'events' | 'causes' | 'times'>;
   /** Indices of the log's events, in order. */
   readonly order: ArrayLike<number>;
   readonly ends: Micros;
@@ -20,7 +20,8 @@ export interface OrderedLog {
 
 export interface BuiltTrace {
   readonly trace: TraceData;
-  readonly findEvent: FindEvent;
+  /** The index in the trace of each event of the log. */
+  readonly positions: Int32Array;
 }
 
 /** An error in an event that only becomes apparent once the events are ordered. */
@@ -30,7 +31,7 @@ export interface TraceError {
 }
 
 export function buildTrace({ nodes, log, order, ends }: OrderedLog): BuiltTrace | TraceError {
-  const { events, causes, times, ids } = log;
+  const { events, causes, times } = log;
   const writer = new Writer(nodes);
   const positions = new Int32Array(events.length);
   /** `send` and `begin` events, from which later events inherit fields. */
@@ -46,15 +47,25 @@ export function buildTrace({ nodes, log, order, ends }: OrderedLog): BuiltTrace 
     positions[number] = index;
   }
   const last = times[order[order.length - 1] ?? 0] ?? 0;
-  const findEvent: FindEvent = (id) => {
-    const number = ids.get(id);
-    return number === undefined ? undefined : positions[number];
-  };
-  return {
-    trace: writer.finish(order.length, Math.max(ends, last) as Instant),
-    findEvent,
-  };
+  return { trace: writer.finish(order.length, Math.max(ends, last) as Instant), positions };
 }
+
+/**
+ * Returns the trace with annotations.
+ * @param events the annotations of the log's events, which refer to each other by index in the log
+ */
+export function annotateTrace(
+  { trace, positions }: BuiltTrace,
+  header: Pick<Annotations, 'content' | 'isLogical'>,
+  events: readonly Annotation[],
+): TraceData {
+  const ordered = Array.from<unknown, Annotation>({ length: trace.length }, () => NO_ANNOTATION);
+  events.forEach((annotation, event) => (ordered[positions[event]!] = annotation));
+  const annotations = packAnnotations(header, ordered, (event) => positions[event] ?? -1);
+  return { ...trace, annotations };
+}
+
+const NO_ANNOTATION: Annotation = {};
 
 class Writer {
   private readonly recorder: TraceRecorder;

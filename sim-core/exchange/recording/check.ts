@@ -22,11 +22,21 @@ export function checkShape(shape: Shape, value: Json, onUnknownField: OnUnknownF
   for (const field in value) {
     const kind = Object.hasOwn(shape.fields, field) ? shape.fields[field] : undefined;
     if (kind === undefined) onUnknownField(describeUnknownField(shape, field));
-    else if (!kind.is(value[field] ?? null))
-      return describeWrongKind(field, kind.words, value[field]);
-    else if (shape.required.includes(field)) found++;
+    else if (kind.is(value[field] ?? null)) found += shape.required.includes(field) ? 1 : 0;
+    else if (kind.isLenient) onUnknownField(`“${field}” is not ${kind.words}`);
+    else return describeWrongKind(field, kind.words, value[field]);
   }
   return found === shape.required.length ? null : describeMissingField(shape, value);
+}
+
+/** Returns the fields that the shape has and whose values are valid. */
+export function pickValid({ fields }: Pick<Shape, 'fields'>, value: Fields): Fields {
+  const valid: Record<string, Json> = {};
+  for (const field in value) {
+    if (Object.hasOwn(fields, field) && fields[field]!.is(value[field]!))
+      valid[field] = value[field]!;
+  }
+  return valid;
 }
 
 export function describeWrongKind(field: string, words: string, value: Json | undefined): string {

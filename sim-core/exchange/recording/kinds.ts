@@ -12,6 +12,8 @@ export interface Kind {
   readonly words: string;
   readonly schema: { readonly [keyword: string]: Json };
   readonly alternative?: Alternative;
+  /** See `lenient`. */
+  readonly isLenient?: true;
   is(value: Json): boolean;
 }
 
@@ -30,7 +32,7 @@ const QUOTED_NUMBER: Alternative = {
     isText(value) && parseTimestamp(value)?.isDate === false ? parseIfFinite(value) : value,
 };
 
-const MAX_NAME_LENGTH = 200;
+export const MAX_NAME_LENGTH = 200;
 const MAX_COUNT = 0xffffffff;
 
 export const ANYTHING: Kind = { words: 'anything', schema: {}, is: () => true };
@@ -109,6 +111,20 @@ export const STATE: Kind = {
   alternative: INTEGER_AS_NAME,
   is: (value) => value === null || isText(value) || isObject(value),
 };
+
+export const NUMBER: Kind = {
+  words: 'a number',
+  schema: { type: 'number' },
+  is: (value) => typeof value === 'number',
+};
+
+/**
+ * A field that was added after version 1 was released. An older file may use its name for something
+ * else, so an invalid value is reported and ignored, like an unknown field.
+ */
+export function lenient(kind: Kind): Kind {
+  return { ...kind, isLenient: true };
+}
 
 export function oneOf(words: readonly string[]): Kind {
   return {

@@ -4,7 +4,7 @@ import { quoted } from '../../base/quoted.ts';
 import { ok, err, type Result } from '../../base/result.ts';
 import type { Evidence, EvidenceOrder } from '../../checkers/evidence.ts';
 import type { Fields } from '../../base/fields.ts';
-import { checkShape } from './check.ts';
+import { checkShape, pickValid } from './check.ts';
 import { normalize } from './normalize.ts';
 import type { Notices } from './notices.ts';
 import type { RecordedVerdict } from './recording.ts';
@@ -41,15 +41,19 @@ class Reader {
   ) {}
 
   verdict(value: Json): RecordedVerdict {
-    const fields = this.fields(VERDICT, value);
+    const { culprit: id, ...fields } = pickValid(VERDICT, this.fields(VERDICT, value));
     const { kind = 'always', premises = 1, witness = [], evidence, hoped, ...others } = fields;
-    const known = Object.entries(others).filter(([field]) => Object.hasOwn(VERDICT.fields, field));
+    const culprit = id === undefined ? undefined : this.findEvent(String(id));
+    if (id !== undefined && culprit === undefined) {
+      this.notices.ignore(this.where, `no event has the “id” of the “culprit”, ${quoted(id)}`);
+    }
     return {
       // The fields have been validated.
-      ...(Object.fromEntries(known) as unknown as Omit<RecordedVerdict, 'kind' | 'premises'>),
+      ...(others as unknown as Omit<RecordedVerdict, 'kind' | 'premises'>),
       kind: kind as RecordedVerdict['kind'],
       premises: Number(premises),
       witness: [...new Set(this.list(witness).map((id) => this.event(id)))].sort((a, b) => a - b),
+      ...(culprit === undefined ? {} : { culprit }),
       ...(hoped === true ? { hoped } : {}),
       ...(evidence === undefined ? {} : { evidence: this.evidence(evidence) }),
     };

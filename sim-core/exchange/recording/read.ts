@@ -13,7 +13,7 @@ import type { LinkKind } from '../../spec/spec.ts';
 import type { NodeInfo } from '../../trace/columns.ts';
 import { isObject, type Fields } from '../../base/fields.ts';
 import { readEventFile, type FileLayout } from '../event-file.ts';
-import { checkShape } from './check.ts';
+import { checkShape, pickValid } from './check.ts';
 import { correctClockSkew } from './clocks.ts';
 import { addImplied } from './implied.ts';
 import { readLanes } from './lanes.ts';
@@ -21,8 +21,9 @@ import { openLog, type Log } from './log.ts';
 import { normalize, normalizeHeader } from './normalize.ts';
 import { Notices } from './notices.ts';
 import { orderEvents } from './order.ts';
+import { readAnnotations, type AnnotationHeader } from './read-annotations.ts';
 import { checkEvents, type DescribePosition } from './read-events.ts';
-import { readVerdicts } from './read-verdicts.ts';
+import { readVerdicts, type FindEvent } from './read-verdicts.ts';
 import {
   FORMAT,
   MAX_RECORDING_BYTES,
@@ -44,13 +45,16 @@ export function readRecording(text: string): Result<Recording> {
   const notices = new Notices();
   const problem = checkHeader(value, notices);
   if (problem !== null) return err(problem);
-  const header = value as unknown as Header; // The header has been validated.
+  // The header has been validated.
+  const header = pickValid(HEADER, value as Fields) as unknown as Header;
   const describePosition: DescribePosition = (event) => `Event ${event}, on line ${lineOf(event)}`;
   const events = checkEvents(header.events, describePosition, notices);
   if (!events.ok) return events;
   const nodes = readLanes(header.nodes, events.value, describePosition, notices);
   if (!nodes.ok) return nodes;
-  const times = readTimes(header, events.value, describePosition, notices);
+  // A step of logical time takes one millisecond of trace time (`STEP`).
+  const timed: TimeFields = header.time === 'logical' ? { ...header, unit: 'ms' } : header;
+  const times = readTimes(timed, events.value, describePosition, notices);
   if (!times.ok) return times;
   const log = openLog(events.value, times.value, describePosition, notices);
   if (!log.ok) return log;
@@ -72,8 +76,9 @@ const LAYOUT: FileLayout = {
   values: [],
 };
 
-interface Header extends TimeFields {
+interface Header extends TimeFields, AnnotationHeader {
   readonly title?: string;
+  readonly summary?: string;
   readonly links?: LinkKind;
   readonly nodes?: readonly Json[];
   readonly verdicts?: readonly Json[];
@@ -129,16 +134,17 @@ function buildRecording({
   }
   const traced = buildTrace({ nodes, log, order: found.order, ends });
   if ('problem' in traced) return err(`${placeOf(traced.event)}: ${traced.problem}`);
-  const { trace, findEvent } = traced;
+  const findEvent: FindEvent = (id) => traced.positions[log.ids.get(id) ?? -1];
   const verdicts = readVerdicts(head.verdicts ?? [], findEvent, notices);
   if (!verdicts.ok) return verdicts;
   const measured = readMeasured(head.measured ?? [], notices);
   if (!measured.ok) return measured;
   return ok({
     title: head.title ?? '',
+    ...(head.summary ? { summary: head.summary } : {}),
     links: head.links ?? 'unordered',
     begins,
-    trace,
+    trace: readAnnotations(traced, head, log),
     verdicts: verdicts.value,
     measured: measured.value,
     notices: notices.messages(),

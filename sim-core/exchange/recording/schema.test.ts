@@ -41,8 +41,9 @@ type Schema = { readonly [keyword: string]: Json };
 
 const docs = (name: string) => new URL(`../../../docs/${name}`, import.meta.url);
 const page = readFileSync(docs('recording-format.md'), 'utf8');
-const [inFile = [], inNode = [], inEvent = [], ofCall = [], ofState = [], inVerdict = []] =
-  findTables('field');
+const [inFile = [], inNode = [], ...tables] = findTables('field');
+const [ofEvent = [], ofCall = [], ofState = [], ofAnnotation = [], inVerdict = []] = tables;
+const inEvent = [...ofEvent, ...ofAnnotation];
 
 describe('the manual', () => {
   it('starts with a valid recording', () => {

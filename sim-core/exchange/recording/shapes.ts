@@ -1,14 +1,17 @@
 /** Shapes of the objects in a recording: their fields, and which fields are required. */
 import type { FactFields } from '../../checkers/stated.ts';
+import { CONTENTS, SPAN_KINDS } from '../../trace/annotations.ts';
 import { EVENT_KINDS, type EventKind, type FactName } from '../../trace/event.ts';
 import {
   ANYTHING,
   COUNT,
   ID,
+  lenient,
   listOf,
   TIMESTAMP,
   NAME,
   NODE,
+  NUMBER,
   NUMBER_OR_NULL,
   OBJECT,
   OBJECT_OR_NULL,
@@ -43,6 +46,9 @@ export const HEADER: Shape = {
       is: (is) => is === VERSION,
     },
     title: NAME,
+    summary: lenient(TEXT),
+    content: lenient(oneOf(CONTENTS)),
+    time: lenient(oneOf(['physical', 'logical'])),
     links: oneOf(['ordered', 'fifo', 'unordered']),
     unit: oneOf(TIME_UNITS),
     begins: TIMESTAMP,
@@ -68,10 +74,12 @@ export const VERDICT: Shape = {
     claim: NAME,
     kind: oneOf(['always', 'never', 'eventually']),
     outcome: oneOf(['holds', 'violated', 'unknown']),
+    title: lenient(TEXT),
     sentence: TEXT,
     promise: TEXT,
     source: TEXT,
     witness: IDS,
+    culprit: lenient(ID),
     premises: COUNT,
     conflict: oneOf(['silent', 'noticed', 'refused']),
     hoped: BOOLEAN,
@@ -119,6 +127,21 @@ export const PART_STATE: Shape = {
   required: [],
 };
 
+/** The fields of `Annotation`, with ids in place of indices. */
+export const ANNOTATION: Pick<Shape, 'fields'> = {
+  fields: {
+    line: lenient(COUNT),
+    label: lenient(TEXT),
+    guessed: lenient(BOOLEAN),
+    moved: lenient(NUMBER),
+    span: lenient(oneOf(SPAN_KINDS)),
+    trace: lenient(TEXT),
+    parent: lenient(ID),
+    links: lenient(IDS),
+    details: lenient(OBJECT),
+  },
+};
+
 const COMMON_FIELDS = {
   at: TIMESTAMP,
   kind: oneOf(EVENT_KINDS),
@@ -135,6 +158,7 @@ const COMMON_FIELDS = {
   ...PART_STATE.fields,
   states: OBJECT,
   timers: TEXTS,
+  ...ANNOTATION.fields,
 };
 
 const PAYLOAD_FIELDS = { data: ANYTHING, why: NAME };

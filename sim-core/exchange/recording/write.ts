@@ -5,6 +5,7 @@
 import { canonical, type Json } from '../../base/json.ts';
 import { ok, err, type Result } from '../../base/result.ts';
 import { utf8Length } from '../../base/utf8.ts';
+import { getContent, hasLogicalTime, readAnnotation, STEP } from '../../trace/annotations.ts';
 import type { NodeInfo } from '../../trace/columns.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { computeSpans } from '../../trace/spans.ts';
@@ -18,15 +19,21 @@ import { StateWriter } from './write-states.ts';
 
 /** Returns the file's text, or an error if the file would be too large to read back. */
 export function writeRecording(recording: Recording): Result<string> {
-  const { title, links, begins, trace: data, verdicts, measured } = recording;
+  const { title, summary, links, begins, trace: data, verdicts, measured } = recording;
   const trace = openTrace(data);
+  const content = getContent(data);
+  const formatAt = (at: number): string =>
+    String((begins + at) / (hasLogicalTime(data) ? STEP : 1));
   const header: readonly Field[] = [
     ['format', JSON.stringify(FORMAT)],
     ['version', String(VERSION)],
     ...(title === '' ? [] : [['title', JSON.stringify(title)] as const]),
+    ...(summary ? [['summary', JSON.stringify(summary)] as const] : []),
+    ...(content === 'messages' ? [] : [['content', JSON.stringify(content)] as const]),
+    ...(hasLogicalTime(data) ? [['time', '"logical"'] as const] : []),
     ['links', JSON.stringify(links)],
-    ['begins', String(begins)],
-    ['ends', String(begins + trace.ends)],
+    ['begins', formatAt(0)],
+    ['ends', formatAt(trace.ends)],
     ['nodes', formatList(trace.nodes.map(formatNode))],
     ...listField(
       'verdicts',
@@ -38,7 +45,7 @@ export function writeRecording(recording: Recording): Result<string> {
     ),
   ];
   const lines = header.map(([name, text]) => `  "${name}": ${text},\n`).join('');
-  const events = formatEvents(trace, begins);
+  const events = formatEvents(trace, formatAt);
   const text = `{\n${lines}  "events": ${formatList(events)}\n}`;
   if (events.length === trace.length && isWithinLimit(text)) return ok(text);
   const limit = `the limit is ${MAX_RECORDING_BYTES} bytes`;
@@ -79,7 +86,7 @@ function formatShape({ fields }: Shape, value: object): string {
 }
 
 /** Serialises events until the size limit is reached. */
-function formatEvents(trace: Trace, begins: number): readonly string[] {
+function formatEvents(trace: Trace, formatAt: (at: number) => string): readonly string[] {
   const defaults = new Defaults();
   const states = new StateWriter(trace);
   const inFlight = new Set<number>();
@@ -94,8 +101,11 @@ function formatEvents(trace: Trace, begins: number): readonly string[] {
       ...serializeEvent(event, event.cause < 0 ? undefined : trace.event(event.cause), defaults),
       ...(inFlight.has(index) ? [['underway', 'true'] as const] : []),
       ...states.serialize(event),
+      ...Object.entries(readAnnotation(trace.data, index)).map(([name, value]): Field => {
+        return [name, JSON.stringify(value)];
+      }),
     ];
-    const text = `{"id":${index},"at":${begins + event.at},${formatObject(fields).slice(1)}`;
+    const text = `{"id":${index},"at":${formatAt(event.at)},${formatObject(fields).slice(1)}`;
     texts.push(text);
     room -= text.length;
   }

@@ -1,0 +1,37 @@
+/** Files that Lightcone recognises and does not draw. Each message says what to do instead. */
+
+const WRITE_RECORDING = 'write a recording, as docs/recording-format.md describes';
+
+export const REFUSALS = {
+  itf:
+    'This is an ITF trace of Quint or Apalache. It lists states, not processes and messages, so ' +
+    `arrows would be guesses. Open it in an ITF viewer, or ${WRITE_RECORDING}.`,
+  tlc:
+    'This is a TLC trace. It lists states, not processes and messages, so arrows would be ' +
+    'guesses. If the specification keeps vector clocks, put its ShiViz expression on the first ' +
+    `line and an empty line below it. Otherwise ${WRITE_RECORDING}.`,
+  'etcd-raft':
+    'This is a trace of etcd-raft, which Lightcone does not read directly. ' +
+    'docs/recording-format.md has a short script that converts it to a recording.',
+  protobuf: 'This is OTLP as protobuf. Export it as JSON, with the collector’s file exporter.',
+  'zipkin-v1': 'These spans have Zipkin’s v1 format. Download them from Zipkin’s /api/v2/trace.',
+  'console-spans':
+    'These spans come from an SDK’s console exporter, not from OTLP. Export them as OTLP JSON, ' +
+    'with the collector’s file exporter.',
+  'jepsen-results':
+    'These are the results of a Jepsen test, without its history. Open the history.edn beside ' +
+    'them, or the whole folder.',
+  'jepsen-store': 'This is Jepsen’s binary store. Open the history.edn beside it, or its folder.',
+  archive:
+    'This is an archive. Unpack it, and open its files or its folder. Plain gzip also works.',
+  lightcone:
+    'This is a run file, a course pack or an answers file of Lightcone. Drop it onto the page ' +
+    'uncompressed and without other files.',
+  empty: 'This file is empty.',
+  unknown:
+    'Lightcone does not recognise this file. It opens Jepsen histories, Maelstrom runs, spans as ' +
+    'OTLP, Jaeger or Zipkin JSON, ShiViz logs, and its own runs, histories and recordings. For ' +
+    `another log, ${WRITE_RECORDING}.`,
+} as const;
+
+export type Refusal = keyof typeof REFUSALS;
