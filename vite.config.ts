@@ -34,7 +34,7 @@ export default defineConfig({
   },
   // Scan for dependencies at start-up, including those of the Web Worker. If Vite finds a
   // dependency later, it reloads the page.
-  optimizeDeps: { entries: ['index.html', 'app/worker/worker.ts'] },
+  optimizeDeps: { entries: ['index.html', 'app/worker/{,imports/}worker.ts'] },
   build: {
     target: 'es2023',
     manifest: true,
@@ -181,7 +181,7 @@ function emitOtherLicenses(): Plugin {
   const workerPackages = [
     ...['xstate', 'acorn', 'sucrase', 'ts-interface-checker', 'lines-and-columns'],
     ...['@jridgewell/gen-mapping', '@jridgewell/sourcemap-codec', '@ts-morph/common'],
-    ...['quickjs-emscripten-core', '@jitl/quickjs-wasmfile-release-sync'],
+    ...['quickjs-emscripten-core', '@jitl/quickjs-wasmfile-release-sync', 're2js'],
   ];
   return {
     name: 'lightcone:licenses',

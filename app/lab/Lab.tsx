@@ -72,6 +72,11 @@ function FullLab({ run }: { readonly run: OpenRecording }) {
         <Busy />
         <Banners />
         <ChallengeBanner run={run} />
+        {run.recorded && (
+          <Section name="The file’s summary" about={run}>
+            <ImportBar run={run} />
+          </Section>
+        )}
       </div>
       <main className={styles['main']}>
         {hasStoryColumn && <Side side="story">{story}</Side>}
@@ -150,6 +155,10 @@ function toSizeProperties(sizes: Panels): CSSProperties {
 
 const RecordingHeader = lazyComponent(
   async () => (await import('./header/RecordingHeader.tsx')).RecordingHeader,
+  null,
+);
+const ImportBar = lazyComponent(
+  async () => (await import('../importing/ImportBar.tsx')).ImportBar,
   null,
 );
 const QuestionView = lazyComponent(

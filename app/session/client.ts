@@ -1,7 +1,6 @@
 /** Worker client. Sends requests to the simulation worker and returns promises of the responses. */
 import { unreachable } from '../../sim-core/base/assert.ts';
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
-import type { Recording } from '../../sim-core/exchange/recording/recording.ts';
 import type { ProbabilityCurve } from '../../sim-core/explore/probability.ts';
 import type { RaceReport } from '../../sim-core/explore/races.ts';
 import type { CheckRow } from '../../sim-core/lesson/check-row.ts';
@@ -44,11 +43,6 @@ export function requestLesson(scenario: string, code: string): PendingRequest<Le
 /** Finds the corrections that changed a link's run. The response is null if none did. */
 export function requestCorrection(link: ParsedLink): PendingRequest<CorrectionReport | null> {
   return sendRequest<CorrectionReport | null>((id) => ({ type: 'correction', id, ...link }));
-}
-
-/** Parses a recording off the main thread, because a large file takes a second or two. */
-export function requestRecording(file: Blob): PendingRequest<Recording> {
-  return sendRequest<Recording>((id) => ({ type: 'recording', id, file }));
 }
 
 /** Requests the state machines of every node in a run, as data. */
@@ -126,7 +120,6 @@ const CANCEL_TIMEOUT = 500;
 type ResponseValue =
   | RunPayload
   | Lesson
-  | Recording
   | Grade
   | CoverageByClaim
   | CorrectionReport
@@ -245,9 +238,6 @@ function handleResponse(response: WorkerResponse): void {
       break;
     case 'lesson':
       entry.settle(ok(response.lesson));
-      break;
-    case 'recording':
-      entry.settle(ok(response.recording));
       break;
     case 'check':
       entry.settle(ok(response.rows));

@@ -1,27 +1,31 @@
-/** Opens a recording from a file. The recording is not in the URL, so a reload discards it. */
-import type { Result } from '../../sim-core/base/result.ts';
+/** Opens files as a recording. The recording is not in the URL, so a reload discards it. */
+import type { ImportOptions } from '../../sim-core/imports/source.ts';
 import { openRecording } from '../run/open-recording.ts';
 import { arriveByLink } from './arrive.ts';
-import { requestRecording } from './client.ts';
-import { current, reportRunFailure } from './current.ts';
+import { current, reportRunFailure, showProblem } from './current.ts';
 import { NO_HISTORY } from './history.ts';
 import { player } from './player.ts';
 import { startVisit } from './protocol-store.ts';
+import { requestImport } from './recording/import-client.ts';
+import { imports } from './recording/import-state.ts';
 import { cancelRequests } from './visit.ts';
 
-/** @returns an error message if the file is invalid */
-export async function showRecording(file: File): Promise<Result<null>> {
+/** Shows the files, or an error. */
+export async function showRecording(files: readonly File[], options: ImportOptions): Promise<void> {
   cancelRequests();
-  startVisit();
+  current.setState({ pending: null });
   try {
-    const read = await requestRecording(file).answer;
-    if (!read.ok) return read;
-    const run = openRecording(read.value, file.name.replace(/\.(?:jsonl?|ndjson)$/i, ''));
+    const read = await requestImport({ files, options }, startVisit());
+    if (read === null) return;
+    if (!read.ok) return current.setState(showProblem({ sentence: read.error, links: [] }));
+    const { recording, choices } = read.value;
+    const run = openRecording(recording, files[0]?.name.replace(/\.(?:jsonl?|ndjson)$/i, '') ?? '');
+    imports.setState({ origin: { run, files, options, choices } });
     player.setState(arriveByLink(run, {}, true).player);
     current.setState({
       run,
       place: 'lab',
-      notices: read.value.notices,
+      notices: recording.notices,
       history: NO_HISTORY,
       pending: null,
       problem: null,
@@ -35,5 +39,17 @@ export async function showRecording(file: File): Promise<Result<null>> {
   } catch (error) {
     reportRunFailure(error);
   }
-  return { ok: true, value: null };
+}
+
+/**
+ * Shows the open recording's files again, with other options.
+ * @param kept the current options that still apply; by default, all of them
+ */
+export function changeImport(change: ImportOptions, kept?: readonly (keyof ImportOptions)[]): void {
+  const { origin } = imports.getState();
+  if (!origin) return;
+  const applies = ([name]: readonly [string, unknown]): boolean =>
+    kept?.some((one) => one === name) ?? true;
+  const options = Object.fromEntries(Object.entries(origin.options).filter(applies));
+  void showRecording(origin.files, { ...options, ...change });
 }

@@ -1,6 +1,9 @@
-/** File drop target. A run, recording or course that is dropped anywhere on the page is opened. */
+/** File drop target. Files and folders that are dropped anywhere on the page are opened. */
 import { useEffect, useState } from 'react';
-import { openFile } from './open-file.ts';
+import { useStore } from 'zustand';
+import { lazyComponent } from '../controls/lazy-component.tsx';
+import { imports } from '../session/recording/import-state.ts';
+import { openDrop } from './open-file.ts';
 import styles from './share.module.css';
 
 export interface DropFileProps {
@@ -11,13 +14,19 @@ export interface DropFileProps {
 export function DropFile({ framed }: DropFileProps) {
   const [over, setOver] = useState(false);
   useEffect(() => listen(framed, setOver), [framed]);
-  if (!over) return null;
+  const isReading = useStore(imports, ({ reading }) => reading !== null);
+  if (!over) return isReading && <Progress />;
   return (
     <div className={styles['drop']} role="status">
-      Drop the file to open it.
+      Drop files or a folder to open them. They stay in your browser.
     </div>
   );
 }
+
+const Progress = lazyComponent(
+  async () => (await import('./ReadingProgress.tsx')).ReadingProgress,
+  null,
+);
 
 function listen(framed: boolean, setOver: (over: boolean) => void): () => void {
   const controller = new AbortController();
@@ -39,8 +48,7 @@ function listen(framed: boolean, setOver: (over: boolean) => void): () => void {
     // The code editor opens the files that are dropped on it.
     if (event.defaultPrevented) return;
     event.preventDefault();
-    const file = event.dataTransfer?.files[0];
-    if (file && !framed) void openFile(file);
+    if (event.dataTransfer && !framed) openDrop(event.dataTransfer);
   });
   return () => controller.abort();
 }

@@ -1,28 +1,44 @@
-/** Button that opens a file picker for a run. */
-import { useRef } from 'react';
-import { openFile } from './open-file.ts';
+/** Buttons that open a picker for files or for a folder. */
+import { useRef, type ChangeEvent } from 'react';
+import { openFiles } from './open-file.ts';
+import styles from './share.module.css';
 import controls from '../style/controls.module.css';
 
 export function OpenFile() {
-  const field = useRef<HTMLInputElement>(null);
+  const files = useRef<HTMLInputElement>(null);
+  const folder = useRef<HTMLInputElement>(null);
   return (
     <>
-      <button type="button" className={controls['button']} onClick={() => field.current?.click()}>
+      <button
+        type="button"
+        className={controls['button']}
+        title="A run, a Jepsen history, OpenTelemetry spans or a ShiViz log"
+        onClick={() => files.current?.click()}
+      >
         Open a file
       </button>
-      <input
-        ref={field}
-        type="file"
-        accept=".json,.jsonl,.ndjson,application/json"
-        aria-label="Run file"
-        hidden
-        onChange={({ target }) => {
-          const [file] = target.files ?? [];
-          if (file) void openFile(file);
-          // Reset, so that the same file can be chosen again.
-          target.value = '';
-        }}
-      />
+      <button
+        type="button"
+        className={`${controls['button']} ${styles['folder']}`}
+        title="The folder of a Maelstrom or Jepsen run"
+        onClick={() => folder.current?.click()}
+      >
+        Open a folder
+      </button>
+      <input ref={files} type="file" multiple aria-label="Run file" hidden onChange={open} />
+      <input ref={folder} type="file" {...FOLDER} aria-label="Run folder" hidden onChange={open} />
     </>
   );
+}
+
+/** React's types lack this attribute, which all browsers support. */
+const FOLDER = { webkitdirectory: '' };
+
+function open({ target }: ChangeEvent<HTMLInputElement>): void {
+  const files = [...(target.files ?? [])].map((file) => {
+    return file.webkitRelativePath ? new File([file], file.webkitRelativePath) : file;
+  });
+  if (files.length > 0) void openFiles(files);
+  // Reset, so that the same file can be chosen again.
+  target.value = '';
 }

@@ -1,14 +1,29 @@
-/** Opens a dropped or chosen file. The format detection code is loaded on first use. */
+/** Opens dropped or chosen files. The format detection code is loaded on first use. */
+import type { ImportOptions } from '../../sim-core/imports/source.ts';
 import { load } from '../page/loads.ts';
 import { reportRunFailure } from '../session/current.ts';
 
-export async function openFile(file: File): Promise<void> {
+/** A file's name may be a path. */
+export async function openFiles(
+  files: readonly File[],
+  options: ImportOptions = {},
+): Promise<void> {
   try {
-    const open = await fetchOpener();
-    await open(file);
+    const { openByFormat } = await fetchOpener();
+    await openByFormat(files, options);
   } catch (error) {
     reportRunFailure(error);
   }
 }
 
-const fetchOpener = load(async () => (await import('./opener.ts')).openByFormat);
+/** Must be called during the drop event, because the browser withdraws the data afterwards. */
+export function openDrop({ files, items }: DataTransfer): void {
+  const entries = [...items].flatMap((item) => item.webkitGetAsEntry() ?? []);
+  if (!entries.some(({ isDirectory }) => isDirectory)) return void openFiles([...files]);
+  load(async () => (await import('./dropped-files.ts')).listDroppedFiles(entries))().then(
+    openFiles,
+    reportRunFailure,
+  );
+}
+
+const fetchOpener = load(() => import('./opener.ts'));

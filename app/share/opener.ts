@@ -1,8 +1,12 @@
-/** File import. Detects and opens a run, a recording, a course or a student's answers. */
+/**
+ * Opens a run, a course or a student's answers. Recordings and other tools' files go to the worker
+ * that reads them.
+ */
 import { detectBomEncoding } from '../../sim-core/base/encoding.ts';
 import { startsWithQuestion, writeLink, type ParsedLink } from '../../sim-core/spec/link.ts';
 import { MAX_RUN_FILE_SIZE } from '../../sim-core/spec/write-run-file.ts';
 import { err, type Result } from '../../sim-core/base/result.ts';
+import type { ImportOptions } from '../../sim-core/imports/source.ts';
 import { MAX_SUBMISSION_SIZE } from '../../sim-core/teaching/submission.ts';
 import { MAX_PACK_SIZE } from '../../sim-core/teaching/pack.ts';
 import { load } from '../page/loads.ts';
@@ -10,10 +14,14 @@ import { current, reportRunFailure, showProblem } from '../session/current.ts';
 import { showRecording } from '../session/show-recording.ts';
 import { followFile } from '../session/visit.ts';
 
-/** Opens the file's content, or shows an error. */
-export async function openByFormat(given: File): Promise<void> {
-  const file = await toUtf8(given);
-  const opened = await (await chooseHandler(file))(file);
+/** Opens the files' content, or shows an error. */
+export async function openByFormat(files: readonly File[], options: ImportOptions): Promise<void> {
+  const [first] = files;
+  const isSmall = first !== undefined && files.length === 1 && first.size <= 2 * MAX_READ_BYTES;
+  const file = isSmall ? await toUtf8(first) : first;
+  const handler = file && files.length === 1 ? await chooseHandler(file) : null;
+  if (!file || !handler) return showRecording(files, options);
+  const opened = await handler(file);
   if (opened.ok) return;
   const gallery = { title: 'See all lessons', href: '#/' };
   current.setState(showProblem({ sentence: opened.error, links: [gallery] }));
@@ -26,21 +34,20 @@ async function toUtf8(file: File): Promise<File> {
   return new File([new TextDecoder(encoding).decode(await file.arrayBuffer())], file.name);
 }
 
-/** Chooses a handler by the format name in the file. */
-async function chooseHandler(file: File): Promise<(file: File) => Promise<Result<unknown>>> {
+type Handler = (file: File) => Promise<Result<unknown>>;
+
+/** Chooses a handler by the format name in the file. Returns null for all other files. */
+async function chooseHandler(file: File): Promise<Handler | null> {
   const isLarge = file.size > MAX_READ_BYTES;
   const text = await (isLarge ? sliceEnds(file) : file).text();
-  const format = /"lightcone-(recording|pack|answers|run)"/.exec(text)?.[1];
+  const format = /"format"\s*:\s*"\s*lightcone-(\w+)\s*"/i.exec(text)?.[1]?.toLowerCase();
   if (format === 'pack' || format === 'answers' || format === 'run') {
     if (isLarge) return async () => err(tooLarge(format, file.size));
     return format === 'run' ? followRun : followCourse;
   }
-  // JSON Lines and bare lists of events need not name their format.
-  const hasEvents = /"at"\s*:/.test(text) && /"kind"\s*:/.test(text);
-  const isLog = hasEvents || /\.(?:jsonl|ndjson)$/i.test(file.name);
-  return format === 'recording' || isLog || file.size > MAX_RUN_FILE_SIZE
-    ? showRecording
-    : followRun;
+  // The reader of run files explains a missing or misspelt format.
+  const isRun = format !== 'recording' && /"spec"\s*:\s*\{[^{}]*"scenario"/.test(text);
+  return isRun && file.size <= MAX_RUN_FILE_SIZE ? followRun : null;
 }
 
 /** Size limit in bytes for files other than recordings, at three bytes per character. */

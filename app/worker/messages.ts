@@ -1,5 +1,4 @@
 /** Messages between the page and the worker. All of them are plain data. */
-import type { Recording } from '../../sim-core/exchange/recording/recording.ts';
 import type { TraceData } from '../../sim-core/trace/columns.ts';
 import type { Measurement } from '../../sim-core/checkers/measure.ts';
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
@@ -79,8 +78,6 @@ export type WorkerRequest =
     }
   /** The corrections that changed the run of this link, and a seed that shows the bug. */
   | ({ readonly type: 'correction'; readonly id: number } & ParsedLink)
-  /** Parses a recording file. */
-  | { readonly type: 'recording'; readonly id: number; readonly file: Blob }
   /** Grades an attempt at a challenge. */
   | { readonly type: 'grade'; readonly id: number; readonly attempt: ChallengeAnswer }
   /** A search, which responds in chunks. It runs in a dedicated worker. */
@@ -113,7 +110,6 @@ export type WorkerResponse =
   | { readonly type: 'samples'; readonly id: number; readonly endings: SeedSamples }
   | { readonly type: 'races'; readonly id: number; readonly report: RaceReport }
   | { readonly type: 'probability'; readonly id: number; readonly report: ProbabilityCurve }
-  | { readonly type: 'recording'; readonly id: number; readonly recording: Recording }
   | { readonly type: 'machines'; readonly id: number; readonly machines: readonly NodeMachine[] }
   | { readonly type: 'coverage'; readonly id: number; readonly coverage: CoverageByClaim }
   | { readonly type: 'steps'; readonly id: number; readonly steps: readonly ExplainedStep[] }

@@ -24,7 +24,7 @@ function awaitCode(port: MessagePort, load: Loader): void {
     const throttled = throttleProgress(port);
     port.onmessage = (event) => throttled.onmessage?.(event);
     serve(throttled, async (request) => {
-      assert(request.type !== 'recording' && request.type !== 'grade', 'a request has a scenario');
+      assert(request.type !== 'grade', 'a request has a scenario');
       const scenario = await (loading ??= loadScenario(data, load));
       if (scenario.ok) return createWork(request, [scenario.value]);
       const { error } = scenario;

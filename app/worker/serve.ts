@@ -25,7 +25,7 @@ export type Work = Iterator<WorkerResponse>;
 export type WorkRequest = Exclude<WorkerRequest, { type: 'stop' }>;
 
 /** A request about a scenario. */
-export type ScenarioRequest = Exclude<WorkRequest, { type: 'recording' | 'grade' }>;
+export type ScenarioRequest = Exclude<WorkRequest, { type: 'grade' }>;
 
 /** @param loadWork loads the modules that a request needs, and returns its work */
 export function serve(port: Port, loadWork: (request: WorkRequest) => Promise<Work>): void {
@@ -89,7 +89,7 @@ function getTransferables(response: WorkerResponse): readonly ArrayBufferLike[] 
   if (response.type === 'run') return getBuffers(response.run.trace);
   if (response.type === 'grade')
     return response.grade.shownBy ? getBuffers(response.grade.shownBy.trace) : [];
-  return response.type === 'recording' ? getBuffers(response.recording.trace) : [];
+  return [];
 }
 
 /** Larger modules that the first diagram does not need are loaded on first use. */

@@ -3,7 +3,6 @@
  * no content security policy, so it must never load a user's protocol (see `app/sandbox/`).
  */
 import { loadScenarios, gradeAttempt } from './grading.ts';
-import type { WorkerRequest, WorkerResponse } from './messages.ts';
 import { prefetchRun, takePrefetched } from './prefetch.ts';
 import { createWork, serve, toRunResponse, type Port } from './serve.ts';
 import type { Work, WorkRequest } from './serve.ts';
@@ -22,7 +21,6 @@ if (scope.name !== '') prefetchRun(scope.name).catch(() => undefined);
 serve(scope, loadWork);
 
 async function loadWork(request: WorkRequest): Promise<Work> {
-  if (request.type === 'recording') return [await read(request)].values();
   if (request.type === 'grade') return [await gradeAttempt(request)].values();
   const { scenario } =
     'search' in request ? request.search.spec : 'spec' in request ? request.spec : request;
@@ -30,15 +28,4 @@ async function loadWork(request: WorkRequest): Promise<Work> {
   const scenarios = await loadScenarios(String(scenario));
   const run = request.type === 'run' && takePrefetched(request.spec, request.asks ?? false);
   return run ? [toRunResponse(request.id, run)].values() : createWork(request, scenarios);
-}
-
-type RecordingRequest = Extract<WorkerRequest, { type: 'recording' }>;
-
-/** The recording parser is loaded on first use. */
-async function read({ id, file }: RecordingRequest): Promise<WorkerResponse> {
-  const { readRecording } = await import('../../sim-core/exchange/recording/read.ts');
-  const recording = readRecording(await file.text());
-  return recording.ok
-    ? { type: 'recording', id, recording: recording.value }
-    : { type: 'inputError', id, error: recording.error };
 }

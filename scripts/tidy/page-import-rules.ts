@@ -99,6 +99,8 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     'app/controls',
     'app/worker/messages.ts',
     'app/worker/start-worker.ts',
+    'app/worker/imports/messages.ts',
+    'sim-core/imports',
     'app/sandbox',
     'scenarios/cards.ts',
     'sim-core/exchange',
@@ -163,10 +165,13 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     ...PANEL,
     'app/canvas',
     'sim-core/exchange',
+    'sim-core/imports',
     'app/timeline',
     'app/timeline/plot',
     'app/timeline/marks',
   ],
+  // The summary of an imported file, and the choice of its model, trace or stretch of time.
+  'app/importing': [...PANEL, 'sim-core/imports/source.ts'],
   // The gallery of lessons.
   'app/gallery': [
     ...PANEL,
@@ -248,6 +253,7 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     'app/timeline',
     'app/editing',
     'app/editing/offers',
+    'sim-core/exchange',
     'cmdk',
     'react-dom',
   ],
@@ -297,6 +303,7 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     'app/share',
     'app/lab/keys',
     'app/lab/header',
+    'app/importing',
     'app/ask',
     'app/challenges',
     'app/playground',

@@ -4,7 +4,7 @@
  *
  *     files ─▶ detect ─▶ input ─▶ reader ─▶ source ─(options)─▶ draft ─▶ stretch ─▶ recording
  */
-import { count, formatList, formatNumber } from '../base/format.ts';
+import { count, formatList } from '../base/format.ts';
 import { printable } from '../base/quoted.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import type { HistoryFile } from '../exchange/history-file.ts';
@@ -12,6 +12,7 @@ import type { Recording } from '../exchange/recording/recording.ts';
 import { buildRecording } from './build-recording.ts';
 import { detectFormat, type Detected } from './detect.ts';
 import { groupInputs, omitIrrelevant, type DetectedFile, type Input } from './inputs.ts';
+import { INPUT_TOO_LARGE, MAX_FILES, MAX_INPUT_BYTES, TOO_MANY_FILES } from './limits.ts';
 import { readInput } from './read-input.ts';
 import { REFUSALS } from './refusals.ts';
 import type {
@@ -23,10 +24,7 @@ import type {
   SourceFormat,
 } from './source.ts';
 import { selectStretch } from './stretch.ts';
-import { INPUT_TOO_LARGE, MAX_INPUT_BYTES, readStart, unpack } from './unpack.ts';
-
-export const MAX_FILES = 20_000;
-export const TOO_MANY_FILES = `There are more than ${formatNumber(MAX_FILES)} files. Open the folder of one run.`;
+import { readStart, unpack } from './unpack.ts';
 
 /** A format is recognised by this many bytes at the start. A single log is searched further. */
 const START_BYTES = 1_048_576;
@@ -92,7 +90,8 @@ export function openFiles(
 const NO_HISTORY =
   'This is not a history of operations, so there is nothing to check. “lightcone open” draws it.';
 
-function detectFile(file: InputFile, isAlone: boolean): Detected {
+/** @param isAlone true to search beyond the start of a file whose format is not apparent there */
+export function detectFile(file: InputFile, isAlone = true): Detected {
   const start = readStart(file, START_BYTES);
   const detected = detectFormat(start);
   if (!isAlone || start.length < START_BYTES || !isRefused(detected, 'unknown')) return detected;

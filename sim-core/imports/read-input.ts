@@ -7,11 +7,12 @@ import type { Recording } from '../exchange/recording/recording.ts';
 import type { Detected } from './detect.ts';
 import { readHistory } from './history/read.ts';
 import type { DetectedFile } from './inputs.ts';
+import { INPUT_TOO_LARGE, MAX_INPUT_BYTES } from './limits.ts';
 import { readMaelstrom } from './maelstrom/read.ts';
 import { readShiviz } from './shiviz/read.ts';
 import type { ReportProgress, Source, TextFile } from './source.ts';
 import { readSpans } from './spans/read.ts';
-import { decodeText, INPUT_TOO_LARGE, MAX_INPUT_BYTES, unpack, type Unpacked } from './unpack.ts';
+import { decodeText, unpack, type Unpacked } from './unpack.ts';
 
 interface LoadedFile extends Unpacked {
   readonly name: string;

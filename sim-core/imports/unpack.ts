@@ -3,14 +3,8 @@ import { Gunzip } from 'fflate';
 import { detectBomEncoding } from '../base/encoding.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import { concatenate } from '../base/bytes.ts';
+import { INPUT_TOO_LARGE, MAX_INPUT_BYTES } from './limits.ts';
 import type { InputFile, ReportProgress } from './source.ts';
-
-/** The limit for all files of one input together, both before and after decompression. */
-export const MAX_INPUT_BYTES = 256 * 1024 * 1024;
-
-export const INPUT_TOO_LARGE =
-  'The input is larger than the limit of 256 MiB, which also applies after decompression. ' +
-  'Split it, or export a shorter time.';
 
 export interface Unpacked {
   readonly bytes: Uint8Array;

@@ -9,7 +9,7 @@
  */
 import { openRecording } from '../../run/open-recording.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
-import { requestRecording } from '../../session/client.ts';
+import { load } from '../../page/loads.ts';
 
 const PUT = { type: 'put', data: { alias: 'car', content: 'sedan' } };
 const GET = { type: 'get', data: { alias: 'car' } };
@@ -38,7 +38,10 @@ export async function openExample(): Promise<OpenRecording> {
     nodes: ['A', 'server', 'B'],
     events: EVENTS.map((event) => ({ ...event, at: 1000 * event.at })),
   };
-  const read = await requestRecording(new Blob([JSON.stringify(recording)])).answer;
+  const { readRecording } = await fetchReader();
+  const read = readRecording(JSON.stringify(recording));
   if (!read.ok) throw new Error(read.error);
   return openRecording(read.value, 'An example');
 }
+
+const fetchReader = load(() => import('../../../sim-core/exchange/recording/read.ts'));

@@ -41,7 +41,7 @@ const guide = object<Pick<Guide, 'words' | 'claims' | 'happened' | 'didNotHappen
   didNotHappen: names,
 });
 
-const readColumns = object<TraceData>({
+const readColumns = object<Omit<TraceData, 'annotations'>>({
   nodes: listOf(
     object<NodeInfo>({ name: text, group: text, parts: texts, threads: texts }),
     MAX_NODES,

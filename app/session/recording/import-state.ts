@@ -1,0 +1,25 @@
+/** Store for the files that the page is reading, and for those that the open recording came from. */
+import { createStore } from 'zustand/vanilla';
+import type { Choices, ImportOptions } from '../../../sim-core/imports/source.ts';
+import type { OpenRecording } from '../../run/open-run.ts';
+import type { ImportProgress } from '../../worker/imports/messages.ts';
+
+export interface ImportState {
+  /** Null unless files are being read. */
+  readonly reading: Reading | null;
+  /** The origin of the last recording. It is outdated if `run` is no longer open. */
+  readonly origin: ImportOrigin | null;
+}
+
+export interface Reading extends ImportProgress {
+  readonly cancel: () => void;
+}
+
+export interface ImportOrigin {
+  readonly run: OpenRecording;
+  readonly files: readonly File[];
+  readonly options: ImportOptions;
+  readonly choices: Choices;
+}
+
+export const imports = createStore<ImportState>(() => ({ reading: null, origin: null }));

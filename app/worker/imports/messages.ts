@@ -1,0 +1,21 @@
+/** Messages between the page and the worker that reads files. */
+import type { Imported } from '../../../sim-core/imports/open.ts';
+import type { ImportOptions } from '../../../sim-core/imports/source.ts';
+
+/** A worker serves one set of files. A later request reuses what the worker has parsed. */
+export interface ImportRequest {
+  /** A file's name may be a path. */
+  readonly files: readonly File[];
+  readonly options: ImportOptions;
+}
+
+export interface ImportProgress {
+  readonly stage: string;
+  /** From 0 to 1, if it is known. */
+  readonly fraction: number | undefined;
+}
+
+export type ImportResponse =
+  | ({ readonly type: 'progress' } & ImportProgress)
+  | ({ readonly type: 'imported' } & Imported)
+  | { readonly type: 'inputError' | 'internalError'; readonly error: string };
