@@ -131,7 +131,7 @@ it('an unknown field is ignored, and reported once', () => {
   const events = [{ ...SEND, caues: 1 }, DELIVER, { ...NOTE, thread: 7 }, { ...NOTE, thread: 8 }];
   expect(openRecording(buildRecordingFile(events, { exporter: 'me' })).notices).toEqual([
     'The recording: a recording has no field “exporter”. It is ignored.',
-    'Event 0, on line 5: “send” has no field “caues”. Did you mean cause, states or at? It is ' +
+    'Event 0, on line 5: “send” has no field “caues”. Did you mean cause, label or states? It is ' +
       'ignored.',
     'Event 2, on line 7: “note” has no field “thread”. It is ignored, here and in 1 other place.',
   ]);
