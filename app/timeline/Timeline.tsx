@@ -4,6 +4,7 @@
  */
 import { lazy, Suspense, useMemo, useRef, useState, type UIEvent } from 'react';
 import { count } from '../../sim-core/base/format.ts';
+import { getContent } from '../../sim-core/trace/annotations.ts';
 import { AfterDiagram } from '../controls/AfterDiagram.tsx';
 import { OverlayBoundary } from '../failures/Section.tsx';
 import { load } from '../page/loads.ts';
@@ -22,6 +23,7 @@ import { DiagramLegend } from './DiagramLegend.tsx';
 import type { Scene } from './scene.ts';
 import { computeMinHeight } from './plot/plot.ts';
 import { Surface } from './Surface.tsx';
+import { getNotes } from '../trace-index/notes.ts';
 import { getTraceIndex } from '../trace-index/trace-index.ts';
 import { useDisplayState } from './use-display-state.ts';
 import { useLaneScroll } from './use-lane-scroll.ts';
@@ -154,7 +156,12 @@ function useScene(
 }
 
 function describeDiagram({ trace, isFixed }: TimelineProps): string {
-  const { nodes, length, ends } = trace;
+  const { nodes, ends } = trace;
+  // A log's edges belong to its entries.
+  const isLog = getContent(trace.data) === 'log';
+  const length = isLog
+    ? getNotes(trace).reduce((sum, notes) => sum + notes.length, 0)
+    : trace.length;
   const names = nodes.map(({ name }) => name).join(', ');
   const duration = formatTraceDuration(trace, ends);
   const summary = `${length} events${duration === null ? '' : ` in ${duration}`}`;

@@ -9,6 +9,7 @@
  *
  * Only the canvas layer uses device pixels.
  */
+import { findEntry } from '../../../sim-core/trace/relatives.ts';
 import type { Arrangement } from '../../run/arrangement.ts';
 import type { Box } from '../../canvas/geometry.ts';
 import { getTimeScale } from '../../axis/time-scale.ts';
@@ -16,7 +17,6 @@ import { getFigure } from '../../figure/figure.ts';
 import { rowWeight, weighGaps } from './gaps.ts';
 import { getRowAssignment, type RowSpec, type RowAssignment } from './rows.ts';
 import { hasHangingBars, measureStack } from './stack.ts';
-import { getEntries } from '../../trace-index/notes.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
 import type { TimeView } from '../../axis/view.ts';
 import type { Axis, TimeScale } from '../../axis/axis.ts';
@@ -215,8 +215,7 @@ function createScale(
     from: first < trace.length ? Math.min(view.from, trace.at(first)) : view.from,
     until: beyond > 0 ? Math.max(view.until, trace.at(beyond - 1)) : view.until,
   };
-  const entries = getEntries(trace);
-  const entryOf = (event: number): number => entries?.[event] ?? event;
+  const entryOf = (event: number): number => findEntry(trace, event);
   return {
     entryOf,
     x: (at) => left + (timeScale.toAxis(at) - start) * scale,

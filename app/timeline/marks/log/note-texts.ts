@@ -5,6 +5,7 @@
 import { before } from '../../../axis/intervals.ts';
 import type { Label } from '../../../canvas/geometry.ts';
 import { LINE_HEIGHT, textWidth } from '../../../canvas/label-placer.ts';
+import { shorten } from '../../../text/recorded-sentences.ts';
 import { getNotes } from '../../../trace-index/notes.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import type { Row } from '../../plot/plot.ts';
@@ -74,8 +75,7 @@ function getCellSize(text: string): number {
 
 /** Breaks a text after spaces or punctuation. A text that is too long ends in an ellipsis. */
 function wrap(text: string, cells: number, most: number): string[] {
-  let rest = text.trim().slice(0, 2 * MAX_LINES * COLUMNS.most);
-  rest = rest.replace(/\s+/g, ' ');
+  let rest = shorten(text.trim(), 2 * MAX_LINES * COLUMNS.most).replace(/ +/g, ' ');
   const columns = Math.floor(cells / getCellSize(rest));
   const lines: string[] = [];
   while (rest.length > columns && lines.length + 1 < most) {
@@ -86,5 +86,5 @@ function wrap(text: string, cells: number, most: number): string[] {
     rest = rest.slice(length).trimStart();
   }
   if (rest === '') return lines;
-  return [...lines, rest.length > columns ? `${rest.slice(0, columns - 1)}…` : rest];
+  return [...lines, shorten(rest, columns)];
 }
