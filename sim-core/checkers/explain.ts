@@ -6,6 +6,7 @@ import type { Judgement } from './claim.ts';
 import type { EvidenceOrder, PlacedOperation } from './evidence.ts';
 import type { HistoryOperation } from './history.ts';
 import type { AnyModel } from './models/all.ts';
+import { formatValue } from './models/format-value.ts';
 import type { OperationModel } from './models/model.ts';
 import { toWitness } from './stated.ts';
 
@@ -68,8 +69,14 @@ function getOperationModel({ operations }: AnyModel, name: string): OperationMod
 }
 
 /** Describes an object's state: "car holds sedan", or "the register holds 1" if it has no key. */
-export function describeState({ name, noun = name }: AnyModel, key: string, text: string): string {
-  return `${key === '' ? `the ${noun}` : key} ${text}`;
+export function describeState(model: AnyModel, key: string, text: string): string {
+  return `${nameObject(model, key)} ${text}`;
+}
+
+/** Names an object: "car", "key 2", or "the register" if it has no key. */
+export function nameObject({ name, noun = name, keyNoun }: AnyModel, key: string): string {
+  if (key === '') return `the ${noun}`;
+  return keyNoun === undefined ? key : `${keyNoun} ${formatValue(key)}`;
 }
 
 /** Maximum length of a drawn order. Longer orders are unreadable. */

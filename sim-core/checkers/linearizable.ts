@@ -11,6 +11,7 @@ import {
   describePast,
   describeState,
   buildWitness,
+  nameObject,
 } from './explain.ts';
 import type { InitialStateLookup, CandidateOrder } from './explain.ts';
 import { hasReply, type HistoryOperation } from './history.ts';
@@ -61,6 +62,15 @@ export function judgeHistory(
   operations: readonly HistoryOperation[],
   options: LinearizabilityOptions = {},
 ): HistoryJudgement {
+  return judgeWithCulprit(model, operations, options).judgement;
+}
+
+/** Like `judgeHistory`, but also returns the operation that cannot be linearized, if any. */
+export function judgeWithCulprit(
+  model: AnyModel,
+  operations: readonly HistoryOperation[],
+  options: LinearizabilityOptions,
+): { readonly judgement: HistoryJudgement; readonly culprit: HistoryOperation | null } {
   const quotingModel = withQuotedStrings(model, operations, options.initial);
   const result = checkLinearizability(quotingModel, operations, options);
   const initial: InitialStateLookup = (key) => getInitialState(model, key, options);
@@ -68,7 +78,10 @@ export function judgeHistory(
   // Without a reply that constrains the order, every history is linearizable.
   const isVacuous =
     judgement.outcome === 'holds' && (judgement.premises === 0 || !operations.some(hasReply));
-  return { ...judgement, premises: isVacuous ? 0 : operations.length };
+  return {
+    judgement: { ...judgement, premises: isVacuous ? 0 : operations.length },
+    culprit: result.answer === 'not linearizable' ? result.culprit : null,
+  };
 }
 
 interface CheckedHistory {
@@ -192,7 +205,7 @@ function suggestRemedies(model: AnyModel, key: string, isFull: boolean): string 
   const remedies = [
     ...(isFull ? [] : ['more steps']),
     ...(model.plain ? ['a unique value for each write'] : []),
-    `a shorter history${key === '' ? '' : ` of ${key}`}`,
+    `a shorter history${key === '' ? '' : ` of ${nameObject(model, key)}`}`,
   ];
   const full = isFull ? 'The search ran out of memory. ' : '';
   return `${full}What could help: ${remedies.join(', or ')}.`;
@@ -204,7 +217,7 @@ function reportUnknown(
   initial: InitialStateLookup,
 ): HistoryJudgement {
   const { steps, operations, placed, open, triedStoreOrder, isFull } = stats;
-  const calls = `the ${formatNumber(operations)} calls${key === '' ? '' : ` on ${key}`}`;
+  const calls = `the ${formatNumber(operations)} calls${key === '' ? '' : ` on ${nameObject(model, key)}`}`;
   const progress = `ordered ${formatNumber(placed)} of them, with up to ${open} open at once`;
   const sentence = [
     `The checker could not decide whether ${calls} are linearizable.`,

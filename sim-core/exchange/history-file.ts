@@ -40,6 +40,24 @@ export interface HistoryFile {
   readonly operations: readonly HistoryOperation[];
   /** Messages about ignored input, without duplicates. */
   readonly notices: readonly string[];
+  /** Present if the history was converted from another tool's format. */
+  readonly origin?: HistoryOrigin;
+}
+
+/** The relation of a converted history to its file. An event is a `begun` or an `ended`. */
+export interface HistoryOrigin {
+  /** What was recognised and assumed. */
+  readonly summary: string;
+  /** True if the user did not set the initial values. */
+  readonly isInitialAssumed: boolean;
+  lineOf(event: number): number;
+}
+
+/** A history file with a valid header. Its events are not yet validated. */
+export interface HistoryDocument {
+  readonly header: Fields;
+  readonly notices: Notices;
+  lineOf(event: number): number;
 }
 
 export type InitialStates = { readonly [key: string]: Json };
@@ -51,20 +69,31 @@ export interface HistoryOptions {
   readonly initial?: InitialStates;
 }
 
-export function parseHistory(text: string, overrides: HistoryOptions = {}): Result<HistoryFile> {
+export function readHistoryDocument(text: string): Result<HistoryDocument> {
   if (text.length > MAX_HISTORY_BYTES) return err(HISTORY_TOO_LARGE);
   const read = readEventFile(text, LAYOUT);
   if (!read.ok) return read;
   const notices = new Notices();
   const header = readHeader(read.value.value, notices);
-  if (!header.ok) return header;
-  const model = overrides.model ? ok(overrides.model) : readModel(header.value);
+  return header.ok ? ok({ header: header.value, notices, lineOf: read.value.lineOf }) : header;
+}
+
+export function parseHistory(text: string, overrides: HistoryOptions = {}): Result<HistoryFile> {
+  const document = readHistoryDocument(text);
+  return document.ok ? validateHistory(document.value, overrides) : document;
+}
+
+export function validateHistory(
+  { header, notices, lineOf }: HistoryDocument,
+  overrides: HistoryOptions,
+): Result<HistoryFile> {
+  const model = overrides.model ? ok(overrides.model) : readModel(header);
   if (!model.ok) return model;
-  const initial = readInitial(header.value['initial'] ?? {}, overrides.initial ?? {}, model.value);
+  const initial = readInitial(header['initial'] ?? {}, overrides.initial ?? {}, model.value);
   if (!initial.ok) return initial;
-  const events = readEvents(header.value['events']);
+  const events = readEvents(header['events']);
   if (!events.ok) return events;
-  const operations = collectOperations(events.value, model.value, read.value.lineOf, notices);
+  const operations = collectOperations(events.value, model.value, lineOf, notices);
   if (!operations.ok) return operations;
   return ok({
     model: model.value,
@@ -132,7 +161,7 @@ function readModel({ model }: Fields): Result<AnyModel> {
 }
 
 /** The result has no prototype, so a key such as `toString` finds nothing inherited. */
-function readInitial(
+export function readInitial(
   given: Json,
   overrides: InitialStates,
   model: AnyModel,
@@ -158,7 +187,7 @@ function describeBadInitial(value: Json): string {
   return `“initial” must be an object that maps keys to initial values, not ${quoted(value)}.`;
 }
 
-function readEvents(value: Json | undefined): Result<readonly Json[]> {
+export function readEvents(value: Json | undefined): Result<readonly Json[]> {
   if (value === undefined) return err('The history has no “events”.');
   if (!isList(value)) {
     return err(`The “events” of a history must be a list, not ${quoted(value)}.`);

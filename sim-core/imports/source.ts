@@ -105,6 +105,8 @@ export interface ModelChoice {
   readonly offered: readonly string[];
   /** Absent without a model. */
   readonly initial?: Json;
+  /** The initial value of each key. Absent without a model. */
+  readonly initialByKey?: InitialStates;
   /** Absent if the history has no successful read of nil that the option would affect. */
   readonly nilMeansEmpty?: boolean;
 }

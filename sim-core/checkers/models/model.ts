@@ -20,6 +20,8 @@ export interface Model<State extends Json = Json> {
   readonly name: string;
   /** Names an object that has no key: "the register". The default is the model's name. */
   readonly noun?: string;
+  /** Precedes a key in descriptions, as in "key 2", where a bare key would read like a value. */
+  readonly keyNoun?: string;
   /** The paper or manual that specifies the model. */
   readonly source: string;
   readonly operations: { readonly [name: string]: OperationModel };
