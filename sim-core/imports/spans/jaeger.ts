@@ -1,0 +1,68 @@
+/** Jaeger's JSON: the answer of its query API, which its UI also offers as a download. */
+import type { Json } from '../../base/json.ts';
+import type { JsonDocuments, JsonEntry } from '../json-documents.ts';
+import { findAttribute, toFields, toId, toKind, toMicros, toRecords, toText } from './span.ts';
+import { UNKNOWN_SERVICE, visitSpanLists } from './span.ts';
+import type { Attribute, Fields, Span, SpanEvent } from './span.ts';
+
+export function readJaeger(documents: JsonDocuments): Span[] {
+  const spans: Span[] = [];
+  visitSpanLists(documents, (entries, owner) => {
+    const listed = Object.entries(toFields(owner.processes));
+    const processes = new Map(listed.map(([id, process]) => [id, readProcess(process, id)]));
+    for (const entry of entries) {
+      const id = toText(entry.value.processID);
+      const process = processes.get(id) ?? readProcess(entry.value.process ?? owner.process, id);
+      spans.push(readSpan(entry, toId(entry.value.traceID ?? owner.traceID), process));
+    }
+  });
+  return spans;
+}
+
+type Process = Pick<Span, 'service' | 'resource'>;
+
+/** The processes follow the spans, so a cut-off file may have only their ids. */
+function readProcess(process: Json | undefined, id: string): Process {
+  const { serviceName, tags } = toFields(process);
+  const service = toText(serviceName) || `${UNKNOWN_SERVICE} ${id}`.trimEnd();
+  return { service, resource: readTags(tags) };
+}
+
+function readSpan({ value, line }: JsonEntry, trace: string, process: Process): Span {
+  const tags = readTags(value.tags);
+  const references = toRecords(value.references).map(({ refType, traceID, spanID }) => {
+    return { trace: toId(traceID) || trace, id: toId(spanID), isChild: refType === 'CHILD_OF' };
+  });
+  const inTrace = references.filter((reference) => reference.trace === trace);
+  const parent = inTrace.find(({ isChild }) => isChild) ?? inTrace[0];
+  const flag = findAttribute(tags, 'error');
+  const status = findAttribute(tags, 'otel.status_code');
+  const hasFailed = flag === true || flag === 'true' || status === 'ERROR';
+  return {
+    trace,
+    id: toId(value.spanID),
+    parentId: parent?.id ?? toId(value.parentSpanID),
+    service: process.service,
+    name: toText(value.operationName),
+    kind: toKind(findAttribute(tags, 'span.kind')),
+    start: toMicros(value.startTime) || null,
+    duration: toMicros(value.duration),
+    error: hasFailed ? toText(findAttribute(tags, 'otel.status_description')) : null,
+    isShared: false,
+    links: references.filter((reference) => reference !== parent),
+    line,
+    resource: process.resource,
+    readAttributes: () => [...tags],
+    readEvents: () => toRecords(value.logs).map(readLog),
+  };
+}
+
+function readLog({ timestamp, fields }: Fields): SpanEvent {
+  const attributes = readTags(fields);
+  const name = findAttribute(attributes, 'event') ?? findAttribute(attributes, 'message');
+  return { at: toMicros(timestamp) || null, name: toText(name) || 'log', attributes };
+}
+
+function readTags(tags: Json | undefined): Attribute[] {
+  return toRecords(tags).map(({ key, value = null }) => [toText(key), value]);
+}
