@@ -92,10 +92,9 @@ describe('a log', () => {
     for (const { text } of scene.ticks) expect(text).toMatch(/^(?:0|step \d+|#\d+)$/);
   });
 
-  it('folds a long log into a few marks that count every entry', () => {
+  it('folds a long log into one mark per lane, which counts every entry', () => {
     const { logNotes } = layOut(buildEntries(3000));
-    expect(logNotes.length).toBeLessThan(60);
-    expect(logNotes.reduce((sum, { events }) => sum + events.length, 0)).toBe(3000);
+    expect(logNotes.map(({ events }) => events.length)).toEqual([1500, 1500]);
   });
 
   it('wraps the text of each entry of a short log, without overlap', () => {
@@ -133,7 +132,7 @@ function call(node: string, number: number): EventSpec[] {
 
 function buildEntries(length: number): Trace {
   const events = Array.from({ length }, (_, i): EventSpec => {
-    const data = `Sending the request ${i} to a peer`;
+    const data = `[2020-01-02 03:04:05,678 main] INFO Sending the request ${i} to a peer`;
     return { ms: 1 + Math.floor(i / 2), kind: 'note', node: `n${i % 2}`, data };
   });
   return buildRecording('log', ['n0', 'n1'], events);

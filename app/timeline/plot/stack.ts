@@ -7,8 +7,11 @@ import { getContent } from '../../../sim-core/trace/annotations.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
 import type { RowSpec } from './rows.ts';
 
-/** Least distance between two lanes: for a name, a collapsed lane's name, and a partition. */
-const PITCH = { name: 24, folded: 18, partition: 32 } as const;
+/**
+ * Least distance between two lanes: for a name, a collapsed lane's name, and a partition. The first
+ * lane needs room for a note's text above it.
+ */
+const PITCH = { first: 20, name: 24, folded: 18, partition: 32 } as const;
 /** Space between a bar and the next lane. */
 const CLEARANCE = 7;
 /** Height of the line that describes the partitions. */
@@ -51,7 +54,7 @@ export function measureStack(
     const pitch = folded ? PITCH.folded : isServer ? PITCH.partition : PITCH.name;
     const needed = (extents.at(-1)?.below ?? 0) + above + CLEARANCE;
     const caption = row === captioned ? above + CAPTION : null;
-    const gap = Math.max(needed, row === 0 ? PITCH.name / 2 : pitch) + (caption ? CAPTION : 0);
+    const gap = Math.max(needed, row === 0 ? PITCH.first : pitch) + (caption ? CAPTION : 0);
     extents.push({ gap, above, below, caption });
   });
   const end = (extents.at(-1)?.below ?? 0) + PITCH.name / 2;

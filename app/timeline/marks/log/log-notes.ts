@@ -6,7 +6,7 @@
 import { before } from '../../../axis/intervals.ts';
 import { drawLabel, fillBox, fillDisc, strokePath, type Brush } from '../../../canvas/brush.ts';
 import { OPACITY, type Emphasis } from '../../../canvas/emphasis.ts';
-import { line, type Box, type Label, type Point } from '../../../canvas/geometry.ts';
+import { boxAround, line, type Box, type Label, type Point } from '../../../canvas/geometry.ts';
 import { textWidth } from '../../../canvas/label-placer.ts';
 import type { Palette } from '../../../canvas/palette.ts';
 import { getNotes } from '../../../trace-index/notes.ts';
@@ -35,13 +35,11 @@ export const logNotes = {
     const edges = findCellEdges(drawing);
     const rows = drawing.plot.rows.filter(({ first, isOffscreen }) => first && !isOffscreen);
     const marks = rows.map((row) => {
-      const lanes = row.members.map((lane) => notes[lane] ?? new Uint32Array());
-      return edges.slice(1).flatMap((end, cell) => {
-        const ranges = lanes.map((all) =>
-          all.subarray(before(all, edges[cell]!), before(all, end)),
-        );
-        return layOutCell(drawing, row, mergeRanges(ranges));
+      const visible = row.members.map((lane) => {
+        const all = notes[lane] ?? new Uint32Array();
+        return all.subarray(before(all, edges[0]!), before(all, edges.at(-1)!));
       });
+      return foldNotes(drawing, row, mergeRanges(visible), edges);
     });
     for (const mark of marks.flat()) drawing.placer.block(mark);
     return rows.flatMap((row, i) => {
@@ -87,10 +85,8 @@ export const logNotes = {
 
 const RADIUS = 3.5;
 const HIT_RADIUS = 9;
-/** The notes within a cell of this width are folded together. It holds a number of four digits. */
-const CELL = 36;
-/** Notes that are closer than this are folded. */
-const MIN_DISTANCE = 7;
+/** The notes within a crowded cell of this width are folded without looking at each one. */
+const CELL = 16;
 const FOLD_HEIGHT = 13;
 
 /** Returns the first event of each cell. The cells are fixed in time, so a pan refolds nothing. */
@@ -109,24 +105,55 @@ function mergeRanges(ranges: readonly Uint32Array[]): Uint32Array {
   return Uint32Array.from(ranges.flatMap((range) => [...range])).sort();
 }
 
-function layOutCell(drawing: Drawing, { y }: Row, events: Uint32Array): NoteMark[] {
+/** Folds each crowded cell, and then each mark that touches the one before it. */
+function foldNotes(
+  drawing: Drawing,
+  { y }: Row,
+  events: Uint32Array,
+  edges: readonly number[],
+): NoteMark[] {
   const { xOf } = drawing.plot;
-  const createMark = (own: Uint32Array): NoteMark => {
-    const [first, last] = [own[0]!, own.at(-1)!];
-    const x = (xOf(first) + xOf(last)) / 2;
-    const count = textWidth(String(own.length), 'code') / 2 + RADIUS;
-    const [across, up] =
-      own.length > 1 ? [Math.max(x - xOf(first), count), FOLD_HEIGHT / 2] : [RADIUS, RADIUS];
-    // A fold is dimmed only if both of its ends are.
-    const weights = [getEmphasis(drawing, first), getEmphasis(drawing, last)];
-    const weight = weights.find((one) => one !== 'dim') ?? 'dim';
-    const box = { left: x - across, right: x + across, top: y - up, bottom: y + up };
-    return { x, y, ...box, events: own, weight, lines: [] };
+  const marks: NoteMark[] = [];
+  const add = (start: number, end: number): void => {
+    let mark = createMark(drawing, y, events.subarray(start, end));
+    for (let last = marks.at(-1); last && isTouching(last, mark); last = marks.at(-1)) {
+      marks.pop();
+      mark = createMark(
+        drawing,
+        y,
+        events.subarray(end - mark.events.length - last.events.length, end),
+      );
+    }
+    marks.push(mark);
   };
-  const isApart = (event: number, i: number): boolean =>
-    i === 0 || xOf(event) - xOf(events[i - 1]!) >= MIN_DISTANCE;
-  if (!events.every(isApart)) return [createMark(events)];
-  return Array.from(events, (_, i) => createMark(events.subarray(i, i + 1)));
+  for (let cell = 1; cell < edges.length; cell++) {
+    const [start, end] = [before(events, edges[cell - 1]!), before(events, edges[cell]!)];
+    const isCrowded =
+      end - start > 1 &&
+      xOf(events[end - 1]!) - xOf(events[start]!) < 2 * RADIUS * (end - start - 1);
+    if (isCrowded) add(start, end);
+    else for (let note = start; note < end; note++) add(note, note + 1);
+  }
+  return marks;
+}
+
+function isTouching(left: Box, right: Box): boolean {
+  return left.right > right.left;
+}
+
+function createMark(drawing: Drawing, y: number, events: Uint32Array): NoteMark {
+  const ends = [events[0]!, events.at(-1)!];
+  const [from = 0, until = 0] = ends.map(drawing.plot.xOf);
+  const x = (from + until) / 2;
+  const isFold = events.length > 1;
+  const count = isFold ? textWidth(String(events.length), 'code') / 2 : 0;
+  const size = [
+    2 * (Math.max(x - from, count) + RADIUS),
+    isFold ? FOLD_HEIGHT : 2 * RADIUS,
+  ] as const;
+  // A fold is dimmed only if both of its ends are.
+  const weight = ends.map((one) => getEmphasis(drawing, one)).find((one) => one !== 'dim') ?? 'dim';
+  return { x, y, ...boxAround({ x, y }, ...size), events, weight, lines: [] };
 }
 
 function paintNote(brush: Brush, { x, y, lines }: NoteMark, palette: Palette): void {
@@ -142,8 +169,7 @@ function paintNote(brush: Brush, { x, y, lines }: NoteMark, palette: Palette): v
 }
 
 function paintFold(brush: Brush, mark: NoteMark, palette: Palette): void {
-  const { x, y, left, right, events } = mark;
-  fillBox(brush, { ...mark, left: left - 1, right: right + 1 }, palette.paper, 6);
+  const { x, y, events } = mark;
   fillBox(brush, mark, palette.soft, 5);
   const label = { text: String(events.length), x, y: y + 0.5, align: 'center' } as const;
   drawLabel(brush, label, { face: 'code', color: palette.paper });

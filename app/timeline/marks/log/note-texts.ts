@@ -19,7 +19,10 @@ interface Anchor {
 const OFFSET = { compact: 12, roomy: 16 } as const;
 const MAX_LINES = 4;
 /** Characters per line. Fewer would say nothing. */
-const COLUMNS = { least: 6, most: 48 } as const;
+const COLUMNS = { least: 8, wrapped: 24, most: 64 } as const;
+/** The time and the level at the start of a log line, which would fill a short label. */
+const PREAMBLE =
+  /^(?:\[\d[^\]]{7,160}\]|\d{4}[-/]\d\d[-/]\d\d[ T][\d:.,]{5,20}Z?) +(?:(?:INFO|DEBUG) +)?(?=\S)/;
 /** Space between two texts. */
 const SPACE = 12;
 
@@ -32,24 +35,25 @@ export function placeNoteTexts(drawing: Drawing, row: Row, marks: readonly Ancho
   const { above, below } = countLines(drawing, row);
   const stride = below > 0 ? 2 : 1;
   const offset = below > 0 ? OFFSET.roomy : OFFSET.compact;
+  const widest = above > 2 ? COLUMNS.wrapped : COLUMNS.most;
   return marks.map(({ x, events }, i) => {
     const [event = 0] = events;
     if (events.length > 1 || x < area.left || x > area.right) return [];
     const left = Math.max(area.left, ((marks[i - stride]?.x ?? -Infinity) + x) / 2) + SPACE / 2;
     const right = Math.min(area.right, ((marks[i + stride]?.x ?? Infinity) + x) / 2) - SPACE / 2;
-    const columns = Math.min(COLUMNS.most, Math.floor((right - left) / textWidth(' ', 'code')));
+    const columns = Math.min(widest, Math.floor((right - left) / textWidth(' ', 'code')));
     if (columns < COLUMNS.least) return [];
     // The note's number on its lane chooses the side, so that a pan moves no text.
     const isBelow = before(getNotes(trace)[trace.lane(event)]!, event) % stride === 1;
     const { data, type } = trace.event(event);
     const text = typeof data === 'string' ? data : data === null ? type : JSON.stringify(data);
     for (let most = isBelow ? below : above; most > 0; most--) {
-      const lines = wrap(text, columns, most);
+      const lines = wrap(text.replace(PREAMBLE, ''), columns, most);
       const width = Math.max(...lines.map((one) => textWidth(one, 'code') * getCellSize(one)));
-      const start = Math.max(left, Math.min(x - width / 2, right - width));
+      const middle = Math.max(left + width / 2, Math.min(x, right - width / 2));
       const top = isBelow ? row.y + offset : row.y - offset - (lines.length - 1) * LINE_HEIGHT;
       const labels = lines.map((one, number): Label => {
-        return { text: one, x: start, y: top + number * LINE_HEIGHT, align: 'left' };
+        return { text: one, x: middle, y: top + number * LINE_HEIGHT, align: 'center' };
       });
       if (labels.every((label) => placer.fits(label.text, 'code', label)))
         return labels.map((label) => placer.restore(label, 'code'));
