@@ -114,6 +114,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   // Readers of other tools' files.
   'sim-core/imports': [
     'sim-core/base',
+    'sim-core/network',
     'sim-core/trace',
     'sim-core/checkers',
     'sim-core/exchange',

@@ -26,6 +26,13 @@ interface Request {
   readonly at: number;
 }
 
+/**
+ * The k-th request cannot precede the k-th invocation, which bounds the offset. The bound is too
+ * high if requests overtake each other, so these microseconds are subtracted in turn.
+ */
+const CORRECTIONS = [0, 100, 1000];
+const UNJOINED: Pick<Join, 'lanes' | 'operations'> = { lanes: new Map(), operations: new Map() };
+
 export function joinJournal(journal: Journal, history: History | null): Join {
   const requests = journal.events.filter(
     ({ isSend, message }) => isSend && isClientRequest(message) && !isSetUp(message),
@@ -35,8 +42,17 @@ export function joinJournal(journal: Journal, history: History | null): Join {
     from: history?.events[operation.begun]?.at ?? 0,
     until: history?.events[operation.ended]?.at ?? Infinity,
   }));
-  const joined = requests.length === calls.length && joinRequests(requests, calls);
-  if (joined) return joined;
+  if (calls.length > 0 && requests.length === calls.length) {
+    const bound = calls.reduce(
+      (least, { from }, k) => Math.min(least, requests[k]!.at - from),
+      Infinity,
+    );
+    for (const correction of CORRECTIONS) {
+      const joined = joinRequests(requests, calls, bound - correction);
+      if (joined) return joined;
+    }
+  }
+  if (!history) return { offset: journal.events[0]?.at ?? 0, ...UNJOINED, notices: [] };
   // Without requests, the last event of the set-up is the nearest to the history's start.
   const first = requests[0] ?? journal.events.at(-1);
   const offset = (first?.at ?? 0) - (calls[0]?.from ?? 0);
@@ -44,16 +60,15 @@ export function joinJournal(journal: Journal, history: History | null): Join {
     `The journal's client requests (${requests.length}) do not match the history's operations ` +
     `(${calls.length}) one to one. Clients therefore have lanes of their own, and the two ` +
     'clocks are aligned only approximately, at the start.';
-  return { offset, lanes: new Map(), operations: new Map(), notices: history ? [notice] : [] };
+  return { offset, ...UNJOINED, notices: [notice] };
 }
 
 /** Returns null unless every request lies within its own operation of its client's worker. */
-function joinRequests(requests: readonly Request[], calls: readonly Call[]): Join | null {
-  if (calls.length === 0) return null;
-  const estimate = calls.reduce(
-    (least, { from }, k) => Math.min(least, requests[k]!.at - from),
-    Infinity,
-  );
+function joinRequests(
+  requests: readonly Request[],
+  calls: readonly Call[],
+  estimate: number,
+): Join | null {
   const lanes = findWorkers(requests, calls, estimate);
   const waiting = new Map<string, Call[]>();
   for (const call of calls.toReversed()) {

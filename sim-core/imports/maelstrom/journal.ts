@@ -75,9 +75,9 @@ export function isSetUp({ body }: Message): boolean {
   return body['type'] === 'init' || body['type'] === 'topology';
 }
 
-/** Names a request by its sender and `msg_id`. Servers may use one id for several receivers. */
-export function nameRequest(src: string, dest: string, id: Json | undefined): string | undefined {
-  if (id === undefined || id === null) return undefined;
+/** Returns a request's name, or '' without an id. A server may use one id for several receivers. */
+export function nameRequest(src: string, dest: string, id: Json | undefined): string {
+  if (id === undefined || id === null) return '';
   return isClient(src) ? `${src} #${toText(id)}` : `${src} to ${dest} #${toText(id)}`;
 }
 

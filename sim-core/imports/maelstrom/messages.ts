@@ -43,16 +43,16 @@ export function listTraffic(journal: Journal, join: Join, history: readonly Draf
   const findFate = createFateFinder(journal, join.offset, history);
   const sends = new Map<Message, number>();
   /** The delivery of each request, and each node's last delivery. */
-  const requests = new Map<string | undefined, number>();
+  const requests = new Map<string, number>();
   const lastReceipts = new Map<string, number>();
   let inFlight = 0;
 
-  const findCause = (message: Message, node: string, answered?: string): Partial<DraftEvent> => {
+  const findCause = (message: Message, node: string, answered: string): Partial<DraftEvent> => {
     const { src, dest, body, forwards } = message;
-    if (isClientRequest(message)) return { cause: join.operations.get(message)?.begun };
+    if (isClientRequest(message)) return { cause: join.operations.get(message)?.begun ?? -1 };
     const cause = requests.get(forwards ? nameRequest(src, dest, body['msg_id']) : answered);
     if (cause !== undefined && events[cause]!.node === node) return { cause };
-    return lastReceipts.has(node) ? { cause: lastReceipts.get(node), guessed: true } : {};
+    return { cause: lastReceipts.get(node) ?? -1, guessed: lastReceipts.has(node) };
   };
 
   for (const { at: time, isSend, message } of journal.events) {
@@ -63,18 +63,20 @@ export function listTraffic(journal: Journal, join: Join, history: readonly Draf
     const type = toText(body['type'] ?? 'message');
     const asked = nameRequest(src, dest, body['msg_id']);
     const answered = nameRequest(dest, src, body['in_reply_to']);
-    const request = answered ?? asked;
+    const request = answered || asked;
     if (!isSend) {
-      const cause = sends.get(message);
+      const cause = sends.get(message) ?? -1;
       sends.delete(message);
       if (asked) requests.set(asked, events.length);
       lastReceipts.set(to, events.length);
-      events.push({ at, kind: 'deliver', node: to, peer: from, type, data: body, request, cause });
+      // A delivery inherits the body of its send.
+      const data = cause < 0 && { data: body };
+      events.push({ at, kind: 'deliver', node: to, peer: from, type, request, cause, ...data });
       continue;
     }
     const begun = join.operations.get(message)?.begun;
     if (begun !== undefined) events[begun] = { ...events[begun]!, request };
-    const { cause, guessed } = findCause(message, from, answered);
+    const { cause = -1, guessed = false } = findCause(message, from, answered);
     const sent = events.length;
     events.push({
       at,

@@ -8,6 +8,7 @@ import { readEdn } from '../edn/read.ts';
 import { convertHistory, toHistoryFile } from '../history/convert.ts';
 import type { History } from '../history/history.ts';
 import { readJepsenHistory } from '../history/read.ts';
+import { describeHistory } from '../history/summary.ts';
 import type { BinaryFile, Conversion, ReportProgress, Source, TextFile } from '../source.ts';
 import { joinJournal } from './join.ts';
 import { isClient, readJournal, type Journal } from './journal.ts';
@@ -57,7 +58,12 @@ export function readMaelstrom(files: MaelstromFiles, report: ReportProgress): Re
       const base = history ? convertHistory(history, options, reportStage) : ok(WITHOUT_HISTORY);
       if (!base.ok) return base;
       reportStage('Joining the journal with the history');
-      const draft = addMessages(base.value.draft, journal.value, history);
+      // Where Maelstrom has a verdict, the summary need not explain why Lightcone has none.
+      const isQuoted = history && results.ok && results.value && !base.value.draft.verdicts[0];
+      const summary = isQuoted
+        ? `${describeHistory(history)}. The verdict is Maelstrom’s.`
+        : base.value.draft.summary;
+      const draft = addMessages({ ...base.value.draft, summary }, journal.value, history);
       const run = { events: draft.events, operations: history?.operations ?? [] };
       const published = results.ok && results.value ? listVerdicts(results.value, run) : [];
       const verdicts = [...draft.verdicts, ...published];

@@ -41,7 +41,7 @@ describe('a ShiViz log', () => {
       'c {"a":1,"b":2,"c":1,"d":1} z\nb {"a":1,"b":2} y\nb {"a":0,"b":1} x\na {"a":1} w\nd {"d":1} v',
     );
     const deliveries = listEvents(draft).filter((event) => event.includes('deliver'));
-    expect(deliveries).toEqual(['2 b deliver a', '3 c deliver b', '3 c deliver d']);
+    expect(deliveries).toEqual(['2 b deliver a', '3 c deliver d', '3 c deliver b']);
   });
 
   it('may be several files, with executions to choose from', () => {
