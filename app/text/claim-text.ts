@@ -57,6 +57,11 @@ export function labelVerdict(verdict: DisplayVerdict): readonly [outcome: string
     : ['not observed', formatClaimName(verdict)];
 }
 
+/** Returns the verdict's sentence, without the title if the sentence starts with it. */
+export function omitTitle({ title, sentence }: VerdictText): string {
+  return title && sentence.startsWith(`${title}: `) ? sentence.slice(title.length + 2) : sentence;
+}
+
 /** Splits a verdict into the headline and the rest of its sentence, without repetition. */
 export function splitVerdict(words: string, verdict: VerdictText): readonly [string, string] {
   const { sentence, outcome, kind } = verdict;

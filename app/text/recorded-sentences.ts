@@ -50,6 +50,12 @@ export function formatRecordedCall(
   return `${shorten(name, limit)}${target}${bracket(shorten(fields, limit))}`;
 }
 
+/** Formats the value of an `end`. Returns null if it has none, which differs from a read of nil. */
+export function formatRecordedResult({ data }: DisplayEvent): string | null {
+  const { value } = getFields(data);
+  return value === undefined ? null : formatValue(value ?? 'nil') || '""';
+}
+
 /** Cuts a text to one line of at most `limit` characters. */
 export function shorten(text: string, limit = MAX_VALUE_LENGTH): string {
   // The cut must not split a surrogate pair.
@@ -66,15 +72,15 @@ export function formatRawFields(data: Json): string {
 function describeCall(event: DisplayEvent, limit: number): string {
   const { recorded, kind, node, type: name, why, data } = event;
   const isSpan = recorded?.content === 'spans';
-  const { key = recorded?.subject ?? '', args = null, value, error } = getFields(data);
+  const { key = recorded?.subject ?? '', args = null, error } = getFields(data);
   const call = formatRecordedCall({ name, key: isSpan ? '' : formatValue(key), args }, limit);
   if (kind === 'begin') return `${node} ${isSpan ? 'starts' : 'calls'} ${call}`;
   const reason = error === undefined ? '' : `: ${shorten(formatValue(error), limit)}`;
   if (why === 'fail' || (isSpan && reason !== '')) return `${node}’s ${call} failed${reason}`;
   if (isSpan) return `${node}’s ${call} ${why === 'ok' ? 'ends' : 'has no recorded end'}`;
   if (why !== 'ok') return `${node}’s ${call} has an unknown outcome${reason}`;
-  if (value === undefined) return `${node}’s ${call} succeeded`;
-  return `${node}’s ${call} returned ${shorten(formatValue(value) || '""', limit)}`;
+  const result = formatRecordedResult(event);
+  return `${node}’s ${call} ${result === null ? 'succeeded' : `returned ${shorten(result, limit)}`}`;
 }
 
 function bracket(text: string): string {

@@ -5,20 +5,20 @@
 import { useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { EvidenceOrder } from '../../../sim-core/checkers/evidence.ts';
-import type { Verdict } from '../../../sim-core/checkers/claim.ts';
 import { goTo, player, showOrder } from '../../session/player.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { BackIcon, CloseIcon, ForwardIcon } from '../../controls/icons.tsx';
 import { getFirstListed, formatOrderHeading } from '../../text/order-text.ts';
+import type { DisplayVerdict } from '../../text/tone.ts';
 import styles from './orders.module.css';
 import controls from '../../style/controls.module.css';
 
 export interface OrdersProps {
   readonly run: OpenRecording;
-  readonly verdict: Verdict;
+  readonly verdict: DisplayVerdict;
 }
 
-export function Orders({ run, verdict: { claim, outcome, evidence } }: OrdersProps) {
+export function Orders({ run, verdict: { claim, outcome, evidence, title } }: OrdersProps) {
   const { key = '', orders = [] } = evidence ?? {};
   const index = useStore(player, (state) => Math.min(state.order, orders.length - 1));
   const order = orders[index];
@@ -30,7 +30,7 @@ export function Orders({ run, verdict: { claim, outcome, evidence } }: OrdersPro
       className={styles['orders']}
       data-outcome={outcome}
     >
-      <h3 className={controls['heading']}>{formatOrderHeading(outcome, key)}</h3>
+      <h3 className={controls['heading']}>{formatOrderHeading(outcome, title ? '' : key)}</h3>
       {orders.length > 1 && <Stepper index={index} of={orders.length} />}
       <Steps key={`${run.fingerprint ?? run.title} ${claim} ${index}`} run={run} order={order} />
     </div>

@@ -3,7 +3,12 @@ import { useStore } from 'zustand';
 import { CounterexampleButton } from '../verdicts/ExploreButton.tsx';
 import { ToneIcon } from '../verdicts/VerdictChip.tsx';
 import { goTo, player } from '../../session/player.ts';
-import { describeCorrectStore, LINEARIZABLE, describeVerdict } from '../../text/claim-text.ts';
+import {
+  describeCorrectStore,
+  LINEARIZABLE,
+  describeVerdict,
+  omitTitle,
+} from '../../text/claim-text.ts';
 import { hasSpec, type OpenRecording } from '../../run/open-run.ts';
 import { lazyComponent } from '../../controls/lazy-component.tsx';
 import { Timestamp } from '../../controls/Timestamp.tsx';
@@ -44,7 +49,7 @@ export function VerdictDetails({ run }: { readonly run: OpenRecording }) {
       )}
       {sentence !== `${words}.` && (
         <p className={styles['sentence']}>
-          {run.recorded ? <LongText text={sentence} /> : sentence}
+          {run.recorded ? <LongText text={omitTitle(verdict)} /> : sentence}
         </p>
       )}
       {correctStoreText !== null && LINEARIZABLE.test(verdict.claim) && worst && (

@@ -60,6 +60,18 @@ describe('a history with logical time', () => {
     expect(search(run, '1877')).toEqual([3]);
   });
 
+  it.each([
+    [{}, 'succeeded'],
+    [{ value: null }, 'returned nil'],
+    [{ value: '' }, 'returned ""'],
+  ])('describes the result %j', (result, text) => {
+    const { trace } = open('history', [
+      { at: 0, kind: 'begin', node: 'p0', type: 'get' },
+      { at: 1, kind: 'end', node: 'p0', cause: 0, outcome: 'ok', ...result },
+    ]);
+    expect(describeEvent(trace.event(1))).toBe(`p0’s get ${text}`);
+  });
+
   it('shows the details of a begin at its end', () => {
     expect(listRows(run, 3).at(-1)).toBe('process: 15');
   });

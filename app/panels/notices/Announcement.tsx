@@ -69,7 +69,7 @@ function describeOutcome(run: OpenRecording): string {
   const worst = verdicts[0];
   const correctStoreText = describeCorrectStore(verdicts);
   const sentences = [
-    worst && describeVerdictFully(worst),
+    worst ? describeVerdictFully(worst) : run.recorded?.summary,
     correctStoreText && `${correctStoreText}.`,
     describeSolution(run),
   ];

@@ -22,7 +22,11 @@ import { PHONE, useMedia } from '../../page/use-media.ts';
 import { getContent, hasLogicalTime } from '../../../sim-core/trace/annotations.ts';
 import { memoize } from '../../page/memoize.ts';
 import { tabTitle } from '../../session/tabs.ts';
-import { formatRecordedCall, shorten } from '../../text/recorded-sentences.ts';
+import {
+  formatRecordedCall,
+  formatRecordedResult,
+  shorten,
+} from '../../text/recorded-sentences.ts';
 import { formatStep, formatTraceTime, getKnownDuration } from '../../text/trace-time.ts';
 
 const [START, DURATION, CLIENT, CALL, OUTCOME] = [
@@ -160,10 +164,11 @@ function formatCells(operation: Operation | undefined, trace: Trace): readonly s
     node,
   ];
   if (trace.data.annotations) {
-    const isSpan = getContent(trace.data) === 'spans';
-    const outcome = isSpan
-      ? describeFailure(operation)
-      : describeOutcome(operation, getFormatter(trace));
+    const result = formatRecordedResult(trace.event(operation.ended));
+    const outcome =
+      getContent(trace.data) === 'spans'
+        ? describeFailure(operation)
+        : describeOutcome({ ...operation, value: result }, String);
     return [...start, formatRecordedCall(operation), shorten(outcome)];
   }
   return [

@@ -1,7 +1,7 @@
 /** Table of claims and verdicts. Each row leads to its witness. */
 import { useStore } from 'zustand';
 import { player } from '../../session/player.ts';
-import { labelVerdict } from '../../text/claim-text.ts';
+import { labelVerdict, omitTitle } from '../../text/claim-text.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { showVerdict } from '../../session/navigate.ts';
 import { Grid } from '../../controls/grid/Grid.tsx';
@@ -60,12 +60,12 @@ export function VerdictsTable({ run: { verdicts, recorded } }: { readonly run: O
             <ToneIcon tone={tone} /> {outcome}
           </span>,
           claim,
-          verdict.sentence,
+          omitTitle(verdict),
         ];
       }}
       text={(row) => {
         const verdict = verdicts[row];
-        return verdict ? [...labelVerdict(verdict), verdict.sentence] : [];
+        return verdict ? [...labelVerdict(verdict), omitTitle(verdict)] : [];
       }}
       onEnter={(row) => {
         const verdict = verdicts[row];

@@ -137,10 +137,10 @@ function toBegin(operation: Operation, { line, details }: Entry, at: number): Dr
 
 function toEnd(operation: Operation, entry: Entry, at: number): DraftEvent {
   const { lane: node, begun: cause, outcome, error } = operation;
-  const value = hasResult(operation) ? operation.value : null;
+  const result = hasResult(operation) ? { value: operation.value } : {};
   const isWhole = entry.error === null || entry.error === error;
   const details = isWhole ? entry.details : { ...entry.details, error: entry.error };
-  return { at, kind: 'end', node, cause, outcome, value, error, line: entry.line, details };
+  return { at, kind: 'end', node, cause, outcome, ...result, error, line: entry.line, details };
 }
 
 /** A step back in time below this many microseconds is normal among threads, and not reported. */

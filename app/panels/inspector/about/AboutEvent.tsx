@@ -27,7 +27,7 @@ export function AboutEvent({ run, event }: AboutEventProps) {
       key={about.title}
       name={about.title === FILE ? 'file' : place === 0 ? 'about' : 'operation'}
       title={about.title}
-      defaultOpen={place === 0 || about.title === FILE}
+      defaultOpen={place === 0 || about.title === FILE || about.title === 'Span'}
     >
       <Topic run={run} about={about} />
     </Fold>

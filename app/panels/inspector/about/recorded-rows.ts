@@ -27,9 +27,16 @@ export function getRecordedDetails(run: OpenRecording, event: number): readonly 
       : content === 'log'
         ? [group('Entry', getEntryRows(trace, event))]
         : getEventDetails(run, event);
-  const all = [...groups, group('From the file', getFileRows(trace, event))];
+  const isInferred = content === 'spans' && ['send', 'deliver'].includes(trace.kind(event));
+  const all = [
+    ...(isInferred ? [group('Message', [INFERRED])] : []),
+    ...groups,
+    group('From the file', getFileRows(trace, event)),
+  ];
   return all.filter(({ rows }) => rows.length > 0);
 }
+
+const INFERRED = row('source', 'Inferred from the spans at its ends. A trace records no messages.');
 
 function group(title: DetailGroup['title'], rows: readonly DetailRow[]): DetailGroup {
   return { title, rows, data: null };

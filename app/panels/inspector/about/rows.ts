@@ -19,11 +19,10 @@ import {
   formatData,
   getFields,
   formatFields,
-  getFormatter,
   formatTimerName,
 } from '../../../text/format-data.ts';
 import { findThread } from './requests.ts';
-import { formatRawFields } from '../../../text/recorded-sentences.ts';
+import { formatRawFields, formatRecordedResult } from '../../../text/recorded-sentences.ts';
 import {
   formatTraceDuration,
   formatTraceTime,
@@ -183,8 +182,10 @@ function getOperationDetails({ trace, spans }: OpenRecording, event: number): De
       row(outcomeName(operation), formatAt(trace, ended), ended),
       ...(duration === null ? [] : [row('took', formatTime(duration))]),
       ...getResultRows(
-        displayOperation(operation, trace.data.guide?.words),
-        isLiteral || isRecorded ? getFormatter(trace) : formatResult,
+        isRecorded
+          ? { ...operation, value: formatRecordedResult(trace.event(ended)) }
+          : displayOperation(operation, trace.data.guide?.words),
+        isLiteral ? formatPacked : formatResult,
       ),
       ...(isLiteral ? [] : getThreadRows(trace, trace.event(begun).request)),
     ],
