@@ -23,6 +23,17 @@ export function setStoryPlan(run: TimedRun, getPlan: () => StoryPlan | null): vo
   plans.set(run, getPlan);
 }
 
+const ownScales = new WeakMap<TimedRun, () => TimeScale>();
+
+/** Gives a run without a figure another Story axis, such as a history's (`widened.ts`). */
+export function setStoryScale(run: TimedRun, createScale: () => TimeScale): void {
+  ownScales.set(run, createScale);
+}
+
+export function hasOwnStoryScale(run: TimedRun): boolean {
+  return ownScales.has(run);
+}
+
 /** Minimum span of a view: this many microseconds where time is most compressed. */
 const MIN_DURATION = 500;
 /** Upper limit of that span. An axis unit is one pixel of a figure of the planned width. */
@@ -31,7 +42,7 @@ const MAX_MIN_SPAN = 20;
 /** Without a plan, all events matter equally, which is the compressed axis. */
 export function createStoryScale(run: TimedRun): TimeScale {
   const plan = plans.get(run)?.();
-  if (!plan) return createWarpedScale(run);
+  if (!plan) return (ownScales.get(run) ?? createWarpedScale)(run);
   const { data, length, ends } = run;
   const times = data.at.subarray(0, length);
   const line = solveElastic(plan, Math.max(ends, plan.window.until));

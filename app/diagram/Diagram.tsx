@@ -56,7 +56,7 @@ export interface ComparedDiagram {
 }
 
 export function Diagram({ run, half = null }: DiagramProps) {
-  const { trace, spans, verdicts } = run;
+  const { trace, spans, verdicts } = useStore(player, (state) => state.excerpt) ?? run;
   const at = useStore(player, (state) => state.at);
   const stepped = useStore(player, (state) => state.stepped);
   const view = useStore(player, (state) => (half ? half.view : state.view));

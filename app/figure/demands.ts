@@ -4,7 +4,7 @@ import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Demand } from '../axis/elastic.ts';
 import type { TimeView } from '../axis/view.ts';
 import { textWidth } from '../canvas/label-placer.ts';
-import { getOperationLabels } from '../text/labels.ts';
+import { getBarLabels } from './bar-labels.ts';
 import { getDrawings } from './drawings.ts';
 import { getLaneValues } from '../trace-index/lane-values.ts';
 import { getLabelsOfMessage } from './message-labels.ts';
@@ -61,9 +61,9 @@ export function demandForLaneText(
   options: DiagramOptions | null,
   story: TimeView,
 ): Demand[] {
-  const { trace, spans, operations } = traceIndex;
+  const { spans, operations } = traceIndex;
   const bars = operations.longest(story, MAX_INTERVALS).map((number): Demand => {
-    const labels = getOperationLabels(spans.operations[number]!, trace.data.guide);
+    const labels = getBarLabels(traceIndex, spans.operations[number]!);
     const width = Math.min(170, textWidth(labels[1] ?? labels[0] ?? '', 'code') + 12);
     const [from, until] = [operations.starts[number]!, operations.ends[number]!];
     return { from, until, width, rank: 'text' };

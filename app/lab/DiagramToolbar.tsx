@@ -2,8 +2,9 @@
  * Diagram toolbar: view, time axis and editing tools. It is one row at every width. Controls that
  * do not fit move into menus.
  */
-import { lazy, useRef, type ReactNode } from 'react';
+import { lazy, Suspense, useRef, type ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { hasOwnStoryScale } from '../axis/story.ts';
 import { load } from '../page/loads.ts';
 import { CompareMenu } from '../compare/CompareMenu.tsx';
 import { EditToolbar } from '../editing/EditToolbar.tsx';
@@ -32,6 +33,11 @@ const AXIS_HINTS = {
   logical: 'Logical time: events are evenly spaced',
   warped: 'Compressed time: idle gaps shrink and busy ones stretch, so that labels fit',
 } as const;
+/** A history's Story axis makes room for the labels of its operations. */
+const HISTORY_AXES = {
+  words: { ...AXIS_LABELS, story: 'Labels' },
+  hints: { ...AXIS_HINTS, story: 'Labels: time is stretched until every operation’s label fits' },
+} as const;
 
 /** Minimum toolbar width, in CSS pixels, at which each control is shown inline. */
 const MIN_WIDTH = { axis: 870, tools: 660, show: 480 } as const;
@@ -43,6 +49,7 @@ const LABEL_WIDTH = 70;
 /** Extra width of the playground's toolbar, which has buttons for both the editor and the story. */
 const PLAYGROUND_WIDTH = 70;
 
+const FilterSelect = lazy(load(() => import('./FilterSelect.tsx')));
 const LanesList = lazy(load(() => import('./LanesList.tsx')));
 
 export interface DiagramToolbarProps {
@@ -60,6 +67,7 @@ export function DiagramToolbar({ run, start, end }: DiagramToolbarProps) {
   const showsTimeline = useStore(player, (state) => state.show === 'timeline');
   const arranged = useStore(player, ({ lanes }) => lanes !== null);
   const hasTool = useStore(editorStore, ({ tool }) => tool !== null);
+  const isHistory = hasOwnStoryScale(run.trace);
   const lanes = <LanesList run={run} />;
   const viewSwitch = hasTopology(run.trace) && <ViewSwitch />;
   const editableRun = isEditable(run) ? run : null;
@@ -70,7 +78,7 @@ export function DiagramToolbar({ run, start, end }: DiagramToolbarProps) {
         {width >= MIN_WIDTH.show && viewSwitch}
         {width >= MIN_WIDTH.axis && showsTimeline && (
           <>
-            <AxisSwitch />
+            <AxisSwitch isHistory={isHistory} />
             <BarMenu name="Lanes" highlighted={arranged}>
               {lanes}
             </BarMenu>
@@ -79,10 +87,11 @@ export function DiagramToolbar({ run, start, end }: DiagramToolbarProps) {
         {width < MIN_WIDTH.axis && (showsTimeline || width < MIN_WIDTH.show) && (
           <BarMenu name="View" highlighted={arranged}>
             {width < MIN_WIDTH.show && viewSwitch}
-            {showsTimeline && <AxisSwitch />}
+            {showsTimeline && <AxisSwitch isHistory={isHistory} />}
             {showsTimeline && lanes}
           </BarMenu>
         )}
+        <Suspense>{isHistory && showsTimeline && <FilterSelect run={run} />}</Suspense>
         {editableRun && width >= MIN_WIDTH.tools && <EditToolbar run={editableRun} />}
         {editableRun && width < MIN_WIDTH.tools && (
           <BarMenu name="Tools" highlighted={hasTool} closesOnChoice>
@@ -110,12 +119,11 @@ function ViewSwitch() {
   );
 }
 
-function AxisSwitch() {
+function AxisSwitch({ isHistory }: { readonly isHistory: boolean }) {
   return (
     <Segments
       name="Axis"
-      words={AXIS_LABELS}
-      hints={AXIS_HINTS}
+      {...(isHistory ? HISTORY_AXES : { words: AXIS_LABELS, hints: AXIS_HINTS })}
       value={useStore(player, (state) => state.axis)}
       onChange={(chosen) => player.setState(setAxis(chosen))}
       onMouseDown={leaveFocus}

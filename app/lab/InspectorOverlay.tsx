@@ -5,6 +5,7 @@
 import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { CloseIcon } from '../controls/icons.tsx';
+import { current } from '../session/current.ts';
 import { player, stopInspecting, type Player } from '../session/player.ts';
 import { useIsPanelOpen } from './keys/panels.ts';
 import styles from './inspector-overlay.module.css';
@@ -21,7 +22,12 @@ export function InspectorOverlay({ hasStory, children }: InspectorOverlayProps) 
   const isDocked = useIsPanelOpen('inspector');
   const coversStory = useIsPanelOpen('story') && hasStory;
   const isOpen = useStore(player, isInspectorRequested);
-  const freeSide = useSideAwayFromClick();
+  const awayFromClick = useSideAwayFromClick();
+  // A recording's culprit is at the right edge of the diagram.
+  const isAtCulprit = useStore(player, ({ selected }) => {
+    return current.getState().run?.verdicts.some(({ culprit }) => culprit === selected);
+  });
+  const freeSide = isAtCulprit ? 'left' : awayFromClick;
   if (isDocked || !isOpen) return null;
   return <Overlay placement={coversStory ? 'story' : freeSide}>{children}</Overlay>;
 }

@@ -34,8 +34,9 @@ export function computeHighlights(
   const openVerdict = verdicts.find((verdict) => verdict.claim === claim);
   const { witness = NO_EVENTS, tone = null } = openVerdict ?? {};
   const path = openVerdict?.evidence?.orders[order] ?? null;
-  // While an order is shown, the cone appears only if the user selects another event.
-  const wantsCone = cone && (path === null || selected !== witness.at(-1));
+  // While an order or a culprit is shown, the cone appears only if the user selects another event.
+  const isAtVerdict = selected === (openVerdict?.culprit ?? (path ? witness.at(-1) : undefined));
+  const wantsCone = cone && !isAtVerdict;
   const hasCone = wantsCone && selected !== null && hasLightCone(trace, selected);
   return { witness, tone, order: path, cone: hasCone ? lightCone(trace, selected) : null };
 }

@@ -6,10 +6,11 @@ import type {
   Recording as Recorded,
 } from '../../sim-core/exchange/recording/recording.ts';
 import { openMoments } from '../../sim-core/trace/moment.ts';
-import { computeSpans } from '../../sim-core/trace/spans.ts';
+import { computeSpans, type Spans } from '../../sim-core/trace/spans.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
 import { attachFigure } from '../figure/figure.ts';
-import { sortBySeverity, type Tone } from '../text/tone.ts';
+import { attachLabelAxis, needsLabelAxis } from '../figure/recording/label-axis.ts';
+import { sortBySeverity, type DisplayVerdict, type Tone } from '../text/tone.ts';
 import type { OpenRecording } from './open-run.ts';
 
 /** @param name the file name, used if the recording has no title */
@@ -17,8 +18,10 @@ export function openRecording(recorded: Recorded, name: string): OpenRecording {
   const { title, links, verdicts, measured } = recorded;
   const trace = openTrace(recorded.trace);
   const spans = computeSpans(trace);
-  const toned = sortBySeverity(verdicts.map((verdict) => ({ ...verdict, tone: getTone(verdict) })));
-  attachFigure({ trace, spans, beats: [], verdicts: toned }, null);
+  const toned = sortBySeverity(verdicts.map((verdict) => toDisplayVerdict(verdict, spans)));
+  const source = { trace, spans, beats: [], verdicts: toned };
+  if (needsLabelAxis(source)) attachLabelAxis(source);
+  else attachFigure(source, null);
   return {
     title: title === '' ? name : title,
     links,
@@ -36,6 +39,18 @@ export function openRecording(recorded: Recorded, name: string): OpenRecording {
     solved: null,
     fingerprint: null,
   };
+}
+
+/**
+ * Only a violation has a culprit. If the file names none, it is the operation that cannot come next
+ * in the verdict's order, or else the witness's last event.
+ */
+function toDisplayVerdict({ culprit, ...verdict }: RecordedVerdict, spans: Spans): DisplayVerdict {
+  const tone = getTone(verdict);
+  const event = culprit ?? verdict.evidence?.orders[0]?.stuck?.begun ?? verdict.witness.at(-1);
+  if (tone !== 'violated' || event === undefined) return { ...verdict, tone };
+  const ended = culprit === undefined && spans.operations.find((one) => one.ended === event);
+  return { ...verdict, tone, culprit: ended ? ended.begun : event };
 }
 
 function getTone({ kind, outcome, conflict, hoped, premises }: RecordedVerdict): Tone {

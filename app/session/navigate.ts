@@ -1,8 +1,8 @@
 /** Navigation actions, shared by buttons and keyboard shortcuts. */
 import type { ComponentProps } from 'react';
-import type { Verdict } from '../../sim-core/checkers/claim.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { leaveFocus } from '../page/leave-focus.ts';
+import { load } from '../page/loads.ts';
 import { currentSpan, findFigureView } from './span.ts';
 import {
   currentEvent,
@@ -22,7 +22,7 @@ import {
 } from '../axis/steps.ts';
 import { current } from './current.ts';
 import { type OpenRecording, hasSpec } from '../run/open-run.ts';
-import { isMarked } from '../text/tone.ts';
+import { isMarked, type DisplayVerdict } from '../text/tone.ts';
 import { seedAfter } from './seeds.ts';
 import { vary } from './visit.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
@@ -138,13 +138,22 @@ export function fitSelection(): void {
     }
     const ends = ([-1, 1] as const).map((by) => findOtherEnd(trace, spans.messages, selected, by));
     const times = [selected, ...ends].filter((event) => event !== null).map((it) => trace.at(it));
-    player.setState(setView(fitTo(times, getTimeScale(trace, axis))));
+    player.setState(
+      setView(fitTo(times, getTimeScale(player.getState().excerpt?.trace ?? trace, axis))),
+    );
   });
 }
 
-export function showVerdict({ claim, witness }: Verdict): void {
-  withRun(({ trace }) => player.setState(showWitness(claim, witness, trace)));
+export function showVerdict(verdict: DisplayVerdict): void {
+  const { claim, witness, culprit } = verdict;
+  withRun((run) => {
+    if (culprit === undefined) return player.setState(showWitness(claim, witness, run.trace));
+    // Only a recording has a culprit, and opening the recording has loaded this module.
+    void loadArrival().then(({ showFailure }) => player.setState(showFailure(run, verdict)));
+  });
 }
+
+const loadArrival = load(() => import('./recording/arrive.ts'));
 
 /** Cycles through the verdicts that are marked on the axis, most severe first. */
 export function nextVerdict(): void {

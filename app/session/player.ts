@@ -6,10 +6,11 @@
 import { createStore } from 'zustand/vanilla';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Arrangement } from '../run/arrangement.ts';
+import type { Excerpt } from '../figure/recording/excerpt.ts';
 import { revealEvents } from '../run/story-view.ts';
 import { isPhone } from '../page/phone.ts';
 import { isShown } from '../axis/steps.ts';
-import type { Axis, TimedRun } from '../axis/axis.ts';
+import type { Axis, TimeScale, TimedRun } from '../axis/axis.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
 import { keepVisible, reveal, type TimeView } from '../axis/view.ts';
 import { findEntry } from '../../sim-core/trace/relatives.ts';
@@ -65,6 +66,8 @@ export interface Player {
   readonly axis: Axis;
   /** The lane arrangement, or null for all nodes in their original order. */
   readonly lanes: Arrangement | null;
+  /** The part of a recording that the diagram draws, or null for all of it. */
+  readonly excerpt: Excerpt | null;
   readonly show: ViewKind;
   /** Search query of the events table. */
   readonly find: string;
@@ -94,6 +97,7 @@ export const START: Player = {
   // A link omits this axis, so it must stay the same. `getOpeningAxis` chooses a run's first axis.
   axis: 'physical',
   lanes: null,
+  excerpt: null,
   show: 'timeline',
   find: '',
   apart: false,
@@ -113,8 +117,8 @@ export type PlayerChange = (player: Player) => Partial<Player>;
 /** Moves the playhead to a time, rounded down to whole microseconds as in a link. */
 export function seek(at: number, span: TimedRun): PlayerChange {
   const whole = Math.max(0, Math.min(Math.floor(at), span.ends));
-  return ({ view, axis }) => {
-    return { at: whole, ...STOPPED, view: keepVisible(view, whole, getTimeScale(span, axis)) };
+  return (state) => {
+    return { at: whole, ...STOPPED, view: keepVisible(state.view, whole, getScale(state, span)) };
   };
 }
 
@@ -219,7 +223,7 @@ export function pause({ at }: Player): Partial<Player> {
 export function advance(millis: number, trace: TimedRun): PlayerChange {
   return (state) => {
     const { at: before, speed, view, pauseAt } = state;
-    const scale = getTimeScale(trace, state.axis);
+    const scale = getScale(state, trace);
     const length = view
       ? scale.toAxis(view.until) - scale.toAxis(view.from)
       : scale.toAxis(trace.ends);
@@ -242,9 +246,9 @@ export function goToAll(event: number, events: readonly number[], trace: Trace):
 export function findViewOf(
   events: readonly number[],
   trace: Trace,
-  { view, axis }: Player,
+  { view, axis, excerpt }: Player,
 ): TimeView | null {
-  return revealEvents(trace, events, { view, axis, isNarrow: isPhone() });
+  return revealEvents(excerpt?.trace ?? trace, events, { view, axis, isNarrow: isPhone() });
 }
 
 /**
@@ -277,6 +281,10 @@ export function isAtEnd({ at }: Player, trace: TimedRun): boolean {
 }
 
 /** Returns the visible range, moved as little as needed to show the playhead. */
-function followPlayhead({ view, axis }: Player, at: number, trace: TimedRun): TimeView | null {
-  return view && reveal(view, at, getTimeScale(trace, axis));
+function followPlayhead(state: Player, at: number, trace: TimedRun): TimeView | null {
+  return state.view && reveal(state.view, at, getScale(state, trace));
+}
+
+function getScale({ axis, excerpt }: Player, trace: TimedRun): TimeScale {
+  return getTimeScale(excerpt?.trace ?? trace, axis);
 }

@@ -12,12 +12,14 @@ import { findStoryView } from '../run/story-view.ts';
 export function useSpan(run: OpenRecording): TimedRun {
   const against = useStore(current, (state) => state.against);
   const under = useStore(player, (state) => state.under);
-  return getSpan(run, against, under);
+  const excerpt = useStore(player, (state) => state.excerpt);
+  return excerpt?.trace ?? getSpan(run, against, under);
 }
 
 /** Returns the span for the current state, outside React. */
 export function currentSpan(run: OpenRecording): TimedRun {
-  return getSpan(run, current.getState().against, player.getState().under);
+  const { excerpt, under } = player.getState();
+  return excerpt?.trace ?? getSpan(run, current.getState().against, under);
 }
 
 /** Returns the view of the run's figure or, in a comparison, of both figures. */

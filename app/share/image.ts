@@ -11,6 +11,7 @@ import { drawLabel, fillBox, strokePath, type Brush } from '../canvas/brush.ts';
 import { DEFAULT_DISPLAY } from '../timeline/plot/drawing.ts';
 import { computeLayout } from '../timeline/layout.ts';
 import { buildLegend } from '../timeline/legend.ts';
+import { hasOwnStoryScale } from '../axis/story.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
 import { paint } from '../timeline/paint.ts';
 import type { Palette } from '../canvas/palette.ts';
@@ -118,11 +119,13 @@ function layOutScene(
   { of }: ImageOptions,
   half: ComparisonHalf | null,
 ): Scene {
-  const { trace, spans } = run;
+  const { trace, spans } = state.excerpt ?? run;
   const { lanes: arrangement } = state;
   const index = getTraceIndex(trace, spans);
   const timeScale = half?.timeScale ?? getTimeScale(trace, state.axis);
-  const figure = half ? half.figure : findStoryView(run, state.axis);
+  // A history has no figure, and its labels fit only at the zoom of the screen.
+  const own = hasOwnStoryScale(trace) ? state.view : findStoryView(run, state.axis);
+  const figure = half ? half.figure : own;
   const view = { figure, screen: state.view, run: null }[of] ?? fit(timeScale);
   const least = half ? HEIGHT.half : HEIGHT.single;
   const height = Math.max(least, Math.round(computeMinHeight(index, arrangement) * 1.6));
@@ -136,7 +139,7 @@ function layOutScene(
   } as const;
   const highlights = {
     selection: state.selected,
-    verdicts: run.verdicts,
+    verdicts: (state.excerpt ?? run).verdicts,
     ...computeHighlights(run, state),
   };
   const options = lessonPicture(run, state.all);

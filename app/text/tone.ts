@@ -20,6 +20,8 @@ export type Tone =
 
 export interface DisplayVerdict extends Verdict {
   readonly tone: Tone;
+  /** In a recording, the event that fails. For an operation, its `begin`. */
+  readonly culprit?: number;
   /** A recording's own headline for the verdict. It is shown as it was written. */
   readonly title?: string;
   /** The claim is not a safety property of this variant. */

@@ -23,6 +23,7 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
   MARKS.partitions.paint,
   MARKS.faults.paint,
   MARKS.profiles.paint,
+  MARKS.overview.paint,
   MARKS.order.paint,
   MARKS.bars.paint,
   MARKS.annotations.paint,
@@ -33,6 +34,7 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
   MARKS.dots.paint,
   MARKS.logNotes.paint,
   MARKS.batches.paint,
+  MARKS.overview.paintTroubles,
   MARKS.breaks.paint,
   MARKS.arrows.paintReasons,
   MARKS.causes.paintNumbers,
@@ -64,6 +66,7 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
   MARKS.notes.paint,
   MARKS.captions.paint,
   MARKS.steps.paint,
+  MARKS.culprit.paint,
 ];
 
 export function paint(brush: Brush, scene: Scene, palette: Palette): void {

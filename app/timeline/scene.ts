@@ -13,6 +13,8 @@ import { breaks } from './marks/axis/breaks.ts';
 import { causes } from './marks/causes.ts';
 import { compressions } from './marks/axis/compressions.ts';
 import { cones } from './marks/cones.ts';
+import { culprit } from './marks/recording/culprit.ts';
+import { overview } from './marks/recording/overview.ts';
 import { decided } from './marks/decided.ts';
 import { divergence } from './marks/divergence.ts';
 import { dots } from './marks/dots.ts';
@@ -49,6 +51,7 @@ import { works } from './marks/busy.ts';
  */
 export const MARKS = {
   breaks,
+  culprit,
   races,
   steps,
   dots,
@@ -72,6 +75,7 @@ export const MARKS = {
   captions,
   logNotes,
   arrows,
+  overview,
   notes,
   bands,
   works,

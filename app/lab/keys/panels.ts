@@ -1,12 +1,14 @@
 /**
  * Sizes and collapsed state of the panels around the diagram. By default only the story or the
- * editor is open, and any panel that the link refers to. The user's changes are stored.
+ * editor is open, any panel that the link refers to, and the inspector for a recording that opens
+ * at a failure. The user's changes are stored.
  */
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
 import type { LinkView } from '../../../sim-core/spec/link.ts';
 import { mergeFields } from '../../page/merge.ts';
 import { StoredValue } from '../../page/storage.ts';
+import type { OpenRecording } from '../../run/open-run.ts';
 import { current } from '../../session/current.ts';
 import { openTab, player, stopInspecting, type Tab } from '../../session/player.ts';
 
@@ -47,12 +49,13 @@ export const panels = new StoredValue<Panels>({
 
 export function useIsPanelOpen(name: PanelName): boolean {
   const chosen = useStore(panels, (state) => state[name].open);
-  const byDefault = useStore(current, ({ linkView }) => isOpenByDefault(name, linkView));
+  const byDefault = useStore(current, ({ linkView, run }) => isOpenByDefault(name, linkView, run));
   return chosen ?? byDefault;
 }
 
-function isOpenByDefault(name: PanelName, view: LinkView): boolean {
-  if (name === 'inspector') return (view.selected ?? view.claim) !== undefined;
+function isOpenByDefault(name: PanelName, view: LinkView, run: OpenRecording | null): boolean {
+  const culprit = run?.verdicts[0]?.culprit;
+  if (name === 'inspector') return (view.selected ?? view.claim ?? culprit) !== undefined;
   if (name === 'tables') return (view.tab ?? view.find) !== undefined;
   return true;
 }

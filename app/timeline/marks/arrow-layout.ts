@@ -44,6 +44,8 @@ export interface ArrowLayout {
   readonly front: readonly ArrowMark[];
   /** False if there are too many arrows to label any but the key ones. */
   readonly hasLabels: boolean;
+  /** True if there are too many messages to draw them all. */
+  readonly omitsMessages: boolean;
 }
 
 /** Above this many visible messages, arrows are drawn fainter. */
@@ -66,7 +68,11 @@ export function getArrowLayout(drawing: Drawing): ArrowLayout {
     const arrows = [...messages, ...layOutCalls(drawing)];
     const front = arrows.filter(isInFront);
     const isFew = front.length <= MAX_LABELLED && total <= MAX_ARROWS;
-    return { arrows, front, hasLabels: isFew && drawing.furniture === 'whole' };
+    const hasLabels = isFew && drawing.furniture === 'whole';
+    // A recording's repeated messages are hidden as heartbeats, but their losses still matter.
+    const isRecording = drawing.traceIndex.trace.data.annotations !== undefined;
+    const omitsMessages = total > MAX_ARROWS || (isRecording && getFocus(drawing).hidesBackground);
+    return { arrows, front, hasLabels, omitsMessages };
   });
 }
 

@@ -22,7 +22,10 @@ import type { Palette } from '../../canvas/palette.ts';
 import { findFirst, fitFontSize, LINE_HEIGHT, textWidth } from '../../canvas/label-placer.ts';
 import type { LabelAnchor } from '../../canvas/label-placer.ts';
 import { barBox, getBarLevel } from '../plot/plot.ts';
-import { getOperationLabels } from '../../text/labels.ts';
+import { hasOwnStoryScale } from '../../axis/story.ts';
+import { getBarLabels } from '../../figure/bar-labels.ts';
+import { memoize } from '../../page/memoize.ts';
+import type { TraceIndex } from '../../trace-index/trace-index.ts';
 
 export interface BarMark extends Box {
   readonly operation: number;
@@ -45,7 +48,7 @@ export const bars = {
    */
   layOut(drawing: Drawing): readonly BarMark[] {
     const route = getRoute(drawing);
-    const bars = layOutBars(drawing, route);
+    const bars = getBars(drawing);
     order.layOut(drawing);
     return addLabels(drawing, bars, route);
   },
@@ -108,9 +111,14 @@ export const bars = {
   ] satisfies readonly LegendEntry<Bars>[],
 };
 
-/** Above this many visible operations, only the longest few are drawn. */
-const MAX_BARS = 240;
+/**
+ * Above this many visible operations, only the longest few are drawn, over the density of all. Many
+ * lanes have room for more.
+ */
+const MAX_BARS = { least: 240, perRow: 30 } as const;
 const MAX_DENSE_BARS = 120;
+/** A narrower bar would only blur the density. */
+const MIN_DENSE_WIDTH = 8;
 /** Above this many bars, labels go only inside them. */
 const MAX_LABELLED = 80;
 const PADDING = 5;
@@ -119,20 +127,53 @@ const MIN_LABEL_HEIGHT = 15;
 /** Distance from a bar's edge to the centre of a label above or below it. */
 const LABEL_OFFSET = 9;
 
+const cache = new WeakMap<Drawing, readonly BarMark[]>();
+
+/** Returns the bars without their labels. */
+export function getBars(drawing: Drawing): readonly BarMark[] {
+  return memoize(cache, drawing, () => layOutBars(drawing, getRoute(drawing)));
+}
+
+export function hasTooManyBars({ traceIndex, plot }: Drawing): boolean {
+  const rows = plot.rows.filter(({ bars }) => bars > 0).length;
+  const limit = Math.max(MAX_BARS.least, Math.min(rows, 100) * MAX_BARS.perRow);
+  return traceIndex.operations.count(plot.visible.from, plot.visible.until) > limit;
+}
+
 /** @param route the displayed order, whose bars are highlighted */
 function layOutBars(drawing: Drawing, route: Route | null): readonly BarMark[] {
   const { traceIndex, plot } = drawing;
   const { from, until } = plot.visible;
   const total = traceIndex.operations.count(from, until);
-  const found = traceIndex.operations
-    .longest(plot.visible, total > MAX_BARS ? MAX_DENSE_BARS : MAX_BARS)
-    .sort((a, b) => a - b);
+  const { starts, ends, longest } = traceIndex.operations;
+  const required = [...drawing.marked, drawing.order?.stuck?.begun ?? -1]
+    .flatMap((event) => mapEventsToOperations(traceIndex).get(event) ?? [])
+    .filter((number) => starts[number]! <= until && ends[number]! >= from);
+  const isWide = (one: number): boolean =>
+    plot.x(ends[one]!) - plot.x(starts[one]!) >= MIN_DENSE_WIDTH;
+  const chosen = hasTooManyBars(drawing)
+    ? longest(plot.visible, MAX_DENSE_BARS).filter(isWide)
+    : longest(plot.visible, total);
+  const found = [...new Set([...chosen, ...required])].sort((a, b) => a - b);
   const bars = found
     .map((number) => layOutBar(drawing, number, route))
     .filter((bar) => bar !== null);
   for (const bar of bars) drawing.placer.block(bar);
   drawing.omissions.note({ number: total - found.length, noun: 'operation' });
   return bars;
+}
+
+const operationsByEvent = new WeakMap<TraceIndex, ReadonlyMap<number, number>>();
+
+/** Maps both events of each operation to its number. */
+function mapEventsToOperations(traceIndex: TraceIndex): ReadonlyMap<number, number> {
+  return memoize(operationsByEvent, traceIndex, () => {
+    const numbers = new Map<number, number>();
+    traceIndex.spans.operations.forEach(({ begun, ended }, number) => {
+      numbers.set(begun, number).set(ended < 0 ? begun : ended, number);
+    });
+    return numbers;
+  });
 }
 
 /** Adds labels that avoid the order's ticks and the steps' discs. */
@@ -144,12 +185,16 @@ function addLabels(
   if (drawing.furniture !== 'whole') return bars;
   const occupied = new Map(route?.stops.map((stop) => [stop.begun, getOccupiedRange(stop, false)]));
   if (route?.stuck) occupied.set(route.stuck.begun, getOccupiedRange(route.stuck, true));
+  const isHistory = hasOwnStoryScale(drawing.traceIndex.trace);
   const label = bars.length > MAX_LABELLED ? placeInnerLabel : placeBestLabel;
   return bars.map((bar) => {
     const taken = [occupied.get(bar.begun) ?? EMPTY_RANGE, ...findDiscsIn(drawing, bar)];
     const left = Math.min(...taken.map((range) => range.left));
     const right = Math.max(...taken.map((range) => range.right));
-    return { ...bar, label: label(drawing, bar, { left, right }) };
+    const placed = label(drawing, bar, { left, right });
+    if (placed || !isHistory) return { ...bar, label: placed };
+    // In a history, a label over the order's tick is better than none.
+    return { ...bar, label: placeInnerLabel(drawing, bar, EMPTY_RANGE) };
   });
 }
 
@@ -163,6 +208,9 @@ function layOutBar(drawing: Drawing, number: number, route: Route | null): BarMa
   if (!row || row.folded) return null;
   const left = plot.xOf(begun);
   const right = ended < 0 ? plot.x(trace.ends) : plot.xOf(ended);
+  const weight = route?.has(begun)
+    ? 'lit'
+    : getIntervalEmphasis(drawing, begun, ended < 0 ? begun : ended);
   return {
     operation: number,
     begun,
@@ -171,9 +219,8 @@ function layOutBar(drawing: Drawing, number: number, route: Route | null): BarMa
     ...barBox(plot, row, getBarLevel(traceIndex, row, number)),
     left: Math.max(left, plot.area.left - 10),
     right: Math.min(Math.max(right, left + 2), plot.area.right + 10),
-    weight: route?.has(begun)
-      ? 'lit'
-      : getIntervalEmphasis(drawing, begun, ended < 0 ? begun : ended),
+    // A history is read by its labels, so an operation that an order omits stays legible.
+    weight: weight === 'dim' && !drawing.cone && hasOwnStoryScale(trace) ? 'plain' : weight,
     label: null,
   };
 }
@@ -185,7 +232,7 @@ function layOutBar(drawing: Drawing, number: number, route: Route | null): BarMa
 function placeBestLabel(drawing: Drawing, bar: BarMark, occupied: OccupiedRange): Label | null {
   const operation = drawing.traceIndex.spans.operations[bar.operation];
   if (!operation) return null;
-  const labels = getOperationLabels(operation, drawing.traceIndex.trace.data.guide);
+  const labels = getBarLabels(drawing.traceIndex, operation);
   const [whole = '', ...shorter] = labels;
   return (
     placeInside(drawing, whole, bar, occupied) ??
@@ -200,7 +247,7 @@ function placeBestLabel(drawing: Drawing, bar: BarMark, occupied: OccupiedRange)
 function placeInnerLabel(drawing: Drawing, bar: BarMark, occupied: OccupiedRange): Label | null {
   const operation = drawing.traceIndex.spans.operations[bar.operation];
   if (!operation || bar.right - bar.left < 2 * LINE_HEIGHT) return null;
-  const labels = getOperationLabels(operation, drawing.traceIndex.trace.data.guide);
+  const labels = getBarLabels(drawing.traceIndex, operation);
   return findFirst(labels, (text) => placeInside(drawing, text, bar, occupied));
 }
 

@@ -2,9 +2,17 @@
 import { isMarked, type DisplayVerdict } from '../../text/tone.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { layOutMinimapFaults } from './faults.ts';
+import { findMarkedEvent } from './verdicts.ts';
 import type { Box } from '../../canvas/geometry.ts';
-import { computeDensity } from '../plot/profile.ts';
-import { COLUMN_WIDTH, type MinimapBackground, type MinimapMark } from '../plot/footer.ts';
+import {
+  countEvents,
+  countOperations,
+  divideView,
+  findTroubles,
+  toHeights,
+} from '../plot/profile.ts';
+import { getActivity, TROUBLES } from '../../trace-index/activity.ts';
+import type { MinimapBackground, MinimapMark } from '../plot/footer.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
 import { fit, isWhole, createFullScale } from '../../axis/view.ts';
 import type { TimeScale } from '../../axis/axis.ts';
@@ -14,8 +22,8 @@ export function layOutMinimap({ traceIndex, plot, verdicts }: Drawing): MinimapM
   if (!minimap) return null;
   const { trace } = traceIndex;
   const x = createScale(minimap, timeScale);
-  const verdictX = ({ witness }: DisplayVerdict): number => {
-    const lastWitness = Math.max(-1, ...witness);
+  const verdictX = (verdict: DisplayVerdict): number => {
+    const lastWitness = findMarkedEvent(verdict);
     return x(lastWitness < 0 ? trace.ends : trace.at(lastWitness));
   };
   return {
@@ -31,6 +39,9 @@ function createScale({ left, right }: Box, timeScale: TimeScale): (at: number) =
   const scale = createFullScale(timeScale, left, right);
   return (at) => scale(timeScale.toAxis(at));
 }
+
+/** Height of the ticks of each trouble. They lie in rows along the top edge. */
+const TROUBLE_ROW = 3;
 
 interface CacheEntry {
   readonly timeScale: TimeScale;
@@ -61,21 +72,30 @@ function computeBackground(
 ): MinimapBackground {
   const { trace, spans, tracks } = traceIndex;
   const x = createScale(box, timeScale);
-  const whole = fit(timeScale);
-  const range = { from: timeScale.toAxis(whole.from), until: timeScale.toAxis(whole.until) };
-  const lanes = trace.nodes.map((_node, lane) => tracks.filter((track) => track.lane === lane));
-  const columns = Math.max(1, Math.floor((box.right - box.left) / COLUMN_WIDTH));
+  const edges = divideView(timeScale, fit(timeScale), box);
+  // A simulated run's messages already show its operations.
+  const isImported = trace.data.annotations !== undefined || spans.messages.length === 0;
+  const activity = isImported ? getActivity(traceIndex) : [];
+  const countLane = (lane: number): Uint32Array => {
+    const lists = tracks.filter((track) => track.lane === lane).map(({ events }) => events);
+    const operations = countOperations(activity.slice(lane, lane + 1), edges);
+    return countEvents(lists, edges).map((events, column) => events + operations[column]!);
+  };
   let rows: MinimapBackground['rows'] | undefined;
   return {
     ...box,
     // Computed when it is painted, which is after the first diagram.
     get rows() {
-      return (rows ??= computeDensity(lanes, timeScale, range, columns));
+      return (rows ??= toHeights(trace.nodes.map((_node, lane) => countLane(lane))));
     },
     partitions: spans.partitions.map(({ started, healed }) => ({
       left: x(trace.at(started)),
       right: x(healed < 0 ? trace.ends : trace.at(healed)),
     })),
+    troubles: TROUBLES.map((kind, row) => {
+      const top = box.top + row * TROUBLE_ROW;
+      return { kind, columns: findTroubles(activity, kind, edges), top, bottom: top + TROUBLE_ROW };
+    }).filter(({ columns }) => columns.length > 0),
     faults: layOutMinimapFaults(traceIndex, x),
     breaks: timeScale.breaks.map(({ from, until }) => x((from + until) / 2)),
   };

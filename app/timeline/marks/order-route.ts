@@ -83,7 +83,7 @@ function findRoute(drawing: Drawing): Route | null {
   const stops = xs
     .slice(start - lead)
     .flatMap((x, i) => layOutStop(drawing, times, start + i, x) ?? []);
-  const last = order.stuck && end === times.size ? (stops.at(-1) ?? null) : null;
+  const last = order.stuck && stops.at(-1)?.number === times.size ? stops.at(-1)! : null;
   drawing.omissions.note({ number: start - firstVisible, noun: 'step', which: 'of the order' });
   return {
     stops: last ? stops.slice(0, -1) : stops,
@@ -105,10 +105,11 @@ interface StepBounds {
   readonly begun: ReadonlySet<number>;
 }
 
-const boundsCache = new WeakMap<EvidenceOrder, StepBounds>();
+const boundsCache = new WeakMap<TraceIndex, WeakMap<EvidenceOrder, StepBounds>>();
 
 function getStepBounds(traceIndex: TraceIndex, order: EvidenceOrder): StepBounds {
-  return memoize(boundsCache, order, () => computeStepBounds(traceIndex, order));
+  const byOrder = memoize(boundsCache, traceIndex, () => new WeakMap<EvidenceOrder, StepBounds>());
+  return memoize(byOrder, order, () => computeStepBounds(traceIndex, order));
 }
 
 function computeStepBounds(

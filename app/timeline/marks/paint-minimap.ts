@@ -11,6 +11,7 @@ import {
   type MinimapBackground,
   type MinimapMark,
 } from '../plot/footer.ts';
+import { paintTroubles } from './recording/overview.ts';
 
 export function paintMinimapBackground(
   brush: Brush,
@@ -38,6 +39,7 @@ export function paintMinimapBackground(
     brush.fill();
   });
   for (const fault of faults) paintFault(brush, background, fault, palette);
+  paintTroubles(brush, background, palette);
   for (const x of breaks) fillBox(brush, { left: x - 2, right: x + 2, top, bottom }, palette.paper);
 }
 

@@ -4,7 +4,7 @@ import { countIfTooDense } from './dots.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { computeDensity } from '../plot/profile.ts';
+import { countEvents, divideView, toHeights } from '../plot/profile.ts';
 import { COLUMN_WIDTH } from '../plot/footer.ts';
 
 export interface ProfileMark {
@@ -27,10 +27,9 @@ export const profiles = {
     if (eventCount === 0) return [];
     drawing.omissions.noteProfiled(eventCount);
     const { rows, timeScale, view, area } = drawing.plot;
-    const columns = Math.max(1, Math.floor((area.right - area.left) / COLUMN_WIDTH));
-    const range = { from: timeScale.toAxis(view.from), until: timeScale.toAxis(view.until) };
-    const tracks = rows.map((row) => row.tracks);
-    const heights = computeDensity(tracks, timeScale, range, columns);
+    const edges = divideView(timeScale, view, area);
+    const lists = rows.map(({ tracks }) => tracks.map(({ events }) => events));
+    const heights = toHeights(lists.map((events) => countEvents(events, edges)));
     return rows.map(({ row, y, half }, number) => {
       return { row, left: area.left, y, half, heights: heights[number] ?? [] };
     });

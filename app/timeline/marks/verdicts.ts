@@ -87,6 +87,11 @@ export const verdicts = {
   ] satisfies readonly LegendEntry<Verdicts>[],
 };
 
+/** Returns the event at which a verdict is marked, or -1 for the end of the run. */
+export function findMarkedEvent({ culprit, witness }: DisplayVerdict): number {
+  return culprit ?? witness.reduce((a, b) => Math.max(a, b), -1);
+}
+
 /** Distance between marks that share a position. */
 const STEP = 14;
 
@@ -121,7 +126,7 @@ interface VerdictGroup {
 function groupVerdicts({ verdicts, traceIndex, plot }: Drawing): VerdictGroup[] {
   const spots: VerdictGroup[] = [];
   for (const verdict of verdicts.filter(isMarked)) {
-    const lastWitness = Math.max(-1, ...verdict.witness);
+    const lastWitness = findMarkedEvent(verdict);
     const at = lastWitness < 0 ? traceIndex.trace.ends : traceIndex.trace.at(lastWitness);
     if (at < plot.visible.from || at > plot.visible.until) continue;
     const x = plot.x(at);
@@ -247,5 +252,5 @@ function anchorsAbove({ x, y }: VerdictMark, text: string, up: number): LabelAnc
 /** Returns the last witness event of each verdict with this tone. */
 function lastWitnessEvents(verdicts: readonly DisplayVerdict[], tone: Tone): readonly number[] {
   const members = verdicts.filter((verdict) => verdict.tone === tone);
-  return members.map(({ witness }) => Math.max(-1, ...witness));
+  return members.map(findMarkedEvent);
 }

@@ -1,6 +1,7 @@
 /** Footer types: the axis with its ticks, breaks and verdicts, and the minimap. */
 import type { Box, Label, Point } from '../../canvas/geometry.ts';
 import type { Tone } from '../../text/tone.ts';
+import type { Trouble } from '../../trace-index/activity.ts';
 import type { Plot } from './plot.ts';
 
 /** The parts of a scene that are painted along the axis. */
@@ -37,6 +38,12 @@ export interface VerdictMark extends Point {
 /** Distance between the columns of a density profile. */
 export const COLUMN_WIDTH = 2;
 
+/** Ticks in the columns that hold a failure, an unknown outcome or a loss. */
+export interface TroubleMark extends Pick<Box, 'top' | 'bottom'> {
+  readonly kind: Trouble;
+  readonly columns: readonly number[];
+}
+
 export interface MinimapFault {
   readonly kind: 'down' | 'paused';
   /** Row in the minimap. */
@@ -58,6 +65,7 @@ export interface MinimapBackground extends Box {
   /** Event density by lane and column, from 0 to 1. */
   readonly rows: readonly (readonly number[])[];
   readonly partitions: readonly { readonly left: number; readonly right: number }[];
+  readonly troubles: readonly TroubleMark[];
   /** Crashes and pauses. */
   readonly faults: readonly MinimapFault[];
   /** Positions of skipped idle periods. */

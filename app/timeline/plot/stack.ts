@@ -16,6 +16,8 @@ const PITCH = { first: 20, name: 24, folded: 18, partition: 32 } as const;
 const CLEARANCE = 7;
 /** Height of the line that describes the partitions. */
 const CAPTION = 18;
+/** Room above the first lane's bars for the callout of a culprit. */
+const CALLOUT = 16;
 
 /** The least space that a row needs above and below its centre. */
 export interface RowExtent {
@@ -52,7 +54,7 @@ export function measureStack(
     const [above, below] = hasHangingBars(traceIndex) ? [0, bars * level] : [bars * level, 0];
     const isServer = hasPartitions && group !== 'clients';
     const pitch = folded ? PITCH.folded : isServer ? PITCH.partition : PITCH.name;
-    const needed = (extents.at(-1)?.below ?? 0) + above + CLEARANCE;
+    const needed = (extents.at(-1)?.below ?? (above > 0 ? CALLOUT : 0)) + above + CLEARANCE;
     const caption = row === captioned ? above + CAPTION : null;
     const gap = Math.max(needed, row === 0 ? PITCH.first : pitch) + (caption ? CAPTION : 0);
     extents.push({ gap, above, below, caption });

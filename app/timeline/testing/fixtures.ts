@@ -16,7 +16,7 @@ import { figureFixtures } from './figures.ts';
 import { faultFixtures } from './faults.ts';
 import { messageFixtures } from './messages.ts';
 import { buildIndex } from './build-trace.ts';
-import { buildLog } from './recordings.ts';
+import { buildBusyRun, buildLog } from './recordings.ts';
 import { stateFixtures } from './states.ts';
 
 export interface Fixture {
@@ -39,6 +39,7 @@ export const FIXTURES: readonly Fixture[] = [
   ...figureFixtures,
   ...drawingFixtures,
   { name: 'log-entries', trace: buildLog() },
+  { name: 'overview', trace: buildBusyRun() },
 ];
 
 export function layOutFixture(fixture: Fixture): Scene {

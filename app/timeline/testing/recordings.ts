@@ -32,3 +32,19 @@ export function buildLog(): Trace {
     ],
   );
 }
+
+/** Ten bursts of operations, too many to draw. Some fail or time out, and later messages are lost. */
+export function buildBusyRun(): Trace {
+  const events: EventSpec[] = [];
+  for (let n = 0; n < 400; n++) {
+    const [burst, cause] = [Math.floor(n / 40), events.length];
+    const why = n % 120 === 50 ? 'fail' : n % 200 === 90 ? 'info' : 'ok';
+    const call = { ms: 10 * burst, node: 'c1', type: 'put', n };
+    events.push({ ...call, kind: 'begin', data: { key: 'x', args: {}, process: 0 } });
+    events.push({ ...call, kind: 'end', why, data: {}, cause });
+    if (burst < 4) continue;
+    events.push({ ...call, kind: 'send', node: 'n1', peer: 'c1' });
+    events.push({ ...call, kind: 'lose', peer: 'n1', cause: cause + 2 });
+  }
+  return buildRecording('messages', ['c1', 'n1'], events);
+}

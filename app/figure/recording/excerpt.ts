@@ -1,0 +1,39 @@
+/**
+ * Excerpts: the part of a recording that the diagram draws under a filter. An excerpt has the same
+ * events as the recording, but fewer operations and messages, and a Story axis of its own.
+ */
+import { indexExcerpt } from '../../trace-index/trace-index.ts';
+import { attachLabelAxis, findOwners, type AxisSource } from './label-axis.ts';
+
+/** The operations on one key, or the witness of one claim. */
+export interface Filter {
+  readonly by: 'key' | 'witness';
+  readonly name: string;
+}
+
+/** Its trace is a copy of the recording's, because time scales are cached per trace. */
+export interface Excerpt extends AxisSource {
+  readonly filter: Filter;
+}
+
+/** An operation keeps its messages. A key also keeps the messages that belong to no operation. */
+export function createExcerpt(run: AxisSource, filter: Filter): Excerpt {
+  const isKey = filter.by === 'key';
+  const verdict = isKey ? undefined : run.verdicts.find(({ claim }) => claim === filter.name);
+  const witness = new Set([...(verdict?.witness ?? []), verdict?.culprit]);
+  const operations = run.spans.operations.filter(({ key, begun, ended }) => {
+    return isKey ? key === filter.name : witness.has(begun) || witness.has(ended);
+  });
+  const shown = new Set([...operations.map(({ begun }) => begun), ...(isKey ? [-1] : [])]);
+  const owners = findOwners(run.trace);
+  const messages = run.spans.messages.filter(({ sent, until }) => {
+    return shown.has(owners[sent]!) || witness.has(sent) || witness.has(until);
+  });
+  const verdicts = run.verdicts.filter(({ culprit }) => {
+    return culprit === undefined || witness.has(culprit) || shown.has(owners[culprit]!);
+  });
+  const [trace, spans] = [{ ...run.trace }, { ...run.spans, operations, messages }];
+  indexExcerpt(trace, spans);
+  attachLabelAxis({ trace, spans, verdicts });
+  return { filter, trace, spans, verdicts };
+}
