@@ -27,21 +27,30 @@ export interface Graph {
 
 export function buildGraph(entries: readonly Entry[]): Result<Graph> {
   const notices: string[] = [];
-  const lanes = groupByHost(entries, notices);
+  const lanes = groupByHost(entries);
   if (lanes.size > MAX_NODES) {
     return err(`This log has ${count(lanes.size, 'host')}. The limit is ${MAX_NODES}.`);
   }
   let gap: Entry | undefined;
+  let repeat: Entry | undefined;
   for (const lane of lanes.values()) {
     lane.forEach((vertex, index) => {
       const previous = lane[index - 1];
       const { senders, isComplete } = findSenders(vertex.entry, previous?.entry, lanes);
-      if (!isComplete || vertex.counter !== index + 1) gap ??= vertex.entry;
+      const increase = vertex.counter - (previous?.counter ?? 0);
+      if (!isComplete || increase > 1) gap ??= vertex.entry;
+      if (increase === 0) repeat ??= vertex.entry;
       for (const predecessor of previous ? [previous, ...senders] : senders) {
         vertex.predecessors.push(predecessor);
         predecessor.successors.push(vertex);
       }
     });
+  }
+  if (repeat) {
+    notices.push(
+      `A host uses a counter twice, for example on ${locate(repeat)}, so the messages there ` +
+        'may be wrong. If the log has several executions, start each with a line "=== name ===".',
+    );
   }
   if (gap) {
     notices.push(
@@ -55,29 +64,21 @@ export function buildGraph(entries: readonly Entry[]): Result<Graph> {
     : vertices;
 }
 
-/** Orders each host's entries by its own counter, because threads may log out of order. */
-function groupByHost(entries: readonly Entry[], notices: string[]): Map<string, Vertex[]> {
-  const hosts = new Map<string, Map<number, Vertex>>();
-  const repeated: Entry[] = [];
+/**
+ * Orders each host's entries by its own counter, because threads may log out of order. Copies of an
+ * entry count once, because GoVector's folder may hold both the separate logs and the merged one.
+ */
+function groupByHost(entries: readonly Entry[]): Map<string, Vertex[]> {
+  const hosts = new Map<string, Map<string, Vertex>>();
   for (const entry of entries) {
     const counter = entry.clock.get(entry.host) ?? 0;
-    const lane = hosts.get(entry.host) ?? new Map<number, Vertex>();
+    const lane = hosts.get(entry.host) ?? new Map<string, Vertex>();
     hosts.set(entry.host, lane);
-    if (lane.has(counter)) repeated.push(entry);
-    else lane.set(counter, { entry, counter, predecessors: [], successors: [], step: 1 });
+    const vertex = { entry, counter, predecessors: [], successors: [], step: 1 };
+    lane.set(`${counter} ${entry.text}`, vertex);
   }
-  if (repeated[0]) {
-    notices.push(
-      `Left out: ${count(repeated.length, 'entry')} whose host had already used that counter. ` +
-        `The first is on ${locate(repeated[0])}. Separate executions with a line "=== name ===".`,
-    );
-  }
-  return new Map(
-    [...hosts].map(([host, lane]) => [
-      host,
-      [...lane.values()].sort((a, b) => a.counter - b.counter),
-    ]),
-  );
+  const byCounter = (a: Vertex, b: Vertex): number => a.counter - b.counter;
+  return new Map([...hosts].map(([host, lane]) => [host, [...lane.values()].sort(byCounter)]));
 }
 
 function findSenders(

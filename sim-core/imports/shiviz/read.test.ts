@@ -64,6 +64,12 @@ describe('a ShiViz log', () => {
     expect(open(files, { part: '3' })).toMatchObject({ error: expect.stringContaining('1 to 2') });
   });
 
+  it('counts copies of an entry once, and keeps other entries that repeat a counter', () => {
+    const draft = convert(`${LOG}${LOG}b {"a":1, "b":1}\nagain`);
+    expect(listEvents(draft).slice(2)).toEqual(['2 b deliver a', '2 b answer', '3 b again']);
+    expect(draft.notices).toEqual([expect.stringContaining('twice, for example on line 9')]);
+  });
+
   it('marks a message from a missing entry as a guess', () => {
     const draft = convert('a {"a":1} x\na {"a":3} y\nb {"a":2,"b":1} z');
     expect(listEvents(draft)).toContain('1 a send b');
@@ -73,7 +79,6 @@ describe('a ShiViz log', () => {
 
   it.each([
     [`${LOG}b {"a":1, "b`, '0.log is cut off on line 5'],
-    [`${LOG}a {"a":1}\nagain`, 'already used that counter. The first is on line 5'],
     [`${EXPRESSION}\n\n${LOG}c {oops}\nx`, 'includes the host. The first is on line 7'],
   ])('keeps its good entries, and names a bad one %#', (text, notice) => {
     const draft = convert(text);
