@@ -193,8 +193,15 @@ function describeViolation(
   if (states.length === 0 || states.length > MAX_STATES) {
     return `${description}; no order of these operations allows it.`;
   }
-  const state = describeState(model, key, states.join(' or '));
+  const state = describeState(model, key, joinStates(model, states));
   return `${description}, but ${state} in every valid order up to that point.`;
+}
+
+/** Where keys are named, "holds 0 or holds 4" is shortened to "holds 0 or 4". */
+function joinStates({ keyNoun }: AnyModel, states: readonly string[]): string {
+  const isShortened = keyNoun !== undefined && states.every((state) => state.startsWith('holds '));
+  if (!isShortened) return states.join(' or ');
+  return `holds ${states.map((state) => state.slice('holds '.length)).join(' or ')}`;
 }
 
 /** Factor by which a second attempt should increase the budget. */

@@ -80,13 +80,8 @@ export function readHistoryDocument(text: string): Result<HistoryDocument> {
 
 export function parseHistory(text: string, overrides: HistoryOptions = {}): Result<HistoryFile> {
   const document = readHistoryDocument(text);
-  return document.ok ? validateHistory(document.value, overrides) : document;
-}
-
-export function validateHistory(
-  { header, notices, lineOf }: HistoryDocument,
-  overrides: HistoryOptions,
-): Result<HistoryFile> {
+  if (!document.ok) return document;
+  const { header, notices, lineOf } = document.value;
   const model = overrides.model ? ok(overrides.model) : readModel(header);
   if (!model.ok) return model;
   const initial = readInitial(header['initial'] ?? {}, overrides.initial ?? {}, model.value);

@@ -103,7 +103,7 @@ export interface ModelChoice {
   readonly chosen: string;
   /** The models that have all operations of the history. */
   readonly offered: readonly string[];
-  /** Absent without a model. */
+  /** Absent without a model, or if the file gives the keys different values. */
   readonly initial?: Json;
   /** The initial value of each key. Absent without a model. */
   readonly initialByKey?: InitialStates;

@@ -112,10 +112,10 @@ class EdnReader {
       if (token === ')' || token === ']' || token === '}') return this.close(token);
       if (CLOSERS.has(token) || DISCARDS.has(token)) return this.open(token);
     }
-    // The text may have been cut inside this atom.
-    if (this.position === this.text.length && this.stack.length > 0) return this.finish(true);
-    if (token === '\\\n') this.line++;
     const isTag = token[0] === '#' && !/^#[#<']/.test(token);
+    const mayBeCut = this.position === this.text.length && (isTag || this.stack.length > 0);
+    if (mayBeCut) return this.finish(true);
+    if (token.startsWith('\\\n')) this.line++;
     return isTag ? undefined : convertAtom(token);
   }
 
@@ -166,7 +166,8 @@ class EdnReader {
   /** An unfinished entry that further entries follow is an error, because no cut explains it. */
   private finish(isCut: boolean): undefined {
     this.isCut = isCut;
-    if (!isCut || this.base > 0 || !this.text.includes('\n{:', this.entryStart)) return undefined;
+    const nextEntry = `\n${' '.repeat(this.base)}{:`;
+    if (!isCut || !this.text.includes(nextEntry, this.entryStart)) return undefined;
     return this.fail(this.entryLine, 'this entry does not end. Add its closing bracket or quote.');
   }
 

@@ -21,7 +21,7 @@ export interface Entry {
   readonly at: number | null;
   /** True if the nemesis made this entry. */
   readonly isNemesis: boolean;
-  /** The process, the index, the logged time and all fields that the test added. */
+  /** The other fields, such as the process, the index and the logged time. */
   readonly details: Fields;
 }
 
@@ -60,7 +60,7 @@ export function readEntries(values: readonly Located[], perSecond: bigint): Resu
       error,
       at: toMicros(others['time'] ?? null, perSecond),
       isNemesis: /^nemesis(?![a-z])/i.test(process),
-      details: Object.assign(others, { index: others['index'] ?? entries.length }),
+      details: others,
     });
   }
   return ok(entries);
@@ -81,8 +81,11 @@ function toName(value: Json): string {
 }
 
 function toMicros(time: Json, perSecond: bigint): number | null {
-  // jepsen.history writes -1 for a missing time.
-  const stamp = time === -1 && perSecond === NANOSECONDS ? null : parseTimestamp(time);
+  if (typeof time === 'number' && time <= Number.MAX_SAFE_INTEGER && perSecond === NANOSECONDS) {
+    // jepsen.history writes -1 for a missing time.
+    return time < 0 ? null : Math.floor(time / 1000);
+  }
+  const stamp = parseTimestamp(time);
   if (!stamp) return null;
   const divisor = TICKS_PER_UNIT * (stamp.isDate ? 1n : perSecond);
   const micros = Number((stamp.ticks * 1_000_000n) / divisor);

@@ -1,14 +1,13 @@
 /** A parsed history: its operations, and the lanes and events that draw it. It has no model yet. */
 import type { Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
-import { compareNames } from '../../base/names.ts';
 import { ok, type Result } from '../../base/result.ts';
 import { isEqualJson } from '../../checkers/models/model.ts';
 import { STEP } from '../../trace/annotations.ts';
 import type { OperationOutcome } from '../../trace/event.ts';
 import type { DraftEvent, DraftNode } from '../draft.ts';
 import type { Entries, Entry } from './entries.ts';
-import { labelOperation, nameError } from './labels.ts';
+import { compareNumbered, labelOperation, nameError } from './labels.ts';
 import { NEMESIS, readFaults } from './nemesis.ts';
 import { assignLanes, hasKeysInValues, isPair, pairEntries, splitKey } from './operations.ts';
 import type { Call } from './operations.ts';
@@ -47,7 +46,7 @@ export interface Operation {
 /** The operations whose invocation's value is only a placeholder for the result. */
 const READS = new Set(['read', 'get', 'dequeue']);
 
-/** @param format our own format has keys only in `key`, and named arguments in `value` */
+/** @param format our own format has keys only in `key`, and no workers behind its processes */
 export function buildHistory(
   { entries, notices }: Entries,
   format: 'jepsen' | 'lightcone',
@@ -55,7 +54,7 @@ export function buildHistory(
   const paired = pairEntries(entries);
   if (!paired.ok) return paired;
   const calls = paired.value;
-  const lanes = assignLanes(calls);
+  const lanes = assignLanes(calls, format === 'jepsen');
   const isKeyInValue = format === 'jepsen' && hasKeysInValues(calls);
   const operations = calls.map((call) => toOperation(call, lanes, isKeyInValue));
   const owners = new Int32Array(entries.length).fill(-1);
@@ -80,7 +79,7 @@ export function buildHistory(
   const hasNotes = events.some(({ kind }) => kind === 'note');
   const groups = new Map([
     ...(hasNotes ? [[NEMESIS, NEMESIS] as const] : []),
-    ...[...servers].sort(compareHosts).map((name) => [name, 'servers'] as const),
+    ...[...servers].sort(compareNumbered).map((name) => [name, 'servers'] as const),
     ...[...lanes.values()].map((name) => [name, 'clients'] as const),
   ]);
   return ok({
@@ -91,11 +90,6 @@ export function buildHistory(
     isLogical: clock.isLogical,
     notices: [...notices, ...clock.notices],
   });
-}
-
-/** Puts "n2" before "n10". */
-function compareHosts(a: string, b: string): number {
-  return a.length - b.length || compareNames(a, b);
 }
 
 function toOperation(call: Call, lanes: Map<string, string>, isKeyInValue: boolean): Operation {

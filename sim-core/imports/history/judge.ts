@@ -1,5 +1,5 @@
 /** Linearizability of every key of a history. Keys are independent, so each has its own verdict. */
-import { count, formatList, formatNumber } from '../../base/format.ts';
+import { formatList, formatNumber } from '../../base/format.ts';
 import { nameObject } from '../../checkers/explain.ts';
 import type { HistoryOperation } from '../../checkers/history.ts';
 import { getInitialState } from '../../checkers/linearizability.ts';
@@ -10,6 +10,7 @@ import { formatValue } from '../../checkers/models/format-value.ts';
 import type { HistoryFile } from '../../exchange/history-file.ts';
 import type { RecordedVerdict } from '../../exchange/recording/recording.ts';
 import type { ImportOptions, ReportProgress } from '../source.ts';
+import { compareNumbered } from './labels.ts';
 
 export interface KeyVerdict extends HistoryJudgement {
   readonly key: string;
@@ -88,9 +89,10 @@ const MAX_NAMED_KEYS = 6;
 
 function mergeKeys(first: KeyVerdict, group: readonly KeyVerdict[], total: number) {
   const { outcome } = first;
-  const names = group.slice(0, MAX_NAMED_KEYS).map(({ key }) => formatValue(key));
+  const sorted = group.map(({ key }) => key).sort(compareNumbered);
+  const names = sorted.slice(0, MAX_NAMED_KEYS).map(formatValue);
   if (group.length > names.length) names.push(`${formatNumber(group.length - names.length)} more`);
-  const subject = `${group.length === total ? 'All ' : ''}${count(group.length, 'key')}`;
+  const subject = `${group.length === total ? 'All ' : ''}${formatNumber(group.length)} keys`;
   const title = `${subject} ${PREDICATES[outcome].replace('is', 'are')}`;
   const premises = group.reduce((sum, one) => sum + one.premises, 0);
   const sentence =

@@ -1,6 +1,7 @@
 /** Short texts for the diagram: "w 3", "r→2", "cas 1→4". */
 import { isObject } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
+import { compareNames } from '../../base/names.ts';
 import { isList } from '../../checkers/models/model.ts';
 import { toText } from '../edn/atoms.ts';
 import type { Operation } from './history.ts';
@@ -43,6 +44,11 @@ export function format(value: Json): string {
 
 export function shorten(text: string, length: number): string {
   return text.length > length ? `${text.slice(0, length - 1)}…` : text;
+}
+
+/** Puts "n2" before "n10". */
+export function compareNumbered(a: string, b: string): number {
+  return a.length - b.length || compareNames(a, b);
 }
 
 function formatItems(value: Json): string {

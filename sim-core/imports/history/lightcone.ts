@@ -6,11 +6,12 @@ import { coerceKeyword, isObject } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { ok, type Result } from '../../base/result.ts';
 import { MODELS } from '../../checkers/models/all.ts';
+import { isEqualJson } from '../../checkers/models/model.ts';
 import {
   findModel,
   readEvents,
   readHistoryDocument,
-  validateHistory,
+  parseHistory,
 } from '../../exchange/history-file.ts';
 import type { HistoryDocument, HistoryFile } from '../../exchange/history-file.ts';
 import { reviewHistory } from '../../exchange/history-warnings.ts';
@@ -27,7 +28,7 @@ export function readLightconeHistory(text: string): Result<Source> {
   const document = read.value;
   const events = readEvents(document.header['events']);
   if (!events.ok) return events;
-  const toHistory = (options: ImportOptions) => validate(document, events.value, options);
+  const toHistory = (options: ImportOptions) => validate(text, events.value, options);
   return ok({
     format: 'lightcone-history',
     toHistory,
@@ -41,14 +42,14 @@ export function readLightconeHistory(text: string): Result<Source> {
       const offered = MODELS.filter((model) =>
         names.every((name) => Object.hasOwn(model.operations, name)),
       );
-      const check = file.value && toCheck(history.value, file.value, options);
+      const check = file.value && toCheck(history.value, file.value);
       return ok(buildConversion(history.value, { offered, check }, options, report));
     },
   });
 }
 
 function validate(
-  document: HistoryDocument,
+  text: string,
   events: readonly Json[],
   { model: name, initial: common, initialByKey }: ImportOptions,
 ): Result<HistoryFile> {
@@ -57,7 +58,7 @@ function validate(
   const keys = events.filter(isObject).filter((event) => event['operation'] !== undefined);
   const filled = common === undefined ? [] : keys.map(({ key }) => [toText(key ?? ''), common]);
   const initial = { ...Object.fromEntries(filled), ...initialByKey };
-  return validateHistory(document, { initial, ...(model.value ? { model: model.value } : {}) });
+  return parseHistory(text, { initial, ...(model.value ? { model: model.value } : {}) });
 }
 
 const OPERATION_NAMES = MODELS.flatMap(({ operations }) => Object.keys(operations));
@@ -78,25 +79,34 @@ function draw({ lineOf }: HistoryDocument, events: readonly Json[]): Result<Hist
       : entry,
   );
   const history = buildHistory({ entries, notices: [] }, 'lightcone');
-  if (!history.ok || history.value.isLogical || unit || isSeconds || Number.isNaN(time))
-    return history;
-  const notices = [
-    ...history.value.notices,
-    'The times have no unit. They are shown as microseconds.',
-  ];
-  return ok({ ...history.value, notices });
+  if (!history.ok) return history;
+  const { operations, isLogical, notices } = history.value;
+  const drawn = [...history.value.events];
+  for (const { begun, position } of operations) {
+    const event = events[position] ?? null;
+    const args = isObject(event) ? (event['args'] ?? null) : null;
+    drawn[begun] = { ...drawn[begun]!, args: isObject(args) ? args : {} };
+  }
+  const isUnitKnown = isLogical || unit || isSeconds || Number.isNaN(time);
+  return ok({
+    ...history.value,
+    events: drawn,
+    notices: isUnitKnown ? notices : [...notices, NO_UNIT],
+  });
 }
+
+const NO_UNIT = 'The times have no unit. They are shown as microseconds.';
 
 /** True for the seconds since 1970 of the years 2001 to 2096. */
 function isRecent(seconds: number): boolean {
   return seconds >= 1e9 && seconds < 4e9;
 }
 
-/** Converts an event to Jepsen's fields, where an invocation has its arguments in `value`. */
+/** Converts an event to Jepsen's fields, so that the label shows an invocation's arguments. */
 function toJepsen(event: Json): Json {
   if (!isObject(event)) return event;
   const { operation, args, ...others } = event;
-  const f = coerceKeyword(operation ?? null, OPERATION_NAMES);
+  const f = coerceKeyword(operation ?? 'operation', OPERATION_NAMES);
   if (coerceKeyword(event['type'], ['invoke']) !== 'invoke' || !args || !isObject(args)) {
     return { ...others, f };
   }
@@ -106,7 +116,7 @@ function toJepsen(event: Json): Json {
 }
 
 /** Renumbers the operations' events from the file's to the draft's. */
-function toCheck(history: History, file: HistoryFile, options: ImportOptions): Check {
+function toCheck(history: History, file: HistoryFile): Check {
   const { model, initial } = file;
   const byPosition = new Map(history.operations.map((one) => [one.position, one]));
   const operations = file.operations.map((one) => {
@@ -117,14 +127,13 @@ function toCheck(history: History, file: HistoryFile, options: ImportOptions): C
   const states = keys.map((key) =>
     Object.hasOwn(initial, key) ? (initial[key] ?? null) : model.initial,
   );
+  const [common = model.initial] = states;
   const { warnings } = reviewHistory(file, 'holds');
   return {
     file: { ...file, operations },
     notices: [...file.notices.filter(isAboutCheck), ...warnings],
     summary: `${describeHistory(history)}, ${describeCheck(model, states)}.`,
-    choice: {
-      initial: options.initial === undefined ? (states[0] ?? model.initial) : options.initial,
-    },
+    choice: states.every((state) => isEqualJson(state, common)) ? { initial: common } : {},
   };
 }
 

@@ -5,6 +5,7 @@
 import type { Json } from '../../base/json.ts';
 import { quoted } from '../../base/quoted.ts';
 import { err, ok, type Result } from '../../base/result.ts';
+import { convertAtom } from '../edn/atoms.ts';
 import { readEdnPrefix } from '../edn/read.ts';
 import type { TextFile } from '../source.ts';
 import { describeCut, type Located } from './entries.ts';
@@ -32,7 +33,7 @@ export function readLines(file: TextFile): Result<{ values: Located[]; notices: 
     if (!match && values.length > 0 && TEST_START.test(text)) {
       return ok({ values, notices: [`A second test starts on line ${line}. It was not read.`] });
     }
-    const value = match && readLine(match);
+    const value = match && readLine(match, pattern === BARE ? values.length : null);
     // The last line has no line break, so it may be incomplete.
     if (line === lines.length && (isCut || value === null)) {
       isCut ||= match !== null || (text.trim() !== '' && values.at(-1)?.line === index);
@@ -45,8 +46,11 @@ export function readLines(file: TextFile): Result<{ values: Located[]; notices: 
   return ok({ values, notices: isCut ? [describeCut(values.at(-1)?.line ?? 0)] : [] });
 }
 
-/** Returns null if the entry needs a value and has none that can be read. */
-function readLine(match: RegExpExecArray): Json {
+/**
+ * Returns null if the entry needs a value and has none that can be read.
+ * @param index null for a log, whose threads may write in another order than the history's
+ */
+function readLine(match: RegExpExecArray, index: number | null): Json {
   const [fields, process = '', type = '', f = ''] = match;
   const text = match.input.slice(match.index + fields.length).trim();
   const read = readEdnPrefix(text);
@@ -57,11 +61,12 @@ function readLine(match: RegExpExecArray): Json {
   const error = readEdnPrefix(rest);
   const [time] = TIME.exec(match.input.slice(0, match.index)) ?? [];
   return {
-    process: readEdnPrefix(process)?.value ?? process,
+    process: convertAtom(process),
     type,
     f: f === 'nil' ? null : f,
     value: isFreeText ? text : read.value,
     error: error?.rest === '' ? error.value : rest || null,
+    ...(index === null ? {} : { index }),
     ...(time === undefined ? {} : { time }),
   };
 }

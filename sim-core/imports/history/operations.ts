@@ -73,41 +73,59 @@ interface Process {
 /** Bounds the search for the number of workers, so that it stays linear. */
 const MAX_WORKERS = 1000;
 
+/** Above this number of lanes, processes share a lane whenever their calls do not interleave. */
+const MAX_LANES = 200;
+
 /**
  * Returns the lane of each process, in the lanes' order. After an `:info`, Jepsen's worker p
- * continues as process p + c. The file does not state c, so the least c that fits is used.
+ * continues as process p + c. The file does not state c, so the least c that fits is used. A lane
+ * is named after its first process.
  */
-export function assignLanes(calls: readonly Call[]): Map<string, string> {
+export function assignLanes(calls: readonly Call[], hasWorkers: boolean): Map<string, string> {
   const byName = new Map<string, Process>();
   for (const call of calls) {
     const { process: name } = call.invocation;
     byName.set(name, { name, first: byName.get(name)?.first ?? call, last: call });
   }
   const processes = [...byName.values()];
-  const numbered = processes.filter(({ name }) => /^(?:0|[1-9]\d{0,14})$/.test(name));
-  // "p3" is not available as a lane's name if a process has that name.
-  if (numbered.length < processes.length) return new Map(processes.map(({ name }) => [name, name]));
-  let workers = 1;
-  while (workers <= MAX_WORKERS && !canShareLanes(processes, workers)) workers++;
-  const toWorker = (name: string): number => +name % (workers > MAX_WORKERS ? Infinity : workers);
-  const lanes = new Map<number, string>();
-  return new Map(
-    numbered
-      .sort((a, b) => +a.name - +b.name)
-      .map(({ name }) => {
-        const lane = lanes.get(toWorker(name)) ?? `p${name}`;
-        lanes.set(toWorker(name), lane);
-        return [name, lane];
-      }),
-  );
+  const names = [...byName.keys()];
+  if (!names.every((name) => /^(?:0|[1-9]\d{0,14})$/.test(name))) {
+    return new Map(names.map((name) => [name, name]));
+  }
+  let workers = hasWorkers ? countWorkers(processes, isReplaced) : Infinity;
+  if (Math.min(workers, names.length) > MAX_LANES) workers = countWorkers(processes, isSucceeded);
+  const firsts = new Map<number, string>();
+  const lanes = new Map<string, string>();
+  for (const name of names.sort((a, b) => +a - +b)) {
+    if (!firsts.has(+name % workers)) firsts.set(+name % workers, name);
+    lanes.set(name, `p${firsts.get(+name % workers)}`);
+  }
+  return lanes;
 }
 
-/** @param processes in the order of their first invocations */
-function canShareLanes(processes: readonly Process[], workers: number): boolean {
-  const latest = new Map<number, Call>();
-  return processes.every(({ name, first, last }) => {
-    const before = latest.get(+name % workers);
-    latest.set(+name % workers, last);
-    return !before || (before.completion?.type === 'info' && before.end < first.start);
-  });
+/** True if one process's last call ended with `:info` before another's first call began. */
+function isReplaced(last: Call, first: Call): boolean {
+  return last.completion?.type === 'info' && last.end < first.start;
+}
+
+/** Old logs omit the `:info` of a process that crashed. */
+function isSucceeded(last: Call, first: Call): boolean {
+  return (last.completion ? last.end : last.start) < first.start;
+}
+
+/**
+ * Returns `Infinity` if no number fits.
+ * @param processes in the order of their first invocations
+ */
+function countWorkers(processes: readonly Process[], canFollow: typeof isReplaced): number {
+  for (let workers = 1; workers <= MAX_WORKERS; workers++) {
+    const latest = new Map<number, Call>();
+    const fits = processes.every(({ name, first, last }) => {
+      const before = latest.get(+name % workers);
+      latest.set(+name % workers, last);
+      return !before || canFollow(before, first);
+    });
+    if (fits) return workers;
+  }
+  return Infinity;
 }

@@ -20,9 +20,7 @@ export function readHistory(
   report: ReportProgress,
 ): Result<Source> {
   report('Reading the history');
-  if (syntax === 'lightcone' || (syntax === 'json' && hasOwnFields(file.text))) {
-    return readLightconeHistory(file.text);
-  }
+  if (syntax === 'lightcone') return readLightconeHistory(file.text);
   const history = readJepsenHistory(file, syntax);
   if (!history.ok) return history;
   return ok({
@@ -43,11 +41,6 @@ export function readJepsenHistory(file: TextFile, syntax: JepsenSyntax): Result<
   }
   const entries = readEntries(values, NANOSECONDS);
   return entries.ok ? buildHistory({ entries: entries.value, notices }, 'jepsen') : entries;
-}
-
-/** Our own format, without its header, has `operation` where Jepsen's has `f`. */
-function hasOwnFields(text: string): boolean {
-  return /"operation"\s*:/.test(text) && !/"f"\s*:/.test(text);
 }
 
 function readValues(

@@ -22,8 +22,9 @@ const NOUNS = new Map([
   ['key-value', 'string'],
   ['entry-store', 'entry'],
   ['queue', 'FIFO queue'],
-  ['mutex', 'lock'],
 ]);
+
+const PLURALS = new Map(Object.entries({ entry: 'entries', mutex: 'mutexes' }));
 
 /**
  * "checked as registers that start empty".
@@ -33,7 +34,9 @@ export function describeCheck(model: AnyModel, initial: readonly Json[]): string
   const [first = model.initial] = initial;
   const noun = NOUNS.get(model.name) ?? model.name;
   const objects =
-    initial.length > 1 ? `${count(2, noun).slice(2)} that start` : `one ${noun} that starts`;
+    initial.length > 1
+      ? `${PLURALS.get(noun) ?? `${noun}s`} that start`
+      : `one ${noun} that starts`;
   const isEmpty = first !== 0 && isEqualJson(first, model.initial);
   let state = isEmpty ? 'empty' : `as ${shorten(format(first), 40)}`;
   if (isEmpty && model.name === 'mutex') state = 'free';
