@@ -224,7 +224,8 @@ function reportUnknown(
   initial: InitialStateLookup,
 ): HistoryJudgement {
   const { steps, operations, placed, open, triedStoreOrder, isFull } = stats;
-  const calls = `the ${formatNumber(operations)} calls${key === '' ? '' : ` on ${nameObject(model, key)}`}`;
+  const onKey = key === '' ? '' : ` on ${nameObject(model, key)}`;
+  const calls = `the ${formatNumber(operations)} calls${onKey}`;
   const progress = `ordered ${formatNumber(placed)} of them, with up to ${open} open at once`;
   const sentence = [
     `The checker could not decide whether ${calls} are linearizable.`,

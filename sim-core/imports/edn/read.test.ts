@@ -120,10 +120,14 @@ const { anyMap } = fc.letrec<{ anyValue: Printed; anyList: Printed; anyMap: Prin
       text: `${open}${items.map(({ text }) => text).join(gap)}${close}`,
     })),
   anyMap: fc
-    .tuple(fc.array(fc.tuple(anyName, tie('anyValue')), { maxLength: 3 }), anyGap, fc.boolean())
-    .map(([fields, gap, isTagged]) => ({
+    .tuple(
+      fc.array(fc.tuple(anyName, tie('anyValue')), { maxLength: 3 }),
+      anyGap,
+      fc.constantFrom('', '#a.Op'),
+    )
+    .map(([fields, gap, tag]) => ({
       value: Object.fromEntries(fields.map(([key, { value }]) => [key, value])),
-      text: `${isTagged ? '#a.Op' : ''}{${fields.map(([key, one]) => `:${key} ${one.text}`).join(gap)}}`,
+      text: `${tag}{${fields.map(([key, one]) => `:${key} ${one.text}`).join(gap)}}`,
     })),
 }));
 

@@ -28,7 +28,7 @@ export function readEdn(text: string): Result<EdnEntries> {
   return reader.error === null ? ok({ values, lines, isCut: reader.isCut }) : err(reader.error);
 }
 
-/** Reads the first value of a text, and returns the rest. Returns null if there is no whole value. */
+/** Returns the first value of a text and the rest, or null if there is no whole value. */
 export function readEdnPrefix(text: string): { value: Json; rest: string } | null {
   const reader = new EdnReader(text, false);
   const value = reader.next();

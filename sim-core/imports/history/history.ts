@@ -154,6 +154,6 @@ function chooseTimes(entries: readonly Entry[]) {
     return { isLogical: true, times: entries.map((_, position) => position * STEP), notices };
   }
   const early = entries.find(({ at }, i) => at !== null && (times[i] ?? 0) - at > MAX_JITTER);
-  const notice = `Time runs backwards, first on line ${early?.line}. The order of the file is kept.`;
+  const notice = `Time runs backwards, first on line ${early?.line}. The file’s order is kept.`;
   return { isLogical: false, times, notices: early ? [notice] : [] };
 }

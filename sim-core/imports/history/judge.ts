@@ -20,7 +20,7 @@ export interface KeyVerdict extends HistoryJudgement {
   readonly culprit?: HistoryOperation;
 }
 
-/** Returns the violations first, in the order in which they occur. Each key gets the whole budget. */
+/** Returns the violations first, the earliest at the front. Each key gets the whole budget. */
 export function judgeKeys(
   file: HistoryFile,
   { budget }: Pick<ImportOptions, 'budget'>,

@@ -29,7 +29,7 @@ export function labelOperation({ name, input, value }: Operation, hasResult: boo
   return start + (isTail ? `…${result.slice(1 - room)}` : shorten(result, room));
 }
 
-/** Returns an error's name: a keyword, a vector's first item, a map's type, or the start of a text. */
+/** Returns an error's name: a keyword, a vector's first item, a map's type, or a short text. */
 export function nameError(error: Json): string {
   const name = isList(error) ? error[0] : isObject(error) ? error['type'] : undefined;
   return error === null ? '' : shorten(toText(name ?? error), MAX_ERROR);

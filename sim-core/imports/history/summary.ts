@@ -51,7 +51,8 @@ export function explainNoModel({ operations }: History, offered: readonly AnyMod
   if (operations.length === 0) return 'There is nothing to check.';
   if (offered.length > 0) {
     const names = offered.map(({ name }) => name).join(' or ');
-    return `It is not checked unless you choose a model (${names}), because it may not be meant to be linearizable.`;
+    const reason = 'it may not be meant to be linearizable';
+    return `It is not checked unless you choose a model (${names}), because ${reason}.`;
   }
   const names = [...new Set(operations.map(({ name }) => name))].map(quoted);
   const listed = names.length > MAX_NAMES ? [...names.slice(0, MAX_NAMES), 'others'] : names;
