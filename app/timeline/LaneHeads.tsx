@@ -104,7 +104,7 @@ function GroupHead({ row, trace, arrangement, onArrange }: Omit<HeadProps, 'drag
       type="button"
       className={styles['head']}
       data-lane={row.lane}
-      data-group
+      data-members={row.members.join(' ')}
       aria-expanded={false}
       title={`Unfold ${title}`}
       onClick={unfold}

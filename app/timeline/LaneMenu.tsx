@@ -33,7 +33,9 @@ export default function LaneMenu({ lane, trace, arrangement, onArrange, onClose 
           collisionPadding={8}
           onCloseAutoFocus={(event) => {
             event.preventDefault();
-            document.querySelector<HTMLElement>(`button[data-lane="${lane}"]`)?.focus();
+            // The lane may now be part of a folded group.
+            const head = `button[data-lane="${lane}"], button[data-members~="${lane}"]`;
+            document.querySelector<HTMLElement>(head)?.focus();
           }}
         >
           {definition && (
