@@ -151,7 +151,11 @@ function layOutScene(
     showsSteps: true,
     showsAll: state.all,
   };
-  return computeLayout(index, { ...frame, gutter: computeGutter(trace, WIDTH) }, shown);
+  return computeLayout(
+    index,
+    { ...frame, gutter: computeGutter(trace, WIDTH, arrangement) },
+    shown,
+  );
 }
 
 /** Returns each row's name, and its second line at the playhead or else at the end of the view. */

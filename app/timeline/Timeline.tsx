@@ -124,7 +124,7 @@ function useScene(
   const hasQuestion = props.covered === 'asked';
   return useMemo(() => {
     if (!size || size.width === 0 || size.height === 0) return null;
-    const gutter = computeGutter(trace, size.width);
+    const gutter = computeGutter(trace, size.width, arrangement);
     const plot = {
       height: size.height,
       width: size.width - logs,

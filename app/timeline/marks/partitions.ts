@@ -9,6 +9,7 @@ import { separates, type Partition } from '../../../sim-core/spec/spec.ts';
 import type { PartitionSpan } from '../../../sim-core/trace/spans.ts';
 import { memoize } from '../../page/memoize.ts';
 import { fillPath, hatch, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
+import { shorten } from '../../text/recorded-sentences.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { contains, line, type Box, type Label, type Point } from '../../canvas/geometry.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
@@ -149,7 +150,9 @@ function layOutCaptioned(drawing: Drawing, strips: readonly PartitionStrip[]): P
     const whole = [
       ...new Set(together.map(({ partition }) => describePartition(partition.wall))),
     ].join('; ');
-    const text = whole.length > length ? `${whole.slice(0, length - 1)}…` : whole;
+    // The nodes say more than the word "partition" does.
+    const brief = whole.replace(/(?:one-way )?partition |,/g, '');
+    const text = whole.length > length ? shorten(brief, length) : whole;
     const spot = { x, y: plot.partitionCaption ?? 0, align: 'left' } as const;
     const label = length < MIN_CAPTION ? null : placer.place(text, 'words', spot);
     const marks = new Map<string, PartitionMark>();

@@ -2,6 +2,7 @@
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { measureEms } from '../../canvas/label-placer.ts';
 import { memoize } from '../../page/memoize.ts';
+import { defaultArrangement, type Arrangement } from '../../run/arrangement.ts';
 import { getSockets } from '../../trace-index/sockets.ts';
 import { measureName, shortenLaneNames } from './lane-names.ts';
 
@@ -16,8 +17,8 @@ const NAME_SIZE = 15;
 
 /** Sizes in lane-heads.module.css: a name's font, and the space around a name in a recording. */
 const HEAD = { font: 13.5, phoneFont: 12, padding: 28 } as const;
-/** Room for the name of a folded group, such as "25 clients" with its arrow. */
-const GROUP_EMS = 6;
+/** Least room for a name. A folded group's name, such as "25 clients", also has an arrow. */
+const MIN_EMS = { lane: 3.5, group: 6.2 } as const;
 
 const cache = new WeakMap<Trace, Map<number, readonly string[]>>();
 
@@ -29,8 +30,13 @@ export function fitLaneNames(trace: Trace, width: number): readonly string[] {
 }
 
 /** Returns a gutter width that fits the longest name, within limits. */
-export function computeGutter(trace: Trace, width: number): number {
-  if (trace.data.annotations) return computeRecordingGutter(trace, width);
+export function computeGutter(
+  trace: Trace,
+  width: number,
+  arrangement?: Arrangement | null,
+): number {
+  if (trace.data.annotations)
+    return computeRecordingGutter(trace, width, arrangement ?? defaultArrangement(trace));
   const longest = Math.max(
     getSockets(trace).length > 0 ? SOCKET_CHARS : 0,
     ...trace.nodes.map(({ name, group }) => Math.max(name.length, group.length)),
@@ -43,7 +49,8 @@ export function computeGutter(trace: Trace, width: number): number {
   );
 }
 
-function computeRecordingGutter(trace: Trace, width: number): number {
-  const ems = Math.max(GROUP_EMS, ...fitLaneNames(trace, width).map(measureName));
+function computeRecordingGutter(trace: Trace, width: number, { lanes }: Arrangement): number {
+  const least = MIN_EMS[lanes.some(({ merged }) => merged) ? 'group' : 'lane'];
+  const ems = Math.max(least, ...fitLaneNames(trace, width).map(measureName));
   return Math.ceil(ems * (width < 600 ? HEAD.phoneFont : HEAD.font)) + HEAD.padding;
 }

@@ -22,7 +22,9 @@ export function getLaneSubtitle(
   const isRepeated = rows[number - 1]?.group === group || rows.every((one) => one.group === group);
   if (trace.data.annotations && (isRepeated || members.length > 1)) return '';
   const isTight = rows.some(({ y }, row) => y - (rows[row - 1]?.y ?? -Infinity) < TWO_LINE_HEIGHT);
-  return isTight || folded ? '' : getSocketLabel(trace, lane, event) || describeRole(name, group);
+  if (isTight || folded) return '';
+  if (trace.data.annotations && rows[number + 1]?.group === group) return group;
+  return getSocketLabel(trace, lane, event) || describeRole(name, group);
 }
 
 /** The built-in groups, in the singular. A recording's own group names are shown as they are. */
