@@ -3,6 +3,8 @@
  * serves as a drag handle.
  */
 import { lazy, Suspense, useEffect, useRef, useState, type KeyboardEvent } from 'react';
+import type { MouseEvent } from 'react';
+import { flushSync } from 'react-dom';
 import { load } from '../page/loads.ts';
 import { OverlayBoundary } from '../failures/Section.tsx';
 import type { Trace } from '../../sim-core/trace/trace.ts';
@@ -94,9 +96,11 @@ function MoreLanes({ scene: { plot }, onReveal }: LaneHeadsProps) {
 
 /** The header of a folded group. It unfolds the group. */
 function GroupHead({ row, trace, arrangement, onArrange }: Omit<HeadProps, 'drag'>) {
-  const unfold = (): void => {
+  const unfold = ({ currentTarget: { parentElement } }: MouseEvent): void => {
     const edit = listGroupEdits(arrangement, trace).find(({ group }) => group === row.group);
-    if (edit) onArrange(edit.next);
+    if (edit) flushSync(() => onArrange(edit.next));
+    // The header of the group's first lane has replaced this button.
+    parentElement?.querySelector('button')?.focus();
   };
   const title = getRowTitle(row);
   return (
