@@ -23,7 +23,7 @@ import { DiagramLegend } from './DiagramLegend.tsx';
 import type { Scene } from './scene.ts';
 import { computeMinHeight } from './plot/plot.ts';
 import { Surface } from './Surface.tsx';
-import { getNotes } from '../trace-index/notes.ts';
+import { getNotes } from './plot/notes.ts';
 import { getTraceIndex } from '../trace-index/trace-index.ts';
 import { useDisplayState } from './use-display-state.ts';
 import { useLaneScroll } from './use-lane-scroll.ts';

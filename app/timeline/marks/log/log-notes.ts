@@ -9,7 +9,7 @@ import { OPACITY, type Emphasis } from '../../../canvas/emphasis.ts';
 import { boxAround, line, type Box, type Label, type Point } from '../../../canvas/geometry.ts';
 import { textWidth } from '../../../canvas/label-placer.ts';
 import type { Palette } from '../../../canvas/palette.ts';
-import { getNotes } from '../../../trace-index/notes.ts';
+import { getNotes } from '../../plot/notes.ts';
 import { getEmphasis, type Drawing } from '../../plot/drawing.ts';
 import { boxPath, discPath, type LegendEntry } from '../../plot/legend-entry.ts';
 import { nearest } from '../../plot/nearest.ts';

@@ -6,7 +6,7 @@ import { before } from '../../../axis/intervals.ts';
 import type { Label } from '../../../canvas/geometry.ts';
 import { LINE_HEIGHT, textWidth } from '../../../canvas/label-placer.ts';
 import { shorten } from '../../../text/recorded-sentences.ts';
-import { getNotes } from '../../../trace-index/notes.ts';
+import { getNotes } from '../../plot/notes.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import type { Row } from '../../plot/plot.ts';
 
