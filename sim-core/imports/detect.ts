@@ -1,5 +1,6 @@
 /** Recognition of a file's format by its content. The first test that fits decides. */
 import { EVENT_KINDS } from '../trace/event.ts';
+import { hasHistoryLines } from './history/lines.ts';
 import type { HistorySyntax } from './history/read.ts';
 import { isShivizLog } from './shiviz/detect.ts';
 import type { Refusal } from './refusals.ts';
@@ -74,6 +75,7 @@ function detectJson(text: string): Detected | null {
 }
 
 function detectLog(text: string): Detected {
+  if (hasHistoryLines(text)) return { is: 'history', syntax: 'lines' };
   const hasHeader = text.trimStart().split('\n', 1)[0]!.includes('(?<clock>');
   const isTlc = /TLC2 Version|^(?:State )?1: <Initial predicate>/m.test(text);
   if (isTlc && !hasHeader) return refuse('tlc');
