@@ -197,11 +197,12 @@ function describeViolation(
   return `${description}, but ${state} in every valid order up to that point.`;
 }
 
-/** Where keys are named, "holds 0 or holds 4" is shortened to "holds 0 or 4". */
+/** Where keys are named, "holds 0 or holds 4 or holds 2" becomes "holds 0, 4 or 2". */
 function joinStates({ keyNoun }: AnyModel, states: readonly string[]): string {
-  const isShortened = keyNoun !== undefined && states.every((state) => state.startsWith('holds '));
+  const isShortened = keyNoun !== undefined && states.every((state) => /^holds [^,]+$/.test(state));
   if (!isShortened) return states.join(' or ');
-  return `holds ${states.map((state) => state.slice('holds '.length)).join(' or ')}`;
+  const values = states.map((state) => state.slice('holds '.length));
+  return `holds ${values.join(', ').replace(/, (?=[^,]+$)/, ' or ')}`;
 }
 
 /** Factor by which a second attempt should increase the budget. */

@@ -49,11 +49,13 @@ export function unescape(content: string): string {
   });
 }
 
-/** Builds an object from alternating keys and values. A key that is not text becomes its JSON. */
+/** Builds an object from alternating keys and values. Every key becomes text. */
 export function convertMap(items: readonly Json[]): Json {
   const map: Record<string, Json> = {};
   for (let i = 0; i < items.length; i += 2) {
-    const key = toText(items[i] ?? null);
+    const written = items[i] ?? null;
+    // In a key within a key, JSON's escapes would double at every level.
+    const key = typeof written === 'string' ? written : canonical(written).replace(/["\\]/g, '');
     const value = items[i + 1] ?? null;
     if (key === '__proto__') Object.defineProperty(map, key, { ...OWN_FIELD, value });
     else map[key] = value;

@@ -27,6 +27,11 @@ describe('values', () => {
     expect(JSON.stringify(map)).toBe('{"__proto__":{"type":"ok"}}');
   });
 
+  it('does not inflate maps that are keys of maps', () => {
+    const text = `${'{'.repeat(20)}"\\n"${' 1}'.repeat(20)}`;
+    expect(JSON.stringify(read(text).values).length).toBeLessThan(2 * text.length);
+  });
+
   it('gives the line of each entry', () => {
     const { lines } = read('; one\r\n({:a "x\ny"}\n ; {:b\n {:b\n 2} #_\n{} {:c 3})\n{}');
     expect(lines).toEqual([2, 5, 7, 8]);

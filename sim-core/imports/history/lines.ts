@@ -56,7 +56,7 @@ function readLine(match: RegExpExecArray, index: number | null): Json {
   const read = readEdnPrefix(text);
   if (!read && (text === '' || type === 'invoke' || type === 'ok')) return null;
   // Old versions print the nemesis's strings without quotes.
-  const isFreeText = !read || (process.startsWith(':') && read.rest.startsWith(' '));
+  const isFreeText = !read || (process[0] === ':' && read.rest.startsWith(' '));
   const rest = isFreeText ? '' : read.rest.trim();
   const error = readEdnPrefix(rest);
   const [time] = TIME.exec(match.input.slice(0, match.index)) ?? [];

@@ -28,10 +28,14 @@ export function readFaults(entries: readonly Entry[]) {
     isRequest[i] = actions[i] === null && entry.name === next.name && isReported;
   }
   const cluster = new Cluster();
+  let hasNotes = false;
   const faults = entries.map((entry, i): [Entry, Fault[]] => {
     if (isRequest[i] || isRepeated(entry, entries[i - 1])) return [entry, []];
     const changes = actions[i] ? cluster.apply(actions[i]) : [];
-    return [entry, changes.length > 0 ? changes : [toNote(entry)]];
+    // A test often ends by healing a whole network. After a note, a heal may end an unread fault.
+    if (changes.length > 0 || (actions[i] === 'heal' && !hasNotes)) return [entry, changes];
+    hasNotes = true;
+    return [entry, [toNote(entry)]];
   });
   return { faults: new Map(faults), servers: cluster.servers };
 }

@@ -231,6 +231,13 @@ describe('verdicts', () => {
     expect(new Set(verdicts.map(({ claim }) => claim)).size).toBe(3);
   });
 
+  it('lists the values that a key could hold', () => {
+    const writes = '1 :invoke :write [2 4]\n2 :invoke :write [2 7]\n';
+    const history = call(0, 'write', '[2 0]') + writes + call(5, 'read', '[2 nil]', '[2 1]');
+    const { verdicts } = draw(`${history}1 :ok :write [2 4]\n2 :ok :write [2 7]\n`);
+    expect(verdicts[0]?.sentence).toMatch(/but key 2 holds \d, \d or \d in every/);
+  });
+
   it('reports progress, and the line of each culprit', () => {
     const file = unwrap(unwrap(open(`\n${text}`)).toHistory!({}));
     const stages: string[] = [];
@@ -282,7 +289,8 @@ describe('the nemesis', () => {
     const doubled = cut('b').replace(/.*\n/g, '$&$&');
     const heal = act('stop', ':network-healed');
     const kinds = draw(doubled + cut('c') + heal + heal).events.map(({ kind }) => kind);
-    expect(kinds).toEqual(['partition', 'heal', 'partition', 'heal', 'note']);
+    expect(kinds).toEqual(['partition', 'heal', 'partition', 'heal']);
+    expect(listFaults(act('start', ':unknown') + heal).at(-1)).toBe('stop network-healed');
   });
 
   it('restarts and resumes only the nodes that are down', () => {
