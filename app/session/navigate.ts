@@ -55,7 +55,7 @@ export function togglePlay(): void {
 export function step(by: Direction, onLane = false): void {
   withRun(({ trace }) => {
     const state = player.getState();
-    const shown = listVisibleEvents(trace, state.all);
+    const shown = listSteps(trace);
     const from = currentEvent(state, trace);
     const inspected = inspectedEvent(state, trace);
     const next = onLane
@@ -75,9 +75,15 @@ export function toEnd(): void {
 
 function toEdge(pick: (shown: readonly number[]) => number | undefined): void {
   withRun(({ trace }) => {
-    const event = pick(listVisibleEvents(trace, player.getState().all));
+    const event = pick(listSteps(trace));
     if (event !== undefined) player.setState(goTo(event, trace));
   });
+}
+
+function listSteps(trace: Trace): readonly number[] {
+  const { all, excerpt } = player.getState();
+  const visible = listVisibleEvents(trace, all);
+  return excerpt ? visible.filter((event) => excerpt.has(event)) : visible;
 }
 
 /** Moves to the other end of the inspected event's message. */

@@ -122,13 +122,15 @@ export function seek(at: number, span: TimedRun): PlayerChange {
   };
 }
 
-/** Moves the playhead to an event and selects it. */
+/** Moves the playhead to an event and selects it. Removes a filter that hides the event. */
 export function goTo(target: number, trace: Trace): PlayerChange {
   const event = findEntry(trace, target);
   return (before) => {
     const at = trace.at(event);
     const chosen = { stepped: event, selected: event, isInspecting: true, causes: NO_CAUSES };
-    return { at, ...chosen, playing: false, view: followPlayhead(before, at, trace) };
+    const unfiltered = before.excerpt?.has(event) === false && { excerpt: null, lanes: null };
+    const view = followPlayhead({ ...before, ...unfiltered }, at, trace);
+    return { at, ...chosen, ...unfiltered, playing: false, view };
   };
 }
 

@@ -79,12 +79,12 @@ export function getTraceIndex(trace: Trace, spans: Spans): TraceIndex {
 }
 
 /** Indexes spans that omit some of the trace's messages. Their events then get no marks either. */
-export function indexExcerpt(trace: Trace, spans: Spans): void {
+export function indexExcerpt(trace: Trace, spans: Spans): TraceIndex {
   const index = buildTraceIndex(trace, spans);
   const isKept = (event: number): boolean =>
     index.spanByEvent[event] !== -1 || !['send', 'deliver'].includes(trace.kind(event));
   const tracks = index.tracks.map((track) => ({ ...track, events: track.events.filter(isKept) }));
-  cache.set(spans, { ...index, tracks });
+  return memoize(cache, spans, () => ({ ...index, tracks }));
 }
 
 /** Returns the span of the message or copy that an event sent, delayed, lost or delivered. */

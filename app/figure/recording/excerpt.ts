@@ -2,7 +2,7 @@
  * Excerpts: the part of a recording that the diagram draws under a filter. An excerpt has the same
  * events as the recording, but fewer operations and messages, and a Story axis of its own.
  */
-import { indexExcerpt } from '../../trace-index/trace-index.ts';
+import { getTraceIndex, indexExcerpt } from '../../trace-index/trace-index.ts';
 import { attachLabelAxis, findOwners, type AxisSource } from './label-axis.ts';
 
 /** The operations on one key, or the witness of one claim. */
@@ -14,6 +14,8 @@ export interface Filter {
 /** Its trace is a copy of the recording's, because time scales are cached per trace. */
 export interface Excerpt extends AxisSource {
   readonly filter: Filter;
+  /** False for the events of the operations and messages that the filter removes. */
+  has(event: number): boolean;
 }
 
 /** An operation keeps its messages. A key also keeps the messages that belong to no operation. */
@@ -33,7 +35,13 @@ export function createExcerpt(run: AxisSource, filter: Filter): Excerpt {
     return culprit === undefined || witness.has(culprit) || shown.has(owners[culprit]!);
   });
   const [trace, spans] = [{ ...run.trace }, { ...run.spans, operations, messages }];
-  indexExcerpt(trace, spans);
+  const { spanByEvent } = indexExcerpt(trace, spans);
+  const whole = getTraceIndex(run.trace, run.spans);
+  const events = new Set(operations.flatMap(({ begun, ended }) => [begun, ended]));
+  const has = (event: number): boolean => {
+    if (whole.spanByEvent[event] !== -1) return spanByEvent[event] !== -1;
+    return events.has(event) || !['begin', 'end'].includes(trace.kind(event));
+  };
   attachLabelAxis({ trace, spans, verdicts });
-  return { filter, trace, spans, verdicts };
+  return { filter, trace, spans, verdicts, has };
 }

@@ -9,7 +9,7 @@ import { computeLayout } from '../../timeline/layout.ts';
 import { DEFAULT_DISPLAY } from '../../timeline/plot/drawing.ts';
 import type { Scene } from '../../timeline/scene.ts';
 import { getTraceIndex } from '../../trace-index/trace-index.ts';
-import type { Player } from '../player.ts';
+import { goTo, type Player } from '../player.ts';
 import { arriveAtRecording, setFilter, showFailure } from './arrive.ts';
 
 /** Operation n has the id `bn`, the label `w n`, and one of 50 clients and two keys. */
@@ -87,6 +87,11 @@ describe('a history with two failing keys', () => {
     const scene = draw(run, { ...opened, ...setFilter(run, null)(opened) });
     expect(listLabels(scene)).toEqual(expect.arrayContaining(['a: w 840', 'b: w 841']));
     expect(scene.plot.hidden).toEqual([]);
+  });
+
+  it('removes the filter only for an event that it hides', () => {
+    expect(goTo(2 * 839 + 1, run.trace)(opened)).not.toHaveProperty('excerpt');
+    expect(goTo(2 * 840 + 1, run.trace)(opened)).toMatchObject({ excerpt: null, lanes: null });
   });
 
   it('zoomed out, keeps the witness and marks every busy column and trouble', () => {

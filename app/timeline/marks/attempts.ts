@@ -18,6 +18,7 @@ export const attempts = {
   layOut(drawing: Drawing): Label | null {
     const { traceIndex, plot, request, placer, furniture } = drawing;
     if (request.size === 0 || furniture === 'bare') return null;
+    if (drawing.verdicts.some(({ culprit }) => culprit === drawing.selection)) return null;
     const events = [...request];
     const counts = countAttempts(traceIndex.trace, events);
     const row =

@@ -208,9 +208,6 @@ function layOutBar(drawing: Drawing, number: number, route: Route | null): BarMa
   if (!row || row.folded) return null;
   const left = plot.xOf(begun);
   const right = ended < 0 ? plot.x(trace.ends) : plot.xOf(ended);
-  const weight = route?.has(begun)
-    ? 'lit'
-    : getIntervalEmphasis(drawing, begun, ended < 0 ? begun : ended);
   return {
     operation: number,
     begun,
@@ -219,8 +216,9 @@ function layOutBar(drawing: Drawing, number: number, route: Route | null): BarMa
     ...barBox(plot, row, getBarLevel(traceIndex, row, number)),
     left: Math.max(left, plot.area.left - 10),
     right: Math.min(Math.max(right, left + 2), plot.area.right + 10),
-    // A history is read by its labels, so an operation that an order omits stays legible.
-    weight: weight === 'dim' && !drawing.cone && hasOwnStoryScale(trace) ? 'plain' : weight,
+    weight: route?.has(begun)
+      ? 'lit'
+      : getIntervalEmphasis(drawing, begun, ended < 0 ? begun : ended),
     label: null,
   };
 }

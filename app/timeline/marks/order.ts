@@ -117,6 +117,8 @@ const MIN_LABEL_HEIGHT = 15;
 const OVERSHOOT = 10;
 /** Half the width reserved for the ✕. */
 const CROSS = 8;
+/** Distances from a bar's end at which a reason may clear the culprit's callout. */
+const CALLOUT_SHIFTS = [160, 200, 240, 280, 340, 420] as const;
 
 const cache = new WeakMap<Drawing, OrderMark | null>();
 
@@ -208,7 +210,7 @@ function layOutStuckStep(
 }
 
 function placeReason(
-  { placer }: Drawing,
+  { placer, traceIndex }: Drawing,
   { x, bar, inner }: RouteStop,
   stuck: StuckOperation | null,
 ): Label | null {
@@ -221,6 +223,10 @@ function placeReason(
     { x, y, align: 'center' },
     { x: x + CROSS, y, align: 'right' },
   ]);
+  // In a recording, the culprit's callout is above the bar, and the next lane close below it.
+  for (const shift of traceIndex.trace.data.annotations ? CALLOUT_SHIFTS : []) {
+    spots.push({ x: bar.right - shift, y: over - CLEARANCE, align: 'right' });
+  }
   const texts = [`cannot come next: ${stuck.because}`, stuck.because];
   return findFirst(texts, (text) => findFirst(spots, (spot) => placer.place(text, 'words', spot)));
 }

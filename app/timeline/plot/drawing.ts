@@ -11,6 +11,7 @@ import { getExecutions } from '../../trace-index/executions.ts';
 import { requestEvents } from '../../trace-index/requests.ts';
 import { LabelPlacer } from '../../canvas/label-placer.ts';
 import { getBackground } from '../../trace-index/background.ts';
+import { hasOwnStoryScale } from '../../axis/story.ts';
 import { getFigure } from '../../figure/figure.ts';
 import { getCalls } from '../../trace-index/calls.ts';
 import { chooseFontSize } from './font-size.ts';
@@ -194,7 +195,10 @@ export function getEmphasis(drawing: Drawing, ...events: readonly number[]): Emp
   const { marked, request, differs, past } = drawing;
   if (drawing.isPlain) return 'plain';
   if (events.some((event) => marked.has(event) || request.has(event))) return 'lit';
-  if (drawing.order !== null && drawing.cone === null) return 'dim';
+  if (drawing.order !== null && drawing.cone === null) {
+    // A history is read by its labels, so whatever the order omits stays legible.
+    return hasOwnStoryScale(drawing.traceIndex.trace) ? 'plain' : 'dim';
+  }
   if (differs !== null && drawing.cone === null) {
     const staysUndimmed = (event: number) =>
       (event >= 0 && event < past) || (differs[event] ?? 0) > 0;
