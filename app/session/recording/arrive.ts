@@ -82,14 +82,16 @@ function findLogStart(trace: Trace): TimeView | null {
 }
 
 /**
- * An order explains a failure by the operations just before the culprit. Any other witness is shown
- * alone if it does not fit on the screen, because its events may be seconds apart.
+ * The operations just before the culprit explain a wrong state. Any other witness, such as that of
+ * a lost broadcast, is shown alone if it does not fit, because its events may be seconds apart.
  */
 function chooseExcerpt(run: OpenRecording, verdict: DisplayVerdict): Excerpt | null {
   const key = findCulprit(run, verdict)?.key ?? '';
   const hasOtherKeys = key !== '' && listKeys(run.spans).length > 1;
   const ofKey = hasOtherKeys ? createExcerpt(run, { by: 'key', name: key }) : null;
-  if (verdict.evidence) return ofKey;
+  const isAboutState = key !== '' || getContent(run.trace.data) === 'history';
+  const hasLoss = verdict.witness.some((event) => run.trace.kind(event) === 'lose');
+  if (verdict.evidence || (isAboutState && !hasLoss)) return ofKey;
   const { position } = getTimeScale((ofKey ?? run).trace, 'story');
   const end = position(findLastEvent(run, verdict));
   const fits = verdict.witness.every((event) => end - position(event) < measurePlot() / 2);
@@ -133,7 +135,7 @@ function frame(trace: Trace, end: number, wanted = Infinity): TimeView | null {
 
 /**
  * Orders the lanes: the clients of these events, the servers if there are messages, and the clients
- * with an operation in view, latest first. Hides the clients without an operation in the excerpt.
+ * with an operation in view, nearest first. Hides the clients without an operation in the excerpt.
  * @param events the culprit, then the witness
  */
 function arrangeLanes(
@@ -150,10 +152,11 @@ function arrangeLanes(
   const visible = spans.operations.filter(({ begun, ended }) => {
     return trace.at(begun) <= until && (ended < 0 || trace.at(ended) >= from);
   });
+  const earlier = visible.filter(({ begun }) => begun < (events[0] ?? 0)).toReversed();
   const { lanes } = arrangeAround(trace, [
     ...involved.filter((lane) => clients.has(lane) || servers.length > MAX_SERVERS_IN_ORDER),
     ...(spans.messages.length > 0 ? servers : []),
-    ...visible.map(({ lane }) => lane).toReversed(),
+    ...[...earlier, ...visible].map(({ lane }) => lane),
   ]);
   const active = new Set([...spans.operations.map(({ lane }) => lane), ...involved]);
   return {
