@@ -68,10 +68,17 @@ export function indexIntervals(starts: Float64Array, ends: Float64Array): Interv
 
 /** Returns a subset of the intervals, which keep their original ids. */
 export function filterIntervals(
-  { starts, ends }: Intervals,
+  all: Intervals,
   isIncluded: (member: number) => boolean,
 ): Intervals {
-  const members = Uint32Array.from(starts.keys()).filter(isIncluded);
+  return selectIntervals(all, Uint32Array.from(all.starts.keys()).filter(isIncluded));
+}
+
+/** Returns the intervals with these ids, which they keep. */
+export function selectIntervals(
+  { starts, ends }: Intervals,
+  members: ArrayLike<number>,
+): Intervals {
   const own = indexIntervals(
     Float64Array.from(members, (member) => starts[member] ?? 0),
     Float64Array.from(members, (member) => ends[member] ?? 0),

@@ -22,6 +22,7 @@ const PRIORITY_TESTS: readonly EventHitTest[] = [
   MARKS.arrows.lossAt,
   MARKS.steps.eventAt,
   MARKS.bars.eventAt,
+  MARKS.spanBars.eventAt,
   MARKS.inbox.eventAt,
   MARKS.arrows.eventAt,
 ];

@@ -44,6 +44,7 @@ import { ticks } from './marks/axis/ticks.ts';
 import { verdicts } from './marks/verdicts.ts';
 import { partitions } from './marks/partitions.ts';
 import { works } from './marks/busy.ts';
+import { spanBars } from './marks/spans/span-bars.ts';
 
 /**
  * Marks in layout order. Marks that must not be covered come before those whose labels are
@@ -57,6 +58,7 @@ export const MARKS = {
   dots,
   profiles,
   bars,
+  spanBars,
   drops,
   executions,
   annotations,

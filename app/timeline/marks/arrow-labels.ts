@@ -85,8 +85,8 @@ function improveLabels(
 
 function needsLabel({ traceIndex: { trace } }: Drawing, arrow: ArrowMark): boolean {
   if (arrow.copy || arrow.fades !== null || arrow.isBackground) return false;
-  // An edge of a log has no text. The entries at its ends have.
-  if (getContent(trace.data) === 'log') return false;
+  // The log entries or spans at the arrow's ends have the text.
+  if (['log', 'spans'].includes(getContent(trace.data))) return false;
   const { transport = [], polls } = trace.data.guide ?? {};
   const isMinor = transport.includes(trace.type(arrow.sent)) || (polls !== undefined && arrow.idle);
   return !isMinor || arrow.weight === 'lit' || arrow.isKey;

@@ -7,6 +7,7 @@ import type { Drawing } from '../plot/drawing.ts';
 import { clipX, distance, line, pointAtX, towards } from '../../canvas/geometry.ts';
 import type { Polyline, Point } from '../../canvas/geometry.ts';
 import { findStripBetween, type PartitionStrip } from './partitions.ts';
+import { findEventY } from './spans/span-rows.ts';
 
 export interface ArrowPath {
   readonly points: Polyline;
@@ -99,13 +100,14 @@ interface Endpoints {
   readonly target: number;
 }
 
-function findEndpoints(drawing: Drawing, { sent }: MessageSpan): Endpoints | null {
+function findEndpoints(drawing: Drawing, { sent, until }: MessageSpan): Endpoints | null {
   const { plot } = drawing;
   const [from, to] = [plot.rowOf(sent), plot.peerRowOf(sent)];
   if (!from) return null;
-  const start = { x: plot.xOf(sent), y: from.y };
+  const start = { x: plot.xOf(sent), y: findEventY(drawing, from, sent, to?.y) };
   // A message without a receiver points down, or up from the last lane.
-  const target = to?.y ?? from.y + (from.row + 1 < plot.rows.length ? 40 : -40);
+  const aside = from.y + (from.row + 1 < plot.rows.length ? 40 : -40);
+  const target = to ? findEventY(drawing, to, until, from.y) : aside;
   return { drawing, row: from.row, peer: to?.row ?? -1, start, target };
 }
 

@@ -26,6 +26,7 @@ import { hasOwnStoryScale } from '../../axis/story.ts';
 import { getBarLabels } from '../../figure/bar-labels.ts';
 import { memoize } from '../../page/memoize.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
+import { getSpanTree } from '../../trace-index/spans/span-tree.ts';
 
 export interface BarMark extends Box {
   readonly operation: number;
@@ -129,12 +130,14 @@ const LABEL_OFFSET = 9;
 
 const cache = new WeakMap<Drawing, readonly BarMark[]>();
 
-/** Returns the bars without their labels. */
+/** Returns the bars without their labels. Spans have a mark of their own. */
 export function getBars(drawing: Drawing): readonly BarMark[] {
+  if (getSpanTree(drawing.traceIndex)) return [];
   return memoize(cache, drawing, () => layOutBars(drawing, getRoute(drawing)));
 }
 
 export function hasTooManyBars({ traceIndex, plot }: Drawing): boolean {
+  if (getSpanTree(traceIndex)) return false;
   const rows = plot.rows.filter(({ bars }) => bars > 0).length;
   const limit = Math.max(MAX_BARS.least, Math.min(rows, 100) * MAX_BARS.perRow);
   return traceIndex.operations.count(plot.visible.from, plot.visible.until) > limit;

@@ -9,6 +9,7 @@ import { between, clipX, type Polyline, type Point } from '../../canvas/geometry
 import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { isGuessedCause } from '../../../sim-core/trace/relatives.ts';
+import { findEventY } from './spans/span-rows.ts';
 
 export interface CausesMark {
   /** The path in causal order, from the earliest cause to the original event. */
@@ -25,12 +26,14 @@ interface Causes {
 
 export const causes = {
   /** Skips events on hidden lanes. */
-  layOut({ plot, causes, selection, traceIndex: { trace } }: Drawing): CausesMark | null {
+  layOut(drawing: Drawing): CausesMark | null {
+    const { plot, causes, selection } = drawing;
+    const { trace } = drawing.traceIndex;
     if (causes.length === 0 || selection === null) return null;
     const chain = [...causes.filter((event) => event !== selection), selection];
     const events = chain.flatMap((event, depth) => {
       const row = plot.rowOf(event);
-      return row ? [{ event, depth, x: plot.xOf(event), y: row.y }] : [];
+      return row ? [{ event, depth, x: plot.xOf(event), y: findEventY(drawing, row, event) }] : [];
     });
     const causalOrder: Point[] = events.map(({ x, y }) => ({ x, y })).reverse();
     const { left, right } = plot.area;

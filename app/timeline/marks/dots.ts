@@ -16,6 +16,7 @@ import type { Palette } from '../../canvas/palette.ts';
 import type { Row, Plot } from '../plot/plot.ts';
 import { getFocus } from '../plot/focus.ts';
 import { isMessageHidden } from './arrow-layout.ts';
+import { findEventY } from './spans/span-rows.ts';
 
 export interface DotMark extends Point {
   /** The events at this point, in order. */
@@ -143,8 +144,8 @@ function getVisibleEvents(drawing: Drawing): readonly (readonly Uint32Array[])[]
       timeScale.firstEvent(timeScale.toAxis(view.from)),
       timeScale.firstEvent(timeScale.toAxis(view.until)),
     ];
-    // The entries of a log have their own mark.
-    if (getContent(drawing.traceIndex.trace.data) === 'log') return [];
+    // Log entries and spans have their own marks.
+    if (['log', 'spans'].includes(getContent(drawing.traceIndex.trace.data))) return [];
     return rows.map(({ tracks, isOffscreen }) =>
       (isOffscreen ? [] : tracks).map(({ events }) =>
         events.subarray(before(events, first), before(events, end)),
@@ -269,7 +270,7 @@ function layOutMarkedDots(drawing: Drawing): DotMark[] {
     if (trace.data.annotations && trace.kind(event) === 'note') return [];
     const shape = chooseShape(drawing, [event]);
     const differs = drawing.differs?.[event] === 1;
-    const spot = { x: plot.xOf(event), y: row.y };
+    const spot = { x: plot.xOf(event), y: findEventY(drawing, row, event) };
     const highlight = { weight: 'lit', idle: false, aside: false } as const;
     return { ...spot, events: [event], shape, differs, ...highlight };
   });

@@ -6,6 +6,7 @@ import type { Point } from '../../canvas/geometry.ts';
 import { discPath, type LegendEntry } from '../plot/legend-entry.ts';
 import { toneColor, type Palette } from '../../canvas/palette.ts';
 import type { Tone } from '../../text/tone.ts';
+import { findEventY } from './spans/span-rows.ts';
 
 export interface RingMark extends Point {
   readonly event: number;
@@ -69,5 +70,5 @@ function locateEvent(drawing: Drawing, event: number): Point | null {
   const tip = lost?.points.at(-1);
   if (tip) return tip;
   const row = plot.rowOf(event);
-  return row ? { x, y: row.y } : null;
+  return row ? { x, y: findEventY(drawing, row, event) } : null;
 }

@@ -7,7 +7,8 @@ const cache = new WeakMap<Trace, readonly Uint32Array[]>();
 /** Returns each lane's notes in order. A simulated run has none that the diagram draws. */
 export function getNotes(trace: Trace): readonly Uint32Array[] {
   return memoize(cache, trace, () => {
-    if (!trace.data.annotations) return [];
+    // A span's events are drawn on its bar.
+    if (!trace.data.annotations || trace.data.annotations.content === 'spans') return [];
     const notes = trace.nodes.map((): number[] => []);
     for (let event = 0; event < trace.length; event++) {
       if (trace.kind(event) === 'note') notes[trace.lane(event)]?.push(event);

@@ -9,7 +9,7 @@ export interface Omission {
 }
 
 export class Omissions {
-  private profiled = 0;
+  private profiled: Omission = { number: 0, noun: 'event' };
   private hidden = 0;
   private absent: readonly Omission[] = [];
 
@@ -21,9 +21,9 @@ export class Omissions {
     this.absent = [...absent.filter(({ number }) => number > 0), ...this.absent];
   }
 
-  /** @param events number of events drawn as a density profile instead of dots */
-  noteProfiled(events: number): void {
-    this.profiled += events;
+  /** @param number the events or spans that are drawn as a density profile instead of singly */
+  noteProfiled(number: number, noun = 'event'): void {
+    this.profiled = { number: this.profiled.number + number, noun };
   }
 
   /** @param messages number of messages and calls that "Show all" would draw */
@@ -36,7 +36,7 @@ export class Omissions {
     const { profiled, absent } = this;
     const isSingular = absent.length === 1 && absent[0]?.number === 1;
     const parts = [
-      ...(profiled > 0 ? [`${formatNumber(profiled)} events are drawn as density profiles`] : []),
+      ...(profiled.number > 0 ? [`${formatOmission(profiled)} are drawn as density profiles`] : []),
       ...(absent.length > 0
         ? [`${formatListOrNone(absent.map(formatOmission))} ${isSingular ? 'is' : 'are'} not drawn`]
         : []),

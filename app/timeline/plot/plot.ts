@@ -16,7 +16,7 @@ import { getTimeScale } from '../../axis/time-scale.ts';
 import { getFigure } from '../../figure/figure.ts';
 import { rowWeight, weighGaps } from './gaps.ts';
 import { getRowAssignment, type RowSpec, type RowAssignment } from './rows.ts';
-import { hasHangingBars, measureStack } from './stack.ts';
+import { measureStack } from './stack.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
 import type { TimeView } from '../../axis/view.ts';
 import type { Axis, TimeScale } from '../../axis/axis.ts';
@@ -45,8 +45,8 @@ export interface Plot {
   readonly hidden: readonly number[];
   /** Scale factor for bar heights. Less than 1 when lanes are crowded. */
   readonly barScale: number;
-  /** The side of its lane on which a recording's bar rests. Null in a simulated run. */
-  readonly barSide: 'above' | 'below' | null;
+  /** True in a recording, whose bars rest on their lanes. */
+  readonly barsRest: boolean;
   /** Height of a recording's rows that does not fit into the area. They scroll by this much. */
   readonly overflow: number;
   /** The y of the line that describes a recording's partitions. */
@@ -317,7 +317,7 @@ function stripHeight({ faults }: TraceIndex): number {
   return FAULT_ROW * Math.max(0, ...faults.map(({ row }) => row + 1));
 }
 
-type Rows = Pick<Plot, 'half' | 'rows' | 'barScale' | 'barSide' | 'overflow' | 'partitionCaption'>;
+type Rows = Pick<Plot, 'half' | 'rows' | 'barScale' | 'barsRest' | 'overflow' | 'partitionCaption'>;
 
 /** Positions a recording's rows. Each gets an equal share of the spare height. */
 function stackRows(traceIndex: TraceIndex, area: Box, specs: readonly RowSpec[]): Rows {
@@ -336,8 +336,14 @@ function stackRows(traceIndex: TraceIndex, area: Box, specs: readonly RowSpec[])
     const place = { row, y, ceiling: y - above, floor: y + below, isOffscreen: false };
     return { ...spec, ...place, half: spec.folded ? FOLDED : half };
   });
-  const barSide = hasHangingBars(traceIndex) ? 'below' : 'above';
-  return { rows, half, barScale, barSide, overflow: Math.max(0, height - space), partitionCaption };
+  return {
+    rows,
+    half,
+    barScale,
+    barsRest: true,
+    overflow: Math.max(0, height - space),
+    partitionCaption,
+  };
 }
 
 /**
@@ -366,7 +372,7 @@ function positionRows(
     return { ...spec, ...place, half: spec.folded ? FOLDED : half };
   });
   const barScale = maxScale * scale;
-  return { half, rows, barScale, barSide: null, overflow: 0, partitionCaption: null };
+  return { half, rows, barScale, barsRest: false, overflow: 0, partitionCaption: null };
 }
 
 /** No messages pass below the last row, so its bars go there. */
@@ -385,16 +391,16 @@ export function getBarLevel(traceIndex: TraceIndex, { strand }: Row, operation: 
 
 /** Returns the vertical extent of a bar at this stacking level. */
 export function barBox(
-  { barScale, barSide, half, rows }: Plot,
+  { barScale, barsRest, half, rows }: Plot,
   { row, y, members }: Row,
   level: number,
 ): Pick<Box, 'top' | 'bottom'> {
   if (members.length > 1) return { top: y - half - 2, bottom: y + half + 2 };
-  const near = barSide
+  const near = barsRest
     ? half + level * ROW_PITCH * barScale
     : (BAR_LIFT + level * ROW_PITCH) * barScale;
   const far = near + BAR_HEIGHT * barScale;
-  return (barSide ? barSide === 'below' : hasBarsBelow(row, rows.length))
+  return !barsRest && hasBarsBelow(row, rows.length)
     ? { top: y + near, bottom: y + far }
     : { top: y - far, bottom: y - near };
 }

@@ -14,6 +14,7 @@ import { memoize } from '../../page/memoize.ts';
 import { defaultArrangement, type ArrangedLane, type Arrangement } from '../../run/arrangement.ts';
 import { getStrands } from '../../trace-index/strands.ts';
 import type { TraceIndex, Track } from '../../trace-index/trace-index.ts';
+import { getSpanTree } from '../../trace-index/spans/span-tree.ts';
 
 /** A row before it is positioned. */
 export interface RowSpec {
@@ -92,10 +93,8 @@ function mergeRows(traceIndex: TraceIndex, lanes: readonly ArrangedLane[]): RowS
   return specs.slice(0, 1).map((spec) => ({ ...spec, ...shared }));
 }
 
-function createRowSpecs(
-  { trace, tracks }: TraceIndex,
-  { lane, folded, pinned, unfolded }: ArrangedLane,
-) {
+function createRowSpecs(traceIndex: TraceIndex, { lane, folded, pinned, unfolded }: ArrangedLane) {
+  const { trace, tracks } = traceIndex;
   const node = trace.nodes[lane];
   if (!node) return [];
   const { name, group } = node;
@@ -104,7 +103,9 @@ function createRowSpecs(
   const tracksByRow = isSplit ? laneTracks.map((track) => [track]) : [laneTracks];
   return tracksByRow.map((rowTracks, number): RowSpec => {
     const needed = rowTracks.map((track) => (isSplit ? track.ownBars : track.bars));
-    const bars = folded ? 0 : Math.max(0, ...needed);
+    const bars = folded
+      ? 0
+      : (getSpanTree(traceIndex)?.lanes[lane]?.room ?? Math.max(0, ...needed));
     const strand = isSplit ? (rowTracks[0]?.strand ?? null) : null;
     const fields = { lane, strand, name, group, folded, pinned, first: number === 0 };
     return { ...fields, members: [lane], bars, tracks: rowTracks };

@@ -35,11 +35,6 @@ export interface Stack {
   readonly height: number;
 }
 
-/** Spans hang below their lane, so that a child is below its parent. */
-export function hasHangingBars({ trace }: TraceIndex): boolean {
-  return getContent(trace.data) === 'spans';
-}
-
 /** @param level the height of one level of bars */
 export function measureStack(
   traceIndex: TraceIndex,
@@ -51,7 +46,10 @@ export function measureStack(
   const captioned = hasPartitions ? Math.max(0, firstServer) : -1;
   const extents: RowExtent[] = [];
   specs.forEach(({ bars, folded, group }, row) => {
-    const [above, below] = hasHangingBars(traceIndex) ? [0, bars * level] : [bars * level, 0];
+    // The outermost spans lie on their lane, and a child hangs below its parent.
+    const above =
+      (getContent(traceIndex.trace.data) === 'spans' ? Math.min(bars, 0.5) : bars) * level;
+    const below = bars * level - above;
     const isServer = hasPartitions && group !== 'clients';
     const pitch = folded ? PITCH.folded : isServer ? PITCH.partition : PITCH.name;
     const needed = (extents.at(-1)?.below ?? (above > 0 ? CALLOUT : 0)) + above + CLEARANCE;

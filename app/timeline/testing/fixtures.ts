@@ -18,6 +18,7 @@ import { messageFixtures } from './messages.ts';
 import { buildIndex } from './build-trace.ts';
 import { buildBusyRun, buildLog } from './recordings.ts';
 import { stateFixtures } from './states.ts';
+import { spanFixtures } from './spans.ts';
 
 export interface Fixture {
   readonly name: string;
@@ -38,6 +39,7 @@ export const FIXTURES: readonly Fixture[] = [
   ...highlightFixtures,
   ...figureFixtures,
   ...drawingFixtures,
+  ...spanFixtures,
   { name: 'log-entries', trace: buildLog() },
   { name: 'overview', trace: buildBusyRun() },
 ];

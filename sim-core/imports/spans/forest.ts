@@ -36,12 +36,17 @@ type Defects = Record<'merged' | 'untimed' | 'orphaned' | 'cyclic', number[]>;
 /** The spans of one trace, by id and by the keys that tell spans with one id apart. */
 type Index = Map<string, SpanNode>;
 
+interface Group {
+  readonly index: Index;
+  readonly nodes: SpanNode[];
+}
+
 export function buildForest(spans: readonly Span[]): Forest {
   const defects: Defects = { merged: [], untimed: [], orphaned: [], cyclic: [] };
-  const groups = new Map<string, { index: Index; nodes: SpanNode[] }>();
+  const groups = new Map<string, Group>();
   const timed = spans.filter(({ start }) => start !== null).sort((a, b) => a.start! - b.start!);
   for (const span of timed) {
-    const group = groups.get(span.trace) ?? { index: new Map(), nodes: [] };
+    const group: Group = groups.get(span.trace) ?? { index: new Map(), nodes: [] };
     groups.set(span.trace, group);
     const node = addSpan(group.index, span);
     if (node) group.nodes.push(node);
