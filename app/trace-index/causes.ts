@@ -53,6 +53,8 @@ export function listReasons(
   if (content === 'spans') return listSpanReasons(trace, event);
   const { cause, before } = findCauses(trace, event, showAll);
   const causes = content === 'log' ? listSenders(trace, event) : cause === null ? [] : [cause];
+  const reply = isRecorded ? findReply(trace, event) : null;
+  if (reply !== null) causes.unshift(reply);
   const followsLane = isRecorded && trace.lane(event) >= 0 && (cause === null || content === 'log');
   const previous = followsLane ? findPreviousVisible(trace, event, showAll) : before;
   return [
@@ -62,6 +64,19 @@ export function listReasons(
     })),
     ...(previous === null ? [] : [{ event: previous, kind: 'previous' } as const]),
   ];
+}
+
+/** A recording names the `begin` as the cause of an `end`, but the reply explains its result. */
+function findReply(trace: Trace, end: number): number | null {
+  const request = trace.requestNumber(end);
+  if (trace.kind(end) !== 'end' || request === 0 || trace.why(end) === 'info') return null;
+  const begun = trace.cause(end);
+  if (trace.kind(begun) !== 'begin') return null;
+  for (let event = end - 1; event > begun; event--) {
+    const isReceipt = trace.kind(event) === 'deliver' && trace.lane(event) === trace.lane(end);
+    if (isReceipt && trace.requestNumber(event) === request) return event;
+  }
+  return null;
 }
 
 /** A service is not one thread, so the previous event on its lane explains nothing. */

@@ -200,13 +200,35 @@ it('follows causes, guesses and lanes back to the first event', () => {
     { at: 0, kind: 'note', node: 'n1', data: 'ready' },
     { at: 1, kind: 'send', node: 'n1', peer: 'n2', type: 'a', data: { type: 'a', value: null } },
     { at: 2, kind: 'deliver', node: 'n2', cause: 1 },
-    { at: 3, kind: 'send', node: 'n2', peer: 'n1', type: 'b', cause: 2, guessed: true },
+    {
+      at: 3,
+      kind: 'send',
+      node: 'n2',
+      peer: 'n1',
+      type: 'b',
+      cause: 2,
+      guessed: true,
+      data: { term: 7 },
+    },
     { at: 4, kind: 'lose', node: 'n1', cause: 3, why: 'partition' },
   ]);
   const reasons = [4, 3, 2, 1, 0].flatMap((event) => explain(run, event));
   expect(reasons).toEqual(['cause 3', 'guess 2', 'cause 1', 'previous 0']);
   expect(describeEvent(run.trace.event(1))).toBe('n1 sent a (value null) to n2');
+  expect(search(run, 'kind=lose "term 7"')).toEqual([4]);
   expect(listRows(run, 4).slice(-2)).toEqual(['lost: never received → 4', 'why: partition']);
+});
+
+it('explains the end of an operation by its reply first', () => {
+  const run = open('messages', [
+    { at: 0, kind: 'begin', node: 'p0', type: 'read', request: 'a' },
+    { at: 1, kind: 'send', node: 'n1', peer: 'p0', type: 'read_ok', request: 'a' },
+    { at: 1, kind: 'send', node: 'n1', peer: 'p0', type: 'late', request: 'b' },
+    { at: 2, kind: 'deliver', node: 'p0', cause: 1 },
+    { at: 2, kind: 'deliver', node: 'p0', cause: 2 },
+    { at: 3, kind: 'end', node: 'p0', cause: 0, outcome: 'ok' },
+  ]);
+  expect(explain(run, 5)).toEqual(['cause 3', 'cause 0']);
 });
 
 it('does not cut a text inside a surrogate pair', () => {

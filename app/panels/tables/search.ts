@@ -15,7 +15,7 @@ import { isShown } from '../../axis/steps.ts';
 import { isSameName, type Comparator, type Query, type NameField, type Term } from './query.ts';
 import { getContent, readText, type Annotations } from '../../../sim-core/trace/annotations.ts';
 import { isLogEdge } from '../../../sim-core/trace/relatives.ts';
-import { describeRecordedEvent } from '../../text/recorded-sentences.ts';
+import { describeRecordedEvent, formatRawFields } from '../../text/recorded-sentences.ts';
 
 export interface SearchRequest {
   readonly find: Query;
@@ -244,8 +244,8 @@ function textTest(trace: Trace, words: string): Test {
 }
 
 /**
- * Returns a test on an event's uncut sentence, its trace id and its details. The details are
- * searched as JSON text, in which `name=value` stands for a field.
+ * Returns a test on an event's uncut sentence, a lost message's payload, the trace id and the
+ * details. The details are searched as JSON text, in which `name=value` stands for a field.
  */
 function recordedTextTest(trace: Trace, annotations: Annotations, words: string): Test {
   const escaped = JSON.stringify(words).slice(1, -1);
@@ -256,6 +256,7 @@ function recordedTextTest(trace: Trace, annotations: Annotations, words: string)
     if (readText(annotations.trace, index).toLowerCase() === words) return true;
     const event = trace.event(index);
     const sentence = describeRecordedEvent(event, Infinity) ?? describeEvent(event);
-    return sentence.toLowerCase().includes(words);
+    const payload = event.kind === 'lose' ? formatRawFields(event.data) : '';
+    return `${sentence}\n${payload}`.toLowerCase().includes(words);
   };
 }
