@@ -17,6 +17,7 @@ import { describeEvent } from '../../text/sentences.ts';
 import { showVerdict } from '../../session/navigate.ts';
 import { formatStep } from '../../text/trace-time.ts';
 import { LongList, LongText } from './Expandable.tsx';
+import type { DisplayVerdict } from '../../text/tone.ts';
 import styles from './inspector.module.css';
 import controls from '../../style/controls.module.css';
 
@@ -30,7 +31,7 @@ export function VerdictDetails({ run }: { readonly run: OpenRecording }) {
   const claim = useStore(player, (state) => state.claim);
   const verdict = verdicts.find((one) => one.claim === claim);
   if (!verdict) return null;
-  const { tone, sentence, witness, evidence } = verdict;
+  const { tone, sentence } = verdict;
   const words = describeVerdict(verdict);
   const correctStoreText = describeCorrectStore(verdicts);
   const worst = verdicts[0];
@@ -62,9 +63,7 @@ export function VerdictDetails({ run }: { readonly run: OpenRecording }) {
           <CounterexampleButton claim={verdict.claim} />
         </p>
       )}
-      {evidence && <Orders run={run} verdict={verdict} />}
-      {witness.length > 0 && <h3 className={controls['heading']}>Witness</h3>}
-      <Witness key={verdict.claim} run={run} events={witness} />
+      <Evidence run={run} verdict={verdict} />
       {verdict.outcome === 'holds' && hasSpec(run) && run.spec.code === undefined && (
         <SafetyClaims run={run} claims={[verdict.claim]} />
       )}
@@ -88,6 +87,41 @@ function VerdictChoice({ run, claim }: { readonly run: OpenRecording; readonly c
         </option>
       ))}
     </select>
+  );
+}
+
+/**
+ * A recording opens with its verdict. While another event is selected, the evidence is hidden,
+ * because it would push that event's details out of view.
+ */
+function Evidence({
+  run,
+  verdict,
+}: {
+  readonly run: OpenRecording;
+  readonly verdict: DisplayVerdict;
+}) {
+  const { claim, witness, evidence, culprit } = verdict;
+  const selected = useStore(player, (state) => state.selected);
+  const isSelected = (step: { readonly begun: number } | null) => step?.begun === selected;
+  const isOwn =
+    selected === null ||
+    selected === culprit ||
+    witness.includes(selected) ||
+    evidence?.orders.some(({ steps, stuck }) => isSelected(stuck) || steps.some(isSelected));
+  if (run.recorded && witness.length > 0 && !isOwn) {
+    return (
+      <button type="button" className={controls['link']} onClick={() => showVerdict(verdict)}>
+        Show the witness
+      </button>
+    );
+  }
+  return (
+    <>
+      {evidence && <Orders run={run} verdict={verdict} />}
+      {witness.length > 0 && <h3 className={controls['heading']}>Witness</h3>}
+      <Witness key={claim} run={run} events={witness} />
+    </>
   );
 }
 

@@ -38,10 +38,9 @@ function describeSelection(
 ): string {
   const { trace, verdicts } = run;
   const verdict = verdicts.find((one) => one.claim === claim);
-  const culprit = run.recorded?.verdicts.find((one) => one.claim === claim)?.culprit;
   if (
     verdict &&
-    (selected === null || selected === verdict.witness.at(-1) || selected === culprit)
+    (selected === null || selected === verdict.witness.at(-1) || selected === verdict.culprit)
   ) {
     return describeVerdictFully(verdict);
   }
