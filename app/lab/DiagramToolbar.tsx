@@ -18,6 +18,7 @@ import { BarMenu } from './BarMenu.tsx';
 import { leaveFocus } from '../page/leave-focus.ts';
 import { hasSpec, isEditable, type OpenRecording } from '../run/open-run.ts';
 import { hasTopology } from '../session/tabs.ts';
+import { hasLogicalTime } from '../../sim-core/trace/annotations.ts';
 import styles from './diagram-bar.module.css';
 
 const VIEW_LABELS = { timeline: 'Timeline', topology: 'Topology' } as const;
@@ -69,6 +70,7 @@ export function DiagramToolbar({ run, start, end }: DiagramToolbarProps) {
   const hasTool = useStore(editorStore, ({ tool }) => tool !== null);
   const isHistory = hasOwnStoryScale(run.trace);
   const lanes = <LanesList run={run} />;
+  const isLogical = hasLogicalTime(run.trace.data);
   const viewSwitch = hasTopology(run.trace) && <ViewSwitch />;
   const editableRun = isEditable(run) ? run : null;
   return (
@@ -78,7 +80,7 @@ export function DiagramToolbar({ run, start, end }: DiagramToolbarProps) {
         {width >= MIN_WIDTH.show && viewSwitch}
         {width >= MIN_WIDTH.axis && showsTimeline && (
           <>
-            <AxisSwitch isHistory={isHistory} />
+            <AxisSwitch isHistory={isHistory} isLogical={isLogical} />
             <BarMenu name="Lanes" highlighted={arranged}>
               {lanes}
             </BarMenu>
@@ -87,7 +89,7 @@ export function DiagramToolbar({ run, start, end }: DiagramToolbarProps) {
         {width < MIN_WIDTH.axis && (showsTimeline || width < MIN_WIDTH.show) && (
           <BarMenu name="View" highlighted={arranged}>
             {width < MIN_WIDTH.show && viewSwitch}
-            {showsTimeline && <AxisSwitch isHistory={isHistory} />}
+            {showsTimeline && <AxisSwitch isHistory={isHistory} isLogical={isLogical} />}
             {showsTimeline && lanes}
           </BarMenu>
         )}
@@ -119,11 +121,16 @@ function ViewSwitch() {
   );
 }
 
-function AxisSwitch({ isHistory }: { readonly isHistory: boolean }) {
+function AxisSwitch({
+  isHistory,
+  isLogical,
+}: Readonly<Record<'isHistory' | 'isLogical', boolean>>) {
+  const { words, hints } = isHistory ? HISTORY_AXES : { words: AXIS_LABELS, hints: AXIS_HINTS };
   return (
     <Segments
       name="Axis"
-      {...(isHistory ? HISTORY_AXES : { words: AXIS_LABELS, hints: AXIS_HINTS })}
+      words={words}
+      hints={isLogical ? { ...hints, physical: 'Steps: the file has no times' } : hints}
       value={useStore(player, (state) => state.axis)}
       onChange={(chosen) => player.setState(setAxis(chosen))}
       onMouseDown={leaveFocus}

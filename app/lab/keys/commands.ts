@@ -18,6 +18,7 @@ import type { Edit, EditGroup } from '../../editing/offers/edit.ts';
 import { flattenEdits, getLocalEditGroups, getEditGroups } from '../../editing/offers/offers.ts';
 import { TOOLS } from '../../editing/tools.ts';
 import { AXES } from '../../axis/axis.ts';
+import { hasLogicalTime } from '../../../sim-core/trace/annotations.ts';
 
 export interface PageCommand {
   readonly title: string;
@@ -110,7 +111,8 @@ function navigationGroup(run: OpenRecording): CommandGroup {
         act: () => player.setState(setViewKind(show)),
       })),
       ...AXES.map((axis) => ({
-        title: AXIS_LABELS[axis],
+        title:
+          axis === 'physical' && hasLogicalTime(trace.data) ? 'Axis: steps' : AXIS_LABELS[axis],
         act: () => player.setState(setAxis(axis)),
       })),
       { title: 'Present on a projector', act: () => present(true) },

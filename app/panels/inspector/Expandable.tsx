@@ -9,7 +9,7 @@ const PAGE_SIZE = 50;
 
 export function LongText({ text }: { readonly text: string }) {
   const [expanded, setExpanded] = useState<string | null>(null);
-  if (text.length <= MAX_TEXT_LENGTH) return text;
+  if (text.length <= MAX_TEXT_LENGTH) return <span>{text}</span>;
   const isWhole = expanded === text;
   return (
     <>
