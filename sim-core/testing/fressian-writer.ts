@@ -2,7 +2,7 @@
 import { isObject } from '../base/fields.ts';
 import type { Json } from '../base/json.ts';
 
-/** The packed forms of an integer: the code for 0, the following bytes, and the bits of the code. */
+/** Packed integers: the code for 0, the following bytes, and the value's bits in the code. */
 const INTEGER_FORMS = [
   [0x50, 1, 4],
   [0x68, 2, 3],
@@ -13,6 +13,7 @@ const INTEGER_FORMS = [
 ] as const;
 /** Much shorter than Fressian's 65,535 bytes, so that ordinary tests have chunks. */
 const CHUNK_LENGTH = 24;
+const SCRATCH = new DataView(new ArrayBuffer(8));
 
 export class FressianWriter {
   readonly bytes: number[] = [];
@@ -52,18 +53,18 @@ export class FressianWriter {
   }
 
   private writeNumber(value: number): this {
-    const view = new DataView(new ArrayBuffer(8));
+    const view = SCRATCH;
     if (!Number.isSafeInteger(value) || Object.is(value, -0)) {
       view.setFloat64(0, value);
       return this.add(0xfa, ...new Uint8Array(view.buffer));
     }
     if (value >= -1 && value < 0x40) return this.add(value & 0xff);
     view.setBigInt64(0, BigInt(value));
-    const bytes = new Uint8Array(view.buffer);
+    const bytes = [...new Uint8Array(view.buffer)];
     for (const [zero, length, bits] of INTEGER_FORMS) {
       const high = Number(BigInt(value) >> BigInt(8 * length));
       const fits = high >= -(1 << bits) && high < 1 << bits;
-      if (fits) return this.add(zero + high, ...bytes.subarray(8 - length));
+      if (fits) return this.add(zero + high, ...bytes.slice(8 - length));
     }
     return this.add(0xf8, ...bytes);
   }

@@ -12,6 +12,8 @@ import { readFressian } from './fressian.ts';
 export interface Message {
   readonly src: string;
   readonly dest: string;
+  readonly type: string;
+  /** The other fields of the body. */
   readonly body: Fields;
   /** Microseconds on the journal's clock. Null if the journal has no such event. */
   sent: number | null;
@@ -71,8 +73,8 @@ export function isClientRequest({ src, forwards }: Message): boolean {
   return !forwards && isClient(src);
 }
 
-export function isSetUp({ body }: Message): boolean {
-  return body['type'] === 'init' || body['type'] === 'topology';
+export function isSetUp({ type }: Message): boolean {
+  return type === 'init' || type === 'topology';
 }
 
 /** Returns a request's name, or '' without an id. A server may use one id for several receivers. */
@@ -105,7 +107,16 @@ function addEvent(
   }
   let message = messages.get(messageId);
   if (!message) {
-    message = { src, dest, body, sent: null, received: null, forwards: null };
+    const { type: name = 'message', ...others } = body;
+    message = {
+      src,
+      dest,
+      type: toText(name),
+      body: others,
+      sent: null,
+      received: null,
+      forwards: null,
+    };
     messages.set(messageId, message);
   }
   const moment = type === 'send' ? 'sent' : 'received';

@@ -4,7 +4,6 @@
  */
 import { separates, type Partition } from '../../network/partitions.ts';
 import type { DraftEvent } from '../draft.ts';
-import { toText } from '../edn/atoms.ts';
 import type { Join } from './join.ts';
 import {
   isClient,
@@ -56,11 +55,10 @@ export function listTraffic(journal: Journal, join: Join, history: readonly Draf
   };
 
   for (const { at: time, isSend, message } of journal.events) {
-    const { src, dest, body, forwards } = message;
+    const { src, dest, type, body, forwards } = message;
     if (hidden.has(src) || hidden.has(dest)) continue;
     const at = time - join.offset;
     const [from, to] = [getLane(forwards?.dest ?? src), getLane(dest)];
-    const type = toText(body['type'] ?? 'message');
     const asked = nameRequest(src, dest, body['msg_id']);
     const answered = nameRequest(dest, src, body['in_reply_to']);
     const request = answered || asked;

@@ -38,6 +38,7 @@ describe('a Maelstrom run', () => {
     ]);
     const begins = draft.events.filter(({ kind }) => kind === 'begin');
     expect(begins.map(({ request }) => request)).toEqual(['c3 #1', 'c2 #1']);
+    expect(draft.events.find(({ type }) => type === 'gossip')?.data).toEqual({ messages: [7] });
     expect(listLanes(draft)).toBe('n0 n1 p0 p1');
     expect(draft.summary).toContain('The verdict is Maelstrom’s.');
     expect(draft.summary).toContain('9 sent, 8 received, 1 lost. The counts include the set-up');

@@ -114,7 +114,7 @@ function addMessages(draft: Draft, journal: Journal, history: History | null): D
   };
 }
 
-/** The servers come first, then services such as `seq-kv`, the history's lanes and other clients. */
+/** Lists servers, services such as `seq-kv`, the history's lanes and then any other clients. */
 function listNodes(
   { events }: Journal,
   known: readonly DraftNode[],

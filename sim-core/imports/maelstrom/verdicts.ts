@@ -93,7 +93,7 @@ function explainLoss(section: Fields, { events, operations }: Run): Explanation 
   const carriers = ` The network lost ${count(losses.length, 'message')} that contained ${value}.`;
   const calls = [write.begun, write.ended, read.begun, read.ended];
   return {
-    title,
+    title: `Value ${value} is lost (Maelstrom finds ${lost.length} in all)`,
     sentence:
       `${claim} ${write.lane}’s ${write.name} of ${value} was acknowledged, but a later read by ` +
       `${read.lane} did not return ${value}.${losses.length > 0 ? carriers : ''}`,
@@ -121,7 +121,7 @@ function explainRead(section: Fields, { operations }: Run): Explanation | null {
   });
   const acceptable = quote(ranges.map((range) => range.map(toText).join(' to ')).join(', '));
   return {
-    title: 'Maelstrom: wrong final read',
+    title: `Read ${quote(value)}, but Maelstrom accepts ${acceptable}`,
     sentence:
       `Maelstrom reports that a final read${read ? ` by ${read.lane}` : ''} returned ` +
       `${quote(value)}, but it accepts only ${acceptable}.`,

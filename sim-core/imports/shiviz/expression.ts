@@ -9,7 +9,7 @@ import { err, ok, type Result } from '../../base/result.ts';
 
 const MAX_EXPRESSION_LENGTH = 1000;
 const MAX_PROGRAM_SIZE = 2000;
-/** A step is one instruction on one character. Ordinary expressions need 50 to 500 per character. */
+/** A step is one instruction on one character. Most expressions need 50 to 500 per character. */
 const STEPS_PER_CHARACTER = 2000;
 const MIN_STEPS = 1_000_000;
 const MAX_STEPS = 400_000_000;
@@ -68,12 +68,12 @@ export function findMatches(pattern: RE2JS, text: string, budget: Budget): Resul
     const matcher = pattern.matcher(text.slice(from, until));
     const isFound = matcher.find(position - from);
     // A match that reaches into the window's last line might continue beyond the window.
-    if (until < text.length && (!isFound || from + matcher.end() > spareLine)) {
+    if (until < text.length && (!isFound || from + matcher.end(0) > spareLine)) {
       reach = Math.max(2 * reach, until - position);
       continue;
     }
     if (!isFound) break;
-    const [start, end] = [from + matcher.start(), from + matcher.end()];
+    const [start, end] = [from + matcher.start(0), from + matcher.end(0)];
     if (end > start) {
       const groups = new Map<string, string>();
       for (const name of names) {

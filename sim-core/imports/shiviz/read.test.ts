@@ -38,7 +38,8 @@ describe('a ShiViz log', () => {
 
   it('orders entries by their counters, and drops edges that another edge implies', () => {
     const draft = convert(
-      'c {"a":1,"b":2,"c":1,"d":1} z\nb {"a":1,"b":2} y\nb {"a":0,"b":1} x\na {"a":1} w\nd {"d":1} v',
+      'c {"a":1,"b":2,"c":1,"d":1} z\n' +
+        'b {"a":1,"b":2} y\nb {"a":0,"b":1} x\na {"a":1} w\nd {"d":1} v',
     );
     const deliveries = listEvents(draft).filter((event) => event.includes('deliver'));
     expect(deliveries).toEqual(['2 b deliver a', '3 c deliver d', '3 c deliver b']);
@@ -115,9 +116,11 @@ describe('a ShiViz log', () => {
 describe('the expression of a ShiViz log', () => {
   it('reads TLC’s states, with escaped clocks, a delimiter and other groups', () => {
     const state = (host: string, clock: string): string =>
-      `State: <Step>\n/\\ Host = ${host}\n${'/\\ other = 0\n'.repeat(20)}/\\ Clock = "${clock}"\n/\\ n = 5\n\n`;
+      `State: <Step>\n/\\ Host = ${host}\n${'/\\ other = 0\n'.repeat(20)}` +
+      `/\\ Clock = "${clock}"\n/\\ n = 5\n\n`;
     const draft = convert(
-      String.raw`^State: <(?<event>\w*)>\n\/\\ Host = (?<host>.*)(.|\n)*?Clock = "(?<clock>.*)"\n\/\\ n = (?<n>.*)` +
+      String.raw`^State: <(?<event>\w*)>\n\/\\ Host = (?<host>.*)(.|\n)*?` +
+        String.raw`Clock = "(?<clock>.*)"\n\/\\ n = (?<n>.*)` +
         `\n^-- (?<trace>.*)$\nTLC2 Version 2\n${state('a', String.raw`{\"a\":1,\"b\":0}`)}` +
         `${state('b', String.raw`{\"a\":1,\"b\":1}`)}-- next\n${state('a', String.raw`{\"a\":1}`)}`,
     );
