@@ -1,9 +1,11 @@
 /** Dispatch of an input's files to the reader of their format. */
 import { assert } from '../base/assert.ts';
 import { printable } from '../base/quoted.ts';
-import { err, type Result } from '../base/result.ts';
+import { ok, err, type Result } from '../base/result.ts';
 import { readRecording } from '../exchange/recording/read.ts';
 import type { Recording } from '../exchange/recording/recording.ts';
+import { packAnnotations } from '../trace/annotations.ts';
+import { EVENT_KINDS } from '../trace/event.ts';
 import type { Detected } from './detect.ts';
 import { readHistory } from './history/read.ts';
 import type { DetectedFile } from './inputs.ts';
@@ -62,13 +64,26 @@ function parse(files: readonly LoadedFile[], report: ReportProgress): Result<Sou
   assert(first !== undefined, 'an input has a file');
   if (first.detected.is === 'history')
     return readHistory(toText(first), first.detected.syntax, report);
-  if (first.detected.is === 'recording') return readRecording(toText(first).text);
+  if (first.detected.is === 'recording') return readOwnRecording(toText(first));
   if (first.detected.is === 'shiviz') return readShiviz(files.map(toText), report);
   const spans = files.flatMap((file) =>
     file.detected.is === 'spans' ? { ...toText(file), format: file.detected.format } : [],
   );
   return readSpans(spans, report);
 }
+
+/** The page draws notes and compact lanes only for a trace that has annotations. */
+function readOwnRecording({ text }: TextFile): Result<Recording> {
+  const read = readRecording(text);
+  if (!read.ok || read.value.trace.annotations) return read;
+  const { trace } = read.value;
+  if (trace.nodes.length <= FEW_LANES && !trace.kind.includes(EVENT_KINDS.indexOf('note'))) return read;
+  const events = Array.from({ length: trace.length }, () => ({}));
+  const annotations = packAnnotations({ content: 'messages', isLogical: false }, events, () => -1);
+  return ok({ ...read.value, trace: { ...trace, annotations } });
+}
+
+const FEW_LANES = 10;
 
 function toText({ name, bytes, isCut }: LoadedFile): TextFile {
   return { name, text: decodeText(bytes), isCut };
