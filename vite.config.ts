@@ -34,7 +34,7 @@ export default defineConfig({
   },
   // Scan for dependencies at start-up, including those of the Web Worker. If Vite finds a
   // dependency later, it reloads the page.
-  optimizeDeps: { entries: ['index.html', 'app/worker/{,imports/}worker.ts'] },
+  optimizeDeps: { entries: ['index.html', 'app/worker/{worker,imports/import-worker}.ts'] },
   build: {
     target: 'es2023',
     manifest: true,

@@ -29,6 +29,7 @@ const EXIT_WITH_1 = [
   'node lightcone judge history.json',
   'node lightcone judge --model cas-register --json one.json two.json',
   'some-other-program | node lightcone judge -',
+  'node lightcone judge history.edn',
 ];
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -97,6 +98,10 @@ function writeExamples(text: string, folder: string): void {
     };
     const { format } = JSON.parse(example) as { format: keyof typeof names };
     for (const name of names[format]) writeFileSync(join(folder, name), example);
+  }
+  // A code block may name its file after its language.
+  for (const [, name = '', example = ''] of text.matchAll(/^```\w+ (\S+)\n(.*?)^```/gms)) {
+    writeFileSync(join(folder, name), example);
   }
   const program = join(folder, 'some-other-program');
   writeFileSync(program, '#!/bin/sh\ncat history.json\n');

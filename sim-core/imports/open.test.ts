@@ -99,7 +99,9 @@ describe('gzip', () => {
 
   it('that is damaged is refused', () => {
     const damaged = Uint8Array.from(packed).fill(0xff, 10, 20);
-    expect(openFiles([toFile('bad', damaged)])).toMatchObject({ error: expect.stringMatching(/damaged/) });
+    expect(openFiles([toFile('bad', damaged)])).toMatchObject({
+      error: expect.stringMatching(/damaged/),
+    });
   });
 
   it('is not decompressed beyond the limit', () => {

@@ -77,7 +77,8 @@ function readOwnRecording({ text }: TextFile): Result<Recording> {
   const read = readRecording(text);
   if (!read.ok || read.value.trace.annotations) return read;
   const { trace } = read.value;
-  if (trace.nodes.length <= FEW_LANES && !trace.kind.includes(EVENT_KINDS.indexOf('note'))) return read;
+  if (trace.nodes.length <= FEW_LANES && !trace.kind.includes(EVENT_KINDS.indexOf('note')))
+    return read;
   const events = Array.from({ length: trace.length }, () => ({}));
   const annotations = packAnnotations({ content: 'messages', isLogical: false }, events, () => -1);
   return ok({ ...read.value, trace: { ...trace, annotations } });

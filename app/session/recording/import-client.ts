@@ -44,5 +44,7 @@ function takeWorker(files: readonly File[]): Worker {
   kept = null;
   if (before?.files === files) return before.worker;
   before?.worker.terminate();
-  return new Worker(new URL('../../worker/imports/worker.ts', import.meta.url), { type: 'module' });
+  return new Worker(new URL('../../worker/imports/import-worker.ts', import.meta.url), {
+    type: 'module',
+  });
 }

@@ -1,0 +1,107 @@
+/** The way in for other tools' files: drops, pickers, the summary's choices, progress and errors. */
+import { expect, type Page } from '@playwright/test';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { open, openTables, test, verdict, waitForIdle } from './page-actions.ts';
+
+const manual = readFileSync('docs/importing.md', 'utf8');
+const EXAMPLES = new Map(
+  [...manual.matchAll(/^```\w+ (\S+)\n(.*?)^```/gms)].map(([, name, text]) => [name!, text!]),
+);
+
+function toUpload(name: string, text = EXAMPLES.get(name)!) {
+  return { name, mimeType: '', buffer: Buffer.from(text) };
+}
+
+const bar = (page: Page) => page.getByRole('region', { name: 'Imported file' });
+
+test('a dropped folder offers its runs, and nothing leaves the browser', async ({ page }, info) => {
+  const files = {
+    'store/1/history.txt': EXAMPLES.get('history.txt')!,
+    'store/2/history.edn.gz': gzipSync(EXAMPLES.get('history.edn')!),
+    'store/2/rate.png': 'not a picture',
+  };
+  for (const [name, content] of Object.entries(files)) {
+    mkdirSync(dirname(info.outputPath(name)), { recursive: true });
+    writeFileSync(info.outputPath(name), content);
+  }
+  await open(page, '#/');
+  const requests: string[] = [];
+  page.on('request', (request) => requests.push(`${request.method()} ${request.url()}`));
+  // Only the browser itself can put a folder into a drop.
+  const browser = await page.context().newCDPSession(page);
+  const data = { items: [], files: [info.outputPath('store')], dragOperationsMask: 1 };
+  for (const type of ['dragEnter', 'dragOver', 'drop'] as const) {
+    await browser.send('Input.dispatchDragEvent', { type, x: 300, y: 300, data });
+  }
+  await expect(verdict(page, 'Key x is not linearizable')).toBeVisible();
+  await bar(page).getByRole('combobox', { name: 'Input' }).selectOption('store/1');
+  await expect(verdict(page, 'The register is linearizable')).toBeVisible();
+  const assets = `GET ${new URL(page.url()).origin}/assets/`;
+  expect(requests.filter((request) => !request.startsWith(assets))).toEqual([]);
+
+  await page.goto('./#/teach');
+  await page.getByLabel('Run folder').setInputFiles(join(info.outputPath('store'), '2'));
+  await expect(verdict(page, 'Key x is not linearizable')).toBeVisible();
+});
+
+test('a counter is checked only on request, and the initial value can change', async ({ page }) => {
+  const lines = ['0 :invoke :add 1', '0 :ok :add 1', '0 :invoke :read nil', '0 :ok :read 6'];
+  await open(page, '#/');
+  await page.getByLabel('Run file').setInputFiles(toUpload('counter.txt', lines.join('\n')));
+  await expect(bar(page)).toContainText('not checked');
+  await bar(page).getByRole('button', { name: 'Choose a model' }).click();
+  await page.getByRole('combobox', { name: 'Model' }).selectOption('counter');
+  await expect(verdict(page, 'is not linearizable')).toBeVisible();
+  await page.getByRole('textbox', { name: 'Initial value' }).fill('5');
+  await page.getByRole('button', { name: 'Apply' }).click();
+  await expect(verdict(page, 'The counter is linearizable')).toBeVisible();
+});
+
+test('several files give a list of traces, and skew correction can be off', async ({ page }) => {
+  await open(page, '#/');
+  const names = ['otlp.json', 'jaeger.json', 'zipkin.json'];
+  await page.getByLabel('Run file').setInputFiles(names.map((name) => toUpload(name)));
+  await expect(bar(page)).toContainText('The slowest failed trace is shown');
+  await bar(page).getByRole('button', { name: '3 traces' }).click();
+  await page.getByRole('searchbox', { name: 'Search traces' }).fill('reserve');
+  await page.getByRole('button', { name: 'shop: reserve' }).click();
+  await expect(bar(page)).toContainText('moved 1 span');
+  await bar(page).getByRole('checkbox', { name: 'Correct clock skew' }).click();
+  await expect(bar(page)).toContainText('Times are as logged');
+  await openTables(page, 'Operations');
+  await expect(page.getByRole('grid')).toContainText(/20(\.0+)? ms.*30(\.0+)? ms/);
+});
+
+test('the page opens our own history format', async ({ page }) => {
+  await open(page, '#/');
+  await page.getByLabel('Run file').setInputFiles('docs/stale-read.json');
+  await expect(verdict(page, 'not linearizable')).toBeVisible();
+});
+
+test('an error names the line, and a refusal names the format', async ({ page }) => {
+  const broken = EXAMPLES.get('history.edn')!.replace('[:x 2]}', '[:x 2}}');
+  await open(page, '#/');
+  await page.getByLabel('Run file').setInputFiles(toUpload('broken.edn', broken));
+  await expect(page.getByRole('alert')).toContainText('Line 3');
+  await page.getByLabel('Run file').setInputFiles(toUpload('x', '{"vars":[],"states":[]}'));
+  await expect(page.getByRole('alert')).toContainText('This is an ITF trace');
+});
+
+test('reading shows its progress, and can be cancelled', async ({ page }) => {
+  await open(page, '#/');
+  // The worker's script never arrives, so the reading lasts until it is cancelled.
+  await page.route('**/assets/import-worker-*.js', () => undefined);
+  await page.getByLabel('Run file').setInputFiles(toUpload('history.edn'));
+  const progress = page.getByRole('region', { name: 'Opening the file' });
+  await expect(progress.getByRole('progressbar')).toBeVisible();
+  await expect(page.locator('body[data-idle]')).toHaveCount(0);
+  await progress.getByRole('button', { name: 'Cancel' }).click();
+  await waitForIdle(page);
+  await expect(progress).toHaveCount(0);
+  await expect(bar(page)).toHaveCount(0);
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
+  await page.getByLabel('Run file').setInputFiles(toUpload('history.edn'));
+  await expect(bar(page)).toBeVisible();
+});
