@@ -52,12 +52,12 @@ function shortenNames(event: DraftEvent, lanes: ReadonlyMap<string, string>): Dr
   if (longest <= MAX_NAME_LENGTH) return event;
   return {
     ...event,
-    node: lanes.get(node) ?? '',
-    peer: lanes.get(peer) ?? '',
-    type: shorten(type, '…'),
-    why: shorten(why, '…'),
-    request: shorten(request, '…'),
-    ...(type.length > MAX_NAME_LENGTH ? { details: { 'full name': type, ...event.details } } : {}),
+    ...(node && { node: lanes.get(node)! }),
+    ...(peer && { peer: lanes.get(peer)! }),
+    ...(type && { type: shorten(type, '…') }),
+    ...(why && { why: shorten(why, '…') }),
+    ...(request && { request: shorten(request, '…') }),
+    ...(type.length > MAX_NAME_LENGTH && { details: { 'full name': type, ...event.details } }),
   };
 }
 
