@@ -70,7 +70,7 @@ test('several files give a list of traces, and skew correction can be off', asyn
   await expect(bar(page)).toContainText('moved 1 span');
   await bar(page).getByRole('checkbox', { name: 'Correct clock skew' }).click();
   await expect(bar(page)).toContainText('Times are as logged');
-  await openTables(page, 'Operations');
+  await openTables(page, 'Spans');
   await expect(page.getByRole('grid')).toContainText(/20(\.0+)? ms.*30(\.0+)? ms/);
 });
 

@@ -111,6 +111,17 @@ describe('gzip', () => {
   });
 });
 
+it.each([
+  ['one object', '{"format":"lightcone-history","version":1,"model":"register","events":[\n', ','],
+  ['JSON Lines', '{"model":"register"}\n', ''],
+])('our own history as %s keeps its whole events if it is cut off', (_, head, comma) => {
+  const invoke = '{"process":0,"type":"invoke","operation":"write","args":{"value":1}';
+  const text = `${head}${invoke}}${comma}\n{"process":0,"type":"ok"}${comma}\n${invoke}`;
+  const { recording } = open([toFile('cut', text)]);
+  expect(recording.trace.length).toBe(2);
+  expect(recording.notices[0]).toMatch(/cut/);
+});
+
 it('too many files and too large a file are refused after reading at most their start', () => {
   const read = (length: number) => {
     expect(length).toBeLessThan(2_000_000);

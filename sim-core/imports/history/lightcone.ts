@@ -16,27 +16,51 @@ import {
 import type { HistoryDocument, HistoryFile } from '../../exchange/history-file.ts';
 import { reviewHistory } from '../../exchange/history-warnings.ts';
 import { toText } from '../edn/atoms.ts';
-import { NO_MODEL, type ImportOptions, type Source } from '../source.ts';
+import { readJsonDocuments } from '../json-documents.ts';
+import { NO_MODEL, type ImportOptions, type Source, type TextFile } from '../source.ts';
 import { buildConversion, type Check } from './convert.ts';
 import { NANOSECONDS, readEntries } from './entries.ts';
 import { buildHistory, type History } from './history.ts';
 import { describeCheck, describeHistory } from './summary.ts';
 
-export function readLightconeHistory(text: string): Result<Source> {
+export function readLightconeHistory(file: TextFile): Result<Source> {
+  const whole = readText(file.text, []);
+  if (whole.ok) return whole;
+  const documents = readJsonDocuments(file, 'events');
+  const cut = documents.ok ? documents.value.cut : undefined;
+  if (cut === undefined) return whole;
+  // The last whole event ends at one of the last braces. The others close its fields.
+  let end = file.text.length;
+  for (let braces = 0; braces < MAX_BRACES && end > 0; braces++) {
+    end = file.text.lastIndexOf('}', end - 1);
+    for (const closing of ['', ']', ']}']) {
+      const kept = readText(file.text.slice(0, end + 1) + closing, [cut]);
+      if (kept.ok) return kept;
+    }
+  }
+  return whole;
+}
+
+const MAX_BRACES = 4;
+
+function readText(text: string, notices: readonly string[]): Result<Source> {
   const read = readHistoryDocument(text);
   if (!read.ok) return read;
   const document = read.value;
   const events = readEvents(document.header['events']);
   if (!events.ok) return events;
-  const toHistory = (options: ImportOptions) => validate(text, events.value, options);
+  const toHistory = (options: ImportOptions): Result<HistoryFile> => {
+    const file = validate(text, events.value, options);
+    return file.ok ? ok({ ...file.value, notices: [...notices, ...file.value.notices] }) : file;
+  };
   return ok({
     format: 'lightcone-history',
     toHistory,
     convert(options, report) {
       const isJudged = (options.model ?? document.header['model'] ?? NO_MODEL) !== NO_MODEL;
-      const file = isJudged ? toHistory(options) : ok(null);
+      const file = isJudged ? validate(text, events.value, options) : ok(null);
       if (!file.ok) return file;
-      const history = draw(document, events.value);
+      const history = draw(document, events.value, notices);
       if (!history.ok) return history;
       const names = [...new Set(history.value.operations.map(({ name }) => name))];
       const offered = MODELS.filter((model) =>
@@ -63,7 +87,11 @@ function validate(
 
 const OPERATION_NAMES = MODELS.flatMap(({ operations }) => Object.keys(operations));
 
-function draw({ lineOf }: HistoryDocument, events: readonly Json[]): Result<History> {
+function draw(
+  { lineOf }: HistoryDocument,
+  events: readonly Json[],
+  cuts: readonly string[],
+): Result<History> {
   const values = events.map((event, index) => ({ value: toJepsen(event), line: lineOf(index) }));
   const first = events.filter(isObject).find(({ time }) => time !== undefined && time !== null);
   const time = Number(first?.['time']);
@@ -78,7 +106,7 @@ function draw({ lineOf }: HistoryDocument, events: readonly Json[]): Result<Hist
       ? { ...entry, isNemesis: false }
       : entry,
   );
-  const history = buildHistory({ entries, notices: [] }, 'lightcone');
+  const history = buildHistory({ entries, notices: cuts }, 'lightcone');
   if (!history.ok) return history;
   const { operations, isLogical, notices } = history.value;
   const drawn = [...history.value.events];

@@ -20,7 +20,7 @@ export function readHistory(
   report: ReportProgress,
 ): Result<Source> {
   report('Reading the history');
-  if (syntax === 'lightcone') return readLightconeHistory(file.text);
+  if (syntax === 'lightcone') return readLightconeHistory(file);
   const history = readJepsenHistory(file, syntax);
   if (!history.ok) return history;
   return ok({
