@@ -122,6 +122,15 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'jsonc-parser',
     're2js',
   ],
+  // Writers of other tools' files. The EDN export checks itself with the reader.
+  'sim-core/exports': [
+    'sim-core/base',
+    'sim-core/network/partitions.ts',
+    'sim-core/trace',
+    'sim-core/checkers',
+    'sim-core/exchange',
+    'sim-core/imports',
+  ],
   scenarios: [
     'sim-core/base',
     'sim-core/network',

@@ -163,6 +163,7 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   // Sharing as links, files, images and embedded frames.
   'app/share': [
     ...PANEL,
+    'sim-core/exports',
     'app/canvas',
     'sim-core/exchange',
     'sim-core/imports',
