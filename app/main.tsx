@@ -29,6 +29,10 @@ onProtocolLink(async (link, visit) => {
 });
 startAddress();
 if (IS_WATCHING) void import('./playground/watch.ts').then(({ watchSaves }) => watchSaves());
+// `lightcone open` serves files at this address. A link to a run takes precedence.
+if (location.search === '?files' && location.hash.length < 3) {
+  void load(async () => (await import('./share/served-files.ts')).openServedFiles())();
+}
 /** The page is not idle until it has rendered. */
 const markRendered = trackPending();
 // Must come after the URL listener, because the page is idle only once the URL is written.

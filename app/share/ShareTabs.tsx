@@ -1,19 +1,23 @@
-/** Tabs of the Share dialog: link, embed, image, transcript and file. */
+/** Tabs of the Share dialog: link, embed, image, transcript, other tools' formats and file. */
 import { Tabs } from 'radix-ui';
-import type { ReactNode } from 'react';
+import { lazy, Suspense, type ReactNode } from 'react';
 import { getMaxLinkLength, writeLink } from '../../sim-core/spec/link.ts';
+import { getContent } from '../../sim-core/trace/annotations.ts';
 import { transcript } from '../../sim-core/trace/transcript.ts';
 import { player } from '../session/player.ts';
-import { hasSpec, getFileNameParts, type OpenRun, type OpenRecording } from '../run/open-run.ts';
+import { hasSpec, type OpenRun, type OpenRecording } from '../run/open-run.ts';
 import { CopyField } from './CopyField.tsx';
 import { EmbedTab } from './EmbedTab.tsx';
 import { FileTab } from './FileTab.tsx';
 import { RecordingFile } from './RecordingFile.tsx';
 import { toFullUrl, buildHash } from '../session/build-link.ts';
 import { ImageTab } from './ImageTab.tsx';
-import { fileName, save } from '../page/save.ts';
+import { TextExport } from './TextExport.tsx';
+import { Fetching } from '../controls/Fetching.tsx';
+import { load } from '../page/loads.ts';
 import styles from './share.module.css';
-import controls from '../style/controls.module.css';
+
+const ExportTab = lazy(load(() => import('./ExportTabs.tsx')));
 
 interface RunTabProps {
   readonly run: OpenRun;
@@ -30,9 +34,12 @@ interface ShareMethod {
 
 /** An imported recording has no link or embed, because only its file can restore it. */
 function listShareMethods(run: OpenRecording): readonly ShareMethod[] {
+  const hasHistory = run.spans.operations.length > 0 && getContent(run.trace.data) !== 'spans';
   const exportMethods = [
     { title: 'Image', content: <ImageTab run={run} /> },
     { title: 'Transcript', content: <TranscriptTab run={run} /> },
+    { title: 'Mermaid', content: <ExportTab run={run} format="mermaid" /> },
+    ...(hasHistory ? [{ title: 'Jepsen', content: <ExportTab run={run} format="edn" /> }] : []),
   ];
   if (!hasSpec(run))
     return [{ title: 'File', content: <RecordingFile run={run} /> }, ...exportMethods];
@@ -57,7 +64,7 @@ export default function ShareTabs({ run }: RecordingTabProps) {
       </Tabs.List>
       {methods.map(({ title, content }) => (
         <Tabs.Content key={title} value={title} className={styles['way'] ?? ''} tabIndex={-1}>
-          {content}
+          <Suspense fallback={<Fetching />}>{content}</Suspense>
         </Tabs.Content>
       ))}
     </Tabs.Root>
@@ -95,27 +102,15 @@ function LinkTab({ run }: RunTabProps) {
   );
 }
 
-/** A longer text would freeze the field. The download has the full transcript. */
-const MAX_TRANSCRIPT_LENGTH = 200_000;
-
 function TranscriptTab({ run }: RecordingTabProps) {
-  const text = transcript(run.trace);
-  const isLong = text.length > MAX_TRANSCRIPT_LENGTH;
+  const hint = 'The run as text, one event per line.';
   return (
-    <>
-      <CopyField
-        name="Transcript"
-        text={isLong ? text.slice(0, text.lastIndexOf('\n', MAX_TRANSCRIPT_LENGTH)) : text}
-        hint={isLong ? 'The beginning of the run as text.' : 'The run as text, one event per line.'}
-        rows={12}
-      />
-      <button
-        type="button"
-        className={controls['button']}
-        onClick={() => save(fileName(getFileNameParts(run), 'txt'), `${text}\n`)}
-      >
-        Download the transcript
-      </button>
-    </>
+    <TextExport
+      run={run}
+      name="Transcript"
+      text={transcript(run.trace)}
+      hint={hint}
+      extension="txt"
+    />
   );
 }
