@@ -12,21 +12,43 @@ lightcone init [file] [--assignment id] [--list]
     --assignment   Writes the starter file of a coding assignment instead (default: <id>.ts).
     --list         Lists the coding assignments.`,
   open: `
-lightcone open ./mine.ts [--port n]
+lightcone open <./mine.ts | files…> [--port n] [the import flags of convert]
     Serves the playground with your protocol until Ctrl+C, and runs the file again after each save.
+    Given the files that convert takes, it serves their diagram instead. Open the URL that it prints.
     Only this machine can connect.
     --port         The first port to try (default 4173).`,
+  convert: `
+lightcone convert files… [--to recording | mermaid | edn] [--claim c | --view] [--lanes a,b] [--list]
+                  [--model m] [--initial json] [--nil-means-empty] [--budget n] [--trace id]
+                  [--input name] [--logged-times] [--expression regex] [--from t] [--until t]
+    Prints files as a recording, as a Mermaid sequence diagram or as Jepsen EDN. It reads histories,
+    Jepsen and Maelstrom folders, spans (OTLP, Jaeger, Zipkin), ShiViz logs and recordings, also with
+    gzip; - is standard input. Standard error says what was assumed. See docs/importing.md.
+    --claim        Draws this claim's witness in Mermaid (default: that of the first failure).
+    --view         Draws all events instead, up to 100 messages. --lanes, --from and --until do too.
+    --list         Lists the traces, executions or inputs of the files.
+    The import flags:
+    --model, --initial, --nil-means-empty, --budget
+                   As for judge. --model none draws a history without a verdict.
+    --trace        The trace or execution to convert, or all.
+    --input        The run or file to convert, if there are several.
+    --logged-times Does not correct the clock skew of spans.
+    --expression   The regular expression of a ShiViz log.
+    --from, --until
+                   A stretch of time after the first event, such as 1.5s, 200ms or 40steps.`,
   list: `
 lightcone list [id|family]... [--json]
     Lists lessons with their concepts, variants, default seeds and parameters.`,
   run: `
 lightcone run <id | ./mine.ts> [--variant v] [--seed n] [--param name=value]...
-              [--json | --transcript | --history | --recording]
+              [--json | --transcript | --history | --recording | --mermaid | --edn]
     Runs a lesson or your protocol once, and prints its verdicts, fingerprint and link.
     --param        Sets a parameter to a number or text. --think 60 is short for --param think=60.
     --transcript   Prints one event per line.
     --history      Prints the operations as a history file for judge.
-    --recording    Prints the whole run as a file that the page can open.`,
+    --recording    Prints the whole run as a file that the page can open.
+    --mermaid      Prints a sequence diagram of the first violation, or of the run's start.
+    --edn          Prints the operations and faults as a Jepsen history.`,
   check: `
 lightcone check [ids… | ./mine.ts] [--variant v] [--seeds n] [--states n] [--cores n] [--json]
                 [--shard 3/8 [--out file]]
@@ -45,7 +67,7 @@ lightcone check [ids… | ./mine.ts] [--variant v] [--seeds n] [--states n] [--c
     --shard 3/8    Runs the third of eight shards, and prints the result for merge.
     --out          Writes the shard's result to a file.`,
   replay: `
-lightcone replay "<link>" [--json | --transcript | --history | --recording]
+lightcone replay "<link>" [--json | --transcript | --history | --recording | --mermaid | --edn]
     Replays a link, and checks that the run has the link's fingerprint. Give a full URL or its
     fragment, in quotes, because the shell interprets # and &. A run file (lightcone-run.json) also
     works, and - reads either from standard input. If the lesson has been corrected since, replay
@@ -70,15 +92,20 @@ lightcone diff "<link>" "<link>" [--json]
     file, or - for standard input.`,
   judge: `
 lightcone judge [--consistency c] [--model m] [--initial json] [--budget n] [--strict] [--json]
-                files…
-    Checks whether histories are linearizable. A history is JSON or JSON Lines; - is standard input,
-    and *.json works in every shell. docs/history-format.md describes the format and the models.
+                [--nil-means-empty] files…
+    Checks whether histories are linearizable. A history has the format of docs/history-format.md, or
+    is Jepsen's (EDN, JSON or log lines), or a Jepsen or Maelstrom folder. Gzip works, - is standard
+    input, and *.json works in every shell. A Jepsen counter or set is checked only with --model.
+    A Maelstrom run without a model gets Maelstrom's own verdict.
     It warns about a misspelt or unknown error name, and about a history in which nothing was
     checked. A history that needs more than half a gigabyte of memory gets the verdict unknown.
     --consistency  linearizable (the default), sequential, or causal (reads and writes only).
-    --model        Overrides the model that the history names.
-    --initial      Sets the initial states of the objects, as JSON: {"key": state}.
-    --budget       Limits the search steps, divided among the keys (default 20000000).
+    --model        Overrides the model that the history names, or that its operations suggest.
+    --initial      Sets the initial state as JSON: one for all keys, such as 0, or {"key": state}.
+    --nil-means-empty
+                   Checks the reads of nil in a Jepsen history. By default they say nothing.
+    --budget       Limits the search steps, divided among the keys (default 20000000). Each key of a
+                   Jepsen history gets the whole budget.
     --strict       Treats a warning as a failure.`,
   grade: `
 lightcone grade [--pack file | --protocol ./assignment.ts [--role r]... [--seeds n] [--states n]
@@ -131,6 +158,7 @@ lightcone serve [--port n] [--host h]
 const EXITS = {
   init: '0 on success; 2 if the file exists or cannot be written.',
   open: '0 when stopped; 2 for invalid input, or if the page has not been built.',
+  convert: '0 on success, whatever the verdict; 2 for invalid input, or if EDN would change it.',
   list: '0 on success; 2 for invalid input.',
   run: `0 if the run finished; 1 if a run of your own protocol violates a claim (observations do
 not count); 2 for invalid input or a run that was cut off.`,
@@ -142,8 +170,8 @@ that no longer applies is skipped, and gives 0 or 1.`,
   shrink: `0 if the run was shrunk; 1 if it violates no claim; 2 for invalid input or a run that
 cannot be shrunk.`,
   diff: '0 if the runs are identical; 1 if they differ; 2 for invalid input.',
-  judge: `0 if all histories are linearizable; 1 if one is not; 2 for invalid input, an unknown
-verdict, or a warning with --strict.`,
+  judge: `0 if all histories are linearizable; 1 if one is not, or if Maelstrom reports a run as invalid;
+2 for invalid input, an unknown verdict, or a warning with --strict.`,
   grade: `0 if every submission was graded; 1 if some were unreadable; 2 for invalid input, or if
 none was readable.`,
   explore: `0 if no violation was found; 1 if a claim is violated (observations do not count); 2
@@ -161,7 +189,7 @@ ${Object.values(ABOUT)
   .replace(/^(?=.)/gm, '  ')}
 
   --family <folder>
-      Adds the lessons of an outside family. Works with every command except judge and serve.
+      Adds the lessons of an outside family. Works with every command that names a lesson.
 
   --trust
       Runs the code in a link or a shard directly, with all your rights. Without this flag, such code

@@ -1,27 +1,13 @@
-/** Reading text from a file or standard input, with a size limit. */
-import { createReadStream, readFileSync, statSync } from 'node:fs';
-import { stat } from 'node:fs/promises';
+/** Reading of small files, with a size limit. */
+import { readFileSync, statSync } from 'node:fs';
 import { detectBomEncoding, NOT_TEXT_ERROR } from '../sim-core/base/encoding.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
-import { MAX_HISTORY_BYTES, HISTORY_TOO_LARGE } from '../sim-core/exchange/history-file.ts';
 
 /** A stream of chunks. */
 export type InputStream = AsyncIterable<Uint8Array | string>;
 
 /** The file name that means standard input. */
 export const STANDARD_INPUT = '-';
-
-export async function readInput(file: string, standard: InputStream): Promise<Result<string>> {
-  if (file === STANDARD_INPUT) return readText(standard);
-  try {
-    const stats = await stat(file);
-    if (stats.isDirectory()) return err('This is a folder, not a file.');
-    if (MAX_HISTORY_BYTES < stats.size) return err(HISTORY_TOO_LARGE);
-    return await readText(createReadStream(file));
-  } catch (error) {
-    return err(describeReadError(error));
-  }
-}
 
 export function isFile(name: string): boolean {
   // `statSync` throws for a link that is longer than the longest file name.
@@ -56,19 +42,7 @@ export function readBytes(file: string, max: number, tooLarge: string): Result<B
   }
 }
 
-/** A pipe has no known size, so reading stops at the limit. */
-async function readText(input: InputStream): Promise<Result<string>> {
-  const chunks: Buffer[] = [];
-  let length = 0;
-  for await (const chunk of input) {
-    chunks.push(Buffer.from(chunk));
-    length += chunk.length;
-    if (MAX_HISTORY_BYTES < length) return err(HISTORY_TOO_LARGE);
-  }
-  return decode(Buffer.concat(chunks));
-}
-
-function decode(bytes: Buffer): Result<string> {
+export function decode(bytes: Uint8Array): Result<string> {
   try {
     return ok(new TextDecoder(detectBomEncoding(bytes), { fatal: true }).decode(bytes));
   } catch {
@@ -76,7 +50,7 @@ function decode(bytes: Buffer): Result<string> {
   }
 }
 
-function describeReadError(error: unknown): string {
+export function describeReadError(error: unknown): string {
   const { code = '' } = error as NodeJS.ErrnoException;
   const known: Readonly<Record<string, string>> = {
     ENOENT: 'The file does not exist.',

@@ -98,7 +98,7 @@ const REJECTIONS: readonly (readonly [string, RegExp])[] = [
   ['judge --model bank -', /^Unknown model “bank”\. Did you mean set, mutex or queue\?$/],
   ['judge --budget 0 -', /^--budget should be a whole number from 1 to 1000000000, not 0\.$/],
   ['judge --initial {"x":} -', /^In --initial: Line 1, column 6: a value was expected\.$/],
-  ['judge --initial 7 -', /^In --initial: “initial” must be an object .*, not 7\.$/],
+  ['judge --initial seven -', /^In --initial: Line 1, column 1: “seven” should be in double/],
   ['judge - -', /^- is given twice, but standard input can be read only once\.$/],
   [
     'judge -',

@@ -13,31 +13,42 @@ import {
 import { DEFAULT_BUDGET } from '../sim-core/checkers/search/problem.ts';
 import { count } from '../sim-core/base/format.ts';
 import {
-  findModel,
-  parseHistory,
-  parseInitial,
+  HISTORY_TOO_LARGE,
+  MAX_HISTORY_BYTES,
   type HistoryFile,
-  type HistoryOptions,
 } from '../sim-core/exchange/history-file.ts';
 import { reviewHistory } from '../sim-core/exchange/history-warnings.ts';
+import {
+  isForeign,
+  judgeFile,
+  parseOwnHistory,
+  readForJudging,
+} from '../sim-core/imports/judge-files.ts';
+import type { KeyFailure, MaelstromResult } from '../sim-core/imports/judge-files.ts';
+import type { ImportOptions, InputFile, ReportProgress } from '../sim-core/imports/source.ts';
 import { toJson, inputError, type CommandResult, type ExitCode } from './command-result.ts';
-import { readCount, readArguments, type Arguments } from './arguments.ts';
-import { readInput, STANDARD_INPUT, type InputStream } from './input.ts';
-import { formatTable, type Ink, type Terminal } from './terminal.ts';
-import { matchFiles } from './wildcard.ts';
-
-const MAX_STEPS = 1_000_000_000;
+import { readCount, readArguments } from './arguments.ts';
+import { MAX_STEPS, readImportOptions, toReporter } from './import-files.ts';
+import { decode, isFolder, STANDARD_INPUT, type InputStream } from './input.ts';
+import { catchReadError, describeSource, listFiles } from './input-files.ts';
+import { alignRows, indent, type Ink, type Terminal } from './terminal.ts';
+import { matchFiles, matchPaths } from './wildcard.ts';
 
 /** The result for one file, exactly as `--json` prints it. */
 interface HistoryReport {
   readonly file: string;
-  readonly verdict: ConsistencyVerdict;
+  readonly verdict: ConsistencyVerdict | MaelstromResult['verdict'];
   readonly operations: number;
   readonly milliseconds: number;
   readonly sentence: string;
   /** False if no operation has a result that the model could reject. */
   readonly exercised: boolean;
   readonly warnings: readonly string[];
+  /** Only for another tool's format: what was recognised and assumed, and each failing key. */
+  readonly summary?: string;
+  readonly failures?: readonly KeyFailure[];
+  /** Present if Lightcone only reports another checker's verdict. */
+  readonly checker?: 'maelstrom';
 }
 
 /** @param clock returns milliseconds since an arbitrary origin */
@@ -48,7 +59,7 @@ export async function judge(
   clock: () => number,
 ): Promise<CommandResult> {
   const read = readArguments(args, {
-    switches: ['json', 'strict'],
+    switches: ['json', 'strict', 'nil-means-empty'],
     values: ['model', 'initial', 'budget', 'consistency'],
   });
   if (!read.ok) return inputError(read.error);
@@ -57,23 +68,29 @@ export async function judge(
   if (!budget.ok) return inputError(budget.error);
   const checker = findConsistency(read.value.values.get('consistency'));
   if (!checker.ok) return inputError(checker.error);
-  const overrides = readOverrides(read.value);
+  const overrides = readImportOptions(read.value);
   if (!overrides.ok) return inputError(overrides.error);
   const missing = validateNames(names);
   if (missing !== null) return inputError(missing);
   const files = expandWildcards(names);
   if (!files.ok) return inputError(files.error);
-  const histories = await readAll(files.value, standard, overrides.value, checker.value);
+  const report = toReporter(terminal);
+  const settings = { budget: budget.value, clock, checker: checker.value, report };
+  const histories = await readAll(files.value, standard, overrides.value, settings);
   if (!histories.ok) return inputError(histories.error);
-  const rows = histories.value.map(({ file, history }, done) => {
+  const rows = histories.value.map(({ file, history }, done): HistoryReport => {
     terminal.progress(`${done} of ${files.value.length} histories`);
-    return checkHistory(file, history, { budget: budget.value, clock, checker: checker.value });
+    if ('model' in history) return checkHistory(file, history, settings);
+    const { notices: _, ...result } = history;
+    return { file, milliseconds: 0, exercised: true, ...result };
   });
   terminal.progress('');
   const out = switches.has('json') ? toJson(rows) : formatText(rows, terminal);
-  const ignored = histories.value.flatMap(({ file, history }) =>
-    history.notices.map((notice) => `In ${describeSource(file)}: ${notice}`),
-  );
+  const ignored = histories.value.flatMap(({ file, history }, index) => {
+    const summary = switches.has('json') ? undefined : rows[index]?.summary;
+    const notices = [...(summary === undefined ? [] : [summary]), ...history.notices];
+    return notices.map((notice) => `In ${describeSource(file)}: ${printable(notice)}`);
+  });
   const warned = rows.flatMap(({ file, warnings }) =>
     warnings.map((warning) => `Warning for ${describeSource(file)}: ${warning}`),
   );
@@ -82,19 +99,6 @@ export async function judge(
     errors: [...ignored, ...warned],
     exit: chooseExitCode(rows, switches.has('strict')),
   };
-}
-
-function readOverrides({ values }: Arguments): Result<HistoryOptions> {
-  const named = values.get('model');
-  const model = named === undefined ? null : findModel(named);
-  if (model && !model.ok) return model;
-  const written = values.get('initial');
-  const initial = written === undefined ? null : parseInitial(written);
-  if (initial && !initial.ok) return err(`In --initial: ${initial.error}`);
-  return ok({
-    ...(model ? { model: model.value } : {}),
-    ...(initial ? { initial: initial.value } : {}),
-  });
 }
 
 function validateNames(names: readonly string[]): string | null {
@@ -106,7 +110,11 @@ function validateNames(names: readonly string[]): string | null {
 
 /** Windows shells pass `*.json` on unexpanded. */
 function expandWildcards(names: readonly string[]): Result<readonly string[]> {
-  const matches = names.map((name) => matchFiles(name));
+  // A pattern that matches no file may match the folders of runs.
+  const matches = names.map((name) => {
+    const files = matchFiles(name);
+    return files.length > 0 ? files : matchPaths(name);
+  });
   const unmatched = names.find((_, index) => matches[index]?.length === 0);
   return unmatched === undefined
     ? ok(matches.flat())
@@ -115,45 +123,65 @@ function expandWildcards(names: readonly string[]): Result<readonly string[]> {
 
 interface NamedHistory {
   readonly file: string;
-  readonly history: HistoryFile;
+  readonly history: HistoryFile | MaelstromResult;
 }
 
+const PIPE_LIMIT = { bytes: MAX_HISTORY_BYTES, error: HISTORY_TOO_LARGE, mayContinue: isForeign };
+
 async function readAll(
-  files: readonly string[],
+  names: readonly string[],
   standard: InputStream,
-  overrides: HistoryOptions,
-  checker: ConsistencyChecker,
+  options: ImportOptions,
+  { checker, report }: JudgeSettings,
 ): Promise<Result<readonly NamedHistory[]>> {
   const histories: NamedHistory[] = [];
-  for (const file of files) {
-    const text = await readInput(file, standard);
-    const history = text.ok ? parseHistory(text.value, overrides) : text;
-    if (!history.ok) return err(`In ${describeSource(file)}: ${history.error}`);
-    const unsupported = checker.validate?.(history.value.model, history.value.operations);
+  for (const file of names) {
+    const listed = await listFiles(file, standard, PIPE_LIMIT);
+    const read = listed.ok
+      ? catchReadError(() => readOne(file, listed.value, options, report))
+      : listed;
+    if (!read.ok) return err(`In ${describeSource(file)}: ${read.error}`);
+    const history = read.value;
+    const unsupported = 'model' in history && checker.validate?.(history.model, history.operations);
     if (unsupported) return err(`In ${describeSource(file)}: ${unsupported}`);
-    histories.push({ file, history: history.value });
+    histories.push({ file, history });
   }
   return ok(histories);
 }
 
-function describeSource(file: string): string {
-  return file === STANDARD_INPUT ? 'standard input' : printable(file);
+const RUN_FILE = /(?:^|\/)(?:history\.(?:edn|txt|json)|jepsen\.log|results\.edn)(?:\.gz)?$/;
+
+function readOne(
+  name: string,
+  files: readonly InputFile[],
+  options: ImportOptions,
+  report: ReportProgress,
+): Result<HistoryFile | MaelstromResult> {
+  const [file] = files;
+  if (!file || isFolder(name)) {
+    const isRun = files.some((one) => RUN_FILE.test(one.name));
+    return isRun ? readForJudging(files, options, report) : err('This is a folder, not a file.');
+  }
+  if (isForeign(file)) return readForJudging(files, options, report);
+  if (MAX_HISTORY_BYTES < file.size) return err(HISTORY_TOO_LARGE);
+  const text = decode(file.read(file.size));
+  return text.ok ? parseOwnHistory(text.value, options) : text;
 }
 
 interface JudgeSettings {
   readonly checker: ConsistencyChecker;
   readonly budget: number;
   readonly clock: () => number;
+  readonly report: ReportProgress;
 }
 
 function checkHistory(
   file: string,
   history: HistoryFile,
-  { checker, budget, clock }: JudgeSettings,
+  { checker, budget, clock, report }: JudgeSettings,
 ): HistoryReport {
-  const { model, initial, operations } = history;
   const began = clock();
-  const judged = checker.judge(model, operations, { initial, budget });
+  const judged = judgeFile(history, checker, budget, report);
   const { outcome, mayNeed = Infinity } = judged;
   // Rounds the suggested budget to one significant digit, such as 200000000.
   const more = Math.min(MAX_STEPS, Number(mayNeed.toPrecision(1)));
@@ -162,10 +190,11 @@ function checkHistory(
   const milliseconds = Math.round((clock() - began) * 10) / 10;
   const verdict = nameVerdict(checker, outcome);
   const review = reviewHistory(history, outcome);
-  return { file, verdict, operations: operations.length, milliseconds, sentence, ...review };
+  const operations = history.operations.length;
+  return { file, verdict, operations, milliseconds, sentence, ...review, ...judged.imported };
 }
 
-function isViolation(verdict: ConsistencyVerdict): boolean {
+function isViolation(verdict: HistoryReport['verdict']): boolean {
   return verdict.startsWith('not ');
 }
 
@@ -182,10 +211,17 @@ function formatText(rows: readonly HistoryReport[], { ink, width }: Terminal): s
     printable(row.file),
     formatVerdict(row, ink),
     count(row.operations, 'operation'),
-    `${row.milliseconds} ms`,
-    printable(row.sentence),
+    row.checker ? 'by Maelstrom' : `${row.milliseconds} ms`,
+    row.failures?.length ? '' : printable(row.sentence),
   ]);
-  return formatTable(cells, width);
+  const lines = alignRows(cells, width).flatMap((line, index) => {
+    const failures = (rows[index]?.failures ?? []).map((one) => [
+      `line ${one.line}`,
+      printable(one.sentence),
+    ]);
+    return [line, ...alignRows(failures, width - 2).map((text) => indent(text, 2))];
+  });
+  return lines.join('\n');
 }
 
 /** Only a consistent history without warnings gets the green tick. */

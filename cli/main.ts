@@ -65,7 +65,9 @@ async function dispatch([command = '', ...typed]: readonly string[]): Promise<Co
     case 'init':
       return (await import('./init.ts')).init(args);
     case 'open':
-      return (await import('./open.ts')).open(args);
+      return (await import('./open.ts')).open(args, process.stdin, terminal);
+    case 'convert':
+      return (await import('./convert.ts')).convert(args, process.stdin, terminal);
     case 'judge': {
       const { judge } = await import('./judge.ts');
       return judge(args, process.stdin, terminal, () => performance.now());

@@ -4,8 +4,10 @@ import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { get } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { serveProtocol } from './open.ts';
+import { toInputFile } from '../sim-core/imports/given.ts';
+import { open, serveFiles, serveProtocol } from './open.ts';
 
 let folder;
 let server;
@@ -43,3 +45,31 @@ test.each([{ host: 'other.example' }, { host: 'localhost.example' }, { origin: '
     expect((await connect(headers)).statusCode).toBe(403);
   },
 );
+
+test('serves files and their options, but only to its own page', async ({ onTestFinished }) => {
+  const files = [toInputFile('run/history.edn', Buffer.from('<script>'))];
+  const served = (await serveFiles({ files, options: { model: 'set' } }, 0, folder)).value;
+  onTestFinished(served.close);
+  const request = async (path, headers = {}) => {
+    const [response] = await once(get(served.address + path, { headers }), 'response');
+    return [response.statusCode, await text(response), response.headers['content-type']];
+  };
+  const listing = '{"names":["run/history.edn"],"options":{"model":"set"}}';
+  expect(await request('files')).toEqual([200, listing, 'application/octet-stream']);
+  expect(await request('files/0')).toEqual([200, '<script>', 'application/octet-stream']);
+  expect((await request('files/1'))[0]).toBe(404);
+  for (const path of ['files', 'files/0']) {
+    for (const headers of [{ host: 'other.example' }, { origin: 'http://other.example' }]) {
+      expect(await request(path, headers)).toEqual([403, '', undefined]);
+    }
+  }
+});
+
+test('refuses a file that the page could not open, without serving it', async () => {
+  writeFileSync(join(folder, 'notes.txt'), 'Dear diary');
+  expect(await open([join(folder, 'notes.txt')], [], { progress: () => undefined })).toEqual({
+    out: '',
+    errors: [expect.stringMatching(/notes\.txt: Lightcone does not recognise this file/)],
+    exit: 2,
+  });
+});

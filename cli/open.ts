@@ -1,35 +1,93 @@
-/** `lightcone open ./mine.ts`: serves the playground, and sends it the file after each save. */
+/**
+ * `lightcone open`: serves the page with the user's files. The playground gets a protocol after
+ * each save. Other files are served unchanged, so that the page can convert them with any options.
+ */
 import { unwatchFile, watchFile } from 'node:fs';
-import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import { basename } from 'node:path';
-import { printable } from '../sim-core/base/quoted.ts';
-import { err, ok, type Result } from '../sim-core/base/result.ts';
+import { ok, type Result } from '../sim-core/base/result.ts';
 import { readArguments, readCount } from './arguments.ts';
 import { inputError, type CommandResult } from './command-result.ts';
+import { describeImport, IMPORT_FLAGS, importFiles, type ImportedFiles } from './import-files.ts';
+import type { InputStream } from './input.ts';
+import { catchReadError, describeSource } from './input-files.ts';
 import { HIGHEST_PORT } from './listen.ts';
 import { servePage, type PageServer } from './page-server.ts';
 import { readSource } from './protocol/load.ts';
 import { DEFAULT_PORT, serveUntilStopped } from './serve.ts';
+import type { Terminal } from './terminal.ts';
 
 /** Polling follows the path, so it survives a save by rename, and it works on network drives. */
 const POLL_MS = 150;
 
-export async function open(args: readonly string[]): Promise<CommandResult> {
-  const read = readArguments(args, { switches: [], values: ['port'] });
+const PROTOCOL_FILE = /\.m?[jt]s$/i;
+
+export async function open(
+  args: readonly string[],
+  standard: InputStream,
+  terminal: Terminal,
+): Promise<CommandResult> {
+  const read = readArguments(args, { ...IMPORT_FLAGS, values: [...IMPORT_FLAGS.values, 'port'] });
   if (!read.ok) return inputError(read.error);
-  const [file, more] = read.value.names;
-  if (file === undefined || more !== undefined) {
-    return inputError('Name one protocol file to open, such as ./mine.ts.');
-  }
+  const { names, switches, values } = read.value;
+  const [file, more] = names;
+  if (file === undefined)
+    return inputError('Name a protocol, such as ./mine.ts, or files to draw.');
   const port = readCount(read.value, 'port', HIGHEST_PORT, DEFAULT_PORT);
   if (!port.ok) return inputError(port.error);
   const warn = (message: string): void => void process.stderr.write(`${message}\n`);
-  const server = await serveProtocol(file, port.value, warn);
-  if (!server.ok) return inputError(server.error);
-  const address = `${server.value.address}?watch#/playground`;
-  const greeting = `${printable(file)} is at ${address} until you press Ctrl+C.`;
-  return serveUntilStopped(server.value, port.value, greeting);
+  const serve = (server: Result<PageServer>, query: string) => {
+    if (!server.ok) return inputError(server.error);
+    const subject = more === undefined ? describeSource(file) : 'The diagram';
+    const greeting = `${subject} is at ${server.value.address}${query} until you press Ctrl+C.`;
+    return serveUntilStopped(server.value, port.value, greeting);
+  };
+  if (names.some((name) => PROTOCOL_FILE.test(name))) {
+    if (more !== undefined) return inputError('Name one protocol file to open, such as ./mine.ts.');
+    const flag = [...switches, ...values.keys()].find((one) => one !== 'port');
+    if (flag !== undefined) return inputError(`--${flag} does not apply to a protocol.`);
+    return serve(await serveProtocol(file, port.value, warn), '?watch#/playground');
+  }
+  const imported = await importFiles(read.value, standard, terminal);
+  if (!imported.ok) return inputError(imported.error);
+  describeImport(imported.value).forEach(warn);
+  return serve(await serveFiles(imported.value, port.value), '?files');
 }
+
+/**
+ * Serves the page on loopback, with the files' names and options at `/files` and their bytes at
+ * `/files/0`, `/files/1` and so on.
+ * @param folder the folder of the page's build
+ */
+export function serveFiles(
+  { files, options }: Pick<ImportedFiles, 'files' | 'options'>,
+  port: number,
+  folder?: string,
+): Promise<Result<PageServer>> {
+  const toRoute =
+    (read: () => Uint8Array | string): RequestListener =>
+    (request, response) => {
+      if (!isFromOwnPage(request)) return void response.writeHead(403).end();
+      const body = catchReadError(() => ok(read()));
+      response.writeHead(body.ok ? 200 : 404, FILE_HEADERS).end(body.ok ? body.value : '');
+    };
+  const routes = files.map((file, index) => [
+    `/files/${index}`,
+    toRoute(() => file.read(file.size)),
+  ]);
+  return servePage(port, folder, 'localhost', {
+    '/files': toRoute(() => JSON.stringify({ names: files.map(({ name }) => name), options })),
+    ...Object.fromEntries(routes),
+  });
+}
+
+/** A browser must not render a user's file, and another site must not embed it. */
+const FILE_HEADERS = {
+  'content-type': 'application/octet-stream',
+  'x-content-type-options': 'nosniff',
+  'cross-origin-resource-policy': 'same-origin',
+  'cache-control': 'no-store',
+};
 
 /**
  * Serves the page on loopback, with the file's saves as server-sent events at `/saves`.
@@ -44,9 +102,6 @@ export async function serveProtocol(
 ): Promise<Result<PageServer>> {
   const first = readSource(file);
   if (!first.ok) return first;
-  if (!/\.m?[jt]s$/i.test(file)) {
-    return err(`${printable(file)}: A protocol’s file ends in .ts, .mts, .js or .mjs.`);
-  }
   let source = first.value;
   const listeners = new Set<ServerResponse>();
   const send = (response: ServerResponse): void =>

@@ -1,4 +1,4 @@
-/** Output of one run: text, JSON, transcript, history or recording. */
+/** Output of one run: text, JSON, transcript, history, recording, Mermaid or EDN. */
 import { assert } from '../sim-core/base/assert.ts';
 import { printable } from '../sim-core/base/quoted.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
@@ -6,8 +6,10 @@ import { formatTime } from '../sim-core/base/time.ts';
 import { isExercised, type Verdict } from '../sim-core/checkers/claim.ts';
 import { formatMeasurement } from '../sim-core/checkers/measure.ts';
 import { toRecording } from '../sim-core/exchange/recording/from-run.ts';
-import { writeRecording } from '../sim-core/exchange/recording/write.ts';
 import { writeHistory } from '../sim-core/exchange/write-history.ts';
+import { toChoices } from '../sim-core/exports/edn/write.ts';
+import { EXPORT_FORMATS, exportRecording, type ExportFormat } from '../sim-core/exports/export.ts';
+import type { Exported } from '../sim-core/exports/exported.ts';
 import { formatSetting, type Lesson } from '../sim-core/lesson/lesson.ts';
 import { writeLink } from '../sim-core/spec/link.ts';
 import { isObservation } from '../sim-core/lesson/observation.ts';
@@ -27,7 +29,7 @@ import { indent, formatTable, type Ink, type Terminal } from './terminal.ts';
 export type OutputFormat = 'text' | (typeof OUTPUT_FORMATS)[number];
 
 /** The switches that select an output format. */
-export const OUTPUT_FORMATS = ['json', 'transcript', 'history', 'recording'] as const;
+export const OUTPUT_FORMATS = ['json', 'transcript', 'history', ...EXPORT_FORMATS] as const;
 
 export function chooseFormat(switches: ReadonlySet<string>): Result<OutputFormat> {
   const [format = 'text', other] = OUTPUT_FORMATS.filter((one) => switches.has(one));
@@ -54,17 +56,17 @@ export function report(
   replay: Replay | null = null,
 ): CommandResult {
   const { result } = reported;
-  const output =
-    format === 'recording'
-      ? formatRecording(reported)
-      : ok(FORMATTERS[format](reported, terminal, replay));
+  const output = isExport(format)
+    ? exportRun(reported, format)
+    : ok({ text: FORMATTERS[format](reported, terminal, replay), notes: [] });
   if (!output.ok) return inputError(output.error);
   const warnings = listRunWarnings(result);
   const differs = replay?.same === false;
   return {
-    out: output.value,
+    out: output.value.text,
     errors: [
       ...warnings,
+      ...output.value.notes,
       // The text format already includes the comparison.
       ...(differs && format !== 'text' ? [replay.sentence] : []),
       ...(format === 'history' ? listHistoryWarnings(result) : []),
@@ -90,7 +92,7 @@ function listHistoryWarnings(result: RunResult): string[] {
 
 type Formatter = (reported: ReportedRun, terminal: Terminal, replay: Replay | null) => string;
 
-const FORMATTERS: Readonly<Record<Exclude<OutputFormat, 'recording'>, Formatter>> = {
+const FORMATTERS: Readonly<Record<Exclude<OutputFormat, ExportFormat>, Formatter>> = {
   json: (reported, _, replay) =>
     toJson({
       ...toJsonReport(reported),
@@ -102,11 +104,16 @@ const FORMATTERS: Readonly<Record<Exclude<OutputFormat, 'recording'>, Formatter>
   text: formatText,
 };
 
-/** Returns an error if the recording would be too large to read back. */
-function formatRecording({ result, lesson, links }: ReportedRun): Result<string> {
+function isExport(format: OutputFormat): format is ExportFormat {
+  return EXPORT_FORMATS.some((one) => one === format);
+}
+
+/** Returns an error if the file would not read back. */
+function exportRun({ result, lesson, links }: ReportedRun, format: ExportFormat): Result<Exported> {
   const { spec, verdicts, measured } = result;
   const { data: trace } = openRunTrace(result);
-  return writeRecording(toRecording({ lesson, spec, links, trace, verdicts, measured }));
+  const recording = toRecording({ lesson, spec, links, trace, verdicts, measured });
+  return exportRecording({ recording, choices: toChoices(result.historyModel) }, format);
 }
 
 function toJsonReport({ result, lesson }: ReportedRun) {

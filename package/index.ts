@@ -10,13 +10,16 @@
  *     const { verdicts, link } = await run({ scenario: 'store/counter', seed: 7 });
  */
 import type { CheckRow } from '../sim-core/lesson/check-row.ts';
+import type { Converted, ConvertOptions, FileContent, NamedFile } from './files.ts';
 import type { Followed, FollowOptions } from './follow.ts';
 import {
   judgeHistory,
   type Consistency,
   type History,
+  type HistoryInput,
   type JudgeOptions,
   type Judgement,
+  type MaelstromJudgement,
 } from './judging.ts';
 import { listLessons, type Lesson } from './lessons.ts';
 import { isProtocolInput, readProtocolSource } from './protocol-input.ts';
@@ -31,7 +34,8 @@ export type { CheckOptions, CheckRow, Lesson, Run, RunOptions, RunSpec, Trace };
 export type { Counterexample, ExploreOptions, ExploreRow, ProtocolInput, ProtocolSource };
 export type { ShrinkOptions };
 export type { Followed, FollowOptions };
-export type { Consistency, History, JudgeOptions, Judgement };
+export type { Consistency, History, JudgeOptions, Judgement, MaelstromJudgement };
+export type { Converted, ConvertOptions, FileContent, NamedFile };
 export type { HistoryEvent } from './judging.ts';
 export type { Intervention, TraceEvent, Verdict } from './runs.ts';
 
@@ -149,12 +153,35 @@ export async function shrink(
  * its response. The search is Wing and Gong's (1993) with Lowe's memoization (2017). The option
  * `consistency` checks sequential or causal consistency instead.
  *
- * @param history an object or the text of a file, in the format of `docs/history-format.md`
+ * @param history an object in the format of `docs/history-format.md`, or a file in that format or
+ *   one of Jepsen's
  * @throws {InputError} if the history is malformed; the message names the first invalid event
  */
 export function judge<Checked extends Consistency = 'linearizable'>(
-  history: History | string,
+  history: History | FileContent,
+  options?: JudgeOptions<Checked>,
+): Judgement<Checked>;
+/** Checks the files of a Jepsen or Maelstrom run. Without a model, the verdict is Maelstrom's. */
+export function judge<Checked extends Consistency = 'linearizable'>(
+  files: readonly NamedFile[],
+  options?: JudgeOptions<Checked>,
+): Judgement<Checked> | MaelstromJudgement;
+export function judge<Checked extends Consistency>(
+  history: HistoryInput,
   options: JudgeOptions<Checked> = {},
-): Judgement<Checked> {
+): Judgement<Checked> | MaelstromJudgement {
   return judgeHistory(history, options);
+}
+
+/**
+ * Converts files to a recording, a Mermaid sequence diagram or Jepsen EDN. The format is recognised
+ * by content: a history, a Maelstrom run, spans, a ShiViz log or a recording.
+ *
+ * @throws {InputError} if the files cannot be read, or EDN would change their verdict
+ */
+export async function convert(
+  files: FileContent | readonly NamedFile[],
+  options: ConvertOptions = {},
+): Promise<Converted> {
+  return (await import('./converting.ts')).convertFiles(files, options);
 }

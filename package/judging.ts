@@ -3,16 +3,20 @@ import type { Json } from '../sim-core/base/json.ts';
 import { err, type Result } from '../sim-core/base/result.ts';
 import { findConsistency, nameVerdict } from '../sim-core/checkers/consistency.ts';
 import { DEFAULT_BUDGET } from '../sim-core/checkers/search/problem.ts';
-import {
-  findModel,
-  FORMAT,
-  parseHistory,
-  VERSION,
-  type HistoryOptions,
-  type HistoryFile,
-} from '../sim-core/exchange/history-file.ts';
+import { FORMAT, VERSION, type HistoryFile } from '../sim-core/exchange/history-file.ts';
 import { reviewHistory } from '../sim-core/exchange/history-warnings.ts';
+import { toInitialOptions } from '../sim-core/imports/given.ts';
+import {
+  isForeign,
+  judgeFile,
+  parseOwnHistory,
+  readForJudging,
+} from '../sim-core/imports/judge-files.ts';
+import type { MaelstromResult } from '../sim-core/imports/judge-files.ts';
+import type { ImportOptions } from '../sim-core/imports/source.ts';
+import type { FileContent, NamedFile } from './files.ts';
 import { validateCount, unwrap } from './input-error.ts';
+import { MAX_STEPS, toInputFiles } from './input-files.ts';
 
 /** `docs/history-format.md` describes every field, and lists the models. */
 export interface History {
@@ -58,8 +62,10 @@ export interface JudgeOptions<Checked extends Consistency = 'linearizable'> {
   readonly consistency?: Checked | undefined;
   /** Overrides the model that the history names. */
   readonly model?: string | undefined;
-  /** Overrides the history's initial state for these keys. */
-  readonly initial?: { readonly [key: string]: Json } | undefined;
+  /** Overrides the initial states: an object with the states by key, or one state for all keys. */
+  readonly initial?: Json | undefined;
+  /** For Jepsen's formats: true if a read of nil means empty. By default it says nothing. */
+  readonly nilMeansEmpty?: boolean | undefined;
   /**
    * Maximum number of search steps, divided among the keys. The default is 20 million and the limit
    * is one billion. The search never uses more than half a gigabyte of memory.
@@ -74,7 +80,7 @@ export interface Judgement<Checked extends Consistency = 'linearizable'> {
   readonly operations: number;
   /** Describes a valid order, or the operation that no order explains. */
   readonly sentence: string;
-  /** Zero-based indexes of the events that support the verdict. */
+  /** Zero-based indexes of the events that support the verdict. Empty for other tools' formats. */
   readonly witness: readonly number[];
   /** False if no operation has a result that the model could reject: nothing was checked. */
   readonly exercised: boolean;
@@ -82,29 +88,49 @@ export interface Judgement<Checked extends Consistency = 'linearizable'> {
   readonly warnings: readonly string[];
   /** Parts of the history that were ignored, each listed once. Omitted if there are none. */
   readonly notices?: readonly string[];
+  /** For another tool's format: what was recognised and assumed. */
+  readonly summary?: string;
+  /** For another tool's format: each key that is not linearizable, with the culprit's line. */
+  readonly failures?: readonly {
+    readonly key: string;
+    readonly line: number;
+    readonly sentence: string;
+  }[];
 }
 
-const MAX_STEPS = 1_000_000_000;
+/** Maelstrom's own verdict, for a run that has no model of ours. */
+export interface MaelstromJudgement {
+  readonly verdict: 'valid' | 'not valid' | 'unknown';
+  readonly checker: 'maelstrom';
+  readonly operations: number;
+  readonly sentence: string;
+  readonly summary: string;
+  readonly warnings: readonly string[];
+  readonly notices: readonly string[];
+}
+
+export type HistoryInput = History | FileContent | readonly NamedFile[];
 
 export function judgeHistory<Checked extends Consistency = 'linearizable'>(
-  history: History | string,
+  history: HistoryInput,
   options: JudgeOptions<Checked>,
-): Judgement<Checked> {
+): Judgement<Checked> | MaelstromJudgement {
   const checker = unwrap(findConsistency(options.consistency));
   const budget = validateCount('budget', options.budget ?? DEFAULT_BUDGET, MAX_STEPS);
   const file = unwrap(readHistory(history, toOverrides(options)));
-  const { model, initial, operations, notices } = file;
+  if ('checker' in file) return file;
+  const { model, operations, notices } = file;
   const unsupported = checker.validate?.(model, operations);
   if (unsupported) unwrap(err(unsupported));
-  const judged = checker.judge(model, operations, { initial, budget });
-  const { outcome, sentence, witness } = judged;
+  const { outcome, sentence, witness, imported } = judgeFile(file, checker, budget);
   const judgement = {
     // The cast is safe: the option selected the checker that names the verdict.
     verdict: nameVerdict(checker, outcome) as Judgement<Checked>['verdict'],
     operations: operations.length,
     sentence,
-    witness,
+    witness: imported ? [] : witness,
     ...reviewHistory(file, outcome),
+    ...imported,
   };
   return notices.length > 0 ? { ...judgement, notices } : judgement;
 }
@@ -113,10 +139,17 @@ export function judgeHistory<Checked extends Consistency = 'linearizable'>(
  * Parses a history. An object is serialised first, so that it gets the same errors as text, without
  * the line numbers.
  */
-function readHistory(history: History | string, more: HistoryOptions): Result<HistoryFile> {
-  if (typeof history === 'string') return parseHistory(history, more);
+function readHistory(
+  history: HistoryInput,
+  options: ImportOptions,
+): Result<HistoryFile | MaelstromResult> {
+  if (typeof history === 'string' || history instanceof Uint8Array || Array.isArray(history)) {
+    const files = toInputFiles(history);
+    const isOwn = typeof history === 'string' && !files.some(isForeign);
+    return isOwn ? parseOwnHistory(history, options) : readForJudging(files, options);
+  }
   const text = JSON.stringify({ format: FORMAT, version: VERSION, ...history }, quoteBigInt);
-  const read = parseHistory(text, more);
+  const read = parseOwnHistory(text, options);
   return read.ok ? read : err(read.error.replace(/, on line \d+:/, ':'));
 }
 
@@ -125,9 +158,10 @@ function quoteBigInt(field: string, value: unknown): unknown {
   return field === 'time' && typeof value === 'bigint' ? String(value) : value;
 }
 
-function toOverrides({ model, initial }: JudgeOptions<Consistency>): HistoryOptions {
-  return {
-    ...(model === undefined ? {} : { model: unwrap(findModel(model)) }),
-    ...(initial === undefined ? {} : { initial }),
-  };
+function toOverrides({
+  model,
+  initial,
+  nilMeansEmpty = false,
+}: JudgeOptions<Consistency>): ImportOptions {
+  return { ...(model === undefined ? {} : { model }), ...toInitialOptions(initial), nilMeansEmpty };
 }

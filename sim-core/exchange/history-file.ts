@@ -3,7 +3,6 @@
  * An invalid file is rejected as a whole, with the position of its first error.
  */
 import type { Json } from '../base/json.ts';
-import { readJson } from '../base/json-text.ts';
 import { suggest } from '../base/nearest.ts';
 import { quoted } from '../base/quoted.ts';
 import { ok, err, type Result } from '../base/result.ts';
@@ -48,6 +47,8 @@ export interface HistoryFile {
 export interface HistoryOrigin {
   /** What was recognised and assumed. */
   readonly summary: string;
+  /** The number of invocations, including those that the check ignores. */
+  readonly operations: number;
   /** True if the user did not set the initial values. */
   readonly isInitialAssumed: boolean;
   lineOf(event: number): number;
@@ -105,14 +106,6 @@ export function findModel(written: string): Result<AnyModel> {
   if (model) return ok(model);
   const hint = suggest(name, names);
   return err(`Unknown model ${quoted(name)}. ${hint}`);
-}
-
-/** Parses initial states by key, such as `{"car": "free"}`. */
-export function parseInitial(text: string): Result<InitialStates> {
-  const read = readJson(text);
-  if (!read.ok) return read;
-  const { value } = read.value;
-  return isObject(value) ? ok(value) : err(describeBadInitial(value));
 }
 
 const HEADER_FIELDS = ['format', 'version', 'model', 'initial', 'events'];

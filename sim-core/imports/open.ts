@@ -31,6 +31,8 @@ const START_BYTES = 1_048_576;
 
 export interface OpenedFiles {
   readonly format: SourceFormat | 'lightcone-recording';
+  /** The files that were parsed. */
+  readonly files: readonly InputFile[];
   convert(options: ImportOptions, report?: ReportProgress): Result<Imported>;
   /** Returns the operations for a checker, or an error if the files are not one history. */
   toHistory(options: ImportOptions): Result<HistoryFile>;
@@ -71,6 +73,7 @@ export function openFiles(
   const source = read.value;
   return ok({
     format: 'trace' in source ? 'lightcone-recording' : source.format,
+    files: input.files.map(({ file }) => file),
     convert(given, reportLater = IGNORE_PROGRESS) {
       const converted = convert(source, toTitle(input), given, reportLater);
       if (!converted.ok) return converted;

@@ -116,7 +116,7 @@ function prepareCheck(history: History, model: AnyModel, options: ImportOptions)
       initial: initial.value,
       operations,
       notices: history.notices,
-      origin: { summary, isInitialAssumed, lineOf },
+      origin: { summary, operations: history.operations.length, isInitialAssumed, lineOf },
     },
     summary,
     notices: [],

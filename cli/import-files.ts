@@ -1,0 +1,105 @@
+/** The flags for files of other tools, and the import that `convert` and `open` share. */
+import { readJson } from '../sim-core/base/json-text.ts';
+import { printable, quoted } from '../sim-core/base/quoted.ts';
+import { ok, err, type Result } from '../sim-core/base/result.ts';
+import { findModel } from '../sim-core/exchange/history-file.ts';
+import { toInitialOptions } from '../sim-core/imports/given.ts';
+import { openFiles, type Imported } from '../sim-core/imports/open.ts';
+import { NO_MODEL } from '../sim-core/imports/source.ts';
+import type { ImportOptions, InputFile, ReportProgress } from '../sim-core/imports/source.ts';
+import { readAnnotation, STEP } from '../sim-core/trace/annotations.ts';
+import { readCount, type Arguments } from './arguments.ts';
+import type { InputStream } from './input.ts';
+import { catchReadError, describeSource, listAllFiles } from './input-files.ts';
+import { throttleProgress, type Terminal } from './terminal.ts';
+
+export const MAX_STEPS = 1_000_000_000;
+
+export const IMPORT_FLAGS = {
+  switches: ['nil-means-empty', 'logged-times'],
+  values: ['model', 'initial', 'budget', 'trace', 'input', 'expression', 'from', 'until'],
+};
+
+export interface ImportedFiles extends Imported {
+  /** The files that the recording comes from. */
+  readonly files: readonly InputFile[];
+  readonly options: ImportOptions;
+}
+
+export function readImportOptions(read: Arguments): Result<ImportOptions> {
+  const { values, switches } = read;
+  const named = values.get('model');
+  const model = named === undefined || named === NO_MODEL ? null : findModel(named);
+  if (model && !model.ok) return model;
+  const written = values.get('initial');
+  const initial = written === undefined ? null : readJson(written === 'nil' ? 'null' : written);
+  if (initial && !initial.ok) return err(`In --initial: ${initial.error}`);
+  const budget = values.has('budget') ? readCount(read, 'budget', MAX_STEPS, 1) : ok(undefined);
+  if (!budget.ok) return budget;
+  const [from, until] = [readTime(read, 'from'), readTime(read, 'until')];
+  if (!from.ok) return from;
+  if (!until.ok) return until;
+  const options = {
+    model: model?.value.name ?? named,
+    budget: budget.value,
+    nilMeansEmpty: switches.has('nil-means-empty') || undefined,
+    correctSkew: switches.has('logged-times') ? false : undefined,
+    part: values.get('trace'),
+    input: values.get('input'),
+    expression: values.get('expression'),
+    from: from.value,
+    until: until.value,
+  };
+  const given = Object.entries(options).filter(([, value]) => value !== undefined);
+  return ok({ ...Object.fromEntries(given), ...toInitialOptions(initial?.value.value) });
+}
+
+export async function importFiles(
+  read: Arguments,
+  standard: InputStream,
+  terminal: Terminal,
+): Promise<Result<ImportedFiles>> {
+  const options = readImportOptions(read);
+  if (!options.ok) return options;
+  const listed = await listAllFiles(read.names, standard);
+  if (!listed.ok) return listed;
+  const report = toReporter(terminal);
+  const imported = catchReadError((): Result<ImportedFiles> => {
+    const opened = openFiles(listed.value, report, options.value);
+    if (!opened.ok) return opened;
+    const converted = opened.value.convert(options.value, report);
+    if (!converted.ok) return converted;
+    return ok({ ...converted.value, files: opened.value.files, options: options.value });
+  });
+  terminal.progress('');
+  const [name = '', more] = read.names;
+  return imported.ok || more ? imported : err(`In ${describeSource(name)}: ${imported.error}`);
+}
+
+/** Returns the summary, the notices and the verdicts, one per line. */
+export function describeImport({ recording }: Imported): string[] {
+  const { summary, notices, verdicts, trace } = recording;
+  const results = verdicts.map(({ title, claim, outcome, culprit = -1 }) => {
+    const { line } = culprit < 0 ? { line: 0 } : readAnnotation(trace, culprit);
+    return `${title ?? `${claim}: ${outcome}`}${line ? ` (invoked on line ${line})` : ''}.`;
+  });
+  return [...(summary ? [summary] : []), ...notices, ...results].map(printable);
+}
+
+export function toReporter(terminal: Terminal): ReportProgress {
+  const show = throttleProgress(terminal);
+  return (stage, fraction) =>
+    show(() => (fraction === undefined ? stage : `${stage}: ${Math.floor(100 * fraction)}%`));
+}
+
+const MICROSECONDS = new Map(Object.entries({ us: 1, ms: 1e3, s: 1e6, min: 6e7, steps: STEP }));
+
+function readTime({ values }: Arguments, flag: string): Result<number | undefined> {
+  const text = values.get(flag);
+  if (text === undefined) return ok(undefined);
+  const [, number, unit = ''] = /^(\d{1,15}(?:\.\d+)?) ?([a-z]+)$/.exec(text) ?? [];
+  const factor = text === '0' ? 0 : MICROSECONDS.get(unit);
+  return factor === undefined
+    ? err(`--${flag} should be a time such as 1.5s, 200ms or 40steps, not ${quoted(text)}.`)
+    : ok(Math.round(Number(number ?? 0) * factor));
+}

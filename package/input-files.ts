@@ -1,0 +1,19 @@
+/** Validation of the files that a caller passes to `judge` and `convert`. */
+import { quoted } from '../sim-core/base/quoted.ts';
+import { toInputFile } from '../sim-core/imports/given.ts';
+import type { InputFile } from '../sim-core/imports/source.ts';
+import type { FileContent, NamedFile } from './files.ts';
+import { InputError } from './input-error.ts';
+
+export const MAX_STEPS = 1_000_000_000;
+
+export function toInputFiles(given: FileContent | readonly NamedFile[]): InputFile[] {
+  const files = Array.isArray(given) ? given : [{ name: 'input', content: given }];
+  return files.map((file: Partial<Record<keyof NamedFile, unknown>> | null) => {
+    const { name, content } = file ?? {};
+    const bytes = typeof content === 'string' ? new TextEncoder().encode(content) : content;
+    if (typeof name === 'string' && bytes instanceof Uint8Array) return toInputFile(name, bytes);
+    const forms = 'text, a Uint8Array, or a list of {name, content}';
+    throw new InputError(`Files should be ${forms}, not ${quoted(given)}.`);
+  });
+}
