@@ -5,6 +5,7 @@
 import { getFields, isObject, type Fields } from '../../base/fields.ts';
 import { count, formatList } from '../../base/format.ts';
 import type { Json } from '../../base/json.ts';
+import { shorten } from '../../base/packed.ts';
 import type { RecordedVerdict } from '../../exchange/recording/recording.ts';
 import type { DraftEvent } from '../draft.ts';
 import { toText } from '../edn/atoms.ts';
@@ -20,7 +21,6 @@ type Explanation = Partial<Pick<RecordedVerdict, 'title' | 'sentence' | 'witness
 
 /** A node that retries may lose thousands of messages with one value. */
 const MAX_LOSSES_IN_WITNESS = 20;
-const MAX_QUOTED_LENGTH = 80;
 /** A field such as `msg_id`, which may equal a broadcast value by chance. */
 const ID_FIELD = /^in_reply_to$|(?:^|[_-])id$|I[dD]$/;
 const WORDS = { holds: 'valid', violated: 'invalid', unknown: 'undecided' } as const;
@@ -89,7 +89,7 @@ function explainLoss(section: Fields, { events, operations }: Run): Explanation 
       kind === 'lose' && at >= events[write.begun]!.at && carries(data, write.input);
     return isCarrier ? [[cause, index]] : [];
   });
-  const value = quote(write.input);
+  const value = shorten(toText(write.input));
   const carriers = ` The network lost ${count(losses.length, 'message')} that contained ${value}.`;
   const calls = [write.begun, write.ended, read.begun, read.ended];
   return {
@@ -119,17 +119,12 @@ function explainRead(section: Fields, { operations }: Run): Explanation | null {
   const read = operations.findLast((one) => {
     return one.process === toText(process ?? null) && one.name === 'read' && one.value === value;
   });
-  const acceptable = quote(ranges.map((range) => range.map(toText).join(' to ')).join(', '));
+  const acceptable = shorten(ranges.map((range) => range.map(toText).join(' to ')).join(', '));
   return {
-    title: `Read ${quote(value)}, but Maelstrom accepts ${acceptable}`,
+    title: `Read ${shorten(toText(value))}, but Maelstrom accepts ${acceptable}`,
     sentence:
       `Maelstrom reports that a final read${read ? ` by ${read.lane}` : ''} returned ` +
-      `${quote(value)}, but it accepts only ${acceptable}.`,
+      `${shorten(toText(value))}, but it accepts only ${acceptable}.`,
     ...(read && { witness: [read.begun, read.ended], culprit: read.begun }),
   };
-}
-
-function quote(value: Json): string {
-  const text = toText(value);
-  return text.length > MAX_QUOTED_LENGTH ? `${text.slice(0, MAX_QUOTED_LENGTH)}…` : text;
 }
