@@ -71,7 +71,7 @@ export function filterIntervals(
   all: Intervals,
   isIncluded: (member: number) => boolean,
 ): Intervals {
-  return selectIntervals(all, Uint32Array.from(all.starts.keys()).filter(isIncluded));
+  return selectIntervals(all, listIds(all.starts).filter(isIncluded));
 }
 
 /** Returns the intervals with these ids, which they keep. */
@@ -79,10 +79,7 @@ export function selectIntervals(
   { starts, ends }: Intervals,
   members: ArrayLike<number>,
 ): Intervals {
-  const own = indexIntervals(
-    Float64Array.from(members, (member) => starts[member] ?? 0),
-    Float64Array.from(members, (member) => ends[member] ?? 0),
-  );
+  const own = indexIntervals(pick(starts, members), pick(ends, members));
   return {
     ...own,
     longest: (window, limit) => own.longest(window, limit).map((index) => members[index] ?? 0),
@@ -148,7 +145,7 @@ function sortByLength(starts: Float64Array, ends: Float64Array): Uint32Array {
   const keys = lengths.map((length, member) => {
     return Math.round((limit - length) * precision) * size + member;
   });
-  return Uint32Array.from(keys.sort(), (key) => key % size);
+  return new Uint32Array(keys.sort().map((key) => key % size));
 }
 
 /** Largest length key. Multiplied by two million intervals, it is still exact in a double. */
@@ -158,7 +155,7 @@ const MAX_LENGTH_KEY = 2 ** 32;
 const MAX_CLASSES = 64;
 
 function groupByLength(starts: Float64Array, ends: Float64Array): LengthClass[] {
-  const numbers = Uint8Array.from(starts, (start, member) => {
+  const numbers = starts.map((start, member) => {
     return Math.min(MAX_CLASSES - 1, getLengthClass((ends[member] ?? start) - start));
   });
   const sizes = new Uint32Array(MAX_CLASSES);
@@ -173,14 +170,23 @@ function groupByLength(starts: Float64Array, ends: Float64Array): LengthClass[] 
   }
   return members.flatMap((own, number) => {
     if (own.length === 0) return [];
-    const ownStarts = Float64Array.from(own, (member) => starts[member] ?? 0);
+    const ownStarts = pick(starts, own);
     return { length: 2 ** number, starts: ownStarts, members: own };
   });
 }
 
+function listIds({ length }: Float64Array): Uint32Array {
+  return new Uint32Array(length).map((_, member) => member);
+}
+
+/** A typed array's `from` is several times slower, because it uses an iterator. */
+function pick(values: Float64Array, members: ArrayLike<number>): Float64Array {
+  return new Float64Array(members).map((member) => values[member] ?? 0);
+}
+
 /** Sorts ids by start time. They are usually sorted already. */
 function sortByStart(starts: Float64Array): Uint32Array {
-  const members = Uint32Array.from(starts, (_start, member) => member);
+  const members = listIds(starts);
   if (starts.every((start, member) => member === 0 || (starts[member - 1] ?? 0) <= start)) {
     return members;
   }

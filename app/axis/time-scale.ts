@@ -21,6 +21,7 @@ import { createLogicalScale } from './logical.ts';
 import { findIdlePeriods } from './idle-periods.ts';
 import { createStoryScale } from './story.ts';
 import { createWarpedScale } from './warped.ts';
+import { EVENT_KINDS } from '../../sim-core/trace/event.ts';
 
 /** Width of a break, as a fraction of the run's total non-idle time. */
 const BREAK_FRACTION = 0.14;
@@ -48,9 +49,22 @@ const SCALE_FACTORIES: Readonly<Record<Axis, (trace: TimedRun) => TimeScale>> = 
 
 function createPhysicalScale({ data, length, ends }: TimedRun): TimeScale {
   const times = data.at.subarray(0, length);
-  const { quiet, minGap } = findIdlePeriods(times, ends);
+  const { quiet: gaps, minGap } = findIdlePeriods(times, ends);
+  // The length of a span's bar is its duration, so time within a span is not idle.
+  const quiet =
+    data.annotations?.content === 'spans' ? gaps.filter(({ from }) => !isInSpan(data, from)) : gaps;
   const shortest = Math.max(MIN_SPAN, MIN_SPAN_IN_GAPS * minGap);
   return { ...createScaleWithBreaks(ends, quiet, times), minSpan: shortest };
+}
+
+/** True if a span is open just after this time. */
+function isInSpan({ at, kind, length }: TimedRun['data'], time: number): boolean {
+  let open = 0;
+  for (let event = 0; event < length && at[event]! <= time; event++) {
+    const name = EVENT_KINDS[kind[event]!];
+    open += name === 'begin' ? 1 : name === 'end' ? -1 : 0;
+  }
+  return open > 0;
 }
 
 /**

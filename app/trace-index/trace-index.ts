@@ -143,7 +143,7 @@ function indexBy<T>(
   from: (item: T) => number,
   until: (item: T) => number,
 ): Intervals {
-  return indexIntervals(Float64Array.from(items, from), Float64Array.from(items, until));
+  return indexIntervals(new Float64Array(items.map(from)), new Float64Array(items.map(until)));
 }
 
 type Tracks = Pick<TraceIndex, 'tracks' | 'trackByPlace'>;

@@ -10,6 +10,7 @@ import { measureDiagramSizes } from './legibility/diagram-sizes.ts';
 import { runProgram } from './run-program.ts';
 import { benchTimeline } from './timeline.ts';
 import { benchWorker } from './worker.ts';
+import { benchImports } from './imports.ts';
 
 export const SECTIONS: Readonly<Record<string, () => AsyncIterable<Figures>>> = {
   async *kernel() {
@@ -34,6 +35,10 @@ export const SECTIONS: Readonly<Record<string, () => AsyncIterable<Figures>>> = 
       yield* benchPageLoad(browser);
       yield await benchWorker(browser);
     });
+  },
+  async *imports() {
+    for (const spans of ['4000', '40000', '400000']) yield* runProgram('imports', spans);
+    yield* benchInBrowser(benchImports);
   },
   async *legibility() {
     yield* benchInBrowser(async function* (browser) {

@@ -6,6 +6,7 @@
  * reads each entry separately. The slower parser runs only to locate an error.
  */
 import { visit } from 'jsonc-parser';
+import type { Fields } from '../base/fields.ts';
 import { MAX_DEPTH } from '../base/json-text.ts';
 import type { Json } from '../base/json.ts';
 import { quoted } from '../base/quoted.ts';
@@ -22,7 +23,7 @@ export interface JsonDocuments {
 }
 
 export interface JsonEntry {
-  readonly value: { readonly [name: string]: Json };
+  readonly value: Fields;
   readonly line: number;
 }
 
@@ -31,15 +32,23 @@ export interface JsonEntry {
  *
  * @param field the name of the lists whose objects are the entries. By default, the entries are the
  *   outermost objects: the lines of JSON Lines, or the items of a top-level list.
+ * @param compact replaces each entry as soon as it is parsed. What it drops is short-lived garbage,
+ *   which costs much less time and memory.
  */
-export function readJsonDocuments(file: TextFile, field?: string): Result<JsonDocuments> {
+export function readJsonDocuments(
+  file: TextFile,
+  field?: string,
+  compact: Compact = (value) => value,
+): Result<JsonDocuments> {
   try {
-    return ok(new Scanner(file, field).read());
+    return ok(new Scanner(file, field, compact).read());
   } catch (problem) {
     if (problem instanceof Refusal) return err(problem.message);
     throw problem;
   }
 }
+
+type Compact = (value: Fields) => Fields;
 
 /** Aborts the scan. Caught in `readJsonDocuments`. */
 class Refusal extends Error {}
@@ -78,6 +87,7 @@ class Scanner {
   constructor(
     private readonly file: TextFile,
     private readonly field: string | undefined,
+    private readonly compact: Compact,
   ) {
     this.text = file.text.trimEnd();
   }
@@ -118,7 +128,7 @@ class Scanner {
     if (!outline || (entry && open.length > entry.depth)) return;
     if (entry) {
       // An entry begins with a brace.
-      entries.push({ value: this.parse(entry, end) as JsonEntry['value'], line: entry.line });
+      entries.push({ value: this.compact(this.parse(entry, end) as Fields), line: entry.line });
       this.replace(outline, entry.start, end, `{"entry":${entries.length - 1}}`);
       this.entry = null;
     }

@@ -5,7 +5,7 @@ import { parseLocation } from './locations.ts';
 import type { Instant } from '../base/time.ts';
 import type { Annotations } from './annotations.ts';
 import type { NarrowArray, NodeInfo, TraceData } from './columns.ts';
-import { openDetails } from './details.ts';
+import { openDetails, type DetailReader } from './details.ts';
 import { EVENT_KINDS, type EventKind, type TraceEvent } from './event.ts';
 import { displayEvent, toOwnData, type DisplayMessage } from './display-message.ts';
 import { openStates, type PartSnapshot, type StateAt } from './states.ts';
@@ -59,27 +59,19 @@ export function openTrace(data: TraceData): Trace {
     const { node, part } = parseLocation(place);
     return { node, part, lane: lanes.get(node) ?? -1 };
   });
-  const text = openTexts(data.texts);
-  const details = openDetails(data, text);
+  const texts = openTexts(data.texts);
+  const details = openDetails(data, texts);
   const getLocation = (column: NarrowArray, index: number) => places[column[index] ?? 0] ?? NOWHERE;
   const kind = (index: number): EventKind => EVENT_KINDS[data.kind[index] ?? 0] ?? 'note';
   const detail = (index: number) => data.detail[index] ?? 0;
   const words = data.guide?.words;
-  const stateAt = openStates(data, openValues(data, text));
+  const stateAt = openStates(data, openValues(data, texts));
   const unfolded = data.nodes.map(({ group }) => data.guide?.unfolds?.includes(group) ?? false);
   /** The peer of a call between threads is the calling thread. */
   const getThreads = ({ node, part, peer, peerPart, cause }: TraceEvent, lane: number) => {
     if (part === '' || !unfolded[lane]) return {};
     const caller = getLocation(data.place, cause).part;
     return { threads: { own: part, other: peer === node ? peerPart || caller : '' } };
-  };
-  const getRecorded = (event: TraceEvent, { content, isLogical, parent }: Annotations) => {
-    const hasKey = event.kind === 'end' && content !== 'spans' && event.cause >= 0;
-    const span = event.kind === 'begin' ? -1 : (parent[event.index] ?? -1);
-    const subject = hasKey
-      ? getFields(details.all(detail(event.cause), kind(event.cause)).data)['key']
-      : data.types[data.type[span] ?? -1];
-    return { content, isLogical, subject: typeof subject === 'string' ? subject : '' };
   };
   return {
     data,
@@ -99,6 +91,7 @@ export function openTrace(data: TraceData): Trace {
       if (!(index >= 0 && index < data.length)) throw new RangeError(`no event ${index}`);
       const { node, part, lane } = getLocation(data.place, index);
       const peer = getLocation(data.peer, index);
+      const { copy, request, why, data: payload, text } = details.all(detail(index), kind(index));
       const event: TraceEvent = {
         index,
         at: (data.at[index] ?? 0) as Instant,
@@ -110,15 +103,30 @@ export function openTrace(data: TraceData): Trace {
         type: data.types[data.type[index] ?? 0] ?? '',
         cause: data.cause[index] ?? -1,
         n: data.n[index] ?? 0,
-        ...details.all(detail(index), kind(index)),
+        copy,
+        request,
+        why,
+        data: payload,
+        text,
       };
-      if (data.annotations) return { ...event, recorded: getRecorded(event, data.annotations) };
+      if (data.annotations)
+        return Object.assign(event, { recorded: getRecorded(event, data, details) });
       const displayed = words ? { ...event, said: displayEvent(event, words) } : event;
       return { ...displayed, ...getThreads(event, lane) };
     },
     stateAt: words?.isLiteral ? hideRuntime(stateAt) : stateAt,
     lastBefore: (at) => upperBound(data.at, data.length, at) - 1,
   };
+}
+
+function getRecorded(event: TraceEvent, data: TraceData, details: DetailReader): RecordedContext {
+  const { content, isLogical, parent } = data.annotations!;
+  const hasKey = event.kind === 'end' && content !== 'spans' && event.cause >= 0;
+  const span = event.kind === 'begin' ? -1 : (parent[event.index] ?? -1);
+  const subject = hasKey
+    ? getFields(details.all(data.detail[event.cause] ?? 0, 'begin').data)['key']
+    : data.types[data.type[span] ?? -1];
+  return { content, isLogical, subject: typeof subject === 'string' ? subject : '' };
 }
 
 /** Leaves only the user's own fields in the states of a user's protocol. */

@@ -34,16 +34,24 @@ export function completeEvent(
     peerPart: textOr(fields['peerPart'], inherited.peerPart),
     type: textOr(fields['type'], inherited.type),
   };
+  const { data, text } = readPayload(fields, { kind, node, inherited }, defaults);
+  // Spreading `route` and the payload is slow for a large recording.
   const event = {
     index,
     at,
-    ...route,
+    kind,
+    node,
+    part: route.part,
+    peer: route.peer,
+    peerPart: route.peerPart,
+    type: route.type,
     cause,
     n: numberOr(fields['n'], defaults.getSequenceNumber(route, source)),
     copy: numberOr(fields['copy'], 0),
     request: textOr(fields['request'], inherited.request),
     why: textOr(fields[kind === 'end' ? 'outcome' : 'why'], ''),
-    ...readPayload(fields, { kind, node, inherited }, defaults),
+    data,
+    text,
   };
   defaults.record(event, source);
   return event;

@@ -2,10 +2,8 @@
  * Conversion of span trees to a draft's events. The trees are walked depth first, so that
  * simultaneous events are in causal order: a call, its delivery, the callee's span, the reply.
  */
-import type { Json } from '../../base/json.ts';
 import type { DraftEvent } from '../draft.ts';
 import type { SpanNode } from './forest.ts';
-import type { Attribute } from './span.ts';
 
 export interface SpanEvents {
   readonly events: readonly DraftEvent[];
@@ -50,7 +48,6 @@ class EventWriter {
     const moved = at - node.start;
     const isCalled = parent !== null && parent.span.service !== service;
     const delivery = isCalled ? this.call(parent, node) : undefined;
-    const attributes = span.readAttributes();
     const event: OpenEvent = {
       at,
       kind: 'begin',
@@ -60,6 +57,7 @@ class EventWriter {
       trace: span.trace,
       line,
       moved,
+      details: span.attributes,
     };
     const index = this.add(event);
     this.begins.set(node, index);
@@ -69,15 +67,20 @@ class EventWriter {
       this.events[delivery]!.parent = index;
     } else if (parent && !isCalled && this.startOf(parent) <= at) event.cause = event.parent!;
     if (node.links.length > 0) this.linking.push(node);
-    for (const { at: logged, name, attributes: own } of span.readEvents()) {
-      const details = Object.fromEntries(own);
-      if (logged === null) attributes.push([`event ${name}`, details]);
-      else {
-        const note = { at: logged + moved, node: service, data: name, parent: index, line, moved };
-        this.add({ kind: 'note', ...note, ...(own.length > 0 && { details }) });
-      }
+    for (const { at: logged, name: data, attributes: details } of span.events) {
+      if (logged === null) continue;
+      const note: OpenEvent = {
+        at: logged + moved,
+        kind: 'note',
+        node: service,
+        data,
+        parent: index,
+        line,
+        moved,
+      };
+      if (Object.keys(details).length > 0) note.details = details;
+      this.add(note);
     }
-    event.details = collectDetails(node, attributes);
   }
 
   end(node: SpanNode): void {
@@ -159,16 +162,4 @@ class EventWriter {
 function isAnswered({ span }: SpanNode, { span: caller }: SpanNode): boolean {
   const haveEnded = span.duration !== null && caller.duration !== null;
   return haveEnded && span.kind === 'server' && caller.kind === 'client';
-}
-
-/** The process's attributes are long, so only the outermost span in a service has them. */
-function collectDetails({ span, parent }: SpanNode, attributes: Attribute[]): Record<string, Json> {
-  attributes.push(['span id', span.id]);
-  if (span.parentId && !parent) attributes.push(['missing parent', span.parentId]);
-  if (span.links.length > 0) {
-    attributes.push(['links', span.links.map(({ trace, id }) => `span ${id} of trace ${trace}`)]);
-  }
-  if (parent?.span.service === span.service) return Object.fromEntries(attributes);
-  // The span's own attributes come first, and also win over the process's.
-  return Object.fromEntries([...attributes, ...span.resource, ...attributes]);
 }

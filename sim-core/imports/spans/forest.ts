@@ -60,11 +60,14 @@ export function buildForest(spans: readonly Span[]): Forest {
   const traces = Array.from(groups, ([id, { index, nodes }]) => {
     for (const node of nodes) {
       const { parentId, links, line } = node.span;
-      node.parent = findParent(index, node);
-      node.links = links.flatMap((link) => groups.get(link.trace)?.index.get(link.id) ?? []);
+      node.parent =
+        index.size > nodes.length ? findHalf(index, node) : (index.get(parentId) ?? null);
+      if (links.length > 0)
+        node.links = links.flatMap((link) => groups.get(link.trace)?.index.get(link.id) ?? []);
       if (parentId && !node.parent) defects.orphaned.push(line);
     }
     breakCycles(nodes, defects.cyclic);
+    for (const node of nodes) addDetails(node);
     return buildTrace(id, nodes);
   });
   return { traces, defects };
@@ -112,8 +115,7 @@ function findOwner(index: Index | undefined, part: Span): SpanNode | undefined {
 }
 
 function merge(span: Span, part: Span): Span {
-  const attributes = [...new Map([...part.readAttributes(), ...span.readAttributes()])];
-  const all = [...span.readEvents(), ...part.readEvents()];
+  const all = [...span.events, ...part.events];
   const events = [...new Map(all.map((event) => [`${event.at} ${event.name}`, event])).values()];
   return {
     ...span,
@@ -122,16 +124,16 @@ function merge(span: Span, part: Span): Span {
     kind: span.kind === 'internal' ? part.kind : span.kind,
     duration: span.duration ?? part.duration,
     error: span.error ?? part.error,
-    readAttributes: () => [...attributes],
-    readEvents: () => events,
+    attributes: { ...part.attributes, ...span.attributes },
+    events,
   };
 }
 
 /**
- * The server's half of a shared id is the child of the client's half. A parent id means the half in
+ * Finds a parent in a trace whose ids are not unique. The server's half of a shared id is the child of the client's half. A parent id means the half in
  * the child's own service, or else the server's half.
  */
-function findParent(index: Index, { span }: SpanNode): SpanNode | null {
+function findHalf(index: Index, { span }: SpanNode): SpanNode | null {
   const { id, parentId, service } = span;
   const client = getHalf(span) === 'server' ? index.get(`${id}\nclient`) : undefined;
   if (client && client.span !== span) return client;
@@ -152,6 +154,22 @@ function breakCycles(nodes: readonly SpanNode[], lines: number[]): void {
     node.parent = null;
     lines.push(node.span.line);
   }
+}
+
+/**
+ * Completes a span's attributes in place, because copying them is slow. The
+ * process's attributes are long, so only the outermost span in a service gets them.
+ */
+function addDetails({ span, parent }: SpanNode): void {
+  const { attributes, resource, links, events } = span;
+  attributes['span id'] = span.id;
+  if (span.parentId && !parent) attributes['missing parent'] = span.parentId;
+  if (links.length > 0)
+    attributes['span links'] = links.map(({ trace, id }) => `${id} in trace ${trace}`);
+  for (const event of events)
+    if (event.at === null) attributes[`event ${event.name}`] = event.attributes;
+  if (parent?.span.service === span.service) return;
+  for (const name in resource) attributes[name] ??= resource[name]!;
 }
 
 function buildTrace(id: string, byStart: readonly SpanNode[]): SpanTrace {

@@ -1,10 +1,16 @@
 /** Jaeger's JSON: the answer of its query API, which its UI also offers as a download. */
+import type { Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import type { JsonDocuments, JsonEntry } from '../json-documents.ts';
-import { findAttribute, toFields, toId, toKind, toMicros, toRecords, toText } from './span.ts';
+import { toAttributes, toFields, toId, toKind, toMicros, toRecords, toText } from './span.ts';
 import { UNKNOWN_SERVICE, visitSpanLists } from './span.ts';
-import type { Attribute, Fields, Span, SpanEvent } from './span.ts';
+import type { Span, SpanEvent } from './span.ts';
 
+export function compactJaeger(span: Fields): Fields {
+  return { ...span, tags: toAttributes(span.tags) };
+}
+
+/** @param documents entries that `compactJaeger` has converted */
 export function readJaeger(documents: JsonDocuments): Span[] {
   const spans: Span[] = [];
   visitSpanLists(documents, (entries, owner) => {
@@ -25,18 +31,18 @@ type Process = Pick<Span, 'service' | 'resource'>;
 function readProcess(process: Json | undefined, id: string): Process {
   const { serviceName, tags } = toFields(process);
   const service = toText(serviceName) || `${UNKNOWN_SERVICE} ${id}`.trimEnd();
-  return { service, resource: readTags(tags) };
+  return { service, resource: toAttributes(tags) };
 }
 
 function readSpan({ value, line }: JsonEntry, trace: string, process: Process): Span {
-  const tags = readTags(value.tags);
+  const tags = toFields(value.tags);
   const references = toRecords(value.references).map(({ refType, traceID, spanID }) => {
     return { trace: toId(traceID) || trace, id: toId(spanID), isChild: refType === 'CHILD_OF' };
   });
   const inTrace = references.filter((reference) => reference.trace === trace);
   const parent = inTrace.find(({ isChild }) => isChild) ?? inTrace[0];
-  const flag = findAttribute(tags, 'error');
-  const status = findAttribute(tags, 'otel.status_code');
+  const flag = tags.error;
+  const status = tags['otel.status_code'];
   const hasFailed = flag === true || flag === 'true' || status === 'ERROR';
   return {
     trace,
@@ -44,25 +50,21 @@ function readSpan({ value, line }: JsonEntry, trace: string, process: Process): 
     parentId: parent?.id ?? toId(value.parentSpanID),
     service: process.service,
     name: toText(value.operationName),
-    kind: toKind(findAttribute(tags, 'span.kind')),
+    kind: toKind(tags['span.kind']),
     start: toMicros(value.startTime) || null,
     duration: toMicros(value.duration),
-    error: hasFailed ? toText(findAttribute(tags, 'otel.status_description')) : null,
+    error: hasFailed ? toText(tags['otel.status_description']) : null,
     isShared: false,
     links: references.filter((reference) => reference !== parent),
     line,
     resource: process.resource,
-    readAttributes: () => [...tags],
-    readEvents: () => toRecords(value.logs).map(readLog),
+    attributes: tags,
+    events: toRecords(value.logs).map(readLog),
   };
 }
 
 function readLog({ timestamp, fields }: Fields): SpanEvent {
-  const attributes = readTags(fields);
-  const name = findAttribute(attributes, 'event') ?? findAttribute(attributes, 'message');
+  const attributes = toAttributes(fields);
+  const name = attributes.event ?? attributes.message;
   return { at: toMicros(timestamp) || null, name: toText(name) || 'log', attributes };
-}
-
-function readTags(tags: Json | undefined): Attribute[] {
-  return toRecords(tags).map(({ key, value = null }) => [toText(key), value]);
 }

@@ -7,8 +7,8 @@ import { ALL_PARTS, type Conversion, type ImportOptions, type PartRow } from '..
 import type { ReportProgress, Source, TextFile } from '../source.ts';
 import { createEvents, getSpanName } from './events.ts';
 import { buildForest, type Forest, type SpanNode, type SpanTrace } from './forest.ts';
-import { readJaeger } from './jaeger.ts';
-import { readOtlp } from './otlp.ts';
+import { compactJaeger, readJaeger } from './jaeger.ts';
+import { compactOtlp, readOtlp } from './otlp.ts';
 import type { Span } from './span.ts';
 import { readZipkin } from './zipkin.ts';
 
@@ -21,8 +21,8 @@ export function readSpans(files: readonly SpanFile[], report: ReportProgress): R
   const cuts: string[] = [];
   for (const file of files) {
     report('Reading spans', lists.length / files.length);
-    const { field, read } = FORMATS[file.format];
-    const documents = readJsonDocuments(file, field);
+    const { field, compact, read } = FORMATS[file.format];
+    const documents = readJsonDocuments(file, field, compact);
     if (!documents.ok) return documents;
     const spans = read(documents.value);
     const nameless = spans.find(({ id }) => id === '');
@@ -52,9 +52,27 @@ export function readSpans(files: readonly SpanFile[], report: ReportProgress): R
 }
 
 const FORMATS = {
-  otlp: { name: 'OTLP', field: 'spans', start: 'startTimeUnixNano', read: readOtlp },
-  jaeger: { name: 'Jaeger', field: 'spans', start: 'startTime', read: readJaeger },
-  zipkin: { name: 'Zipkin', field: undefined, start: 'timestamp', read: readZipkin },
+  otlp: {
+    name: 'OTLP',
+    field: 'spans',
+    start: 'startTimeUnixNano',
+    compact: compactOtlp,
+    read: readOtlp,
+  },
+  jaeger: {
+    name: 'Jaeger',
+    field: 'spans',
+    start: 'startTime',
+    compact: compactJaeger,
+    read: readJaeger,
+  },
+  zipkin: {
+    name: 'Zipkin',
+    field: undefined,
+    start: 'timestamp',
+    compact: undefined,
+    read: readZipkin,
+  },
 } as const;
 
 const NO_ID = 'this span has no id. Add its id, or delete the span.';

@@ -1,11 +1,9 @@
 /** Span: the form that the OTLP, Jaeger and Zipkin readers share, and their access to JSON. */
 import { decodeBase64url } from '../../base/base64url.ts';
+import { isObject, type Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { SPAN_KINDS, type SpanKind } from '../../trace/annotations.ts';
 import type { JsonDocuments, JsonEntry } from '../json-documents.ts';
-
-export type Fields = { readonly [name: string]: Json };
-export type Attribute = readonly [name: string, value: Json];
 
 export interface SpanReference {
   readonly trace: string;
@@ -27,24 +25,24 @@ export interface Span extends SpanReference {
   readonly isShared: boolean;
   readonly links: readonly SpanReference[];
   readonly line: number;
+  /** Each span has its own object, which becomes its details. */
+  readonly attributes: { [name: string]: Json };
   /** The attributes of the process. */
-  readonly resource: readonly Attribute[];
-  /** These are most of a file, so they are converted only for the spans that are shown. */
-  readAttributes(): Attribute[];
-  readEvents(): SpanEvent[];
+  readonly resource: Fields;
+  readonly events: readonly SpanEvent[];
 }
 
 export interface SpanEvent {
   readonly at: number | null;
   readonly name: string;
-  readonly attributes: readonly Attribute[];
+  readonly attributes: Fields;
 }
 
 /** OpenTelemetry's name for a service without a name. */
 export const UNKNOWN_SERVICE = 'unknown_service';
 
 export function toFields(value: Json | undefined): Fields {
-  return typeof value === 'object' && value !== null && !isList(value) ? value : {};
+  return isObject(value) ? value : {};
 }
 
 /** Returns the objects of a list. */
@@ -67,7 +65,7 @@ export function toId(value: Json | undefined): string {
   const text = toText(value);
   const bytes = text.endsWith('=') ? decodeBase64(text) : null;
   const id = bytes ? Array.from(bytes, toHex).join('') : text.toLowerCase();
-  return /^0+$/.test(id) ? '' : id;
+  return /[^0]/.test(id) ? id : '';
 }
 
 /** Reads `server`, `SERVER` or `SPAN_KIND_SERVER`. */
@@ -76,8 +74,19 @@ export function toKind(value: Json | undefined): SpanKind {
   return SPAN_KINDS.find((kind) => name.endsWith(kind)) ?? 'internal';
 }
 
-export function findAttribute(attributes: readonly Attribute[], name: string): Json | undefined {
-  return attributes.find(([key]) => key === name)?.[1];
+/** Converts a list of `{ key, value }` to an object. It is much faster than `Object.fromEntries`. */
+export function toAttributes(
+  list: Json | undefined,
+  unwrap = (value: Json): Json => value,
+): { [name: string]: Json } {
+  let attributes: { [name: string]: Json } = {};
+  for (const item of isList(list) ? list : []) {
+    const { key, value = null } = toFields(item);
+    // An assignment to this name would set the prototype, but a computed name defines a field.
+    if (key === '__proto__') attributes = { ...attributes, [key]: unwrap(value) };
+    else attributes[toText(key)] = unwrap(value);
+  }
+  return attributes;
 }
 
 /**

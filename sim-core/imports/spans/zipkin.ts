@@ -1,8 +1,9 @@
 /** Zipkin's v2 JSON: a list of spans, or a list of traces that are such lists. */
+import type { Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import type { JsonDocuments, JsonEntry } from '../json-documents.ts';
 import { toFields, toId, toKind, toMicros, toRecords, toText, UNKNOWN_SERVICE } from './span.ts';
-import type { Attribute, Span } from './span.ts';
+import type { Span } from './span.ts';
 
 export function readZipkin({ entries }: JsonDocuments): Span[] {
   return entries.map(readSpan);
@@ -26,17 +27,14 @@ function readSpan({ value, line }: JsonEntry): Span {
     links: [],
     line,
     resource: readEndpoint('local', value.localEndpoint),
-    readAttributes: () => [
-      ...Object.entries(tags),
-      ...readEndpoint('remote', value.remoteEndpoint),
-    ],
-    readEvents: () =>
-      toRecords(value.annotations).map(({ timestamp, value: text }) => {
-        return { at: toMicros(timestamp) || null, name: toText(text), attributes: [] };
-      }),
+    attributes: { ...tags, ...readEndpoint('remote', value.remoteEndpoint) },
+    events: toRecords(value.annotations).map(({ timestamp, value: text }) => {
+      return { at: toMicros(timestamp) || null, name: toText(text), attributes: {} };
+    }),
   };
 }
 
-function readEndpoint(side: string, endpoint: Json | undefined): Attribute[] {
-  return Object.entries(toFields(endpoint)).map(([name, value]) => [`${side}.${name}`, value]);
+function readEndpoint(side: string, endpoint: Json | undefined): Fields {
+  const fields = Object.entries(toFields(endpoint));
+  return Object.fromEntries(fields.map(([name, value]) => [`${side}.${name}`, value]));
 }

@@ -73,3 +73,9 @@ it('draws too many spans as density, with the failures and the widest bars', () 
   expect(failures.indexOf(true) / failures.length).toBeCloseTo(0.5, 1);
   expect(scene.leftOut).toContain('1,500 spans are drawn as density');
 });
+
+it('skips idle time between spans, but never within one', () => {
+  const bursts = [0, 1, 9000, 9001].map((start) => `s${start} root web CLIENT ${start} 0.5`);
+  expect(layOut(buildSpans(bursts)).scene.breaks).toHaveLength(1);
+  expect(layOut(buildSpans(['root - web SERVER 0 9002', ...bursts])).scene.breaks).toEqual([]);
+});

@@ -154,8 +154,15 @@ function createBar(drawing: Drawing, box: SpanBox, label: Label | null): SpanBar
     .map((event) => ({ event, x: plot.xOf(event) }))
     .filter(({ x }) => x >= box.left && x <= box.right);
   const stride = Math.ceil(visible.length / MAX_TICKS);
+  // A frame has up to 1,200 bars, and spreading is slow.
+  const { span, folded, left, right, top, bottom } = box;
   return {
-    ...box,
+    span,
+    folded,
+    left,
+    right,
+    top,
+    bottom,
     begun,
     style: hasFailed(traceIndex, box.span) ? 'failed' : outcome === 'info' ? 'endless' : 'plain',
     moved: Math.sign(traceIndex.trace.data.annotations?.moved[begun] ?? 0),
