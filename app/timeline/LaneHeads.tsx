@@ -4,7 +4,6 @@
  */
 import { lazy, Suspense, useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import type { MouseEvent } from 'react';
-import { flushSync } from 'react-dom';
 import { load } from '../page/loads.ts';
 import { OverlayBoundary } from '../failures/Section.tsx';
 import type { Trace } from '../../sim-core/trace/trace.ts';
@@ -98,9 +97,9 @@ function MoreLanes({ scene: { plot }, onReveal }: LaneHeadsProps) {
 function GroupHead({ row, trace, arrangement, onArrange }: Omit<HeadProps, 'drag'>) {
   const unfold = ({ currentTarget: { parentElement } }: MouseEvent): void => {
     const edit = listGroupEdits(arrangement, trace).find(({ group }) => group === row.group);
-    if (edit) flushSync(() => onArrange(edit.next));
-    // The header of the group's first lane has replaced this button.
-    parentElement?.querySelector('button')?.focus();
+    if (edit) onArrange(edit.next);
+    // React renders a click's changes first. The first lane's header then replaces this button.
+    queueMicrotask(() => parentElement?.querySelector('button')?.focus());
   };
   const title = getRowTitle(row);
   return (

@@ -141,6 +141,7 @@ const SLIM_BARS = 0.72;
 /** Scale factor for a recording's bars, unless each row has `SPARE` pixels to spare. */
 const COMPACT_BARS = 18 / BAR_HEIGHT;
 const SPARE = 8;
+const GROUP_BAR = 12;
 /** A recording's plot has a minimap if it is this high, even if its lanes scroll. */
 const MINIMAP_PLOT = 280;
 
@@ -395,7 +396,8 @@ export function barBox(
   { row, y, members }: Row,
   level: number,
 ): Pick<Box, 'top' | 'bottom'> {
-  if (members.length > 1) return { top: y - half - 2, bottom: y + half + 2 };
+  // The bars of a folded group overlap, so they are too slim to hold a label.
+  if (members.length > 1) return { top: y - GROUP_BAR / 2, bottom: y + GROUP_BAR / 2 };
   const near = barsRest
     ? half + level * ROW_PITCH * barScale
     : (BAR_LIFT + level * ROW_PITCH) * barScale;

@@ -33,7 +33,7 @@ export function buildLog(): Trace {
   );
 }
 
-/** Ten bursts of operations, too many to draw. Some fail or time out, and later messages are lost. */
+/** Ten bursts of operations, too many to draw. Some fail or time out, and messages are lost. */
 export function buildBusyRun(): Trace {
   const events: EventSpec[] = [];
   for (let n = 0; n < 400; n++) {

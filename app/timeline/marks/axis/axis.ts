@@ -75,9 +75,11 @@ function computeWarpedTicks(drawing: Drawing): Tick[] {
   const { traceIndex, plot } = drawing;
   const { area, view } = plot;
   const unit = chooseUnit(drawing, (view.until - view.from) / TICKS_PER_VIEW);
+  // Whole steps may be far apart, so the search for them leaves no gaps.
+  const reach = TICK_SPACING / (unit.least > 0 ? 2 : 3);
   const ticks: Tick[] = [];
   for (let x = area.left; x <= area.right; x += TICK_SPACING) {
-    const [before, after] = [plot.at(x - TICK_SPACING / 3), plot.at(x + TICK_SPACING / 3)];
+    const [before, after] = [plot.at(x - reach), plot.at(x + reach)];
     const at = findRoundestTime(Math.max(0, before), Math.min(after, traceIndex.trace.ends));
     const isWhole = unit.least === 0 || (at ?? 0) % unit.micros === 0;
     if (at !== null && isWhole && plot.x(at) >= area.left)

@@ -18,11 +18,12 @@ interface Anchor {
 /** Distance from the lane's centre to the nearest line of text. */
 const OFFSET = { compact: 12, roomy: 16 } as const;
 const MAX_LINES = 4;
+/** Fraction of the gap between two lanes that each may fill. The rest shows the arrows. */
+const SHARE = 0.4;
 /** Characters per line. Fewer would say nothing. */
 const COLUMNS = { least: 8, wrapped: 24, most: 64 } as const;
 /** The time and the level at the start of a log line, which would fill a short label. */
-const PREAMBLE =
-  /^(?:\[\d[^\]]{7,160}\]|\d{4}[-/]\d\d[-/]\d\d[ T][\d:.,]{5,20}Z?) +(?:(?:INFO|DEBUG) +)?(?=\S)/;
+const PREAMBLE = /^(?:\[\d.{7,160}?\]|\d{4}[-/][\d/-]{5}[ T][\d:.,Z]{5,21}|\d{10,19}) +(?:INFO +)?/;
 /** Space between two texts. */
 const SPACE = 12;
 
@@ -48,7 +49,7 @@ export function placeNoteTexts(drawing: Drawing, row: Row, marks: readonly Ancho
     const { data, type } = trace.event(event);
     const text = typeof data === 'string' ? data : data === null ? type : JSON.stringify(data);
     for (let most = isBelow ? below : above; most > 0; most--) {
-      const lines = wrap(text.replace(PREAMBLE, ''), columns, most);
+      const lines = wrap(text.replace(PREAMBLE, '') || text, columns, most);
       const width = Math.max(...lines.map((one) => textWidth(one, 'code') * getCellSize(one)));
       const middle = Math.max(left + width / 2, Math.min(x, right - width / 2));
       const top = isBelow ? row.y + offset : row.y - offset - (lines.length - 1) * LINE_HEIGHT;
@@ -62,13 +63,13 @@ export function placeNoteTexts(drawing: Drawing, row: Row, marks: readonly Ancho
   });
 }
 
-/** Returns the lines that fit on each side. Two lanes share the space between them. */
+/** Returns the lines that fit on each side. The lane's own bars leave no room below it. */
 function countLines({ plot: { rows, area } }: Drawing, { row, y, floor }: Row) {
   const [upper, lower] = [rows[row - 1], rows[row + 1]];
   const fit = (space: number): number =>
     Math.min(MAX_LINES, Math.floor((space - OFFSET.roomy + LINE_HEIGHT / 2) / LINE_HEIGHT));
-  const above = fit(upper ? (y - upper.floor) / 2 : y - area.top);
-  const below = floor > y ? 0 : fit(lower ? (lower.ceiling - y) / 2 : area.bottom - y);
+  const above = fit(upper ? (y - upper.floor) * SHARE : y - area.top);
+  const below = floor > y ? 0 : fit(lower ? (lower.ceiling - y) * SHARE : area.bottom - y);
   return above > 0 ? { above, below } : { above: 1, below: 0 };
 }
 
