@@ -21,6 +21,7 @@ export function computeLayout(
   const marks = Object.entries(MARKS).map(([name, mark]) => [name, mark.layOut(drawing)] as const);
   // The cast is safe because the keys come from MARKS.
   const laidOut = Object.fromEntries(marks) as MarkLayouts;
-  const { ends } = traceIndex.trace;
-  return { ...laidOut, plot, ends, leftOut: drawing.omissions.sentence() };
+  const { ends, data } = traceIndex.trace;
+  const isImported = data.annotations !== undefined;
+  return { ...laidOut, plot, ends, isImported, leftOut: drawing.omissions.sentence() };
 }

@@ -33,6 +33,7 @@ export const LEGEND_ORDER: readonly string[] = [
   'stands',
   'follows',
   ...MARKS.annotations.legend.map(({ kind }) => kind),
+  ...MARKS.overview.legend.map(({ kind }) => kind),
   'request',
   'reply',
   'lost',

@@ -98,6 +98,8 @@ export interface Scene extends MarkLayouts {
   readonly plot: Plot;
   /** End time of the run, in microseconds. */
   readonly ends: number;
+  /** True for a recording that was converted from another tool's file. */
+  readonly isImported: boolean;
   /** A note about marks in view that are not drawn, or '' if there are none. */
   readonly leftOut: string;
 }

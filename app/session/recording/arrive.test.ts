@@ -28,8 +28,12 @@ function violate(claim: string, witness: string[], fields: object = {}): object 
   return { claim, outcome: 'violated', sentence: 'It failed.', witness, ...fields };
 }
 
-function open(events: readonly object[], verdicts: readonly object[] = []): OpenRecording {
-  const file = { format: 'lightcone-recording', version: 1, events, verdicts };
+function open(
+  events: readonly object[],
+  verdicts: readonly object[] = [],
+  nodes?: readonly object[],
+): OpenRecording {
+  const file = { format: 'lightcone-recording', version: 1, nodes, events, verdicts };
   const read = readRecording(JSON.stringify(file));
   if (!read.ok) throw new Error(read.error);
   return openRecording(read.value, 'test');
@@ -128,6 +132,23 @@ it('shows a witness alone if its events are far apart, with its lost message', (
   expect(listLabels(scene)).toEqual(['w 10', 'w 390']);
   expect(scene.arrows.map(({ end }) => end)).toEqual(['lost']);
   expect(scene.dots.flatMap((dot) => dot.events).map(run.trace.at)).not.toContain(200_100);
+});
+
+it('draws the messages of the operations among too many others', () => {
+  const send = (at: number, node: string, id: string, latency: number): object[] => [
+    { at, kind: 'send', node, peer: 'n2', type: id, id },
+    { at: at + latency, kind: 'deliver', node: 'n2', cause: id },
+  ];
+  const gossip = Array.from({ length: 450 }, (_, n) => send(n, 'n1', `gossip${n}`, 900));
+  const nodes = ['p0', 'p1', 'n1', 'n2'].map((name) => ({ name, group: name[0] }));
+  const run = open(
+    [...listOperations(2), ...send(1, 'p0', 'write', 1), ...gossip.flat()],
+    [],
+    nodes,
+  );
+  const { arrows } = draw(run, arriveAtRecording(run));
+  expect(arrows.length).toBeLessThan(450);
+  expect(arrows.map(({ sent }) => run.trace.type(sent))).toContain('write');
 });
 
 it('takes the witness’s last operation as the culprit if the file names none', () => {

@@ -114,7 +114,7 @@ function frameFailure(
   return { ...selectCulprit(run, verdict), claim, excerpt, axis: 'story', view, lanes };
 }
 
-/** The playhead goes to the culprit's end, so that the veil over the future does not cover it. */
+/** The playhead goes to the culprit's end, at which the failure is known. */
 function selectCulprit(run: OpenRecording, verdict: DisplayVerdict): Partial<Player> {
   const stepped = findLastEvent(run, verdict);
   const selection = { selected: verdict.culprit ?? null, isInspecting: true, causes: [], order: 0 };

@@ -1,11 +1,14 @@
 /** Arrow layout: selects the messages and calls to draw, and computes their paths and styles. */
 import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
+import { filterIntervals, type Intervals } from '../../axis/intervals.ts';
+import { hasOwnStoryScale } from '../../axis/story.ts';
 import type { Emphasis } from '../../canvas/emphasis.ts';
 import type { Label } from '../../canvas/geometry.ts';
 import { memoize } from '../../page/memoize.ts';
 import { getBackground, isBackgroundCall } from '../../trace-index/background.ts';
 import { getCalls, isReturn } from '../../trace-index/calls.ts';
+import type { TraceIndex } from '../../trace-index/trace-index.ts';
 import { getEmphasis, type Drawing } from '../plot/drawing.ts';
 import { getFocus } from '../plot/focus.ts';
 import { computeArrowPath, type ArrowPath } from './arrow-path.ts';
@@ -113,7 +116,11 @@ function layOutMessages(drawing: Drawing): { arrows: ArrowMark[]; total: number 
   // Heartbeats must not displace the messages that matter.
   const preferred =
     total > limit && !hidesBackground ? significant.longest(plot.visible, limit) : [];
-  const chosen = [...new Set([...preferred, ...longest])].slice(0, limit);
+  const ofClients =
+    total > limit && hasOwnStoryScale(traceIndex.trace)
+      ? getClientMessages(traceIndex).longest(plot.visible, limit / 2)
+      : [];
+  const chosen = [...new Set([...ofClients, ...preferred, ...longest])].slice(0, limit);
   const numbers = [...new Set([...chosen, ...required])]
     .filter((number) => !isMessageHidden(drawing, number))
     .sort((a, b) => a - b);
@@ -124,6 +131,15 @@ function layOutMessages(drawing: Drawing): { arrows: ArrowMark[]; total: number 
   const isFaint =
     (isBusyFigure || total > MAX_STRONG[drawing.furniture]) && total <= DENSE_THRESHOLD;
   return { total, arrows: numbers.flatMap((one) => layOutMessage(drawing, one, isFaint) ?? []) };
+}
+
+const clientMessages = new WeakMap<TraceIndex, Intervals>();
+
+/** The servers' traffic must not displace the messages of a history's operations. */
+function getClientMessages(traceIndex: TraceIndex): Intervals {
+  return memoize(clientMessages, traceIndex, () => {
+    return filterIntervals(traceIndex.messages, (number) => traceIndex.quiet[number] === 0);
+  });
 }
 
 function layOutMessage(drawing: Drawing, number: number, isFaint: boolean): ArrowMark | null {

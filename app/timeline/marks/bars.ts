@@ -189,7 +189,8 @@ function addLabels(
   const occupied = new Map(route?.stops.map((stop) => [stop.begun, getOccupiedRange(stop, false)]));
   if (route?.stuck) occupied.set(route.stuck.begun, getOccupiedRange(route.stuck, true));
   const isHistory = hasOwnStoryScale(drawing.traceIndex.trace);
-  const label = bars.length > MAX_LABELLED ? placeInnerLabel : placeBestLabel;
+  const isCrowded = bars.length > MAX_LABELLED || hasTooManyBars(drawing);
+  const label = isCrowded ? placeInnerLabel : placeBestLabel;
   return bars.map((bar) => {
     const taken = [occupied.get(bar.begun) ?? EMPTY_RANGE, ...findDiscsIn(drawing, bar)];
     const left = Math.min(...taken.map((range) => range.left));

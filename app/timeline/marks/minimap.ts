@@ -11,7 +11,7 @@ import {
   findTroubles,
   toHeights,
 } from '../plot/profile.ts';
-import { getActivity, TROUBLES } from '../../trace-index/activity.ts';
+import { getActivity, TROUBLES } from '../plot/activity.ts';
 import type { MinimapBackground, MinimapMark } from '../plot/footer.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
 import { fit, isWhole, createFullScale } from '../../axis/view.ts';
@@ -23,7 +23,7 @@ export function layOutMinimap({ traceIndex, plot, verdicts }: Drawing): MinimapM
   const { trace } = traceIndex;
   const x = createScale(minimap, timeScale);
   const verdictX = (verdict: DisplayVerdict): number => {
-    const lastWitness = findMarkedEvent(verdict);
+    const lastWitness = findMarkedEvent(trace, verdict);
     return x(lastWitness < 0 ? trace.ends : trace.at(lastWitness));
   };
   return {

@@ -17,6 +17,7 @@ import type { Arrows } from './arrows.ts';
 import { findBatchAt, paintBatch, type Batches, type BatchMark } from './batches.ts';
 import type { Cones } from './cones.ts';
 import type { OrderMarks } from './order.ts';
+import type { CulpritMark } from './recording/culprit.ts';
 import type { Plot } from '../plot/plot.ts';
 import { captions as captionMarks, type CaptionLayer } from './step-captions.ts';
 import { STEP_RADIUS, steps as stepMarks, type StepLayer } from './steps.ts';
@@ -26,6 +27,8 @@ import type { Verdicts } from './verdicts.ts';
 interface Scene extends Arrows, Batches, Cones, OrderMarks, StepLayer, CaptionLayer, Verdicts {
   readonly plot: Plot;
   readonly ends: number;
+  readonly isImported: boolean;
+  readonly culprit: CulpritMark | null;
 }
 
 type Segment = Pick<Box, 'top' | 'bottom'>;
@@ -34,7 +37,10 @@ export interface PlayheadMark {
   readonly x: number;
   /** Vertical segments of the line, which has gaps for important labels. */
   readonly segments: readonly Segment[];
-  /** Veil over the future. Null while a light cone or an order provides the emphasis. */
+  /**
+   * Veil over the future. Null while a light cone or an order provides the emphasis, and in an
+   * imported file, which is read by panning away from the playhead.
+   */
   readonly veil: Box | null;
   /** Steps that have been reached, where they extend under the veil. They are painted over it. */
   readonly reached: StepLayer & CaptionLayer;
@@ -62,7 +68,7 @@ export function layOutPlayhead(
   return {
     x: Math.floor(x) + 0.5,
     segments: subtractGaps({ top: area.top, bottom }, findCrossedLabels(scene, x)),
-    veil: isPlain ? { ...area, left } : null,
+    veil: isPlain && !scene.isImported ? { ...area, left } : null,
     reached: findReachedSteps(scene, x),
     inFlight: arrows
       .flatMap(({ points, isBackground }) => (isBackground ? [] : (inFlightPoint(points, x) ?? [])))
@@ -84,7 +90,8 @@ function findCrossedLabels(scene: Scene, x: number): readonly Box[] {
     return label && isKey ? [labelBox(label.text, 'code', label)] : [];
   });
   const discs = steps.map((mark) => boxAround(mark, 2 * STEP_RADIUS, 2 * STEP_RADIUS));
-  return [...labels, ...messages, ...discs, ...captions].filter(
+  const callout = scene.culprit ? [scene.culprit.callout] : [];
+  return [...labels, ...messages, ...discs, ...captions, ...callout].filter(
     ({ left, right }) => left <= x && x <= right,
   );
 }

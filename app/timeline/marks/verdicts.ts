@@ -5,6 +5,7 @@
  *       silent conflict            the second row of names
  *     ──────────────▲● store is linearizable ──── axis
  */
+import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { formatMarkLabel } from '../../text/claim-text.ts';
 import { isMarked, type Tone, type DisplayVerdict } from '../../text/tone.ts';
 import type { Drawing } from '../plot/drawing.ts';
@@ -47,49 +48,52 @@ export const verdicts = {
       label: 'violated',
       swatch: [{ path: 'M13 2l6 10H7z', color: 'bad', fill: 'bad' }],
       isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'violated'),
-      findEvents: (_traceIndex, { verdicts }) => lastWitnessEvents(verdicts, 'violated'),
+      findEvents: ({ trace }, { verdicts }) => lastWitnessEvents(trace, verdicts, 'violated'),
     },
     {
       kind: 'undecided',
       label: 'verdict unknown',
       swatch: [{ path: 'M13 2l6 10H7z', color: 'unknown' }],
       isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'unknown'),
-      findEvents: (_traceIndex, { verdicts }) => lastWitnessEvents(verdicts, 'unknown'),
+      findEvents: ({ trace }, { verdicts }) => lastWitnessEvents(trace, verdicts, 'unknown'),
     },
     {
       kind: 'noticed',
       label: 'conflict noticed',
       swatch: [{ path: 'M13 1l6 6-6 6-6-6z', color: 'unknown', fill: 'unknown' }],
       isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'noticed'),
-      findEvents: (_traceIndex, { verdicts }) => lastWitnessEvents(verdicts, 'noticed'),
+      findEvents: ({ trace }, { verdicts }) => lastWitnessEvents(trace, verdicts, 'noticed'),
     },
     {
       kind: 'refused',
       label: 'conflict rejected',
       swatch: [{ path: boxPath(8, 2, [10, 10]), color: 'fail', fill: 'fail' }],
       isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'refused'),
-      findEvents: (_traceIndex, { verdicts }) => lastWitnessEvents(verdicts, 'refused'),
+      findEvents: ({ trace }, { verdicts }) => lastWitnessEvents(trace, verdicts, 'refused'),
     },
     {
       kind: 'observed',
       label: 'observed',
       swatch: [{ path: 'M13 1l6 6-6 6-6-6z', color: 'unknown', fill: 'unknown' }],
       isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'observed'),
-      findEvents: (_traceIndex, { verdicts }) => lastWitnessEvents(verdicts, 'observed'),
+      findEvents: ({ trace }, { verdicts }) => lastWitnessEvents(trace, verdicts, 'observed'),
     },
     {
       kind: 'holds',
       label: 'holds',
       swatch: [{ path: discPath(13, 4), color: 'ok', fill: 'ok' }],
       isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'holds'),
-      findEvents: (_traceIndex, { verdicts }) => lastWitnessEvents(verdicts, 'holds'),
+      findEvents: ({ trace }, { verdicts }) => lastWitnessEvents(trace, verdicts, 'holds'),
     },
   ] satisfies readonly LegendEntry<Verdicts>[],
 };
 
 /** Returns the event at which a verdict is marked, or -1 for the end of the run. */
-export function findMarkedEvent({ culprit, witness }: DisplayVerdict): number {
-  return culprit ?? witness.reduce((a, b) => Math.max(a, b), -1);
+export function findMarkedEvent(trace: Trace, { culprit, witness }: DisplayVerdict): number {
+  if (culprit === undefined) return witness.reduce((a, b) => Math.max(a, b), -1);
+  return (
+    witness.find((one) => trace.kind(one) === 'end' && trace.cause(one) === culprit) ?? culprit
+  );
 }
 
 /** Distance between marks that share a position. */
@@ -126,7 +130,7 @@ interface VerdictGroup {
 function groupVerdicts({ verdicts, traceIndex, plot }: Drawing): VerdictGroup[] {
   const spots: VerdictGroup[] = [];
   for (const verdict of verdicts.filter(isMarked)) {
-    const lastWitness = findMarkedEvent(verdict);
+    const lastWitness = findMarkedEvent(traceIndex.trace, verdict);
     const at = lastWitness < 0 ? traceIndex.trace.ends : traceIndex.trace.at(lastWitness);
     if (at < plot.visible.from || at > plot.visible.until) continue;
     const x = plot.x(at);
@@ -250,7 +254,11 @@ function anchorsAbove({ x, y }: VerdictMark, text: string, up: number): LabelAnc
 }
 
 /** Returns the last witness event of each verdict with this tone. */
-function lastWitnessEvents(verdicts: readonly DisplayVerdict[], tone: Tone): readonly number[] {
+function lastWitnessEvents(
+  trace: Trace,
+  verdicts: readonly DisplayVerdict[],
+  tone: Tone,
+): readonly number[] {
   const members = verdicts.filter((verdict) => verdict.tone === tone);
-  return members.map(findMarkedEvent);
+  return members.map((verdict) => findMarkedEvent(trace, verdict));
 }

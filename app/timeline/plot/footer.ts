@@ -1,7 +1,7 @@
 /** Footer types: the axis with its ticks, breaks and verdicts, and the minimap. */
 import type { Box, Label, Point } from '../../canvas/geometry.ts';
 import type { Tone } from '../../text/tone.ts';
-import type { Trouble } from '../../trace-index/activity.ts';
+import type { Trouble } from './activity.ts';
 import type { Plot } from './plot.ts';
 
 /** The parts of a scene that are painted along the axis. */

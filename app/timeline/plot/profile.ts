@@ -3,7 +3,7 @@
  * number of rows and columns, and only logarithmically on the number of events.
  */
 import { addHistogram, before } from '../../axis/intervals.ts';
-import type { Activity, Trouble } from '../../trace-index/activity.ts';
+import type { Activity, Trouble } from './activity.ts';
 import type { TimeScale } from '../../axis/axis.ts';
 import type { TimeView } from '../../axis/view.ts';
 import type { Box } from '../../canvas/geometry.ts';

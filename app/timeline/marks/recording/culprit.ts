@@ -34,15 +34,15 @@ export const culprit = {
     const room = Math.floor((right - left - 2 * padding) / textWidth('x', 'words', size));
     const text = shorten(formatMarkLabel(verdict), Math.min(room, maxLength));
     const width = textWidth(text, 'words', size) + 2 * padding;
-    const end = Math.min(right, Math.max(frame.right, left + width));
+    const x = (Math.max(frame.left, left) + Math.min(frame.right, right)) / 2;
+    const end = Math.min(right, Math.max(frame.right, x + height, left + width));
     const isAbove = frame.top >= pointer + height;
     const y = isAbove ? frame.top : frame.bottom;
     const middle = { x: end - width / 2, y: y + (isAbove ? -1 : 1) * (pointer + height / 2) };
     const callout = boxAround(middle, width, height);
     placer.block(callout);
-    const x = (Math.max(frame.left, callout.left) + Math.min(frame.right, right)) / 2;
     const label = { ...middle, text, size, align: 'center' } as const;
-    return { frame, callout, tip: { x, y }, label };
+    return { frame, callout, tip: { x: Math.max(x, middle.x), y }, label };
   },
 
   paint(brush: Brush, scene: { readonly culprit: CulpritMark | null }, palette: Palette): void {

@@ -4,7 +4,7 @@
  */
 import type { Brush } from '../../../canvas/brush.ts';
 import type { Palette } from '../../../canvas/palette.ts';
-import { getActivity, TROUBLES, type Trouble } from '../../../trace-index/activity.ts';
+import { getActivity, TROUBLES, type Trouble } from '../../plot/activity.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import { COLUMN_WIDTH, type TroubleMark } from '../../plot/footer.ts';
 import type { LegendEntry } from '../../plot/legend-entry.ts';
