@@ -3,7 +3,7 @@
  * change it. A view is stored in simulated time. Zooms and pans are computed in axis units, so that
  * they feel the same in every part of the run. D3 handles gestures (`timeline/gestures.ts`).
  */
-import type { TimeScale } from './axis.ts';
+import type { TimeScale, TimedRun } from './axis.ts';
 import { createLinearScale, type LinearScale } from './linear-scale.ts';
 
 /** A time range in microseconds of the run. */
@@ -96,6 +96,11 @@ export function isWhole(view: TimeView, timeScale: TimeScale): boolean {
   const whole = getFullRange(timeScale);
   const slack = (whole.until - whole.from) / 1e6;
   return from <= whole.from + slack && until >= whole.until - slack;
+}
+
+/** Returns the last whole microsecond of the run that the view shows. */
+export function getViewEnd(view: TimeView | null, { ends }: TimedRun): number {
+  return Math.min(Math.ceil(view?.until ?? ends), ends);
 }
 
 /** A range in axis units. */

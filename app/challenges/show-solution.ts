@@ -1,7 +1,7 @@
 /** View state for a run that has just solved its challenge. */
 import type { OpenRun } from '../run/open-run.ts';
 import { findStoryView } from '../run/story-view.ts';
-import { getViewEnd } from '../session/arrive.ts';
+import { getViewEnd } from '../axis/view.ts';
 import { clearSelection, findViewOf, type PlayerChange } from '../session/player.ts';
 
 /**

@@ -4,8 +4,8 @@ import { useStore } from 'zustand';
 import { listKeys } from '../figure/bar-labels.ts';
 import type { Filter } from '../figure/recording/excerpt.ts';
 import type { OpenRecording } from '../run/open-run.ts';
+import { setFilter } from '../run/recording-view.ts';
 import { player } from '../session/player.ts';
-import { setFilter } from '../session/recording/arrive.ts';
 import styles from './diagram-bar.module.css';
 
 /** A longer list would be slow to open. The verdicts lead to the failing keys beyond it. */

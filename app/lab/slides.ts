@@ -8,7 +8,7 @@ import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { describeNextStop } from '../panels/story/next-stop.ts';
 import type { OpenRecording, OpenRun } from '../run/open-run.ts';
 import { findFix } from '../run/race.ts';
-import { getViewEnd } from '../session/arrive.ts';
+import { getViewEnd } from '../axis/view.ts';
 import { listStopsAfter } from '../session/course.ts';
 import { current } from '../session/current.ts';
 import { findLessonPosition } from '../session/next-lesson.ts';

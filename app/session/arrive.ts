@@ -8,11 +8,11 @@ import { VIEW_KINDS, START, isAtEnd, type Player } from './player.ts';
 import { listTabs } from './tabs.ts';
 import { readArrangement } from '../run/arrangement.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
-import { clamp, type TimeView } from '../axis/view.ts';
+import { clamp, getViewEnd, type TimeView } from '../axis/view.ts';
 import type { OpenRecording } from '../run/open-run.ts';
 import { findBeatsView } from '../run/beats-view.ts';
 import { findStoryView, getOpeningAxis, isStoryView } from '../run/story-view.ts';
-import { AXES, type Axis, type TimedRun } from '../axis/axis.ts';
+import { AXES, type Axis } from '../axis/axis.ts';
 
 export interface Arrival {
   readonly player: Player;
@@ -183,11 +183,6 @@ export function arriveAfterChange(
 /** True if the playhead is at the end of the run or of the visible range. */
 function hasSeenAll(state: Player, trace: Trace): boolean {
   return isAtEnd(state, trace) || (state.view !== null && state.at >= Math.floor(state.view.until));
-}
-
-/** Returns the last whole microsecond of the run that the view shows. */
-export function getViewEnd(view: TimeView | null, { ends }: TimedRun): number {
-  return Math.min(Math.ceil(view?.until ?? ends), ends);
 }
 
 /**

@@ -14,7 +14,7 @@ import { truncateRun, viewForQuestion, viewForAnswer } from '../run/question-sta
 import type { ExampleRun, QuestionState, GivenChoice } from '../run/question-state.ts';
 import type { OpenRun } from '../run/open-run.ts';
 import { getOpeningAxis } from '../run/story-view.ts';
-import { getViewEnd } from './arrive.ts';
+import { getViewEnd } from '../axis/view.ts';
 import { current } from './current.ts';
 import { noteRateGuess, notePrediction } from './notebook.ts';
 import { player, START, type Player } from './player.ts';

@@ -5,7 +5,7 @@
 import type { ComparedRun } from '../../sim-core/spec/schema.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { TimedRun } from '../axis/axis.ts';
-import type { TimeView } from '../axis/view.ts';
+import { getViewEnd, type TimeView } from '../axis/view.ts';
 import type { Direction } from '../axis/steps.ts';
 import { goTo, player, START, type PlayerChange } from './player.ts';
 import { requestRun, type PendingRequest } from './client.ts';
@@ -14,7 +14,6 @@ import { addNotices, reportRunFailure, current, showProblem } from './current.ts
 import { NO_HISTORY, type EditHistory } from './history.ts';
 import type { RunPayload } from '../worker/messages.ts';
 import { findStoryView, isStoryView } from '../run/story-view.ts';
-import { getViewEnd } from './arrive.ts';
 import { getRunPair, listDifferences, nextDifference } from './pair.ts';
 import type { HalfName, RunDifference, RunPair } from './pair.ts';
 import { findSharedView, getMergedRun } from './shared-time-scale.ts';

@@ -159,7 +159,7 @@ export function showVerdict(verdict: DisplayVerdict): void {
   });
 }
 
-const loadArrival = load(() => import('./recording/arrive.ts'));
+const loadArrival = load(() => import('../run/recording-view.ts'));
 
 /** Cycles through the verdicts that are marked on the axis, most severe first. */
 export function nextVerdict(): void {

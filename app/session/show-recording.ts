@@ -1,11 +1,11 @@
 /** Opens files as a recording. The recording is not in the URL, so a reload discards it. */
 import type { ImportOptions } from '../../sim-core/imports/source.ts';
 import { openRecording } from '../run/open-recording.ts';
+import { arriveAtRecording } from '../run/recording-view.ts';
 import { current, reportRunFailure, showProblem } from './current.ts';
 import { NO_HISTORY } from './history.ts';
-import { player } from './player.ts';
+import { player, START } from './player.ts';
 import { startVisit } from './protocol-store.ts';
-import { arriveAtRecording } from './recording/arrive.ts';
 import { requestImport } from './recording/import-client.ts';
 import { imports } from './recording/import-state.ts';
 import { cancelRequests } from './visit.ts';
@@ -21,7 +21,7 @@ export async function showRecording(files: readonly File[], options: ImportOptio
     const { recording, choices } = read.value;
     const run = openRecording(recording, files[0]?.name.replace(/\.(?:jsonl?|ndjson)$/i, '') ?? '');
     imports.setState({ origin: { run, files, options, choices } });
-    player.setState(arriveAtRecording(run));
+    player.setState({ ...START, ...arriveAtRecording(run) });
     current.setState({
       run,
       place: 'lab',

@@ -15,7 +15,7 @@ import { Hint } from './Hint.tsx';
 import { AfterDiagram } from '../controls/AfterDiagram.tsx';
 import { Layer } from '../canvas/Layer.tsx';
 import { layOutCover, paintCover } from './marks/cover.ts';
-import { paintMinimapBackground } from './marks/paint-minimap.ts';
+import { paintMinimapBackground } from './marks/overview/paint-minimap.ts';
 import { useReportError } from '../failures/Section.tsx';
 import { load } from '../page/loads.ts';
 import { paintForeground } from './paint.ts';

@@ -1,7 +1,7 @@
 /** Scene painter. It makes no decisions and paints exactly what the scene contains. */
 import type { Brush } from '../canvas/brush.ts';
 import { paintAxis } from './marks/axis/paint-axis.ts';
-import { paintMinimapBackground, paintMinimapOverlay } from './marks/paint-minimap.ts';
+import { paintMinimapBackground, paintMinimapOverlay } from './marks/overview/paint-minimap.ts';
 import type { Palette } from '../canvas/palette.ts';
 import { MARKS, type Scene } from './scene.ts';
 

@@ -17,7 +17,7 @@ import type { Arrows } from './arrows.ts';
 import { findBatchAt, paintBatch, type Batches, type BatchMark } from './batches.ts';
 import type { Cones } from './cones.ts';
 import type { OrderMarks } from './order.ts';
-import type { CulpritMark } from './recording/culprit.ts';
+import type { CulpritMark } from './culprit.ts';
 import type { Plot } from '../plot/plot.ts';
 import { captions as captionMarks, type CaptionLayer } from './step-captions.ts';
 import { STEP_RADIUS, steps as stepMarks, type StepLayer } from './steps.ts';

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { readRecording } from '../../../sim-core/exchange/recording/read.ts';
-import { getTimeScale } from '../../axis/time-scale.ts';
-import { fit } from '../../axis/view.ts';
-import { computeHighlights } from '../../run/highlights.ts';
-import { openRecording } from '../../run/open-recording.ts';
-import type { OpenRecording } from '../../run/open-run.ts';
-import { computeLayout } from '../../timeline/layout.ts';
-import { DEFAULT_DISPLAY } from '../../timeline/plot/drawing.ts';
-import type { Scene } from '../../timeline/scene.ts';
-import { getTraceIndex } from '../../trace-index/trace-index.ts';
-import { goTo, type Player } from '../player.ts';
-import { arriveAtRecording, setFilter, showFailure } from './arrive.ts';
+import { readRecording } from '../../sim-core/exchange/recording/read.ts';
+import { getTimeScale } from '../axis/time-scale.ts';
+import { fit } from '../axis/view.ts';
+import { computeHighlights } from '../run/highlights.ts';
+import { openRecording } from '../run/open-recording.ts';
+import type { OpenRecording } from '../run/open-run.ts';
+import { computeLayout } from '../timeline/layout.ts';
+import { DEFAULT_DISPLAY } from '../timeline/plot/drawing.ts';
+import type { Scene } from '../timeline/scene.ts';
+import { getTraceIndex } from '../trace-index/trace-index.ts';
+import { goTo, START, type Player } from '../session/player.ts';
+import { arriveAtRecording, setFilter, showFailure } from '../run/recording-view.ts';
 
 /** Operation n has the id `bn`, the label `w n`, and one of 50 clients and two keys. */
 function listOperations(count: number): object[] {
@@ -39,6 +39,10 @@ function open(
   return openRecording(read.value, 'test');
 }
 
+function arrive(run: OpenRecording): Player {
+  return { ...START, ...arriveAtRecording(run) };
+}
+
 /** Lays out the diagram of a window that is 1440 pixels wide. */
 function draw(run: OpenRecording, state: Player, height = 600): Scene {
   const { trace, spans, verdicts } = state.excerpt ?? run;
@@ -64,7 +68,7 @@ describe('a history with two failing keys', () => {
     violate('key-b', ['b839', 'e841'], { culprit: 'b841', title: 'Key b is not linearizable' }),
     violate('key-a', ['b1298', 'e1300'], { culprit: 'b1300' }),
   ]);
-  const opened = arriveAtRecording(run);
+  const opened = arrive(run);
 
   it('opens at the culprit, after a dozen labelled operations on its key', () => {
     const scene = draw(run, opened);
@@ -128,7 +132,7 @@ it('shows a witness alone if its events are far apart, with its lost message', (
     { at: 200_200, kind: 'deliver', node: 'n2', cause: 'other' },
   ];
   const run = open(events, [violate('no-loss', ['b10', 'lost', 'e390'], { culprit: 'b390' })]);
-  const scene = draw(run, arriveAtRecording(run));
+  const scene = draw(run, arrive(run));
   expect(listLabels(scene)).toEqual(['w 10', 'w 390']);
   expect(scene.arrows.map(({ end }) => end)).toEqual(['lost']);
   expect(scene.dots.flatMap((dot) => dot.events).map(run.trace.at)).not.toContain(200_100);
@@ -146,20 +150,20 @@ it('draws the messages of the operations among too many others', () => {
     [],
     nodes,
   );
-  const { arrows } = draw(run, arriveAtRecording(run));
+  const { arrows } = draw(run, arrive(run));
   expect(arrows.length).toBeLessThan(450);
   expect(arrows.map(({ sent }) => run.trace.type(sent))).toContain('write');
 });
 
 it('takes the witness’s last operation as the culprit if the file names none', () => {
   const run = open(listOperations(40), [violate('old', ['e28', 'e30'])]);
-  expect(arriveAtRecording(run).selected).toBe(2 * 30);
+  expect(arrive(run).selected).toBe(2 * 30);
 });
 
 it('opens a short history whole, and a long one on its labelled start', () => {
-  expect(arriveAtRecording(open(listOperations(4))).view).toBeNull();
+  expect(arrive(open(listOperations(4))).view).toBeNull();
   const run = open(listOperations(400));
-  const labels = listLabels(draw(run, arriveAtRecording(run)));
+  const labels = listLabels(draw(run, arrive(run)));
   expect(labels.length).toBeGreaterThan(11);
   expect(labels).toEqual(labels.map((_, n) => `${'ab'[n % 2]}: w ${n}`));
 });

@@ -1,12 +1,12 @@
-/** The culprit of the open verdict: a frame around its bar, and a callout that names the failure. */
-import { drawLabel, fillBox, fillPath, strokeBox, type Brush } from '../../../canvas/brush.ts';
-import { boxAround, type Box, type Label, type Point } from '../../../canvas/geometry.ts';
-import { textWidth } from '../../../canvas/label-placer.ts';
-import type { Palette } from '../../../canvas/palette.ts';
-import { formatMarkLabel } from '../../../text/claim-text.ts';
-import { shorten } from '../../../text/recorded-sentences.ts';
-import type { Drawing } from '../../plot/drawing.ts';
-import { getBars } from '../bars.ts';
+/** The culprit of the open verdict: a frame around its bar, and a callout with the verdict. */
+import { drawLabel, fillBox, fillPath, strokeBox, type Brush } from '../../canvas/brush.ts';
+import { boxAround, type Box, type Label, type Point } from '../../canvas/geometry.ts';
+import { textWidth } from '../../canvas/label-placer.ts';
+import type { Palette } from '../../canvas/palette.ts';
+import { formatMarkLabel } from '../../text/claim-text.ts';
+import { shorten } from '../../text/recorded-sentences.ts';
+import type { Drawing } from '../plot/drawing.ts';
+import { getBars } from './bars.ts';
 
 export interface CulpritMark {
   readonly frame: Box;

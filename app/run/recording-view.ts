@@ -1,18 +1,36 @@
 /** The view that a recording opens with: its failure, or else a readable start. */
-import { getContent, hasLogicalTime, STEP } from '../../../sim-core/trace/annotations.ts';
-import type { Operation } from '../../../sim-core/trace/spans.ts';
-import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { hasOwnStoryScale } from '../../axis/story.ts';
-import { getTimeScale } from '../../axis/time-scale.ts';
-import { clamp, isWhole, type TimeView } from '../../axis/view.ts';
-import { listKeys } from '../../figure/bar-labels.ts';
-import { createExcerpt, type Excerpt, type Filter } from '../../figure/recording/excerpt.ts';
-import { isPhone } from '../../page/phone.ts';
-import { arrangeAround, type Arrangement } from '../../run/arrangement.ts';
-import type { OpenRecording } from '../../run/open-run.ts';
-import type { DisplayVerdict } from '../../text/tone.ts';
-import { arriveByLink, getViewEnd } from '../arrive.ts';
-import { findViewOf, START, type Player, type PlayerChange } from '../player.ts';
+import { getContent, hasLogicalTime, STEP } from '../../sim-core/trace/annotations.ts';
+import type { Operation } from '../../sim-core/trace/spans.ts';
+import type { Trace } from '../../sim-core/trace/trace.ts';
+import type { Axis } from '../axis/axis.ts';
+import { hasOwnStoryScale } from '../axis/story.ts';
+import { getTimeScale } from '../axis/time-scale.ts';
+import { clamp, getViewEnd, isWhole, type TimeView } from '../axis/view.ts';
+import { listKeys } from '../figure/bar-labels.ts';
+import { createExcerpt, type Excerpt, type Filter } from '../figure/recording/excerpt.ts';
+import { isPhone } from '../page/phone.ts';
+import { arrangeAround, type Arrangement } from './arrangement.ts';
+import type { OpenRecording } from './open-run.ts';
+import type { DisplayVerdict } from '../text/tone.ts';
+import { findStoryView, getOpeningAxis, revealEvents } from './story-view.ts';
+
+/** The fields of the view state (`session/player.ts`) that these functions choose. */
+interface RecordingView {
+  readonly axis: Axis;
+  readonly view: TimeView | null;
+  readonly at: number;
+  readonly excerpt?: Excerpt | null;
+  readonly lanes?: Arrangement | null;
+  readonly claim?: string | null;
+  readonly order?: number;
+  readonly selected?: number | null;
+  readonly stepped?: number | null;
+  readonly causes?: readonly number[];
+  readonly isInspecting?: boolean;
+  readonly playing?: boolean;
+}
+
+type ViewChange = (before: RecordingView) => RecordingView;
 
 /** Pixels after the end of the culprit, and before the start of the run. */
 const MARGIN = { after: 36, before: 12 } as const;
@@ -25,25 +43,29 @@ const LOG_START = { steps: 16, entries: 40, onPhone: 0.4, whole: 1.25 } as const
 /** More servers may not fit on the screen, so those of the witness go first. */
 const MAX_SERVERS_IN_ORDER = 8;
 
-export function arriveAtRecording(run: OpenRecording): Player {
+export function arriveAtRecording(run: OpenRecording): RecordingView {
   const failure = run.verdicts.find(({ culprit }) => culprit !== undefined);
-  const start = openAtStart(run);
-  if (failure) return { ...start, ...showFailure(run, failure)(start) };
-  return { ...start, at: getViewEnd(start.view, run.trace) };
+  const { axis, view } = findStart(run);
+  const start = { axis, view, at: getViewEnd(view, run.trace) };
+  return failure ? showFailure(run, failure)(start) : start;
 }
 
 /** Opens a verdict at its culprit, with the culprit's key and the operations just before it. */
-export function showFailure(run: OpenRecording, verdict: DisplayVerdict): PlayerChange {
-  return (before) => {
+export function showFailure(run: OpenRecording, verdict: DisplayVerdict): ViewChange {
+  return ({ axis, view: shown }) => {
     const { claim, witness, culprit = 0 } = verdict;
     if (hasOwnStoryScale(run.trace)) return frameFailure(run, verdict, chooseExcerpt(run, verdict));
-    const view = findViewOf([...witness, culprit], run.trace, before);
-    return { ...selectCulprit(run, verdict), claim, view };
+    const view = revealEvents(run.trace, [...witness, culprit], {
+      view: shown,
+      axis,
+      isNarrow: isPhone(),
+    });
+    return { ...selectCulprit(run, verdict), claim, axis, view };
   };
 }
 
 /** Changes the filter. If a verdict is about the new excerpt, the view goes to its culprit. */
-export function setFilter(run: OpenRecording, filter: Filter | null): PlayerChange {
+export function setFilter(run: OpenRecording, filter: Filter | null): ViewChange {
   return (before) => {
     const excerpt = filter && createExcerpt(run, filter);
     const failure = run.verdicts.find((verdict) => {
@@ -60,12 +82,14 @@ export function setFilter(run: OpenRecording, filter: Filter | null): PlayerChan
   };
 }
 
-function openAtStart(run: OpenRecording): Player {
+function findStart(run: OpenRecording): Pick<RecordingView, 'axis' | 'view'> {
   const { trace } = run;
-  if (hasOwnStoryScale(trace)) return { ...START, axis: 'story', view: frame(trace, 0) };
+  if (hasOwnStoryScale(trace)) return { axis: 'story', view: frame(trace, 0) };
   const content = getContent(trace.data);
-  if (content === 'log') return { ...START, view: findLogStart(trace) };
-  return content === 'spans' ? START : arriveByLink(run, {}, true).player;
+  if (content === 'log') return { axis: 'physical', view: findLogStart(trace) };
+  if (content === 'spans') return { axis: 'physical', view: null };
+  const axis = getOpeningAxis(run);
+  return { axis, view: findStoryView(run, axis) };
 }
 
 function findLogStart(trace: Trace): TimeView | null {
@@ -102,7 +126,7 @@ function frameFailure(
   run: OpenRecording,
   verdict: DisplayVerdict,
   excerpt: Excerpt | null,
-): Partial<Player> {
+): RecordingView {
   const { claim, witness, culprit = 0 } = verdict;
   const { trace, spans } = excerpt ?? run;
   const { position } = getTimeScale(trace, 'story');
@@ -115,7 +139,10 @@ function frameFailure(
 }
 
 /** The playhead goes to the culprit's end, at which the failure is known. */
-function selectCulprit(run: OpenRecording, verdict: DisplayVerdict): Partial<Player> {
+function selectCulprit(
+  run: OpenRecording,
+  verdict: DisplayVerdict,
+): Omit<RecordingView, 'axis' | 'view'> {
   const stepped = findLastEvent(run, verdict);
   const selection = { selected: verdict.culprit ?? null, isInspecting: true, causes: [], order: 0 };
   return { ...selection, stepped, at: run.trace.at(stepped), playing: false };

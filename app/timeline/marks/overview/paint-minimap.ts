@@ -2,16 +2,23 @@
  * Minimap painter. The background does not change on pan or zoom, so the page keeps it on a
  * separate canvas. The visible range and the verdicts are painted over it.
  */
-import { fillBox, fillPath, hatch, strokeBox, strokePath, type Brush } from '../../canvas/brush.ts';
-import { line } from '../../canvas/geometry.ts';
-import { toneColor, type Palette } from '../../canvas/palette.ts';
+import {
+  fillBox,
+  fillPath,
+  hatch,
+  strokeBox,
+  strokePath,
+  type Brush,
+} from '../../../canvas/brush.ts';
+import { line } from '../../../canvas/geometry.ts';
+import { toneColor, type Palette } from '../../../canvas/palette.ts';
 import {
   COLUMN_WIDTH,
   type MinimapFault,
   type MinimapBackground,
   type MinimapMark,
-} from '../plot/footer.ts';
-import { paintTroubles } from './recording/overview.ts';
+} from '../../plot/footer.ts';
+import { paintTroubles } from './overview.ts';
 
 export function paintMinimapBackground(
   brush: Brush,
