@@ -53,7 +53,7 @@ export function formatRecordedCall(
 /** Formats the value of an `end`. Returns null if it has none, which differs from a read of nil. */
 export function formatRecordedResult({ data }: DisplayEvent): string | null {
   const { value } = getFields(data);
-  return value === undefined ? null : formatValue(value ?? 'nil') || '""';
+  return value === undefined ? null : formatRawValue(value ?? 'nil') || '""';
 }
 
 /** Cuts a text to one line of at most `limit` characters. */
@@ -66,7 +66,13 @@ export function shorten(text: string, limit = MAX_VALUE_LENGTH): string {
 /** Formats a record's fields, including those that are null: "key 2, value null". */
 export function formatRawFields(data: Json): string {
   const fields = Object.entries(getFields(data));
-  return fields.map(([name, value]) => `${name} ${formatValue(value)}`).join(', ');
+  return fields.map(([name, value]) => `${name} ${formatRawValue(value)}`).join(', ');
+}
+
+/** Returns a string unchanged, and anything else as JSON with spaces, at which a line can break. */
+export function formatRawValue(value: Json): string {
+  if (typeof value !== 'object') return String(value);
+  return JSON.stringify(value, null, 1).replace(/(,?)\n */g, (_, comma) => (comma ? ', ' : ''));
 }
 
 function describeCall(event: DisplayEvent, limit: number): string {

@@ -15,9 +15,14 @@ export function listSpanSources({ data: { annotations } }: Trace, span: number):
   return [...new Set(sources)].filter((source) => source >= 0);
 }
 
-/** Maps each span to its children and to the spans that link to it. O(events). */
+const targetCache = new WeakMap<Trace, ReadonlyMap<number, readonly number[]>>();
+
+/** Maps each span to its children and to the spans that link to it. O(events), once per trace. */
 export function mapSpanTargets(trace: Trace): ReadonlyMap<number, readonly number[]> {
+  const cached = targetCache.get(trace);
+  if (cached) return cached;
   const targets = new Map<number, number[]>();
+  targetCache.set(trace, targets);
   for (let span = 0; span < trace.length; span++) {
     if (trace.kind(span) !== 'begin') continue;
     for (const source of listSpanSources(trace, span)) {

@@ -11,7 +11,7 @@ import { computeHighlights } from '../../run/highlights.ts';
 import { openRecording } from '../../run/open-recording.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { goTo, START } from '../../session/player.ts';
-import { hasTopology, listTabs, tabTitle } from '../../session/tabs.ts';
+import { hasNodeStates, hasTopology, listTabs, tabTitle } from '../../session/tabs.ts';
 import { describeVerdict, formatMarkLabel, labelVerdict } from '../../text/claim-text.ts';
 import { shorten } from '../../text/recorded-sentences.ts';
 import { describeEvent, describeTimedEvent } from '../../text/sentences.ts';
@@ -19,6 +19,7 @@ import { listReasons } from '../../trace-index/causes.ts';
 import { parseQuery } from '../tables/query.ts';
 import { startSearch, validateQuery } from '../tables/search.ts';
 import { getRecordedDetails } from './about/recorded-rows.ts';
+import { getNodeCaption } from '../topology/node-text.ts';
 
 describe('a history with logical time', () => {
   const values = Array.from({ length: 878 }, (_, index) => 1000 + index);
@@ -45,7 +46,7 @@ describe('a history with logical time', () => {
   it('shows steps, and no durations', () => {
     expect(describeTimedEvent(run.trace.event(1))).toBe('step 1, p5’s write on key 2 failed');
     expect(listRows(run, 1)).toEqual([
-      ...['name: write', 'caller: p5', 'key: 2', 'arguments: value {"op":"x"}'],
+      ...['name: write', 'caller: p5', 'key: 2', 'arguments: value {"op": "x"}'],
       ...['invoked: step 0 → 0', 'failed: step 1 → 1'],
     ]);
     expect(transcript(run.trace)).toMatch(/^ +step 0 {2}p5 {2}\[ write key 2 /);
@@ -56,7 +57,7 @@ describe('a history with logical time', () => {
 
   it('cuts a long value in the sentence, but shows and searches all of it', () => {
     expect(describeEvent(run.trace.event(3))).toMatch(/^p5’s read on key 2 returned .{79}…$/);
-    expect(listRows(run, 3)).toContain(`returned: ${JSON.stringify(values)}`);
+    expect(listRows(run, 3)).toContain(`returned: [${values.join(', ')}]`);
     expect(search(run, '1877')).toEqual([3]);
   });
 
@@ -217,6 +218,11 @@ it('follows causes, guesses and lanes back to the first event', () => {
   expect(describeEvent(run.trace.event(1))).toBe('n1 sent a (value null) to n2');
   expect(search(run, 'kind=lose "term 7"')).toEqual([4]);
   expect(listRows(run, 4).slice(-2)).toEqual(['lost: never received → 4', 'why: partition']);
+});
+
+it('does not call a node without states “not started”', () => {
+  const { momentAt, trace } = open('messages', [{ at: 0, kind: 'note', node: 'n1', data: 'a' }]);
+  expect(getNodeCaption(momentAt(0), 0, {}, hasNodeStates(trace)).state).toBe('up');
 });
 
 it('explains the end of an operation by its reply first', () => {

@@ -18,6 +18,7 @@ import { moveNode, getArrangementKey } from './arrangement.ts';
 import { getQueueMarks } from './queues.ts';
 import type { Stage, TimerMark } from './scene.ts';
 import { useLongPress } from './use-long-press.ts';
+import { hasNodeStates } from '../../session/tabs.ts';
 import styles from './topology.module.css';
 import type { ClientPoint } from '../../timeline/props.ts';
 
@@ -33,7 +34,9 @@ export function Nodes({ run, world, timers, selected }: NodesProps) {
   const { trace } = run;
   const words = useMemo(
     () =>
-      trace.nodes.map((_, lane) => getNodeCaption(moment, lane, trace.data.guide?.words?.states)),
+      trace.nodes.map((_, lane) =>
+        getNodeCaption(moment, lane, trace.data.guide?.words?.states, hasNodeStates(trace)),
+      ),
     [trace, moment],
   );
   const selectedLane = selected !== null && selected < trace.length ? trace.lane(selected) : -1;

@@ -26,8 +26,16 @@ export interface NodeCaption {
 /** Node status, most serious first. */
 type NodeCondition = 'down' | 'paused' | 'blocked' | 'busy' | 'up';
 
-/** @param names display names of states */
-export function getNodeCaption(moment: Moment, lane: number, names: Names = {}): NodeCaption {
+/**
+ * @param names display names of states
+ * @param hasStates false for a recording without states, in which no state says that a node started
+ */
+export function getNodeCaption(
+  moment: Moment,
+  lane: number,
+  names: Names = {},
+  hasStates = true,
+): NodeCaption {
   const node = moment.nodes[lane];
   const condition = getCondition(moment, lane);
   const parts = node?.state?.parts ?? [];
@@ -35,11 +43,13 @@ export function getNodeCaption(moment: Moment, lane: number, names: Names = {}):
   const call = moment.operations.find((operation) => operation.lane === lane);
   return {
     term: findTerm(parts),
-    state: describeNodeState(
-      node,
-      machines.map((part) => applyDisplayName(part, names)),
-      condition,
-    ),
+    state: hasStates
+      ? describeNodeState(
+          node,
+          machines.map((part) => applyDisplayName(part, names)),
+          condition,
+        )
+      : condition,
     holds: call ? `${formatCall(call)} …` : formatStored(machines),
     condition,
     role: machines.map(({ value }) => value).find(isRole) ?? null,

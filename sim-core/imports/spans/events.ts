@@ -95,7 +95,8 @@ class EventWriter {
       line,
       moved: this.startOf(node) - node.start,
     };
-    if (error !== null) event.error = error || 'error';
+    // Without a duration, only the error says that the span failed.
+    if (error || (error !== null && duration === null)) event.error = error || 'error';
     const cause = this.add(event);
     if (!parent || parent.span.service === service || !isAnswered(node, parent)) return;
     // A client that ended first gave up or did not wait, unless only the skew makes it look so.

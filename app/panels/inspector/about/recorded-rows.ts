@@ -11,7 +11,7 @@ import {
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { OpenRecording } from '../../../run/open-run.ts';
 import { formatValue } from '../../../text/format-data.ts';
-import { shorten } from '../../../text/recorded-sentences.ts';
+import { formatRawValue, shorten } from '../../../text/recorded-sentences.ts';
 import { describeEvent } from '../../../text/sentences.ts';
 import { formatTraceTime, getKnownDuration } from '../../../text/trace-time.ts';
 import { getEventDetails, row, type DetailGroup, type DetailRow } from './rows.ts';
@@ -98,7 +98,7 @@ function getFileRows(trace: Trace, event: number): readonly DetailRow[] {
   return [
     ...(shorten(text) === text ? [] : [row('text', text)]),
     ...Object.entries({ ...inherited, ...details }).map(([name, value]) =>
-      row(name, formatValue(value)),
+      row(name, formatRawValue(value)),
     ),
   ];
 }
