@@ -86,7 +86,8 @@ function describeCall(event: DisplayEvent, limit: number): string {
   if (isSpan) return `${node}’s ${call} ${why === 'ok' ? 'ends' : 'has no recorded end'}`;
   if (why !== 'ok') return `${node}’s ${call} has an unknown outcome${reason}`;
   const result = formatRecordedResult(event);
-  return `${node}’s ${call} ${result === null ? 'succeeded' : `returned ${shorten(result, limit)}`}`;
+  if (result === null) return `${node}’s ${call} succeeded`;
+  return `${node}’s ${call} returned ${shorten(result, limit)}`;
 }
 
 function bracket(text: string): string {

@@ -16,7 +16,7 @@ import { Orders } from './Orders.tsx';
 import { describeEvent } from '../../text/sentences.ts';
 import { showVerdict } from '../../session/navigate.ts';
 import { formatStep } from '../../text/trace-time.ts';
-import { LongList, LongText } from './Expandable.tsx';
+import { LongList, LongText } from './about/Expandable.tsx';
 import type { DisplayVerdict } from '../../text/tone.ts';
 import styles from './inspector.module.css';
 import controls from '../../style/controls.module.css';

@@ -8,7 +8,7 @@ import { diffValues } from '../../../trace-index/difference.ts';
 import { Tree } from '../context/Tree.tsx';
 import { Fold } from '../../../controls/Fold.tsx';
 import { getFields, getFormatter, joinUnits } from '../../../text/format-data.ts';
-import { LongList, LongText } from '../Expandable.tsx';
+import { LongList, LongText } from './Expandable.tsx';
 import { getRecordedDetails } from './recorded-rows.ts';
 import type { DetailGroup, DetailRow } from './rows.ts';
 import styles from './about.module.css';
