@@ -56,6 +56,7 @@ export function indexIntervals(starts: Float64Array, ends: Float64Array): Interv
     ends,
     count,
     longest(window, limit) {
+      if (limit === 0) return [];
       const overlapCount = count(window.from, window.until);
       if (overlapCount <= limit) return findOverlapping(data, window);
       if (overlapCount * SPARSE_RATIO < starts.length)

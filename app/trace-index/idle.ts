@@ -41,8 +41,8 @@ const FIRED = EVENT_KINDS.indexOf('timerFired');
 export function findIdle(trace: Trace, { messages }: Spans): IdleFlags {
   const { length } = trace;
   const { kind, cause, states } = trace.data;
-  // Nobody has said which messages of a user's protocol are routine.
-  if (trace.data.guide?.words?.isLiteral)
+  // Nobody has said which messages of a user's protocol, or between spans, are routine.
+  if (trace.data.guide?.words?.isLiteral || trace.data.annotations?.content === 'spans')
     return { events: new Uint8Array(length), messages: new Uint8Array(messages.length) };
   const repeats = findRepeats(trace, messages);
   const matters = new Uint8Array(length);

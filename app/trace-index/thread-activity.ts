@@ -59,7 +59,8 @@ function computeThreadActivity({ trace, spans }: TraceIndex): ThreadActivity {
     const name = names[state];
     return { ...getTimes(trace, one), state: name ?? state, isNamed: name !== undefined };
   });
-  const waits = findWaits(trace, spans);
+  // A service is not one thread, so it has no inbox.
+  const waits = trace.data.annotations?.content === 'spans' ? [] : findWaits(trace, spans);
   return {
     busy: works,
     blocks,

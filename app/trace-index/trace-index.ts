@@ -116,7 +116,9 @@ function buildTraceIndex(trace: Trace, spans: Spans): TraceIndex {
     trackByPlace: found.trackByPlace,
     messages: messageIndex,
     idle,
-    significant: filterIntervals(messageIndex, (number) => idle.messages[number] === 0),
+    significant: idle.messages.includes(1)
+      ? filterIntervals(messageIndex, (number) => idle.messages[number] === 0)
+      : messageIndex,
     replies: flagReplies(trace, spans),
     quiet: flagQuiet(trace, spans),
     spanByEvent: mapEventsToSpans(trace, spans),
@@ -214,7 +216,8 @@ function assignRows(
   getGroup: (operation: Operation) => number,
 ): Uint8Array {
   const free = new Map<number, number[]>();
-  return Uint8Array.from(operations, (operation) => {
+  return new Uint8Array(operations.length).map((_, number) => {
+    const operation = operations[number]!;
     const { begun, ended } = operation;
     const ends = free.get(getGroup(operation)) ?? [];
     free.set(getGroup(operation), ends);

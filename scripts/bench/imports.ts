@@ -106,13 +106,13 @@ async function timePan(page: Page): Promise<number> {
   };
   await page.locator(DIAGRAM).hover();
   await page.keyboard.down('Control');
-  await page.mouse.wheel(0, -200);
+  await page.mouse.wheel(0, -2000);
   await page.keyboard.up('Control');
   await page.locator('body[data-idle]').waitFor();
   await page.mouse.down();
   const started = await readSeconds();
   for (let frame = 0; frame < PAN_FRAMES; frame++) {
-    await page.mouse.move(730 + 10 * frame, 450);
+    await page.mouse.move(730 + 3 * frame, 450);
     await page.evaluate(() => new Promise(requestAnimationFrame));
   }
   return (1000 * ((await readSeconds()) - started)) / PAN_FRAMES;

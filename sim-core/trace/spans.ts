@@ -90,7 +90,8 @@ class SpanReader {
   /** Copies in flight, keyed by send event and copy number. */
   private readonly inFlight = new Map<number | string, Open<MessageSpan>>();
   private readonly operations: Open<Operation>[] = [];
-  private readonly open = new Map<string, Open<Operation>>();
+  /** Operations that have not ended, by node and sequence number. */
+  private readonly open = new Map<NodeId, Map<number, Open<Operation>>>();
   private readonly partitions: Open<PartitionSpan>[] = [];
   private standing: Open<PartitionSpan>[] = [];
   private readonly timers: Open<TimerSpan>[] = [];
@@ -188,18 +189,19 @@ class SpanReader {
       error: '',
     };
     this.operations.push(operation);
-    this.open.set(`${event.node}#${event.n}`, operation);
+    const open = this.open.get(event.node) ?? new Map<number, Open<Operation>>();
+    this.open.set(event.node, open.set(event.n, operation));
   }
 
   private end(event: TraceEvent): void {
-    const operation = this.open.get(`${event.node}#${event.n}`);
+    const operation = this.open.get(event.node)?.get(event.n);
     if (!operation) return;
     const { value, error } = event.data as { value?: Json; error?: string };
     operation.ended = event.index;
     operation.outcome = event.why as OperationOutcome;
     operation.value = value ?? null;
     operation.error = error ?? '';
-    this.open.delete(`${event.node}#${event.n}`);
+    this.open.get(event.node)?.delete(event.n);
   }
 
   private startPartition(index: number): void {

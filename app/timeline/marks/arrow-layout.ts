@@ -13,6 +13,7 @@ import { getEmphasis, type Drawing } from '../plot/drawing.ts';
 import { getFocus } from '../plot/focus.ts';
 import { computeArrowPath, type ArrowPath } from './arrow-path.ts';
 import { stopAtSteps } from './steps.ts';
+import { getSpanRows } from './spans/span-rows.ts';
 
 export interface ArrowMark extends ArrowPath {
   /** Index of the message, or -1 for a call between threads. */
@@ -107,7 +108,9 @@ function layOutMessages(drawing: Drawing): { arrows: ArrowMark[]; total: number 
     getBackground(traceIndex, drawing.options)?.significant ?? traceIndex.significant;
   const candidates = hidesBackground ? significant : traceIndex.messages;
   const total = candidates.count(from, until);
-  const limit = total > DENSE_THRESHOLD ? MAX_DENSE_ARROWS : MAX_ARROWS;
+  const most = total > DENSE_THRESHOLD ? MAX_DENSE_ARROWS : MAX_ARROWS;
+  // The longest calls between spans would look like the only calls.
+  const limit = total > most && getSpanRows(drawing) ? 0 : most;
   const { starts, ends } = traceIndex.messages;
   const required = [...marked, ...request, ...key]
     .map((event) => traceIndex.spanByEvent[event] ?? -1)

@@ -88,6 +88,7 @@ export function nestSpans(
 }
 
 function packChildren(block: Block): void {
+  if (block.children.length === 0) return;
   const freeFrom: number[] = [];
   for (const child of block.children) {
     let top = 0;

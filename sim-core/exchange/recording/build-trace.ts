@@ -35,15 +35,20 @@ export function buildTrace({ nodes, log, order, ends }: OrderedLog): BuiltTrace 
   const writer = new Writer(nodes);
   const positions = new Int32Array(events.length);
   /** `send` and `begin` events, from which later events inherit fields. */
-  const sources = new Map<number, TraceEvent>();
+  const sources = Array.from<TraceEvent | undefined>({ length: events.length });
   for (let index = 0; index < order.length; index++) {
     const number = order[index] ?? 0;
     const from = causes[number] ?? -1;
     const at = (times[number] ?? 0) as Instant;
     const cause = from < 0 ? -1 : (positions[from] ?? -1);
-    const event = writer.add(events[number] ?? {}, { index, at, cause, source: sources.get(from) });
+    const event = writer.add(events[number] ?? {}, {
+      index,
+      at,
+      cause,
+      source: from < 0 ? undefined : sources[from],
+    });
     if (typeof event === 'string') return { event: number, problem: event };
-    if (event.kind === 'send' || event.kind === 'begin') sources.set(number, event);
+    if (event.kind === 'send' || event.kind === 'begin') sources[number] = event;
     positions[number] = index;
   }
   const last = times[order[order.length - 1] ?? 0] ?? 0;

@@ -30,8 +30,7 @@ export class Defaults {
   /** `begin` events by node and part, up to the last operation that has not ended. */
   private readonly begun = new Map<string, TraceEvent[]>();
   private readonly ended = new Set<number>();
-  /** Next sequence number, by counter key. */
-  private readonly counts = new Map<string, number>();
+  private readonly counters: Counter = { next: 0 };
   /** Number of operations that ended with an unknown outcome, by node. */
   private readonly unknown = new Map<string, number>();
 
@@ -59,7 +58,7 @@ export class Defaults {
 
   /** Returns the event's sequence number among events with the same counter key, from 0. */
   getSequenceNumber(event: CountedFields, source: TraceEvent | null): number {
-    return source?.n ?? this.counts.get(getCounterKey(event)) ?? 0;
+    return source?.n ?? this.findCounter(event)?.next ?? 0;
   }
 
   /** Returns the process number, which increases after each operation with an unknown outcome. */
@@ -76,12 +75,23 @@ export class Defaults {
   /** Records a completed event. */
   record(event: TraceEvent, source: TraceEvent | null): void {
     const { kind, node, why, n } = event;
-    const counterKey = getCounterKey(event);
-    if (counterKey !== '') this.counts.set(counterKey, n + 1);
+    const counter = this.findCounter(event);
+    if (counter) counter.next = n + 1;
     if (kind === 'begin') this.begin(event);
     if (kind !== 'end') return;
     if (why === 'info') this.unknown.set(node, this.getProcess(node) + 1);
     if (source) this.ended.add(source.index);
+  }
+
+  /** Returns null if the event is not numbered. */
+  private findCounter(event: CountedFields): Counter | null {
+    const key = getCounterKey(event);
+    let counter = this.counters;
+    for (const name of key) {
+      const inner = (counter.inner ??= new Map<string, Counter>());
+      counter = inner.get(name) ?? inner.set(name, { next: 0 }).get(name)!;
+    }
+    return key.length > 0 ? counter : null;
   }
 
   private begin(event: TraceEvent): void {
@@ -94,17 +104,23 @@ export class Defaults {
 
 type CountedFields = Pick<TraceEvent, 'kind' | 'node' | 'part' | 'peer' | 'peerPart' | 'type'>;
 
-/** Returns the key of the counter that numbers this event, or '' if the event is not numbered. */
-function getCounterKey({ kind, node, part, peer, peerPart, type }: CountedFields): string {
+/** A tree of counters. Walking it is much faster than hashing a concatenated key for each event. */
+interface Counter {
+  next: number;
+  inner?: Map<string, Counter>;
+}
+
+/** Returns the key of the counter that numbers this event. It is empty if there is none. */
+function getCounterKey({ kind, node, part, peer, peerPart, type }: CountedFields): string[] {
   switch (kind) {
     case 'send':
-      return `send ${formatLocation(node, formatLocation(peer, type))}`;
+      return [kind, node, peer, type];
     case 'begin':
-      return `begin ${node}`;
+      return [kind, node];
     case 'timerSet':
     case 'take':
-      return `${kind} ${formatLocation(node, part)}/${peerPart}/${type}`;
+      return [kind, `${formatLocation(node, part)}/${peerPart}/${type}`];
     default:
-      return '';
+      return [];
   }
 }

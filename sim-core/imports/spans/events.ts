@@ -2,6 +2,7 @@
  * Conversion of span trees to a draft's events. The trees are walked depth first, so that
  * simultaneous events are in causal order: a call, its delivery, the callee's span, the reply.
  */
+import type { Fields } from '../../base/fields.ts';
 import type { DraftEvent } from '../draft.ts';
 import type { SpanNode } from './forest.ts';
 
@@ -29,6 +30,9 @@ export function getSpanName({ span }: SpanNode): string {
   return span.name || '(unnamed)';
 }
 
+/** After this many copies of attributes, only the first span of a process gets its attributes. */
+const MAX_REPEATED = 10_000;
+
 type OpenEvent = { -readonly [Field in keyof DraftEvent]: DraftEvent[Field] };
 
 class EventWriter {
@@ -38,6 +42,9 @@ class EventWriter {
   /** The spans that have links. A link may name a span that is written later. */
   private readonly linking: SpanNode[] = [];
   private impossible = 0;
+  /** The processes whose attributes a span has got. */
+  private readonly described = new Set<Fields>();
+  private repeated = 0;
 
   constructor(private readonly correctsSkew: boolean) {}
 
@@ -57,7 +64,7 @@ class EventWriter {
       trace: span.trace,
       line,
       moved,
-      details: span.attributes,
+      details: this.getDetails(node),
     };
     const index = this.add(event);
     this.begins.set(node, index);
@@ -117,6 +124,19 @@ class EventWriter {
         if (link.span.service !== node.span.service) this.call(link, node);
     }
     return { events, impossible: this.impossible };
+  }
+
+  /** The outermost spans of a service also get their process's attributes. */
+  private getDetails({ span, parent }: SpanNode): Fields {
+    const { attributes, resource, service } = span;
+    if (!resource || parent?.span.service === service) return attributes;
+    if (this.described.has(resource)) {
+      if (this.repeated > MAX_REPEATED) return attributes;
+      this.repeated += Object.keys(resource).length;
+    }
+    this.described.add(resource);
+    // The span's own attributes come first, and also win over the process's.
+    return { ...attributes, ...resource, ...attributes };
   }
 
   /** Writes the message that starts a span. Returns its delivery, unless it is impossible. */

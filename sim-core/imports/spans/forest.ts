@@ -146,8 +146,9 @@ function findHalf(index: Index, { span }: SpanNode): SpanNode | null {
 
 /** Makes one span of each cycle of parents a root. */
 function breakCycles(nodes: readonly SpanNode[], lines: number[]): void {
+  // Every cycle has a span that does not begin after its parent.
   const visitors = new Map<SpanNode, SpanNode>();
-  for (const first of nodes) {
+  for (const first of nodes.filter(({ start, parent }) => parent && parent.start >= start)) {
     let node: SpanNode | null = first;
     for (; node && !visitors.has(node); node = node.parent) visitors.set(node, first);
     if (!node || visitors.get(node) !== first) continue;
@@ -156,20 +157,15 @@ function breakCycles(nodes: readonly SpanNode[], lines: number[]): void {
   }
 }
 
-/**
- * Completes a span's attributes in place, because copying them is slow. The
- * process's attributes are long, so only the outermost span in a service gets them.
- */
+/** Completes a span's attributes in place, because copying them is slow. */
 function addDetails({ span, parent }: SpanNode): void {
-  const { attributes, resource, links, events } = span;
+  const { attributes, links, events } = span;
   attributes['span id'] = span.id;
   if (span.parentId && !parent) attributes['missing parent'] = span.parentId;
   if (links.length > 0)
     attributes['span links'] = links.map(({ trace, id }) => `${id} in trace ${trace}`);
   for (const event of events)
     if (event.at === null) attributes[`event ${event.name}`] = event.attributes;
-  if (parent?.span.service === span.service) return;
-  for (const name in resource) attributes[name] ??= resource[name]!;
 }
 
 function buildTrace(id: string, byStart: readonly SpanNode[]): SpanTrace {

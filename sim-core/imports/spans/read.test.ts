@@ -108,6 +108,14 @@ describe('OTLP', () => {
     expect(listMessages(convert('otlp', text, { part: '1' }).draft)).toEqual([]);
   });
 
+  it('does not copy a large resource to every span', () => {
+    const attributes = Array.from({ length: 3000 }, (_, n) => ({ key: `k${n}`, value: {} }));
+    const spans = Array.from({ length: 50 }, (_, n) => ({ ...client, spanId: `${n + 1}` }));
+    const text = JSON.stringify({ batches: [{ ...batch('a', spans), resource: { attributes } }] });
+    const { events } = convert('otlp', text).draft;
+    expect(events.filter(({ details = {} }) => 'k0' in details)).toHaveLength(5);
+  });
+
   it('refuses a file with metrics only by name', () => {
     expect(() => convert('otlp', lines[1]!)).toThrow('has metrics but no spans');
   });

@@ -28,7 +28,7 @@ export interface Span extends SpanReference {
   /** Each span has its own object, which becomes its details. */
   readonly attributes: { [name: string]: Json };
   /** The attributes of the process. */
-  readonly resource: Fields;
+  readonly resource: Fields | null;
   readonly events: readonly SpanEvent[];
 }
 

@@ -26,8 +26,12 @@ function readSpan({ value, line }: JsonEntry): Span {
     isShared: value.shared === true,
     links: [],
     line,
-    resource: readEndpoint('local', value.localEndpoint),
-    attributes: { ...tags, ...readEndpoint('remote', value.remoteEndpoint) },
+    resource: null,
+    attributes: {
+      ...tags,
+      ...readEndpoint('local', value.localEndpoint),
+      ...readEndpoint('remote', value.remoteEndpoint),
+    },
     events: toRecords(value.annotations).map(({ timestamp, value: text }) => {
       return { at: toMicros(timestamp) || null, name: toText(text), attributes: {} };
     }),
