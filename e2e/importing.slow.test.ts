@@ -1,4 +1,4 @@
-/** The way in for other tools' files: drops, pickers, the summary's choices, progress and errors. */
+/** The way in for other tools' files: drops, pickers, the user's choices, progress and errors. */
 import { expect, type Page } from '@playwright/test';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';

@@ -179,7 +179,7 @@ describe('a stretch of time', () => {
     return computeSpans(trace).operations.map((one) => trace.at(one.ended) - trace.at(one.begun));
   };
 
-  it('is chosen around the culprit of a history that is too long, with the faults that last', () => {
+  it('is chosen around the culprit of too long a history, with the faults that last', () => {
     const { recording, choices } = open(files);
     const trace = openTrace(recording.trace);
     expect(choices.stretch).toMatchObject({ total: 9001e6 });

@@ -45,7 +45,8 @@ export function selectStretch(draft: Draft, options: ImportOptions): Result<Stre
   const { kept, tooLong } = cutDraft(draft, { from: origin + from, until: origin + until });
   if (from > until || kept.events.length === 0) {
     return err(
-      `The stretch from ${format(from)} to ${format(options.until ?? until)} has no events. The file ends at ${format(total)}.`,
+      `The stretch from ${format(from)} to ${format(options.until ?? until)} has no events. ` +
+        `The file ends at ${format(total)}.`,
     );
   }
   if (kept.events.length > MAX_EVENTS) {
@@ -53,7 +54,9 @@ export function selectStretch(draft: Draft, options: ImportOptions): Result<Stre
     return err(`The stretch ${range} has ${size}. The limit is ${formatNumber(MAX_EVENTS)}.`);
   }
   const begins = findFirstTime(kept.events);
-  const shown = `Only the stretch ${range} of ${format(total)} is shown, and its times count from ${format(begins - origin)}.`;
+  const shown =
+    `Only the stretch ${range} of ${format(total)} is shown, ` +
+    `and its times count from ${format(begins - origin)}.`;
   const omitted = `It leaves out ${count(tooLong, 'operation')} that lasted too long to draw.`;
   const summary = [draft.summary, shown, ...(tooLong > 0 ? [omitted] : [])].join(' ');
   return ok({ draft: { ...kept, summary }, begins, choice: { from, until, total } });

@@ -1,5 +1,5 @@
 /** Reading of input files: size limits, gzip and text encodings. */
-import { Gunzip } from 'fflate';
+import { Gunzip, strFromU8 } from 'fflate';
 import { detectBomEncoding } from '../base/encoding.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import { concatenate } from '../base/bytes.ts';
@@ -29,12 +29,19 @@ export function unpack(file: InputFile, room: number, report: ReportProgress): R
   return ok({ bytes: unzipped.bytes, isCut: unzipped.ending === 'cut' });
 }
 
-/** Node and all browsers have it, although it is not part of ECMAScript. */
-declare const TextDecoder: new (encoding: string) => { decode(bytes: Uint8Array): string };
-
 /** Drops a byte order mark. An invalid byte becomes U+FFFD, because logs often mix encodings. */
 export function decodeText(bytes: Uint8Array): string {
-  return new TextDecoder(bytes.length < 2 ? 'utf-8' : detectBomEncoding(bytes)).decode(bytes);
+  const encoding = bytes.length < 2 ? 'utf-8' : detectBomEncoding(bytes);
+  if (encoding === 'utf-8') return strFromU8(bytes);
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  const units = new Uint16Array(bytes.length >> 1).map((_, unit) => {
+    return view.getUint16(2 * unit, encoding === 'utf-16le');
+  });
+  let text = '';
+  for (let from = units[0] === 0xfeff ? 1 : 0; from < units.length; from += CHUNK_SIZE) {
+    text += String.fromCharCode(...units.subarray(from, from + CHUNK_SIZE));
+  }
+  return text;
 }
 
 export function isGzip(bytes: Uint8Array): boolean {

@@ -1,4 +1,4 @@
-/** Store for the files that the page is reading, and for those that the open recording came from. */
+/** Store for the files that the page is reading, and for those of the open recording. */
 import { createStore } from 'zustand/vanilla';
 import type { Choices, ImportOptions } from '../../../sim-core/imports/source.ts';
 import type { OpenRecording } from '../../run/open-run.ts';

@@ -1,6 +1,6 @@
 /**
- * The worker that reads recordings and other tools' files. It is separate from the page's worker, so
- * that the readers load on demand and the page can cancel them by terminating it.
+ * The worker that reads recordings and other tools' files. It is separate from the page's worker,
+ * so that the readers load on demand and the page can cancel them by terminating it.
  */
 import type { Result } from '../../../sim-core/base/result.ts';
 import { openFiles, type Imported, type OpenedFiles } from '../../../sim-core/imports/open.ts';
