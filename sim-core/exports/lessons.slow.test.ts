@@ -28,7 +28,7 @@ test.each(SCENARIOS.map((one) => [one.lesson.id, one]))('%s', async (id, scenari
   const { variants, claims } = scenario.lesson;
   const { text } = exportRecording(record(scenario, variants[0].id), 'mermaid').value;
   expect((await parseMermaid(text)).statements).toHaveLength(
-    text.match(/^ +(?:Note|p\d)/gm).length,
+    text.match(/^ +(?:Note|L\d)/gm).length,
   );
 
   const claim = claims.find(({ name }) => name.includes('linearizable'))?.name;

@@ -137,6 +137,6 @@ function describePartition(partition: Partition): string {
     case 'bridge':
       return `${formatSides(partition.sides)}, with ${partition.node} as a bridge`;
     default:
-      return 'each node reaches a different majority';
+      return `majorities on the ring ${partition.ring.join(', ')}`;
   }
 }

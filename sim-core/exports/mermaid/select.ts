@@ -84,10 +84,13 @@ export function selectView(indexed: IndexedTrace, view: DiagramView): Selection 
  */
 export function selectWitness(indexed: IndexedTrace, verdict: RecordedVerdict): Selection {
   const { trace, operations } = indexed;
+  const isHistory = getContent(trace.data) === 'history';
   const witness = completeWitness(indexed, verdict);
   const last = witness.at(-1) ?? -1;
   const keys = new Set(witness.map((event) => operations.get(event)?.key));
   keys.delete(undefined);
+  // Operations without a key are related only if a checker has ordered them.
+  if (!verdict.evidence && !isHistory) keys.delete('');
   const requests = new Set(witness.map((event) => trace.requestNumber(event)));
   requests.delete(0);
   const causes = new Set<number>(witness);
@@ -97,10 +100,9 @@ export function selectWitness(indexed: IndexedTrace, verdict: RecordedVerdict): 
     causes.has(event) ||
     requests.has(trace.requestNumber(event)) ||
     keys.has(operations.get(event)?.key);
-  const isHistory = getContent(trace.data) === 'history';
-  const leadIn = listDrawable(indexed, 0, last).filter(
-    (event) => isRelated(event) && trace.kind(event) === (isHistory ? 'begin' : 'deliver'),
-  );
+  const leadIn = listDrawable(indexed, 0, last)
+    .filter((event) => trace.kind(event) === (isHistory ? 'begin' : 'deliver'))
+    .filter((event) => isRelated(event) && operations.get(event)?.outcome !== 'fail');
   const first = Math.min(witness[0] ?? 0, leadIn.slice(-LEAD_IN - 1)[0] ?? Infinity);
   const isWitness = new Set(witness);
   // A message that arrives after the witness cannot have affected it.

@@ -32,14 +32,14 @@ describe('a view', () => {
   test('lists messages by arrival, with replies, losses and faults', async () => {
     const exported = writeMermaid(recording, { view: {} });
     expect(toLines(exported).slice(4, -1)).toEqual([
-      'Note over p1,p3: partition: a, b | c',
-      'p1->>p2: m2',
-      'p1->>p2: m1 (term: 2) (overtaken)',
-      'p2-->>p1: read_ok',
-      'p1-xp3: m4 (lost: partition)',
-      'Note over p2: b crashes',
-      'Note over p1,p3: all partitions heal',
-      'p3->>p1: m5',
+      'Note over L1,L3: partition: a, b | c',
+      'L1->>L2: m2',
+      'L1->>L2: m1 (term: 2) (overtaken)',
+      'L2-->>L1: read_ok',
+      'L1-xL3: m4 (lost: partition)',
+      'Note over L2: b crashes',
+      'Note over L1,L3: all partitions heal',
+      'L3->>L1: m5',
     ]);
     expect((await parseMermaid(exported.text)).participants).toEqual(['a', 'b', 'c']);
   });
@@ -47,16 +47,16 @@ describe('a view', () => {
   test('keeps to its time and lanes, and names the faults that are in effect', () => {
     const exported = writeMermaid(recording, { view: { from: 15, until: 61, lanes: [1, 0] } });
     expect(toLines(exported).slice(1, -1)).toEqual([
-      'participant p1 as b',
-      'participant p2 as a',
-      'Note over p1,p2: partition: a, b | c (earlier)',
-      'p2->>p1: m2',
-      'p2->>p1: m1 (term: 2) (overtaken)',
-      'p1-->>p2: read_ok',
+      'participant L1 as b',
+      'participant L2 as a',
+      'Note over L1,L2: partition: a, b | c (earlier)',
+      'L2->>L1: m2',
+      'L2->>L1: m1 (term: 2) (overtaken)',
+      'L1-->>L2: read_ok',
     ]);
     expect(exported.notes[0]).toContain('Left out: 1 message (');
     expect(writeMermaid(recording, { view: { from: 85 } }).text).not.toContain('partition');
-    expect(writeMermaid(recording, { view: { until: 15 } }).text).toContain('p1-)p2: m1');
+    expect(writeMermaid(recording, { view: { until: 15 } }).text).toContain('L1-)L2: m1');
   });
 
   test('without events is still a diagram', async () => {
@@ -70,7 +70,7 @@ describe('a long run', () => {
   const witness = ['s5', 'd290'];
   const verdicts = [{ claim: 'in-order', outcome: 'violated', sentence: 'It broke.', witness }];
   const recording = open(events, { verdicts });
-  const listArrows = ({ text }) => text.match(/(?<=->>p2: )m\d+/g);
+  const listArrows = ({ text }) => text.match(/(?<=->>L2: )m\d+/g);
 
   test('is cut after 100 messages, and says so', () => {
     const exported = writeMermaid(recording, { view: {} });
@@ -108,14 +108,14 @@ describe('an imported file', () => {
     ];
     const lines = await draw([...calls, call(1, 'read', '[7 nil]', '[7 1]')].join('\n'));
     expect(lines.slice(1, -2).filter((line) => line !== 'end')).toEqual([
-      'p1->>p3: write 1',
-      'p3-->>p1: write 1: ok',
-      'p1->>p3: cas 1 → 2',
-      'p3-->>p1: cas 1 → 2: ok',
+      'L1->>L3: write 1',
+      'L3-->>L1: write 1: ok',
+      'L1->>L3: cas 1 → 2',
+      'L3-->>L1: cas 1 → 2: ok',
       expect.stringMatching(/^rect /),
-      'p2->>p3: read',
+      'L2->>L3: read',
       expect.stringMatching(/^rect /),
-      'p3-->>p2: read: returns 1',
+      'L3-->>L2: read: returns 1',
     ]);
     expect(lines.at(-2)).toContain('Key 7 is not linearizable');
   });
@@ -140,19 +140,19 @@ describe('an imported file', () => {
     });
     const lines = await draw(JSON.stringify([span('1', 'web', 'CLIENT', 1000, 9000), server]));
     expect(lines.slice(1, -1)).toEqual([
-      'Note over p1: op1 (9 ms)',
-      expect.stringMatching(/^p1->>p2: /),
-      'Note over p2: op2 (3 ms, failed: full)',
-      expect.stringMatching(/^p2-->>p1: /),
+      'Note over L1: op1 (9 ms)',
+      expect.stringMatching(/^L1->>L2: /),
+      'Note over L2: op2 (3 ms, failed: full)',
+      expect.stringMatching(/^L2-->>L1: /),
     ]);
   });
 
   test('with vector clocks has each entry’s text once, and steps for times', async () => {
     const lines = await draw('a {"a":1} starts\na {"a":2} asks b\nb {"a":2,"b":1} hears a\n');
     expect(lines.slice(1, -1)).toEqual([
-      'Note over p1: starts',
-      'p1->>p2: asks b',
-      'Note over p2: hears a',
+      'Note over L1: starts',
+      'L1->>L2: asks b',
+      'Note over L2: hears a',
     ]);
     expect(lines.at(-1)).toMatch(/from step \d/);
   });
@@ -163,7 +163,7 @@ test('text from a file stays text for Mermaid’s parser', async () => {
     ...['%%{init: {"theme": "dark"}}%%', '%%', '#59;', '#', ';', '&lt;', '<br/>', '<b a="1">'],
     ...['$$x$$', '```', '\n', '\r', '\u2028', 'wrap:', ':nowrap:', ':', 'style a:#f', 'classDef'],
     ...['end', 'Note over', ' as ', 'title', '->>', '-x', '@{', '}', '---', '\\n', ' ', 'é', '😀'],
-    ...['\ufb02°°60¶ß', 'link p1: x @ javascript:alert(1)', '"', '+', '()', ','],
+    ...['\ufb02°°60¶ß', 'link L1: x @ javascript:alert(1)', '"', '+', '()', ','],
   ];
   const awkward = fc
     .array(fc.constantFrom(...pieces), { minLength: 1, maxLength: 3 })

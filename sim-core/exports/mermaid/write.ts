@@ -37,7 +37,7 @@ export function writeMermaid(recording: Recording, scope: DiagramScope): Exporte
     );
   const statements = [...standing, ...describeSelection(indexed, selection)];
   const aliases = assignAliases(statements, view.lanes ?? [...trace.nodes.keys()]);
-  const everyone = [...new Set(['p1', `p${aliases.size}`])].join(',');
+  const everyone = [...new Set(['L1', `L${aliases.size}`])].join(',');
   const culprit = indexed.operations.get(verdict?.culprit ?? -1);
   const marked = [verdict?.culprit, culprit?.ended];
   const notes = [describeScope(trace, selection, verdict !== null)];
@@ -104,7 +104,7 @@ function assignAliases(
   const ordered = [...lanes.filter((lane) => used.has(lane)), ...objects];
   // A note needs a participant.
   const participants = ordered.length > 0 ? ordered : [lanes[0] ?? ''];
-  return new Map(participants.map((who, index) => [who, `p${index + 1}`]));
+  return new Map(participants.map((who, index) => [who, `L${index + 1}`]));
 }
 
 function nameParticipant({ nodes }: Trace, who: Participant): string {
