@@ -10,6 +10,7 @@ import {
   classifyConflict,
   type ClaimInfo,
   type ConflictOutcome,
+  type HistoryModel,
 } from '../../sim-core/checkers/claim.ts';
 import type { Recording as Recorded } from '../../sim-core/exchange/recording/recording.ts';
 import type { Measurement } from '../../sim-core/checkers/measure.ts';
@@ -60,6 +61,8 @@ export interface OpenRun extends OpenRecording {
   /** Protocol folders that contain the run's rules. */
   readonly protocols: readonly string[];
   readonly notApplied: readonly string[];
+  /** The model of the operations, if a claim declares one. */
+  readonly historyModel?: HistoryModel;
   /** For a user's protocol, the source line of each event. */
   readonly lines?: readonly number[];
 }
@@ -113,6 +116,7 @@ export function openRun(payload: RunPayload): OpenRun {
     beats,
     solved: payload.solved ? (lesson.goal?.why ?? null) : null,
     notApplied,
+    ...(payload.historyModel && { historyModel: payload.historyModel }),
     ...(payload.lines && { lines: payload.lines }),
   };
 }

@@ -4,7 +4,7 @@ import { toChoices, writeEdn } from '../../sim-core/exports/edn/write.ts';
 import type { Exported } from '../../sim-core/exports/exported.ts';
 import type { DiagramView } from '../../sim-core/exports/mermaid/select.ts';
 import { findFailure, hasWitness, writeMermaid } from '../../sim-core/exports/mermaid/write.ts';
-import type { OpenRecording } from '../run/open-run.ts';
+import { hasSpec, type OpenRecording } from '../run/open-run.ts';
 import { player } from '../session/player.ts';
 import { imports } from '../session/recording/import-state.ts';
 import { Choice } from './Choice.tsx';
@@ -37,7 +37,14 @@ function MermaidTab({ run }: { readonly run: OpenRecording }) {
   return (
     <>
       {hasChoice && <Choice name="Shows" words={SCOPE_LABELS} value={scope} onChange={setScope} />}
-      <TextExport run={run} name="Diagram" text={exported.text} hint={hint} extension="mmd" />
+      <TextExport
+        key={scope}
+        run={run}
+        name="Diagram"
+        text={exported.text}
+        hint={hint}
+        extension="mmd"
+      />
       <Notes {...exported} />
     </>
   );
@@ -46,14 +53,13 @@ function MermaidTab({ run }: { readonly run: OpenRecording }) {
 function readView(): DiagramView {
   const { view, lanes, excerpt } = player.getState();
   const visible = lanes?.lanes.filter(({ hidden }) => !hidden).map(({ lane }) => lane);
-  const key = excerpt?.filter.by === 'key' && { key: excerpt.filter.name };
-  return { ...view, ...key, ...(visible && { lanes: visible }) };
+  return { ...view, ...(excerpt && { has: excerpt.has }), ...(visible && { lanes: visible }) };
 }
 
 function JepsenTab({ run }: { readonly run: OpenRecording }) {
   const exported = useMemo(() => {
     const { origin } = imports.getState();
-    const declared = run.claims.find(({ historyModel }) => historyModel)?.historyModel;
+    const declared = hasSpec(run) ? run.historyModel : null;
     return writeEdn(getRecording(run), origin?.run === run ? origin.choices : toChoices(declared));
   }, [run]);
   if (!exported.ok) return <p role="alert">{exported.error}</p>;

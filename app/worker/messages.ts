@@ -1,7 +1,7 @@
 /** Messages between the page and the worker. All of them are plain data. */
 import type { TraceData } from '../../sim-core/trace/columns.ts';
 import type { Measurement } from '../../sim-core/checkers/measure.ts';
-import type { Verdict } from '../../sim-core/checkers/claim.ts';
+import type { HistoryModel, Verdict } from '../../sim-core/checkers/claim.ts';
 import type { NodeMachine, ExplainedStep } from '../../sim-core/run/inspect-machines.ts';
 import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
 import type { CoverageByClaim } from '../../sim-core/run/claim-coverage.ts';
@@ -138,6 +138,8 @@ export interface RunPayload {
   readonly fingerprint: string;
   readonly verdicts: readonly Verdict[];
   readonly measured: readonly Measurement[];
+  /** The model of the operations, if a claim declares one. */
+  readonly historyModel?: HistoryModel;
   readonly trace: TraceData;
   /** For a user's protocol, the source line of each event (`Scenario.findSourceLines`). */
   readonly lines?: readonly number[];

@@ -72,6 +72,7 @@ export function buildRunPayload(
     fingerprint: result.fingerprint,
     verdicts: result.verdicts,
     measured: result.measured,
+    ...(result.historyModel && { historyModel: result.historyModel }),
     trace,
     beats:
       stepsAsBeats(trace, spec) ??

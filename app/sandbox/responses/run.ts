@@ -55,13 +55,15 @@ const parameter = object<Omit<NumberParameter, 'choices'>>({
   usual: number,
 });
 
+const historyModel = optional(object<HistoryModel>({ model: text, initial: recordOf(json) }));
+
 const claim = object<ClaimInfo>({
   name: word,
   kind: claimKind,
   sentence: text,
   source: text,
   conflict: absent,
-  historyModel: optional(object<HistoryModel>({ model: text, initial: recordOf(json) })),
+  historyModel,
 });
 
 const heldValue = object<Omit<HeldValue, 'fact' | 'nodes'>>({
@@ -114,6 +116,7 @@ export function runOf(requested: RunSpec): Reader<RunPayload> {
       fingerprint: where((one) => /^[0-9a-f]{16}$/.test(text(one)), 'a fingerprint'),
       verdicts: listOf(verdictOf(event), MAX_ITEMS),
       measured: emptyList,
+      historyModel,
       trace: () => trace,
       lines: optional(listOf(count, trace.length)),
       protocols: emptyList,

@@ -20,8 +20,8 @@ export interface DiagramView {
   readonly until?: number;
   /** Indices of nodes, from left to right. */
   readonly lanes?: readonly number[];
-  /** Shows only the operations on this key. */
-  readonly key?: string;
+  /** False for an event that a filter hides. */
+  readonly has?: (event: number) => boolean;
 }
 
 export interface IndexedTrace {
@@ -65,14 +65,13 @@ export function isArrow(trace: Trace, event: number): boolean {
 
 /** Takes the view's events from its start, until a limit is reached. */
 export function selectView(indexed: IndexedTrace, view: DiagramView): Selection {
-  const { trace, operations } = indexed;
+  const { trace } = indexed;
   const first = trace.lastBefore(Math.ceil(view.from ?? 0) - 1) + 1;
   const last = trace.lastBefore(view.until ?? Infinity);
   const lanes = new Set([-1, ...(view.lanes ?? trace.nodes.keys())]);
   const all = listDrawable(indexed, first, last);
   const visible = all.filter((event) => {
-    const key = operations.get(event)?.key;
-    if (key !== undefined && key !== (view.key ?? key)) return false;
+    if (view.has?.(event) === false) return false;
     return lanes.has(trace.lane(event)) && lanes.has(trace.peerLane(event));
   });
   return toSelection(all, takeUpTo(trace, visible, MAX_MESSAGES), first, last);
