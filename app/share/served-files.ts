@@ -1,4 +1,4 @@
-/** Opens the files that `lightcone open` serves. The page converts them as it does dropped files. */
+/** Opens the files that `lightcone open` serves. The page converts them like dropped files. */
 import type { ImportOptions } from '../../sim-core/imports/source.ts';
 import { current, showProblem } from '../session/current.ts';
 import { openFiles } from './open-file.ts';

@@ -39,7 +39,8 @@ test('keys are pairs, a process continues as p + c, and faults are the nemesisâ€
   expect(lines.map((line) => line.replace(/^\{:index \d+, /, ''))).toEqual([
     ':time 0, :type :invoke, :process 0, :f :write, :value ["x" "a\\"\\n;"]}',
     ':time 1000, :type :info, :process 0, :f :write, :value ["x" "a\\"\\n;"], :error "timed out"}',
-    ':time 2000, :type :info, :process :nemesis, :f :start-partition, :value [:isolated {"n1" #{}, "n2" #{"n1"}}]}',
+    ':time 2000, :type :info, :process :nemesis, :f :start-partition, ' +
+      ':value [:isolated {"n1" #{}, "n2" #{"n1"}}]}',
     ':time 3000, :type :info, :process :nemesis, :f :kill, :value {"n1" :killed}}',
     ':time 4000, :type :info, :process :nemesis, :f :stop-partition, :value :network-healed}',
     ':time 5000, :type :invoke, :process 1, :f :write, :value [7 "a\\"\\n;"]}',

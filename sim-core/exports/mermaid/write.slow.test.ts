@@ -97,7 +97,7 @@ describe('an imported file', () => {
     return toLines(exported).filter((line) => !line.startsWith('participant'));
   }
 
-  test('of operations has calls and results on the failing key, and marks the culprit', async () => {
+  test('of operations has the calls on the failing key, and marks the culprit', async () => {
     const call = (process, f, input, output = input) =>
       `{:process ${process} :type :invoke :f :${f} :value ${input}}
        {:process ${process} :type :ok :f :${f} :value ${output}}`;
