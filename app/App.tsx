@@ -10,6 +10,7 @@ import { Skeleton } from './lab/Skeleton.tsx';
 import { hasSpec } from './run/open-run.ts';
 import { current, type SessionState } from './session/current.ts';
 import { DropFile } from './share/DropFile.tsx';
+import { imports } from './session/recording/import-state.ts';
 
 const Gallery = lazyComponent(async () => (await import('./gallery/Gallery.tsx')).Gallery, null);
 const Lab = lazyComponent(async () => (await import('./lab/Lab.tsx')).Lab, <Skeleton />);
@@ -30,6 +31,11 @@ const Playground = lazyComponent(
 );
 const Explore = lazyComponent(async () => (await import('./explore/page/Explore.tsx')).Explore);
 const Embed = lazyComponent(async () => (await import('./lab/Embed.tsx')).Embed, <Skeleton />);
+
+// The lab loads while the worker reads a file.
+imports.subscribe(({ reading }) => {
+  if (reading) Lab.preload();
+});
 
 export function App() {
   const state = useStore(current);
