@@ -14,16 +14,16 @@ lightcone init [file] [--assignment id] [--list]
   open: `
 lightcone open <./mine.ts | files…> [--port n] [the import flags of convert]
     Serves the playground with your protocol until Ctrl+C, and runs the file again after each save.
-    Given the files that convert takes, it serves their diagram instead. Open the URL that it prints.
+    Given the files that convert takes, it serves their diagram instead, and prints its URL.
     Only this machine can connect.
     --port         The first port to try (default 4173).`,
   convert: `
-lightcone convert files… [--to recording | mermaid | edn] [--claim c | --view] [--lanes a,b] [--list]
-                  [--model m] [--initial json] [--nil-means-empty] [--budget n] [--trace id]
+lightcone convert files… [--to recording | mermaid | edn] [--claim c | --view] [--lanes a,b]
+                  [--list] [--model m] [--initial json] [--nil-means-empty] [--budget n] [--trace id]
                   [--input name] [--logged-times] [--expression regex] [--from t] [--until t]
     Prints files as a recording, as a Mermaid sequence diagram or as Jepsen EDN. It reads histories,
-    Jepsen and Maelstrom folders, spans (OTLP, Jaeger, Zipkin), ShiViz logs and recordings, also with
-    gzip; - is standard input. Standard error says what was assumed. See docs/importing.md.
+    Jepsen and Maelstrom folders, spans (OTLP, Jaeger, Zipkin), ShiViz logs and recordings, also
+    with gzip; - is standard input. Standard error says what it assumed. See docs/importing.md.
     --claim        Draws this claim's witness in Mermaid (default: that of the first failure).
     --view         Draws all events instead, up to 100 messages. --lanes, --from and --until do too.
     --list         Lists the traces, executions or inputs of the files.
@@ -93,10 +93,10 @@ lightcone diff "<link>" "<link>" [--json]
   judge: `
 lightcone judge [--consistency c] [--model m] [--initial json] [--budget n] [--strict] [--json]
                 [--nil-means-empty] files…
-    Checks whether histories are linearizable. A history has the format of docs/history-format.md, or
-    is Jepsen's (EDN, JSON or log lines), or a Jepsen or Maelstrom folder. Gzip works, - is standard
-    input, and *.json works in every shell. A Jepsen counter or set is checked only with --model.
-    A Maelstrom run without a model gets Maelstrom's own verdict.
+    Checks whether histories are linearizable. A history has the format of docs/history-format.md,
+    or is Jepsen's (EDN, JSON or log lines), or a Jepsen or Maelstrom folder. Gzip works, - is
+    standard input, and *.json works in every shell. A Jepsen counter or set is checked only with
+    --model. A Maelstrom run without a model gets Maelstrom's own verdict.
     It warns about a misspelt or unknown error name, and about a history in which nothing was
     checked. A history that needs more than half a gigabyte of memory gets the verdict unknown.
     --consistency  linearizable (the default), sequential, or causal (reads and writes only).
