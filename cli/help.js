@@ -19,8 +19,9 @@ lightcone open <./mine.ts | files…> [--port n] [the import flags of convert]
     --port         The first port to try (default 4173).`,
   convert: `
 lightcone convert files… [--to recording | mermaid | edn] [--claim c | --view] [--lanes a,b]
-                  [--list] [--model m] [--initial json] [--nil-means-empty] [--budget n] [--trace id]
-                  [--input name] [--logged-times] [--expression regex] [--from t] [--until t]
+                  [--list] [--model m] [--initial json] [--nil-means-empty] [--budget n]
+                  [--trace id] [--input name] [--logged-times] [--expression regex]
+                  [--from t] [--until t]
     Prints files as a recording, as a Mermaid sequence diagram or as Jepsen EDN. It reads histories,
     Jepsen and Maelstrom folders, spans (OTLP, Jaeger, Zipkin), ShiViz logs and recordings, also
     with gzip; - is standard input. Standard error says what it assumed. See docs/importing.md.
@@ -170,8 +171,8 @@ that no longer applies is skipped, and gives 0 or 1.`,
   shrink: `0 if the run was shrunk; 1 if it violates no claim; 2 for invalid input or a run that
 cannot be shrunk.`,
   diff: '0 if the runs are identical; 1 if they differ; 2 for invalid input.',
-  judge: `0 if all histories are linearizable; 1 if one is not, or if Maelstrom reports a run as invalid;
-2 for invalid input, an unknown verdict, or a warning with --strict.`,
+  judge: `0 if all histories are linearizable; 1 if one is not, or if Maelstrom reports a run as
+invalid; 2 for invalid input, an unknown verdict, or a warning with --strict.`,
   grade: `0 if every submission was graded; 1 if some were unreadable; 2 for invalid input, or if
 none was readable.`,
   explore: `0 if no violation was found; 1 if a claim is violated (observations do not count); 2
