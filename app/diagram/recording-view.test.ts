@@ -6,11 +6,14 @@ import { computeHighlights } from '../run/highlights.ts';
 import { openRecording } from '../run/open-recording.ts';
 import type { OpenRecording } from '../run/open-run.ts';
 import { computeLayout } from '../timeline/layout.ts';
+import { installRecordingMarks } from '../timeline/marks/recording-marks.ts';
 import { DEFAULT_DISPLAY } from '../timeline/plot/drawing.ts';
 import type { Scene } from '../timeline/scene.ts';
 import { getTraceIndex } from '../trace-index/trace-index.ts';
 import { goTo, START, type Player } from '../session/player.ts';
 import { arriveAtRecording, setFilter, showFailure } from '../run/recording-view.ts';
+
+installRecordingMarks();
 
 /** Operation n has the id `bn`, the label `w n`, and one of 50 clients and two keys. */
 function listOperations(count: number): object[] {

@@ -13,9 +13,11 @@ import { load } from '../page/loads.ts';
 import { current, reportRunFailure, showProblem } from '../session/current.ts';
 import { showRecording } from '../session/show-recording.ts';
 import { followFile } from '../session/visit.ts';
+import { installRecordingMarks } from '../timeline/marks/recording-marks.ts';
 
 /** Opens the files' content, or shows an error. */
 export async function openByFormat(files: readonly File[], options: ImportOptions): Promise<void> {
+  installRecordingMarks();
   const [first] = files;
   const isSmall = first !== undefined && files.length === 1 && first.size <= 2 * MAX_READ_BYTES;
   const file = isSmall ? await toUtf8(first) : first;

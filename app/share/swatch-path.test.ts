@@ -1,6 +1,7 @@
 /** Swatch paths as polylines. */
 import { expect, it } from 'vitest';
-import { ENTRIES } from '../timeline/legend.ts';
+import { listEntries } from '../timeline/legend.ts';
+import { installRecordingMarks } from '../timeline/marks/recording-marks.ts';
 import { boxPath } from '../timeline/plot/legend-entry.ts';
 import { parseSwatchPath } from './swatch-path.ts';
 
@@ -19,7 +20,9 @@ it('rounds a corner outwards', () => {
   for (const { x, y } of corner) expect(Math.hypot(x - 16, y - 4)).toBeCloseTo(4);
 });
 
-it.each(ENTRIES)('keeps the swatch of $kind inside its box', ({ swatch }) => {
+installRecordingMarks();
+
+it.each(listEntries())('keeps the swatch of $kind inside its box', ({ swatch }) => {
   const points = swatch.flatMap(({ path }) => parseSwatchPath(path).flat());
   expect(points.filter(({ x, y }) => !(x > -1 && x < 27 && y > -1 && y < 15))).toEqual([]);
 });

@@ -6,6 +6,7 @@ import { lazy, Suspense, useMemo, useRef, useState, type UIEvent } from 'react';
 import { count } from '../../sim-core/base/format.ts';
 import { getContent } from '../../sim-core/trace/annotations.ts';
 import { AfterDiagram } from '../controls/AfterDiagram.tsx';
+import { lazyComponent } from '../controls/lazy-component.tsx';
 import { OverlayBoundary } from '../failures/Section.tsx';
 import { load } from '../page/loads.ts';
 import { formatTraceDuration } from '../text/trace-time.ts';
@@ -19,7 +20,6 @@ import { logsWidth } from './logs/width.ts';
 import { FitButton } from './FitButton.tsx';
 import { LaneHeads } from './LaneHeads.tsx';
 import { getTimeScale } from '../axis/time-scale.ts';
-import { DiagramLegend } from './DiagramLegend.tsx';
 import type { Scene } from './scene.ts';
 import { computeMinHeight } from './plot/plot.ts';
 import { Surface } from './Surface.tsx';
@@ -76,7 +76,9 @@ export function Timeline(props: TimelineProps) {
         <Caption
           note={scene?.leftOut}
           legend={
-            <AfterDiagram>{scene && <DiagramLegend {...props} scene={scene} />}</AfterDiagram>
+            <OverlayBoundary>
+              <AfterDiagram>{scene && <DiagramLegend {...props} scene={scene} />}</AfterDiagram>
+            </OverlayBoundary>
           }
         >
           {scene && scene.plot.hidden.length > 0 && (
@@ -92,6 +94,10 @@ export function Timeline(props: TimelineProps) {
   );
 }
 
+const DiagramLegend = lazyComponent(
+  async () => (await import('./DiagramLegend.tsx')).DiagramLegend,
+  null,
+);
 const LaneLogs = lazy(load(() => import('./logs/LaneLogs.tsx')));
 
 function HiddenNote({

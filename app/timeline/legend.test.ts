@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
 import { DEFAULT_DISPLAY } from './plot/drawing.ts';
-import { findNextMark, ENTRIES, LEGEND_ORDER, buildLegend } from './legend.ts';
+import { findNextMark, listEntries, LEGEND_ORDER, buildLegend } from './legend.ts';
 import { FIXTURES, layOutFixture, type Fixture } from './testing/fixtures.ts';
 import { buildIndex } from './testing/build-trace.ts';
 
+const ENTRIES = listEntries();
 const KINDS = ENTRIES.map(({ kind }) => kind);
 
 it('has one entry and a fixture for each kind of mark', () => {

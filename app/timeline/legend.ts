@@ -73,9 +73,12 @@ export const LEGEND_ORDER: readonly string[] = [
   'timer',
 ];
 
-export const ENTRIES: readonly LegendEntry<Scene>[] = Object.values(MARKS)
-  .flatMap((mark): readonly LegendEntry<Scene>[] => ('legend' in mark ? mark.legend : []))
-  .sort((a, b) => getRank(a) - getRank(b));
+/** The list grows when the marks of recordings are installed. */
+export function listEntries(): readonly LegendEntry<Scene>[] {
+  return Object.values(MARKS)
+    .flatMap((mark): readonly LegendEntry<Scene>[] => ('legend' in mark ? mark.legend : []))
+    .sort((a, b) => getRank(a) - getRank(b));
+}
 
 function getRank({ kind }: LegendEntry<Scene>): number {
   const index = LEGEND_ORDER.indexOf(kind);
@@ -83,10 +86,12 @@ function getRank({ kind }: LegendEntry<Scene>): number {
 }
 
 export function buildLegend(scene: Scene): readonly LegendItem[] {
-  return ENTRIES.filter(({ isPresent }) => isPresent(scene)).map((entry) => {
-    const label = entry.getLabel?.(scene) ?? entry.label;
-    return { ...entry, label, tone: entry.getTone?.(scene) ?? null };
-  });
+  return listEntries()
+    .filter(({ isPresent }) => isPresent(scene))
+    .map((entry) => {
+      const label = entry.getLabel?.(scene) ?? entry.label;
+      return { ...entry, label, tone: entry.getTone?.(scene) ?? null };
+    });
 }
 
 /**

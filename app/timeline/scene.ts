@@ -13,7 +13,7 @@ import { breaks } from './marks/axis/breaks.ts';
 import { causes } from './marks/causes.ts';
 import { compressions } from './marks/axis/compressions.ts';
 import { cones } from './marks/cones.ts';
-import { culprit } from './marks/culprit.ts';
+import { culprit, logNotes, spanBars } from './marks/deferred.ts';
 import { overview } from './marks/overview/overview.ts';
 import { decided } from './marks/decided.ts';
 import { divergence } from './marks/divergence.ts';
@@ -27,7 +27,6 @@ import { holdings } from './marks/locks.ts';
 import { inbox } from './marks/inbox.ts';
 import { lanes } from './marks/lanes.ts';
 import { leases } from './marks/strips/leases.ts';
-import { logNotes } from './marks/log/log-notes.ts';
 import { layOutMinimap } from './marks/overview/minimap.ts';
 import { order } from './marks/order.ts';
 import { outages } from './marks/outages.ts';
@@ -44,7 +43,6 @@ import { ticks } from './marks/axis/ticks.ts';
 import { verdicts } from './marks/verdicts.ts';
 import { partitions } from './marks/partitions.ts';
 import { works } from './marks/busy.ts';
-import { spanBars } from './marks/spans/span-bars.ts';
 
 /**
  * Marks in layout order. Marks that must not be covered come before those whose labels are

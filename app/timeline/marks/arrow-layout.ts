@@ -1,4 +1,5 @@
 /** Arrow layout: selects the messages and calls to draw, and computes their paths and styles. */
+import { getContent } from '../../../sim-core/trace/annotations.ts';
 import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { filterIntervals, type Intervals } from '../../axis/intervals.ts';
@@ -13,7 +14,6 @@ import { getEmphasis, type Drawing } from '../plot/drawing.ts';
 import { getFocus } from '../plot/focus.ts';
 import { computeArrowPath, type ArrowPath } from './arrow-path.ts';
 import { stopAtSteps } from './steps.ts';
-import { getSpanRows } from './spans/span-rows.ts';
 
 export interface ArrowMark extends ArrowPath {
   /** Index of the message, or -1 for a call between threads. */
@@ -110,7 +110,7 @@ function layOutMessages(drawing: Drawing): { arrows: ArrowMark[]; total: number 
   const total = candidates.count(from, until);
   const most = total > DENSE_THRESHOLD ? MAX_DENSE_ARROWS : MAX_ARROWS;
   // The longest calls between spans would look like the only calls.
-  const limit = total > most && getSpanRows(drawing) ? 0 : most;
+  const limit = total > most && getContent(traceIndex.trace.data) === 'spans' ? 0 : most;
   const { starts, ends } = traceIndex.messages;
   const required = [...marked, ...request, ...key]
     .map((event) => traceIndex.spanByEvent[event] ?? -1)

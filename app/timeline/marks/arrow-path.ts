@@ -7,7 +7,7 @@ import type { Drawing } from '../plot/drawing.ts';
 import { clipX, distance, line, pointAtX, towards } from '../../canvas/geometry.ts';
 import type { Polyline, Point } from '../../canvas/geometry.ts';
 import { findStripBetween, type PartitionStrip } from './partitions.ts';
-import { findEventY } from './spans/span-rows.ts';
+import { findEventY } from './deferred.ts';
 
 export interface ArrowPath {
   readonly points: Polyline;

@@ -2,6 +2,7 @@
  * Client operations, drawn as bars beside their lanes from invocation to response, with the
  * outcome.
  */
+import { getContent } from '../../../sim-core/trace/annotations.ts';
 import type { Spans } from '../../../sim-core/trace/spans.ts';
 import { getCornerRadius, fillBox, fillPath, strokeBox, strokePath } from '../../canvas/brush.ts';
 import { drawLabel, type Brush } from '../../canvas/brush.ts';
@@ -26,7 +27,6 @@ import { hasOwnStoryScale } from '../../axis/story.ts';
 import { getBarLabels } from '../../figure/bar-labels.ts';
 import { memoize } from '../../page/memoize.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
-import { getSpanTree } from '../../trace-index/spans/span-tree.ts';
 
 export interface BarMark extends Box {
   readonly operation: number;
@@ -132,12 +132,12 @@ const cache = new WeakMap<Drawing, readonly BarMark[]>();
 
 /** Returns the bars without their labels. Spans have a mark of their own. */
 export function getBars(drawing: Drawing): readonly BarMark[] {
-  if (getSpanTree(drawing.traceIndex)) return [];
+  if (getContent(drawing.traceIndex.trace.data) === 'spans') return [];
   return memoize(cache, drawing, () => layOutBars(drawing, getRoute(drawing)));
 }
 
 export function hasTooManyBars({ traceIndex, plot }: Drawing): boolean {
-  if (getSpanTree(traceIndex)) return false;
+  if (getContent(traceIndex.trace.data) === 'spans') return false;
   const rows = plot.rows.filter(({ bars }) => bars > 0).length;
   const limit = Math.max(MAX_BARS.least, Math.min(rows, 100) * MAX_BARS.perRow);
   return traceIndex.operations.count(plot.visible.from, plot.visible.until) > limit;

@@ -9,7 +9,7 @@ import { between, clipX, type Polyline, type Point } from '../../canvas/geometry
 import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { isGuessedCause } from '../../../sim-core/trace/relatives.ts';
-import { findEventY } from './spans/span-rows.ts';
+import { findEventY } from './deferred.ts';
 
 export interface CausesMark {
   /** The path in causal order, from the earliest cause to the original event. */

@@ -16,7 +16,7 @@ import type { Palette } from '../../canvas/palette.ts';
 import type { Row, Plot } from '../plot/plot.ts';
 import { getFocus } from '../plot/focus.ts';
 import { isMessageHidden } from './arrow-layout.ts';
-import { findEventY } from './spans/span-rows.ts';
+import { findEventY } from './deferred.ts';
 
 export interface DotMark extends Point {
   /** The events at this point, in order. */

@@ -6,7 +6,7 @@ import type { Point } from '../../canvas/geometry.ts';
 import { discPath, type LegendEntry } from '../plot/legend-entry.ts';
 import { toneColor, type Palette } from '../../canvas/palette.ts';
 import type { Tone } from '../../text/tone.ts';
-import { findEventY } from './spans/span-rows.ts';
+import { findEventY } from './deferred.ts';
 
 export interface RingMark extends Point {
   readonly event: number;

@@ -14,7 +14,7 @@ import { memoize } from '../../page/memoize.ts';
 import { defaultArrangement, type ArrangedLane, type Arrangement } from '../../run/arrangement.ts';
 import { getStrands } from '../../trace-index/strands.ts';
 import type { TraceIndex, Track } from '../../trace-index/trace-index.ts';
-import { getSpanTree } from '../../trace-index/spans/span-tree.ts';
+import type { SpanTree } from '../../trace-index/spans/span-tree.ts';
 
 /** A row before it is positioned. */
 export interface RowSpec {
@@ -45,6 +45,9 @@ export interface RowAssignment {
   /** Indices of the hidden nodes. */
   readonly hidden: readonly number[];
 }
+
+/** Set with the marks of recordings, so that the span tree's code is not in the first load. */
+export const spanTrees: { get?: (traceIndex: TraceIndex) => SpanTree | null } = {};
 
 const cache = new WeakMap<TraceIndex, WeakMap<Arrangement, RowAssignment>>();
 const defaultArrangements = new WeakMap<TraceIndex, Arrangement>();
@@ -105,7 +108,7 @@ function createRowSpecs(traceIndex: TraceIndex, { lane, folded, pinned, unfolded
     const needed = rowTracks.map((track) => (isSplit ? track.ownBars : track.bars));
     const bars = folded
       ? 0
-      : (getSpanTree(traceIndex)?.lanes[lane]?.room ?? Math.max(0, ...needed));
+      : (spanTrees.get?.(traceIndex)?.lanes[lane]?.room ?? Math.max(0, ...needed));
     const strand = isSplit ? (rowTracks[0]?.strand ?? null) : null;
     const fields = { lane, strand, name, group, folded, pinned, first: number === 0 };
     return { ...fields, members: [lane], bars, tracks: rowTracks };

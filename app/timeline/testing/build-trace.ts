@@ -6,6 +6,9 @@ import { recordTrace } from '../../../sim-core/trace/record.ts';
 import { computeSpans } from '../../../sim-core/trace/spans.ts';
 import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';
 import { getTraceIndex, type TraceIndex } from '../../trace-index/trace-index.ts';
+import { installRecordingMarks } from '../marks/recording-marks.ts';
+
+installRecordingMarks();
 
 /**
  * An event's time in milliseconds and its non-default fields. `state` and `context` are those of

@@ -1,0 +1,42 @@
+/**
+ * Stand-ins for the marks that only recordings have, which keep their code out of the first load.
+ * They draw nothing until `recording-marks.ts` is installed, which happens before a file opens.
+ */
+import type { culprit as Culprit } from './culprit.ts';
+import type { logNotes as LogNotes } from './log/log-notes.ts';
+import type { spanBars as SpanBars } from './spans/span-bars.ts';
+import type { findEventY as FindEventY } from './spans/span-rows.ts';
+
+export const installed: {
+  culprit?: typeof Culprit;
+  logNotes?: typeof LogNotes;
+  spanBars?: typeof SpanBars;
+  findEventY?: typeof FindEventY;
+} = {};
+
+export const culprit: typeof Culprit = {
+  layOut: (drawing) => installed.culprit?.layOut(drawing) ?? null,
+  paint: (...args) => installed.culprit?.paint(...args),
+};
+
+export const logNotes: typeof LogNotes = {
+  layOut: (drawing) => installed.logNotes?.layOut(drawing) ?? [],
+  paint: (...args) => installed.logNotes?.paint(...args),
+  eventAt: (...args) => installed.logNotes?.eventAt(...args) ?? null,
+  get legend() {
+    return installed.logNotes?.legend ?? [];
+  },
+};
+
+export const spanBars: typeof SpanBars = {
+  layOut: (drawing) => installed.spanBars?.layOut(drawing) ?? null,
+  paint: (...args) => installed.spanBars?.paint(...args),
+  paintWords: (...args) => installed.spanBars?.paintWords(...args),
+  eventAt: (...args) => installed.spanBars?.eventAt(...args) ?? null,
+  get legend() {
+    return installed.spanBars?.legend ?? [];
+  },
+};
+
+export const findEventY: typeof FindEventY = (drawing, row, ...rest) =>
+  installed.findEventY?.(drawing, row, ...rest) ?? row.y;

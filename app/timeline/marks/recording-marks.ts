@@ -1,0 +1,13 @@
+/** The marks that only recordings have. The diagram reaches them through `deferred.ts`. */
+import { getSpanTree } from '../../trace-index/spans/span-tree.ts';
+import { spanTrees } from '../plot/rows.ts';
+import { culprit } from './culprit.ts';
+import { installed } from './deferred.ts';
+import { logNotes } from './log/log-notes.ts';
+import { spanBars } from './spans/span-bars.ts';
+import { findEventY } from './spans/span-rows.ts';
+
+export function installRecordingMarks(): void {
+  spanTrees.get = getSpanTree;
+  Object.assign(installed, { culprit, logNotes, spanBars, findEventY } satisfies typeof installed);
+}
