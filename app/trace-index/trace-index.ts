@@ -99,7 +99,8 @@ function buildTraceIndex(trace: Trace, spans: Spans): TraceIndex {
   const getTrack = ({ begun }: Operation): number =>
     found.trackByPlace[trace.data.place[begun] ?? 0] ?? -1;
   const rows = assignRows(spans.operations, ({ lane }) => lane);
-  const rowsInTrack = assignRows(spans.operations, getTrack);
+  const rowsInTrack =
+    found.tracks.length === trace.nodes.length ? rows : assignRows(spans.operations, getTrack);
   const countBars = (levels: Uint8Array): Uint8Array =>
     countRows(found.tracks.length, spans.operations.map(getTrack), levels);
   const [bars, ownBars] = [countBars(rows), countBars(rowsInTrack)];

@@ -38,7 +38,8 @@ describe('readJsonDocuments', () => {
 
   it('keeps exactly the whole entries, wherever the file is cut', () => {
     const spans = ['{"a":[true,{"b":-1.5e3}]}', '{"c":"x\\"]\\u00e9"}', '{"d":null}'];
-    const text = `{"r":{"s":1},"spans":[${spans[0]},\n${spans[1]}]}\n{"spans":[${spans[2]}],"e":{}}`;
+    const [a, b, c] = spans;
+    const text = `{"r":{"s":1},"spans":[${a},\n${b}]}\n{"spans":[${c}],"e":{}}`;
     for (let length = 1; length < text.length; length++) {
       const start = text.slice(0, length);
       const { entries, outlines, cut } = read(start, 'spans');

@@ -14,8 +14,6 @@ export interface SpanTree {
   readonly byEvent: Int32Array;
   /** For each span, its parent in the same lane, or -1. */
   readonly parents: Int32Array;
-  /** The level of each span if nothing is folded. */
-  readonly levels: ReadonlyMap<number, number>;
   /** The `note` events of each span that has some. */
   readonly notes: ReadonlyMap<number, readonly number[]>;
   readonly lanes: readonly SpanLane[];
@@ -26,6 +24,8 @@ export interface SpanLane {
   readonly failed: Intervals;
   /** The number of levels that the lane asks for. */
   readonly room: number;
+  /** Returns each span's level if nothing is folded. A large file needs it only when zoomed. */
+  getLevels(): ReadonlyMap<number, number>;
 }
 
 /** Spans at this level or deeper are not positioned. The limit keeps the cost linear. */
@@ -67,7 +67,6 @@ export function nestSpans(
   spans: readonly number[],
   getParent: (span: number) => number,
   { starts, ends }: Intervals,
-  levels = new Map<number, number>(),
 ): Map<number, number> {
   const blocks = new Map<number, Block>();
   for (const span of spans) {
@@ -81,6 +80,7 @@ export function nestSpans(
   // The loop also visits the blocks that it appends.
   for (const { children } of order) for (const child of children) order.push(child);
   for (const block of order.toReversed()) packChildren(block);
+  const levels = new Map<number, number>();
   for (const { children, level } of order) {
     for (const child of children) levels.set(child.span, (child.level += level));
   }
@@ -122,12 +122,15 @@ function buildSpanTree(traceIndex: TraceIndex): SpanTree {
     if (trace.kind(event) !== 'note') continue;
     if (!notes.get(getOwner(event))?.push(event)) notes.set(getOwner(event), [event]);
   }
-  const levels = new Map<number, number>();
+  const known = new WeakMap<number[], ReadonlyMap<number, number>>();
+  const getLevels = (own: number[]) =>
+    memoize(known, own, () => nestSpans(own, (span) => parents[span]!, operations));
+  const isLarge = parents.length > MAX_SMALL_SPANS;
   const depths = members.map((own) => {
-    nestSpans(own, (span) => parents[span]!, operations, levels);
-    return own.reduce((depth, span) => Math.max(depth, (levels.get(span) ?? 0) + 1), 1);
+    if (isLarge) return Math.max(1, own.length);
+    return Math.max(0, ...getLevels(own).values()) + 1;
   });
-  const limit = limitRoom(depths, SHARED_LEVELS[levels.size > MAX_SMALL_SPANS ? 'large' : 'small']);
+  const limit = limitRoom(depths, SHARED_LEVELS[isLarge ? 'large' : 'small']);
   const lanes = members.map((own, lane) => ({
     all: selectIntervals(operations, own),
     failed: selectIntervals(
@@ -135,8 +138,9 @@ function buildSpanTree(traceIndex: TraceIndex): SpanTree {
       own.filter((span) => hasFailed(traceIndex, span)),
     ),
     room: Math.min(depths[lane]!, limit),
+    getLevels: () => getLevels(own),
   }));
-  return { byEvent, parents, levels, notes, lanes };
+  return { byEvent, parents, notes, lanes };
 }
 
 /** Returns the largest number of levels per lane at which all lanes fit the shared levels. */

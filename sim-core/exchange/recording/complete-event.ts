@@ -73,11 +73,14 @@ function readPayload(
     return withText({ process: numberOr(fields['process'], defaults.getProcess(node)), key, args });
   }
   if (kind === 'end') {
+    if (value === undefined && !error) return NO_RESULT;
     return withText({ ...(value === undefined ? {} : { value }), ...(error ? { error } : {}) });
   }
   if (data === undefined) return { data: inherited.data, text: inherited.text };
   return data === null ? { data, text: '' } : withText(data);
 }
+
+const NO_RESULT = withText({});
 
 function withText(data: Json): Pick<TraceEvent, 'data' | 'text'> {
   return { data, text: canonical(data) };

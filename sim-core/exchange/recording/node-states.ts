@@ -22,8 +22,9 @@ export class NodeStates {
    * error message if the node is too large to traverse at every event.
    */
   after(event: Fields, name: string, part: string): NodeReading | string | null {
-    const { kind, states, timers } = event;
-    const isOwn = STATE_FIELDS.some((field) => event[field] !== undefined);
+    const { kind, states, timers, state, variables, gone, disk } = event;
+    const isOwn =
+      state !== undefined || variables !== undefined || gone !== undefined || disk !== undefined;
     const hasState = isOwn || states !== undefined || timers !== undefined;
     const known = this.nodes.get(name);
     if (!hasState && !(kind === 'crash' && known)) return null;
@@ -45,9 +46,6 @@ export class NodeStates {
 function isLarge(part: PartReading | undefined): boolean {
   return part !== undefined && Object.keys(part.context).length > MAX_VARIABLES;
 }
-
-/** Fields with which an event updates the state of its own part. */
-const STATE_FIELDS = ['state', 'variables', 'gone', 'disk'] as const;
 
 function updatePart(before: PartReading | undefined, name: string, update: Fields): PartReading {
   const { state, variables, gone, disk } = update;

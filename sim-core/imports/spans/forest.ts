@@ -130,8 +130,8 @@ function merge(span: Span, part: Span): Span {
 }
 
 /**
- * Finds a parent in a trace whose ids are not unique. The server's half of a shared id is the child of the client's half. A parent id means the half in
- * the child's own service, or else the server's half.
+ * Finds a parent in a trace whose ids are not unique. The server's half of a shared id is the child
+ * of the client's half. A parent id means the half in the child's service, or else the server's.
  */
 function findHalf(index: Index, { span }: SpanNode): SpanNode | null {
   const { id, parentId, service } = span;

@@ -34,7 +34,7 @@ function readProcess(process: Json | undefined, id: string): Process {
   return { service, resource: toAttributes(tags) };
 }
 
-function readSpan({ value, line }: JsonEntry, trace: string, process: Process): Span {
+function readSpan({ value, line }: JsonEntry, trace: string, { service, resource }: Process): Span {
   const tags = toFields(value.tags);
   const references = toRecords(value.references).map(({ refType, traceID, spanID }) => {
     return { trace: toId(traceID) || trace, id: toId(spanID), isChild: refType === 'CHILD_OF' };
@@ -48,7 +48,7 @@ function readSpan({ value, line }: JsonEntry, trace: string, process: Process): 
     trace,
     id: toId(value.spanID),
     parentId: parent?.id ?? toId(value.parentSpanID),
-    service: process.service,
+    service,
     name: toText(value.operationName),
     kind: toKind(tags['span.kind']),
     start: toMicros(value.startTime) || null,
@@ -57,7 +57,7 @@ function readSpan({ value, line }: JsonEntry, trace: string, process: Process): 
     isShared: false,
     links: references.filter((reference) => reference !== parent),
     line,
-    resource: process.resource,
+    resource,
     attributes: tags,
     events: toRecords(value.logs).map(readLog),
   };

@@ -1,4 +1,4 @@
-/** OTLP as JSON, from the specification, the Collector's file exporter, Tempo or Jaeger's API v3. */
+/** OTLP as JSON, from the specification, the Collector's files, Tempo or Jaeger's API v3. */
 import type { Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { SPAN_KINDS } from '../../trace/annotations.ts';

@@ -74,7 +74,7 @@ export function toKind(value: Json | undefined): SpanKind {
   return SPAN_KINDS.find((kind) => name.endsWith(kind)) ?? 'internal';
 }
 
-/** Converts a list of `{ key, value }` to an object. It is much faster than `Object.fromEntries`. */
+/** Converts a list of `{ key, value }` to an object. `Object.fromEntries` is much slower. */
 export function toAttributes(
   list: Json | undefined,
   unwrap = (value: Json): Json => value,

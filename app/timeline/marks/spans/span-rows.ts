@@ -45,6 +45,8 @@ export const PITCH = { labelled: 15, least: 3 } as const;
 const MAX_BARS = { shared: 1200, lane: 60 } as const;
 /** Beside a density profile, narrower spans get no bar. */
 const MIN_DENSE_WIDTH = 24;
+/** More levels would push the density off the screen. */
+const MAX_DENSE_LEVELS = 10;
 const DENSITY_HEIGHT = { least: 18, most: 44 } as const;
 /** A column is full at 2 to the power of this many spans. A fixed scale is steady during a pan. */
 const DENSITY_DOUBLINGS = 8;
@@ -98,14 +100,15 @@ function layOutRow(drawing: Drawing, tree: SpanTree, row: Row, limit: number): S
   const room = Math.max(row.floor, row.pinned ? 0 : next - LANE_GAP) - row.ceiling;
   const selected = drawing.selection === null ? -1 : findSpan(drawing, drawing.selection);
   const spans = chooseSpans(drawing, lanes[0]?.all.longest(plot.visible, limit) ?? [], total);
+  const steady = spans.length === total ? lanes[0]?.getLevels() : undefined;
   const capacity = Math.floor(room / PITCH.labelled);
-  const { levels, owners } = nest(drawing, tree, { spans, selected, capacity });
+  const { levels, owners } = nest(drawing, tree, { spans, selected, capacity, steady });
   const depth = countLevels(spans, levels);
   const isDense = spans.length < total || depth * PITCH.least > room || depth > MAX_LEVELS;
   const fullPitch = 2 * (row.y - row.ceiling);
   const pitch = isDense ? fullPitch : Math.min(fullPitch, room / depth);
   const shown = isDense
-    ? Math.min(depth, Math.floor((room - DENSITY_HEIGHT.least) / pitch))
+    ? Math.min(depth, MAX_DENSE_LEVELS, Math.floor((room - DENSITY_HEIGHT.least) / pitch))
     : depth;
   const counts = new Map<number, number>();
   for (const owner of owners.values()) counts.set(owner, (counts.get(owner) ?? 0) + 1);
@@ -151,15 +154,16 @@ interface NestingRequest {
   readonly selected: number;
   /** The number of levels that have room for labels. */
   readonly capacity: number;
+  /** The levels in the whole trace. They are preferred, because a pan does not change them. */
+  readonly steady: Nesting['levels'] | undefined;
 }
 
-/** Prefers the levels of the whole trace, because they do not change during a pan. */
 function nest({ traceIndex }: Drawing, tree: SpanTree, request: NestingRequest): Nesting {
-  const { spans, selected, capacity } = request;
+  const { spans, selected, capacity, steady } = request;
   const { trace, operations } = traceIndex;
   const owners = new Map<number, number>();
   const fits = (levels: Nesting['levels']): boolean => countLevels(spans, levels) <= capacity;
-  if (fits(tree.levels)) return { levels: tree.levels, owners };
+  if (steady && fits(steady)) return { levels: steady, owners };
   const findOwner = (span: number): number => owners.get(span) ?? span;
   const nestRest = (): Map<number, number> => {
     const kept = spans.filter((span) => !owners.has(span));
