@@ -16,7 +16,7 @@ const SOCKET_CHARS = 9;
 const NAME_SIZE = 15;
 
 /** Sizes in lane-heads.module.css: a name's font, and the space around a name in a recording. */
-const HEAD = { font: 13.5, phoneFont: 12, padding: 28 } as const;
+const HEAD = { font: 13.5, phoneFont: 12, padding: 32 } as const;
 /** Least room for a name. A folded group's name, such as "25 clients", also has an arrow. */
 const MIN_EMS = { lane: 3.5, group: 6.2 } as const;
 
@@ -24,7 +24,7 @@ const cache = new WeakMap<Trace, Map<number, readonly string[]>>();
 
 /** Returns the names of the lanes as they fit into the gutter of a diagram of this width. */
 export function fitLaneNames(trace: Trace, width: number): readonly string[] {
-  const [font, widest] = width < 600 ? [HEAD.phoneFont, 104] : [HEAD.font, 200];
+  const [font, widest] = width < 600 ? [HEAD.phoneFont, 108] : [HEAD.font, 204];
   const byFont = memoize(cache, trace, () => new Map<number, readonly string[]>());
   return memoize(byFont, font, () => shortenLaneNames(trace, (widest - HEAD.padding) / font));
 }
