@@ -72,11 +72,7 @@ function FullLab({ run }: { readonly run: OpenRecording }) {
         <Busy />
         <Banners />
         <ChallengeBanner run={run} />
-        {run.recorded && (
-          <Section name="The file’s summary" about={run}>
-            <ImportBar run={run} />
-          </Section>
-        )}
+        <FileSummary run={run} />
       </div>
       <main className={styles['main']}>
         {hasStoryColumn && <Side side="story">{story}</Side>}
@@ -121,6 +117,15 @@ function Editor({ run }: { readonly run: OpenRun }) {
         <EditorPanel run={run} />
       </Section>
     </EditorSide>
+  );
+}
+
+function FileSummary({ run }: { readonly run: OpenRecording }) {
+  if (!run.recorded) return null;
+  return (
+    <Section name="The file’s summary" about={run}>
+      <ImportBar run={run} />
+    </Section>
   );
 }
 

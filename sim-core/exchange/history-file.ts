@@ -44,7 +44,7 @@ export interface HistoryFile {
 }
 
 /** The relation of a converted history to its file. An event is a `begun` or an `ended`. */
-export interface HistoryOrigin {
+interface HistoryOrigin {
   /** What was recognised and assumed. */
   readonly summary: string;
   /** The number of invocations, including those that the check ignores. */

@@ -23,7 +23,7 @@ export interface DisplayEvent extends TraceEvent {
   readonly recorded?: RecordedContext;
 }
 
-export interface RecordedContext extends Pick<Annotations, 'content' | 'isLogical'> {
+interface RecordedContext extends Pick<Annotations, 'content' | 'isLogical'> {
   /** The name of the span that a message or a note belongs to, or the key of an `end`. */
   readonly subject: string;
 }

@@ -11,11 +11,11 @@ export interface ImportState {
   readonly origin: ImportOrigin | null;
 }
 
-export interface Reading extends ImportProgress {
+interface Reading extends ImportProgress {
   readonly cancel: () => void;
 }
 
-export interface ImportOrigin {
+interface ImportOrigin {
   readonly run: OpenRecording;
   readonly files: readonly File[];
   readonly options: ImportOptions;

@@ -20,7 +20,7 @@ const CAPTION = 18;
 const CALLOUT = 16;
 
 /** The least space that a row needs above and below its centre. */
-export interface RowExtent {
+interface RowExtent {
   /** Distance from the previous row's centre, or from the top of the area. */
   readonly gap: number;
   /** Heights of the row's bars. */

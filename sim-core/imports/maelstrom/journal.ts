@@ -22,7 +22,7 @@ export interface Message {
   forwards: Message | null;
 }
 
-export interface JournalEvent {
+interface JournalEvent {
   readonly id: number;
   readonly at: number;
   readonly isSend: boolean;

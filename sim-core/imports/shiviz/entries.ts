@@ -19,7 +19,7 @@ export interface Entry {
   readonly fields: { readonly [name: string]: string };
 }
 
-export interface Execution {
+interface Execution {
   readonly name: string;
   readonly entries: Entry[];
 }

@@ -5,7 +5,7 @@ import type { Json } from '../../base/json.ts';
 import { SPAN_KINDS, type SpanKind } from '../../trace/annotations.ts';
 import type { JsonDocuments, JsonEntry } from '../json-documents.ts';
 
-export interface SpanReference {
+interface SpanReference {
   readonly trace: string;
   readonly id: string;
 }
