@@ -58,9 +58,9 @@ function createPhysicalScale({ data, length, ends }: TimedRun): TimeScale {
 }
 
 /** True if a span is open just after this time. */
-function isInSpan({ at, kind, length }: TimedRun['data'], time: number): boolean {
+function isInSpan({ at, kind }: TimedRun['data'], time: number): boolean {
   let open = 0;
-  for (let event = 0; event < length && at[event]! <= time; event++) {
+  for (let event = 0; event < at.length && at[event]! <= time; event++) {
     const name = EVENT_KINDS[kind[event]!];
     open += name === 'begin' ? 1 : name === 'end' ? -1 : 0;
   }
