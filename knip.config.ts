@@ -43,8 +43,8 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
   // used in their own file.
   ...(production ? { exclude: ['types'], ignoreExportsUsedInFile: true } : {}),
   compilers: { css: extractCssImports },
-  // `scripts/command.ts` starts oxlint by name.
-  ignoreDependencies: ['oxlint'],
+  // `scripts/command.ts` starts oxlint by name, and tests read Mermaid's bundle as a file.
+  ignoreDependencies: ['oxlint', '@mermaid-js/tiny'],
   // The compiler appends `/jsx-runtime` to this `jsxImportSource`, which knip cannot see.
   ignoreUnresolved: ['#jsx'],
   ignoreIssues: { 'package.json': ['subpaths'] },
