@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { lazyComponent } from '../controls/lazy-component.tsx';
 import { imports } from '../session/recording/import-state.ts';
-import { openDrop } from './open-file.ts';
+import { openDrop, prepareToOpen } from './open-file.ts';
 import styles from './share.module.css';
 
 export interface DropFileProps {
@@ -14,6 +14,7 @@ export interface DropFileProps {
 export function DropFile({ framed }: DropFileProps) {
   const [over, setOver] = useState(false);
   useEffect(() => listen(framed, setOver), [framed]);
+  useEffect(() => void (over && prepareToOpen()), [over]);
   const isReading = useStore(imports, ({ reading }) => reading !== null);
   if (!over) return isReading && <Progress />;
   return (

@@ -1,6 +1,6 @@
 /** Buttons that open a picker for files or for a folder. */
 import { useRef, type ChangeEvent } from 'react';
-import { openFiles } from './open-file.ts';
+import { openFiles, prepareToOpen } from './open-file.ts';
 import styles from './share.module.css';
 import controls from '../style/controls.module.css';
 
@@ -13,7 +13,7 @@ export function OpenFile() {
         type="button"
         className={controls['button']}
         title="A run, a Jepsen history, OpenTelemetry spans or a ShiViz log"
-        onClick={() => files.current?.click()}
+        onClick={() => pick(files.current)}
       >
         Open a file
       </button>
@@ -21,7 +21,7 @@ export function OpenFile() {
         type="button"
         className={`${controls['button']} ${styles['folder']}`}
         title="The folder of a Maelstrom or Jepsen run"
-        onClick={() => folder.current?.click()}
+        onClick={() => pick(folder.current)}
       >
         Open a folder
       </button>
@@ -33,6 +33,11 @@ export function OpenFile() {
 
 /** React's types lack this attribute, which all browsers support. */
 const FOLDER = { webkitdirectory: '' };
+
+function pick(field: HTMLInputElement | null): void {
+  field?.click();
+  prepareToOpen();
+}
 
 function open({ target }: ChangeEvent<HTMLInputElement>): void {
   const files = [...(target.files ?? [])].map((file) => {

@@ -16,6 +16,14 @@ export async function openFiles(
   }
 }
 
+/** Loads the code that opening needs. A failure is reported only when a file is opened. */
+export function prepareToOpen(): void {
+  fetchOpener().then(
+    ({ prepareImport }) => prepareImport(),
+    () => undefined,
+  );
+}
+
 /** Must be called during the drop event, because the browser withdraws the data afterwards. */
 export function openDrop({ files, items }: DataTransfer): void {
   const entries = [...items].flatMap((item) => item.webkitGetAsEntry() ?? []);

@@ -15,6 +15,8 @@ import { showRecording } from '../session/show-recording.ts';
 import { followFile } from '../session/visit.ts';
 import { installRecordingMarks } from '../timeline/marks/recording-marks.ts';
 
+export { prepareImport } from '../session/recording/import-client.ts';
+
 /** Opens the files' content, or shows an error. */
 export async function openByFormat(files: readonly File[], options: ImportOptions): Promise<void> {
   installRecordingMarks();

@@ -12,8 +12,9 @@ import { createOtlp } from './otlp-file.ts';
 
 const SPANS = 40_000;
 const ROUNDS = 3;
+/** The time that a user spends in the file picker, during which the page starts its worker. */
+const CHOOSING_MS = 1000;
 const PAN_FRAMES = 40;
-const PICKER = 'input[type=file]:not([webkitdirectory])';
 const DIAGRAM = '[role="img"][aria-label^="Space-time"]';
 
 export async function* benchImports(browser: Browser): AsyncIterable<Figures> {
@@ -37,9 +38,11 @@ async function measureVisit(browser: Browser, home: string, path: string): Promi
   try {
     await page.goto(new URL('#/teach', home).href);
     const parse = await timeParse(page, path);
-    const picker = page.locator(PICKER).first();
-    await picker.waitFor({ state: 'attached' });
-    const open = await timeFrame(page, 'change', () => picker.setInputFiles(path));
+    const chooser = page.waitForEvent('filechooser');
+    await page.getByRole('button', { name: 'Open a file' }).click();
+    const picker = await chooser;
+    await page.waitForTimeout(CHOOSING_MS);
+    const open = await timeFrame(page, 'change', () => picker.setFiles(path));
     const list = page.getByRole('button', { name: /^[\d,]+ traces$/ });
     let together = 0;
     if (await list.isVisible()) {

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { readRecording } from '../exchange/recording/read.ts';
 import { writeRecording } from '../exchange/recording/write.ts';
 import { buildRecordingFile, openRecording } from '../testing/recording-file.ts';
-import { readAnnotation } from '../trace/annotations.ts';
+import { readAnnotation } from '../trace/annotation-columns.ts';
 import { computeSpans } from '../trace/spans.ts';
 import { openTrace } from '../trace/trace.ts';
 import { INPUT_TOO_LARGE, MAX_FILES, MAX_INPUT_BYTES, TOO_MANY_FILES } from './limits.ts';

@@ -4,7 +4,7 @@ import { printable } from '../base/quoted.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import { readRecording } from '../exchange/recording/read.ts';
 import type { Recording } from '../exchange/recording/recording.ts';
-import { packAnnotations } from '../trace/annotations.ts';
+import { packAnnotations } from '../trace/annotation-columns.ts';
 import { EVENT_KINDS } from '../trace/event.ts';
 import type { Detected } from './detect.ts';
 import { readHistory } from './history/read.ts';

@@ -63,8 +63,8 @@ export interface Annotations {
   readonly links: ReadonlyMap<number, readonly number[]>;
   readonly label: TextColumn;
   readonly trace: TextColumn;
-  /** JSON texts. */
-  readonly details: TextColumn;
+  /** Pages of UTF-8, with one line of JSON or one empty line per event. See `readDetails`. */
+  readonly details: readonly Uint8Array[];
 }
 
 /** One text per event. The text of event i spans `starts[i]` to `starts[i + 1]`. */
@@ -83,70 +83,4 @@ export function hasLogicalTime({ annotations }: TraceData): boolean {
 
 export function readText({ text, starts }: TextColumn, event: number): string {
   return text.slice(starts[event] ?? 0, starts[event + 1] ?? 0);
-}
-
-/** Returns all annotations of an event. A loop over many events should read the columns instead. */
-export function readAnnotation({ annotations }: TraceData, event: number): Annotation {
-  if (!annotations) return {};
-  const { line, guessed, moved, span, parent, links } = annotations;
-  const label = readText(annotations.label, event);
-  const trace = readText(annotations.trace, event);
-  const details = readText(annotations.details, event);
-  const kind = SPAN_KINDS[(span[event] ?? 0) - 1];
-  const linked = links.get(event);
-  return {
-    ...(line[event] ? { line: line[event] } : {}),
-    ...(label ? { label } : {}),
-    ...(guessed[event] ? { guessed: true } : {}),
-    ...(moved[event] ? { moved: moved[event] } : {}),
-    ...(kind ? { span: kind } : {}),
-    ...(trace ? { trace } : {}),
-    ...((parent[event] ?? -1) >= 0 ? { parent: parent[event]! } : {}),
-    ...(linked ? { links: linked } : {}),
-    // `packAnnotations` wrote this text from an object.
-    ...(details ? { details: JSON.parse(details) as { [name: string]: Json } } : {}),
-  };
-}
-
-/**
- * @param events the annotations of each event, in the trace's order
- * @param locate converts a `parent` or a link to an index in the trace, or to -1
- */
-export function packAnnotations(
-  { content, isLogical }: Pick<Annotations, 'content' | 'isLogical'>,
-  events: readonly Annotation[],
-  locate: (reference: number) => number,
-): Annotations {
-  const { length } = events;
-  const columns = {
-    line: new Uint32Array(length),
-    guessed: new Uint8Array(length),
-    moved: new Float64Array(length),
-    span: new Uint8Array(length),
-    parent: new Int32Array(length),
-    links: new Map<number, readonly number[]>(),
-  };
-  events.forEach(({ line = 0, guessed, moved = 0, span, parent, links }, event) => {
-    columns.line[event] = line;
-    columns.guessed[event] = guessed ? 1 : 0;
-    columns.moved[event] = moved;
-    columns.span[event] = span ? SPAN_KINDS.indexOf(span) + 1 : 0;
-    columns.parent[event] = parent === undefined ? -1 : locate(parent);
-    const linked = links?.map(locate).filter((index) => index >= 0);
-    if (linked?.length) columns.links.set(event, linked);
-  });
-  return {
-    content,
-    isLogical,
-    ...columns,
-    label: packTexts(events.map(({ label = '' }) => label)),
-    trace: packTexts(events.map(({ trace = '' }) => trace)),
-    details: packTexts(events.map(({ details }) => (details ? JSON.stringify(details) : ''))),
-  };
-}
-
-function packTexts(texts: readonly string[]): TextColumn {
-  const starts = new Uint32Array(texts.length + 1);
-  texts.forEach(({ length }, event) => (starts[event + 1] = starts[event]! + length));
-  return { text: texts.join(''), starts };
 }

@@ -13,6 +13,7 @@ import { openTexts } from '../../../sim-core/trace/texts.ts';
 import { describeEvent } from '../../text/sentences.ts';
 import { isShown } from '../../axis/steps.ts';
 import { isSameName, type Comparator, type Query, type NameField, type Term } from './query.ts';
+import { readDetails } from '../../../sim-core/trace/annotation-columns.ts';
 import { getContent, readText, type Annotations } from '../../../sim-core/trace/annotations.ts';
 import { isLogEdge } from '../../../sim-core/trace/relatives.ts';
 import { describeRecordedEvent, formatRawFields } from '../../text/recorded-sentences.ts';
@@ -251,7 +252,7 @@ function recordedTextTest(trace: Trace, annotations: Annotations, words: string)
   const escaped = JSON.stringify(words).slice(1, -1);
   const forms = [...new Set(['=', '":', '":"'].map((sign) => escaped.replace('=', sign)))];
   return (index) => {
-    const details = readText(annotations.details, index).toLowerCase();
+    const details = readDetails(annotations, index).toLowerCase();
     if (forms.some((form) => details.includes(form))) return true;
     if (readText(annotations.trace, index).toLowerCase() === words) return true;
     const event = trace.event(index);

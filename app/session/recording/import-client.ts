@@ -8,6 +8,16 @@ import { imports } from './import-state.ts';
 /** The worker that has parsed the open recording's files, if their options can change. */
 let kept: { readonly files: readonly File[]; readonly worker: Worker } | null = null;
 
+let spare: Worker | null = null;
+
+/** Starts a worker while the user is still choosing or dragging the files. */
+export function prepareImport(): void {
+  if (spare) return;
+  spare = startWorker();
+  // The request starts another worker, and reports its failure.
+  spare.onerror = () => (spare = null);
+}
+
 /** Resolves to null if the user cancels, or if the signal aborts. */
 export function requestImport(
   request: ImportRequest,
@@ -44,6 +54,12 @@ function takeWorker(files: readonly File[]): Worker {
   kept = null;
   if (before?.files === files) return before.worker;
   before?.worker.terminate();
+  const worker = spare ?? startWorker();
+  spare = null;
+  return worker;
+}
+
+function startWorker(): Worker {
   return new Worker(new URL('../../worker/imports/import-worker.ts', import.meta.url), {
     type: 'module',
   });

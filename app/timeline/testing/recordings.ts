@@ -1,5 +1,6 @@
 /** Recordings for tests: traces with annotations, and the fixture of a log. */
-import { packAnnotations, type Content } from '../../../sim-core/trace/annotations.ts';
+import { packAnnotations } from '../../../sim-core/trace/annotation-columns.ts';
+import type { Content } from '../../../sim-core/trace/annotations.ts';
 import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';
 import { buildTrace, type EventSpec } from './build-trace.ts';
 

@@ -24,7 +24,8 @@ scope.onmessage = ({ data }) => {
     const imported = convert(data);
     if (!imported.ok) return scope.postMessage({ type: 'inputError', error: imported.error });
     const { trace } = imported.value.recording;
-    scope.postMessage({ type: 'imported', ...imported.value }, getBuffers(trace));
+    const details = trace.annotations?.details.map(({ buffer }) => buffer) ?? [];
+    scope.postMessage({ type: 'imported', ...imported.value }, [...getBuffers(trace), ...details]);
   } catch (thrown) {
     const isUnreadable = thrown instanceof DOMException && thrown.name !== 'DataCloneError';
     const error = thrown instanceof Error ? thrown.message : String(thrown);

@@ -1,6 +1,7 @@
 /** Conversion of an ordered log to a trace, with the same recorder that a run uses. */
 import type { Instant, Micros } from '../../base/time.ts';
-import { packAnnotations, type Annotation, type Annotations } from '../../trace/annotations.ts';
+import { packAnnotations } from '../../trace/annotation-columns.ts';
+import type { Annotation, Annotations } from '../../trace/annotations.ts';
 import type { NodeInfo, TraceData } from '../../trace/columns.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { recordTrace, type TraceRecorder } from '../../trace/record.ts';

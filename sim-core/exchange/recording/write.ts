@@ -5,7 +5,8 @@
 import { canonical, type Json } from '../../base/json.ts';
 import { ok, err, type Result } from '../../base/result.ts';
 import { utf8Length } from '../../base/utf8.ts';
-import { getContent, hasLogicalTime, readAnnotation, STEP } from '../../trace/annotations.ts';
+import { readAnnotation } from '../../trace/annotation-columns.ts';
+import { getContent, hasLogicalTime, STEP } from '../../trace/annotations.ts';
 import type { NodeInfo } from '../../trace/columns.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { computeSpans } from '../../trace/spans.ts';

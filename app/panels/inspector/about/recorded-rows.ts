@@ -1,6 +1,7 @@
 /** Event details for an annotated recording: its span or log entry, and the file's own fields. */
 import { formatTime } from '../../../../sim-core/base/time.ts';
-import { getContent, readAnnotation } from '../../../../sim-core/trace/annotations.ts';
+import { readAnnotation } from '../../../../sim-core/trace/annotation-columns.ts';
+import { getContent } from '../../../../sim-core/trace/annotations.ts';
 import {
   findOwningSpan,
   isGuessedCause,
