@@ -34,6 +34,6 @@ test.each([
 });
 
 async function opened(text: string): Promise<string> {
-  await openByFormat(new File([text], 'a.json'));
+  await openByFormat([new File([text], 'a.json')], {});
   return location.hash;
 }

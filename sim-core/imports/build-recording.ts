@@ -8,11 +8,17 @@ import { ok, err, type Result } from '../base/result.ts';
 import { annotateTrace, buildTrace } from '../exchange/recording/build-trace.ts';
 import { MAX_NAME_LENGTH } from '../exchange/recording/kinds.ts';
 import { MAX_NODES, type Recording } from '../exchange/recording/recording.ts';
+import type { Schedule } from '../trace/annotation-columns.ts';
 import type { Draft, DraftEvent } from './draft.ts';
 import { renumberVerdict } from './renumber.ts';
 
 /** @param begins the time that becomes 0, at or before the first event */
-export function buildRecording(draft: Draft, title: string, begins: number): Result<Recording> {
+export function buildRecording(
+  draft: Draft,
+  title: string,
+  begins: number,
+  schedule?: Schedule,
+): Result<Recording> {
   if (draft.nodes.length > MAX_NODES) {
     return err(`This file needs ${draft.nodes.length} lanes. The limit is ${MAX_NODES}.`);
   }
@@ -36,7 +42,7 @@ export function buildRecording(draft: Draft, title: string, begins: number): Res
     summary: draft.summary,
     links: 'unordered',
     begins,
-    trace: annotateTrace(built, draft, events),
+    trace: annotateTrace(built, draft, events, schedule),
     verdicts: draft.verdicts.map((verdict) => {
       return renumberVerdict({ ...verdict, claim: shorten(verdict.claim, '…') }, built.positions);
     }),

@@ -64,7 +64,8 @@ function detectJson(text: string): Detected | null {
   if (has('(?:resource_?(?:[Ss]pans|[Mm]etrics|[Ll]ogs)|batches)')) {
     return { is: 'spans', format: 'otlp' };
   }
-  if (has('spanID') && has('spans')) return { is: 'spans', format: 'jaeger' };
+  if ((has('spanID') && has('spans')) || /^\s*\{\s*"data"[^{]*"total"[^{]*"errors"/.test(text))
+    return { is: 'spans', format: 'jaeger' };
   if (has('binaryAnnotations')) return refuse('zipkin-v1');
   if (has('traceId') && has('id')) return { is: 'spans', format: 'zipkin' };
   if (has('(?:SpanContext|span_id)')) return refuse('console-spans');

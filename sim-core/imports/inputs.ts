@@ -2,6 +2,7 @@
  * Grouping of files into inputs. An input is what one diagram shows: a history, a run's folder, a
  * recording, all files of spans, or all ShiViz logs. Names matter only inside a run's folder.
  */
+import { compareNames } from '../base/names.ts';
 import type { Detected } from './detect.ts';
 import type { InputFile } from './source.ts';
 
@@ -41,9 +42,14 @@ export function groupInputs(files: readonly DetectedFile[]): readonly Input[] {
     return { name: first + more, files: members, isRun };
   });
   return [
-    ...inputs.filter(({ isRun }) => isRun).reverse(),
+    ...inputs.filter(({ isRun }) => isRun).sort((a, b) => compareNames(getStart(b), getStart(a))),
     ...inputs.filter(({ isRun }) => !isRun),
   ];
+}
+
+/** A run's folder is named by its start time. */
+function getStart({ name }: Input): string {
+  return name.slice(name.lastIndexOf('/') + 1);
 }
 
 const RUN = 'run ';
@@ -73,8 +79,4 @@ function pickRunFiles(files: readonly DetectedFile[]): readonly DetectedFile[] {
     .map((name) => histories.find(({ file }) => file.name.replace(/\.gz$/, '').endsWith(name)))
     .find((found) => found !== undefined);
   return files.filter((one) => one === best || one.detected.is !== 'history');
-}
-
-function compareNames(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
 }

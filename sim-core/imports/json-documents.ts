@@ -71,6 +71,25 @@ const NUMBER = /[-+.\deE]+/y;
 /** Every integer with fewer digits is safe. */
 const LONG_DIGITS = 16;
 
+const PLAIN_DEPTH = 6;
+/** Bounds the memory that the regular expression needs for backtracking. */
+const MAX_PLAIN = 32_768;
+
+/**
+ * Matches text with balanced brackets and only safe integers, faster than the scanner's loop.
+ * Any text has at most one way to match, so the time is linear.
+ */
+const PLAIN_FIELDS = ((): RegExp => {
+  const string = String.raw`"[^"\\\n]*(?:\\.[^"\\\n]*)*"`;
+  const digits = String.raw`(?:[0-8]\d{0,15}|9\d{0,14})(?!\d)`;
+  const gap = String.raw`[^"{}[\]\d]*`;
+  let values = `${gap}(?:(?:${string}|${digits})${gap})*`;
+  for (let depth = 0; depth < PLAIN_DEPTH; depth++) {
+    values = String.raw`${gap}(?:(?:${string}|[{[]${values}[}\]]|${digits})${gap})*`;
+  }
+  return new RegExp(`^${values}`);
+})();
+
 class Scanner {
   private readonly text: string;
   private readonly entries: JsonEntry[] = [];
@@ -97,7 +116,8 @@ class Scanner {
     for (let at = 0; at < text.length; at++) {
       const code = text.charCodeAt(at);
       if (code <= SPACE) this.line += code === NEWLINE ? 1 : 0;
-      else if (code === OPEN_OBJECT || code === OPEN_LIST) this.enter(at, code === OPEN_OBJECT);
+      else if (code === OPEN_OBJECT || code === OPEN_LIST)
+        at = this.enter(at, code === OPEN_OBJECT);
       else if (open.length === 0 && code !== COMMA) this.refuseSyntax(at);
       else if (code === QUOTE) at = this.skipString(at);
       else if (code === CLOSE_OBJECT || code === CLOSE_LIST) this.leave(at + 1);
@@ -109,17 +129,34 @@ class Scanner {
     return { entries, outlines, cut: `${where}. The whole entries before the cut are shown.` };
   }
 
-  private enter(at: number, isObject: boolean): void {
+  /** Returns the offset of the last character that has been read. */
+  private enter(at: number, isObject: boolean): number {
     const { open, line, field } = this;
     const { length: depth } = open;
     if (depth === MAX_DEPTH) this.refuse(at, `JSON can be nested at most ${MAX_DEPTH} deep.`);
-    if (this.entry) return void open.push('object');
+    if (this.entry) {
+      open.push('object');
+      return at;
+    }
     this.outline ??= { start: at, line, depth, copied: '', from: at };
     if (isObject && (field === undefined || open.at(-1) === 'entries')) {
       this.entry = { start: at, line, depth, copied: '', from: at };
     }
     const isNamed = open.at(-1) === 'object' && this.text.startsWith(`"${field}"`, this.lastString);
     open.push(isObject ? 'object' : isNamed ? 'entries' : 'list');
+    return this.entry && depth + PLAIN_DEPTH < MAX_DEPTH ? this.skipPlainFields(at) : at;
+  }
+
+  /** Skips to an entry's closing brace, if nothing before it needs attention. */
+  private skipPlainFields(start: number): number {
+    const { text } = this;
+    const end = start + PLAIN_FIELDS.exec(text.slice(start + 1, start + MAX_PLAIN))![0].length;
+    // The slice may end within a number or a string, so only a whole entry is skipped.
+    if (text.charCodeAt(end + 1) !== CLOSE_OBJECT) return start;
+    if (this.lineEnd < start) this.lineEnd = text.indexOf('\n', start) >>> 0;
+    for (; this.lineEnd <= end; this.line++)
+      this.lineEnd = text.indexOf('\n', this.lineEnd + 1) >>> 0;
+    return end;
   }
 
   private leave(end: number): void {

@@ -13,10 +13,10 @@ import { computeSpans } from '../trace/spans.ts';
 import { openTrace } from '../trace/trace.ts';
 import { judgeKeys } from './history/judge.ts';
 import { detectFile, openFiles } from './open.ts';
-import type { ImportOptions, InputFile, ReportProgress } from './source.ts';
+import { NO_MODEL, type ImportOptions, type InputFile, type ReportProgress } from './source.ts';
 import { decodeText, isGzip } from './unpack.ts';
 
-/** Maelstrom's own result, for a run that has no model of ours. */
+/** Maelstrom's own result, for a run that has no model of ours or that only Maelstrom rejects. */
 export interface MaelstromResult {
   readonly verdict: 'valid' | 'not valid' | 'unknown';
   readonly checker: 'maelstrom';
@@ -87,21 +87,35 @@ export function readForJudging(
   const opened = openFiles(needed, report);
   if (!opened.ok) return opened;
   const history = opened.value.toHistory(options);
-  if (history.ok || opened.value.format !== 'maelstrom' || options.model) return history;
-  const converted = opened.value.convert(options, report);
+  if (opened.value.format !== 'maelstrom' || options.model) return history;
+  const converted = opened.value.convert({ ...options, model: NO_MODEL }, report);
   if (!converted.ok || converted.value.choices.inputs) return history;
   const { verdicts, trace, notices } = converted.value.recording;
-  const [first, ...others] = verdicts;
-  if (!first) return err(`${history.error} Maelstrom has not written a verdict either.`);
+  const worst = verdicts.find(isViolated) ?? verdicts[0];
+  // A run that Maelstrom rejects must not pass because its history is linearizable.
+  if (
+    history.ok &&
+    (!worst || !isViolated(worst) || judgeKeys(history.value, options).some(isViolated))
+  ) {
+    return history;
+  }
+  const ours = history.ok ? 'Lightcone finds no violation of linearizability.' : history.error;
+  if (!worst) return err(`${ours} Maelstrom has not written a verdict either.`);
   return ok({
-    verdict: MAELSTROM_VERDICTS[first.outcome],
+    verdict: MAELSTROM_VERDICTS[worst.outcome],
     checker: 'maelstrom',
     operations: computeSpans(openTrace(trace)).operations.length,
-    sentence: first.sentence,
-    summary: `${history.error} The verdict is Maelstrom’s own.`,
-    warnings: others.map(({ sentence }) => sentence),
+    sentence: worst.sentence,
+    summary: `${ours} The verdict is Maelstrom’s own.`,
+    warnings: verdicts
+      .filter((one) => one !== worst && isViolated(one))
+      .map(({ sentence }) => sentence),
     notices,
   });
+}
+
+function isViolated({ outcome }: Pick<Judgement, 'outcome'>): boolean {
+  return outcome === 'violated';
 }
 
 const MAELSTROM_VERDICTS = { holds: 'valid', violated: 'not valid', unknown: 'unknown' } as const;

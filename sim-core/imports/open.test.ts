@@ -7,6 +7,7 @@ import { buildRecordingFile, openRecording } from '../testing/recording-file.ts'
 import { readAnnotation } from '../trace/annotation-columns.ts';
 import { computeSpans } from '../trace/spans.ts';
 import { openTrace } from '../trace/trace.ts';
+import { readForJudging } from './judge-files.ts';
 import { INPUT_TOO_LARGE, MAX_FILES, MAX_INPUT_BYTES, TOO_MANY_FILES } from './limits.ts';
 import { openFiles } from './open.ts';
 import { REFUSALS } from './refusals.ts';
@@ -148,12 +149,12 @@ describe('several files', () => {
   });
 
   it('of two runs open the later run, offer the other, and are not judged as one', () => {
-    const files = [...run('store/1'), ...run('store/2')];
+    const files = [...run('z/1'), ...run('a/2')];
     expect(open(files).choices.inputs).toEqual({
-      chosen: 'store/2',
-      names: ['store/2', 'store/1'],
+      chosen: 'a/2',
+      names: ['a/2', 'z/1'],
     });
-    expect(open(files, { input: 'store/1' }).recording.title).toBe('store/1');
+    expect(open(files, { input: 'z/1' }).recording.title).toBe('z/1');
     expect(unwrap(openFiles(files)).toHistory({})).toMatchObject({ ok: false });
   });
 
@@ -194,6 +195,20 @@ describe('a stretch of time', () => {
     expect(getDurations(recording)).toEqual([10e6]);
     expect(recording.verdicts[0]).toMatchObject({ outcome: 'violated' });
     expect(recording.verdicts[0]).not.toHaveProperty('culprit');
+    expect(recording.verdicts[0]!.witness).toEqual([]);
+    expect(recording.verdicts[0]!.sentence).toContain('at 9000 s, outside the stretch');
+  });
+
+  it('is chosen around a failed span, and names a span that is too long for a bar', () => {
+    const localEndpoint = { serviceName: 'ci' };
+    const span = { traceId: '1', localEndpoint, tags: { error: 'exit 1' } };
+    const spans = [
+      { ...span, id: 'a', name: 'pipeline', timestamp: 1e6, duration: 7200e6 },
+      { ...span, id: 'b', parentId: 'a', name: 'deploy', timestamp: 7100e6, duration: 5e6 },
+    ];
+    const { recording } = open([toFile('spans', JSON.stringify(spans))]);
+    expect(getDurations(recording)).toEqual([5e6]);
+    expect(recording.summary).toContain('pipeline failed after 7200 s');
   });
 
   it.each([
@@ -226,4 +241,42 @@ it('a released recording that used an annotation’s name for something else sti
   expect(readAnnotation(read.trace, 0)).toEqual({});
   expect(Object.keys(read.verdicts[0]!)).not.toContain('title');
   expect(read.notices).toHaveLength(6);
+});
+
+describe('a history', () => {
+  const draw = (...lines: string[]) => open([toFile('log', lines.join('\n'))]).recording;
+  const WRITE = ['0 :invoke :write 1', '0 :ok :write 1', '0 :invoke :read nil'];
+
+  it('whose reads list many writes is not taken for a register', () => {
+    expect(draw(...WRITE, '0 :ok :read [1 1]').verdicts).toEqual([]);
+  });
+
+  it('without a result to check does not pass', () => {
+    expect(draw(...WRITE, '0 :ok :read nil').verdicts).toMatchObject([{ premises: 0 }]);
+  });
+
+  it('that may be cut off within its last number says so', () => {
+    expect(draw(...WRITE, '0 :ok :read 1').notices).toEqual([expect.stringContaining('Line 4')]);
+  });
+
+  it('shows no crash for a kill that failed', () => {
+    const { trace } = draw(...WRITE, ':nemesis :info :kill {"n1" [:error "ssh"], "n2" ""}');
+    expect(trace.nodes.map(({ name }) => name).sort()).toEqual(['n2', 'p0']);
+  });
+
+  it('that is linearizable does not pass `judge` if Maelstrom rejects the run', () => {
+    const history = toFile('history.edn', HISTORY.replace(/\[:x 1\]\}\n$/, '[:x 2]}'));
+    const judge = (valid: boolean) => {
+      const results = `{:net {:send-count 1}, :workload {:valid? ${valid}}, :valid? ${valid}}`;
+      return unwrap(readForJudging([history, toFile('results.edn', results)], {}));
+    };
+    expect(judge(false)).toMatchObject({ verdict: 'not valid' });
+    expect(judge(true)).toHaveProperty('model');
+  });
+});
+
+it('OTLP with protobuf’s field names is the same as with JSON’s', () => {
+  const text = EXAMPLES.get('otlp.json')!;
+  const snake = text.replace(/[a-z][A-Z]/g, (pair) => `${pair[0]}_${pair[1]!.toLowerCase()}`);
+  expect(open([toFile('x', snake)]).recording).toEqual(open([toFile('x', text)]).recording);
 });

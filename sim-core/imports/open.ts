@@ -9,6 +9,7 @@ import { printable } from '../base/quoted.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import type { HistoryFile } from '../exchange/history-file.ts';
 import type { Recording } from '../exchange/recording/recording.ts';
+import type { Schedule } from '../trace/annotation-columns.ts';
 import { buildRecording } from './build-recording.ts';
 import { detectFormat, type Detected } from './detect.ts';
 import { groupInputs, omitIrrelevant, type DetectedFile, type Input } from './inputs.ts';
@@ -33,7 +34,8 @@ export interface OpenedFiles {
   readonly format: SourceFormat | 'lightcone-recording';
   /** The files that were parsed. */
   readonly files: readonly InputFile[];
-  convert(options: ImportOptions, report?: ReportProgress): Result<Imported>;
+  /** @param schedule may postpone the work that fills in the annotations' details */
+  convert(options: ImportOptions, report?: ReportProgress, schedule?: Schedule): Result<Imported>;
   /** Returns the operations for a checker, or an error if the files are not one history. */
   toHistory(options: ImportOptions): Result<HistoryFile>;
 }
@@ -74,8 +76,8 @@ export function openFiles(
   return ok({
     format: 'trace' in source ? 'lightcone-recording' : source.format,
     files: input.files.map(({ file }) => file),
-    convert(given, reportLater = IGNORE_PROGRESS) {
-      const converted = convert(source, toTitle(input), given, reportLater);
+    convert(given, reportLater = IGNORE_PROGRESS, schedule) {
+      const converted = convert(source, toTitle(input), given, { report: reportLater, schedule });
       if (!converted.ok) return converted;
       const { recording, choices } = converted.value;
       return ok({
@@ -109,7 +111,10 @@ function convert(
   source: Source | Recording,
   title: string,
   options: ImportOptions,
-  report: ReportProgress,
+  {
+    report,
+    schedule,
+  }: { readonly report: ReportProgress; readonly schedule: Schedule | undefined },
 ): Result<Imported> {
   if ('trace' in source) return ok({ recording: source, choices: {} });
   const converted = source.convert(options, report);
@@ -118,7 +123,7 @@ function convert(
   const stretch = selectStretch(converted.value.draft, options);
   if (!stretch.ok) return stretch;
   const { draft, begins, choice } = stretch.value;
-  const recording = buildRecording(draft, title, begins);
+  const recording = buildRecording(draft, title, begins, schedule);
   if (!recording.ok) return recording;
   const choices = { ...converted.value.choices, ...(choice && { stretch: choice }) };
   return ok({ recording: recording.value, choices });

@@ -57,9 +57,16 @@ export function selectStretch(draft: Draft, options: ImportOptions): Result<Stre
   const shown =
     `Only the stretch ${range} of ${format(total)} is shown, ` +
     `and its times count from ${format(begins - origin)}.`;
-  const omitted = `It leaves out ${count(tooLong, 'operation')} that lasted too long to draw.`;
-  const summary = [draft.summary, shown, ...(tooLong > 0 ? [omitted] : [])].join(' ');
-  return ok({ draft: { ...kept, summary }, begins, choice: { from, until, total } });
+  const omitted = describeTooLong(tooLong);
+  const verdicts = kept.verdicts.map((verdict, index) => {
+    const culprit = events[draft.verdicts[index]?.culprit ?? -1];
+    if (!culprit || verdict.culprit !== undefined) return verdict;
+    const { evidence: _, sentence, ...others } = verdict;
+    const where = `This happens at ${format(culprit.at - origin)}, outside the stretch shown.`;
+    return { ...others, sentence: `${sentence} ${where}`, witness: [] };
+  });
+  const summary = [draft.summary, shown, ...(tooLong.length > 0 ? [omitted] : [])].join(' ');
+  return ok({ draft: { ...kept, summary, verdicts }, begins, choice: { from, until, total } });
 }
 
 interface Range {
@@ -71,11 +78,14 @@ function findFirstTime(events: readonly DraftEvent[]): number {
   return events.reduce((first, { at }) => Math.min(first, at), events[0]?.at ?? 0);
 }
 
-/** Returns the stretch around the first culprit, or else the stretch at the start. */
-function chooseStretch({ events, verdicts }: Draft, origin: number): Range {
+/** Returns the stretch around the first culprit or failed span, or else at the first operation. */
+function chooseStretch({ events, verdicts, content }: Draft, origin: number): Range {
   const times = Float64Array.from(events, ({ at }) => at - origin).sort();
   const culprit = events[verdicts.find((verdict) => verdict.culprit !== undefined)?.culprit ?? -1];
-  const centre = culprit ? culprit.at - origin : times[0]!;
+  const failure = content === 'spans' ? events.find(({ outcome }) => outcome === 'fail') : null;
+  const begins = events.filter(({ kind }) => kind === 'begin');
+  const centre =
+    ((culprit ?? failure)?.at ?? findFirstTime(begins.length > 0 ? begins : events)) - origin;
   const start = Math.max(0, times.indexOf(centre) - DEFAULT_EVENTS / 2);
   const from = Math.max(times[start]!, centre - MAX_LENGTH / 2);
   return {
@@ -84,7 +94,10 @@ function chooseStretch({ events, verdicts }: Draft, origin: number): Range {
   };
 }
 
-function cutDraft(draft: Draft, { from, until }: Range): { kept: Draft; tooLong: number } {
+function cutDraft(
+  draft: Draft,
+  { from, until }: Range,
+): { kept: Draft; tooLong: readonly DraftEvent[] } {
   const { events } = draft;
   const starts = events.map(({ kind, cause = -1 }, event) => {
     return cause >= 0 && (kind === 'end' || kind === 'deliver' || kind === 'lose') ? cause : event;
@@ -94,21 +107,36 @@ function cutDraft(draft: Draft, { from, until }: Range): { kept: Draft; tooLong:
   const margin = (MAX_DURATION - (until - from)) / 2;
   const lasting = findLastingFaults(events, from);
   const positions = new Int32Array(events.length).fill(-1);
-  let [length, tooLong] = [0, 0];
+  let length = 0;
+  const tooLong: DraftEvent[] = [];
   starts.forEach((start, event) => {
     const [begun, ended] = [events[start]!.at, ends[start]!];
     if (!lasting.has(event) && (ended < from || begun > until)) return;
     const isDrawable = lasting.has(event) || (begun >= from - margin && ended <= until + margin);
     if (isDrawable) positions[event] = length++;
-    else if (events[event]!.kind === 'begin') tooLong++;
+    else if (events[event]!.kind === 'end') tooLong.push(events[event]!);
   });
   const kept = events.flatMap((event, index) => {
     if (positions[index]! < 0) return [];
     const moved = lasting.has(index) && { at: from, details: { began: 'before this stretch' } };
     return renumberEvent({ ...event, ...moved }, positions);
   });
+  const notes = tooLong.map((end): DraftEvent => {
+    const { at, node = '', type, line = 0, details = {} } = events[end.cause!]!;
+    const verb = end.outcome === 'fail' ? 'failed after' : 'lasted';
+    const data = `${type} ${verb} ${formatTime(end.at - at)}`;
+    const shownAt = Math.min(Math.max(end.at, from), until);
+    return { at: shownAt, kind: 'note', node, data, line, details };
+  });
   const verdicts = draft.verdicts.map((verdict) => renumberVerdict(verdict, positions));
-  return { kept: { ...draft, events: kept, verdicts }, tooLong };
+  return { kept: { ...draft, events: kept.concat(notes), verdicts }, tooLong: notes };
+}
+
+function describeTooLong(notes: readonly DraftEvent[]): string {
+  const texts = notes.map(({ data }) => String(data));
+  const example = texts.find((text) => text.includes(' failed after ')) ?? texts[0];
+  const operations = count(notes.length, 'operation');
+  return `Too long for a bar, and listed as notes: ${operations}, such as “${example}”.`;
 }
 
 /** Returns the partitions, crashes and pauses that began before a time and still last then. */

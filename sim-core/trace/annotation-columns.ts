@@ -10,6 +10,9 @@ import {
 } from './annotations.ts';
 import type { TraceData } from './columns.ts';
 
+/** Runs some work, at once or later. */
+export type Schedule = (work: () => void) => void;
+
 const PAGE_EVENTS = 256;
 
 let lastPage: { readonly bytes: Uint8Array; readonly lines: readonly string[] } | null = null;
@@ -48,12 +51,16 @@ export function readAnnotation({ annotations }: TraceData, event: number): Annot
 /**
  * @param events the annotations of each event, in the trace's order
  * @param locate converts a `parent` or a link to an index in the trace, or to -1
+ * @param schedule may postpone the packing of the details, which a diagram does not need
  */
 export function packAnnotations(
   { content, isLogical }: Pick<Annotations, 'content' | 'isLogical'>,
   events: readonly Annotation[],
   locate: (reference: number) => number,
+  schedule: Schedule = (work) => work(),
 ): Annotations {
+  const details: Uint8Array[] = [];
+  schedule(() => packDetails(events, details));
   const { length } = events;
   const columns = {
     line: new Uint32Array(length),
@@ -78,18 +85,17 @@ export function packAnnotations(
     ...columns,
     label: packTexts(events.map(({ label = '' }) => label)),
     trace: packTexts(events.map(({ trace = '' }) => trace)),
-    details: packDetails(events),
+    details,
   };
 }
 
 /** Details are most of a file of spans. Bytes can be transferred, whereas a string is copied. */
-function packDetails(events: readonly Annotation[]): readonly Uint8Array[] {
-  return Array.from({ length: Math.ceil(events.length / PAGE_EVENTS) }, (_, page) => {
-    const onPage = events.slice(page * PAGE_EVENTS, (page + 1) * PAGE_EVENTS);
-    return strToU8(
-      onPage.map(({ details }) => (details ? JSON.stringify(details) : '')).join('\n'),
-    );
-  });
+function packDetails(events: readonly Annotation[], pages: Uint8Array[]): void {
+  for (let first = 0; first < events.length; first += PAGE_EVENTS) {
+    const onPage = events.slice(first, first + PAGE_EVENTS);
+    const lines = onPage.map(({ details }) => (details ? JSON.stringify(details) : ''));
+    pages.push(strToU8(lines.join('\n')));
+  }
 }
 
 function packTexts(texts: readonly string[]): TextColumn {

@@ -64,7 +64,7 @@ export interface Annotations {
   readonly label: TextColumn;
   readonly trace: TextColumn;
   /** Pages of UTF-8, with one line of JSON or one empty line per event. See `readDetails`. */
-  readonly details: readonly Uint8Array[];
+  readonly details: Uint8Array[];
 }
 
 /** One text per event. The text of event i spans `starts[i]` to `starts[i + 1]`. */

@@ -26,23 +26,39 @@ export function requestImport(
   const worker = takeWorker(request.files);
   const release = trackPending();
   return new Promise((resolve, reject) => {
-    const finish = (isWorthKeeping: boolean): void => {
+    let imported: Imported | null = null;
+    const stopReading = (): void => {
       signal.removeEventListener('abort', cancel);
-      worker.onmessage = null;
-      if (isWorthKeeping) kept = { files: request.files, worker };
-      else worker.terminate();
       imports.setState({ reading: null });
+    };
+    const finish = (isWorthKeeping: boolean): void => {
+      worker.onmessage = null;
+      if (isWorthKeeping && !signal.aborted) kept = { files: request.files, worker };
+      else worker.terminate();
       // The page is not idle before the caller has shown the result.
       setTimeout(release);
     };
-    const cancel = (): void => (finish(false), resolve(null));
+    const abandon = (): void => (stopReading(), finish(false));
+    const cancel = (): void => (abandon(), resolve(null));
     signal.addEventListener('abort', cancel);
-    worker.onerror = () => (finish(false), reject(new FetchError()));
+    worker.onerror = () => (abandon(), reject(new FetchError()));
     worker.onmessage = ({ data }: MessageEvent<ImportResponse>) => {
-      if (data.type === 'progress') return imports.setState({ reading: { ...data, cancel } });
-      finish(data.type === 'imported' && Object.keys(data.choices).length > 0);
-      if (data.type === 'internalError') reject(new Error(data.error));
-      else resolve(data.type === 'imported' ? ok(data) : err(data.error));
+      switch (data.type) {
+        case 'progress':
+          return imports.setState({ reading: { ...data, cancel } });
+        case 'imported':
+          imported = data;
+          stopReading();
+          return resolve(ok(data));
+        case 'details':
+          for (const page of data.pages) imported?.recording.trace.annotations?.details.push(page);
+          return finish(Object.keys(imported?.choices ?? {}).length > 0);
+        default:
+          abandon();
+          return data.type === 'inputError'
+            ? resolve(err(data.error))
+            : reject(new Error(data.error));
+      }
     };
     imports.setState({ reading: { stage: 'Reading', fraction: undefined, cancel } });
     worker.postMessage(request);

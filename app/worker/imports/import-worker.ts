@@ -5,6 +5,7 @@
 import type { Result } from '../../../sim-core/base/result.ts';
 import { openFiles, type Imported, type OpenedFiles } from '../../../sim-core/imports/open.ts';
 import type { InputFile, ReportProgress } from '../../../sim-core/imports/source.ts';
+import type { Schedule } from '../../../sim-core/trace/annotation-columns.ts';
 import { getBuffers } from '../../../sim-core/trace/columns.ts';
 import type { ImportRequest, ImportResponse } from './messages.ts';
 
@@ -21,11 +22,18 @@ let parsed: { readonly input: string | undefined; readonly opened: OpenedFiles }
 
 scope.onmessage = ({ data }) => {
   try {
-    const imported = convert(data);
+    const postponed: (() => void)[] = [];
+    const imported = convert(data, (work) => postponed.push(work));
     if (!imported.ok) return scope.postMessage({ type: 'inputError', error: imported.error });
     const { trace } = imported.value.recording;
-    const details = trace.annotations?.details.map(({ buffer }) => buffer) ?? [];
-    scope.postMessage({ type: 'imported', ...imported.value }, [...getBuffers(trace), ...details]);
+    scope.postMessage({ type: 'imported', ...imported.value }, getBuffers(trace));
+    // The page draws the first frame while the details are packed.
+    for (const work of postponed) work();
+    const pages = postponed.length > 0 ? (trace.annotations?.details ?? []) : [];
+    scope.postMessage(
+      { type: 'details', pages },
+      pages.map(({ buffer }) => buffer),
+    );
   } catch (thrown) {
     const isUnreadable = thrown instanceof DOMException && thrown.name !== 'DataCloneError';
     const error = thrown instanceof Error ? thrown.message : String(thrown);
@@ -37,14 +45,14 @@ scope.onmessage = ({ data }) => {
 
 const UNREADABLE = 'The browser cannot read the file. It may have changed or moved. Open it again.';
 
-function convert({ files, options }: ImportRequest): Result<Imported> {
+function convert({ files, options }: ImportRequest, schedule: Schedule): Result<Imported> {
   if (parsed === null || parsed.input !== options.input) {
     parsed = null;
     const opened = openFiles(files.map(toInputFile), report, options);
     if (!opened.ok) return opened;
     parsed = { input: options.input, opened: opened.value };
   }
-  return parsed.opened.convert(options, report);
+  return parsed.opened.convert(options, report, schedule);
 }
 
 function toInputFile(file: File): InputFile {

@@ -18,4 +18,6 @@ export interface ImportProgress {
 export type ImportResponse =
   | ({ readonly type: 'progress' } & ImportProgress)
   | ({ readonly type: 'imported' } & Imported)
+  /** Follows `imported`, with the pages that its annotations' `details` still lack. */
+  | { readonly type: 'details'; readonly pages: readonly Uint8Array[] }
   | { readonly type: 'inputError' | 'internalError'; readonly error: string };

@@ -1,6 +1,6 @@
 /** Conversion of an ordered log to a trace, with the same recorder that a run uses. */
 import type { Instant, Micros } from '../../base/time.ts';
-import { packAnnotations } from '../../trace/annotation-columns.ts';
+import { packAnnotations, type Schedule } from '../../trace/annotation-columns.ts';
 import type { Annotation, Annotations } from '../../trace/annotations.ts';
 import type { NodeInfo, TraceData } from '../../trace/columns.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -64,10 +64,11 @@ export function annotateTrace(
   { trace, positions }: BuiltTrace,
   header: Pick<Annotations, 'content' | 'isLogical'>,
   events: readonly Annotation[],
+  schedule?: Schedule,
 ): TraceData {
   const ordered = Array.from<unknown, Annotation>({ length: trace.length }, () => NO_ANNOTATION);
   events.forEach((annotation, event) => (ordered[positions[event]!] = annotation));
-  const annotations = packAnnotations(header, ordered, (event) => positions[event] ?? -1);
+  const annotations = packAnnotations(header, ordered, (event) => positions[event] ?? -1, schedule);
   return { ...trace, annotations };
 }
 

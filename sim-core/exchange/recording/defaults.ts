@@ -50,7 +50,8 @@ export class Defaults {
   inherited(kind: EventKind, source: TraceEvent | null): InheritedFields {
     if (!source) return EMPTY;
     const { type, request } = source;
-    if (kind === 'end') return { ...EMPTY, type, request };
+    if (kind === 'end')
+      return { part: '', peer: '', peerPart: '', type, request, data: null, text: '' };
     const { node: peer, part: peerPart, peerPart: part } = source;
     const payload = kind === 'delay' ? EMPTY : source;
     return { part, peer, peerPart, type, request, data: payload.data, text: payload.text };

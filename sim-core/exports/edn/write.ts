@@ -40,7 +40,10 @@ export function toChoices(declared: HistoryModel | null | undefined): Choices {
 export function writeEdn(recording: Recording, choices: Choices): Result<Exported> {
   const { model: settings, stretch } = choices;
   if (stretch && (stretch.from > 0 || stretch.until < stretch.total)) {
-    return err('A stretch of a history may have another verdict. Export the whole history.');
+    return err(
+      'A stretch of a history may have another verdict. Only a history that is shown whole ' +
+        'can be exported, so it must fit into 71 minutes.',
+    );
   }
   const trace = openTrace(recording.trace);
   const { operations } = computeSpans(trace);

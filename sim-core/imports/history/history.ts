@@ -154,6 +154,8 @@ function chooseTimes(entries: readonly Entry[]) {
     return { isLogical: true, times: entries.map((_, position) => position * STEP), notices };
   }
   const early = entries.find(({ at }, i) => at !== null && (times[i] ?? 0) - at > MAX_JITTER);
-  const notice = `Time runs backwards, first on line ${early?.line}. The file’s order is kept.`;
+  const notice =
+    `Time runs backwards, first on line ${early?.line}. ` +
+    'Such an entry is drawn at the time of the entry before it.';
   return { isLogical: false, times, notices: early ? [notice] : [] };
 }

@@ -8,6 +8,7 @@ import { judgeWithCulprit, type HistoryJudgement } from '../../checkers/lineariz
 import type { AnyModel } from '../../checkers/models/all.ts';
 import { formatValue } from '../../checkers/models/format-value.ts';
 import type { HistoryFile } from '../../exchange/history-file.ts';
+import { reviewHistory } from '../../exchange/history-warnings.ts';
 import type { RecordedVerdict } from '../../exchange/recording/recording.ts';
 import type { ImportOptions, ReportProgress } from '../source.ts';
 import { compareNumbered } from './labels.ts';
@@ -39,6 +40,12 @@ export function judgeKeys(
     const initial = getInitialState(model, key, file);
     const { judgement, culprit } = judge(initial);
     const title = `${capitalize(object)} ${PREDICATES[judgement.outcome]}`;
+    if (
+      judgement.outcome === 'holds' &&
+      !reviewHistory({ ...file, operations }, 'holds').exercised
+    ) {
+      return { ...judgement, key, title, premises: 0 };
+    }
     if (!culprit) return { ...judgement, key, title };
     let sentence = `${title}: ${judgement.sentence}`;
     const needed = culprit.name === 'cas' ? (culprit.args['from'] ?? null) : culprit.value;
@@ -62,6 +69,7 @@ export function toVerdicts(model: AnyModel, keys: readonly KeyVerdict[]): Record
     byOutcome.get('unknown') ?? [],
     byOutcome.get('holds') ?? [],
   ];
+  const isUnchecked = keys.every(({ outcome, premises }) => outcome === 'holds' && premises === 0);
   return groups.flatMap((group, index): RecordedVerdict[] => {
     const [first] = group;
     if (!first) return [];
@@ -72,12 +80,15 @@ export function toVerdicts(model: AnyModel, keys: readonly KeyVerdict[]): Record
       promise: `Each ${key === '' ? 'operation' : 'operation on a key'} ${PROMISE}`,
       source: model.source,
     } as const;
-    if (group.length > 1) return [{ ...claim, ...mergeKeys(first, group, keys.length) }];
-    return [{ ...claim, ...judgement, ...(culprit ? { culprit: culprit.begun } : {}) }];
+    const merged = group.length > 1 ? mergeKeys(first, group, keys.length) : judgement;
+    const title = isUnchecked ? NOTHING_CHECKED : merged.title;
+    return [{ ...claim, ...merged, title, ...(culprit ? { culprit: culprit.begun } : {}) }];
   });
 }
 
 const PROMISE = 'takes effect at one instant between its invocation and its completion.';
+
+const NOTHING_CHECKED = 'No result could be checked';
 
 const PREDICATES = {
   holds: 'is linearizable',
@@ -93,8 +104,8 @@ function mergeKeys(first: KeyVerdict, group: readonly KeyVerdict[], total: numbe
   const names = sorted.slice(0, MAX_NAMED_KEYS).map(formatValue);
   if (group.length > names.length) names.push(`${formatNumber(group.length - names.length)} more`);
   const subject = `${group.length === total ? 'All ' : ''}${formatNumber(group.length)} keys`;
-  const title = `${subject} ${PREDICATES[outcome].replace('is', 'are')}`;
   const premises = group.reduce((sum, one) => sum + one.premises, 0);
+  const title = `${subject} ${PREDICATES[outcome].replace('is', 'are')}`;
   const sentence =
     outcome === 'holds'
       ? `For each of the keys ${formatList(names)}, one order explains every response.`

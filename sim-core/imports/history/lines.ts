@@ -43,7 +43,10 @@ export function readLines(file: TextFile): Result<{ values: Located[]; notices: 
       return err(`Line ${line}: the value must be EDN, such as [1 2], not ${quoted(rest)}.`);
     }
   }
-  return ok({ values, notices: isCut ? [describeCut(values.at(-1)?.line ?? 0)] : [] });
+  const last = values.at(-1)?.line ?? 0;
+  const mayBeCut = last === lines.length && /\d$/.test(lines.at(-1) ?? '');
+  const doubt = `Line ${last} has no line break. If the file was cut off, its number may be too.`;
+  return ok({ values, notices: isCut ? [describeCut(last)] : mayBeCut ? [doubt] : [] });
 }
 
 /**

@@ -32,7 +32,16 @@ export function chooseModel(
   // Reads alone fit any object. A write that returns another list has a version in its value.
   const isVersioned =
     model.noun === 'register' && writes.some((w) => hasResult(w) && isList(w.value));
-  return writes.length === 0 || isVersioned ? null : model;
+  // In tests such as `causal-reverse`, a read lists the effects of many writes.
+  const readsMany =
+    model.noun === 'register' &&
+    !writes.some(({ name, input }) => name !== 'cas' && isCollection(input)) &&
+    operations.some((one) => toName(model, one) === 'read' && isCollection(one.value));
+  return writes.length === 0 || isVersioned || readsMany ? null : model;
+}
+
+function isCollection(value: Json): boolean {
+  return typeof value === 'object' && value !== null;
 }
 
 export interface CheckerInput {

@@ -60,11 +60,15 @@ const BY_REPORT = new Map<Json, NodeFault>([
   ['resumed', 'resume'],
 ]);
 
+/** A report that the action did not succeed on a node. */
+const FAILURE = /error|exception|fail|refused|too-few|time-?out|timed.out/i;
+
 function readAction({ name, value }: Entry): Action | null {
   if (value === 'network-healed' || value === 'fully connected') return 'heal';
   if (!isObject(value)) return readGrudge(value);
   const faults = new Map<string, NodeFault>();
   for (const [node, report] of Object.entries(value)) {
+    if (FAILURE.test(format(report))) continue;
     // The digit or dot of a host name tells it from a field such as `:target`.
     const requested = /[\d.]/.test(node) || report === '' ? BY_FUNCTION.get(name) : undefined;
     const fault = BY_REPORT.get(isList(report) ? (report[0] ?? null) : report) ?? requested;

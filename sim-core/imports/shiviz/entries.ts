@@ -69,7 +69,10 @@ export function parseLog(files: readonly TextFile[], given: string | undefined):
     problem = `The regular expression${place} ${matched.error}. `;
     notices.push(`${problem}The log was read without it.`);
   }
-  const executions = joinSections(sections, sections.map(inferEntries));
+  const executions = joinSections(
+    sections,
+    sections.map((section) => inferEntries(section, notices)),
+  );
   if (executions.length > 0) return ok({ executions, hasExpression: false, notices });
   return err(
     `${problem}No line has a host followed by its vector clock, such as: a {"a":1}. ` +
@@ -164,15 +167,21 @@ function matchEntries(
   return ok(found);
 }
 
+const AMBIGUOUS =
+  'The log starts and ends with text, so each text is assumed to follow its clock. If it ' +
+  'precedes the clock, delete the text after the last clock.';
+
 /** An entry's text is the rest of its clock's line, the line before or the line after. */
-function inferEntries({ file, text, line }: Section): Entry[] {
+function inferEntries({ file, text, line }: Section, notices: string[]): Entry[] {
   const lines = text.split('\n');
   const clocks = lines.map(findClock);
   const found = clocks.flatMap((clock, index) => (clock ? [{ ...clock, index }] : []));
   const readLine = (index: number): string => (clocks[index] ? '' : (lines[index] ?? '').trim());
   const isInline = 2 * found.filter(({ after }) => after.trim()).length > found.length;
-  const isBefore =
-    readLine((found[0]?.index ?? 0) - 1) && !readLine((found.at(-1)?.index ?? 0) + 1);
+  const startsWithText = readLine((found[0]?.index ?? 0) - 1) !== '';
+  const isBefore = startsWithText && !readLine((found.at(-1)?.index ?? 0) + 1);
+  if (startsWithText && !isBefore && !isInline && !notices.includes(AMBIGUOUS))
+    notices.push(AMBIGUOUS);
   return found.map(({ host, clock, before, after, index }) => {
     const prefix = before.trim();
     return {

@@ -22,7 +22,7 @@ export function readSpans(files: readonly SpanFile[], report: ReportProgress): R
   for (const file of files) {
     report('Reading spans', lists.length / files.length);
     const { field, compact, read } = FORMATS[file.format];
-    const documents = readJsonDocuments(file, field, compact);
+    const documents = readJsonDocuments(toCamelCase(file), field, compact);
     if (!documents.ok) return documents;
     const spans = read(documents.value);
     const nameless = spans.find(({ id }) => id === '');
@@ -74,6 +74,17 @@ const FORMATS = {
     read: readZipkin,
   },
 } as const;
+
+const SNAKE_CASE = /"[a-z_]{1,20}_(?:spans|id|nano|value)"(?=\s*:)/g;
+
+/** Protobuf's own field names are also valid in its JSON, and some exporters write them. */
+function toCamelCase(file: SpanFile): SpanFile {
+  if (file.format !== 'otlp' || !file.text.slice(0, 65_536).includes('"resource_spans"'))
+    return file;
+  const rename = (name: string): string =>
+    name.replace(/_(.)/g, (_, first: string) => first.toUpperCase());
+  return { ...file, text: file.text.replace(SNAKE_CASE, rename) };
+}
 
 const NO_ID = 'this span has no id. Add its id, or delete the span.';
 
