@@ -41,8 +41,8 @@ export function writeEdn(recording: Recording, choices: Choices): Result<Exporte
   const { model: settings, stretch } = choices;
   if (stretch && (stretch.from > 0 || stretch.until < stretch.total)) {
     return err(
-      'A stretch of a history may have another verdict. Only a history that is shown whole ' +
-        'can be exported, so it must fit into 71 minutes.',
+      'A stretch of a history may have another verdict. Export the whole history. ' +
+        'That is possible only if it fits into 71 minutes.',
     );
   }
   const trace = openTrace(recording.trace);
