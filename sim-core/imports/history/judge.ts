@@ -88,7 +88,7 @@ export function toVerdicts(model: AnyModel, keys: readonly KeyVerdict[]): Record
 
 const PROMISE = 'takes effect at one instant between its invocation and its completion.';
 
-const NOTHING_CHECKED = 'No result could be checked';
+const NOTHING_CHECKED = 'Linearizable, but no result was checked';
 
 const PREDICATES = {
   holds: 'is linearizable',
