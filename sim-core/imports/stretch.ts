@@ -63,7 +63,8 @@ export function selectStretch(draft: Draft, options: ImportOptions): Result<Stre
     if (!culprit || verdict.culprit !== undefined) return verdict;
     const { evidence: _, sentence, ...others } = verdict;
     const where = `This happens at ${format(culprit.at - origin)}, outside the stretch shown.`;
-    return { ...others, sentence: `${sentence} ${where}`, witness: [] };
+    const title = `${verdict.title ?? verdict.claim} (outside this stretch)`;
+    return { ...others, title, sentence: `${sentence} ${where}`, witness: [] };
   });
   const summary = [draft.summary, shown, ...(tooLong.length > 0 ? [omitted] : [])].join(' ');
   return ok({ draft: { ...kept, summary, verdicts }, begins, choice: { from, until, total } });
@@ -78,14 +79,16 @@ function findFirstTime(events: readonly DraftEvent[]): number {
   return events.reduce((first, { at }) => Math.min(first, at), events[0]?.at ?? 0);
 }
 
-/** Returns the stretch around the first culprit or failed span, or else at the first operation. */
+/** Centres the stretch on the culprit, or else on a failed span or first operation that fits. */
 function chooseStretch({ events, verdicts, content }: Draft, origin: number): Range {
   const times = Float64Array.from(events, ({ at }) => at - origin).sort();
   const culprit = events[verdicts.find((verdict) => verdict.culprit !== undefined)?.culprit ?? -1];
-  const failure = content === 'spans' ? events.find(({ outcome }) => outcome === 'fail') : null;
-  const begins = events.filter(({ kind }) => kind === 'begin');
+  const ends = events.filter(({ kind, at, cause = -1 }) => {
+    return kind === 'end' && at - (events[cause]?.at ?? at) <= MAX_LENGTH / 2;
+  });
+  const failure = content === 'spans' ? ends.find(({ outcome }) => outcome === 'fail') : null;
   const centre =
-    ((culprit ?? failure)?.at ?? findFirstTime(begins.length > 0 ? begins : events)) - origin;
+    ((culprit ?? failure)?.at ?? findFirstTime(ends.length > 0 ? ends : events)) - origin;
   const start = Math.max(0, times.indexOf(centre) - DEFAULT_EVENTS / 2);
   const from = Math.max(times[start]!, centre - MAX_LENGTH / 2);
   return {

@@ -7,11 +7,13 @@ const cache = new WeakMap<Trace, readonly Uint32Array[]>();
 /** Returns each lane's notes in order. A simulated run has none that the diagram draws. */
 export function getNotes(trace: Trace): readonly Uint32Array[] {
   return memoize(cache, trace, () => {
-    // A span's events are drawn on its bar.
-    if (!trace.data.annotations || trace.data.annotations.content === 'spans') return [];
+    if (!trace.data.annotations) return [];
+    const { content, parent } = trace.data.annotations;
     const notes = trace.nodes.map((): number[] => []);
     for (let event = 0; event < trace.length; event++) {
-      if (trace.kind(event) === 'note') notes[trace.lane(event)]?.push(event);
+      // A span's events are drawn on its bar.
+      const isOnBar = content === 'spans' && parent[event]! >= 0;
+      if (!isOnBar && trace.kind(event) === 'note') notes[trace.lane(event)]?.push(event);
     }
     return notes.map((events) => Uint32Array.from(events));
   });
