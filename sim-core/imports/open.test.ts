@@ -49,7 +49,12 @@ describe.each([
     expect(unwrap(openFiles([toFile('file', text)])).format).toBe(format);
     expect(recording.notices).toEqual([]);
     const utf16 = Buffer.from(`\ufeff${text}`, 'utf16le');
-    for (const saved of [gzipSync(text), `\ufeff${text.replaceAll('\n', '\r\n')}`, utf16]) {
+    for (const saved of [
+      gzipSync(text),
+      `\ufeff${text.replaceAll('\n', '\r\n')}`,
+      text.replaceAll('\n', '\r'),
+      utf16,
+    ]) {
       expect(open([toFile('file', saved)]).recording).toEqual(recording);
     }
   });

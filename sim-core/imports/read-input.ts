@@ -87,5 +87,8 @@ function readOwnRecording({ text }: TextFile): Result<Recording> {
 const FEW_LANES = 10;
 
 function toText({ name, bytes, isCut }: LoadedFile): TextFile {
-  return { name, text: decodeText(bytes), isCut };
+  const decoded = decodeText(bytes);
+  const text = decoded.includes('\n') ? decoded : decoded.replaceAll('\r', '\n');
+  // Messages cut a long name, and its folders matter least.
+  return { name: name.slice(name.lastIndexOf('/') + 1), text, isCut };
 }
