@@ -2,12 +2,13 @@
 import { err, ok, type Result } from '../../base/result.ts';
 import type { AnyModel } from '../../checkers/models/all.ts';
 import { findModel, readInitial, type HistoryFile } from '../../exchange/history-file.ts';
+import { countLarge } from '../count-large.ts';
 import { NO_MODEL } from '../source.ts';
 import type { Conversion, ImportOptions, ModelChoice, ReportProgress } from '../source.ts';
 import type { History } from './history.ts';
 import { judgeKeys, toVerdicts } from './judge.ts';
 import { chooseModel, findInitialZero, listModels, toCheckerInput } from './models.ts';
-import { countLarge, describeCheck, describeHistory, explainNoModel } from './summary.ts';
+import { describeCheck, describeHistory, explainNoModel } from './summary.ts';
 
 export function convertHistory(
   history: History,

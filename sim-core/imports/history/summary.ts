@@ -1,9 +1,10 @@
 /** The summary of a history: what was recognised, and what the check assumes. */
-import { count, formatList, formatNumber } from '../../base/format.ts';
+import { formatList } from '../../base/format.ts';
 import type { Json } from '../../base/json.ts';
 import { quoted } from '../../base/quoted.ts';
 import type { AnyModel } from '../../checkers/models/all.ts';
 import { isEqualJson } from '../../checkers/models/model.ts';
+import { countLarge } from '../count-large.ts';
 import type { History } from './history.ts';
 import { format, shorten } from './labels.ts';
 
@@ -57,8 +58,4 @@ export function explainNoModel({ operations }: History, offered: readonly AnyMod
   const names = [...new Set(operations.map(({ name }) => name))].map(quoted);
   const listed = names.length > MAX_NAMES ? [...names.slice(0, MAX_NAMES), 'others'] : names;
   return `It is not checked, because no model fits its operations (${formatList(listed)}).`;
-}
-
-export function countLarge(number: number, noun: string): string {
-  return count(number, noun).replace(/\d+/, formatNumber(number));
 }

@@ -1,7 +1,8 @@
 /** Reader of spans. The spans of all files are merged, and one trace or all of them are shown. */
-import { count, formatList, formatNumber } from '../../base/format.ts';
+import { formatList } from '../../base/format.ts';
 import { quoted } from '../../base/quoted.ts';
 import { err, ok, type Result } from '../../base/result.ts';
+import { countLarge } from '../count-large.ts';
 import { readJsonDocuments } from '../json-documents.ts';
 import { ALL_PARTS, type Conversion, type ImportOptions, type PartRow } from '../source.ts';
 import type { ReportProgress, Source, TextFile } from '../source.ts';
@@ -184,8 +185,4 @@ function describeAbsence(files: readonly SpanFile[], isCut: boolean): string {
   }
   const problem = isCut ? 'is cut off before the end of its first span' : 'has no spans';
   return `The file ${problem}. Export the trace again.`;
-}
-
-function countLarge(number: number, noun: string): string {
-  return count(number, noun).replace(String(number), formatNumber(number));
 }
