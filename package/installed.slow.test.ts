@@ -62,6 +62,7 @@ describe.concurrent.each([
       'picomatch',
       'pirates',
       'quickjs-emscripten-core',
+      're2js',
       'sucrase',
       'thenify',
       'thenify-all',

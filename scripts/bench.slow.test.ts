@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { runCommand, tool } from './command.ts';
 
-const USAGE = 'Usage: npm run bench -- [kernel|checkers|explore|page|legibility]... [--json]';
+const USAGE =
+  'Usage: npm run bench -- [kernel|checkers|explore|page|imports|legibility]... [--json]';
 
 test.each([
   ['kernal', 'Unknown section "kernal".'],
