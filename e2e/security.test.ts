@@ -3,7 +3,7 @@
  * outside input as text.
  */
 import { expect, test as plain, type Page } from '@playwright/test';
-import { parse } from 'acorn';
+import { parse, type AnyNode } from 'acorn';
 import { readdirSync, readFileSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
 import { waitForIdle, open, test } from './page-actions.ts';
@@ -73,23 +73,35 @@ plain('the policy is strict, and the browser enforces it', { tag: '@smoke' }, as
   );
 });
 
-/** Skips strings, because the page holds the sandbox's script as one and never runs it. */
+/**
+ * Lists the uses of the global `eval` and the calls of `Function`. Strings do not count, because
+ * the page holds the sandbox's script as one and never runs it. Neither do the names of properties
+ * and methods: re2js has a method called `eval`.
+ */
 function findEvaluations(script: string): string[] {
-  const texts: string[] = [];
-  parse(script, {
-    ecmaVersion: 'latest',
-    sourceType: 'module',
-    onToken: ({ start, end, type }) =>
-      texts.push(type.label === 'name' ? script.slice(start, end) : type.label),
-  });
-  return texts.filter((text, index) => {
-    if (texts[index - 1] === '.') return false;
-    return text === 'eval' || (text === 'Function' && texts[index + 1] === '(');
-  });
+  const found: string[] = [];
+  const visit = (node: AnyNode): void => {
+    if (node.type === 'Identifier' && node.name === 'eval') found.push('eval');
+    if ('callee' in node && node.callee.type === 'Identifier' && node.callee.name === 'Function') {
+      found.push('Function');
+    }
+    for (const [field, value] of Object.entries(node)) {
+      const isName = ['key', 'property'].includes(field) && 'computed' in node && !node.computed;
+      if (isName) continue;
+      for (const child of [value].flat()) if (typeof child?.type === 'string') visit(child);
+    }
+  };
+  visit(parse(script, { ecmaVersion: 'latest', sourceType: 'module' }));
+  return found;
 }
 
 test('nothing in the page or its workers evaluates text', () => {
   expect(findEvaluations('eval(a); (0, eval)(b); new Function(c); "eval(d)"')).toHaveLength(3);
+  expect(findEvaluations('a = { eval }; b[eval(c)]; class D { eval(e) { eval(e) } }')).toEqual([
+    'eval',
+    'eval',
+    'eval',
+  ]);
   const calls = readScripts().flatMap(([file, text]) =>
     findEvaluations(text).map((call) => `${file}: ${call}`),
   );
