@@ -5,7 +5,7 @@
 import { count } from '../../base/format.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { TextFile } from '../source.ts';
-import { findClock, isHeader, parseClock, type VectorClock } from './detect.ts';
+import { findClock, isHeader, parseClock, type ClockLine, type VectorClock } from './detect.ts';
 import { compileExpression, createBudget, findMatches, type Budget } from './expression.ts';
 
 export interface Entry {
@@ -174,7 +174,7 @@ const AMBIGUOUS =
 /** An entry's text is the rest of its clock's line, the line before or the line after. */
 function inferEntries({ file, text, line }: Section, notices: string[]): Entry[] {
   const lines = text.split('\n');
-  const clocks = lines.map(findClock);
+  const clocks = omitLookalikes(lines.map(findClock));
   const found = clocks.flatMap((clock, index) => (clock ? [{ ...clock, index }] : []));
   const readLine = (index: number): string => (clocks[index] ? '' : (lines[index] ?? '').trim());
   const isInline = 2 * found.filter(({ after }) => after.trim()).length > found.length;
@@ -192,6 +192,22 @@ function inferEntries({ file, text, line }: Section, notices: string[]): Entry[]
       line: line + index,
       fields: prefix === host ? {} : { prefix },
     };
+  });
+}
+
+/**
+ * A text such as `Set count to {"count":3}` looks like a host and its clock. In a log whose clocks
+ * mostly stand alone on their lines, it is a text if that host never has such a line.
+ */
+function omitLookalikes(clocks: readonly (ClockLine | null)[]): readonly (ClockLine | null)[] {
+  const found = clocks.filter((clock) => clock !== null);
+  const alone = found.filter(({ host, before, after }) => before.trim() === host && !after.trim());
+  if (2 * alone.length < found.length) return clocks;
+  const hosts = new Set(alone.map(({ host }) => host));
+  const isAlone = new Set<ClockLine | null | undefined>(alone);
+  return clocks.map((clock, index) => {
+    const isBesideClock = isAlone.has(clocks[index - 1]) || isAlone.has(clocks[index + 1]);
+    return clock && isBesideClock && !hosts.has(clock.host) ? null : clock;
   });
 }
 

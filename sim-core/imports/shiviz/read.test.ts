@@ -36,6 +36,12 @@ describe('a ShiViz log', () => {
     );
   });
 
+  it('keeps JSON in an entry’s text as text', () => {
+    const draft = convert(`${LOG}b {"a":1, "b":2}\nSet count to {"count":3}\n`);
+    expect(draft.nodes.map(({ name }) => name)).toEqual(['a', 'b']);
+    expect(listEvents(draft).at(-1)).toBe('3 b Set count to {"count":3}');
+  });
+
   it('orders entries by their counters, and drops edges that another edge implies', () => {
     const draft = convert(
       'c {"a":1,"b":2,"c":1,"d":1} z\n' +
