@@ -10,7 +10,7 @@ import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Arrangement } from '../run/arrangement.ts';
 import { listGroupEdits, moveLane } from './arranging.ts';
 import type { Scene } from './scene.ts';
-import type { Row } from './plot/plot.ts';
+import type { Row } from './plot/row-layout.ts';
 import { findTerms } from '../text/terms.ts';
 import { fitLaneNames } from './plot/gutter.ts';
 import { getRowTitle } from './plot/lane-names.ts';

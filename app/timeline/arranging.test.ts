@@ -4,7 +4,7 @@ import { plainArrangement, readArrangement, writeArrangement } from '../run/arra
 import { showAllLanes, listLaneEdits, moveLane, moveLaneBefore } from './arranging.ts';
 import { findDrop } from './use-lane-drag.ts';
 import { buildTrace } from './testing/build-trace.ts';
-import type { Row } from './plot/plot.ts';
+import type { Row } from './plot/row-layout.ts';
 
 const trace = buildTrace(['A', 'B', 'S1'], [], ['raft', 'jobs']);
 

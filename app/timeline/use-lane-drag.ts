@@ -3,7 +3,7 @@ import { useRef, useState, type PointerEvent } from 'react';
 import type { Arrangement } from '../run/arrangement.ts';
 import { moveLaneBefore } from './arranging.ts';
 import { capturePointer } from '../page/capture-pointer.ts';
-import type { Row } from './plot/plot.ts';
+import type { Row } from './plot/row-layout.ts';
 
 export interface LaneDrag {
   /** The y of the gap where the lane would be dropped, or null if no lane is being dragged. */

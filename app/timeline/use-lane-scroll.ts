@@ -1,7 +1,8 @@
 /** Vertical scrolling of a recording's lanes, which move behind a fixed axis. */
 import { useEffect, useEffectEvent, type RefObject } from 'react';
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import type { Plot, Row } from './plot/plot.ts';
+import type { Plot } from './plot/plot.ts';
+import type { Row } from './plot/row-layout.ts';
 
 /** Space that is kept between a revealed lane and the edge of the plot area. */
 const MARGIN = 28;

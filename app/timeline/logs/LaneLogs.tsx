@@ -11,7 +11,7 @@ import {
   type LaneSnapshot,
   type LogColumn,
 } from './lane-logs.ts';
-import type { Row } from '../plot/plot.ts';
+import type { Row } from '../plot/row-layout.ts';
 import styles from './lane-logs.module.css';
 import controls from '../../style/controls.module.css';
 import terms from '../../style/terms.module.css';

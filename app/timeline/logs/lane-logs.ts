@@ -11,7 +11,7 @@ import {
   type RowSnapshot,
 } from '../../trace-index/logs/log-table.ts';
 import { snapshotName } from '../../trace-index/logs/snapshots.ts';
-import type { Row } from '../plot/plot.ts';
+import type { Row } from '../plot/row-layout.ts';
 
 export interface LaneLogs {
   readonly columns: readonly LogColumn[];

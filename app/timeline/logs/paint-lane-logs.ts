@@ -4,7 +4,7 @@ import { line, type Box } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { snapshotName } from '../../trace-index/logs/snapshots.ts';
 import { measure, write } from '../insets/text.ts';
-import type { Row } from '../plot/plot.ts';
+import type { Row } from '../plot/row-layout.ts';
 import { GAP, LEFT_MARGIN, placeLaneLogs, type LaneLogs } from './lane-logs.ts';
 import { ENTRY_RADIUS, paintEntry } from '../insets/paint-entry.ts';
 

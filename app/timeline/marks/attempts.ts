@@ -8,7 +8,8 @@ import type { Palette } from '../../canvas/palette.ts';
 import { findFirst, LINE_HEIGHT, textWidth } from '../../canvas/label-placer.ts';
 import { countAttempts, summariseAttempts, describeAttempts } from '../../trace-index/attempts.ts';
 import type { Drawing } from '../plot/drawing.ts';
-import type { Row, Plot } from '../plot/plot.ts';
+import type { Plot } from '../plot/plot.ts';
+import type { Row } from '../plot/row-layout.ts';
 
 interface AttemptsMark {
   readonly attempts: Label | null;

@@ -8,7 +8,7 @@ import type { Intervals } from '../../axis/intervals.ts';
 import { BAR, boxPath, type LegendEntry } from '../plot/legend-entry.ts';
 import { termColors, type Palette } from '../../canvas/palette.ts';
 import { findFirst, LINE_HEIGHT, FONT_SIZE, textWidth } from '../../canvas/label-placer.ts';
-import type { Row } from '../plot/plot.ts';
+import type { Row } from '../plot/row-layout.ts';
 import type { StateInterval } from '../../trace-index/state-intervals.ts';
 import type { ElectionRole } from '../../trace-index/terms.ts';
 

@@ -22,7 +22,7 @@ import { BAR, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { findFirst, fitFontSize, LINE_HEIGHT, textWidth } from '../../canvas/label-placer.ts';
 import type { LabelAnchor } from '../../canvas/label-placer.ts';
-import { barBox, getBarLevel } from '../plot/plot.ts';
+import { barBox, getBarLevel } from '../plot/row-layout.ts';
 import { hasOwnStoryScale } from '../../axis/story.ts';
 import { getBarLabels } from '../../figure/bar-labels.ts';
 import { memoize } from '../../page/memoize.ts';

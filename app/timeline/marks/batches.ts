@@ -13,7 +13,7 @@ import type { Palette } from '../../canvas/palette.ts';
 import { getBatches, type Batch } from '../../trace-index/batches.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { discPath, type LegendEntry } from '../plot/legend-entry.ts';
-import { barBox, getBarLevel } from '../plot/plot.ts';
+import { barBox, getBarLevel } from '../plot/row-layout.ts';
 import { getArrowLayout } from './arrow-layout.ts';
 
 export interface BatchMark {

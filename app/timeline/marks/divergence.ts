@@ -7,7 +7,8 @@ import { line, type Label, type Point } from '../../canvas/geometry.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { findFirst, type LabelAnchor } from '../../canvas/label-placer.ts';
-import type { Row, Plot } from '../plot/plot.ts';
+import type { Plot } from '../plot/plot.ts';
+import type { Row } from '../plot/row-layout.ts';
 
 export interface DivergenceMark extends Point {
   readonly event: number;

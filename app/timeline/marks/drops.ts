@@ -15,7 +15,7 @@ import { getDrops, type Drop } from '../../trace-index/drops.ts';
 import { getEmphasis, type Drawing } from '../plot/drawing.ts';
 import { boxPath, type LegendEntry } from '../plot/legend-entry.ts';
 import { nearest } from '../plot/nearest.ts';
-import type { Row } from '../plot/plot.ts';
+import type { Row } from '../plot/row-layout.ts';
 import { getTagSide } from './executions.ts';
 
 export interface DropMark extends Point {

@@ -12,7 +12,7 @@ import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { findFirst, textWidth, type LabelAnchor } from '../../canvas/label-placer.ts';
 import type { MinimapFault } from '../plot/footer.ts';
-import { FAULT_ROW } from '../plot/plot.ts';
+import { FAULT_ROW } from '../plot/row-layout.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
 
 export interface FaultMark extends Box {

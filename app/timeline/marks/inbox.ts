@@ -15,7 +15,7 @@ import { nearest } from '../plot/nearest.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { labelBox } from '../../canvas/label-placer.ts';
-import type { Row } from '../plot/plot.ts';
+import type { Row } from '../plot/row-layout.ts';
 import type { Wait } from '../../trace-index/waits.ts';
 import { isMessageHidden } from './arrow-layout.ts';
 

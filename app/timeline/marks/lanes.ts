@@ -4,7 +4,7 @@ import type { Drawing } from '../plot/drawing.ts';
 import type { Box } from '../../canvas/geometry.ts';
 import { findLaneGaps } from './outages.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import type { Row } from '../plot/plot.ts';
+import type { Row } from '../plot/row-layout.ts';
 
 export interface LaneMark extends Row {
   /** Horizontal extent: the run's duration, clipped to the plot area. */

@@ -11,7 +11,7 @@ import { findFirst, textWidth } from '../../canvas/label-placer.ts';
 import { getResources, type HoldInterval, type WaitInterval } from '../../trace-index/resources.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { BAR, boxPath, type LegendEntry } from '../plot/legend-entry.ts';
-import type { Row } from '../plot/plot.ts';
+import type { Row } from '../plot/row-layout.ts';
 import { intervalBox, findVisibleIntervals } from './bands.ts';
 
 export interface LockMarks {

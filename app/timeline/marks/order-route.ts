@@ -20,7 +20,8 @@ import { memoize } from '../../page/memoize.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import type { Box } from '../../canvas/geometry.ts';
 import { after, before } from '../../axis/intervals.ts';
-import { barBox, getBarLevel, type Plot } from '../plot/plot.ts';
+import type { Plot } from '../plot/plot.ts';
+import { barBox, getBarLevel } from '../plot/row-layout.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
 
 /** The visible steps of an order, plus one beyond each edge. */

@@ -15,7 +15,8 @@ import { contains, line, type Box, type Label, type Point } from '../../canvas/g
 import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import { findFirst, textWidth } from '../../canvas/label-placer.ts';
-import type { Row, Plot } from '../plot/plot.ts';
+import type { Plot } from '../plot/plot.ts';
+import type { Row } from '../plot/row-layout.ts';
 
 export interface PartitionMark extends Box {
   readonly event: number;

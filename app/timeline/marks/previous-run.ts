@@ -14,7 +14,8 @@ import type { Box, Polyline, Point } from '../../canvas/geometry.ts';
 import { after, before } from '../../axis/intervals.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import { barBox, type Row, type Plot } from '../plot/plot.ts';
+import type { Plot } from '../plot/plot.ts';
+import { barBox, type Row } from '../plot/row-layout.ts';
 import { findStrand } from '../../trace-index/strands.ts';
 
 export interface PreviousRunMark {

@@ -11,7 +11,8 @@ import { boxAround, diamond, distance, type Label, type Point } from '../../canv
 import type { Palette } from '../../canvas/palette.ts';
 import type { Drawing, DiagramRace } from '../plot/drawing.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
-import type { Row, Plot } from '../plot/plot.ts';
+import type { Plot } from '../plot/plot.ts';
+import type { Row } from '../plot/row-layout.ts';
 
 export interface RaceMarks {
   readonly diamonds: readonly Point[];

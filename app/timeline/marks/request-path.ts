@@ -11,7 +11,7 @@ import { findHighlightedRequest, type Drawing } from '../plot/drawing.ts';
 import { line, type Polyline } from '../../canvas/geometry.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
-import type { Row } from '../plot/plot.ts';
+import type { Row } from '../plot/row-layout.ts';
 import { arrows } from './arrows.ts';
 
 export interface RequestPathMark {

@@ -19,7 +19,7 @@ import {
 import { getLaneValues, type ValueInterval } from '../../trace-index/lane-values.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { BAR, type LegendEntry } from '../plot/legend-entry.ts';
-import type { Row } from '../plot/plot.ts';
+import type { Row } from '../plot/row-layout.ts';
 import { getArrowLayout, type ArrowMark } from './arrow-layout.ts';
 import { intervalBox, findVisibleIntervals } from './bands.ts';
 

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { buildTrace } from '../testing/build-trace.ts';
 import { getLaneSubtitle } from './lane-subtitle.ts';
-import type { Row } from './plot.ts';
+import type { Row } from './row-layout.ts';
 
 it.each([
   ['A', 'clients', 'client'],

@@ -14,14 +14,25 @@ import type { Arrangement } from '../../run/arrangement.ts';
 import type { Box } from '../../canvas/geometry.ts';
 import { getTimeScale } from '../../axis/time-scale.ts';
 import { getFigure } from '../../figure/figure.ts';
-import { rowWeight, weighGaps } from './gaps.ts';
-import { getRowAssignment, type RowSpec, type RowAssignment } from './rows.ts';
-import { measureStack } from './stack.ts';
+import { weighGaps } from './gaps.ts';
+import { getRowAssignment, type RowAssignment } from './rows.ts';
+import {
+  keepPinned,
+  LANE,
+  lanesHeight,
+  measureCompactStack,
+  positionRows,
+  scrollRow,
+  stackRows,
+  stripHeight,
+  type Row,
+  type RowLayout,
+} from './row-layout.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
 import type { TimeView } from '../../axis/view.ts';
 import type { Axis, TimeScale } from '../../axis/axis.ts';
 
-export interface Plot {
+export interface Plot extends RowLayout {
   readonly width: number;
   readonly height: number;
   readonly area: Box;
@@ -37,20 +48,8 @@ export interface Plot {
    * everywhere in the plot.
    */
   readonly pixel: number;
-  /** Half the height of an unfolded row's band. */
-  readonly half: number;
-  /** Rows from top to bottom. A hidden node has none, and an unfolded node has several. */
-  readonly rows: readonly Row[];
   /** Indices of the hidden nodes. */
   readonly hidden: readonly number[];
-  /** Scale factor for bar heights. Less than 1 when lanes are crowded. */
-  readonly barScale: number;
-  /** True in a recording, whose bars rest on their lanes. */
-  readonly barsRest: boolean;
-  /** Height of a recording's rows that does not fit into the area. They scroll by this much. */
-  readonly overflow: number;
-  /** The y of the line that describes a recording's partitions. */
-  readonly partitionCaption: number | null;
   /** The radius of an event's dot. */
   readonly dot: number;
   /** Top of the fault strip above the lanes. */
@@ -71,20 +70,6 @@ export interface Plot {
   peerRowOf(event: number): Row | null;
   /** Returns a node's own rows, from top to bottom. A folded group's row is not one of them. */
   rowsOf(lane: number): readonly Row[];
-}
-
-export interface Row extends RowSpec {
-  readonly row: number;
-  /** The y of the row's centre. */
-  readonly y: number;
-  /** Half the height of the row's band. */
-  readonly half: number;
-  /** Top of the space that the row and its bars occupy. The last row has its bars below it. */
-  readonly ceiling: number;
-  /** Bottom of the bars that hang below the row. */
-  readonly floor: number;
-  /** True if the row and its bars are scrolled out of the plot area. */
-  readonly isOffscreen: boolean;
 }
 
 /**
@@ -113,11 +98,6 @@ export interface PlotOptions {
   readonly isFixed?: boolean;
 }
 
-const BAR_HEIGHT = 22;
-/** Distance from a lane's centre to the near edge of its first bar. */
-const BAR_LIFT = 17;
-const ROW_PITCH = BAR_HEIGHT + 4;
-
 /** Footer heights: verdict labels in two rows or one, tick labels, and the minimap. */
 const VERDICT_ROWS = 38;
 const VERDICT_ROW = 22;
@@ -128,31 +108,11 @@ const EDGE = 8;
 /** Room for a step's number above the first lane of a figure. */
 const STEP_HEADROOM = 10;
 
-/** Height of a row of network faults above the lanes: one line of text. */
-export const FAULT_ROW = 18;
-
-/** Height of a lane: with room for a figure's labels, otherwise preferred, and at least. */
-const LANE = { labelled: 50, fair: 36, least: 26 } as const;
-/** Scale factor for bars at each of these heights. */
-const BARS = { labelled: 1, fair: 0.8, least: 0.5 } as const;
 /** Scale factor for bars in a figure that is short of height. They still hold a label. */
 const SLIM_BARS = 0.72;
 
-/** Scale factor for a recording's bars, unless each row has `SPARE` pixels to spare. */
-const COMPACT_BARS = 18 / BAR_HEIGHT;
-const SPARE = 8;
-const GROUP_BAR = 12;
 /** A recording's plot has a minimap if it is this high, even if its lanes scroll. */
 const MINIMAP_PLOT = 280;
-
-/** Space above the first lane and below the last, as a fraction of the gap between lanes. */
-const EDGE_FRACTION = 0.32;
-/** Half the height of a folded lane's line. */
-const FOLDED = 1.5;
-/** Across a wider gap, every message would be steep. */
-const MAX_GAP = 250;
-/** Maximum fraction of the height for bars. The rest is for messages. */
-const MAX_BAR_FRACTION = 0.5;
 
 export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
   const { width, height, view, furniture, gutter, arrangement = null, scrolled = 0 } = options;
@@ -246,29 +206,6 @@ function createRowLookup(
   };
 }
 
-/** Keeps pinned rows at the top and hides the rows that are scrolled behind them. */
-function keepPinned(rows: readonly Row[], scrolled: number): readonly (Row | null)[] {
-  const pinned = rows.filter((row) => row.pinned);
-  const last = pinned.at(-1);
-  if (!last || scrolled === 0) return rows;
-  const next = rows[pinned.length]?.y ?? last.y;
-  const edge = scrolled + last.y + (next - last.y) / 2;
-  let number = 0;
-  return rows.map((row) => {
-    if (!row.pinned && row.y < edge) return null;
-    return { ...moveRow(row, row.pinned ? scrolled : 0), row: number++ };
-  });
-}
-
-function moveRow(row: Row, by: number): Row {
-  return { ...row, y: row.y + by, ceiling: row.ceiling + by, floor: row.floor + by };
-}
-
-function scrollRow(row: Row, by: number, area: Box): Row {
-  const isOffscreen = row.floor - by < -row.half || row.ceiling - by > area.bottom + LANE.least;
-  return { ...moveRow(row, -by), isOffscreen };
-}
-
 /** Returns the minimum height for the lanes and the axis. Below it, the plot scrolls. */
 export function computeMinHeight(
   traceIndex: TraceIndex,
@@ -276,9 +213,7 @@ export function computeMinHeight(
 ): number {
   const { specs } = getRowAssignment(traceIndex, arrangement);
   const lanes = traceIndex.trace.data.annotations
-    ? measureStack(traceIndex, specs, ROW_PITCH * COMPACT_BARS).height +
-      stripHeight(traceIndex) +
-      MINIMAP
+    ? measureCompactStack(traceIndex, specs) + stripHeight(traceIndex) + MINIMAP
     : lanesHeight(traceIndex, specs, 'least');
   return lanes + VERDICT_ROW + TICK_LABELS + 2 * EDGE;
 }
@@ -302,107 +237,4 @@ function layOutFooter({ height, furniture, isFixed }: PlotOptions, lanes: number
 function layOutFixedFooter({ height, isFixed }: PlotOptions): Footer {
   const minimap = !isFixed && height >= MINIMAP_PLOT ? MINIMAP : 0;
   return { verdicts: VERDICT_ROW, minimap, height: VERDICT_ROW + TICK_LABELS + minimap + EDGE };
-}
-
-function lanesHeight(
-  traceIndex: TraceIndex,
-  specs: readonly RowSpec[],
-  space: keyof typeof LANE,
-): number {
-  const bars = specs.reduce((sum, spec) => sum + headroom(spec.bars), 0);
-  const lanes = specs.reduce((sum, spec) => sum + rowWeight(spec), 0);
-  return stripHeight(traceIndex) + Math.max(1, lanes) * LANE[space] + bars * BARS[space];
-}
-
-function stripHeight({ faults }: TraceIndex): number {
-  return FAULT_ROW * Math.max(0, ...faults.map(({ row }) => row + 1));
-}
-
-type Rows = Pick<Plot, 'half' | 'rows' | 'barScale' | 'barsRest' | 'overflow' | 'partitionCaption'>;
-
-/** Positions a recording's rows. Each gets an equal share of the spare height. */
-function stackRows(traceIndex: TraceIndex, area: Box, specs: readonly RowSpec[]): Rows {
-  const space = area.bottom - area.top;
-  const isRoomy = measureStack(traceIndex, specs, ROW_PITCH).height + SPARE * specs.length <= space;
-  const barScale = isRoomy ? 1 : COMPACT_BARS;
-  const { extents, height } = measureStack(traceIndex, specs, ROW_PITCH * barScale);
-  const share = Math.min(MAX_GAP, Math.max(0, space - height) / specs.length);
-  const half = Math.min(6, 3 + share / 16);
-  let y = area.top - share / 2;
-  let partitionCaption: number | null = null;
-  const rows = extents.map(({ gap, above, below, caption }, row): Row => {
-    const spec = specs[row]!;
-    y += gap + share;
-    if (caption !== null) partitionCaption = y - caption;
-    const place = { row, y, ceiling: y - above, floor: y + below, isOffscreen: false };
-    return { ...spec, ...place, half: spec.folded ? FOLDED : half };
-  });
-  return {
-    rows,
-    half,
-    barScale,
-    barsRest: true,
-    overflow: Math.max(0, height - space),
-    partitionCaption,
-  };
-}
-
-/**
- * Positions the rows in the height that the bars do not need. The outer margins are smaller than
- * the gaps.
- */
-function positionRows(
-  area: Box,
-  specs: readonly RowSpec[],
-  weights: readonly number[],
-  maxScale: number,
-): Rows {
-  const barHeights = specs.map(({ bars }) => headroom(bars) * maxScale);
-  const needed = barHeights.reduce((sum, one) => sum + one, 0);
-  const space = area.bottom - area.top;
-  const scale = Math.min(1, (MAX_BAR_FRACTION * space) / Math.max(needed, 1));
-  const gaps = weights.slice(1).reduce((sum, weight) => sum + weight, 0) + 2 * EDGE_FRACTION;
-  const evenGap = (space - needed * scale) / Math.max(gaps, 1);
-  const gap = Math.min(evenGap, MAX_GAP);
-  const half = Math.max(2, Math.min(8, gap * 0.14));
-  let y = area.top + EDGE_FRACTION * gap + ((evenGap - gap) * gaps) / 2;
-  const rows = specs.map((spec, row): Row => {
-    const above = hasBarsBelow(row, specs.length) ? 0 : (barHeights[row] ?? 0) * scale;
-    y += (row === 0 ? 0 : (weights[row] ?? 1) * gap) + above;
-    const place = { row, y, ceiling: y - above, floor: y, isOffscreen: false };
-    return { ...spec, ...place, half: spec.folded ? FOLDED : half };
-  });
-  const barScale = maxScale * scale;
-  return { half, rows, barScale, barsRest: false, overflow: 0, partitionCaption: null };
-}
-
-/** No messages pass below the last row, so its bars go there. */
-function hasBarsBelow(row: number, rows: number): boolean {
-  return row > 0 && row === rows - 1;
-}
-
-function headroom(rows: number): number {
-  return rows === 0 ? 0 : BAR_LIFT + rows * ROW_PITCH;
-}
-
-/** Returns the stacking level of an operation's bar on its row. */
-export function getBarLevel(traceIndex: TraceIndex, { strand }: Row, operation: number): number {
-  return (strand === null ? traceIndex.rows : traceIndex.rowsInTrack)[operation] ?? 0;
-}
-
-/** Returns the vertical extent of a bar at this stacking level. */
-export function barBox(
-  { barScale, barsRest, half, rows }: Plot,
-  { row, y, members }: Row,
-  level: number,
-): Pick<Box, 'top' | 'bottom'> {
-  // The bars of a folded group overlap, so they are too slim to hold a label.
-  if (members.length > 1) return { top: y - GROUP_BAR / 2, bottom: y + GROUP_BAR / 2 };
-  const near = barsRest
-    ? half + level * ROW_PITCH * barScale
-    : (BAR_LIFT + level * ROW_PITCH) * barScale;
-  const far = near + BAR_HEIGHT * barScale;
-  return !barsRest && hasBarsBelow(row, rows.length)
-    ? { top: y + near, bottom: y + far }
-    : { top: y - far, bottom: y - near };
 }

@@ -13,7 +13,7 @@ import { getNotes } from '../../plot/notes.ts';
 import { getEmphasis, type Drawing } from '../../plot/drawing.ts';
 import { boxPath, discPath, type LegendEntry } from '../../plot/legend-entry.ts';
 import { nearest } from '../../plot/nearest.ts';
-import type { Row } from '../../plot/plot.ts';
+import type { Row } from '../../plot/row-layout.ts';
 import { placeNoteTexts } from './note-texts.ts';
 
 export interface NoteMark extends Point, Box {

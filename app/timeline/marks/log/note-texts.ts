@@ -8,7 +8,7 @@ import { LINE_HEIGHT, textWidth } from '../../../canvas/label-placer.ts';
 import { shorten } from '../../../text/recorded-sentences.ts';
 import { getNotes } from '../../plot/notes.ts';
 import type { Drawing } from '../../plot/drawing.ts';
-import type { Row } from '../../plot/plot.ts';
+import type { Row } from '../../plot/row-layout.ts';
 
 interface Anchor {
   readonly x: number;

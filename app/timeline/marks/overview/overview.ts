@@ -8,7 +8,7 @@ import { getActivity, TROUBLES, type Trouble } from '../../plot/activity.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import { COLUMN_WIDTH, type TroubleMark } from '../../plot/footer.ts';
 import type { LegendEntry } from '../../plot/legend-entry.ts';
-import { barBox } from '../../plot/plot.ts';
+import { barBox } from '../../plot/row-layout.ts';
 import { countOperations, divideView, findTroubles, toHeights } from '../../plot/profile.ts';
 import { getArrowLayout } from '../arrow-layout.ts';
 import { hasTooManyBars } from '../bars.ts';

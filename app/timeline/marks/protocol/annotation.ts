@@ -4,7 +4,8 @@ import { crossesBox, line } from '../../../canvas/geometry.ts';
 import type { Box, Label, Point, Polyline } from '../../../canvas/geometry.ts';
 import { findFirst, FONT_SIZE, labelBox, type FontFace } from '../../../canvas/label-placer.ts';
 import type { Drawing } from '../../plot/drawing.ts';
-import type { Plot, Row } from '../../plot/plot.ts';
+import type { Plot } from '../../plot/plot.ts';
+import type { Row } from '../../plot/row-layout.ts';
 import { getArrowLayout } from '../arrow-layout.ts';
 
 export interface Annotation {

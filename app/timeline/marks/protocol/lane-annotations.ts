@@ -5,7 +5,7 @@ import { labelBox, LINE_HEIGHT, textWidth } from '../../../canvas/label-placer.t
 import { formatDuration } from '../../../text/labels.ts';
 import { getDrawings, type DrawnItem } from '../../../figure/drawings.ts';
 import type { Drawing } from '../../plot/drawing.ts';
-import type { Row } from '../../plot/plot.ts';
+import type { Row } from '../../plot/row-layout.ts';
 import { clampX, getSpanSide, getStem, placeNear, type Annotation } from './annotation.ts';
 
 /** The fraction of the gap to the next lane that spans may take. */

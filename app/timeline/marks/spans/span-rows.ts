@@ -16,7 +16,7 @@ import {
 import type { SpanLane, SpanTree } from '../../../trace-index/spans/span-tree.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import { COLUMN_WIDTH } from '../../plot/footer.ts';
-import type { Row } from '../../plot/plot.ts';
+import type { Row } from '../../plot/row-layout.ts';
 
 export interface SpanBox extends Box {
   readonly span: number;
