@@ -12,13 +12,13 @@ import { getSelectedToolEdit, handlePointer } from '../editing/apply-edit.ts';
 import { editorStore } from '../editing/editor-state.ts';
 import type { EditTarget } from '../editing/offers/edit-context.ts';
 import { findTool } from '../editing/tools.ts';
-import { describeTimedEvent } from '../text/sentences.ts';
 import { arrange, clearSelection, goTo, setView, player, seek } from '../session/player.ts';
 import { current } from '../session/current.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
 import { computeHighlights } from '../run/highlights.ts';
 import { getDiagramSettings } from '../run/diagram-settings.ts';
 import { ShowAllToggle } from './ShowAllToggle.tsx';
+import { useEventSentences } from './use-event-sentences.ts';
 import { hasSpec, type OpenRecording } from '../run/open-run.ts';
 import { isDefaultArrangement, type Arrangement } from '../run/arrangement.ts';
 import { describeValueChange } from '../trace-index/lane-values.ts';
@@ -74,7 +74,7 @@ export function Diagram({ run, half = null }: DiagramProps) {
     () => computeHighlights(run, { selected, claim, order, cone }),
     [run, selected, claim, order, cone],
   );
-  const handlers = useMemo(() => createHandlers(run, half), [run, half]);
+  const handlers = useHandlers(run, half);
   const before = usePreviousRun(half || !hasSpec(run) ? null : run);
   const { covered, decided, pace: timeScale } = usePrediction(run);
   const aim = useStore(editorStore, (state) => findTool(state.tool)?.aim ?? null);
@@ -110,6 +110,19 @@ export function Diagram({ run, half = null }: DiagramProps) {
   );
 }
 
+function useHandlers(run: OpenRecording, half: ComparedDiagram | null) {
+  const sentences = useEventSentences();
+  return useMemo(() => {
+    const describe = (event: number): string => {
+      if (!sentences) return '';
+      const traceIndex = getTraceIndex(run.trace, run.spans);
+      const now = describeValueChange(traceIndex, getDiagramSettings(run, false), event);
+      return `${sentences.describeTimedEvent(run.trace.event(event))}${now}`;
+    };
+    return { ...createHandlers(run, half), describe };
+  }, [run, half, sentences]);
+}
+
 function createHandlers(run: OpenRecording, half: ComparedDiagram | null) {
   const { trace, verdicts } = run;
   return {
@@ -132,14 +145,6 @@ function createHandlers(run: OpenRecording, half: ComparedDiagram | null) {
     },
     describeEdit: (target: EditTarget) =>
       getSelectedToolEdit(run, target)?.title ?? 'Nothing to do here.',
-    describe: (event: number) => {
-      const now = describeValueChange(
-        getTraceIndex(trace, run.spans),
-        getDiagramSettings(run, false),
-        event,
-      );
-      return `${describeTimedEvent(trace.event(event))}${now}`;
-    },
   };
 }
 
