@@ -128,13 +128,14 @@ lightcone grade [--pack file | --protocol ./assignment.ts [--role r]... [--seeds
     --steps        Prints the steps of each run that fails.`,
   explore: `
 lightcone explore <id | ./mine.ts> [--variant v] [--claim c]... [--json] [--memory mb]
-                  [--crashes n] [--losses n] [--duplicates n] [--timeouts [part/timer=]n]...
+                  [--crashes n] [--losses n] [--duplicates n] [--partitions n]
+                  [--timeouts [part/timer=]n]...
                   [--no-symmetry] [--size n] [--depth n [--shard 3/8 [--out file]] | --seeds n]
     Model-checks a variant's minimal model. For each claim, reports that it holds in every reachable
     state, or prints a minimal counterexample. "lightcone explore models" lists standalone models,
     which are small protocols without a lesson.
     --claim        Checks only the named claims.
-    --crashes, --losses, --duplicates, --timeouts
+    --crashes, --losses, --duplicates, --partitions, --timeouts
                    Override the model's fault budgets.
     --memory       Limits the memory for states, in MB (default 512).
     --no-symmetry  Turns off symmetry reduction.

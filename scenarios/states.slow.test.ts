@@ -63,7 +63,8 @@ describe('the counterexamples of a minimal model', () => {
 describe('a random walk with faults ends in the same state as a real run', () => {
   it.each(SCENARIOS)('$lesson.id', (one) => {
     const cluster = buildCluster(one, { variant: one.lesson.variants[0]!.id, parameters: {} });
-    const config = { ...cluster, disabled: [], budgets: { crashes: 2, losses: 1, duplicates: 1 } };
+    const budgets = { crashes: 2, losses: 1, duplicates: 1, partitions: 1 };
+    const config = { ...cluster, disabled: [], budgets };
     for (const { searched, real } of compareWalksWithRuns(config, 8, 80)) {
       expect(searched).toEqual(real);
     }

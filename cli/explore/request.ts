@@ -28,7 +28,7 @@ export interface SearchTarget extends Configuration {
   readonly scenario: Scenario | null;
 }
 
-const FAULTS = ['crashes', 'losses', 'duplicates'] as const;
+const FAULTS = ['crashes', 'losses', 'duplicates', 'partitions'] as const;
 
 export const OPTIONS = {
   switches: ['json', 'no-symmetry'],

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../base/names.ts';
 import { handlesInput } from './stepper.ts';
-import type { Mail, NodeState, SuspendedStep, ThreadState, World } from './world.ts';
+import type { LinkInputType, Mail, NodeState, SuspendedStep, ThreadState, World } from './world.ts';
 
 /** Puts an input into a thread's inbox. */
 export function receive(world: World, thread: ThreadState, mail: Mail): void {
@@ -44,9 +44,10 @@ export function resumeSynced(world: World, thread: ThreadState, step: number): v
 export function deliverLinkInput(
   world: World,
   node: NodeState,
-  type: 'link.down' | 'link.up',
+  type: LinkInputType,
   { peer, cause }: { readonly peer: NodeId; readonly cause: number },
 ): void {
+  if (world.spec.postponesLinkInput?.(node, type, peer)) return;
   for (const part of node.parts) {
     if (!handlesInput(part.spec.machine, type)) continue;
     receive(world, part.thread, { part, input: { type, peer }, type, cause, ...NO_REPLY });

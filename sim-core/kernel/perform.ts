@@ -131,7 +131,8 @@ export function performWithOutcome(
   finishAction(world);
 }
 
-function finishAction(world: World): void {
+/** Runs the threads that an action woke, and schedules the faults that it triggered. */
+export function finishAction(world: World): void {
   runWokenThreads(world);
   recordSystem(world, world.events - 1);
   if (world.faultSchedule.due.length > 0) scheduleTriggered(world);

@@ -32,9 +32,9 @@ import type {
   World,
 } from './world.ts';
 
-/** Runs all woken threads after an event. */
-export function runWokenThreads(world: World): void {
-  for (;;) {
+/** Runs the woken threads after an event, including those that they wake, for at most `turns`. */
+export function runWokenThreads(world: World, turns = Infinity): void {
+  for (let turn = 0; turn < turns; turn++) {
     const thread = world.awake.shift();
     if (!thread) return;
     thread.awake = false;

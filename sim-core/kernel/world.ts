@@ -43,6 +43,8 @@ export const BOUNDS: Bounds = {
   repeats: 300,
 };
 
+export type LinkInputType = 'link.down' | 'link.up';
+
 export interface WorldSpec {
   readonly nodes: readonly NodeSpec[];
   readonly network: Network;
@@ -71,6 +73,8 @@ export interface WorldSpec {
   readonly recorder: Recorder | null;
   /** Called after each entry of a time-ordered run. Returning false ends the run. */
   readonly afterStep?: (world: World) => boolean;
+  /** Returns true if the caller will deliver this input later, as the model checker does. */
+  readonly postponesLinkInput?: (node: NodeState, type: LinkInputType, peer: NodeId) => boolean;
   /** Leaves message `text` empty, for a recorder that does not read it. This saves about 10%. */
   readonly skipPayloadText?: boolean;
 }

@@ -17,6 +17,8 @@ export interface Budgets {
   readonly losses: number;
   /** Maximum duplicated messages per run. Ordered links never duplicate. */
   readonly duplicates: number;
+  /** Maximum partitions per run, one at a time. Each may heal at any later point. Defaults to 0. */
+  readonly partitions?: number | undefined;
 }
 
 /** Every timer may fire, and no faults are injected. */
@@ -35,12 +37,14 @@ export function describeBudgets({
   mortal,
   losses,
   duplicates,
+  partitions = 0,
 }: Budgets): string {
   const of = crashes > 0 && mortal !== null ? ` (of ${mortal.join(' or ')})` : '';
   return [
     `${describeLimit(crashes, 'crash', 'crashes')}${of}`,
     describeLimit(losses, 'message loss', 'message losses'),
     ...(duplicates > 0 ? [describeLimit(duplicates, 'duplicate', 'duplicates')] : []),
+    ...(partitions > 0 ? [describeLimit(partitions, 'partition', 'partitions')] : []),
     ...describeTimerBudgets(timeouts),
   ].join(', ');
 }

@@ -30,6 +30,7 @@ export const budgets = object<Budgets>({
   mortal: nullable(texts),
   losses: number,
   duplicates: number,
+  partitions: optional(number),
 });
 
 function steps(value: unknown): Steps['steps'] {

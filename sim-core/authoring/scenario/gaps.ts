@@ -23,7 +23,7 @@ export interface SearchedClaim {
 const READINGS = 'a node reads a clock or calls me.random, and the search tries only one value';
 
 export function findGap(searched: SearchedClaim, limits: LimitsMet): Gap | null {
-  const why = limits.hasReadings ? READINGS : findUnmodelledFault(searched);
+  const why = limits.hasReadings ? READINGS : findUnmodelledFault(searched, limits.budgets);
   if (why !== null) return { why: `No violation was found, but ${why}.`, isDeclared: false };
   const usedUp = [...new Set(limits.usedUp)]
     .filter((budget) => budget !== '' && !(budget === 'losses' && isCoveredByDelay(searched)))
@@ -47,18 +47,20 @@ export function findGap(searched: SearchedClaim, limits: LimitsMet): Gap | null 
 }
 
 /** Lists the bounds that exclude runs even if they never hold back a step. */
-function listAssumptions({ faults, budgets }: Declaration, { crashes }: Budgets): string[] {
+function listAssumptions({ faults, budgets }: Declaration, used: Budgets): string[] {
+  const { crashes, partitions = 0 } = used;
   const declared = faults
     .filter(({ type, chance }) => type === 'crash' && chance.num > 0)
     .reduce((total, { count }) => total + count, 0);
   return [
     ...(crashes < declared ? [describeLimit('a crash', 'occurs', crashes)] : []),
+    ...(partitions > 0 ? [describeLimit('a partition', 'occurs', partitions)] : []),
     ...budgets.longTimers.map((timer) => `“${timer}” fires only when nothing else can happen`),
   ];
 }
 
 /** Returns a clause about a declared fault that the claim may depend on, or null. */
-function findUnmodelledFault(searched: SearchedClaim): string | null {
+function findUnmodelledFault(searched: SearchedClaim, { partitions = 0 }: Budgets): string | null {
   const { faults, budgets, link } = searched.declaration;
   const possible = faults.filter(({ chance }) => chance.num > 0);
   const partition = possible.find(({ type }) => type === 'partition');
@@ -66,7 +68,10 @@ function findUnmodelledFault(searched: SearchedClaim): string | null {
   const isDelay = link === 'tcp' && budgets.longTimers.length === 0;
   const heals = possible.every(({ type, lasts }) => type !== 'partition' || lasts !== null);
   if (partition && !isCoveredByDelay(searched) && !(isDelay && heals)) {
-    return `the search does not model the partition${inLine(partition.line)}`;
+    const why = `the search does not model the partition${inLine(partition.line)}`;
+    // A partition from the budget heals, and leaves no node that reaches both sides.
+    if (!heals || possible.some(({ from }) => from !== null)) return why;
+    if (partitions === 0) return `${why} unless it has a budget for partitions`;
   }
   const pause = possible.find(({ type }) => type === 'pause');
   if (pause && budgets.longTimers.length > 0) {

@@ -14,7 +14,7 @@ type Counts = { readonly [key: string]: number };
  */
 interface Account {
   readonly name: string;
-  /** `losses`, `duplicates`, `node/part/timer`, or '' for a crash or a restart. */
+  /** `losses`, `duplicates`, `node/part/timer`, or '' for crashes and partitions. */
   readonly budget: string;
   readonly pay: (counts: Counts) => Counts | null;
 }
@@ -64,6 +64,22 @@ export class Accounts {
     return this.account(`restart ${node}`, '', ({ [`down ${node}`]: isDown, ...others }) => {
       return isDown ? others : null;
     });
+  }
+
+  ofPartition(): number {
+    return this.account('partition', '', (counts) =>
+      increment({ ...counts, partitioned: 1 }, 'partitions', this.budgets.partitions ?? 0),
+    );
+  }
+
+  /** Only a partition from the budget may be healed, because a scripted one may be permanent. */
+  ofHeal(): number {
+    return this.account('heal', '', ({ partitioned, ...others }) => (partitioned ? others : null));
+  }
+
+  /** Any number of connections may time out during a partition from the budget. */
+  ofStall(): number {
+    return this.account('stall', '', (counts) => (counts['partitioned'] ? counts : null));
   }
 
   /**

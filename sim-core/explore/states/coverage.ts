@@ -90,7 +90,7 @@ function trackCoverage(cluster: Cluster, known: KnownStates | null): Coverage {
  * faults. Returns null if there are too many states, or if they depend on random choices.
  */
 function enumerateStates(config: MinimalModel): HashSet | null {
-  const budgets = { crashes: 0, losses: 0, duplicates: 0 };
+  const budgets = { crashes: 0, losses: 0, duplicates: 0, partitions: 0 };
   const search = searchStates(config, { claims: [], budgets, mostBytes: MAX_BYTES });
   search.advance(Infinity);
   const { reach, hasReadings } = search.report();

@@ -16,7 +16,8 @@ import {
   type ClaimMemory,
   type ReplayResult,
 } from '../../checkers/memory.ts';
-import { EVENT_KINDS, type TraceEvent } from '../../trace/event.ts';
+import { getEventKinds } from '../../checkers/deprecated-fields.ts';
+import { EVENT_KINDS, type EventKind, type TraceEvent } from '../../trace/event.ts';
 import { ValueMap, ENTRY_BYTES, type Values } from './values.ts';
 
 /** The memory of one claim. */
@@ -39,6 +40,15 @@ interface CombinedMemory {
   /** Indices of the violated claims. */
   readonly violated: readonly number[];
   readonly after: Map<number, number>;
+}
+
+/** The events of a step that claims observe. */
+interface ObservedEvents {
+  readonly all: readonly TraceEvent[];
+  /** The events that each claim observes. */
+  readonly each: readonly (readonly TraceEvent[])[];
+  /** The results of `concatEvents`, by its second argument. */
+  readonly followedBy: Map<number, number>;
 }
 
 export type Exercise = Readonly<Pick<TrackedClaim, 'hasSeenEvent' | 'hasMetPremise'>>;
@@ -66,8 +76,7 @@ export class Memories {
   bytes = 0;
   private readonly claims: readonly TrackedClaim[];
   private readonly together = new ValueMap<CombinedMemory>();
-  /** A step's events, filtered for each claim to those that it observes. */
-  private readonly eventLists = new ValueMap<readonly (readonly TraceEvent[])[]>();
+  private readonly eventLists = new ValueMap<ObservedEvents>();
 
   /** @param claims claims that do not depend on time */
   constructor(
@@ -97,9 +106,26 @@ export class Memories {
     const value = this.values.of(seen.map(describe));
     if (this.eventLists.has(value)) return value;
     const each = this.claims.map(({ memory }) => seen.filter((event) => isObserved(memory, event)));
-    this.eventLists.set(value, each);
+    this.eventLists.set(value, { all: seen, each, followedBy: new Map() });
     this.bytes += 4 * ENTRY_BYTES * (seen.length + each.length);
     return value;
+  }
+
+  /** Returns the value number of the events of two consecutive parts of a step. */
+  concatEvents(first: number, second: number): number {
+    if (first === NO_EVENTS || second === NO_EVENTS) return first === NO_EVENTS ? second : first;
+    const { all, followedBy } = this.eventLists.get(first);
+    const known = followedBy.get(second);
+    if (known !== undefined) return known;
+    const both = this.internEvents([...all, ...this.eventLists.get(second).all]);
+    followedBy.set(second, both);
+    this.bytes += ENTRY_BYTES;
+    return both;
+  }
+
+  /** True if any claim observes events of this kind. */
+  observes(kind: EventKind): boolean {
+    return this.claims.some(({ memory }) => getEventKinds(memory).includes(kind));
   }
 
   after(memory: number, eventsValue: number): number {
@@ -143,7 +169,7 @@ export class Memories {
   }
 
   private next(index: number, before: MemoryNode, eventsValue: number): MemoryNode {
-    const [one, events = []] = [this.claims[index], this.eventLists.get(eventsValue)[index]];
+    const [one, events = []] = [this.claims[index], this.eventLists.get(eventsValue).each[index]];
     if (!one || before.isViolated || events.length === 0) return before;
     const known = before.after?.get(eventsValue);
     if (known) return known;

@@ -1,8 +1,8 @@
 /**
  * Moves: the possible next steps for each piece of a state (a node, a message or the environment).
  */
-import { canonical } from '../../base/json.ts';
-import { compareNames } from '../../base/names.ts';
+import { canonical, type LooseJson } from '../../base/json.ts';
+import { compareNames, type NodeId } from '../../base/names.ts';
 import type { Decisions } from '../../kernel/interventions.ts';
 import type { Flight } from '../../kernel/links.ts';
 import type { ChosenOutcome } from '../../kernel/scheduler.ts';
@@ -10,14 +10,16 @@ import { getActionName, type PendingAction } from '../../kernel/perform.ts';
 import { listThreadCalls, describeEntry } from '../../kernel/saved/describe-node.ts';
 import { describeMessage } from '../../kernel/saved/message.ts';
 import { getOwner, type Entry } from '../../kernel/saved/node.ts';
-import { describeEnvironmentAction } from '../../kernel/saved/environment.ts';
-import type { NodeState } from '../../kernel/world.ts';
+import { describeEnvironmentAction, describeGroups } from '../../kernel/saved/environment.ts';
+import type { NodeState, World } from '../../kernel/world.ts';
 import type { Budgets } from '../../lesson/budgets.ts';
 import type { DerivedModel } from '../../lesson/derived-model.ts';
+import { heal, partition } from '../../network/faults.ts';
 import type { Fault } from '../../spec/spec.ts';
 import type { Limits } from '../limits.ts';
 import { FREE, type Accounts } from './accounts.ts';
 import type { DecisionResult } from './alternatives.ts';
+import type { SplitMemo } from './split-steps.ts';
 
 /**
  * Move priorities. An *eager* move excludes all others. A *whenIdle* move waits until no ordinary
@@ -40,6 +42,8 @@ export interface Move {
   readonly account: number;
   /** Memoized results, keyed by the node's state and the environment. */
   readonly steps: Map<number, LocalStep>;
+  /** The same for steps that involve other nodes or messages (`split-steps.ts`). */
+  splitSteps?: Map<number, SplitMemo>;
   /** For an alternative (`alternatives.ts`): its decisions, and the move without them. */
   readonly decisions?: Decisions;
   readonly plain?: Move;
@@ -75,7 +79,8 @@ export class Moves {
 
   ofMessage(flight: Flight): Move[] {
     const priority = this.getPriority(flight);
-    if (priority === null || flight.held) return [];
+    if (priority === null) return [];
+    if (flight.held) return this.ofHeldMessage(flight);
     const { from, to, behaviour } = flight.link;
     const canOccur = (faults: 'losses' | 'duplicates'): boolean =>
       this.derived ? this.derived.canOccur(faults, from.name, to.name) : this.budgets[faults] > 0;
@@ -102,6 +107,28 @@ export class Moves {
       ...moves,
       { does: { fault }, text: '', node: index, priority, account, steps: new Map() },
     ];
+  }
+
+  /** The scripted faults and reconnections, and the partitions that the budget adds. */
+  ofEnvironment({ peers, partitions }: World, entries: readonly Entry[]): Move[] {
+    const moves = this.ofEntries(entries, -1);
+    if (!this.budgets.partitions) return moves;
+    if (partitions.length > 0)
+      return [...moves, createFaultMove(heal(), 'heal', PRIORITY.ordinary, this.accounts.ofHeal())];
+    const account = this.accounts.ofPartition();
+    const splits = listSplits(peers).map((groups) =>
+      createFaultMove(partition(...groups), describeGroups(groups), PRIORITY.fault, account),
+    );
+    return [...moves, ...splits];
+  }
+
+  /** A connection on which a partition holds a message may time out. */
+  private ofHeldMessage(flight: Flight): Move[] {
+    const { from, to, behaviour } = flight.link;
+    if (!this.budgets.partitions || !behaviour.connected) return [];
+    const reset: Fault = { type: 'reset', between: [from.name, to.name] };
+    const account = this.accounts.ofStall();
+    return [createFaultMove(reset, describeMessage(flight), PRIORITY.fault, account)];
   }
 
   /** Returns the account for a crash of this node, or null if it cannot crash. */
@@ -150,4 +177,37 @@ export class Moves {
     if (disabled(entry)) return null;
     return whenIdle(entry) ? PRIORITY.whenIdle : PRIORITY.ordinary;
   }
+}
+
+/** @param subject identifies the move among those of its piece, under any renaming of nodes */
+function createFaultMove(
+  fault: Fault,
+  subject: LooseJson,
+  priority: number,
+  account: number,
+): Move {
+  return {
+    does: { fault },
+    text: canonical(subject),
+    node: -1,
+    priority,
+    account,
+    steps: new Map(),
+  };
+}
+
+/** Seven nodes have 63 splits. In a larger model, a partition isolates a single node. */
+const MAX_NODES_FOR_ALL_SPLITS = 7;
+
+/** Lists the ways to split the nodes into two groups. */
+function listSplits(nodes: readonly NodeId[]): NodeId[][][] {
+  const split = (isCutOff: (index: number) => boolean): NodeId[][] => [
+    nodes.filter((_, index) => isCutOff(index)),
+    nodes.filter((_, index) => !isCutOff(index)),
+  ];
+  if (nodes.length > MAX_NODES_FOR_ALL_SPLITS)
+    return nodes.map((_, isolated) => split((index) => index === isolated));
+  // The last node is always in the second group, so no split is listed twice.
+  const length = (1 << (nodes.length - 1)) - 1;
+  return Array.from({ length }, (_, n) => split((index) => (((n + 1) >> index) & 1) === 1));
 }

@@ -17,6 +17,8 @@ export interface SearchOptions {
   readonly seed?: number;
   /** Memory limit for stored states. Defaults to `MAX_BYTES`. */
   readonly mostBytes?: number;
+  /** True to memoize no step. This slow search is the oracle in tests. */
+  readonly isReference?: boolean;
   /** This machine's shard of the runs. Requires `depth`. `part` counts from 1. */
   readonly shard?: { readonly part: number; readonly of: number };
 }

@@ -95,6 +95,7 @@ export class StateSearch implements Search {
       limits,
       claims: claims.filter(isModelCheckable),
       seed,
+      isReference: options.isReference,
     });
     this.groups = symmetry ? findSymmetricGroups(config, budgets) : [];
     this.claims = claims;

@@ -7,7 +7,7 @@
  *
  * Most steps change only one node. The real kernel takes such a step once (`stage.ts`), and the
  * result is memoized. After that, the step only writes numbers into a row and runs no state
- * machine.
+ * machine. A step that involves several nodes is split into such steps (`split-steps.ts`).
  */
 import type { Claim } from '../../checkers/claim.ts';
 import type { Budgets } from '../../lesson/budgets.ts';
@@ -18,8 +18,9 @@ import { Accounts, FREE, USED_UP } from './accounts.ts';
 import { Memories } from './memories.ts';
 import { Moves, PRIORITY, type LocalStep, type Move } from './moves.ts';
 import type { Row } from './rows.ts';
-import { Stage, type Pieces, type StepResult } from './stage.ts';
-import { ENTRY_BYTES, Values } from './values.ts';
+import { getStepKey, SplitSteps } from './split-steps.ts';
+import { Stage, type Pieces } from './stage.ts';
+import { Values } from './values.ts';
 
 export interface SpaceOptions {
   readonly budgets: Budgets;
@@ -27,6 +28,8 @@ export interface SpaceOptions {
   /** Claims that do not depend on time. */
   readonly claims: readonly Claim[];
   readonly seed: number;
+  /** True to have the kernel take every step whole. Tests compare the two searches. */
+  readonly isReference?: boolean | undefined;
 }
 
 /** The enabled moves of a state, each with the row position of its piece. */
@@ -37,7 +40,7 @@ export interface MoveList {
 }
 
 /** A step that may read or change any piece. It holds all pieces of the next state. */
-interface GlobalStep extends Pieces, Pick<LocalStep, 'isTakenBack' | 'told' | 'decided'> {
+export interface GlobalStep extends Pieces, Pick<LocalStep, 'isTakenBack' | 'told' | 'decided'> {
   readonly isLocal: false;
 }
 
@@ -46,9 +49,6 @@ export type Step = LocalStep | GlobalStep;
 export function createMoveList(): MoveList {
   return { moves: [], positions: [], count: 0 };
 }
-
-/** Multiplier that combines a node's state and the environment into one key. */
-const NODE_VALUES = 1 << 24;
 
 export class StateSpace {
   readonly values = new Values();
@@ -66,9 +66,11 @@ export class StateSpace {
   private readonly keepsMessages: boolean;
   private readonly stateConstraint: NonNullable<MinimalModel['stateConstraint']>;
   private readonly hasDecisions: boolean;
-  private memoizedSteps = 0;
+  /** Null in the reference search, which memoizes no step. */
+  private readonly splitSteps: SplitSteps | null;
 
-  constructor(config: MinimalModel, { budgets, limits, claims, seed }: SpaceOptions) {
+  constructor(config: MinimalModel, options: SpaceOptions) {
+    const { budgets, limits, claims, seed, isReference = false } = options;
     const { values } = this;
     const derived = config.derived && liftFaultLimits(config.derived, budgets, config.budgets);
     this.accounts = new Accounts(values, budgets, derived?.crashLimits);
@@ -79,6 +81,7 @@ export class StateSpace {
       new Moves(limits, budgets, this.accounts, derived),
     );
     this.memories = new Memories(claims, values);
+    this.splitSteps = isReference ? null : new SplitSteps(config, this.stage, this.memories);
     this.isOrdered = config.network.links !== 'unordered';
     this.hasDecisions = config.nodes.some(({ parts }) => parts.some((part) => part.crashPoints));
     this.keepsMessages = config.messages === 'kept';
@@ -91,7 +94,7 @@ export class StateSpace {
 
   /** Approximate memory use of the pieces and the memoized steps. */
   get bytes(): number {
-    const steps = 4 * ENTRY_BYTES * this.memoizedSteps;
+    const steps = this.splitSteps?.bytes ?? 0;
     return this.values.bytes + this.stage.bytes + this.memories.bytes + steps;
   }
 
@@ -198,14 +201,11 @@ export class StateSpace {
     return step;
   }
 
-  /**
-   * Returns the result of a move: memoized if the step is local, and otherwise computed by the
-   * kernel.
-   */
+  /** Returns the result of a move. */
   findStep(row: Row, move: Move, position: number): Step {
     const { values } = row;
-    const { n } = this.stage.surroundings.get(values[this.surroundings] ?? 0);
-    const key = (values[Math.max(0, move.node)] ?? 0) + n * NODE_VALUES;
+    const environment = this.stage.surroundings.get(values[this.surroundings] ?? 0);
+    const key = getStepKey(move.node < 0 ? 0 : (values[move.node] ?? 0), environment);
     return move.steps.get(key) ?? this.computeStep(row, move, position, key);
   }
 
@@ -223,26 +223,24 @@ export class StateSpace {
   }
 
   private computeStep(row: Row, move: Move, position: number, key: number): Step {
-    const taken = this.stage.take(this.readPieces(row), move, position - this.messages);
-    const { nodes, surroundings, sent, events, isLocal, decided } = taken;
+    const [before, message] = [this.readPieces(row), position - this.messages];
+    const step =
+      this.splitSteps?.take(before, move, message, key) ?? this.takeWhole(before, move, message);
+    const isKept = this.keepsMessages && 'fate' in move.does;
+    if (step.isLocal || !isKept) return step;
+    return { ...step, messages: [...step.messages, row.values[position] ?? 0] };
+  }
+
+  /** Has the kernel take a step with every piece of the state. Nothing is memoized. */
+  private takeWhole(before: Pieces, move: Move, message: number): GlobalStep {
+    const { nodes, surroundings, messages, events, decided } = this.stage.take(
+      before,
+      move,
+      message,
+    );
     const isTakenBack = events.some(this.stateConstraint);
-    const eventsValue = this.memories.internEvents(isTakenBack ? [] : events);
-    if (!isLocal) {
-      const { messages } = this.withKept(taken, row, position);
-      return { isLocal, isTakenBack, nodes, surroundings, messages, told: eventsValue, decided };
-    }
-    const step = {
-      isLocal,
-      isTakenBack,
-      node: nodes[move.node] ?? 0,
-      surroundings,
-      sent,
-      told: eventsValue,
-      decided,
-    };
-    move.steps.set(key, step);
-    this.memoizedSteps++;
-    return step;
+    const told = this.memories.internEvents(isTakenBack ? [] : events);
+    return { isLocal: false, isTakenBack, nodes, surroundings, messages, told, decided };
   }
 
   /** Inserts a message into a row: after the others on its ordered link, or else sorted by hash. */
@@ -303,11 +301,6 @@ export class StateSpace {
     for (const message of step.sent) this.insert(message, into);
   }
 
-  private withKept(taken: StepResult, { values }: Row, position: number): StepResult {
-    if (!this.keepsMessages || position < this.messages) return taken;
-    return { ...taken, messages: [...taken.messages, values[position] ?? 0] };
-  }
-
   private write(step: Pieces & { readonly told: number }, memory: number, into: Row): void {
     const { nodes, surroundings, messages, told: eventsValue } = step;
     into.values.set(nodes);
@@ -318,11 +311,11 @@ export class StateSpace {
   }
 
   private readPieces({ values, length }: Row): Pieces {
-    return {
-      nodes: [...values.subarray(0, this.surroundings)],
-      surroundings: values[this.surroundings] ?? 0,
-      messages: [...values.subarray(this.messages, length)],
-    };
+    const nodes: number[] = [];
+    const messages: number[] = [];
+    for (let at = 0; at < this.surroundings; at++) nodes.push(values[at] ?? 0);
+    for (let at = this.messages; at < length; at++) messages.push(values[at] ?? 0);
+    return { nodes, surroundings: values[this.surroundings] ?? 0, messages };
   }
 }
 

@@ -1,80 +1,35 @@
 /**
  * Step execution for the model checker. The real kernel takes every step: one world is restored to
- * a state (`kernel/saved/`), makes one move, and is read back. This module stores the pieces of
- * states, each with its possible moves.
+ * a state (`kernel/saved/`), makes one move, and is read back into pieces (`pieces.ts`).
  *
- * A step that reads only one node is memoized (`space.ts`). A step that reads connections or
- * partitions, or that is a scripted fault, is executed every time and costs 50 times as much.
+ * `take` restores the whole state. `takeAlone` and `notify` restore one node, and postpone the link
+ * inputs of all others (`split-steps.ts`).
  */
 import { assert } from '../../base/assert.ts';
 import { getFields } from '../../base/fields.ts';
-import { closeAsUnknown, exceededBound } from '../../kernel/emit.ts';
-import type { EventKind, TraceEvent } from '../../kernel/event.ts';
+import { exceededBound } from '../../kernel/emit.ts';
+import type { TraceEvent } from '../../kernel/event.ts';
 import { listLinks, listInFlight, type Flight } from '../../kernel/links.ts';
-import type { PendingAction } from '../../kernel/perform.ts';
 import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
-import { describeNode } from '../../kernel/saved/describe-node.ts';
-import {
-  describeMessage,
-  clearLinks,
-  loadMessage,
-  saveMessage,
-} from '../../kernel/saved/message.ts';
-import {
-  loadConnections,
-  loadNode,
-  getOwner,
-  saveNode,
-  type Entry,
-  type SavedNode,
-} from '../../kernel/saved/node.ts';
-import {
-  describeEnvironment,
-  isEnvironmentAction,
-  loadEnvironment,
-  saveEnvironment,
-  type SavedEnvironment,
-} from '../../kernel/saved/environment.ts';
+import type { PendingAction } from '../../kernel/perform.ts';
+import { isEnvironmentAction, loadEnvironment } from '../../kernel/saved/environment.ts';
+import { clearLinks, loadMessage } from '../../kernel/saved/message.ts';
+import { getOwner, loadConnections, loadNode, type Entry } from '../../kernel/saved/node.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
-import { viewFlight, viewInbox, viewNode } from '../../kernel/view-world.ts';
-import type { MessageView, NodeView } from '../../kernel/system-view.ts';
-import { BOUNDS, type NodeState, type World } from '../../kernel/world.ts';
+import { BOUNDS, type LinkInputType, type NodeState, type World } from '../../kernel/world.ts';
 import type { Cluster } from '../../lesson/scenario.ts';
 import { findAlternatives, type DecisionResult } from './alternatives.ts';
 import type { Move, Moves } from './moves.ts';
+import { PieceStore } from './pieces.ts';
 import {
-  toAction,
-  executeAction,
   affectsBehaviour,
   createUntimedWorld,
+  executeAction,
+  executeLinkInput,
   findLateStarts,
+  toAction,
 } from './untimed-world.ts';
-import { ValueMap, type Values } from './values.ts';
-
-export interface NodePiece {
-  readonly saved: SavedNode;
-  readonly moves: readonly Move[];
-  /** The `end` events that the node's open operations get when a run ends. */
-  readonly closing: readonly TraceEvent[];
-  readonly view: NodeView;
-  readonly inbox: readonly MessageView[];
-}
-
-export interface MessagePiece {
-  readonly saved: Flight;
-  readonly view: MessageView;
-  readonly moves: readonly Move[];
-  /** Indices of the sender and the receiver. */
-  readonly from: number;
-  readonly to: number;
-}
-
-export interface EnvironmentPiece {
-  readonly saved: SavedEnvironment;
-  readonly moves: readonly Move[];
-  /** Index among all environments, from 0. */
-  readonly n: number;
-}
+import type { Values } from './values.ts';
 
 /** A world as the value numbers of its pieces. The messages of a link are in sending order. */
 export interface Pieces {
@@ -83,62 +38,110 @@ export interface Pieces {
   readonly messages: readonly number[];
 }
 
+/** The news that a node's connection to a peer has broken or is up again. */
+export interface LinkInput {
+  /** Index of the node. */
+  readonly node: number;
+  readonly type: LinkInputType;
+  readonly peer: string;
+}
+
 /** The world after a step. */
 export interface StepResult extends Pieces {
   readonly events: readonly TraceEvent[];
   /** The messages that the step sent. */
   readonly sent: readonly number[];
-  /** True if the move has this result in every state with the same node and environment. */
-  readonly isLocal: boolean;
+  /** The link inputs that other nodes have yet to receive, in order. */
+  readonly postponed: readonly LinkInput[];
   readonly decided: DecisionResult | null;
+}
+
+/** The pending actions and messages of a restored state. */
+interface Loaded {
+  readonly before: Pieces;
+  readonly planned: readonly Entry[];
+  readonly flights: readonly Flight[];
 }
 
 /** A step with more events than this means that parts are calling each other in a cycle. */
 const MAX_STEP_EVENTS = 100_000;
 
-/**
- * Estimated size of a saved node (its state machines, excluding its text), and of any other piece.
- */
-const [NODE_BYTES, PIECE_BYTES] = [5000, 1500];
-
-export class Stage {
-  readonly nodes = new ValueMap<NodePiece>();
-  readonly messages = new ValueMap<MessagePiece>();
-  readonly surroundings = new ValueMap<EnvironmentPiece>();
-  /** Value numbers of all node states, in discovery order. */
-  readonly nodeValues: number[] = [];
+export class Stage extends PieceStore {
   readonly first: StepResult;
-  bytes = 0;
   hasReadings = false;
   private readonly world: World;
   private readonly bounds = { ...BOUNDS };
-  private events: TraceEvent[] = [];
-  private environmentCount = 0;
   /** For each node index, the loaded state (if known) and its entries. */
   private readonly loaded: { value: number; entries: Entry[] }[];
+  /** The only node that may run (-1 for none), or null if all may. */
+  private alone: number | null = null;
+  private postponed: LinkInput[] = [];
 
-  constructor(
-    cluster: Cluster,
-    seed: number,
-    private readonly values: Values,
-    private readonly moves: Moves,
-  ) {
+  constructor(cluster: Cluster, seed: number, values: Values, moves: Moves) {
+    super(values, moves);
     const recorder = {
       event: (event: TraceEvent) => void this.events.push(event),
       draw: (domain: string) => void (this.hasReadings ||= affectsBehaviour(domain)),
     };
+    const postponesLinkInput = ({ index }: NodeState, type: LinkInputType, peer: string) => {
+      if (this.alone === null || this.alone === index) return false;
+      this.postponed.push({ node: index, type, peer });
+      return true;
+    };
     const stepper = memoizeStepper(standardStepper());
     const lateStarts = findLateStarts(cluster, { seed, stepper }, (node) => moves.mayCrash(node));
-    const { bounds } = this;
-    this.world = createUntimedWorld(cluster, { seed, stepper, recorder, bounds, lateStarts });
+    const options = {
+      seed,
+      stepper,
+      recorder,
+      bounds: this.bounds,
+      lateStarts,
+      postponesLinkInput,
+    };
+    this.world = createUntimedWorld(cluster, options);
     this.loaded = this.world.nodes.map(() => ({ value: -1, entries: [] }));
-    this.first = { ...this.read(new Set(this.world.nodes), [], []), isLocal: false, decided: null };
+    const before = { nodes: [], surroundings: -1, messages: [] };
+    this.first = this.read({ before, planned: [], flights: [] }, () => true, null);
   }
 
   /** @param message for a message's move, the message's index in the state */
   take(before: Pieces, move: Move, message: number): StepResult {
+    const loaded = this.load(before, null);
+    const decided = this.execute(loaded, move, message);
+    const { events } = this;
+    // A scripted fault may change any node without an event on that node's lane.
+    const isTouched = ({ name, index }: NodeState): boolean =>
+      move.node < 0 || move.node === index || events.some(({ node }) => node === name);
+    return this.read(loaded, isTouched, decided);
+  }
+
+  /** Takes a move that changes only this node (-1 for none), apart from link inputs. */
+  takeAlone(before: Pieces, move: Move, message: number, node: number): StepResult {
+    const loaded = this.load(before, node);
+    const decided = this.execute(loaded, move, message);
+    return this.read(loaded, ({ index }) => index === node, decided);
+  }
+
+  /** Delivers a postponed input. Returns null if the node's reaction cannot be taken apart. */
+  notify(before: Pieces, { node, type, peer }: LinkInput): StepResult | null {
     const { world } = this;
-    const { flights, planned } = this.load(before);
+    const loaded = this.load(before, node);
+    const receiver = world.nodes[node];
+    assert(receiver !== undefined, 'a link input must have an existing receiver');
+    const isInOrder = executeLinkInput(world, receiver, type, peer);
+    assert(exceededBound(world) === null, 'a step must terminate');
+    const { choices, crashPoints } = world.decisions;
+    const result = this.read(loaded, ({ index }) => index === node, null);
+    const isPlain = choices.length + crashPoints === 0 && receiver.running;
+    return isInOrder && isPlain ? result : null;
+  }
+
+  private execute(
+    { flights, planned }: Loaded,
+    move: Move,
+    message: number,
+  ): DecisionResult | null {
+    const { world } = this;
     const { does, decisions } = move;
     if ('fate' in does) {
       const flight = flights[message];
@@ -152,16 +155,13 @@ export class Stage {
       executeAction(world, entry.action, 'deliver', decisions);
     }
     assert(exceededBound(world) === null, 'a step must terminate');
-    const touched = this.touchedBy(move);
-    const isLocal = move.node >= 0 && touched.size === 1 && !this.dependsOnOthers(move);
     const node = world.nodes[move.node];
     const mayCrash = node !== undefined && world.decisions.crashPoints > 0;
     const crashAccount = mayCrash ? this.moves.findCrashAccount(node.name) : null;
-    const decided = findAlternatives(move, world.decisions, crashAccount);
-    return { ...this.read(touched, planned, flights), isLocal, decided };
+    return findAlternatives(move, world.decisions, crashAccount);
   }
 
-  private load({ nodes, surroundings, messages }: Pieces) {
+  private load(before: Pieces, alone: number | null): Loaded {
     const { world } = this;
     world.queue.clear();
     clearLinks(world);
@@ -169,109 +169,57 @@ export class Stage {
     this.bounds.events = world.events + MAX_STEP_EVENTS;
     world.bytes = world.instances = 0;
     this.events = [];
+    this.postponed = [];
+    this.alone = alone;
     this.loaded.forEach((loaded, index) => {
-      const value = nodes[index] ?? -1;
+      const value = before.nodes[index] ?? -1;
       const { saved } = this.nodes.get(value);
-      if (loaded.value !== value) Object.assign(loaded, { value, entries: loadNode(saved) });
+      if (loaded.value !== value && (alone ?? index) === index) {
+        loaded.value = value;
+        loaded.entries = loadNode(saved);
+      } else if (loaded.value !== value) {
+        // The network reads nothing else of a node that does not run.
+        saved.node.of.running = saved.node.fields.running;
+        saved.node.of.lives = saved.node.fields.lives;
+        loaded.value = -1;
+      }
       loadConnections(world, saved);
     });
-    const planned = loadEnvironment(world, this.surroundings.get(surroundings).saved);
-    const flights = messages.map((value) => loadMessage(world, this.messages.get(value).saved));
-    return { flights, planned };
+    const planned = loadEnvironment(world, this.surroundings.get(before.surroundings).saved);
+    const flights = before.messages.map((one) => loadMessage(world, this.messages.get(one).saved));
+    return { before, flights, planned };
   }
 
-  /**
-   * Returns the nodes that the move may have changed. A scripted fault may change any node without
-   * an event on that node's lane.
-   */
-  private touchedBy(move: Move): Set<NodeState> {
-    const { nodes } = this.world;
-    const isTouched = ({ name, index }: NodeState) =>
-      move.node < 0 || move.node === index || this.events.some(({ node }) => node === name);
-    return new Set(nodes.filter(isTouched));
-  }
-
-  /** True if the step read the links, and so depends on what other nodes have sent. */
-  private dependsOnOthers({ does }: Move): boolean {
-    const { rules, spec } = this.world;
-    const isOrdered = spec.network.links === 'ordered';
-    // No event reports that a node's connection to itself has broken.
-    if (isOrdered && 'fate' in does && does.fate === 'lose') return true;
-    const kinds = isOrdered ? CONNECTION_LINK_EVENTS : DATAGRAM_LINK_EVENTS;
-    const hasCapacity = rules.some(({ type }) => type === 'capacity');
-    return hasCapacity || this.events.some(({ kind }) => kinds.has(kind));
-  }
-
-  /**
-   * @param planned the environment's entries before the step
-   * @param before the messages that were in flight before the step
-   */
-  private read(touched: Set<NodeState>, planned: readonly Entry[], before: readonly Flight[]) {
-    const { world, events } = this;
+  private read(
+    { before, planned, flights }: Loaded,
+    isTouched: (node: NodeState) => boolean,
+    decided: DecisionResult | null,
+  ): StepResult {
+    const { world, events, postponed } = this;
     this.hasReadings ||= events.some(hasReading);
     const fresh = world.queue.pending();
     const mergeEntries = (old: readonly Entry[], isOwn: (action: PendingAction) => boolean) => [
       ...old.filter(({ cancelled }) => !cancelled),
       ...fresh.filter(({ action }) => isOwn(action)),
     ];
-    const surroundings = this.readSurroundings(mergeEntries(planned, isEnvironmentAction));
+    const surroundings = this.readSurroundings(world, mergeEntries(planned, isEnvironmentAction));
     const messages: number[] = [];
     const sent: number[] = [];
     for (const flight of listLinks(world).flatMap(listInFlight)) {
-      const value = this.readMessage(flight);
+      const old = before.messages[flights.indexOf(flight)];
+      const isSame = old !== undefined && this.messages.get(old).saved.held === flight.held;
+      const value = isSame ? old : this.readMessage(flight);
       messages.push(value);
-      if (!before.includes(flight)) sent.push(value);
+      if (old === undefined) sent.push(value);
     }
     const nodes = this.loaded.map((loaded, index) => {
       const node = world.nodes[index];
-      if (!node || !touched.has(node)) return loaded.value;
+      if (!node || !isTouched(node)) return before.nodes[index] ?? -1;
       loaded.value = -1;
       const entries = mergeEntries(loaded.entries, (action) => getOwner(action) === node);
-      return this.readNode(node, entries);
+      return this.readNode(world, node, entries);
     });
-    return { nodes, surroundings, messages, sent, events };
-  }
-
-  private readNode(node: NodeState, entries: readonly Entry[]): number {
-    const { world, values } = this;
-    const value = values.of(describeNode(world, node, entries));
-    if (this.nodes.has(value)) return value;
-    const saved = saveNode(world, node, entries);
-    const [view, inbox] = [viewNode(node), viewInbox(node)];
-    const closing = (this.events = []);
-    for (const part of node.parts) closeAsUnknown(world, part, 'still open at the end of the run');
-    // No scripted fault reacts to the end of a run.
-    world.faultSchedule.due.length = 0;
-    this.nodes.set(value, { saved, moves: this.moves.ofNode(node, entries), closing, view, inbox });
-    this.nodeValues.push(value);
-    this.bytes += NODE_BYTES + 2 * values.textOf(value).length;
-    return value;
-  }
-
-  private readMessage(flight: Flight): number {
-    const value = this.values.of(describeMessage(flight));
-    if (this.messages.has(value)) return value;
-    const [from, to] = [flight.link.from.index, flight.link.to.index];
-    const moves = this.moves.ofMessage(flight);
-    this.messages.set(value, {
-      saved: saveMessage(flight),
-      view: viewFlight(flight),
-      moves,
-      from,
-      to,
-    });
-    this.bytes += PIECE_BYTES;
-    return value;
-  }
-
-  private readSurroundings(entries: readonly Entry[]): number {
-    const value = this.values.of(describeEnvironment(this.world, entries));
-    if (this.surroundings.has(value)) return value;
-    const saved = saveEnvironment(this.world, entries);
-    const moves = this.moves.ofEntries(entries, -1);
-    this.surroundings.set(value, { saved, moves, n: this.environmentCount++ });
-    this.bytes += PIECE_BYTES;
-    return value;
+    return { nodes, surroundings, messages, sent, events, postponed, decided };
   }
 }
 
@@ -279,11 +227,3 @@ export class Stage {
 function hasReading({ kind, data }: TraceEvent): boolean {
   return kind === 'step' && Object.keys(getFields(data)).some((field) => field !== 'choices');
 }
-
-const DATAGRAM_LINK_EVENTS: ReadonlySet<EventKind> = new Set(['delay']);
-const CONNECTION_LINK_EVENTS: ReadonlySet<EventKind> = new Set([
-  'delay',
-  'linkDown',
-  'crash',
-  'restart',
-]);

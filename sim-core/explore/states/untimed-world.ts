@@ -6,11 +6,19 @@ import { giveDecisions } from '../../kernel/decisions.ts';
 import type { Decisions } from '../../kernel/interventions.ts';
 import { getLink } from '../../kernel/links.ts';
 import type { ChosenOutcome } from '../../kernel/scheduler.ts';
-import { perform, performWithOutcome, type PendingAction } from '../../kernel/perform.ts';
+import { deliverLinkInput } from '../../kernel/inbox.ts';
+import { runWokenThreads } from '../../kernel/reactor.ts';
+import type { LinkInputType, NodeState } from '../../kernel/world.ts';
+import {
+  finishAction,
+  perform,
+  performWithOutcome,
+  type PendingAction,
+} from '../../kernel/perform.ts';
 import type { Recorder } from '../../kernel/recorder.ts';
 import { newWorld } from '../../kernel/run-world.ts';
 import type { Stepper } from '../../kernel/stepper.ts';
-import { BOUNDS, type Bounds, type World } from '../../kernel/world.ts';
+import { BOUNDS, type Bounds, type World, type WorldSpec } from '../../kernel/world.ts';
 import type { Cluster, MinimalModel } from '../../lesson/scenario.ts';
 import type { Fault } from '../../spec/spec.ts';
 
@@ -21,6 +29,7 @@ export interface WorldOptions {
   readonly bounds?: Bounds;
   /** Nodes whose start stays in the queue, because it has decisions and so must be a move. */
   readonly lateStarts?: readonly string[];
+  readonly postponesLinkInput?: NonNullable<WorldSpec['postponesLinkInput']>;
 }
 
 /** Creates a world and starts its nodes in name order. */
@@ -58,7 +67,7 @@ function startNodes(world: World, isIncluded: (node: string) => boolean): void {
 }
 
 function createUnstartedWorld(cluster: Cluster, options: WorldOptions): World {
-  const { seed, stepper, recorder, bounds = BOUNDS } = options;
+  const { seed, stepper, recorder, bounds = BOUNDS, postponesLinkInput } = options;
   const { nodes, network, script, disks } = cluster;
   return newWorld({
     nodes,
@@ -72,6 +81,7 @@ function createUnstartedWorld(cluster: Cluster, options: WorldOptions): World {
     choices: createRng(seed),
     stepper,
     recorder,
+    ...(postponesLinkInput && { postponesLinkInput }),
   });
 }
 
@@ -95,6 +105,24 @@ export function executeAction(
   giveDecisions(world, decisions, true);
   if (fate === 'deliver') perform(world, action);
   else performWithOutcome(world, action, fate);
+}
+
+/**
+ * Delivers a postponed link input. Returns false if the node's threads woke each other, because
+ * other nodes' threads would have run in between.
+ */
+export function executeLinkInput(
+  world: World,
+  node: NodeState,
+  type: LinkInputType,
+  peer: string,
+): boolean {
+  giveDecisions(world, {}, true);
+  deliverLinkInput(world, node, type, { peer, cause: -1 });
+  runWokenThreads(world, world.awake.length);
+  const { events } = world;
+  finishAction(world);
+  return world.events === events;
 }
 
 export function toAction(fault: Fault): PendingAction {

@@ -4,6 +4,7 @@
  * restored and described as plain data.
  */
 import { toMultiset, type LooseJson } from '../../base/json.ts';
+import type { Partition } from '../../network/partitions.ts';
 import { listConnections, isCrashed, restoreConnection } from '../connections.ts';
 import { listLinks, type BlockedSender, type ConnectionState, type LinkState } from '../links.ts';
 import type { PendingAction } from '../perform.ts';
@@ -74,7 +75,7 @@ export function describeEnvironment(world: World, entries: readonly Entry[]): Lo
   // receiver has crashed.
   const crashed = spec.network.links === 'ordered' ? nodes.filter(isCrashed) : [];
   // Partitions, clogs and rules are plain data. Their interfaces just lack an index signature.
-  const faults = [partitions, clogs, weather, core] as unknown as LooseJson;
+  const faults = [partitions.map(describePartition), clogs, weather, core] as unknown as LooseJson;
   return {
     faults,
     ...(Object.keys(world.sharedChoices).length > 0 && { shared: world.sharedChoices }),
@@ -99,6 +100,17 @@ export function describeEnvironmentAction(action: PendingAction): LooseJson {
   if (action.happens === 'connect') return describeConnection(action.connection);
   // Faults are plain data too.
   return action.happens === 'fault' ? (action.fault as unknown as LooseJson) : action.happens;
+}
+
+function describePartition(partition: Partition): Partition | LooseJson {
+  return partition.type === 'groups' ? describeGroups(partition.groups) : partition;
+}
+
+/** Maps each node to its group, so that the order of the groups and their nodes does not matter. */
+export function describeGroups(groups: readonly (readonly string[])[]): LooseJson {
+  return Object.fromEntries(
+    groups.flatMap((group) => group.map((node) => [node, toMultiset(group)])),
+  );
 }
 
 function describeConnection({ ends: [a, b] }: ConnectionState): LooseJson {

@@ -1,0 +1,104 @@
+/**
+ * The pieces of states: nodes, messages and environments. Each distinct piece is stored once, with
+ * its possible moves, under the value number of its description.
+ */
+import { closeAsUnknown } from '../../kernel/emit.ts';
+import type { TraceEvent } from '../../kernel/event.ts';
+import type { Flight } from '../../kernel/links.ts';
+import { describeNode } from '../../kernel/saved/describe-node.ts';
+import { describeEnvironment, saveEnvironment } from '../../kernel/saved/environment.ts';
+import type { SavedEnvironment } from '../../kernel/saved/environment.ts';
+import { describeMessage, saveMessage } from '../../kernel/saved/message.ts';
+import { saveNode, type Entry, type SavedNode } from '../../kernel/saved/node.ts';
+import type { MessageView, NodeView } from '../../kernel/system-view.ts';
+import { viewFlight, viewInbox, viewNode } from '../../kernel/view-world.ts';
+import type { NodeState, World } from '../../kernel/world.ts';
+import type { Move, Moves } from './moves.ts';
+import { ValueMap, type Values } from './values.ts';
+
+export interface NodePiece {
+  readonly saved: SavedNode;
+  readonly moves: readonly Move[];
+  /** The `end` events that the node's open operations get when a run ends. */
+  readonly closing: readonly TraceEvent[];
+  readonly view: NodeView;
+  readonly inbox: readonly MessageView[];
+}
+
+export interface MessagePiece {
+  readonly saved: Flight;
+  readonly view: MessageView;
+  readonly moves: readonly Move[];
+  /** Indices of the sender and the receiver. */
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface EnvironmentPiece {
+  readonly saved: SavedEnvironment;
+  readonly moves: readonly Move[];
+  /** Index among all environments, from 0. */
+  readonly n: number;
+  /** True if a link has a capacity, so that any send depends on the messages in flight. */
+  readonly hasCapacity: boolean;
+}
+
+/**
+ * Estimated size of a saved node (its state machines, excluding its text), and of any other piece.
+ */
+const [NODE_BYTES, PIECE_BYTES] = [5000, 1500];
+
+export class PieceStore {
+  readonly nodes = new ValueMap<NodePiece>();
+  readonly messages = new ValueMap<MessagePiece>();
+  readonly surroundings = new ValueMap<EnvironmentPiece>();
+  /** Value numbers of all node states, in discovery order. */
+  readonly nodeValues: number[] = [];
+  bytes = 0;
+  /** The world's recorder appends to this list. */
+  protected events: TraceEvent[] = [];
+  private environmentCount = 0;
+
+  constructor(
+    private readonly values: Values,
+    protected readonly moves: Moves,
+  ) {}
+
+  /** Storing a new node ends its open operations, so the node must be loaded again before use. */
+  protected readNode(world: World, node: NodeState, entries: readonly Entry[]): number {
+    const { values } = this;
+    const value = values.of(describeNode(world, node, entries));
+    if (this.nodes.has(value)) return value;
+    const saved = saveNode(world, node, entries);
+    const [view, inbox] = [viewNode(node), viewInbox(node)];
+    const closing = (this.events = []);
+    for (const part of node.parts) closeAsUnknown(world, part, 'still open at the end of the run');
+    // No scripted fault reacts to the end of a run.
+    world.faultSchedule.due.length = 0;
+    this.nodes.set(value, { saved, moves: this.moves.ofNode(node, entries), closing, view, inbox });
+    this.nodeValues.push(value);
+    this.bytes += NODE_BYTES + 2 * values.textOf(value).length;
+    return value;
+  }
+
+  protected readMessage(flight: Flight): number {
+    const value = this.values.of(describeMessage(flight));
+    if (this.messages.has(value)) return value;
+    const [from, to] = [flight.link.from.index, flight.link.to.index];
+    const [saved, view] = [saveMessage(flight), viewFlight(flight)];
+    this.messages.set(value, { saved, view, moves: this.moves.ofMessage(flight), from, to });
+    this.bytes += PIECE_BYTES;
+    return value;
+  }
+
+  protected readSurroundings(world: World, entries: readonly Entry[]): number {
+    const value = this.values.of(describeEnvironment(world, entries));
+    if (this.surroundings.has(value)) return value;
+    const saved = saveEnvironment(world, entries);
+    const moves = this.moves.ofEnvironment(world, entries);
+    const hasCapacity = world.rules.some(({ type }) => type === 'capacity');
+    this.surroundings.set(value, { saved, moves, n: this.environmentCount++, hasCapacity });
+    this.bytes += PIECE_BYTES * (1 + (moves.length >> 2));
+    return value;
+  }
+}
