@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { defineConfig, type Plugin, type Rolldown } from 'vite';
 import * as cards from './scenarios/cards.ts';
 import * as challenges from './scenarios/challenges/all.ts';
+import * as models from './scenarios/models/model-cards.ts';
 import * as readings from './scenarios/readings.ts';
 import { bundleScripts } from './scripts/bundle-scripts.ts';
 import { inlineQuickJS } from './scripts/quickjs-assets.ts';
@@ -15,6 +16,7 @@ export default defineConfig({
   plugins: [
     react({ jsxImportSource: '#jsx' }),
     inlineCards(),
+    inlineModelCards(),
     bundleScripts(),
     inlineQuickJS(),
     compileEagerly(['page', 'lab']),
@@ -163,6 +165,15 @@ function inlineCards(): Plugin {
       if (id.endsWith('/scenarios/readings.ts')) return serializeLists(readings);
       return id.endsWith('/scenarios/cards.ts') ? serializeLists(cards) : null;
     },
+  };
+}
+
+/** Also applies in development, because computing these cards builds state machines. */
+function inlineModelCards(): Plugin {
+  return {
+    name: 'lightcone:model-cards',
+    enforce: 'pre',
+    load: (id) => (id.endsWith('/models/model-cards.ts?data') ? serializeLists(models) : null),
   };
 }
 

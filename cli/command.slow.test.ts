@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { CATALOGUE } from '../scenarios/catalogue.ts';
+import { SCENARIOS as MODELS } from '../scenarios/models/scenarios.ts';
 import { toParameterCard } from '../sim-core/lesson/lesson.ts';
 import { writeLink } from '../sim-core/spec/link.ts';
 import type { Intervention } from '../sim-core/spec/spec.ts';
@@ -78,13 +79,13 @@ describe.concurrent('lightcone', () => {
         failure ? reject(failure) : resolve(out),
       );
     });
-    const entries = CATALOGUE.map(
+    const entries = [...CATALOGUE, ...MODELS.map(({ lesson }) => lesson)].map(
       ({ id, title, concept, setting, seed, variants, source, parameters }) => ({
         id,
         title,
         concept,
         setting: [setting, variants[0]?.rule].join(' ').trim(),
-        source: `${source.document}, ${source.where}`,
+        source: source.where ? `${source.document}, ${source.where}` : source.document,
         variants: variants.map((variant) => variant.id),
         seed,
         parameters: parameters.map(toParameterCard),

@@ -96,7 +96,7 @@ test.each([
   ['models/election --timeouts S9/raft/electionTimeout=1', 'Unknown or disabled timer'],
   ['store/counter --size 3', 'has a fixed size'],
   ['store/counter --seeds 5 --depth 3', '--depth cannot be combined with --seeds'],
-  ['models/paxos --seeds 5', '--seeds needs a lesson'],
+  ['models/paxos --size 13', '--size should be a whole number from 1 to 12'],
 ])('%s is rejected with an error message', (line, sentence) => {
   expect(typed(line)).toEqual({ out: '', errors: [expect.stringContaining(sentence)], exit: 2 });
 });

@@ -42,9 +42,7 @@ export function explore(
   if (read.value.values.has('seeds')) return exploreSeeds(read.value, context);
   if (!subject.isMinimalModel && options.depth === undefined) {
     const advice = 'Use --depth for a bounded search, or --seeds for sampling.';
-    const reasons = subject.scenario
-      ? Object.values(whyNotModelChecked(subject.scenario, variant))
-      : [];
+    const reasons = Object.values(whyNotModelChecked(subject.scenario, variant));
     const why = [...new Set(reasons)].filter((one) => !one.includes('no minimal model.'));
     return inputError([`${id}, ${variant}, has no minimal model.`, ...why, advice].join(' '));
   }
@@ -59,7 +57,7 @@ export function explore(
     return reportSearch(runSearch(subject.config, options, terminal).report(), context);
   }
   const { shard } = sharding.value;
-  const code = subject.scenario?.lesson.code;
+  const code = subject.scenario.lesson.code;
   const asked = { ...request.value, ...(code !== undefined && { code }) };
   const found = toShardResult(runSearch(subject.config, { ...options, shard }, terminal));
   return writeShard(sharding.value, { command: 'explore', asked, found });
@@ -115,12 +113,10 @@ function exploreSeeds(
   context: ExploreContext,
 ): CommandResult {
   const typed = [...values.keys(), ...lists.keys(), ...switches];
-  const other = typed.find((option) => !['seeds', 'variant', 'claim', 'json'].includes(option));
+  const allowed = ['seeds', 'variant', 'size', 'claim', 'json'];
+  const other = typed.find((option) => !allowed.includes(option));
   if (other !== undefined) return inputError(`--${other} cannot be combined with --seeds.`);
-  const { scenario } = context.subject;
-  if (scenario === null)
-    return inputError('--seeds needs a lesson. A standalone model can only be model-checked.');
-  return sampleSeeds(scenario, Number(values.get('seeds')), context);
+  return sampleSeeds(context.subject.scenario, Number(values.get('seeds')), context);
 }
 
 function listModels(isJson: boolean, { ink, width }: Terminal): CommandResult {

@@ -6,11 +6,13 @@ import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { FAMILIES } from '../scenarios/families.ts';
-import { loadAllScenarios, loadScenariosFor } from '../scenarios/load.ts';
+import { loadAllScenarios, loadModelScenarios, loadScenariosFor } from '../scenarios/load.ts';
 import { quoted } from '../sim-core/base/quoted.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
 import { validateFamily } from '../sim-core/run/validate-family.ts';
 import type { Lesson } from '../sim-core/lesson/lesson.ts';
+import { MODELS_ID } from '../sim-core/lesson/model-id.ts';
+import { isNamed } from '../sim-core/lesson/select-lessons.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 
 const FOLDER = 'LIGHTCONE_FAMILY';
@@ -39,6 +41,17 @@ export async function loadKnownLessons(): Promise<readonly Lesson[]> {
   return [...FAMILIES.flatMap(({ lessons }) => lessons), ...outside];
 }
 
+/**
+ * Loads the lessons and the standalone models. Listing a model builds its state machines, so the
+ * models are omitted if the arguments name only other families.
+ */
+export async function loadLessonsAndModels(args: readonly string[]): Promise<readonly Lesson[]> {
+  const lessons = await loadKnownLessons();
+  const namesLesson = args.some((arg) => lessons.some(isNamed(arg)));
+  if (namesLesson && !args.some((arg) => arg.startsWith(MODELS_ID))) return lessons;
+  return [...lessons, ...(await loadModelScenarios()).map(({ lesson }) => lesson)];
+}
+
 /** Loads the scenarios of the family that has this lesson, or all scenarios if no family has it. */
 export async function loadMatchingScenarios(id: string): Promise<readonly Scenario[]> {
   const outside = await loadOutsideScenarios();
@@ -47,7 +60,8 @@ export async function loadMatchingScenarios(id: string): Promise<readonly Scenar
 }
 
 export async function loadEveryScenario(): Promise<readonly Scenario[]> {
-  return [...(await loadAllScenarios()), ...(await loadOutsideScenarios())];
+  const all = [loadAllScenarios(), loadModelScenarios(), loadOutsideScenarios()];
+  return (await Promise.all(all)).flat();
 }
 
 /** The folder of the outside family, if the command has one. */
@@ -58,7 +72,7 @@ export function getFamilyFolder(): string | undefined {
 /** Returns the file that defines an outside scenario, or null for a built-in one. */
 export function findOutsideFile({ family }: Scenario): string | null {
   const folder = process.env[FOLDER];
-  const isBuiltIn = FAMILIES.some(({ id }) => id === family?.id);
+  const isBuiltIn = family?.id === MODELS_ID || FAMILIES.some(({ id }) => id === family?.id);
   return folder === undefined || isBuiltIn ? null : findScenariosFile(folder);
 }
 

@@ -50,9 +50,9 @@ function describeParameter(parameter: Parameter): string {
   const { least, most, unit, usual, choices } = parameter;
   return choices
     ? `${title}: ${describeChoices(parameter).join(', ')}`
-    : `${title}: ${least} to ${most} ${unit}, default ${usual}`;
+    : `${title}: ${`${least} to ${most} ${unit}`.trimEnd()}, default ${usual}`;
 }
 
 function formatSource({ source }: Lesson): string {
-  return `${source.document}, ${source.where}`;
+  return [source.document, source.where].filter(Boolean).join(', ');
 }

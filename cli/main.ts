@@ -54,7 +54,7 @@ async function dispatch([command = '', ...typed]: readonly string[]): Promise<Co
   const terminal = openTerminal(process.stdout, process.stderr, process.env);
   switch (command) {
     case 'list':
-      return (await import('./list.ts')).list(args, await loadLessons(), terminal);
+      return (await import('./list.ts')).list(args, await loadLessons(args), terminal);
     case 'check':
     case 'run':
     case 'replay':
@@ -73,10 +73,10 @@ async function dispatch([command = '', ...typed]: readonly string[]): Promise<Co
       return judge(args, process.stdin, terminal, () => performance.now());
     }
     case 'grade': {
-      const { loadMatchingScenarios } = await import('./library.ts');
+      const { loadKnownLessons, loadMatchingScenarios } = await import('./library.ts');
       const { CHALLENGES: challenges } = await import('../scenarios/challenges/all.ts');
       const { gradeSubmission } = await import('../scenarios/challenges/load.ts');
-      const catalogue = { lessons: await loadLessons(), challenges };
+      const catalogue = { lessons: await loadKnownLessons(), challenges };
       const library = { ...catalogue, load: loadMatchingScenarios, grade: gradeSubmission };
       return (await import('./grade.ts')).grade(args, library, terminal);
     }
@@ -84,7 +84,7 @@ async function dispatch([command = '', ...typed]: readonly string[]): Promise<Co
       const { loadMatchingScenarios: load } = await import('./library.ts');
       return (await import('./merge.ts')).merge(
         args,
-        { lessons: await loadLessons(), load },
+        { lessons: await loadLessons([]), load },
         terminal,
       );
     }
@@ -112,7 +112,7 @@ async function runOnLessonOrProtocol(
     return withScenarios(args, (scenarios) => runOnScenarios(command, args, scenarios, terminal));
   }
   const { check } = await import('./check.ts');
-  return check(args, await loadLessons(), terminal, countAvailableCores());
+  return check(args, await loadLessons(args), terminal, countAvailableCores());
 }
 
 async function runOnProtocols(
@@ -154,8 +154,8 @@ async function runOnScenarios(
   }
 }
 
-async function loadLessons() {
-  return (await import('./library.ts')).loadKnownLessons();
+async function loadLessons(args: readonly string[]) {
+  return (await import('./library.ts')).loadLessonsAndModels(args);
 }
 
 /** Loads the lesson library only with `--family`, so that `judge` and `serve` start quickly. */

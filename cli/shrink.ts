@@ -12,6 +12,7 @@ import { describeMinimizing, SEEDS_TO_TRY } from '../sim-core/explore/shrink-pro
 import { shrinkProtocol } from '../sim-core/explore/shrink-protocol.ts';
 import { NOTHING_FAILS, DEFAULT_SEEDS } from '../sim-core/explore/shrink.ts';
 import { isPerturbed } from '../sim-core/explore/shrink/readability.ts';
+import { isModelId } from '../sim-core/lesson/model-id.ts';
 import { prepareRun } from '../sim-core/run/prepare.ts';
 import { run } from '../sim-core/run/run.ts';
 import { getDisplayName } from '../sim-core/lesson/protocol-names.ts';
@@ -115,6 +116,11 @@ function refuse(
     const flags = variant === undefined ? [] : ['--variant', variant];
     const command = formatCommand('check', toArgument(origin), ...flags);
     errors.push(`To find other failing runs, and a link to each, run: ${command} --json`);
+  }
+  if (isModelId(scenario.lesson.id) && error === NOTHING_FAILS) {
+    const flags = variant === undefined ? [] : ['--variant', variant];
+    const command = formatCommand('explore', scenario.lesson.id, ...flags);
+    errors.push(`To search all runs for a minimal counterexample, run: ${command}`);
   }
   return { out: '', errors, exit: error === NOTHING_FAILS ? 1 : 2 };
 }

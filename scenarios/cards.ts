@@ -4,6 +4,7 @@
  */
 import type { Family } from '../sim-core/lesson/family.ts';
 import { toLessonCard, type LessonCard, type ThemeInfo } from '../sim-core/lesson/lesson.ts';
+import { MODELS_ID } from '../sim-core/lesson/model-id.ts';
 import { CATALOGUE } from './catalogue.ts';
 import { FAMILIES } from './families.ts';
 import { STARTER_IDS } from './starters.ts';
@@ -11,10 +12,15 @@ import { THEMES as SHARED } from './themes.ts';
 
 export const CARDS: readonly LessonCard[] = CATALOGUE.map(toLessonCard);
 
-/** Themes in gallery order: the shared ones first, then those of individual families. */
+/** Themes in gallery order: the shared ones first, then those of families, then the models. */
 export const THEMES: readonly ThemeInfo[] = [
   ...SHARED,
   ...FAMILIES.flatMap(({ themes = [] }) => themes),
+  {
+    theme: MODELS_ID,
+    title: 'Models',
+    about: 'Small protocols for the model checker, such as ports of TLA+ specifications.',
+  },
 ];
 
 /** The families, which the page calls systems. */

@@ -2,6 +2,7 @@
  * Lazy loading of scenarios, one family at a time. Only this file and the challenge loader are
  * asynchronous. All code is loaded before a run starts, never during it.
  */
+import { isModelId } from '../sim-core/lesson/model-id.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { LOADERS } from './loaders.ts';
 
@@ -10,10 +11,16 @@ import { LOADERS } from './loaders.ts';
  * loaded, so that the error message can suggest names.
  */
 export async function loadScenariosFor(id: string): Promise<readonly Scenario[]> {
+  if (isModelId(id)) return loadModelScenarios();
   const family = id.slice(0, Math.max(0, id.indexOf('/')));
   const load = Object.entries(LOADERS).find(([name]) => name === family)?.[1];
   const { SCENARIOS = [] } = (await load?.()) ?? {};
   return SCENARIOS.some(({ lesson }) => lesson.id === id) ? SCENARIOS : loadAvailable();
+}
+
+/** Loads the standalone models, which no list of lessons contains. */
+export async function loadModelScenarios(): Promise<readonly Scenario[]> {
+  return (await import('./models/scenarios.ts')).SCENARIOS;
 }
 
 async function loadAvailable(): Promise<readonly Scenario[]> {
@@ -23,7 +30,7 @@ async function loadAvailable(): Promise<readonly Scenario[]> {
   );
 }
 
-/** Loads every scenario, in catalogue order. */
+/** Loads every lesson's scenario, in catalogue order. */
 export async function loadAllScenarios(): Promise<readonly Scenario[]> {
   const families = await Promise.all(Object.values(LOADERS).map((load) => load()));
   return families.flatMap(({ SCENARIOS }) => SCENARIOS);

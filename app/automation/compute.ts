@@ -1,5 +1,4 @@
 /** The automation API's `run` and `check`. They are loaded on first use. */
-import { CARDS } from '../../scenarios/cards.ts';
 import type { Result } from '../../sim-core/base/result.ts';
 import type { Measurement } from '../../sim-core/checkers/measure.ts';
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
@@ -11,6 +10,7 @@ import { parseSpec, type PartialSpec } from '../../sim-core/spec/schema.ts';
 import { flagVerdict, type VerdictFlags } from '../../sim-core/lesson/verdict-flags.ts';
 import { hasSpec } from '../run/open-run.ts';
 import { requestCheck, requestRun } from '../session/client.ts';
+import { loadCardsFor } from '../run/load-cards.ts';
 import { current } from '../session/current.ts';
 
 export type RunRequest = Partial<PartialSpec> & { readonly scenario: string };
@@ -33,7 +33,7 @@ export async function run(request: RunRequest): Promise<RunSummary> {
   const lesson =
     loose.scenario === PROTOCOL_ID
       ? getOpenProtocol(loose.code)
-      : unwrap(findLesson(loose.scenario, CARDS));
+      : unwrap(findLesson(loose.scenario, await loadCardsFor(loose.scenario)));
   const result = unwrap(await requestRun(unwrap(resolveSpec(loose, lesson))).answer);
   const { fingerprint, trace, measured, spec } = result;
   const verdicts = result.verdicts.map((verdict) => ({

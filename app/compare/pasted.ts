@@ -17,9 +17,9 @@ export function parseComparedLink(text: string, spec: RunSpec): Result<ComparedS
   if (code !== undefined && code !== spec.code) {
     return err('That link has other code. Only runs of the same protocol can be compared.');
   }
-  // A user's protocol has no card.
+  // A user's protocol has no card, and a model's is loaded on demand.
   const { run } = current.getState();
-  const lessons = code !== undefined && run && hasSpec(run) ? [run.lesson] : CARDS;
+  const lessons = run && hasSpec(run) ? [run.lesson, ...CARDS] : CARDS;
   const resolved = resolveLink(parsed.value, lessons);
   if (!resolved.ok) return resolved;
   const { link, lesson } = resolved.value;

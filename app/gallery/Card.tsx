@@ -68,7 +68,7 @@ function useShowsOutcome({ id }: LessonCard): boolean {
   return useStore(notebook, (notes) => skipsQuestions.isSet() || hasPlayed(notes, id));
 }
 
-function Thumbnail({ lesson }: { readonly lesson: LessonCard }) {
+export function Thumbnail({ lesson }: { readonly lesson: LessonCard }) {
   const box = useRef<HTMLDivElement>(null);
   const showsOutcome = useShowsOutcome(lesson);
   const { run, failure } = useFirstRun(lesson, box);

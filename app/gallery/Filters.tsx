@@ -1,13 +1,14 @@
 /** Gallery filters: a search field, a topic menu and a button for each system. */
 import { ToggleGroup } from 'radix-ui';
-import { CARDS, SYSTEMS } from '../../scenarios/cards.ts';
+import { CARDS, SYSTEMS, THEMES } from '../../scenarios/cards.ts';
+import { MODELS_ID } from '../../sim-core/lesson/model-id.ts';
 import { LensIcon } from '../controls/icons.tsx';
 import { galleryFilter, type GalleryFilter } from '../session/gallery-filter.ts';
 import { groupByTheme } from '../session/themes.ts';
 import styles from './gallery.module.css';
 import controls from '../style/controls.module.css';
 
-const TOPICS = groupByTheme(CARDS);
+const TOPICS = [...groupByTheme(CARDS), ...THEMES.filter(({ theme }) => theme === MODELS_ID)];
 
 export function Filters({ words, theme, system }: GalleryFilter) {
   return (

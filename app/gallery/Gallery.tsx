@@ -4,6 +4,7 @@ import { useStore } from 'zustand';
 import { CARDS, STARTERS } from '../../scenarios/cards.ts';
 import { count } from '../../sim-core/base/format.ts';
 import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
+import { MODELS_ID } from '../../sim-core/lesson/model-id.ts';
 import { Banners } from '../panels/notices/Banners.tsx';
 import { OpenFile } from '../share/OpenFile.tsx';
 import { Logo, PlayIcon } from '../controls/icons.tsx';
@@ -19,6 +20,7 @@ import { StarterCard } from './Card.tsx';
 import { handleCardKeys, listenForSearchKey } from './card-keys.ts';
 import { HeroFigure } from './HeroFigure.tsx';
 import { Filters } from './Filters.tsx';
+import { Models } from './Models.tsx';
 import { NoResults, SearchResults, useSearch } from './SearchResults.tsx';
 import { Topic } from './Topic.tsx';
 import { rememberScroll, useArrivalScroll } from './use-arrival-scroll.ts';
@@ -99,21 +101,26 @@ function Catalogue() {
   const lessons = narrowLessons(CARDS, filter);
   const outcome = useSearch(lessons, filter.words);
   return (
-    <section aria-labelledby="catalogue" className={styles['catalogue']} ref={section}>
-      <div className={styles['heading']}>
-        <h2 id="catalogue">Lessons by topic</h2>
-        <p role="status">{count(outcome?.found.length ?? lessons.length, 'lesson')}</p>
-      </div>
-      <Filters {...filter} />
-      {outcome && <SearchResults filter={filter} outcome={outcome} />}
-      {!outcome && lessons.length === 0 && (
-        <NoResults suggestions={[]}>This system has no lesson in this topic.</NoResults>
+    <div className={styles['catalogue']}>
+      <section aria-labelledby="catalogue" ref={section}>
+        <div className={styles['heading']}>
+          <h2 id="catalogue">Lessons by topic</h2>
+          <p role="status">{count(outcome?.found.length ?? lessons.length, 'lesson')}</p>
+        </div>
+        <Filters {...filter} />
+        {outcome && <SearchResults filter={filter} outcome={outcome} />}
+        {!outcome && lessons.length === 0 && (filter.theme !== MODELS_ID || filter.system) && (
+          <NoResults suggestions={[]}>This system has no lesson in this topic.</NoResults>
+        )}
+        {!hasSearchQuery(filter) &&
+          listTopics(lessons, filter.system).map((topic) => (
+            <Topic key={topic.theme} topic={topic} canFold={!isFiltering(filter)} />
+          ))}
+      </section>{' '}
+      {filter.system === null && (filter.theme ?? MODELS_ID) === MODELS_ID && (
+        <Models filter={filter} />
       )}
-      {!hasSearchQuery(filter) &&
-        listTopics(lessons, filter.system).map((topic) => (
-          <Topic key={topic.theme} topic={topic} canFold={!isFiltering(filter)} />
-        ))}
-    </section>
+    </div>
   );
 }
 

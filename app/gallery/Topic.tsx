@@ -48,7 +48,7 @@ export function Topic({ topic, canFold }: TopicProps) {
 }
 
 /** Kept outside the component, so that a topic is still open after a visit to a lesson. */
-const openTopics = createStore<Readonly<Record<Theme, boolean>>>(() => ({}));
+export const openTopics = createStore<Readonly<Record<Theme, boolean>>>(() => ({}));
 
 function Progress({ lessons }: { readonly lessons: readonly LessonCard[] }) {
   const notes = useStore(notebook);

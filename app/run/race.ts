@@ -4,6 +4,7 @@
 import type { ClaimInfo, Verdict } from '../../sim-core/checkers/claim.ts';
 import type { Lesson, Variant } from '../../sim-core/lesson/lesson.ts';
 import { isObservationIn } from '../../sim-core/lesson/observation.ts';
+import { isModelId } from '../../sim-core/lesson/model-id.ts';
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
 import { findMainClaim } from './race-rates.ts';
 import type { LocatedBeat } from '../worker/messages.ts';
@@ -16,12 +17,17 @@ interface CheckedRun {
   readonly beats: readonly LocatedBeat[];
 }
 
+/** False for a user's protocol and for a model, which have no written story. */
+export function hasStory({ id }: Lesson): boolean {
+  return id !== PROTOCOL_ID && !isModelId(id);
+}
+
 /**
  * True if the race occurred. If no claim depends on the seed, the story's steps decide. In a user's
- * protocol, any violation counts.
+ * protocol or a model, any violation counts.
  */
 export function hasRaceOccurred({ lesson, variant, verdicts, beats }: CheckedRun): boolean {
-  if (lesson.id === PROTOCOL_ID) {
+  if (!hasStory(lesson)) {
     return verdicts.some(
       ({ claim, outcome }) => outcome === 'violated' && !isObservationIn(lesson, variant, claim),
     );

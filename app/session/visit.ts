@@ -10,6 +10,8 @@ import { err, type Result } from '../../sim-core/base/result.ts';
 import { startsWithQuestion, parseLink, type Link } from '../../sim-core/spec/link.ts';
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
 import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
+import { isModelId } from '../../sim-core/lesson/model-id.ts';
+import { loadCardsFor } from '../run/load-cards.ts';
 import { NO_PROTOCOL, protocolStore, startVisit, type ProtocolLink } from './protocol-store.ts';
 import { compareReplay, type Replay } from '../../sim-core/spec/replay.ts';
 import { resolveLink, resolveSpec } from '../../sim-core/lesson/resolve.ts';
@@ -80,11 +82,16 @@ export async function follow(hash: string): Promise<void> {
     explored === null ? ([hash, 'lab'] as const) : ([explored, 'explore'] as const);
   const parsed = parseLink(link);
   const open = (lessons: readonly LessonCard[]) => followLink(link, place, lessons);
-  if (!parsed.ok || parsed.value.spec.scenario !== PROTOCOL_ID) return open(CARDS);
-  // A pending run keeps the link in the address bar while the sandbox loads.
+  const id = parsed.ok ? parsed.value.spec.scenario : '';
+  if (!parsed.ok || (id !== PROTOCOL_ID && !isModelId(id))) return open(CARDS);
+  // A pending run keeps the link in the address bar while the sandbox or the models load.
   const spec = { variant: '', seed: 0, ...parsed.value.spec };
   current.setState(beginRun({ spec, history: NO_HISTORY }));
   try {
+    if (isModelId(id)) {
+      const cards = await loadCardsFor(id);
+      return visit.aborted ? undefined : await open(cards);
+    }
     const isEmbed = place === 'lab' && parsed.value.view.embed === true;
     await followProtocol({ spec: parsed.value.spec, isEmbed, open }, visit);
   } catch (error) {

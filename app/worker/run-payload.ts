@@ -22,6 +22,7 @@ import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { describeSteps } from '../../sim-core/run/describe-steps.ts';
 import { describeWitnessSteps } from '../../sim-core/run/witness-steps.ts';
+import { isModelId } from '../../sim-core/lesson/model-id.ts';
 import { isObservation } from '../../sim-core/lesson/observation.ts';
 import { findSteps } from '../../sim-core/run/steps.ts';
 import { watchStory, type StoryWatcher } from '../../sim-core/lesson/story.ts';
@@ -135,13 +136,13 @@ function stepsAsBeats(trace: TraceData, spec: RunSpec): LocatedBeat[] | null {
   return described.map(({ sentence, event }) => ({ text: `${sentence}.`, event }));
 }
 
-/** Tells the story of a user's protocol from its first violation. Returns null for a lesson. */
+/** Tells a protocol's or a model's story from its first violation. Returns null for a lesson. */
 function witnessAsBeats(
   trace: TraceData,
   { lesson }: Scenario,
   { spec, verdicts }: RunResult,
 ): LocatedBeat[] | null {
-  if (lesson.id !== PROTOCOL_ID) return null;
+  if (lesson.id !== PROTOCOL_ID && !isModelId(lesson.id)) return null;
   const violated = verdicts.filter(({ outcome }) => outcome === 'violated');
   const main = violated.find(({ claim }) => !isObservation(lesson, spec.variant, claim));
   const described = describeWitnessSteps(openTrace(trace), (main ?? violated[0])?.witness ?? []);

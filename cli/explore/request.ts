@@ -1,5 +1,7 @@
 /** Argument parsing for `lightcone explore`. */
 import { MODELS } from '../../scenarios/models/all.ts';
+import { MAX_SIZE } from '../../scenarios/models/model.ts';
+import { toScenario } from '../../scenarios/models/to-scenario.ts';
 import { suggest } from '../../sim-core/base/nearest.ts';
 import { quoted } from '../../sim-core/base/quoted.ts';
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
@@ -11,7 +13,7 @@ import { MEGABYTE, type SearchOptions } from '../../sim-core/explore/states/repo
 import type { Budgets } from '../../sim-core/lesson/budgets.ts';
 import { whyNotModelChecked } from '../../sim-core/run/claim-coverage.ts';
 import { findScenario } from '../../sim-core/run/prepare.ts';
-import type { Scenario, MinimalModel } from '../../sim-core/lesson/scenario.ts';
+import type { Scenario, MinimalModel, Parameters } from '../../sim-core/lesson/scenario.ts';
 import { parseNumber, type Arguments, type OptionSpec } from '../arguments.ts';
 
 /** All inputs that determine the result, as plain data. */
@@ -23,9 +25,9 @@ export interface ExploreRequest {
   readonly options: SearchOptions;
 }
 
-/** The configuration to search, and its lesson (null for a standalone model). */
+/** The configuration to search, and its lesson or standalone model. */
 export interface SearchTarget extends Configuration {
-  readonly scenario: Scenario | null;
+  readonly scenario: Scenario;
 }
 
 const FAULTS = ['crashes', 'losses', 'duplicates', 'partitions'] as const;
@@ -38,7 +40,7 @@ export const OPTIONS = {
 
 /** Minimum and maximum value of each numeric option. */
 const RANGES: Readonly<Record<string, readonly [number, number]>> = {
-  size: [1, 12],
+  size: [1, MAX_SIZE],
   depth: [0, 10_000],
   memory: [1, 4000],
   seeds: [1, 1_000_000],
@@ -64,11 +66,11 @@ export function parseExploreRequest(
   }
   const { config, scenario } = buildTarget({ id, variant: variant.value, size }, scenarios);
   const claims = [...new Set(lists.get('claim') ?? [])];
-  const known = (values.has('seeds') && scenario ? scenario.lesson : config).claims;
+  const known = (values.has('seeds') ? scenario.lesson : config).claims;
   const unknownClaim = claims.find((claim) => !known.some(({ name }) => name === claim));
   if (unknownClaim !== undefined) {
     const names = known.map(({ name }) => name);
-    const reasons = scenario ? whyNotModelChecked(scenario, variant.value) : {};
+    const reasons = whyNotModelChecked(scenario, variant.value);
     const problem = Object.hasOwn(reasons, unknownClaim)
       ? `The claim ${quoted(unknownClaim)} cannot be searched here. ${reasons[unknownClaim]}`
       : `Unknown claim ${quoted(unknownClaim)}.`;
@@ -78,7 +80,7 @@ export function parseExploreRequest(
   if (!budgets.ok) return budgets;
   const options: SearchOptions = {
     budgets: budgets.value,
-    seed: scenario?.lesson.seed ?? 1,
+    seed: scenario.lesson.seed,
     // A depth-bounded search skips symmetry reduction, so that its shards count the same states.
     symmetry: depth === undefined && !switches.has('no-symmetry'),
     ...(claims.length > 0 ? { claims } : {}),
@@ -93,21 +95,20 @@ export function buildTarget(
   request: Omit<ExploreRequest, 'options'>,
   scenarios: readonly Scenario[],
 ): SearchTarget {
-  const { id, variant, size } = request;
+  const { id, variant } = request;
   const model = MODELS.find((one) => one.id === id);
-  if (model) {
-    return {
-      config: model.build(variant, size ?? undefined),
-      isMinimalModel: true,
-      scenario: null,
-    };
-  }
-  const scenario = findScenario(id, scenarios);
+  const scenario = model ? ok(toScenario(model)) : findScenario(id, scenarios);
   if (!scenario.ok) throw new Error(scenario.error);
   return {
-    ...getConfiguration(scenario.value, { variant, parameters: {} }),
+    ...getConfiguration(scenario.value, { variant, parameters: toParameters(request) }),
     scenario: scenario.value,
   };
+}
+
+/** Returns the parameters of a run of the searched configuration. */
+export function toParameters({ id, size }: Pick<ExploreRequest, 'id' | 'size'>): Parameters {
+  const isDefault = size === null || size === MODELS.find((one) => one.id === id)?.size?.usual;
+  return isDefault ? {} : { size };
 }
 
 type NumericOptions = { readonly [option: string]: number };

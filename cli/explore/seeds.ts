@@ -11,6 +11,7 @@ import { toJson, type CommandResult } from '../command-result.ts';
 import { describeVerdict } from '../describe-verdict.ts';
 import { indent, formatTable, type Terminal } from '../terminal.ts';
 import { concludeExplore, type ClaimResult } from './exit-code.ts';
+import { toParameters } from './request.ts';
 import type { ExploreContext } from './states.ts';
 
 /** Number of runs between two progress updates. */
@@ -27,7 +28,7 @@ export function sampleSeeds(
 ): CommandResult {
   const { asked, subject, terminal } = context;
   const { variant, options } = asked;
-  const spec = { variant, parameters: {} };
+  const spec = { variant, parameters: toParameters(asked) };
   const coverage = measureCoverage(scenario, spec);
   let tally = NO_RUNS;
   for (let first = 1; first <= seeds; first += RUNS_PER_UPDATE) {

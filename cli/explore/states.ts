@@ -15,6 +15,7 @@ import {
   describeModelBudgets,
   isMessage,
 } from '../../sim-core/lesson/budgets.ts';
+import { isModelId } from '../../sim-core/lesson/model-id.ts';
 import { getStoredDoubts } from '../../sim-core/run/claim-coverage.ts';
 import { writeLink } from '../../sim-core/spec/link.ts';
 import { describeObservation, isObservation } from '../../sim-core/lesson/observation.ts';
@@ -27,7 +28,8 @@ import { openTrace } from '../../sim-core/trace/trace.ts';
 import { toJson, type CommandResult } from '../command-result.ts';
 import { describeVerdict } from '../describe-verdict.ts';
 import { indent, formatTable, type Terminal } from '../terminal.ts';
-import type { ExploreRequest, SearchTarget } from './request.ts';
+import { describePublished, findPublishedCommand } from './published.ts';
+import { toParameters, type ExploreRequest, type SearchTarget } from './request.ts';
 import { concludeExplore, concludeProtocol, type ClaimResult } from './exit-code.ts';
 
 export interface SearchOutcome extends SearchResult {
@@ -56,8 +58,7 @@ interface Counterexample {
   /** The verdict's explanation. */
   readonly sentence: string;
   readonly witness: readonly number[];
-  /** Null for a standalone model, which the page cannot show. */
-  readonly link: string | null;
+  readonly link: string;
 }
 
 export function reportSearch(searched: SearchOutcome, context: ExploreContext): CommandResult {
@@ -66,10 +67,9 @@ export function reportSearch(searched: SearchOutcome, context: ExploreContext): 
   const out = (context.isJson ? formatJson : formatText)(found, claims, context);
   const { subject, asked } = context;
   const results = claims.map(classify);
-  const concluded =
-    subject.scenario && subject.config.derived
-      ? concludeProtocol(out, { ...found, findings: claims }, subject.scenario, asked)
-      : concludeExplore(out, results, asked.options.claims);
+  const concluded = subject.config.derived
+    ? concludeProtocol(out, { ...found, findings: claims }, subject.scenario, asked)
+    : concludeExplore(out, results, asked.options.claims);
   return concluded.exit === 0 && found.reach === 'memory' ? { ...concluded, exit: 2 } : concluded;
 }
 
@@ -93,6 +93,7 @@ function formatJson(
     hasPrompt,
   };
   const { disabled, derived } = context.subject.config;
+  const published = findPublishedCommand(context);
   const all = {
     ...identity,
     reach,
@@ -103,6 +104,7 @@ function formatJson(
     endless: disabled,
     ...searchFlags,
     ...(derived && { parameters: derived.parameters }),
+    ...(published && { published }),
     claims,
   };
   return toJson({ ...all, asymmetry: found.asymmetry });
@@ -116,20 +118,20 @@ function buildClaimReport(
   const { config, isMinimalModel, scenario } = subject;
   const kind = config.claims.find(({ name }) => name === finding.claim)?.kind ?? 'always';
   const { id, variant } = asked;
-  const isObserved = scenario !== null && isObservation(scenario.lesson, variant, finding.claim);
+  const isObserved = isObservation(scenario.lesson, variant, finding.claim);
   const flags: VerdictFlags = isObserved ? { observation: true } : {};
   if (finding.outcome === 'holds' && finding.vacuity) {
     const doubt = describeVacuity(finding.vacuity, finding.hint);
     return { ...finding, kind, exercised: false, ...flags, doubt };
   }
   if (finding.outcome !== 'violated') {
-    const canDoubt = scenario !== null && finding.outcome === 'holds';
+    const canDoubt = finding.outcome === 'holds';
     const doubt = canDoubt ? getStoredDoubts(scenario, variant)[finding.claim] : undefined;
     return { ...finding, kind, ...flags, ...(doubt === undefined ? {} : { doubt }) };
   }
-  const code = scenario?.lesson.code;
+  const code = scenario.lesson.code;
   const named = { scenario: id, ...(code !== undefined && { code }) };
-  const baseSpec = { ...named, variant, parameters: {}, seed, interventions: [] };
+  const baseSpec = { ...named, variant, parameters: toParameters(asked), seed, interventions: [] };
   const spec = withSteps(baseSpec, finding.steps, isMinimalModel ? { smallest: true } : {});
   const { trace, verdicts, fingerprint } = runCluster(config, spec, { record: true });
   const verdict = verdicts.find(({ claim }) => claim === finding.claim);
@@ -137,11 +139,11 @@ function buildClaimReport(
     trace !== null && verdict !== undefined,
     'a minimal counterexample has a trace and a verdict',
   );
-  const guide = scenario?.family ? { guide: scenario.family.guide } : {};
+  const guide = scenario.family ? { guide: scenario.family.guide } : {};
   const stepTexts = describeSteps(openTrace({ ...trace, ...guide })).map(
     ({ sentence }) => sentence,
   );
-  const link = scenario && writeLink({ spec, view: {}, fingerprint, format: ENGINE_FORMAT });
+  const link = writeLink({ spec, view: {}, fingerprint, format: ENGINE_FORMAT });
   const sentence = verdict.outcome === 'violated' ? verdict.sentence : ONLY_WITH_STOPPED_CLOCKS;
   return {
     ...finding,
@@ -162,8 +164,8 @@ function formatText(
   const { asked, subject, terminal } = context;
   const { ink, width } = terminal;
   const nodes = formatList(subject.config.nodes.map(({ name }) => name));
-  const name = subject.scenario ? getDisplayName(subject.scenario.lesson) : asked.id;
-  const isMinimal = subject.scenario && subject.isMinimalModel && !subject.config.derived;
+  const name = getDisplayName(subject.scenario.lesson);
+  const isMinimal = !isModelId(asked.id) && subject.isMinimalModel && !subject.config.derived;
   const modelName = isMinimal ? 'minimal model with ' : '';
   const facts = describeSearch(found, context).map(([name, words]) => [ink.soft(name), words]);
   const rows = claims.map((one) => formatRow(one, found, context));
@@ -230,6 +232,7 @@ function describeSearch(
   const scripted = script.length > 0 ? '; plus the scripted faults' : '';
   const facts: (readonly [string, string | false])[] = [
     ['states', describeStates(found, context)],
+    ...describePublished(isSymmetric, context),
     ['parameters', describeParameters(derived?.parameters) || false],
     ['budgets', describeModelBudgets(budgets, disabled) + scripted],
     ['disabled', messages.length > 0 && formatList(messages.map(describeDisabledMessages))],
@@ -285,9 +288,6 @@ function formatCounterexample(
     printable(step),
   ]);
   const mark = observation ? ink.soft(' ○') : ink.bad(' ✕');
-  const lines = [
-    formatTable([...steps, [mark, printable(sentence)]], width - 2),
-    ...(link ? [link] : []),
-  ];
+  const lines = [formatTable([...steps, [mark, printable(sentence)]], width - 2), link];
   return `${claim}\n${indent(lines.join('\n'), 2)}`;
 }

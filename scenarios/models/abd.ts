@@ -16,7 +16,7 @@ import {
 } from '../../sim-core/kernel/machine.ts';
 import type { Model, NodeSet } from './model.ts';
 import { NOT_ENABLED } from './not-enabled.ts';
-import { isBefore, createRegisterModel, STATERIGHT } from './register-clients.ts';
+import { isBefore, createRegisterModel, REGISTER_GUIDE, STATERIGHT } from './register-clients.ts';
 import type { ServerConfig, Get, Put, Stamp, Value } from './register-clients.ts';
 
 type VersionedValue = { readonly seq: Stamp; readonly val: Value };
@@ -43,6 +43,8 @@ const IDLE: Phase = { id: '', requester: '', isPut: false, value: null, response
 
 export const abd: Model = {
   id: 'models/abd',
+  title: 'Quorum register (ABD)',
+  seed: 2,
   about: 'A quorum-replicated register, with two clients that put and then get.',
   source: `Attiya, Bar-Noy and Dolev, JACM 42(1), 1995; linearizable-register.rs in ${STATERIGHT}`,
   variants: [
@@ -54,10 +56,12 @@ export const abd: Model = {
       id: 'same-number',
       about: 'A write reuses the highest sequence number seen.',
       violates: 'linearizable',
+      percent: 89,
     },
   ],
   size: { of: 'servers', usual: 2 },
   published: { states: 544, by: 'Stateright, examples/linearizable-register.rs' },
+  guide: REGISTER_GUIDE,
   build: (variant, size = 2) =>
     createRegisterModel(size, (cluster) =>
       serverMachine(cluster, variant === 'same-number' ? 0 : 1),

@@ -22,14 +22,23 @@ type Token = { readonly type: 'id'; readonly id: number };
 
 export const changRoberts: Model = {
   id: 'models/chang-roberts',
+  title: 'Ring election (ChangRoberts)',
+  seed: 9,
   about: 'ChangRoberts: the initiator with the smallest id is elected on a ring.',
   source: `Chang and Roberts, CACM 22(5), 1979; Stephan Merz's ChangRoberts.tla in ${EXAMPLES}`,
   variants: [
     { id: 'as-published', about: 'A candidate discards ids that are greater than its own.' },
-    { id: 'forwards-all', about: 'A candidate forwards greater ids too.', violates: 'correctness' },
+    {
+      id: 'forwards-all',
+      about: 'A candidate forwards greater ids too.',
+      violates: 'correctness',
+      percent: 6,
+    },
   ],
   size: { of: 'nodes', usual: 3 },
   published: { states: 137, by: `TLC, MCChangRoberts.cfg in ${EXAMPLES}` },
+  guide: { words: { states: { n0: '', n1: '' } }, labels: { messages: { id: ['id {id}'] } } },
+  picture: { holds: [{ name: '', part: 'node', path: ['state'] }] },
   build(variant, size = 3) {
     const nodes = numberedNames('n', size).map((name, n) =>
       node(name, n + 1, `n${((n + 1) % size) + 1}`, variant === 'forwards-all'),

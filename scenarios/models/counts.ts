@@ -1,6 +1,7 @@
 /** Comparison of our state counts with those published for other model checkers. */
 import { searchAll } from '../../sim-core/explore/states/search.ts';
-import type { StateCount, Model } from './model.ts';
+import type { StateCount } from '../../sim-core/lesson/published.ts';
+import type { Model } from './model.ts';
 
 export interface StateCountCase extends StateCount {
   /** For example, `models/two-phase, 5 resource managers`. */

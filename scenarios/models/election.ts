@@ -9,7 +9,8 @@ import { MODEL_DEFAULTS, type Model } from './model.ts';
 
 export const election: Model = {
   id: 'models/election',
-  about: "Raft's election, with one timeout per server. No AppendEntries is delivered.",
+  title: 'Raft leader election',
+  about: "Raft's election, with one timeout per server. The search delivers no AppendEntries.",
   source: 'Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm (2014), 5.2',
   variants: [
     { id: 'as-in-the-paper', about: 'A server votes once per term.' },

@@ -43,11 +43,13 @@ const MAX_CLOCK = 6;
 
 export const lamportMutex: Model = {
   id: 'models/lamport-mutex',
+  title: 'Mutual exclusion (LamportMutex)',
+  seed: 5,
   about: `LamportMutex: mutual exclusion with logical clocks, bounded at ${MAX_CLOCK}.`,
   source: `Lamport, CACM 21(7), 1978; LamportMutex.tla in ${EXAMPLES}`,
   variants: [
     { id: 'as-published', about: 'Each link delivers messages in order.' },
-    { id: 'overtaking', about: 'Messages may be reordered.', violates: 'mutex' },
+    { id: 'overtaking', about: 'Messages may be reordered.', violates: 'mutex', percent: 2 },
   ],
   size: { of: 'processes', usual: 3 },
   published: { states: 724_274, depth: 60, by: `TLC, MCLamportMutex.cfg in ${EXAMPLES}` },

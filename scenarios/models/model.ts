@@ -7,13 +7,18 @@
  * message semantics. An action that needs no message is a timer with the action's name.
  */
 import type { Range } from '../../sim-core/base/integers.ts';
-import { ms } from '../../sim-core/base/time.ts';
+import { ms, type Micros } from '../../sim-core/base/time.ts';
+import type { DiagramOptions } from '../../sim-core/lesson/lesson.ts';
+import type { PublishedCounts } from '../../sim-core/lesson/published.ts';
 import type { MinimalModel } from '../../sim-core/lesson/scenario.ts';
+import type { Guide } from '../../sim-core/trace/guide.ts';
 import { reliableNetwork, within } from '../vocabulary.ts';
 
 export interface Model {
   /** For example, `models/two-phase`. */
   readonly id: string;
+  /** Defaults to the words of the id. */
+  readonly title?: string;
   readonly about: string;
   readonly source: string;
   /** The first variant is the correct protocol. Each of the others has a planted bug. */
@@ -25,33 +30,28 @@ export interface Model {
    * counted this exact model.
    */
   readonly published: PublishedCounts | null;
+  /** The default seed. Its timed run should show the planted bug, if any seed does. */
+  readonly seed?: number;
+  /** Display names. Defaults to those of the family whose claims the model uses. */
+  readonly guide?: Guide;
+  readonly picture?: DiagramOptions;
+  /** The end of a timed run, if that differs from the end of a counterexample's replay. */
+  readonly timedEnd?: Micros;
   /** Called only with one of the model's variants and a size of at least 1. */
   build(variant: string, size?: number): MinimalModel;
 }
 
-interface ModelVariant {
+export interface ModelVariant {
   readonly id: string;
   readonly about: string;
   /** The claim that the planted bug violates. */
   readonly violates?: string;
+  /** The percentage of timed runs that violate it. Omitted if seeds rarely or never do. */
+  readonly percent?: number;
 }
 
-interface PublishedCounts extends StateCount {
-  /**
-   * Number of steps to the farthest state. TLC reports one more, because it counts the initial
-   * state. Omitted if it is not published, or if the port's steps do not match the original's one
-   * for one.
-   */
-  readonly depth?: number;
-  readonly larger?: readonly (StateCount & { readonly size: number })[];
-}
-
-export interface StateCount {
-  /** Number of distinct states, without symmetry reduction. */
-  readonly states: number;
-  /** The checker and the source of the count. */
-  readonly by: string;
-}
+/** The largest size that a command or a link may ask for. */
+export const MAX_SIZE = 12;
 
 /** Settings shared by all models: messages may be reordered, and there are no scripted faults. */
 export const MODEL_DEFAULTS: Omit<MinimalModel, 'nodes' | 'claims'> = {

@@ -16,7 +16,7 @@ import {
 } from '../../sim-core/kernel/machine.ts';
 import type { Model, NodeSet } from './model.ts';
 import { NOT_ENABLED } from './not-enabled.ts';
-import { isBefore, createRegisterModel, STATERIGHT } from './register-clients.ts';
+import { isBefore, createRegisterModel, REGISTER_GUIDE, STATERIGHT } from './register-clients.ts';
 import type { ServerConfig, Get, Put, Stamp } from './register-clients.ts';
 
 type Proposal = { readonly id: string; readonly requester: string; readonly value: string };
@@ -37,6 +37,7 @@ type Input = Put | Get | Internal<'Prepare'> | Prepared | Internal<'Accepted'> |
 
 export const paxosRegister: Model = {
   id: 'models/paxos-register',
+  title: 'Paxos register',
   about: 'A write-once Paxos register, with two clients that put and then get.',
   source: `Lamport, Paxos Made Simple (2001); examples/paxos.rs in ${STATERIGHT}`,
   variants: [
@@ -52,6 +53,7 @@ export const paxosRegister: Model = {
   ],
   size: { of: 'servers', usual: 3 },
   published: { states: 16_668, by: 'Stateright, examples/paxos.rs' },
+  guide: REGISTER_GUIDE,
   build: (variant, size = 3) =>
     createRegisterModel(size, (cluster) =>
       serverMachine(cluster, variant === 'as-published' ? newestProposal : ownProposal),

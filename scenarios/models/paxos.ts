@@ -63,11 +63,17 @@ const FORGETS = {
 
 export const mcPaxos: Model = {
   id: 'models/mc-paxos',
+  title: 'Paxos with one acceptor (MCPaxos)',
+  seed: 4,
   about: 'MCPaxos: Paxos with two ballots, one acceptor and one value.',
   source: SOURCE,
   variants: [
     { id: 'as-published', about: 'An acceptor keeps its promises.' },
-    { ...FORGETS, about: `${FORGETS.about} The second ballot proposes a different value.` },
+    {
+      ...FORGETS,
+      percent: 24,
+      about: `${FORGETS.about} The second ballot proposes a different value.`,
+    },
   ],
   size: null,
   published: { states: 25, depth: 8, by: `TLC, MCPaxos.cfg in ${EXAMPLES}` },
@@ -82,9 +88,14 @@ export const mcPaxos: Model = {
 
 export const paxos: Model = {
   id: 'models/paxos',
+  title: 'Single-decree Paxos',
+  seed: 2,
   about: 'Paxos with two proposers that propose different values. Each message arrives once.',
   source: SOURCE,
-  variants: [{ id: 'keeps-promises', about: 'An acceptor keeps its promises.' }, FORGETS],
+  variants: [
+    { id: 'keeps-promises', about: 'An acceptor keeps its promises.' },
+    { ...FORGETS, percent: 20 },
+  ],
   size: { of: 'acceptors', usual: 3 },
   published: null,
   build(variant, size = 3) {

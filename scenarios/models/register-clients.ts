@@ -11,10 +11,17 @@ import { register } from '../../sim-core/checkers/models/register.ts';
 import { begin, defineMachine, end, send } from '../../sim-core/kernel/machine.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from '../../sim-core/kernel/part.ts';
 import type { MinimalModel } from '../../sim-core/lesson/scenario.ts';
+import type { Guide } from '../../sim-core/trace/guide.ts';
 import { numberedNames, MODEL_DEFAULTS } from './model.ts';
 import { isNotEnabled, NOT_ENABLED } from './not-enabled.ts';
 
 export const STATERIGHT = 'github.com/stateright/stateright';
+
+/** A request's id only identifies it, so the diagram hides the id. */
+export const REGISTER_GUIDE: Guide = {
+  words: { fields: { id: '' } },
+  happened: { linearizable: 'The history is not linearizable' },
+};
 
 /** Null if nothing has been put. */
 export type Value = string | null;

@@ -7,6 +7,7 @@
  *        |                     |
  *        +---------------------+--> aborted      Decide, if notCommitted
  */
+import { ms } from '../../sim-core/base/time.ts';
 import { defineMachine, fact, setTimer, update, when } from '../../sim-core/kernel/machine.ts';
 import { defineNode, definePart } from '../../sim-core/kernel/part.ts';
 import { becomes, invariant } from './invariant.ts';
@@ -23,6 +24,8 @@ export const GRAY_AND_LAMPORT = 'Gray and Lamport, Consensus on Transaction Comm
 
 export const transactionCommit: Model = {
   id: 'models/transaction-commit',
+  title: 'Transaction commit (TCommit)',
+  seed: 17,
   about: 'TCommit: resource managers prepare, and all commit or all abort.',
   source: `${GRAY_AND_LAMPORT}; TCommit.tla in ${EXAMPLES}`,
   variants: [
@@ -31,10 +34,14 @@ export const transactionCommit: Model = {
       id: 'aborts-late',
       about: 'A prepared resource manager may always abort.',
       violates: 'consistent',
+      percent: 2,
     },
   ],
   size: { of: 'resource managers', usual: 3 },
   published: { states: 34, depth: 6, by: `TLC, TCommit.cfg in ${EXAMPLES}` },
+  picture: { holds: [{ name: '', part: 'rms', path: ['rmState'] }] },
+  // Every manager has decided by then, and only stuttering steps remain.
+  timedEnd: ms(80),
   build(variant, size = 3) {
     const machine = managersMachine(
       numberedNames('r', size),

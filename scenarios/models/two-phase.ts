@@ -35,6 +35,8 @@ type Decision = { readonly type: 'Commit' } | { readonly type: 'Abort' };
 
 export const twoPhase: Model = {
   id: 'models/two-phase',
+  title: 'Two-phase commit (TwoPhase)',
+  seed: 49,
   about: 'TwoPhase: two-phase commit, with one transaction manager.',
   source: `${GRAY_AND_LAMPORT}; TwoPhase.tla in ${EXAMPLES}`,
   variants: [
@@ -43,6 +45,7 @@ export const twoPhase: Model = {
       id: 'forgets-a-vote',
       about: 'The transaction manager commits when all but one are prepared.',
       violates: 'consistent',
+      percent: 3,
     },
   ],
   size: { of: 'resource managers', usual: 3 },

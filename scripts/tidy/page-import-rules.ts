@@ -58,6 +58,8 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   // The page's representation of a run, and comparison of two runs.
   'app/run': [
     ...ENGINE,
+    'scenarios/cards.ts',
+    'scenarios/models/model-cards.ts?data',
     'sim-core/exchange',
     'app/page',
     'app/text',
@@ -180,6 +182,7 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     'app/panels/notices',
     'app/share',
     'scenarios/cards.ts',
+    'scenarios/models/model-cards.ts?data',
   ],
   // A lesson's question, its answer and the outcome rate.
   'app/ask': [

@@ -67,6 +67,8 @@ function judgeBreaks({ holds, violated, unknown }: Outcomes, runs: number): RowJ
   return fail(`Violated in ${where} (expected in all).`);
 }
 
+const TOO_RARE = 'Seeds rarely or never find this bug, but `lightcone explore` does.';
+
 /** Judges a claim without an expected rate. An observation is not called a violation. */
 function judgeOccurs(
   { isObservation, isOptional }: Extract<Expectation, { is: 'sometimes' }>,
@@ -80,6 +82,7 @@ function judgeOccurs(
   }
   if (violated.times === 0) {
     const sentence = `${isObservation ? 'Not seen' : 'Not violated'} in ${formatRuns(runs)}`;
+    if (isOptional && !isObservation) return pass(`${sentence}. ${TOO_RARE}`);
     return isOptional ? pass(`${sentence}.`) : fail(`${sentence} (expected at least once).`);
   }
   const where = `${violated.times} of ${formatRuns(runs)}, first with seed ${violated.first}`;

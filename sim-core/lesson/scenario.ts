@@ -14,6 +14,7 @@ import type { Budgets } from './budgets.ts';
 import type { DerivedModel } from './derived-model.ts';
 import type { Family } from './family.ts';
 import type { Lesson } from './lesson.ts';
+import type { PublishedCounts } from './published.ts';
 import type { Question } from './question.ts';
 import type { SearchesByLesson, SearchesByVariant } from './stored-search.ts';
 import type { Intervention, RunSpec, Step } from '../spec/spec.ts';
@@ -35,9 +36,12 @@ export interface Scenario {
   build(variant: string, parameters: Parameters, texts: Texts): Cluster;
   /**
    * Returns a variant's minimal model, or null if it has none. All states of the model can be
-   * enumerated, and so can all its interleavings unless it sets `onlyStates`.
+   * enumerated, and so can all its interleavings unless it sets `onlyStates`. Only a standalone
+   * model reads the parameters, which hold its size.
    */
-  readonly smallest?: (variant: string) => MinimalModel | null;
+  readonly smallest?: (variant: string, parameters?: Parameters) => MinimalModel | null;
+  /** For a standalone model: the state counts of other model checkers. */
+  readonly published?: PublishedCounts;
   /**
    * A sentence that explains why a safety claim is only sampled. Used if a variant has no minimal
    * model, or if the model omits the claim.

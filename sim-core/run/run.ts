@@ -101,7 +101,7 @@ type ClusterSpec = Pick<RunSpec, 'variant' | 'parameters'> &
  */
 export function buildCluster(scenario: Scenario, spec: ClusterSpec): Cluster {
   if (findSteps(spec)?.smallest) {
-    const minimalModel = scenario.smallest?.(spec.variant) ?? null;
+    const minimalModel = scenario.smallest?.(spec.variant, getParameters(scenario, spec)) ?? null;
     assert(minimalModel !== null, 'the variant has the minimal model that the steps require');
     return minimalModel;
   }

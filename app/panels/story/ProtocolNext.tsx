@@ -1,10 +1,13 @@
-/** End of the story of a user's protocol: a search for a seed that violates a claim. */
+/** End of the story of a user's protocol or a model: ways to find a violation. */
+import { isModelId } from '../../../sim-core/lesson/model-id.ts';
 import type { OpenRun } from '../../run/open-run.ts';
 import { hasRaceOccurred } from '../../run/race.ts';
+import { ModelNotes } from './ModelNotes.tsx';
 import { AnotherSeed } from './Next.tsx';
 import styles from './story.module.css';
 
 export function ProtocolNext({ run }: { readonly run: OpenRun }) {
+  if (isModelId(run.lesson.id)) return <ModelNotes run={run} />;
   if (hasRaceOccurred(run)) return null;
   return (
     <>

@@ -4,7 +4,6 @@
  */
 import { useStore } from 'zustand';
 import { describeSetting } from '../../../sim-core/lesson/lesson.ts';
-import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
 import { lazyComponent } from '../../controls/lazy-component.tsx';
 import { Timestamp } from '../../controls/Timestamp.tsx';
 import { showVerdict } from '../../session/navigate.ts';
@@ -31,7 +30,12 @@ import { Prose } from './Prose.tsx';
 import { StepNumber } from './StepNumber.tsx';
 import { Measures } from './Measures.tsx';
 import { useScrollToStep } from './scroll-to-step.ts';
-import { findUnexpectedViolations, findFailedClaim, explainNoRace } from '../../run/race.ts';
+import {
+  findUnexpectedViolations,
+  findFailedClaim,
+  explainNoRace,
+  hasStory,
+} from '../../run/race.ts';
 import styles from './story.module.css';
 import controls from '../../style/controls.module.css';
 
@@ -61,7 +65,7 @@ const ProtocolActions = lazyComponent(
 );
 
 export function Story({ run }: { readonly run: OpenRun }) {
-  if (run.lesson.id !== PROTOCOL_ID) return <LessonStory run={run} />;
+  if (hasStory(run.lesson)) return <LessonStory run={run} />;
   return (
     <div className={styles['story']}>
       <h2>{run.lesson.title}</h2>
@@ -165,7 +169,7 @@ function Beat({ beat, run, now }: BeatProps) {
       >
         <StepNumber step={beat} />
         <span>
-          {run.lesson.id === PROTOCOL_ID ? text : <Prose text={text} />}{' '}
+          {hasStory(run.lesson) ? <Prose text={text} /> : text}{' '}
           <small>
             <Timestamp at={trace.at(event)} />
           </small>

@@ -1,5 +1,5 @@
 /** Selection of the configuration to search for a lesson. */
-import { buildCluster } from '../../run/run.ts';
+import { buildCluster, getParameters } from '../../run/run.ts';
 import type { Scenario, MinimalModel } from '../../lesson/scenario.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 
@@ -17,7 +17,7 @@ export function getConfiguration(
   scenario: Scenario,
   { variant, parameters }: Pick<RunSpec, 'variant' | 'parameters'>,
 ): Configuration {
-  const model = scenario.smallest?.(variant);
+  const model = scenario.smallest?.(variant, getParameters(scenario, { variant, parameters }));
   if (model) return { config: model, isMinimalModel: true };
   const config = { ...buildCluster(scenario, { variant, parameters }), disabled: [] };
   return { config, isMinimalModel: false };

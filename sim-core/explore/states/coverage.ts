@@ -13,7 +13,7 @@ import { getOwner } from '../../kernel/saved/node.ts';
 import { describeEnvironment, isEnvironmentAction } from '../../kernel/saved/environment.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
 import type { World } from '../../kernel/world.ts';
-import { buildCluster, runCluster } from '../../run/run.ts';
+import { buildCluster, getParameters, runCluster } from '../../run/run.ts';
 import type { Cluster, Scenario, MinimalModel } from '../../lesson/scenario.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import { getLimits, type Limits } from '../limits.ts';
@@ -31,7 +31,7 @@ const MAX_BYTES = 64 * MEGABYTE;
  * Measures the variant's minimal model or, if it has none, the lesson as the spec configures it.
  */
 export function measureCoverage(scenario: Scenario, spec: Pick<RunSpec, 'variant' | 'parameters'>) {
-  const model = scenario.smallest?.(spec.variant);
+  const model = scenario.smallest?.(spec.variant, getParameters(scenario, spec));
   return model ? measureModelCoverage(model) : trackCoverage(buildCluster(scenario, spec), null);
 }
 
