@@ -13,11 +13,12 @@ const MEBIBYTE = 2 ** 20;
 const MAIN_THREAD_BYTES = 128 * MEBIBYTE;
 const WORKER_BYTES = 128 * MEBIBYTE;
 
-export function countAvailableCores(): number {
+/** @param stateBytes the memory that each worker may use for states, on top of its usual budget */
+export function countAvailableCores(stateBytes = 0): number {
   return Math.min(
     availableParallelism(),
     readCpuQuota(readFileOrNull),
-    countWorkersInMemory(readFileOrNull),
+    countWorkersInMemory(readFileOrNull, stateBytes),
   );
 }
 
@@ -26,13 +27,14 @@ export function countAvailableCores(): number {
  * the process's own control group only, while a pod or a Slurm job sets the limit on a parent
  * group.
  */
-export function countWorkersInMemory(read: FileReader): number {
+export function countWorkersInMemory(read: FileReader, stateBytes = 0): number {
   const limits = listGroups(read, 'memory').map(({ folder, version }) =>
     Number(read(`${folder}/${version === 2 ? 'memory.max' : 'memory.limit_in_bytes'}`)),
   );
   // “max”, a missing file, and 0 or undefined from Node all mean that there is no limit.
   const known = [totalmem(), process.constrainedMemory(), ...limits].filter((bytes) => bytes > 0);
-  return Math.max(1, Math.floor((Math.min(...known) - MAIN_THREAD_BYTES) / WORKER_BYTES));
+  const free = Math.min(...known) - MAIN_THREAD_BYTES;
+  return Math.max(1, Math.floor(free / (WORKER_BYTES + stateBytes)));
 }
 
 /**

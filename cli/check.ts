@@ -19,7 +19,7 @@ import type { RunSpec } from '../sim-core/spec/spec.ts';
 import { commandResult, toJson, inputError, type CommandResult } from './command-result.ts';
 import { readCount, readArguments, type Arguments } from './arguments.ts';
 import { formatChoiceTable } from './choice-table.ts';
-import { splitIntoJobs, tallyJobs, type ScenarioBatch } from './worker-pool.ts';
+import { MAX_CORES, splitIntoJobs, tallyJobs, type ScenarioBatch } from './worker-pool.ts';
 import { describeVerdict } from './describe-verdict.ts';
 import { loadMatchingScenarios } from './library.ts';
 import {
@@ -33,7 +33,6 @@ import { describeUnknownLesson, type Sharding, type ShardWork } from './shard-fi
 import { alignRows, indent, type Ink, type Terminal } from './terminal.ts';
 
 const MAX_SEEDS = 1_000_000;
-const MAX_CORES = 256;
 
 export const CHECK_OPTIONS = ['variant', 'seeds', 'cores', ...SHARD_OPTIONS] as const;
 

@@ -131,6 +131,7 @@ lightcone explore <id | ./mine.ts> [--variant v] [--claim c]... [--json] [--memo
                   [--crashes n] [--losses n] [--duplicates n] [--partitions n]
                   [--timeouts [part/timer=]n]...
                   [--no-symmetry] [--size n] [--depth n [--shard 3/8 [--out file]] | --seeds n]
+                  [--swarm [--searches n] [--steps n] [--seed n] [--cores n] [--shard 3/8]]
     Model-checks a variant's minimal model. For each claim, reports that it holds in every reachable
     state, or prints a minimal counterexample. "lightcone explore models" lists standalone models,
     which are small protocols without a lesson.
@@ -142,7 +143,14 @@ lightcone explore <id | ./mine.ts> [--variant v] [--claim c]... [--json] [--memo
     --size         Sets the number of nodes in a standalone model.
     --depth        Searches all runs of up to n steps. A lesson without a minimal model is searched
                    at full size. --shard and --out then work as in check.
-    --seeds        Samples the seeds 1 to n instead, and counts the new states per thousand runs.`,
+    --seeds        Samples the seeds 1 to n instead, and counts the new states per thousand runs.
+    --swarm        Runs many small, different searches instead, until one finds a violation. They go
+                   deeper and beyond the model's timer budgets, and prove nothing. Budgets and
+                   --depth are then upper limits, and --memory is per worker (default 128).
+                   --cores, --shard and --out work as in check.
+    --searches     The number of searches in a swarm (default 64).
+    --steps        The number of steps in each search (default 5000).
+    --seed         Selects a different set of searches (default 1).`,
   merge: `
 lightcone merge [--json] files…
     Combines the shards of one command, and prints the result that a single machine would. Files

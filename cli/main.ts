@@ -150,6 +150,9 @@ async function runOnScenarios(
     case 'diff':
       return (await import('./diff.ts')).diffLinks(args, scenarios);
     default:
+      if (args.some((arg) => /^--(?:swarm|searches|steps|cores)(?:=|$)/.test(arg))) {
+        return (await import('./explore/swarm.ts')).exploreSwarm(args, scenarios, terminal);
+      }
       return (await import('./explore.ts')).explore(args, scenarios, terminal);
   }
 }

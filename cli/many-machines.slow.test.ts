@@ -23,22 +23,37 @@ interface Launch {
   readonly env?: Readonly<Record<string, string>>;
 }
 
+const SWARM = /node lightcone explore .*?(?= --shard)/;
+const CHECK = /(?<=`)node lightcone check .*?(?=`)/.exec(page)?.[0] ?? '';
+
+const MATRIX = {
+  name: 'the matrix',
+  shards: (/ shard: \[(.*)\]/.exec(workflow)?.[1] ?? '').split(', ').map((shard): Launch => {
+    return { command: findCommand(workflow, 'explore').replaceAll('${{ matrix.shard }}', shard) };
+  }),
+  merge: findCommand(workflow, 'merge'),
+  output: 'shards',
+  lesson: 'raft/election',
+};
+
 const SCHEDULERS = [
+  MATRIX,
   {
-    name: 'the matrix',
-    shards: (/ shard: \[(.*)\]/.exec(workflow)?.[1] ?? '').split(', ').map((shard): Launch => {
-      return { command: findCommand(workflow, 'check').replaceAll('${{ matrix.shard }}', shard) };
-    }),
-    merge: findCommand(workflow, 'merge'),
-    output: 'shards',
+    ...MATRIX,
+    name: 'the matrix with check',
+    shards: MATRIX.shards.map(({ command }): Launch => ({
+      command: command.replace(SWARM, CHECK),
+    })),
+    lesson: 'store/counter',
   },
   {
     name: 'the Indexed Job',
     shards: Array.from({ length: Number(/completions: (\d+)/.exec(job)?.[1]) }, (_, n): Launch => {
-      return { command: findCommand(job, 'check'), env: { JOB_COMPLETION_INDEX: String(n) } };
+      return { command: findCommand(job, 'explore'), env: { JOB_COMPLETION_INDEX: String(n) } };
     }),
     merge: findCommand(mergeJob, 'merge'),
     output: 'shards/ROUND',
+    lesson: 'raft/election',
   },
 ];
 
@@ -59,8 +74,8 @@ test.each(SCHEDULERS)('$name has as many shards as its command says', ({ shards 
   expect(shards).toHaveLength(Number(/\/(\d+) --out/.exec(shards[0]!.command)?.[1]));
 });
 
-describe.each(SCHEDULERS)('$name', ({ shards: all, merge, output }) => {
-  const shards = all.map(withFewSeeds);
+describe.each(SCHEDULERS)('$name', ({ shards: all, merge, output, lesson }) => {
+  const shards = all.map(withLittleWork);
 
   test('gives the result of a single machine, even if a shard is killed', async () => {
     rmSync(join(folder, 'shards'), { recursive: true, force: true });
@@ -80,7 +95,7 @@ describe.each(SCHEDULERS)('$name', ({ shards: all, merge, output }) => {
     expect((await runToEnd(victim)).exit).toBe(0);
     for (const format of ['', ' --json']) {
       const alone = await runToEnd({ command: first.command.replace(/ --shard .*/, format) });
-      expect(alone.out).toContain('store/counter');
+      expect(alone.out).toContain(lesson);
       expect(await runToEnd({ command: merge + format })).toEqual(alone);
     }
   });
@@ -142,7 +157,7 @@ test('a round ends when its Job fails, and does not repeat the previous result',
     'shards.yaml': job
       .replace('completions: 8', 'completions: 2')
       .replace('/8 ', '/2 ')
-      .replace(/--seeds \d+/, '--seeds 5 --cores 1'),
+      .replace(/--searches \d+/, '--searches 2 --steps 100 --cores 1'),
     'merge.yaml': mergeJob,
   };
   for (const [name, content] of Object.entries(files)) {
@@ -151,7 +166,7 @@ test('a round ends when its Job fails, and does not repeat the previous result',
   const PATH = `${join(folder, 'bin')}${delimiter}${process.env['PATH']}`;
   expect(await runToEnd({ command: './round.sh', env: { PATH, HEALTHY_PODS: '2' } })).toEqual({
     exit: 0,
-    out: expect.stringMatching(/All \d+ expectations are met\.\n$/),
+    out: expect.stringContaining('not found in 2 searches'),
     error: '',
   });
   expect(await runToEnd({ command: './round.sh', env: { PATH, HEALTHY_PODS: '1' } })).toEqual({
@@ -165,8 +180,10 @@ function findCommand(yaml: string, name: string): string {
   return new RegExp(`node lightcone ${name} .*`).exec(yaml)?.[0] ?? '';
 }
 
-function withFewSeeds({ command, ...rest }: Launch): Launch {
-  return { ...rest, command: command.replace(/--seeds \d+/, '--seeds 50 --cores 1') };
+function withLittleWork({ command, ...rest }: Launch): Launch {
+  const fewSeeds = command.replace(/--seeds \d+/, '--seeds 50 --cores 1');
+  const few = fewSeeds.replace(/--searches \d+/, '--searches 16 --steps 100 --cores 1');
+  return { ...rest, command: few };
 }
 
 /** Both schedulers give their command to `sh`. */

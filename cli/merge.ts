@@ -8,6 +8,7 @@ import { inputError, type CommandResult } from './command-result.ts';
 import { readArguments } from './arguments.ts';
 import { mergeCheck, type CheckWork } from './check.ts';
 import type { ExploreWork } from './explore.ts';
+import type { SwarmWork } from './explore/swarm.ts';
 import { readSmallFile } from './input.ts';
 import type { ProtocolCheckWork } from './protocol/check.ts';
 import { loadProtocolScenario } from './protocol/load.ts';
@@ -147,6 +148,12 @@ async function mergeResults(
       const { mergeExplore } = await import('./explore.ts');
       const scenarios = protocol ? [protocol.value] : await library.load(work.asked.id);
       return mergeExplore(work, isJson, scenarios, terminal);
+    }
+    case 'swarm': {
+      const work = { asked: asked as SwarmWork['asked'], found: found as SwarmWork['found'][] };
+      const { mergeSwarm } = await import('./explore/swarm.ts');
+      const scenarios = protocol ? [protocol.value] : await library.load(work.asked.id);
+      return mergeSwarm(work, isJson, scenarios, terminal);
     }
     case 'soak':
       return reportSoak(asked as SoakWork['asked'], found as SoakWork['found'][], isJson);

@@ -27,7 +27,7 @@ export interface Sharding {
 
 /** Plain data. `asked` holds every input that determines the result, and is equal in all shards. */
 export interface ShardWork<Request = object, Findings = unknown> {
-  readonly command: 'check' | 'explore' | 'soak';
+  readonly command: 'check' | 'explore' | 'swarm' | 'soak';
   readonly asked: Request;
   readonly found: Findings;
 }

@@ -1,6 +1,6 @@
 /**
- * Worker pool for `check`. The runs are split into the same jobs for any number of cores. An idle
- * worker takes the next job, and the tallies are added in seed order.
+ * Worker pool for `check` and `explore --swarm`. The jobs are the same for any number
+ * of cores, and an idle worker takes the next job. `check` adds its tallies in seed order.
  */
 import { extname } from 'node:path';
 import { Worker } from 'node:worker_threads';
@@ -20,6 +20,8 @@ export interface Job extends ScenarioBatch {
   readonly place: number;
   readonly seeds: SeedRange;
 }
+
+export const MAX_CORES = 256;
 
 const SEEDS_PER_JOB = 25;
 
@@ -50,42 +52,55 @@ export async function tallyJobs(
   protocol: ProtocolOrigin | null = null,
 ): Promise<readonly Tally[]> {
   const totalRuns = jobs.reduce((sum, { seeds }) => sum + countRuns(seeds), 0);
-  const done = Array.from(jobs, () => NO_RUNS);
-  const queue = jobs.entries();
+  const done = new Map<Job, Tally>();
   let runs = 0;
   onProgress(runs, totalRuns);
-  const workers = Array.from({ length: Math.min(cores, jobs.length) }, () => {
-    return runWorker(startWorker(protocol), queue, (index, tally) => {
-      done[index] = tally;
-      runs += tally.runs;
-      onProgress(runs, totalRuns);
-    });
+  const workers = { script: 'check-worker', data: protocol, count: Math.min(cores, jobs.length) };
+  await runJobs(workers, jobs.values(), (job, tally: Tally) => {
+    done.set(job, tally);
+    runs += tally.runs;
+    onProgress(runs, totalRuns);
   });
-  await Promise.all(workers);
   return sumTallies(jobs, done);
 }
 
-/** Runs jobs on one worker until the queue is empty. Rejects if the worker fails. */
-function runWorker(
-  worker: Worker,
-  queue: Iterator<[number, Job]>,
-  onDone: (index: number, tally: Tally) => void,
+export interface Workers {
+  /** The name of a file in this folder, without its extension. */
+  readonly script: string;
+  /** The `workerData` of every worker. */
+  readonly data: unknown;
+  readonly count: number;
+}
+
+/** Gives each idle worker the next job until the queue is empty. Rejects if a worker fails. */
+export async function runJobs<Input, Output>(
+  { script, data, count }: Workers,
+  queue: Iterator<Input>,
+  onDone: (job: Input, result: Output) => void,
 ): Promise<void> {
-  let busyWith = -1;
+  const workers = Array.from({ length: count }, () => startWorker(script, data));
+  try {
+    await Promise.all(workers.map((worker) => runWorker(worker, queue, onDone)));
+  } finally {
+    await Promise.all(workers.map((worker) => worker.terminate()));
+  }
+}
+
+function runWorker<Input, Output>(
+  worker: Worker,
+  queue: Iterator<Input>,
+  onDone: (job: Input, result: Output) => void,
+): Promise<void> {
   return new Promise((resolve, reject) => {
     const next = (): void => {
       const taken = queue.next();
-      if (taken.done) {
-        resolve(worker.terminate().then(() => undefined));
-        return;
-      }
-      busyWith = taken.value[0];
-      worker.postMessage(taken.value[1]);
+      if (taken.done) return resolve();
+      worker.once('message', (result: Output) => {
+        onDone(taken.value, result);
+        next();
+      });
+      worker.postMessage(taken.value);
     };
-    worker.on('message', (tally: Tally) => {
-      onDone(busyWith, tally);
-      next();
-    });
     worker.on('error', reject);
     next();
   });
@@ -95,19 +110,20 @@ function runWorker(
  * In Node 20, worker threads do not inherit the TypeScript loader, so a checkout starts each worker
  * with a script that registers it. The URLs are absolute, so any working directory will do.
  */
-function startWorker(workerData: ProtocolOrigin | null): Worker {
+function startWorker(script: string, workerData: unknown): Worker {
   const type = extname(import.meta.url);
-  const worker = new URL(`check-worker${type}`, import.meta.url);
+  const worker = new URL(script + type, import.meta.url);
   if (type === '.js') return new Worker(worker, { workerData });
   const loader = JSON.stringify(import.meta.resolve('tsx/esm/api'));
   const start = `import { register } from ${loader}; register(); await import("${worker.href}");`;
   return new Worker(new URL(`data:text/javascript,${encodeURIComponent(start)}`), { workerData });
 }
 
-function sumTallies(jobs: readonly Job[], done: readonly Tally[]): Tally[] {
+function sumTallies(jobs: readonly Job[], done: ReadonlyMap<Job, Tally>): Tally[] {
   const tallies: Tally[] = [];
-  jobs.forEach(({ place, seeds }, index) => {
-    const tally = done[index];
+  jobs.forEach((job) => {
+    const { place, seeds } = job;
+    const tally = done.get(job);
     assert(tally !== undefined && tally.runs === countRuns(seeds), 'every job has finished');
     tallies[place] = addTallies(tallies[place] ?? NO_RUNS, tally);
   });

@@ -31,6 +31,14 @@ test('explore finds the bug in no-log', () => {
   expect(status).toBe(1);
 });
 
+test('a swarm finds the bug in no-log, in a worker thread', () => {
+  const { status, stdout } = lightcone(
+    'explore twopc/crash --variant no-log --family=twopc --swarm --claim split-decision --cores 1',
+  );
+  expect(stdout).toMatch(/✕ +split-decision /);
+  expect(status).toBe(1);
+});
+
 test('explore is not green for a claim with a misspelt looksAt', () => {
   cpSync(join(folder, 'twopc'), join(folder, 'misspelt'), { recursive: true });
   const file = join(folder, 'misspelt/claims.ts');

@@ -24,7 +24,12 @@ export default defineConfig({
     minify: false,
     target: 'es2023',
     rolldownOptions: {
-      input: { ...ENTRY_POINTS, command: 'cli/main.ts', 'check-worker': 'cli/check-worker.ts' },
+      input: {
+        ...ENTRY_POINTS,
+        command: 'cli/main.ts',
+        'check-worker': 'cli/check-worker.ts',
+        'swarm-worker': 'cli/swarm-worker.ts',
+      },
       // Keep function names, because they are shown as rule names. Keep all output files in one
       // folder, because some of them locate others by path.
       output: { keepNames: true, entryFileNames: '[name].js', chunkFileNames: '[name]-[hash].js' },

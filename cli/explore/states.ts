@@ -52,7 +52,7 @@ type ClaimReport = Finding &
     readonly doubt?: string;
   };
 
-interface Counterexample {
+export interface Counterexample {
   /** One line per step. The name is a field of the JSON output, so it cannot change. */
   readonly told: readonly string[];
   /** The verdict's explanation. */
@@ -110,9 +110,9 @@ function formatJson(
   return toJson({ ...all, asymmetry: found.asymmetry });
 }
 
-function buildClaimReport(
+export function buildClaimReport(
   finding: Finding,
-  { seed }: SearchOutcome,
+  { seed }: Pick<SearchOutcome, 'seed'>,
   { asked, subject }: ExploreContext,
 ): ClaimReport {
   const { config, isMinimalModel, scenario } = subject;
@@ -276,8 +276,8 @@ function describeStates(
   return `${explored}. The search reached the memory limit of ${limit} MB.${grows || why} ${help}`;
 }
 
-function formatCounterexample(
-  { claim, observation }: ClaimReport,
+export function formatCounterexample(
+  { claim, observation }: Pick<ClaimReport, 'claim' | 'observation'>,
   run: Counterexample,
   terminal: Terminal,
 ): string {

@@ -25,7 +25,7 @@ export interface ProtocolArguments {
 const TAKE_FILES = ['run', 'check', 'explore', 'shrink'];
 const TAKE_IDS = ['check', 'explore'];
 
-const SWITCH = /^--(?:json|transcript|history|recording|test|no-symmetry|.*=.*|)$/;
+const SWITCH = /^--(?:json|transcript|history|recording|test|no-symmetry|swarm|.*=.*|)$/;
 const SOURCE_EXTENSION = /\.m?[jt]s$/i;
 
 export async function loadProtocolArguments(

@@ -56,6 +56,7 @@ export function smallCluster({ nodes, claims }: Cluster, limits: ModelLimits): M
     claims: getSafetyClaims(claims, ...but),
     onlyStates: true,
     budgets: { timeouts, crashes, mortal },
+    tolerates: { crashes: 2, duplicates: 1 },
     disabled,
     symmetric,
   };

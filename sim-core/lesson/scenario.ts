@@ -82,6 +82,8 @@ export interface MinimalModel extends Cluster {
   readonly whenIdle?: readonly string[];
   /** Fault budgets for model checking. Defaults to `NO_FAULTS`. */
   readonly budgets?: Partial<Budgets>;
+  /** Faults beyond `budgets` under which the claims should still hold. A swarm search adds them. */
+  readonly tolerates?: Partial<Omit<Budgets, 'timeouts' | 'mortal'>>;
   /** Groups of symmetric nodes. They differ only in their names, and no claim names any of them. */
   readonly symmetric?: readonly (readonly NodeId[])[];
   /**

@@ -1,0 +1,98 @@
+/** Conclusion of a swarm: each claim's result and its wording, for the terminal and the page. */
+import { count, formatList, formatNumber } from '../../base/format.ts';
+import type { Claim } from '../../checkers/claim.ts';
+import { NEEDS_TIME } from '../../checkers/memory.ts';
+import { describeDisabledMessages, describeModelBudgets } from '../../lesson/budgets.ts';
+import { isMessage } from '../../lesson/budgets.ts';
+import type { MinimalModel } from '../../lesson/scenario.ts';
+import { getLastSearch, type Milestone } from './report.ts';
+import type { SwarmTally, SwarmViolation } from './report.ts';
+
+/** `summary` is the result in words. A swarm never reports that a claim holds. */
+export type SwarmFinding = { readonly claim: string; readonly summary: string } & (
+  | ({ readonly outcome: 'violated' } & SwarmViolation)
+  | { readonly outcome: 'not found' | 'not exercised' | 'not judged' }
+);
+
+/** What a conclusion needs to know about a claim. Plain data. */
+export interface SwarmClaim extends Pick<Claim, 'name' | 'kind'> {
+  readonly needsTime: boolean;
+  readonly hasPremise: boolean;
+}
+
+export const NO_PROOF = 'A swarm visits only some states, so a violation may still be possible.';
+
+export function listSwarmClaims(config: MinimalModel, names: readonly string[]): SwarmClaim[] {
+  return config.claims
+    .filter(({ name }) => names.includes(name))
+    .map(({ name, kind, memory, historyModel }) => ({
+      name,
+      kind,
+      needsTime: memory === NEEDS_TIME,
+      // In a user's protocol, only a claim about a history has a premise.
+      hasPremise: !config.derived || historyModel !== undefined,
+    }));
+}
+
+/** Workers may have run searches after the first that found a violation. Those do not count. */
+export function countSearches(tally: SwarmTally): number {
+  return tally.violations.length > 0 ? getLastSearch(tally) : tally.searches;
+}
+
+export function formatSearches(searches: number): string {
+  return `${formatNumber(searches)} ${searches === 1 ? 'search' : 'searches'}`;
+}
+
+export function concludeClaim(claim: SwarmClaim, tally: SwarmTally): SwarmFinding {
+  const { name, kind } = claim;
+  const violation = tally.violations.find((one) => one.claim === name);
+  if (violation) {
+    const verdict = kind === 'never' ? 'happens' : 'violated';
+    const steps = count(violation.steps.length, 'step');
+    const where = violation.beyondModel.length > 0 ? ', beyond the model’s limits' : '';
+    const summary = `${verdict} (counterexample: ${steps}${where})`;
+    return { ...violation, outcome: 'violated', summary };
+  }
+  const has = (milestone: Milestone): boolean =>
+    milestone in tally.firsts && (tally.firsts[milestone] ?? 0) <= getLastSearch(tally);
+  const searches = formatSearches(countSearches(tally));
+  const why = findWhyNotJudged(claim, has);
+  if (why !== null) return { claim: name, outcome: 'not judged', summary: `not judged. ${why}` };
+  if (claim.hasPremise && !has(`exercised ${name}`)) {
+    return { claim: name, outcome: 'not exercised', summary: `not exercised in ${searches}` };
+  }
+  const what = kind === 'never' ? 'not found' : 'violation not found';
+  return { claim: name, outcome: 'not found', summary: `${what} in ${searches}` };
+}
+
+/** Says which search found a violation, and whether the violation is within the model's limits. */
+export function describeOrigin(
+  { plan, beyondModel }: SwarmViolation,
+  disabled: readonly string[],
+): string[] {
+  const kept = disabled.filter((entry) => !plan.enabled.includes(entry));
+  const cut = [...plan.cutLinks, ...kept.filter(isMessage)].map(describeDisabledMessages);
+  return [
+    `Found by search ${plan.search} (${plan.strategy}, up to ${count(plan.depth, 'step')}) ` +
+      `with these budgets: ${describeModelBudgets(plan.budgets, kept)}.`,
+    ...(cut.length > 0 ? [`That search did not deliver ${formatList(cut)}.`] : []),
+    beyondModel.length === 0
+      ? 'The counterexample is within the model’s own limits.'
+      : `The counterexample exceeds the model’s own limits: ${formatList(beyondModel)}. ` +
+        'Check that the claim is meant to hold there.',
+    'It was shortened, but a shorter one may exist.',
+  ];
+}
+
+function findWhyNotJudged(
+  { name, needsTime }: SwarmClaim,
+  has: (milestone: Milestone) => boolean,
+): string | null {
+  if (needsTime) return 'This claim depends on elapsed time, which the searches ignore.';
+  if (has(`unconfirmed ${name}`)) {
+    return 'A search found a violation, but its steps do not violate the claim in a timed run.';
+  }
+  if (has(`undecided ${name}`)) return 'The claim’s checker could not decide some runs.';
+  if (has(`checked ${name}`)) return null;
+  return 'This claim depends on how a run ends, and no run finished.';
+}

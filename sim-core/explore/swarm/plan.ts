@@ -1,0 +1,67 @@
+/** Search plans. A plan depends only on the model, the swarm's seed and the search's number. */
+import { uniformBelow } from '../../base/integers.ts';
+import { keyedRng } from '../../base/rng.ts';
+import type { Budgets } from '../../lesson/budgets.ts';
+import type { MinimalModel } from '../../lesson/scenario.ts';
+import { FAULT_BUDGETS, type SwarmLimits } from './limits.ts';
+import type { SearchPlan, SwarmOptions } from './report.ts';
+
+/** Returns a number below `count` that depends only on the search and the purpose. */
+export type Draw = (purpose: string, count: number) => number;
+
+const DEPTHS = [18, 22, 26, 30, 35, 40, 50, 70, 100, 160] as const;
+
+export function createDraw(swarmSeed: number, search: number): Draw {
+  const rng = keyedRng(swarmSeed);
+  return (purpose, count) => uniformBelow(count, rng.u32('swarm', purpose, search));
+}
+
+export function planSearch(
+  { nodes, disabled }: MinimalModel,
+  limits: SwarmLimits,
+  options: Pick<SwarmOptions, 'swarmSeed' | 'depth'>,
+  search: number,
+): SearchPlan {
+  const draw = createDraw(options.swarmSeed, search);
+  const depth = DEPTHS[draw('depth', DEPTHS.length)] ?? DEPTHS[0];
+  // The shares of the disabled entries to enable: none, half or all.
+  const halves = draw('enabled', 3);
+  return {
+    search,
+    strategy: draw('strategy', 2) === 0 ? 'depth-first' : 'random walks',
+    depth: options.depth === undefined ? depth : scaleDepth(options.depth, draw),
+    budgets: drawBudgets(limits, draw),
+    cutLinks: drawCutLinks(
+      nodes.map(({ name }) => name),
+      draw,
+    ),
+    enabled: disabled.filter((entry) => draw(`enable ${entry}`, 2) < halves),
+  };
+}
+
+/** Half of the searches use the whole of a depth limit, and the others at least half of it. */
+function scaleDepth(max: number, draw: Draw): number {
+  return Math.min(max, Math.ceil(max / 2) + draw('scaled depth', max + 1));
+}
+
+/** A timer keeps at least the model's budget, because the protocol may need it to start. */
+function drawBudgets({ own, budgets }: SwarmLimits, draw: Draw): Budgets {
+  const timeouts = Object.entries(budgets.timeouts).map(([timer, max]) => {
+    const min = Math.min(max, own.timeouts[timer] ?? max);
+    return [timer, min + draw(`timeouts ${timer}`, max - min + 1)] as const;
+  });
+  const faults = FAULT_BUDGETS.flatMap((fault) => {
+    const max = budgets[fault] ?? 0;
+    return max === 0 ? [] : [[fault, Math.min(max, draw(fault, max + 2))] as const];
+  });
+  return { ...budgets, ...Object.fromEntries(faults), timeouts: Object.fromEntries(timeouts) };
+}
+
+/** A quarter of the searches cut one link, in one direction or in both. */
+function drawCutLinks(nodes: readonly string[], draw: Draw): string[] {
+  const links = nodes.flatMap((from) =>
+    nodes.filter((to) => to !== from).map((to) => [`${from}>${to}`, `${to}>${from}`]),
+  );
+  if (nodes.length < 3 || draw('cuts', 4) > 0) return [];
+  return links[draw('cut link', links.length)]?.slice(0, 1 + draw('cut directions', 2)) ?? [];
+}

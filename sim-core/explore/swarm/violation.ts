@@ -1,0 +1,58 @@
+/** Confirmation of a counterexample in a real run, and its relation to the model's limits. */
+import { formatTimes } from '../../base/format.ts';
+import { matchNames } from '../../kernel/enumerate-interleavings.ts';
+import type { ScheduledChoice } from '../../kernel/scheduler.ts';
+import { describeDisabledMessages, isMessage, type Budgets } from '../../lesson/budgets.ts';
+import type { MinimalModel } from '../../lesson/scenario.ts';
+import { runCluster } from '../../run/run.ts';
+import { withSteps } from '../../run/steps.ts';
+import { replayPath } from '../states/replay-path.ts';
+import type { FaultBudget } from './limits.ts';
+import { getAllowance, isFaultBudget } from './move-traits.ts';
+import type { PathMove, SwarmContext } from './path.ts';
+
+/** Returns the steps of these moves, or null if a timed run of them does not violate the claim. */
+export function confirmViolation(
+  { config, seed, stepper }: SwarmContext,
+  claim: string,
+  moves: readonly PathMove[],
+): readonly ScheduledChoice[] | null {
+  const path = moves.map(({ move }) => move);
+  const { steps } = replayPath(config, path, { seed, stepper });
+  if (config.hasDeclaredClocks?.(steps) === false) return null;
+  const spec = { scenario: '', variant: '', parameters: {}, seed, interventions: [] };
+  const cluster = { ...config, claims: config.claims.filter(({ name }) => name === claim) };
+  const run = runCluster(cluster, withSteps(spec, steps), { skipFingerprint: true });
+  const hasAllSteps = run.notApplied.every((one) => one.do !== 'steps');
+  return hasAllSteps && run.verdicts[0]?.outcome === 'violated' ? steps : null;
+}
+
+const FAULT_NOUNS: Readonly<Record<FaultBudget, readonly [string, string]>> = {
+  crashes: ['crash', 'crashes'],
+  losses: ['message loss', 'message losses'],
+  duplicates: ['duplicate', 'duplicates'],
+  partitions: ['partition', 'partitions'],
+};
+
+/** Lists what the moves use that the model's own budgets and `disabled` list do not allow. */
+export function listBeyondModel(
+  { disabled }: MinimalModel,
+  own: Budgets,
+  moves: readonly PathMove[],
+): string[] {
+  const all = moves.map(({ traits }) => traits);
+  const budgets = new Map(all.map(({ counter, budget }) => [counter, budget]));
+  const exceeded = [...budgets].flatMap(([counter, budget]) => {
+    const used = all.filter((one) => one.counter === counter).length;
+    const max = getAllowance(own, budget);
+    if (used <= max) return [];
+    const use = isFaultBudget(budget)
+      ? `${used} ${FAULT_NOUNS[budget][used === 1 ? 0 : 1]}`
+      : `${budget} firing ${formatTimes(used)}`;
+    return [`${use} (the model allows ${max})`];
+  });
+  const enabled = disabled
+    .filter((entry) => all.some(matchNames([entry])))
+    .map((entry) => (isMessage(entry) ? describeDisabledMessages(entry) : `the timer ${entry}`));
+  return [...exceeded, ...enabled.map((entry) => `${entry} (disabled in the model)`)];
+}
