@@ -21,11 +21,25 @@ export type MonitorState =
 export function serializeState(value: MonitorState): Json {
   if (typeof value !== 'object' || value === null) return value ?? null;
   if (Array.isArray(value)) return value.map(serializeState);
-  if (value instanceof Set) return Object.fromEntries([...value].map((key) => [key, true]));
-  const readState = findStateMethod(value as { state?(): Json });
-  if (readState) return readState();
-  const entries: [Key, MonitorState][] = value instanceof Map ? [...value] : Object.entries(value);
-  return Object.fromEntries(entries.map(([key, one]) => [key, serializeState(one)]));
+  const fields: Record<Key, Json> = {};
+  if (value instanceof Map) {
+    for (const [key, one] of value) setField(fields, key, serializeState(one));
+  } else if (value instanceof Set) {
+    for (const key of value) setField(fields, key, true);
+  } else {
+    const readState = findStateMethod(value as { state?(): Json });
+    if (readState) return readState();
+    // Maps, sets and lists have been handled.
+    const record = value as { readonly [field: string]: MonitorState };
+    for (const key of Object.keys(record)) setField(fields, key, serializeState(record[key]));
+  }
+  return fields;
+}
+
+/** An assignment to `__proto__` would not create a field. */
+function setField(fields: Record<Key, Json>, key: Key, value: Json): void {
+  if (key === '__proto__') Object.defineProperty(fields, key, { value, enumerable: true });
+  else fields[key] = value;
 }
 
 /** State of a monitor whose first judgement is final. After that, only the outcome matters. */
@@ -38,8 +52,12 @@ export function projectMap<K extends Key, Value>(
   map: ReadonlyMap<K, Value>,
   project: (value: Value, key: K) => MonitorState,
 ): MonitorState {
-  const entries = [...map].map(([key, value]) => [key, project(value, key)] as const);
-  return new Map(entries.filter(([, projected]) => projected !== undefined));
+  const projected = new Map<K, MonitorState>();
+  for (const [key, value] of map) {
+    const one = project(value, key);
+    if (one !== undefined) projected.set(key, one);
+  }
+  return projected;
 }
 
 /** Returns the keys of a map whose values are irrelevant. @public */

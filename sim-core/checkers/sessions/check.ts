@@ -83,6 +83,7 @@ export function checkSessions(
     for (let ended = completed[answers]; isBefore(ended, by); ended = completed[++answers]) {
       raiseFloors(floors, rule.earlier(ended), scope);
     }
+    if (floors.size === 0) continue;
     for (const later of rule.later(by)) {
       const earlier = floors.get(getFloorKey(later, scope));
       if (!earlier) continue;
@@ -131,7 +132,12 @@ function listAccesses(
   spans: ReadonlyMap<string, VersionRange>,
   end: keyof VersionRange,
 ): VersionAccess[] {
-  return [...spans].map(([key, span]) => ({ ...span[end], by, key }));
+  const accesses: VersionAccess[] = [];
+  for (const [key, span] of spans) {
+    const { version, event } = span[end];
+    accesses.push({ version, event, by, key });
+  }
+  return accesses;
 }
 
 function raiseFloors(

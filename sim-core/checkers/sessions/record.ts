@@ -2,8 +2,7 @@
 import type { Json } from '../../base/json.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { createHistoryRecorder, type HistoryOperation } from '../history.ts';
-import { serializeState, projectMap, toKeySet, type MonitorState } from '../monitor-state.ts';
-import { groupBy } from '../linearizability-parts.ts';
+import { serializeState, projectMap, toKeySet } from '../monitor-state.ts';
 import { readFact } from '../stated.ts';
 
 /**
@@ -102,13 +101,12 @@ export function createSessionRecorder() {
   return {
     /** In order of invocation. */
     operations: operations as readonly SessionOperation[],
-    state: (): Json =>
-      serializeState([
-        history,
-        crashes,
-        toKeySet(unawaited),
-        groupBySession(operations, byRequest),
-      ]),
+    state: (): Json => [
+      history.state(),
+      serializeState(crashes),
+      serializeState(toKeySet(unawaited)),
+      groupBySession(operations, byRequest),
+    ],
     see(event: TraceEvent): void {
       const { kind, node } = event;
       history.see(event);
@@ -125,26 +123,27 @@ export function createSessionRecorder() {
 function groupBySession(
   operations: readonly MutableOperation[],
   byRequest: ReadonlyMap<string, MutableOperation>,
-): MonitorState {
-  const versions = ({ low, high }: VersionRange) => [low.version, high.version];
-  return projectMap(
-    groupBy(operations, ({ session }) => session),
-    (sessionOperations) =>
-      sessionOperations.map((one) => {
-        const { request, outcome, begun } = one.operation;
-        const after = sessionOperations.flatMap(({ operation }, index) =>
-          operation.ended < begun ? [index] : [],
-        );
-        const [read, wrote] = [projectMap(one.read, versions), projectMap(one.wrote, versions)];
-        return {
-          request: byRequest.get(request) === one ? request : '',
-          outcome,
-          after,
-          read,
-          wrote,
-        };
-      }),
-  );
+): Json {
+  const sessions: Record<string, Json[]> = {};
+  for (const one of operations) {
+    const { request, outcome, begun } = one.operation;
+    const after: number[] = [];
+    let index = 0;
+    for (const { session, operation } of operations) {
+      if (session !== one.session) continue;
+      if (operation.ended < begun) after.push(index);
+      index++;
+    }
+    const current = byRequest.get(request) === one ? request : '';
+    const summary = `${current} ${outcome} ${after.join()}`;
+    (sessions[one.session] ??= []).push(summary, listVersions(one.read), listVersions(one.wrote));
+  }
+  return sessions;
+}
+
+function listVersions(ranges: ReadonlyMap<string, VersionRange>): Json {
+  if (ranges.size === 0) return 0;
+  return serializeState(projectMap(ranges, ({ low, high }) => `${low.version} ${high.version}`));
 }
 
 type Versioned = { readonly key: string; readonly version: number };

@@ -16,8 +16,9 @@ import {
   type ClaimMemory,
   type ReplayResult,
 } from '../../checkers/memory.ts';
-import { getEventKinds } from '../../checkers/deprecated-fields.ts';
+import { findStateMethod, getEventKinds } from '../../checkers/deprecated-fields.ts';
 import { EVENT_KINDS, type EventKind, type TraceEvent } from '../../trace/event.ts';
+import { PairTable } from './pair-table.ts';
 import { ValueMap, ENTRY_BYTES, type Values } from './values.ts';
 
 /** The memory of one claim. */
@@ -27,9 +28,10 @@ interface MemoryNode {
   /** The monitor's `state()`, if the claim is a predicate. Otherwise null. */
   readonly state: Json;
   readonly before: MemoryNode | null;
-  /** The events that the claim has seen since `before`. */
+  /** The events that the claim has seen since `before`, normalized, and the number of all. */
   readonly events: readonly TraceEvent[];
-  /** Successors, keyed by the value of a step's events. */
+  readonly length: number;
+  /** Successors, keyed by the value of the events that this claim observes in a step. */
   after: Map<number, MemoryNode> | null;
   atRest: Judgement['outcome'] | null;
 }
@@ -39,14 +41,18 @@ interface CombinedMemory {
   readonly each: readonly MemoryNode[];
   /** Indices of the violated claims. */
   readonly violated: readonly number[];
-  readonly after: Map<number, number>;
+}
+
+interface EventList {
+  readonly value: number;
+  readonly events: readonly TraceEvent[];
 }
 
 /** The events of a step that claims observe. */
 interface ObservedEvents {
   readonly all: readonly TraceEvent[];
   /** The events that each claim observes. */
-  readonly each: readonly (readonly TraceEvent[])[];
+  readonly each: readonly EventList[];
   /** The results of `concatEvents`, by its second argument. */
   readonly followedBy: Map<number, number>;
 }
@@ -75,7 +81,15 @@ export class Memories {
   readonly first: number;
   bytes = 0;
   private readonly claims: readonly TrackedClaim[];
+  /** Declares the events that any claim observes. */
+  private readonly observed: ClaimMemory;
+  /** The value of a combined memory without any claim's memory. */
+  private readonly root: number;
+  /** The value of a claim's memory once the claim is violated. */
+  private readonly violated: number;
   private readonly together = new ValueMap<CombinedMemory>();
+  /** The combined memory after a step's events. */
+  private readonly successors = new PairTable();
   private readonly eventLists = new ValueMap<ObservedEvents>();
 
   /** @param claims claims that do not depend on time */
@@ -96,16 +110,23 @@ export class Memories {
         hasMetPremise: false,
       };
     });
+    const kinds = this.claims.flatMap(({ memory }) => getEventKinds(memory));
+    this.observed = { eventKinds: [...new Set(kinds)] };
+    this.root = values.of('claims');
+    this.violated = values.of('violated');
     this.first = this.valueOf(this.claims.map((one) => this.remember(one, null, [])));
   }
 
   /** Returns the value number of a step's observed events. */
   internEvents(events: readonly TraceEvent[]): number {
-    const seen = events.filter((event) => this.claims.some((one) => isObserved(one.memory, event)));
+    const seen = events.filter((event) => isObserved(this.observed, event));
     if (seen.length === 0) return NO_EVENTS;
     const value = this.values.of(seen.map(describe));
     if (this.eventLists.has(value)) return value;
-    const each = this.claims.map(({ memory }) => seen.filter((event) => isObserved(memory, event)));
+    const each = this.claims.map(({ memory }) => {
+      const own = seen.filter((event) => isObserved(memory, event));
+      return { value: this.values.of(own.map(describe)), events: own };
+    });
     this.eventLists.set(value, { all: seen, each, followedBy: new Map() });
     this.bytes += 4 * ENTRY_BYTES * (seen.length + each.length);
     return value;
@@ -125,16 +146,16 @@ export class Memories {
 
   /** True if any claim observes events of this kind. */
   observes(kind: EventKind): boolean {
-    return this.claims.some(({ memory }) => getEventKinds(memory).includes(kind));
+    return this.observed.eventKinds.includes(kind);
   }
 
   after(memory: number, eventsValue: number): number {
     if (eventsValue === NO_EVENTS) return memory;
-    const { each, after } = this.together.get(memory);
-    const known = after.get(eventsValue);
-    if (known !== undefined) return known;
+    const known = this.successors.get(memory, eventsValue);
+    if (known >= 0) return known;
+    const { each } = this.together.get(memory);
     const next = this.valueOf(each.map((before, index) => this.next(index, before, eventsValue)));
-    after.set(eventsValue, next);
+    this.successors.add(memory, eventsValue, next);
     this.bytes += ENTRY_BYTES;
     return next;
   }
@@ -154,7 +175,7 @@ export class Memories {
     const [one, last] = [this.claims[index], this.together.get(memory).each[index]];
     if (!one || !last || one.memory === FULL_HISTORY) return null;
     if (last.isViolated) return 'violated';
-    return (last.atRest ??= replay(one, collectEvents(last), false).outcome);
+    return (last.atRest ??= replay(one, last, [], false).outcome);
   }
 
   /** Returns how far the states so far have exercised a claim. */
@@ -169,43 +190,48 @@ export class Memories {
   }
 
   private next(index: number, before: MemoryNode, eventsValue: number): MemoryNode {
-    const [one, events = []] = [this.claims[index], this.eventLists.get(eventsValue).each[index]];
-    if (!one || before.isViolated || events.length === 0) return before;
-    const known = before.after?.get(eventsValue);
+    const one = this.claims[index];
+    const list = this.eventLists.get(eventsValue).each[index];
+    if (!one || !list || before.isViolated || list.events.length === 0) return before;
+    const known = before.after?.get(list.value);
     if (known) return known;
     one.hasSeenEvent = true;
-    const next = this.remember(one, before, events);
-    (before.after ??= new Map()).set(eventsValue, next);
+    const next = this.remember(one, before, list.events);
+    (before.after ??= new Map()).set(list.value, next);
     this.bytes += 2 * ENTRY_BYTES;
     return next;
   }
 
-  private remember(one: TrackedClaim, before: MemoryNode | null, events: readonly TraceEvent[]) {
+  private remember(one: TrackedClaim, before: MemoryNode | null, added: readonly TraceEvent[]) {
     const { memory, hasState, known } = one;
     const { values } = this;
+    const offset = before?.length ?? 0;
+    const events = added.map((event, index) => normalizeEvent(event, offset + index));
     const needsReplay = hasState || !memory.isAboutTheEnd;
-    const replayed = needsReplay ? replay(one, [...collectEvents(before), ...events], true) : null;
+    const replayed = needsReplay ? replay(one, before, events, true) : null;
     const isViolated = replayed?.outcome === 'violated' && !memory.isAboutTheEnd;
     let value = before?.value ?? values.of('nothing yet');
-    if (isViolated) value = values.of('violated');
+    if (isViolated) value = this.violated;
     else if (hasState) value = values.of({ kept: replayed?.state });
     else for (const event of events) value = values.pair(value, values.of(describe(event)));
     const existing = known.get(value);
     if (existing) return existing;
+    const length = offset + events.length;
     const state = one.claim.predicate ? (replayed?.state ?? null) : null;
-    const created = { value, isViolated, state, before, events, after: null, atRest: null };
+    const created = { value, isViolated, state, before, events, length, after: null, atRest: null };
     known.set(value, created);
-    this.bytes += 6 * ENTRY_BYTES;
+    this.bytes += (6 + 3 * events.length) * ENTRY_BYTES;
     return created;
   }
 
   private valueOf(each: readonly MemoryNode[]): number {
     const { values } = this;
-    const value = each.reduce((all, one) => values.pair(all, one.value), values.of('claims'));
+    const value = each.reduce((all, one) => values.pair(all, one.value), this.root);
     if (this.together.has(value)) return value;
-    const violated = each.flatMap(({ isViolated }, index) => (isViolated ? [index] : []));
-    this.together.set(value, { each, violated, after: new Map() });
-    this.bytes += ENTRY_BYTES * 8 + 8 * each.length;
+    const violated: number[] = [];
+    each.forEach(({ isViolated }, index) => isViolated && violated.push(index));
+    this.together.set(value, { each, violated });
+    this.bytes += ENTRY_BYTES * 4 + 8 * each.length;
     return value;
   }
 }
@@ -215,16 +241,22 @@ export class Memories {
  * counts are not part of a state. No premise is missed, because every step from every memory is
  * replayed once.
  */
-function replay(one: TrackedClaim, events: readonly TraceEvent[], cut: boolean): ReplayResult {
-  const replayed = replayClaim(one.claim, one.memory, events, cut);
-  if (replayed.premises > 0) one.hasMetPremise = true;
-  return replayed;
-}
-
-function collectEvents(last: MemoryNode | null): TraceEvent[] {
-  const steps: (readonly TraceEvent[])[] = [];
-  for (let at = last; at !== null; at = at.before) steps.push(at.events);
-  return steps.reverse().flat();
+function replay(
+  one: TrackedClaim,
+  before: MemoryNode | null,
+  events: readonly TraceEvent[],
+  cut: boolean,
+): ReplayResult {
+  const monitor = one.memory.monitor?.() ?? one.claim.monitor();
+  const steps = [events];
+  for (let at = before; at !== null; at = at.before) steps.push(at.events);
+  for (const step of steps.reverse()) for (const event of step) monitor.see(event);
+  // At the end of a run, only the outcome is needed.
+  const state = cut ? findStateMethod(monitor)?.() : undefined;
+  const length = (before?.length ?? 0) + events.length;
+  const { outcome, premises } = monitor.verdict({ events: length, cut });
+  if (premises > 0) one.hasMetPremise = true;
+  return { state, outcome, premises };
 }
 
 function describe(event: TraceEvent) {

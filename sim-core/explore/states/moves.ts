@@ -19,7 +19,7 @@ import type { Fault } from '../../spec/spec.ts';
 import type { Limits } from '../limits.ts';
 import { FREE, type Accounts } from './accounts.ts';
 import type { DecisionResult } from './alternatives.ts';
-import type { SplitMemo } from './split-steps.ts';
+import type { PortableShares, SplitMemo } from './split-steps.ts';
 
 /**
  * Move priorities. An *eager* move excludes all others. A *whenIdle* move waits until no ordinary
@@ -44,6 +44,8 @@ export interface Move {
   readonly steps: Map<number, LocalStep>;
   /** The same for steps that involve other nodes or messages (`split-steps.ts`). */
   splitSteps?: Map<number, SplitMemo>;
+  /** Results that also hold in other environments (`split-steps.ts`). */
+  portableSteps?: PortableShares;
   /** For an alternative (`alternatives.ts`): its decisions, and the move without them. */
   readonly decisions?: Decisions;
   readonly plain?: Move;

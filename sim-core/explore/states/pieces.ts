@@ -2,6 +2,7 @@
  * The pieces of states: nodes, messages and environments. Each distinct piece is stored once, with
  * its possible moves, under the value number of its description.
  */
+import { isCrashed } from '../../kernel/connections.ts';
 import { closeAsUnknown } from '../../kernel/emit.ts';
 import type { TraceEvent } from '../../kernel/event.ts';
 import type { Flight } from '../../kernel/links.ts';
@@ -21,6 +22,8 @@ export interface NodePiece {
   readonly moves: readonly Move[];
   /** The `end` events that the node's open operations get when a run ends. */
   readonly closing: readonly TraceEvent[];
+  /** The value number of `closing`, once it is known. */
+  closingValue: number | null;
   readonly view: NodeView;
   readonly inbox: readonly MessageView[];
 }
@@ -39,6 +42,10 @@ export interface EnvironmentPiece {
   readonly moves: readonly Move[];
   /** Index among all environments, from 0. */
   readonly n: number;
+  /** Equal for environments that differ only in connections, crashed nodes and pending actions. */
+  readonly settings: number;
+  /** For each pair of nodes, at `from * nodes + to`: the sum of `BROKEN` and `CRASHED`. */
+  readonly links: Uint8Array;
   /** True if a link has a capacity, so that any send depends on the messages in flight. */
   readonly hasCapacity: boolean;
 }
@@ -47,6 +54,10 @@ export interface EnvironmentPiece {
  * Estimated size of a saved node (its state machines, excluding its text), and of any other piece.
  */
 const [NODE_BYTES, PIECE_BYTES] = [5000, 1500];
+
+/** Flags of a link: its connection is broken, or its receiver has crashed. */
+export const BROKEN = 1;
+const CRASHED = 2;
 
 export class PieceStore {
   readonly nodes = new ValueMap<NodePiece>();
@@ -75,7 +86,8 @@ export class PieceStore {
     for (const part of node.parts) closeAsUnknown(world, part, 'still open at the end of the run');
     // No scripted fault reacts to the end of a run.
     world.faultSchedule.due.length = 0;
-    this.nodes.set(value, { saved, moves: this.moves.ofNode(node, entries), closing, view, inbox });
+    const moves = this.moves.ofNode(node, entries);
+    this.nodes.set(value, { saved, moves, closing, closingValue: null, view, inbox });
     this.nodeValues.push(value);
     this.bytes += NODE_BYTES + 2 * values.textOf(value).length;
     return value;
@@ -92,13 +104,25 @@ export class PieceStore {
   }
 
   protected readSurroundings(world: World, entries: readonly Entry[]): number {
-    const value = this.values.of(describeEnvironment(world, entries));
+    const description = describeEnvironment(world, entries);
+    const value = this.values.of(description);
     if (this.surroundings.has(value)) return value;
     const saved = saveEnvironment(world, entries);
     const moves = this.moves.ofEnvironment(world, entries);
     const hasCapacity = world.rules.some(({ type }) => type === 'capacity');
-    this.surroundings.set(value, { saved, moves, n: this.environmentCount++, hasCapacity });
-    this.bytes += PIECE_BYTES * (1 + (moves.length >> 2));
+    const settings = this.values.of({ ...description, dead: null, broken: null, entries: null });
+    const [n, links] = [this.environmentCount++, describeLinks(world, saved)];
+    this.surroundings.set(value, { saved, moves, n, settings, links, hasCapacity });
+    this.bytes += PIECE_BYTES * (1 + (moves.length >> 2)) + links.length;
     return value;
   }
+}
+
+function describeLinks({ nodes, spec }: World, { broken }: SavedEnvironment): Uint8Array {
+  if (spec.network.links !== 'ordered') return new Uint8Array(0);
+  const isBroken = (from: NodeState, to: NodeState): boolean =>
+    broken.some(([a, b]) => (a === from && b === to) || (a === to && b === from));
+  const describe = (from: NodeState, to: NodeState): number =>
+    (isBroken(from, to) ? BROKEN : 0) + (isCrashed(to) ? CRASHED : 0);
+  return Uint8Array.from(nodes.flatMap((from) => nodes.map((to) => describe(from, to))));
 }

@@ -161,6 +161,7 @@ export class StateSpace {
     const last = row.length > this.messages ? row.values[row.length - 1] : undefined;
     const mayArrive = last !== undefined && this.stage.messages.get(last).moves.length > 0;
     if (mayArrive && !this.isOrdered) return false;
+    if (this.hasFreeMove(row)) return false;
     this.collectMoves(row, scratch);
     for (let i = 0; i < scratch.count; i++) {
       const move = scratch.moves[i];
@@ -175,10 +176,8 @@ export class StateSpace {
     const { memories, stage } = this;
     let memory = values[this.memory] ?? 0;
     for (let position = 0; position < this.surroundings; position++) {
-      memory = memories.after(
-        memory,
-        memories.internEvents(stage.nodes.get(values[position] ?? 0).closing),
-      );
+      const node = stage.nodes.get(values[position] ?? 0);
+      memory = memories.after(memory, (node.closingValue ??= memories.internEvents(node.closing)));
     }
     return memory;
   }
@@ -281,6 +280,16 @@ export class StateSpace {
       }
     }
     return topPriority;
+  }
+
+  /** A quick test that most states pass: a node or the first message has an ordinary move. */
+  private hasFreeMove({ values, length }: Row): boolean {
+    for (let position = 0; position < length && position <= this.messages; position++) {
+      if (position === this.spentAt || position === this.memory) continue;
+      const move = this.movesAt(position, values[position] ?? 0)[0];
+      if (move && move.priority !== PRIORITY.fault && !('fault' in move.does)) return true;
+    }
+    return false;
   }
 
   private isWithinBudget({ values }: Row, { account }: Move): boolean {

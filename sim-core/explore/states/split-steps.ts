@@ -20,7 +20,7 @@ import type { MinimalModel } from '../../lesson/scenario.ts';
 import type { Fault } from '../../spec/spec.ts';
 import type { Memories } from './memories.ts';
 import type { LocalStep, Move } from './moves.ts';
-import type { EnvironmentPiece } from './pieces.ts';
+import { BROKEN, type EnvironmentPiece } from './pieces.ts';
 import type { Step } from './space.ts';
 import type { LinkInput, Pieces, Stage, StepResult } from './stage.ts';
 import { ENTRY_BYTES } from './values.ts';
@@ -42,9 +42,24 @@ interface Share extends LocalStep {
   readonly reactions: readonly Reaction[];
 }
 
+/** Keyed by the node's state. */
+export type PortableShares = Map<number, PortableShare[]>;
+
+/**
+ * A share that left its environment unchanged. It has the same result in every environment with the
+ * same settings, if the links on which it sent are in the same condition.
+ */
+interface PortableShare {
+  readonly share: Share;
+  readonly environment: EnvironmentPiece;
+  /** Indices into `environment.links`. */
+  readonly links: readonly number[];
+}
+
 /** A link input and its memoized shares. A share is null if it cannot be split off. */
 interface Reaction extends LinkInput {
   readonly shares: Map<number, Share | null>;
+  portableSteps?: PortableShares;
 }
 
 /** Combines a node's state and the environment into one key. */
@@ -91,11 +106,17 @@ export class SplitSteps {
     const memo = move.splitSteps?.get(ownKey);
     const known = memo?.shares.get(this.describeReads(before, memo));
     if (known) return this.join(before, known, node, 'fate' in move.does ? message : -1);
+    const ported = this.port(move, before, node);
+    if (ported) {
+      move.steps.set(key, ported);
+      return ported;
+    }
     const result = this.stage.takeAlone(before, move, message, node);
     const reads = memo ?? this.findReads(move, fault, result.events);
     const share = this.toShare(result, node, reads.readsAllMessages);
     if (node >= 0 && node === move.node && reads.ends.length === 0 && !reads.readsAllMessages) {
       move.steps.set(key, share);
+      this.keepPortable(move, before, node, { share, events: result.events });
       return share;
     }
     const readsKey = this.describeReads(before, reads);
@@ -172,11 +193,11 @@ export class SplitSteps {
 
   /** Returns the messages after a share. A broken connection has none. */
   private listRemaining({ messages }: Pieces, share: Share, consumed: number): number[] {
-    const { broken } = this.stage.surroundings.get(share.surroundings).saved;
+    const { links } = this.stage.surroundings.get(share.surroundings);
     const remaining = messages.filter((value, index) => {
       const { from, to } = this.stage.messages.get(value);
-      const [low, high] = from < to ? [from, to] : [to, from];
-      return index !== consumed && !broken.some(([a, b]) => a.index === low && b.index === high);
+      const isBroken = ((links[from * this.names.length + to] ?? 0) & BROKEN) !== 0;
+      return index !== consumed && !isBroken;
     });
     for (const message of share.sent) remaining.push(message);
     return remaining;
@@ -186,10 +207,50 @@ export class SplitSteps {
     const key = getStepKey(nodes[reaction.node] ?? 0, this.stage.surroundings.get(surroundings));
     const known = reaction.shares.get(key);
     if (known !== undefined) return known;
-    const result = this.stage.notify({ nodes, surroundings, messages: [] }, reaction);
-    const share = result && this.toShare(result, reaction.node, false);
+    const before = { nodes, surroundings, messages: [] };
+    const share = this.port(reaction, before, reaction.node) ?? this.notify(reaction, before);
     reaction.shares.set(key, share);
     return share;
+  }
+
+  private notify(reaction: Reaction, before: Pieces): Share | null {
+    const result = this.stage.notify(before, reaction);
+    if (result === null) return null;
+    const share = this.toShare(result, reaction.node, false);
+    this.keepPortable(reaction, before, reaction.node, { share, events: result.events });
+    return share;
+  }
+
+  /** Returns the share from another environment that applies in this one too, if there is one. */
+  private port(
+    owner: Move | Reaction,
+    { nodes, surroundings }: Pieces,
+    node: number,
+  ): Share | null {
+    const here = this.stage.surroundings.get(surroundings);
+    const isSame = ({ environment, links }: PortableShare): boolean =>
+      environment.settings === here.settings &&
+      links.every((link) => environment.links[link] === here.links[link]);
+    const found = owner.portableSteps?.get(nodes[node] ?? -1)?.find(isSame);
+    if (!found) return null;
+    this.bytes += 3 * ENTRY_BYTES;
+    return { ...found.share, surroundings };
+  }
+
+  private keepPortable(
+    owner: Move | Reaction,
+    { nodes, surroundings }: Pieces,
+    node: number,
+    { share, events }: { readonly share: Share; readonly events: readonly TraceEvent[] },
+  ): void {
+    if (!this.hasConnections || share.surroundings !== surroundings) return;
+    const links = events
+      .filter(({ kind }) => kind === 'send')
+      .map(({ peer }) => node * this.names.length + this.names.indexOf(peer));
+    const portable = { share, environment: this.stage.surroundings.get(surroundings), links };
+    const [shares, value] = [(owner.portableSteps ??= new Map()), nodes[node] ?? -1];
+    shares.set(value, [...(shares.get(value) ?? []), portable]);
+    this.bytes += 4 * ENTRY_BYTES;
   }
 
   private toShare(result: StepResult, node: number, readsAllMessages: boolean): Share {

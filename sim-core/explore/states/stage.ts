@@ -12,7 +12,11 @@ import type { TraceEvent } from '../../kernel/event.ts';
 import { listLinks, listInFlight, type Flight } from '../../kernel/links.ts';
 import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
 import type { PendingAction } from '../../kernel/perform.ts';
-import { isEnvironmentAction, loadEnvironment } from '../../kernel/saved/environment.ts';
+import {
+  isEnvironmentAction,
+  isStillSaved,
+  loadEnvironment,
+} from '../../kernel/saved/environment.ts';
 import { clearLinks, loadMessage } from '../../kernel/saved/message.ts';
 import { getOwner, loadConnections, loadNode, type Entry } from '../../kernel/saved/node.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
@@ -202,10 +206,19 @@ export class Stage extends PieceStore {
       ...old.filter(({ cancelled }) => !cancelled),
       ...fresh.filter(({ action }) => isOwn(action)),
     ];
-    const surroundings = this.readSurroundings(world, mergeEntries(planned, isEnvironmentAction));
+    const entries = mergeEntries(planned, isEnvironmentAction);
+    const isSameEnvironment =
+      this.alone !== null &&
+      entries.length === planned.length &&
+      entries.every((entry, index) => entry === planned[index]) &&
+      !events.some(({ kind }) => kind === 'crash' || kind === 'restart') &&
+      isStillSaved(world, this.surroundings.get(before.surroundings).saved);
+    const surroundings = isSameEnvironment
+      ? before.surroundings
+      : this.readSurroundings(world, entries);
     const messages: number[] = [];
     const sent: number[] = [];
-    for (const flight of listLinks(world).flatMap(listInFlight)) {
+    for (const flight of listAllFlights(world)) {
       const old = before.messages[flights.indexOf(flight)];
       const isSame = old !== undefined && this.messages.get(old).saved.held === flight.held;
       const value = isSame ? old : this.readMessage(flight);
@@ -216,11 +229,17 @@ export class Stage extends PieceStore {
       const node = world.nodes[index];
       if (!node || !isTouched(node)) return before.nodes[index] ?? -1;
       loaded.value = -1;
-      const entries = mergeEntries(loaded.entries, (action) => getOwner(action) === node);
-      return this.readNode(world, node, entries);
+      const own = mergeEntries(loaded.entries, (action) => getOwner(action) === node);
+      return this.readNode(world, node, own);
     });
     return { nodes, surroundings, messages, sent, events, postponed, decided };
   }
+}
+
+function listAllFlights(world: World): Flight[] {
+  const flights: Flight[] = [];
+  for (const link of listLinks(world)) if (link.first) flights.push(...listInFlight(link));
+  return flights;
 }
 
 /** True for a step that read a clock or a random number. A search tries every choice. */

@@ -6,6 +6,7 @@
  * for all ordering and for comparisons between machines.
  */
 import { canonical, type LooseJson } from '../../base/json.ts';
+import { PairTable } from './pair-table.ts';
 
 /** Replaces the node names in a value's text. */
 export type Rename = (text: string) => string;
@@ -17,22 +18,27 @@ export class Values {
   /** Approximate memory use. */
   bytes = 0;
   private readonly contents: (string | readonly [number, number])[] = [];
-  private readonly known = new Map<string | number, number>();
+  private readonly known = new Map<string, number>();
+  private readonly pairs = new PairTable();
 
   of(data: LooseJson): number {
     const text = canonical(data);
     const known = this.known.get(text);
     if (known !== undefined) return known;
     this.bytes += text.length;
-    return this.add(text, text, ...hash64(text));
+    const value = this.add(text, ...hash64(text));
+    this.known.set(text, value);
+    return value;
   }
 
   pair(first: number, second: number): number {
-    const key = first * MAX_VALUES + second;
-    const known = this.known.get(key);
-    if (known !== undefined) return known;
-    const both = (half: number[]) => mix32(mix32(half[first] ?? 0) + (half[second] ?? 0));
-    return this.add(key, [first, second], both(this.high), both(this.low));
+    const known = this.pairs.get(first, second);
+    if (known >= 0) return known;
+    const high = mix32(mix32(this.high[first] ?? 0) + (this.high[second] ?? 0));
+    const low = mix32(mix32(this.low[first] ?? 0) + (this.low[second] ?? 0));
+    const value = this.add([first, second], high, low);
+    this.pairs.add(first, second, value);
+    return value;
   }
 
   hash64(value: number): Hash {
@@ -62,14 +68,8 @@ export class Values {
     return other;
   }
 
-  private add(
-    key: string | number,
-    content: Values['contents'][number],
-    high: number,
-    low: number,
-  ) {
+  private add(content: Values['contents'][number], high: number, low: number) {
     const value = this.contents.length;
-    this.known.set(key, value);
     this.contents.push(content);
     this.high.push(high);
     this.low.push(low);
@@ -77,9 +77,6 @@ export class Values {
     return value;
   }
 }
-
-/** More values than fit in memory, but few enough that two value numbers fit in one key. */
-const MAX_VALUES = 1 << 26;
 
 /** Estimated size of one map entry. */
 export const ENTRY_BYTES = 48;
