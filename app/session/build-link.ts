@@ -1,5 +1,6 @@
 /** Link generation. A link restores exactly what is on the screen. */
-import { writeLink, type Link, type LinkView, type ParsedLink } from '../../sim-core/spec/link.ts';
+import { writeExploreFields, writeLink } from '../../sim-core/spec/link.ts';
+import type { Link, LinkView, ParsedLink } from '../../sim-core/spec/link.ts';
 import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { isSameData } from '../page/merge.ts';
@@ -95,11 +96,12 @@ export function buildAddressBarHash(shown: OpenRun, state: Player, embed: boolea
   return writeLink(asking ? { ...link, ...withoutAnswer(link, run) } : link);
 }
 
-/** Returns the fragment for Explore, which uses only the claim from the view state. */
+/** Returns the fragment for Explore, with the claim and the fields of its sections. */
 export function buildExploreHash(run: OpenRun, { claim }: Player): string {
   const { spec, fingerprint } = run;
   const link = findOutdatedLink(run) ?? { spec, fingerprint, format: ENGINE_FORMAT };
-  return toExploreHash(writeLink({ ...link, view: claim === null ? {} : { claim } }));
+  const hash = toExploreHash(writeLink({ ...link, view: claim === null ? {} : { claim } }));
+  return hash + writeExploreFields(current.getState().exploreFields);
 }
 
 /** The outdated link that opened this run, with its own fingerprint and all of its edits. */

@@ -1,7 +1,7 @@
 /** Session store: the current route, the open run, and the notices about it. */
 import { createStore } from 'zustand/vanilla';
 import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
-import type { Link, LinkView } from '../../sim-core/spec/link.ts';
+import type { ExploreFields, Link, LinkView } from '../../sim-core/spec/link.ts';
 import type { Replay } from '../../sim-core/spec/replay.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { reportPageError } from '../failures/page-error.ts';
@@ -60,6 +60,8 @@ export interface SessionState {
   readonly outdated: OutdatedLink | null;
   /** The view that the last followed link named. It decides which panels are open at first. */
   readonly linkView: LinkView;
+  /** The budgets and searches of Explore's sections, as the link has them. */
+  readonly exploreFields: ExploreFields;
   /** Notices about things that the link refers to and this run does not have. */
   readonly notices: readonly string[];
   readonly history: EditHistory;
@@ -90,6 +92,7 @@ export const current = createStore<SessionState>(() => ({
   replay: null,
   outdated: null,
   linkView: {},
+  exploreFields: {},
   notices: [],
   history: NO_HISTORY,
   previousRun: null,

@@ -181,7 +181,7 @@ function explainLink(outdated: OutdatedLink, replay: Replay, hasSkipped: boolean
 export function explore(claim = player.getState().claim): void {
   player.setState(pause);
   player.setState({ claim, order: 0 });
-  current.setState({ place: 'explore' });
+  current.setState({ place: 'explore', exploreFields: {} });
   notifyNavigated();
 }
 
@@ -378,6 +378,7 @@ function showLinkedRun(shown: RunPayload, link: Link, place: RunRoute): void {
     notices: [...notices, ...collectNotices(run)],
     history: NO_HISTORY,
     linkView: link.view,
+    exploreFields: link.explore ?? {},
     embed: link.view.embed === true,
     asking: requested?.asking ?? null,
     challenge: link.view.challenge ?? null,
@@ -393,6 +394,7 @@ export function showNewRun(run: OpenRun, arrived: Player, place: RunRoute = 'lab
   current.setState({
     run,
     place,
+    exploreFields: {},
     pending: null,
     problem: null,
     replay: null,

@@ -10,6 +10,7 @@ import type {
   SearchReport,
 } from '../../sim-core/explore/states/report.ts';
 import type { Budgets } from '../../sim-core/lesson/budgets.ts';
+import type { PublishedSearch } from '../../sim-core/lesson/published.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { RunPayload } from './messages.ts';
 
@@ -34,7 +35,8 @@ export interface Searches {
   };
   /** Model checking of the variant. */
   readonly states: {
-    readonly request: { readonly options: SearchOptions };
+    /** `until` stops the search once it has expanded this many states. */
+    readonly request: { readonly options: SearchOptions; readonly until?: number };
     readonly found: ModelCheckProgress;
   };
   /** State coverage of the variant's runs with seeds 1 to `seeds`. */
@@ -83,6 +85,9 @@ export interface ModelSummary {
    */
   readonly disabled: readonly string[];
   readonly whenIdle: readonly string[];
+  /** True if the model declares symmetric nodes. */
+  readonly hasSymmetry: boolean;
+  readonly published?: PublishedSearch;
   /** True if the model has scripted faults. */
   readonly hasScript: boolean;
   /** The claims that are not safety properties of this variant. */
@@ -98,6 +103,8 @@ export interface ModelSummary {
 
 interface ModelCheckProgress {
   readonly report: SearchReport;
+  /** Number of states expanded so far. A search with this `until` gives the same report. */
+  readonly expanded: number;
   /** Time since the search started, by the worker's clock. */
   readonly milliseconds: number;
   /** One counterexample for each violated claim. */

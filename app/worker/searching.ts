@@ -13,8 +13,9 @@ import { searchStates } from '../../sim-core/explore/states/search.ts';
 import { NO_FAULTS } from '../../sim-core/lesson/budgets.ts';
 import { getStoredDoubts, whyNotModelChecked } from '../../sim-core/run/claim-coverage.ts';
 import { isObservation } from '../../sim-core/lesson/observation.ts';
+import { findPublished } from '../../sim-core/lesson/published.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
-import { createSeedRunner } from '../../sim-core/run/run.ts';
+import { createSeedRunner, getParameters } from '../../sim-core/run/run.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { describeSteps } from '../../sim-core/run/describe-steps.ts';
@@ -105,12 +106,15 @@ function* listModels(
   scenario: Scenario,
   { spec }: SearchRequest<'configurations'>,
 ): Chunks<'configurations'> {
+  const published = findPublished(scenario, getParameters(scenario, spec));
   const configurations = scenario.lesson.variants.map(({ id: variant }): ModelSummary => {
     const { config, isMinimalModel } = getConfiguration(scenario, { ...spec, variant });
     return {
       variant,
       isMinimalModel,
       ...(config.derived && { parameters: config.derived.parameters }),
+      hasSymmetry: (config.symmetric ?? []).length > 0,
+      ...(published && { published }),
       hasScript: config.script.length > 0,
       disabled: config.disabled,
       whenIdle: config.whenIdle ?? [],
@@ -129,7 +133,7 @@ function* listModels(
 
 function* checkModel(
   scenario: Scenario,
-  { spec, options }: SearchRequest<'states'>,
+  { spec, options, until = Infinity }: SearchRequest<'states'>,
 ): Chunks<'states'> {
   const { config, isMinimalModel } = getConfiguration(scenario, spec);
   const startedAt = performance.now();
@@ -148,10 +152,21 @@ function* checkModel(
     }
     return violations.size > previousCount ? { violations: [...violations.values()] } : {};
   };
-  for (const _ of inChunks(() => search.advance(STATES_PER_BATCH))) {
+  let expanded = 0;
+  const advance = (): boolean => {
+    const states = Math.min(STATES_PER_BATCH, until - expanded);
+    expanded += states;
+    return search.advance(states) && expanded < until;
+  };
+  for (const _ of inChunks(advance)) {
     const rawReport = search.report();
     const report = rawReport.reach === 'under way' ? rawReport : auditSearch(config, rawReport);
-    yield { report, milliseconds: performance.now() - startedAt, ...newViolations(report) };
+    yield {
+      report,
+      expanded,
+      milliseconds: performance.now() - startedAt,
+      ...newViolations(report),
+    };
   }
 }
 

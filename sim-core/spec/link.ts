@@ -34,6 +34,23 @@ export interface Link {
    * Format of the engine that created the link. Another format may give a different fingerprint.
    */
   readonly format?: number;
+  /** The fields of Explore's sections. The page validates them, and `writeLink` omits them. */
+  readonly explore?: ExploreFields;
+}
+
+/** Texts by field name. A name is a section, a dot and the section's own name: `check.crashes`. */
+export type ExploreFields = { readonly [name: string]: string };
+
+const EXPLORE_SECTIONS = ['shortest', 'races', 'seeds', 'coverage', 'check'] as const;
+
+export type ExploreSection = (typeof EXPLORE_SECTIONS)[number];
+
+/** Returns the text to append to a link that has a query. */
+export function writeExploreFields(fields: ExploreFields): string {
+  const encode = (text: string): string => text.split('/').map(encodeText).join('/');
+  return Object.entries(fields)
+    .map(([name, text]) => `&${name.split('.').map(encode).join('.')}=${encode(text)}`)
+    .join('');
 }
 
 /** A link as written. The variant and seed may be omitted, and then default to the lesson's. */
@@ -219,11 +236,17 @@ function parseQuery(query: string): Result<Fields> {
     const equals = written.indexOf('=');
     const name = decodeText(equals < 0 ? written : written.slice(0, equals));
     if (TRACKING.test(name)) continue;
-    if (!PARAMETER.test(name)) return err(`This link has an invalid field name ${quoted(name)}.`);
+    if (!PARAMETER.test(name) && !isExploreField(name)) {
+      return err(`This link has an invalid field name ${quoted(name)}.`);
+    }
     if (fields.has(name)) return err(`This link sets ${quoted(name)} twice.`);
     fields.set(name, equals < 0 ? '' : decodeText(written.slice(equals + 1)));
   }
   return ok(fields);
+}
+
+function isExploreField(name: string): boolean {
+  return EXPLORE_SECTIONS.some((section) => name.startsWith(`${section}.`));
 }
 
 /** Tracking fields that email and social media services append. They are ignored. */
@@ -251,13 +274,16 @@ function buildLink(scenario: string, fields: Fields): Result<ParsedLink> {
   const view = parseViewFields(fields);
   if (!view.ok) return view;
   const stamp = parseStamp(fields);
-  return stamp.ok ? ok({ spec: spec.value, view: view.value, ...stamp.value }) : stamp;
+  if (!stamp.ok) return stamp;
+  const own = [...fields].filter(([name]) => isExploreField(name));
+  const explore = optionalField('explore', own.length > 0 ? Object.fromEntries(own) : undefined);
+  return ok({ spec: spec.value, view: view.value, ...stamp.value, ...explore });
 }
 
 function parseParameters(fields: Fields): Result<Settings> {
   const parameters: Record<string, number | string> = {};
   for (const [name, written] of fields) {
-    if (isReserved(name)) continue;
+    if (isReserved(name) || isExploreField(name)) continue;
     const value = isText(written) ? readText(written) : asNumber(written);
     if (value === null)
       return err(`The text parameter ${quoted(name)} in this link is damaged or cut off.`);

@@ -9,6 +9,8 @@ import controls from '../../style/controls.module.css';
 import type { SearchRequest } from '../../worker/search-messages.ts';
 import type { ExploreTarget } from '../target.ts';
 import { Finding, Progress } from '../Finding.tsx';
+import { oneOf, useLinkFields } from '../link/fields.ts';
+import { LinkErrors } from '../link/LinkErrors.tsx';
 import { enqueueTask } from '../task-queue.ts';
 import { NoFailure } from './NoFailure.tsx';
 import styles from './counterexample.module.css';
@@ -23,6 +25,7 @@ import { Strips } from './Strips.tsx';
 import { useSearch } from './use-search.ts';
 
 const NAME = 'The shortest run';
+const FIELDS = { search: oneOf('further') };
 
 export function Shortest({ run, verdict }: ExploreTarget) {
   if (verdict.isObservation && verdict.kind === 'eventually') {
@@ -46,9 +49,14 @@ export function Shortest({ run, verdict }: ExploreTarget) {
 
 function Counterexample({ run, verdict }: ExploreTarget) {
   const { claim } = verdict;
+  const link = useLinkFields('shortest', FIELDS);
   const [search, setSearch] = useState<SearchRequest<'shortest'>>(() => {
-    return { for: 'shortest', spec: run.spec, claim, isThorough: false };
+    return { for: 'shortest', spec: run.spec, claim, isThorough: 'search' in link.values };
   });
+  const restart = (isThorough: boolean): void => {
+    setSearch({ ...search, isThorough });
+    link.update({ search: isThorough ? 'further' : null });
+  };
   const { found, is, trouble, stop } = useSearch<'shortest'>(search);
   const { report, short } = found;
   const isRunning = is === 'running';
@@ -69,6 +77,7 @@ function Counterexample({ run, verdict }: ExploreTarget) {
   const hasMore = is === 'stopped' || (report?.isGivenUp === true && !search.isThorough);
   return (
     <Finding name={NAME} title={title}>
+      <LinkErrors errors={link.errors} />
       {trouble !== null && <p>{trouble}</p>}
       {report && short && (
         <ShortRunView
@@ -84,7 +93,7 @@ function Counterexample({ run, verdict }: ExploreTarget) {
           <button
             type="button"
             className={controls['button']}
-            onClick={keepingFocus(() => setSearch({ ...search, isThorough: is !== 'stopped' }))}
+            onClick={keepingFocus(() => restart(is !== 'stopped'))}
           >
             {is === 'stopped' ? 'Start over' : 'Search further for a shorter run'}
           </button>

@@ -22,20 +22,31 @@ import { Shortest } from '../counterexample/Counterexample.tsx';
 import { ModelChecking } from '../states/ModelChecking.tsx';
 import { Coverage } from '../states/Coverage.tsx';
 import { VariantSelect } from '../VariantSelect.tsx';
+import { useScrollToSearch } from './use-scroll-to-search.ts';
 import { groupVerdicts } from './verdict-groups.ts';
 
 export function Explore({ run }: { readonly run: OpenRun }) {
   const verdict = useStore(player, ({ claim }) => selectVerdict(run, claim));
+  useScrollToSearch(run);
   return (
     <div className={styles['page']}>
       <Navigation run={run} verdict={verdict} />
       <Banners />
       <main>
         <Heading run={run} verdict={verdict} />
-        <Findings key={`${run.fingerprint} ${verdict.claim}`} run={run} verdict={verdict} />
+        <Findings key={`${getRunNumber(run)} ${verdict.claim}`} run={run} verdict={verdict} />
       </main>
     </div>
   );
+}
+
+const runNumbers = new WeakMap<OpenRun, number>();
+let runsSeen = 0;
+
+/** Each followed link gives a new run object, even if it differs only in a section's fields. */
+function getRunNumber(run: OpenRun): number {
+  if (!runNumbers.has(run)) runNumbers.set(run, ++runsSeen);
+  return runNumbers.get(run) ?? 0;
 }
 
 /**

@@ -12,13 +12,15 @@ import { findStoryView, getOpeningAxis } from '../../run/story-view.ts';
 import { requestChances, requestRaces } from '../../session/client.ts';
 import type { ExploreTarget } from '../target.ts';
 import { Finding } from '../Finding.tsx';
+import { MAX_WORK, useLinkFields, wholeNumber } from '../link/fields.ts';
+import { LinkErrors } from '../link/LinkErrors.tsx';
 import { findDecisivePairs, formatRacesTitle, type DecisivePair } from './decisive-pairs.ts';
 import { Diagram } from './Diagram.tsx';
 import { focusOn } from './focus.ts';
 import { Jumps } from './Jumps.tsx';
 import styles from './orders.module.css';
 import { Pairs } from './Pairs.tsx';
-import { FIRST_EVENTS, useReport, type ReportCache } from './use-report.ts';
+import { FIRST_EVENTS, useReport } from './use-report.ts';
 
 const NOTE =
   'Each pair is tested in a separate run that delays the first message until just after the ' +
@@ -26,7 +28,7 @@ const NOTE =
   'compare both runs.';
 
 export function Orders({ run, verdict }: ExploreTarget) {
-  const { races, chances } = useReports({ run, verdict });
+  const { races, chances, errors } = useReports({ run, verdict });
   const deciding = useMemo(
     () => findDecisivePairs({ run, verdict }, races.report),
     [run, verdict, races.report],
@@ -56,6 +58,7 @@ export function Orders({ run, verdict }: ExploreTarget) {
       title={formatRacesTitle(races.report, deciding.length)}
       note={races.report?.races === 0 ? undefined : NOTE}
     >
+      <LinkErrors errors={errors} />
       <div ref={figure}>
         <Diagram
           run={run}
@@ -84,28 +87,29 @@ const MAX_EVENTS = { phone: 70, wide: 130 } as const;
  */
 const FIRST_RUNS = 5000;
 
-const racesCache: ReportCache<RaceReport> = {};
-const chancesCache: ReportCache<ProbabilityCurve> = {};
+/** The event budgets of the two tasks. */
+const FIELDS = { pairs: wholeNumber(0, MAX_WORK, true), curve: wholeNumber(0, MAX_WORK) };
 
 function useReports({ run: { spec, fingerprint, trace }, verdict: { claim } }: ExploreTarget) {
   // The cache key includes the spec, because two specs can produce the same run with this seed and
   // different runs with another seed.
   const name = `${fingerprint} ${JSON.stringify(spec)}`;
+  const { values, errors, update } = useLinkFields('races', FIELDS);
   const isRandom = findSteps(spec) === null;
   const eventBudget = Math.min(FIRST_EVENTS, FIRST_RUNS * trace.length);
-  const races = useReport({
-    name,
-    cache: racesCache,
-    maxEvents: FIRST_EVENTS,
+  const races = useReport<RaceReport>({
+    name: `races ${name}`,
+    budget: values.pairs ?? FIRST_EVENTS,
+    onBudget: (pairs) => update({ pairs }),
     ask: (maxEvents, onSoFar) => requestRaces({ spec, most: maxEvents }, onSoFar),
   });
-  const chances = useReport({
-    name: `${name} ${claim}`,
-    cache: chancesCache,
-    maxEvents: isRandom ? eventBudget : null,
+  const chances = useReport<ProbabilityCurve>({
+    name: `chances ${name} ${claim}`,
+    budget: isRandom ? (values.curve ?? eventBudget) : 0,
+    onBudget: (curve) => update({ curve }),
     ask: (maxEvents, onSoFar) => requestChances({ spec, claim, most: maxEvents }, onSoFar),
   });
-  return { races, chances: isRandom ? chances : null };
+  return { races, chances: isRandom ? chances : null, errors };
 }
 
 /** Returns the initial view. Priority: the closest pairs, the violation, the largest jumps. */

@@ -5,6 +5,7 @@ import { useEffect, useEffectEvent, useState } from 'react';
 import type { WorkProgress } from '../../../sim-core/explore/stepwise.ts';
 import { useReportError } from '../../failures/Section.tsx';
 import type { PendingRequest } from '../../session/client.ts';
+import { useCachedState } from '../link/result-cache.ts';
 import { enqueueTask } from '../task-queue.ts';
 
 /** Event budget of a task that starts automatically. It takes a few seconds. */
@@ -23,47 +24,54 @@ export interface ReportState<Report> {
 }
 
 export interface ReportRequest<Report> {
-  /** Cache key. The last report is cached for when the user navigates back. */
+  /** Cache key. The report is cached for when the user navigates back. */
   readonly name: string;
-  readonly cache: ReportCache<Report>;
-  /** Initial event budget, or null if the task should not start automatically. */
-  readonly maxEvents: number | null;
+  /** Event budget. With 0, the task does not start. */
+  readonly budget: number;
+  /** Changes the budget, which the link holds. */
+  readonly onBudget: (budget: number) => void;
   ask(budget: number, onSoFar: (report: Report) => void): PendingRequest<Report>;
 }
 
-export interface ReportCache<Report> {
-  last?: { readonly name: string; readonly report: Report };
+interface CachedReport<Report> {
+  readonly report: Report | null;
+  /** The budget with which the task ended, or null while the report is partial. */
+  readonly endedWith: number | null;
 }
 
 export function useReport<Report extends WorkProgress>(
   request: ReportRequest<Report>,
 ): ReportState<Report> {
-  const { name, cache } = request;
-  const [report, setReport] = useState(cache.last?.name === name ? cache.last.report : null);
-  const [budget, setMost] = useState(report ? null : request.maxEvents);
+  const { name, budget, onBudget } = request;
+  const [{ report, endedWith }, setCached] = useCachedState<CachedReport<Report>>(name, {
+    report: null,
+    endedWith: null,
+  });
   const [trouble, setTrouble] = useState<string | null>(null);
   const fail = useReportError();
   const work = useEffectEvent((events: number, onDone: () => void) => {
     const onPartial = (now: Report): void =>
-      setReport((before) => (before && before.events > now.events ? before : now));
+      setCached((before) => {
+        const isBehind = before.report !== null && before.report.events > now.events;
+        return isBehind ? before : { report: now, endedWith: null };
+      });
     const pending = request.ask(events, onPartial);
     const answered = pending.answer.then((answer) => {
-      if (answer.ok) {
-        cacheReport(cache, name, answer.value);
-        setReport(answer.value);
-      } else setTrouble(answer.error);
-      setMost(null);
+      if (answer.ok) setCached({ report: answer.value, endedWith: events });
+      else setTrouble(answer.error);
     });
     void answered.catch(fail).finally(onDone);
     return pending.stop;
   });
+  const isRunning = budget > 0 && budget !== endedWith && trouble === null;
   useEffect(
-    () => (budget === null ? undefined : enqueueTask((onDone) => work(budget, onDone))),
-    [budget],
+    () => (isRunning ? enqueueTask((onDone) => work(budget, onDone)) : undefined),
+    [isRunning, budget],
   );
-  return { report, trouble, isRunning: budget !== null, stop: () => setMost(null), begin: setMost };
-}
-
-function cacheReport<Report>(cache: ReportCache<Report>, name: string, report: Report): void {
-  cache.last = { name, report };
+  const stop = (): void => {
+    const events = report?.events ?? 0;
+    setCached({ report, endedWith: events });
+    onBudget(events);
+  };
+  return { report, trouble, isRunning, stop, begin: onBudget };
 }

@@ -10,6 +10,7 @@ import { stripMarkup } from '../../text/strip-markup.ts';
 import page from '../explore.module.css';
 import { labLink, type ExploreTarget } from '../target.ts';
 import { Finding, Progress } from '../Finding.tsx';
+import { LinkErrors } from '../link/LinkErrors.tsx';
 import { formatPercent } from '../percent.ts';
 import { Dots } from './Dots.tsx';
 import { ENDINGS, groupRuns } from './groups.ts';
@@ -35,6 +36,7 @@ export function Seeds({ run, verdict }: ExploreTarget) {
   const confidence = describeConfidence(counts);
   return (
     <Finding name="Other seeds" title={formatSeedsTitle(verdict, counts, length)}>
+      <LinkErrors errors={seeded.errors} />
       {trouble && <p role="alert">{trouble}</p>}
       {confidence && (
         <p className={styles['confidence']} data-exercised={counts.untested < length}>

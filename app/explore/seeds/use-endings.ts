@@ -1,8 +1,10 @@
 /** Hook that collects one claim's outcome for each seed from the worker pool. */
-import { useEffect, useEffectEvent, useState } from 'react';
+import { useEffect, useEffectEvent, useMemo, useState } from 'react';
 import type { SeedSamples, SeedSample } from '../../../sim-core/explore/seeds.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { runSeeds } from '../../session/worker-pool.ts';
+import { useLinkFields, wholeNumber } from '../link/fields.ts';
+import { useCachedState } from '../link/result-cache.ts';
 import { enqueueTask } from '../task-queue.ts';
 
 export const ALL_SEEDS = 10_000;
@@ -15,6 +17,8 @@ export interface SeedResults {
   /** Also true while the task is queued. */
   readonly isRunning: boolean;
   readonly trouble: string | null;
+  /** Messages about the link's invalid fields. */
+  readonly errors: readonly string[];
   stop(): void;
   /** Continues up to `ALL_SEEDS`. */
   runAll(): void;
@@ -26,21 +30,20 @@ const EVENTS = { unasked: 1_500_000, hand: 40_000 } as const;
 const REPAINT_INTERVAL = 300;
 const NONE: SeedSamples = { by: null, runs: [] };
 
-/** The last results, cached for when the user navigates back from a run. */
-let cache = { name: '', endings: NONE };
+const FIELDS = { count: wholeNumber(0, ALL_SEEDS) };
 
 /** @param events the approximate number of events in one run */
 export function useEndings(spec: RunSpec, claim: string, events: number): SeedResults {
-  const name = JSON.stringify([{ ...spec, seed: 0 }, claim]);
-  const [endings, setEndings] = useState(cache.name === name ? cache.endings : NONE);
+  const name = JSON.stringify(['endings', { ...spec, seed: 0 }, claim]);
+  const [known, setKnown] = useCachedState(name, NONE);
+  const { values, errors, update } = useLinkFields('seeds', FIELDS);
   const initialSeeds = [ALL_SEEDS, 1000].find((seeds) => seeds * events <= EVENTS.unasked) ?? 100;
-  const [wanted, setWanted] = useState(endings.runs.length < initialSeeds ? initialSeeds : null);
+  const wanted = values.count ?? initialSeeds;
+  const endings = useMemo(() => ({ ...known, runs: known.runs.slice(0, wanted) }), [known, wanted]);
   const [trouble, setTrouble] = useState<string | null>(null);
+  const isRunning = trouble === null && endings.runs.length < wanted;
   const work = useEffectEvent((seeds: number, onDone: () => void) => {
-    const collector = createCollector(endings, (now) => {
-      cacheEndings(name, now);
-      setEndings(now);
-    });
+    const collector = createCollector(endings, setKnown);
     const batchSize = Math.ceil(Math.min(250, EVENTS.hand / events));
     const pool = runSeeds(
       'samples',
@@ -50,32 +53,25 @@ export function useEndings(spec: RunSpec, claim: string, events: number): SeedRe
         onDone: (error) => {
           collector.show();
           setTrouble(error);
-          setWanted(null);
           onDone();
         },
       },
     );
-    return () => {
-      pool.stop();
-      collector.show();
-    };
+    return pool.stop;
   });
   useEffect(
-    () => (wanted === null ? undefined : enqueueTask((onDone) => work(wanted, onDone))),
-    [wanted],
+    () => (isRunning ? enqueueTask((onDone) => work(wanted, onDone)) : undefined),
+    [isRunning, wanted],
   );
   return {
     endings,
     trouble,
-    of: wanted ?? endings.runs.length,
-    isRunning: wanted !== null,
-    stop: () => setWanted(null),
-    runAll: () => setWanted(ALL_SEEDS),
+    errors,
+    of: isRunning ? wanted : endings.runs.length,
+    isRunning,
+    stop: () => update({ count: endings.runs.length }),
+    runAll: () => update({ count: ALL_SEEDS }),
   };
-}
-
-function cacheEndings(name: string, endings: SeedSamples): void {
-  cache = { name, endings };
 }
 
 /**

@@ -1,25 +1,26 @@
 /** State coverage of sampling. Shows how many new states each batch of 1,000 runs finds. */
-import { useRef, useState } from 'react';
+import { useMemo, useRef } from 'react';
 import { formatNumber } from '../../../sim-core/base/format.ts';
 import type { CoverageReport } from '../../../sim-core/explore/states/report.ts';
 import controls from '../../style/controls.module.css';
 import type { SearchRequest } from '../../worker/search-messages.ts';
 import type { ExploreTarget } from '../target.ts';
 import { Finding, Progress } from '../Finding.tsx';
+import { useLinkFields, wholeNumber } from '../link/fields.ts';
+import { LinkErrors } from '../link/LinkErrors.tsx';
 import { formatPercent } from '../percent.ts';
-import { useSearch } from '../counterexample/use-search.ts';
+import { useSearch, useStopPoint } from '../counterexample/use-search.ts';
 import { describeCoverage, getBatches } from './coverage-text.ts';
 import { Curve } from './Curve.tsx';
 import styles from './states.module.css';
 import { SEEDS } from './use-tallies.ts';
 
 export function Coverage({ run }: ExploreTarget) {
-  const [search, setSearch] = useState<SearchRequest<'coverage'> | null>(null);
-  const { found, is, trouble, stop } = useSearch<'coverage'>(search);
+  const { state, link } = useCoverage(run);
+  const { search, found, is, trouble, stop } = state;
   const { report } = found;
   const startButton = useRef<HTMLButtonElement>(null);
-  const spec = { ...run.spec, interventions: [] };
-  const seeds = report?.seeds ?? 0;
+  const [seeds, of] = [report?.seeds ?? 0, search?.seeds ?? SEEDS];
   return (
     <Finding
       name="Coverage"
@@ -31,20 +32,21 @@ export function Coverage({ run }: ExploreTarget) {
         'seeds add little, but unvisited states may remain.'
       }
     >
+      <LinkErrors errors={link.errors} />
       <p className={styles['ways']}>
         <button
           ref={startButton}
           type="button"
           className={controls['button']}
-          onClick={() => setSearch({ for: 'coverage', spec, seeds: SEEDS })}
+          onClick={() => link.update({ seeds: SEEDS })}
         >
           {`Count distinct states in ${formatNumber(SEEDS)} runs`}
         </button>
       </p>
       {is === 'running' && (
         <Progress
-          label={`${formatNumber(seeds)} of ${formatNumber(SEEDS)} runs`}
-          fraction={seeds / SEEDS}
+          label={`${formatNumber(seeds)} of ${formatNumber(of)} runs`}
+          fraction={seeds / of}
           onStop={() => {
             stop();
             startButton.current?.focus({ preventScroll: true });
@@ -66,6 +68,25 @@ export function Coverage({ run }: ExploreTarget) {
       {report && seeds > 0 && <CoverageDetails report={report} />}
     </Finding>
   );
+}
+
+const FIELDS = { seeds: wholeNumber(1, SEEDS) };
+
+/** Runs the number of seeds that the link names. */
+function useCoverage(run: ExploreTarget['run']) {
+  const link = useLinkFields('coverage', FIELDS);
+  const { seeds } = link.values;
+  const search = useMemo(() => (seeds === undefined ? null : toRequest(run, seeds)), [run, seeds]);
+  const state = useSearch<'coverage'>(search);
+  useStopPoint(state, () => {
+    const done = state.found.report?.seeds ?? 0;
+    return { search: toRequest(run, done), write: () => link.update({ seeds: done || null }) };
+  });
+  return { state, link };
+}
+
+function toRequest({ spec }: ExploreTarget['run'], seeds: number): SearchRequest<'coverage'> {
+  return { for: 'coverage', spec: { ...spec, interventions: [] }, seeds };
 }
 
 function CoverageDetails({ report }: { readonly report: CoverageReport }) {

@@ -1,15 +1,16 @@
 /** Form with the budgets and limits of a search, and a button to sample instead. */
-import type { FormEvent, Ref } from 'react';
+import { useState, type FormEvent, type Ref } from 'react';
 import { formatList, formatNumber } from '../../../sim-core/base/format.ts';
-import type { SearchOptions } from '../../../sim-core/explore/states/report.ts';
 import { isMessage } from '../../../sim-core/lesson/budgets.ts';
 import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
 import type { DisplayNames } from '../../../sim-core/trace/guide.ts';
 import { unpackCode } from '../../../sim-core/spec/protocol-code.ts';
 import controls from '../../style/controls.module.css';
 import type { ModelSummary } from '../../worker/search-messages.ts';
+import type { FieldChanges } from '../link/fields.ts';
+import type { CheckValues } from './check-link.ts';
 import { listAssumptions } from './results.ts';
-import { getLimits, parseLimits } from './limits.ts';
+import { getLimits, TIMEOUTS, type Limit } from './limits.ts';
 import styles from './states.module.css';
 import { SEEDS } from './use-tallies.ts';
 
@@ -18,9 +19,11 @@ export interface LimitsProps {
   /** Display names of the timers. */
   readonly words: DisplayNames | undefined;
   readonly lesson: Lesson;
-  readonly onStates: (options: SearchOptions) => void;
+  /** The values that the link sets. The other limits have their defaults. */
+  readonly values: CheckValues;
+  readonly onStates: () => void;
   readonly onSeeds: () => void;
-  readonly onChange: () => void;
+  readonly onChange: (changes: FieldChanges) => void;
   /** The selected claim. */
   readonly claim: string;
   /** Ref of the button that starts a search. */
@@ -28,33 +31,39 @@ export interface LimitsProps {
 }
 
 export function Limits(props: LimitsProps) {
-  const { configuration, words, lesson, claim, onStates, onSeeds, onChange, ref } = props;
+  const { configuration, words, lesson, claim, values, onStates, onSeeds, onChange, ref } = props;
   const limits = getLimits(configuration, words);
+  // A depth-bounded search never uses symmetry reduction.
+  const hasDepth = Number.isFinite(values['depth']);
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
-    const form = new FormData(event.currentTarget);
-    onStates(parseLimits(new Map(limits.map(({ name }) => [name, String(form.get(name))]))));
+    onStates();
   };
   return (
-    <form className={styles['limits']} onSubmit={submit} onChange={onChange}>
+    <form className={styles['limits']} onSubmit={submit}>
       <p className={styles['small']}>{describeConfiguration(configuration, lesson, claim)}</p>
       <fieldset>
         <legend className={controls['hidden']}>Budgets and limits</legend>
-        {limits.map(({ name, title, initial, min, max, empty }) => (
-          <label key={name} hidden={isUnused(name, lesson)}>
-            <span>{title}</span>
-            <input
-              type="number"
-              className={controls['field']}
-              name={name}
-              min={min}
-              max={max}
-              defaultValue={initial ?? ''}
-              placeholder={empty ?? undefined}
-              required={empty === null}
-            />
-          </label>
+        {limits.map((limit) => (
+          <LimitField
+            key={limit.name}
+            limit={limit}
+            value={Number(values[limit.name] ?? limit.initial)}
+            isHidden={isUnused(limit.name, lesson)}
+            onChange={onChange}
+          />
         ))}
+        {configuration.hasSymmetry && (
+          <label className={styles['switch']}>
+            <input
+              type="checkbox"
+              checked={values.symmetry !== 'off' && !hasDepth}
+              disabled={hasDepth}
+              onChange={({ target }) => onChange({ symmetry: target.checked ? null : 'off' })}
+            />
+            <span>Symmetry reduction</span>
+          </label>
+        )}
       </fieldset>
       <p className={styles['ways']}>
         <button ref={ref} type="submit" className={controls['primary']}>
@@ -68,11 +77,43 @@ export function Limits(props: LimitsProps) {
   );
 }
 
+interface LimitFieldProps extends Pick<LimitsProps, 'onChange'> {
+  readonly limit: Limit;
+  readonly value: number;
+  readonly isHidden: boolean;
+}
+
+/** The link gets only valid values, and no default. The form cannot start with an invalid one. */
+function LimitField({ limit, value, isHidden, onChange }: LimitFieldProps) {
+  const { name, title, initial, min, max, empty } = limit;
+  const [text, setText] = useState(value === Infinity ? '' : String(value));
+  const change = (input: HTMLInputElement): void => {
+    setText(input.value);
+    const typed = input.value === '' ? Infinity : input.valueAsNumber;
+    onChange({ [name]: input.validity.valid && typed !== initial ? typed : null });
+  };
+  return (
+    <label hidden={isHidden}>
+      <span>{title}</span>
+      <input
+        type="number"
+        className={controls['field']}
+        min={min}
+        max={max}
+        value={text}
+        onChange={({ target }) => change(target)}
+        placeholder={empty ?? undefined}
+        required={empty === null}
+      />
+    </label>
+  );
+}
+
 /** Every script has a budget for the timeouts of its waits, even if its source sets none. */
 function isUnused(limit: string, { code }: Lesson): boolean {
-  if (code === undefined || !/\/wait timeout$|\*$/.test(limit)) return false;
+  if (code === undefined || (limit !== TIMEOUTS && !limit.endsWith('/wait timeout'))) return false;
   const source = unpackCode(code);
-  return limit.endsWith('*') || (source.ok && !/\btimeout\b/.test(source.value));
+  return limit === TIMEOUTS || (source.ok && !/\btimeout\b/.test(source.value));
 }
 
 function describeConfiguration(configuration: ModelSummary, lesson: Lesson, claim: string): string {

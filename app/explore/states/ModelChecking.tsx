@@ -1,19 +1,34 @@
-/** Model checking section: exhaustive search, depth-bounded search or sampling of a variant. */
+/**
+ * Model checking section: exhaustive search, depth-bounded search or sampling of a variant. The
+ * link holds the section's state (`check-link.ts`).
+ */
 import { useMemo, useRef, useState } from 'react';
-import type { SearchOptions } from '../../../sim-core/explore/states/report.ts';
+import { useStore } from 'zustand';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
+import { isSameData } from '../../page/merge.ts';
+import { current } from '../../session/current.ts';
 import type { ModelSummary, SearchRequest } from '../../worker/search-messages.ts';
 import type { ExploreTarget } from '../target.ts';
 import { Finding } from '../Finding.tsx';
-import { useSearch } from '../counterexample/use-search.ts';
+import { forgetSearch, useSearch } from '../counterexample/use-search.ts';
+import { replaceFields, useLinkFields } from '../link/fields.ts';
+import { LinkErrors } from '../link/LinkErrors.tsx';
 import { VariantSelect } from '../VariantSelect.tsx';
+import { listCheckFields, NO_SEARCH, readSearchOptions } from './check-link.ts';
+import { Published } from './Published.tsx';
+import type { CheckSubject } from './ResultView.tsx';
 import { SamplingResults } from './SamplingResults.tsx';
 import { SearchResults } from './SearchResults.tsx';
 import { Limits } from './Limits.tsx';
 import styles from './states.module.css';
+import { SEEDS } from './use-tallies.ts';
 
 export function ModelChecking({ run, verdict }: ExploreTarget) {
-  const [variant, setVariant] = useState(run.spec.variant);
+  const linked = useStore(current, (state) => state.exploreFields['check.variant']);
+  const variant = run.lesson.variants.find(({ id }) => id === linked)?.id ?? run.spec.variant;
+  // Another variant has other limits, so the other fields are dropped.
+  const setVariant = (chosen: string): void =>
+    replaceFields('check', { variant: chosen === run.spec.variant ? null : chosen });
   const spec = useMemo(() => ({ ...run.spec, variant, interventions: [] }), [run, variant]);
   const search = useMemo(() => ({ for: 'configurations', spec: run.spec }) as const, [run]);
   const { found, trouble } = useSearch<'configurations'>(search);
@@ -51,29 +66,79 @@ interface CheckFormProps extends ExploreTarget {
   readonly configuration: ModelSummary;
 }
 
-interface CheckRequest {
-  /** Request counter, so that an identical request still restarts the search. */
-  readonly number: number;
-  /** Null for sampling. */
-  readonly search: SearchRequest<'states'> | null;
-}
-
 function CheckForm({ run, verdict, spec, configuration }: CheckFormProps) {
-  const [request, setRequest] = useState<CheckRequest | null>(null);
+  const { values, errors, update, search } = useCheckLink({ run, spec, configuration });
+  // Each press of a button counts, so that an identical request still restarts the search.
+  const [presses, setPresses] = useState(0);
   const startButton = useRef<HTMLButtonElement>(null);
-  const start = (search: CheckRequest['search']): void => {
-    setRequest({ number: (request?.number ?? 0) + 1, search });
+  const start = (kind: 'states' | 'seeds'): void => {
+    if (kind === 'states') forgetSearch({ for: 'states', spec, options: search.options });
+    setPresses(presses + 1);
+    update({ ...NO_SEARCH, run: kind });
   };
-  const onStates = (options: SearchOptions): void => start({ for: 'states', spec, options });
   // Move the focus, because the pressed button is about to be removed.
   const onStop = (): void => startButton.current?.focus({ preventScroll: true });
+  const onStopped = (stop: number): void => update(stop > 0 ? { stop } : NO_SEARCH);
   const onSeeds = (): void => {
-    start(null);
+    start('seeds');
     onStop();
   };
+  const subject = getSubject({ run, verdict }, configuration);
+  // A link with an invalid field does not say which search it means.
+  const kind = errors.length > 0 ? undefined : values.run;
+  const shared = { subject, onStop, onStopped };
+  return (
+    <>
+      <LinkErrors errors={errors} consequence="Check the limits, then start the search." />
+      <Limits
+        ref={startButton}
+        configuration={configuration}
+        words={subject.guide?.words}
+        lesson={run.lesson}
+        values={values}
+        onStates={() => start('states')}
+        claim={verdict.claim}
+        onSeeds={() => start('seeds')}
+        // Clear a search's result when the budgets change, because it no longer applies.
+        onChange={(changes) => update({ ...(kind !== 'seeds' && NO_SEARCH), ...changes })}
+      />
+      <Published configuration={configuration} spec={run.spec} />
+      {kind === 'states' && (
+        <SearchResults
+          key={presses}
+          {...shared}
+          search={search}
+          configuration={configuration}
+          chosen={values.show ?? null}
+          onChoose={(show) => update({ show })}
+          onSeeds={onSeeds}
+        />
+      )}
+      {kind === 'seeds' && (
+        <SamplingResults key={presses} {...shared} spec={spec} seeds={values.stop ?? SEEDS} />
+      )}
+    </>
+  );
+}
+
+/** Reads the section's fields, and returns them with the search that they describe. */
+function useCheckLink({ run, spec, configuration }: Omit<CheckFormProps, 'verdict'>) {
+  const isSampling = useStore(current, (state) => state.exploreFields['check.run'] === 'seeds');
+  const variants = run.lesson.variants.map(({ id }) => id);
+  const link = useLinkFields('check', listCheckFields(configuration, variants, isSampling));
+  const until = link.values.stop;
+  const options = readSearchOptions(configuration, link.values);
+  const request = { for: 'states', spec, options, ...(until && { until }) } as const;
+  // A new object would restart the search, so an equal request keeps the old object.
+  const [search, setSearch] = useState<SearchRequest<'states'>>(request);
+  if (!isSameData(search, request)) setSearch(request);
+  return { ...link, search };
+}
+
+function getSubject({ run, verdict }: ExploreTarget, configuration: ModelSummary): CheckSubject {
   const claims = [...configuration.claims, ...run.lesson.claims];
   const { observations, doubts, leftOut } = configuration;
-  const subject = {
+  return {
     claims,
     observations,
     possibilities: claims
@@ -84,32 +149,4 @@ function CheckForm({ run, verdict, spec, configuration }: CheckFormProps) {
     claim: verdict.claim,
     guide: run.trace.data.guide,
   };
-  return (
-    <>
-      <Limits
-        ref={startButton}
-        configuration={configuration}
-        words={subject.guide?.words}
-        lesson={run.lesson}
-        onStates={onStates}
-        claim={verdict.claim}
-        onSeeds={() => start(null)}
-        // Clear the result when the budgets change, because it no longer applies.
-        onChange={() => setRequest((now) => (now?.search ? null : now))}
-      />
-      {request?.search && (
-        <SearchResults
-          key={request.number}
-          search={request.search}
-          configuration={configuration}
-          subject={subject}
-          onStop={onStop}
-          onSeeds={onSeeds}
-        />
-      )}
-      {request?.search === null && (
-        <SamplingResults key={request.number} spec={spec} subject={subject} onStop={onStop} />
-      )}
-    </>
-  );
 }

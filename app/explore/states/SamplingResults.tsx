@@ -8,16 +8,19 @@ import { Progress } from '../Finding.tsx';
 import { getSampleResults, markObservations, countRuns } from './results.ts';
 import { findSelectedResult, ResultView, formatStatus, type CheckSubject } from './ResultView.tsx';
 import { Threads } from './Shape.tsx';
-import { SEEDS, useTallies } from './use-tallies.ts';
+import { useTallies } from './use-tallies.ts';
 
 export interface SamplingResultsProps {
   readonly spec: RunSpec;
   readonly subject: CheckSubject;
+  readonly seeds: number;
   readonly onStop: () => void;
+  /** Called with the number of finished runs. It must lower `seeds` to that number. */
+  readonly onStopped: (runs: number) => void;
 }
 
-export function SamplingResults({ spec, subject, onStop }: SamplingResultsProps) {
-  const { tallies, isRunning, trouble, stop } = useTallies(spec);
+export function SamplingResults({ spec, subject, seeds, onStop, onStopped }: SamplingResultsProps) {
+  const { tallies, isRunning, trouble } = useTallies(spec, seeds);
   const answers = markObservations(
     getSampleResults(tallies),
     subject.observations,
@@ -32,10 +35,10 @@ export function SamplingResults({ spec, subject, onStop }: SamplingResultsProps)
     <>
       {isRunning && (
         <Progress
-          label={`${formatNumber(countRuns(tallies))} of ${formatNumber(SEEDS)} runs`}
-          fraction={countRuns(tallies) / SEEDS}
+          label={`${formatNumber(countRuns(tallies))} of ${formatNumber(seeds)} runs`}
+          fraction={countRuns(tallies) / seeds}
           onStop={() => {
-            stop();
+            onStopped(countRuns(tallies));
             onStop();
           }}
         />

@@ -1,5 +1,4 @@
 /** Progress and results of a state-space search. */
-import { useState } from 'react';
 import { count } from '../../../sim-core/base/format.ts';
 import { MISSED_BY_SEARCH, type SearchReport } from '../../../sim-core/explore/states/report.ts';
 import { describeModelBudgets } from '../../../sim-core/lesson/budgets.ts';
@@ -7,11 +6,12 @@ import controls from '../../style/controls.module.css';
 import type {
   ModelSummary,
   SearchRequest,
+  SearchUpdate,
   CounterexampleRun,
 } from '../../worker/search-messages.ts';
 import { Progress } from '../Finding.tsx';
 import { ShortRunView } from '../counterexample/ShortRunView.tsx';
-import { useSearch } from '../counterexample/use-search.ts';
+import { useSearch, useStopPoint } from '../counterexample/use-search.ts';
 import { getSearchResults, describeEnd, describeLimits } from './results.ts';
 import { markObservations, describeProgress } from './results.ts';
 import { findSelectedResult, ResultView, formatStatus, type CheckSubject } from './ResultView.tsx';
@@ -22,20 +22,24 @@ export interface SearchResultsProps {
   readonly search: SearchRequest<'states'>;
   readonly configuration: ModelSummary;
   readonly subject: CheckSubject;
+  /** The claim whose counterexample the user has asked for. */
+  readonly chosen: string | null;
+  readonly onChoose: (claim: string) => void;
   readonly onStop: () => void;
+  /** Called with the number of expanded states, once the search has stopped. */
+  readonly onStopped: (expanded: number) => void;
   readonly onSeeds: () => void;
 }
 
-export function SearchResults({
-  search,
-  configuration,
-  subject,
-  onStop,
-  onSeeds,
-}: SearchResultsProps) {
-  const { found, is, trouble, stop } = useSearch<'states'>(search);
+export function SearchResults(props: SearchResultsProps) {
+  const { search, configuration, subject, chosen, onChoose, onStop, onStopped, onSeeds } = props;
+  const state = useSearch<'states'>(search);
+  const { found, is, trouble, stop } = state;
+  useStopPoint(state, () => {
+    const until = found.expanded ?? 0;
+    return { search: { ...search, until }, write: () => onStopped(until) };
+  });
   const { report, milliseconds = 0, violations = [] } = found;
-  const [chosen, choose] = useState<string | null>(null);
   const answers = markObservations(
     report ? getSearchResults(report) : [],
     subject.observations,
@@ -50,7 +54,7 @@ export function SearchResults({
       {isRunning && (
         <Progress
           label={report ? describeProgress(report, milliseconds) : 'Starting the search.'}
-          fraction={report?.expected ? Math.min(1, report.states / report.expected) : null}
+          fraction={getFraction(search, found)}
           onStop={() => {
             stop();
             onStop();
@@ -73,7 +77,7 @@ export function SearchResults({
               type="button"
               className={controls['link']}
               aria-pressed={answer.claim === claim}
-              onClick={() => choose(answer.claim)}
+              onClick={() => onChoose(answer.claim)}
             >
               {answer.is === 'possible' ? 'Minimal example' : 'Minimal counterexample'}
             </button>
@@ -84,6 +88,15 @@ export function SearchResults({
       {report && shown && <Violation short={shown} report={report} configuration={configuration} />}
     </>
   );
+}
+
+/** A search that repeats a stopped one knows its end. Any other has at most an estimate. */
+function getFraction(
+  { until }: SearchRequest<'states'>,
+  { report, expanded = 0 }: SearchUpdate<'states'>,
+): number | null {
+  if (until !== undefined) return expanded / until;
+  return report?.expected ? Math.min(1, report.states / report.expected) : null;
 }
 
 const PLUS_SCRIPT = ', plus the scripted faults';

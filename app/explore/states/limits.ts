@@ -7,10 +7,11 @@ import { formatTimerName } from '../../text/format-data.ts';
 import { toMegabytes } from './results.ts';
 
 export interface Limit {
+  /** The limit's name in a link, after `check.`. */
   readonly name: string;
   readonly title: string;
-  /** Default value, or null if there is none. */
-  readonly initial: number | null;
+  /** Default value, or Infinity if there is no limit. */
+  readonly initial: number;
   readonly min: number;
   readonly max: number;
   /** Meaning of an empty field, or null if a value is required. */
@@ -19,7 +20,8 @@ export interface Limit {
 
 /** Without a minimal model, a search is not expected to finish, so it needs a depth limit. */
 const DEFAULT_DEPTH = 8;
-const TIMER = 'timer ';
+/** The budget of every timer that has no `timeouts.part/timer` of its own. */
+export const TIMEOUTS = 'timeouts';
 
 export function getLimits(
   { budgets, disabled, isMinimalModel }: ModelSummary,
@@ -27,42 +29,44 @@ export function getLimits(
 ): readonly Limit[] {
   const display = (timer: string) =>
     timer.replace(/[^/]+$/, (name) => formatTimerName(name, words));
-  const { '*': others = null, ...named } = budgets.timeouts;
+  const { '*': others = Infinity, ...named } = budgets.timeouts;
   const timers = Object.entries(named);
   const hasExceptions = timers.length > 0 || !disabled.every(isMessage);
-  const budget = (name: string, title: string, defaultValue: number | null): Limit => {
+  const budget = (name: string, title: string, defaultValue: number): Limit => {
     return {
       name,
       title,
       initial: defaultValue,
       min: 0,
       max: 99,
-      empty: name.startsWith(TIMER) ? 'any' : null,
+      empty: name.startsWith(TIMEOUTS) ? 'any' : null,
     };
   };
-  const [depth, empty] = isMinimalModel ? [null, 'any'] : [DEFAULT_DEPTH, null];
+  const [depth, empty] = isMinimalModel ? [Infinity, 'any'] : [DEFAULT_DEPTH, null];
   const memory = toMegabytes(DEFAULT_SEARCH_BYTES);
   return [
     ...timers.map(([timer, most]) =>
-      budget(TIMER + timer, `Max. timeouts (${display(timer)})`, most),
+      budget(`${TIMEOUTS}.${timer}`, `Max. timeouts (${display(timer)})`, most),
     ),
-    budget(`${TIMER}*`, hasExceptions ? 'Other timeouts' : 'Timeouts', others),
+    budget(TIMEOUTS, hasExceptions ? 'Other timeouts' : 'Timeouts', others),
     budget('crashes', 'Crashes', budgets.crashes),
     budget('losses', 'Losses', budgets.losses),
     budget('duplicates', 'Duplicates', budgets.duplicates),
+    budget('partitions', 'Partitions', budgets.partitions ?? 0),
     { name: 'depth', title: 'Depth in steps', initial: depth, min: 1, max: 9999, empty },
     { name: 'memory', title: 'Memory in MB', initial: memory, min: 1, max: 2048, empty: null },
   ];
 }
 
-/** @param typed each limit's value by name: an integer within its bounds, or '' */
-export function parseLimits(typed: ReadonlyMap<string, string>): SearchOptions {
-  const given = new Map(
-    [...typed].filter(([, text]) => text !== '').map(([name, text]) => [name, Number(text)]),
-  );
+/** @param limits each limit's value by name: an integer within its bounds, or Infinity */
+export function toSearchOptions(
+  limits: ReadonlyMap<string, number>,
+  symmetry: boolean,
+): SearchOptions {
+  const given = new Map([...limits].filter(([, value]) => value !== Infinity));
   const timeouts = [...given]
-    .filter(([name]) => name.startsWith(TIMER))
-    .map(([name, most]) => [name.slice(TIMER.length), most] as const);
+    .filter(([name]) => name.startsWith(TIMEOUTS))
+    .map(([name, most]) => [name.slice(TIMEOUTS.length + 1) || '*', most] as const);
   const depth = given.get('depth');
   return {
     budgets: {
@@ -70,9 +74,10 @@ export function parseLimits(typed: ReadonlyMap<string, string>): SearchOptions {
       crashes: given.get('crashes') ?? 0,
       losses: given.get('losses') ?? 0,
       duplicates: given.get('duplicates') ?? 0,
+      partitions: given.get('partitions') ?? 0,
     },
     mostBytes: (given.get('memory') ?? 0) * MEGABYTE || DEFAULT_SEARCH_BYTES,
     // Match the CLI, so that both count the same states.
-    ...(depth === undefined ? { symmetry: true, endsAtViolation: true } : { depth }),
+    ...(depth === undefined ? { symmetry, endsAtViolation: true } : { depth }),
   };
 }

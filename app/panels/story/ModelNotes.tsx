@@ -21,7 +21,7 @@ export function ModelNotes({ run }: { readonly run: OpenRun }) {
       <p>{describeSetting(lesson, variant)}</p>
       <p>One run proves little. The model checker tries every order of events.</p>
       <p className={styles['another']}>
-        <a href={link}>Model-check this variant</a>
+        <a href={`${link}&check.run=states`}>Model-check this variant</a>
       </p>
       <p className={styles['source']}>{`Source: ${lesson.source.document}`}</p>
     </>

@@ -85,6 +85,9 @@ const model = object<ModelSummary>({
   parameters: optional(recordOf(number)),
   disabled: texts,
   whenIdle: texts,
+  hasSymmetry: flag,
+  // A user's protocol has no published count.
+  published: () => undefined,
   hasScript: flag,
   observations: texts,
   doubts: recordOf(text),
@@ -139,6 +142,7 @@ export function updateOf({ for: kind, spec }: SearchRequest): Reader<SearchUpdat
     }),
     states: object<SearchUpdate<'states'>>({
       report: optional(searchReport),
+      expanded: optional(count),
       milliseconds: optional(number),
       violations: optional(listOf(counterexample, MAX_ITEMS)),
     }),

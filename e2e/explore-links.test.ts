@@ -1,0 +1,149 @@
+/** Explore's budgets and results are in the link, and survive Back without another search. */
+import { expect, type Locator, type Page } from '@playwright/test';
+import { findAxeViolations } from './axe.ts';
+import { runCli } from './node.ts';
+import { open, test, waitForIdle } from './page-actions.ts';
+
+/** Few seeds and a coarse curve, so that the page is soon idle. */
+const BRIEF = 'seeds.count=20&races.curve=3000';
+const BUGGY = `#/explore/models/two-phase?variant=forgets-a-vote&${BRIEF}`;
+/** Without a limit on timeouts, this search ends only at the memory limit. */
+const ENDLESS = `#/explore/models/election?${BRIEF}&check.timeouts.raft/electionTimeout=any`;
+
+test('budgets and results survive Back and a new tab', { tag: '@smoke' }, async ({ page }) => {
+  await open(page, BUGGY);
+  const entries = await page.evaluate(() => history.length);
+  await limit(page, 'Duplicates').fill('1');
+  await limit(page, 'Partitions').fill('1');
+  await limit(page, 'Memory in MB').pressSequentially('0');
+  await limit(page, 'Memory in MB').fill('64');
+  await checker(page).getByRole('button', { name: 'Run the model checker' }).click();
+  await expect(
+    checker(page)
+      .getByText(/1 duplicate, at most 1 partition/)
+      .last(),
+  ).toBeVisible();
+  await waitForIdle(page);
+  const [link, shown] = [page.url(), await readSections(page)];
+  expect(link).toMatch(/check.duplicates=1&check.partitions=1&check.memory=64&check.run=states$/);
+  expect(await page.evaluate(() => history.length)).toBe(entries);
+
+  await checker(page).getByRole('link', { name: 'Open as a run' }).click();
+  await expect(page.getByText('replayed exactly')).toBeVisible();
+  await waitForIdle(page);
+  const countWork = await watchWork(page);
+  await page.goBack();
+  await expect(limit(page, 'Memory in MB')).toHaveValue('64');
+  await waitForIdle(page);
+  expect(await readSections(page)).toEqual(shown);
+  expect(await countWork()).toBe(0);
+  expect(page.url()).toBe(link);
+
+  const tab = await openTab(page, link);
+  await expect(limit(tab, 'Partitions')).toHaveValue('1');
+  expect(await readSections(tab)).toEqual(shown);
+  await expect(checker(tab).getByRole('heading', { level: 3 })).toBeInViewport();
+});
+
+test('the link of a stopped search repeats it up to the same state', async ({ page }) => {
+  await page.goto(`./${ENDLESS}&check.run=states`);
+  await expect(checker(page).getByRole('heading', { name: /so far$/ })).toBeVisible();
+  await checker(page).getByRole('button', { name: 'Stop' }).click();
+  await waitForIdle(page);
+  expect(page.url()).toMatch(/check\.stop=\d+/);
+  const shown = await checker(page).innerText();
+  expect(shown).toMatch(/The search was stopped after [\d,]+ states/);
+  expect(await checker(await openTab(page, page.url())).innerText()).toBe(shown);
+});
+
+test('Back shows a search that the user left as stopped, and can restart it', async ({ page }) => {
+  await page.goto(`./${ENDLESS}&check.run=states`);
+  await expect(checker(page).getByRole('heading', { name: /so far$/ })).toBeVisible();
+  await page.getByRole('link', { name: 'Back to the run' }).click();
+  await waitForIdle(page);
+  await page.goBack();
+  await expect(checker(page).getByText(/^The search was stopped after/)).toBeVisible();
+  await expect(page).toHaveURL(/check\.stop=\d+/);
+  await checker(page).getByRole('button', { name: 'Run the model checker' }).click();
+  await expect(checker(page).getByRole('heading', { name: /so far$/ })).toBeVisible();
+  await expect(page).not.toHaveURL(/check\.stop/);
+});
+
+test('the searched variant, sampling and coverage are in the link', async ({ page }) => {
+  await open(page, `${BUGGY}&coverage.seeds=30`);
+  await expect(page.getByRole('heading', { name: /^30 runs/ })).toBeVisible();
+  await checker(page).getByRole('combobox').selectOption('as-published');
+  await waitForIdle(page);
+  await open(page, `${new URL(page.url()).hash}&check.run=seeds&check.stop=45`);
+  await expect(checker(page).getByRole('combobox')).toHaveValue('as-published');
+  const result = checker(page).getByRole('heading', { level: 3 });
+  await expect(result).toHaveText('Always held (sampled, 45 seeds)');
+  await waitForIdle(page);
+  const shown = await readSections(page);
+  await page.getByRole('link', { name: 'Back to the run' }).click();
+  await waitForIdle(page);
+  const countWork = await watchWork(page);
+  await page.goBack();
+  await expect(result).toBeVisible();
+  await waitForIdle(page);
+  expect(await readSections(page)).toEqual(shown);
+  expect(await countWork()).toBe(0);
+});
+
+test('a bad value gets a message, and starts no search', async ({ page }) => {
+  await open(page, `${BUGGY}&check.crashes=lots&check.losses=1&check.run=states`);
+  await expect(checker(page).getByRole('alert')).toContainText(
+    '“check.crashes” should be a whole number from 0 to 99, not “lots”.',
+  );
+  await expect(checker(page).getByRole('heading', { level: 3 })).toHaveCount(0);
+  await expect(limit(page, 'Losses')).toHaveValue('1');
+  await checker(page).getByRole('button', { name: 'Run the model checker' }).click();
+  await expect(checker(page).getByRole('heading', { level: 3 })).toHaveText(/^Violated in/);
+  await expect(checker(page).getByRole('alert')).toHaveCount(0);
+});
+
+test('a model names its published count, and the page reaches it', async ({ page }) => {
+  const reduced = await runCli<{ readonly states: number }>('explore', 'models/two-phase');
+  await open(page, `#/explore/models/two-phase?${BRIEF}&check.run=states`);
+  const result = checker(page).getByRole('heading', { level: 3 });
+  await expect(result).toHaveText(`Always holds (model-checked, ${reduced.states} states)`);
+  await expect(checker(page)).toContainText('is 288 states, without symmetry reduction');
+  await checker(page).getByRole('link', { name: 'Run the search that gives this count' }).click();
+  await expect(result).toHaveText('Always holds (model-checked, 288 states)');
+  await expect(checker(page).getByRole('checkbox', { name: 'Symmetry' })).not.toBeChecked();
+  expect(await findAxeViolations(page, 'section[aria-label="All states"]')).toEqual([]);
+});
+
+function checker(page: Page): Locator {
+  return page.getByRole('region', { name: 'All states' });
+}
+
+function limit(page: Page, name: string): Locator {
+  return checker(page).getByRole('spinbutton', { name });
+}
+
+function readSections(page: Page): Promise<string[]> {
+  return page.getByRole('main').getByRole('region').allInnerTexts();
+}
+
+async function openTab(page: Page, link: string): Promise<Page> {
+  const tab = await page.context().newPage();
+  await open(tab, new URL(link).hash);
+  return tab;
+}
+
+/** Returns a function that counts the requests for Explore's results that workers have received. */
+async function watchWork(page: Page): Promise<() => Promise<number>> {
+  const requests = await page.evaluateHandle(() => {
+    const types: string[] = [];
+    Worker.prototype.postMessage = new Proxy(Reflect.get(Worker.prototype, 'postMessage'), {
+      apply(post, worker, args: [{ type: string }]) {
+        types.push(args[0].type);
+        return Reflect.apply(post, worker, args);
+      },
+    });
+    return types;
+  });
+  const work = ['search', 'races', 'probability', 'samples', 'tally'];
+  return async () => (await requests.jsonValue()).filter((type) => work.includes(type)).length;
+}
