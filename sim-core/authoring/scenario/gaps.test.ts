@@ -88,6 +88,17 @@ describe('a fault that the search does not model', () => {
     expect(protocol.find(claim)).toMatchObject(notChecked(/the partition in line 7/));
   });
 
+  it('is searched with a budget of partitions', () => {
+    const options = { budgets: { partitions: 1 } };
+    const protocol = loadBody(greeting(`sim.network({ link: 'fifo' }); ${PARTITION}`));
+    const { verdicts } = protocol.replayCounterexample('prefix', protocol.find('prefix', options));
+    expect(verdicts.find(({ claim }) => claim === 'prefix')?.outcome).toBe('violated');
+    expect(protocol.find('short', options)).toMatchObject({
+      outcome: 'holds',
+      limit: expect.stringContaining('a partition occurs at most once'),
+    });
+  });
+
   it('does not matter where a delay has the same effect', () => {
     expect(loadBody(greeting(PARTITION)).find('short')).toEqual({
       claim: 'short',
