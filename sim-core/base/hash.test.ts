@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Hash64, hashText } from './hash.ts';
+import { Hash64, hashName, hashText } from './hash.ts';
 
 describe('the rolling hash', () => {
   it('is stable, because links contain digests', () => {
@@ -57,3 +57,11 @@ function digest(fill: (hash: Hash64) => void): string {
   fill(hash);
   return hash.digest();
 }
+
+it('gives a name the hash of its text, before and after the cache overflows', () => {
+  const many = Array.from({ length: 5000 }, (_, n) => `S${n}`);
+  const names = ['', '0', '__proto__', 'constructor', 'x'.repeat(200), ...many];
+  for (const list of [names.slice(0, 9), names, names]) {
+    expect(list.map(hashName)).toEqual(list.map((name) => hashText(name) | 0));
+  }
+});

@@ -59,3 +59,9 @@ function reverseFields(value: Json): Json {
   const fields = Object.entries(value).map(([key, field]) => [key, reverseFields(field)] as const);
   return Object.fromEntries(fields.toReversed());
 }
+
+it('quotes every string as JSON does', () => {
+  const units = [0, 0x1f, 0x20, 0x22, 0x5c, 0x7f, 0xe9, 0x2028, 0xd7ff, 0xd83d, 0xde00, 0xffff];
+  const texts = units.flatMap((a) => units.map((b) => `x${String.fromCharCode(a, b)}`));
+  expect(texts.map(canonical)).toEqual(texts.map((text) => JSON.stringify(text)));
+});

@@ -22,10 +22,10 @@ export type LooseJson =
 
 /** Returns the canonical text of a value. Throws on NaN and infinity. */
 export function canonical(value: LooseJson): string {
-  if (typeof value === 'string') return JSON.stringify(value);
+  if (typeof value === 'string') return quote(value);
   if (typeof value === 'number') {
     assert(Number.isFinite(value), 'data must contain finite numbers only');
-    return Object.is(value, -0) ? '0' : String(value);
+    return `${value}`; // Negative zero gives '0'.
   }
   if (value === null || value === undefined) return 'null';
   if (typeof value === 'boolean') return value ? 'true' : 'false';
@@ -37,6 +37,17 @@ export function toMultiset(items: readonly LooseJson[]): { readonly [text: strin
   const counts = new Map<string, number>();
   for (const text of items.map(canonical)) counts.set(text, (counts.get(text) ?? 0) + 1);
   return Object.fromEntries(counts);
+}
+
+/** Most strings are short and need no escapes, and a scan costs less than `JSON.stringify`. */
+function quote(text: string): string {
+  if (text.length > 32) return JSON.stringify(text);
+  for (let i = 0; i < text.length; i++) {
+    const unit = text.charCodeAt(i);
+    if (unit < 0x20 || unit === 0x22 || unit === 0x5c || unit >= 0xd800)
+      return JSON.stringify(text);
+  }
+  return `"${text}"`;
 }
 
 function canonicalList(list: readonly LooseJson[]): string {

@@ -26,3 +26,13 @@ export function parseAddress(to: Address): { readonly node: NodeId; readonly par
     ? { node: to, part: '' }
     : { node: to.slice(0, slash), part: to.slice(slash + 1) };
 }
+
+/**
+ * A map for hot lookups by a few recurring names. V8 compares the keys of an object by address, and
+ * those of a `Map` by content. The table has no prototype, so any name is safe. Do not iterate it.
+ */
+export type NameTable<T> = Record<string, T | undefined>;
+
+export function createNameTable<T>(): NameTable<T> {
+  return Object.create(null) as NameTable<T>;
+}

@@ -7,12 +7,12 @@
  * Dror and Shaw, "Parallel Random Numbers: As Easy as 1, 2, 3", SC 2011).
  */
 import type { Choices } from './choices.ts';
-import { hashText } from './hash.ts';
+import { hashName } from './hash.ts';
 
-const M0 = 0xd2511f53;
-const M1 = 0xcd9e8d57;
-const W0 = 0x9e3779b9;
-const W1 = 0xbb67ae85;
+const M0 = 0xd2511f53 | 0;
+const M1 = 0xcd9e8d57 | 0;
+const W0 = 0x9e3779b9 | 0;
+const W1 = 0xbb67ae85 | 0;
 const ROUNDS = 10;
 
 /** Seeds are integers from 0 to this value. */
@@ -20,29 +20,23 @@ export const MAX_SEED = 0xffffffff;
 
 /** Creates the RNG for a seed. */
 export function keyedRng(seed: number): Choices {
-  const hashes = new Map<string, number>();
-  const cachedHash = (text: string): number => {
-    const cached = hashes.get(text);
-    if (cached !== undefined) return cached;
-    const hash = hashText(text);
-    hashes.set(text, hash);
-    return hash;
-  };
   return {
-    u32(domain, key, counter) {
-      const second = cachedHash(key);
-      return philox(cachedHash(domain), second, key.length, counter >>> 0, seed >>> 0, PROJECT_KEY);
-    },
+    u32: (domain, key, counter) =>
+      philox(hashName(domain), hashName(key), key.length, counter | 0, seed | 0, PROJECT_KEY) >>> 0,
   };
 }
 
 /** The constant half of the key, which makes our draws differ from other users of Philox. */
 const PROJECT_KEY = 0x11c0;
 
-/** Returns the first 32 bits of a Philox4x32-10 block. Arguments are unsigned 32-bit integers. */
+/** Returns the first word of a Philox4x32-10 block. It is signed, so that V8 does not box it. */
 function philox(c0: number, c1: number, c2: number, c3: number, k0: number, k1: number): number {
-  let [a, b, c, d] = [c0 | 0, c1 | 0, c2 | 0, c3 | 0];
-  let [first, second] = [k0 | 0, k1 | 0];
+  let a = c0 | 0;
+  let b = c1 | 0;
+  let c = c2 | 0;
+  let d = c3 | 0;
+  let first = k0 | 0;
+  let second = k1 | 0;
   for (let round = 0; round < ROUNDS; round++) {
     const high0 = multiplyHigh32(M0, a);
     const high1 = multiplyHigh32(M1, c);
@@ -57,7 +51,7 @@ function philox(c0: number, c1: number, c2: number, c3: number, k0: number, k1: 
   words[1] = b;
   words[2] = c;
   words[3] = d;
-  return a >>> 0;
+  return a;
 }
 
 /** Words 1 to 3 of the last block. The array is reused so that a draw does not allocate. */
@@ -81,7 +75,7 @@ type Block = readonly [number, number, number, number];
 
 /** @internal Returns a whole block, for comparison with the published test vectors. */
 export function philoxBlock(counter: Block, key: readonly [number, number]): Block {
-  const first = philox(...counter, ...key);
+  const first = philox(...counter, ...key) >>> 0;
   const [, second = 0, third = 0, fourth = 0] = words;
   return [first, second, third, fourth];
 }

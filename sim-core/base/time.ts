@@ -20,7 +20,7 @@ export function at(micros: Micros): Instant {
     Number.isSafeInteger(micros) && micros >= 0,
     'an instant must be a whole number of microseconds',
   );
-  return micros as Instant;
+  return unbox(micros) as Instant;
 }
 
 export function later(from: Instant, by: Micros): Instant {
@@ -31,7 +31,15 @@ export function later(from: Instant, by: Micros): Instant {
 export function ms(millis: number): Micros {
   const micros = millis * 1000;
   assert(Number.isSafeInteger(micros), 'a duration must be a whole number of microseconds');
-  return micros;
+  return unbox(micros);
+}
+
+/**
+ * Returns the same integer. V8 boxes a result such as 0.5 * 1000, and then boxes every field that
+ * has ever held one. Rounding removes the box.
+ */
+function unbox(integer: number): number {
+  return Math.floor(integer);
 }
 
 export function seconds(count: number): Micros {

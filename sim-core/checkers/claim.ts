@@ -9,7 +9,8 @@
  * reports them. A claim that needs knowledge of one protocol lives with that protocol.
  */
 import type { Json } from '../base/json.ts';
-import type { SystemView, TraceEvent } from '../trace/event.ts';
+import type { Instant } from '../base/time.ts';
+import type { Recorder, RecorderNeeds, SystemView, TraceEvent } from '../trace/event.ts';
 import type { Evidence } from './evidence.ts';
 import type { ClaimMemory, NEEDS_TIME } from './memory.ts';
 import type { Predicate } from './predicate.ts';
@@ -64,7 +65,11 @@ interface ConflictRule {
   readonly when: Judgement['outcome'];
 }
 
-export interface Monitor {
+/**
+ * A monitor may declare `eventKinds`, and a run then skips the other events. They must not affect
+ * the verdict, its sentence or its witness.
+ */
+export interface Monitor extends RecorderNeeds {
   see(event: TraceEvent): void;
   /** For a claim about states. Called when this event may have changed the system. */
   seeSystem?(event: number, system: SystemView): void;
@@ -82,6 +87,8 @@ export interface RunEnd {
   readonly events: number;
   /** True if the run stopped at one of its bounds, so a longer run might have had more events. */
   readonly cut: boolean;
+  /** Time of the last event. It is given whenever a monitor may not have received that event. */
+  readonly lastEventAt?: Instant;
 }
 
 export interface Judgement {
@@ -117,6 +124,8 @@ export interface Monitors {
     readonly event: Monitors['see'];
     readonly changed?: (event: number, system: SystemView) => void;
   };
+  /** Like `recorder`, but with one recorder per claim, which needs only that claim's events. */
+  listRecorders(): Recorder[];
   verdicts(run: RunEnd): Verdict[];
 }
 
@@ -132,6 +141,7 @@ export function createMonitors(claims: readonly Claim[]): Monitors {
   return {
     see,
     recorder: { event: see, ...(monitors.some(({ monitor }) => monitor.seeSystem) && { changed }) },
+    listRecorders: () => monitors.map(({ monitor }) => toRecorder(monitor)),
     verdicts(run: RunEnd): Verdict[] {
       return monitors.map(({ claim, monitor }) => {
         const { name, kind } = claim;
@@ -139,6 +149,12 @@ export function createMonitors(claims: readonly Claim[]): Monitors {
       });
     },
   };
+}
+
+function toRecorder(monitor: Monitor): Recorder {
+  const { eventKinds, ignoresPayloadText } = monitor;
+  const changed = monitor.seeSystem?.bind(monitor);
+  return { eventKinds, ignoresPayloadText, event: (event) => monitor.see(event), changed };
 }
 
 /** Returns the worst conflict outcome that the verdicts indicate, or null if there is none. */

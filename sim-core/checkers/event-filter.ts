@@ -10,6 +10,8 @@ export function withEventFilter(claim: Claim, matches: (event: TraceEvent) => bo
   const filtered = (monitor: Monitor): Monitor => {
     const state = findStateMethod(monitor);
     return {
+      eventKinds: monitor.eventKinds,
+      ignoresPayloadText: monitor.ignoresPayloadText,
       see(event) {
         if (matches(event)) monitor.see(event);
       },

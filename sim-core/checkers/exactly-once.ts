@@ -14,7 +14,13 @@ import {
   type RunEnd,
 } from './claim.ts';
 import { createRequestMemory, type ForbiddenOutcomes } from './exactly-once-memory.ts';
-import { RequestLedger, type Execution, type RequestCopy, type RequestRecord } from './requests.ts';
+import {
+  LEDGER_NEEDS,
+  RequestLedger,
+  type Execution,
+  type RequestCopy,
+  type RequestRecord,
+} from './requests.ts';
 import { toWitness } from './stated.ts';
 
 /**
@@ -81,6 +87,7 @@ function requestClaim(
       const requests = new RequestLedger();
       let violation: Judgement | null = null;
       return {
+        ...LEDGER_NEEDS,
         see(event) {
           const record = requests.see(event);
           if (record && onEvent) violation ??= onEvent(record, event);

@@ -1,6 +1,11 @@
 /** History claims. The monitor records the operations during the run and checks them at the end. */
 import type { Claim, ClaimInfo, Judgement } from './claim.ts';
-import { createHistoryRecorder, type ComparisonScope, type HistoryOperation } from './history.ts';
+import {
+  createHistoryRecorder,
+  HISTORY_EVENTS,
+  type ComparisonScope,
+  type HistoryOperation,
+} from './history.ts';
 import type { ClaimMemory } from './memory.ts';
 
 /**
@@ -20,6 +25,7 @@ export function historyClaim(
     monitor() {
       const history = createHistoryRecorder();
       return {
+        eventKinds: HISTORY_EVENTS,
         see: (event) => void history.see(event),
         state: () => history.fullState(scope),
         verdict: () => check(history.operations),

@@ -66,6 +66,7 @@ export function createHistoryRecorder(): HistoryRecorder {
         if (requested && requested.point < 0) requested.point = event.index;
         return null;
       }
+      if (event.kind !== 'begin' && event.kind !== 'end') return null;
       const id = `${event.node} ${event.n}`;
       if (event.kind === 'begin') {
         const operation = begun(event);
@@ -115,6 +116,9 @@ function findIndexInNode(
 
 /** Facts with which a store reports that it executed a request. */
 export const POINT_FACTS = ['executed', 'committed', 'read'] as const;
+
+/** The events that a history recorder needs. */
+export const HISTORY_EVENTS = ['begin', 'end', ...POINT_FACTS] as const;
 
 const POINTS: ReadonlySet<string> = new Set(POINT_FACTS);
 

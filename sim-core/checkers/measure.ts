@@ -4,7 +4,7 @@
  */
 import { count } from '../base/format.ts';
 import { formatTime } from '../base/time.ts';
-import type { TraceEvent } from '../trace/event.ts';
+import type { EventKinds, Recorder, RecorderNeeds, TraceEvent } from '../trace/event.ts';
 
 export interface MeasureInfo {
   /** A short hyphenated id, such as `messages-sent`. */
@@ -22,7 +22,8 @@ export interface Measure extends MeasureInfo {
   gauge(): Gauge;
 }
 
-interface Gauge {
+/** A gauge may say which events it needs, as a recorder does. The others must not affect it. */
+interface Gauge extends RecorderNeeds {
   see(event: TraceEvent): void;
   /** Called once, at the end of the run. Returns null if there was nothing to measure. */
   value(): number | null;
@@ -40,6 +41,12 @@ export function createGauges(measures: readonly Measure[]) {
     see(event: TraceEvent): void {
       for (const { gauge } of gauges) gauge.see(event);
     },
+    /** Returns an alternative to `see`: one recorder per gauge, which needs only its events. */
+    listRecorders: (): Recorder[] =>
+      gauges.map(({ gauge }) => {
+        const { eventKinds, ignoresPayloadText } = gauge;
+        return { eventKinds, ignoresPayloadText, event: (event) => gauge.see(event) };
+      }),
     measured: (): readonly Measurement[] =>
       gauges.map(({ words, gauge }) => ({ ...words, value: gauge.value() })),
   };
@@ -57,16 +64,28 @@ export function formatMeasurement({
 
 /** Disables a measure for a variant that is not comparable. @param why a two-word reason */
 export function notApplicable(measure: Measure, why: string): Measure {
-  return { ...measure, otherwise: why, gauge: () => ({ see: () => undefined, value: () => null }) };
+  return {
+    ...measure,
+    otherwise: why,
+    gauge: () => ({ eventKinds: [], see: () => undefined, value: () => null }),
+  };
 }
 
-/** Counts the matching events. */
-export function eventCount(info: MeasureInfo, matches: (event: TraceEvent) => boolean): Measure {
+/**
+ * Counts the matching events.
+ * @param eventKinds the events that the predicate can match
+ */
+export function eventCount(
+  info: MeasureInfo,
+  matches: (event: TraceEvent) => boolean,
+  eventKinds?: EventKinds,
+): Measure {
   return {
     ...info,
     gauge() {
       let times = 0;
       return {
+        eventKinds,
         see(event) {
           if (matches(event)) times++;
         },
@@ -76,11 +95,15 @@ export function eventCount(info: MeasureInfo, matches: (event: TraceEvent) => bo
   };
 }
 
-/** Measures from the first `begins` event to the last `ends` event, in microseconds. */
+/**
+ * Measures from the first `begins` event to the last `ends` event, in microseconds.
+ * @param eventKinds the events that the two predicates can match
+ */
 export function timeBetween(
   info: Omit<MeasureInfo, 'unit'>,
   begins: (event: TraceEvent) => boolean,
   ends: (event: TraceEvent) => boolean,
+  eventKinds?: EventKinds,
 ): Measure {
   return {
     ...info,
@@ -88,6 +111,7 @@ export function timeBetween(
     gauge() {
       let [first, last] = [-1, -1];
       return {
+        eventKinds,
         see(event) {
           if (first < 0 && begins(event)) first = event.at;
           if (first >= 0 && ends(event)) last = event.at;
@@ -110,6 +134,7 @@ export function longestWait(
       const begun = new Map<string, number>();
       let longest: number | null = null;
       return {
+        eventKinds: ['begin', 'end'],
         see(event) {
           if (!matches(event)) return;
           const operation = `${event.node}#${event.n}`;

@@ -6,8 +6,10 @@ import { stateUntilDecided, type MonitorState } from './monitor-state.ts';
 import type { ClaimMemory } from './memory.ts';
 
 export interface Observer<Result> {
-  /** The event kinds that the observer needs. It ignores all others. */
+  /** The event kinds that can affect the outcome. The model checker omits all others. */
   readonly eventKinds: ClaimMemory['eventKinds'];
+  /** True if other events affect no sentence, witness or count either, so any run may omit them. */
+  readonly ignoresOtherEvents?: boolean;
   /** Returns everything from past events that can affect later results. */
   state(): MonitorState;
   readonly see: (event: TraceEvent) => Result;
@@ -20,8 +22,9 @@ export type ObserverFactory<Result> = () => Observer<Result> | ((event: TraceEve
 export function statelessObserver<Result>(
   eventKinds: ClaimMemory['eventKinds'],
   see: (event: TraceEvent) => Result,
+  { ignoresOtherEvents = false } = {},
 ): () => Observer<Result> {
-  return () => ({ eventKinds, state: () => null, see });
+  return () => ({ eventKinds, ignoresOtherEvents, state: () => null, see });
 }
 
 /** Returns the memory of a claim that uses this observer. */
@@ -37,11 +40,13 @@ export function getObserverMemory(createObserver: ObserverFactory<unknown>): Pic
 export function startObserver<Result>(
   createObserver: ObserverFactory<Result>,
   getJudgement: () => Judgement | null,
-): Pick<Observer<Result>, 'see'> & Pick<Monitor, 'state'> {
+): Pick<Observer<Result>, 'see'> & Pick<Monitor, 'state' | 'eventKinds'> {
   const observer = createObserver();
   if (typeof observer === 'function') return { see: observer };
   // An outside family may omit `state()`. The model checker then keeps the list of events.
   const readState = findStateMethod(observer);
-  if (!readState) return { see: observer.see };
-  return { see: observer.see, state: () => stateUntilDecided(getJudgement(), readState()) };
+  const { see, ignoresOtherEvents } = observer;
+  const eventKinds = ignoresOtherEvents ? getEventKinds(observer) : undefined;
+  if (!readState) return { eventKinds, see };
+  return { eventKinds, see, state: () => stateUntilDecided(getJudgement(), readState()) };
 }

@@ -12,8 +12,8 @@
  */
 import type { NodeId } from '../base/names.ts';
 import type { Instant } from '../base/time.ts';
-import type { TraceEvent } from '../trace/event.ts';
-import { createHistoryRecorder, type HistoryOperation } from './history.ts';
+import type { RecorderNeeds, TraceEvent } from '../trace/event.ts';
+import { createHistoryRecorder, HISTORY_EVENTS, type HistoryOperation } from './history.ts';
 import { readFact } from './stated.ts';
 
 export interface RequestRecord {
@@ -64,6 +64,23 @@ interface Crash {
   /** Number of crashes, including this one. */
   readonly lives: number;
 }
+
+/** The kinds of events through which a message is followed within a node. */
+const FOLLOWED_KINDS = ['take', 'step', 'call', 'open', 'deliver'] as const;
+
+/** The needs of a monitor that reads events only through a ledger. */
+export const LEDGER_NEEDS: RecorderNeeds = {
+  eventKinds: [
+    ...HISTORY_EVENTS,
+    ...FOLLOWED_KINDS,
+    'send',
+    'duplicate',
+    'lose',
+    'crash',
+    'recalled',
+  ],
+  ignoresPayloadText: true,
+};
 
 export class RequestLedger {
   private readonly records = new Map<string, RequestRecord>();
@@ -188,7 +205,7 @@ export class RequestLedger {
   }
 }
 
-const FOLLOWS: ReadonlySet<string> = new Set(['take', 'step', 'call', 'open', 'deliver']);
+const FOLLOWS: ReadonlySet<string> = new Set(FOLLOWED_KINDS);
 
 function setClient(record: RequestRecord, client: NodeId, event: number): void {
   if (record.asked >= 0) return;

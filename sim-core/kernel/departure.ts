@@ -1,5 +1,4 @@
 /** Message departure: numbers a message, records its send, and schedules its arrival. */
-import { canonical } from '../base/json.ts';
 import { later, type Instant } from '../base/time.ts';
 import { utf8Length } from '../base/utf8.ts';
 import { drawOffset, drawTravelTime, transmissionTime } from '../network/delivery-outcome.ts';
@@ -9,14 +8,17 @@ import { appendFlight, getTypeCounter, type Flight, type LinkState } from './lin
 import type { AddressedMessage } from './run-effects.ts';
 import type { PartState, World } from './world.ts';
 
+/** Numbers a message, and counts its payload towards the run's bound. */
 export function newFlight(
   world: World,
   link: LinkState,
   part: PartState,
   { to, type, payload, request, replyTo, reply }: AddressedMessage,
 ): Flight {
-  const kind = getTypeCounter(link, type);
-  const needsText = world.recorder !== null && !world.spec.skipPayloadText;
+  const kind = getTypeCounter(world, link, type);
+  kind.summary.update(payload);
+  world.bytes += kind.summary.bytes;
+  const needsText = world.needsPayloadText || link.behaviour.bytesPerSecond !== null;
   return {
     happens: 'deliver',
     link,
@@ -30,7 +32,7 @@ export function newFlight(
     copy: 0,
     request,
     payload,
-    text: needsText || link.behaviour.bytesPerSecond !== null ? canonical(payload) : '',
+    text: needsText ? kind.summary.getText(payload) : '',
     sent: -1,
     seq: link.sent++,
     rngKey: kind.key,

@@ -43,7 +43,7 @@ export function persist(
 ): boolean {
   const { node, part } = stepContext;
   const { low, high } = node.sync;
-  const persistEvent = world.recorder
+  const persistEvent = world.needs.persist
     ? record(world, draftForStep(world, stepContext, 'persist', ''))
     : countEvent(world);
   if (high === 0) {

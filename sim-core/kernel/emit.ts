@@ -1,14 +1,37 @@
 /**
  * Event recording. An event is drafted with every field so that all events share one object shape.
  * It is then filled in and passed to the recorder, which feeds the fingerprint, the claim monitors
- * and, if requested, the trace. Without a recorder, hot paths count events (`countEvent`) instead
- * of building them. The run is the same either way.
+ * and, if requested, the trace. If no recorder needs an event, hot paths count it (`countEvent`)
+ * instead of building it. The run is the same either way.
  */
 import { canonical, type Json } from '../base/json.ts';
 import type { EventKind, TraceEvent } from './event.ts';
+import { needsEvents, type Recorder } from './recorder.ts';
 import type { OpenOperation, PartState, StepContext, World } from './world.ts';
 
 export type DraftEvent = { -readonly [Field in keyof TraceEvent]: TraceEvent[Field] };
+
+/** Says which of the frequent events a run has to build. */
+export type NeededEvents = { readonly [Kind in FrequentKind]: boolean };
+
+type FrequentKind = Extract<
+  EventKind,
+  'step' | 'call' | 'send' | 'deliver' | 'lose' | 'persist' | `timer${string}`
+>;
+
+export function findNeededEvents(recorder: Recorder | null): NeededEvents {
+  return {
+    step: needsEvents(recorder, 'step'),
+    call: needsEvents(recorder, 'call'),
+    send: needsEvents(recorder, 'send'),
+    deliver: needsEvents(recorder, 'deliver'),
+    lose: needsEvents(recorder, 'lose'),
+    timerSet: needsEvents(recorder, 'timerSet'),
+    timerFired: needsEvents(recorder, 'timerFired'),
+    timerCancelled: needsEvents(recorder, 'timerCancelled'),
+    persist: needsEvents(recorder, 'persist'),
+  };
+}
 
 /**
  * Creates an event at the current time with empty fields. It is not counted until it is recorded.
@@ -68,13 +91,14 @@ export function setData(event: DraftEvent, data: Json): DraftEvent {
 
 /** Records a draft and returns its index. */
 export function record(world: World, event: DraftEvent, entered?: readonly string[]): number {
-  world.events++;
+  countEvent(world);
   world.recorder?.event(event, entered);
   return event.index;
 }
 
 /** Counts an event without recording it, and returns its index. */
 export function countEvent(world: World): number {
+  world.lastEventAt = world.now;
   return world.events++;
 }
 

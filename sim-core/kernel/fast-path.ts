@@ -13,11 +13,16 @@
  */
 import type { AnyStateMachine, AnyStateNode } from 'xstate';
 import { EFFECT_ACTIONS, getHandlerRule, type HandlerRule } from './machine.ts';
-import type { Effect } from './effects.ts';
+import type { Effect, Payload } from './effects.ts';
+import type { PartInput } from './part.ts';
 import type { MachineState, Input, StepResult } from './stepper.ts';
 
-/** Returns the step's result, or null (with no side effects) if XState must take the step. */
-export type FastPath = (state: MachineState, input: Input) => StepResult | null;
+/** Each method returns its result, or null (with no side effects) if XState must take the step. */
+export interface FastPath {
+  /** @param model any snapshot of the machine, from which XState's own fields are copied */
+  start(model: MachineState, input: PartInput): StepResult | null;
+  step(state: MachineState, input: Input): StepResult | null;
+}
 
 /** Converts an XState action to an effect. */
 type Translate = (action: { readonly type: string; readonly params: unknown }) => Effect | null;
@@ -38,12 +43,15 @@ interface FlatTransition {
   readonly enters: string | null;
 }
 
-/** An assignment, a handler, an effect with computed parameters, or a constant effect. */
+/**
+ * An assignment, a handler, an effect with computed parameters, or a constant effect. All four have
+ * the same fields, so that V8 sees one object shape.
+ */
 type FlatAction =
-  | { readonly assign: Rule<object> }
-  | { readonly handler: HandlerRule }
-  | { readonly type: string; readonly params: Rule<unknown> | null }
-  | { readonly effect: Effect };
+  | { readonly kind: 'assign'; readonly type: ''; readonly body: Rule<object> }
+  | { readonly kind: 'handle'; readonly type: ''; readonly body: HandlerRule }
+  | { readonly kind: 'compute'; readonly type: string; readonly body: Rule<unknown> | null }
+  | { readonly kind: 'constant'; readonly type: ''; readonly body: Effect };
 
 interface FlatState {
   readonly transitions: ReadonlyMap<string, readonly FlatTransition[]>;
@@ -75,18 +83,38 @@ export function compileFastPath(machine: AnyStateMachine, translate: Translate):
     states.map((state) => [state.key, compileState(state, root, compileActions)]),
   );
   const rootLeaf = states.length === 0 ? compileState(root, root, compileActions) : null;
+  const initial = rootLeaf ?? leaves.get(root.initial.target[0]?.key ?? '');
+  const rootEntry = compileActions(rootLeaf ? [] : [...root.entry, ...root.initial.actions]);
   const flatMachine = { leaves, translate };
-  return (state, input) => {
-    const leaf = rootLeaf ?? leaves.get(state.value as string);
-    if (leaf === undefined) return null;
-    try {
-      return new FastStep(flatMachine, leaf, state, input).step();
-    } catch {
-      // The rule may need `self` or `spawn`, which only XState passes. A real error is thrown again
-      // under XState.
-      return null;
-    }
+  // If a rule throws, it may need `self` or `spawn`, which only XState passes. A real error is
+  // thrown again under XState.
+  return {
+    start(model, input) {
+      if (initial === undefined || model.status !== 'active') return null;
+      try {
+        const fields = rootLeaf ? model : initial.snapshotFields;
+        const state = nextSnapshot(model, fields, createContext(machine, input));
+        // XState's first event has the part's input, which is not JSON in the type system.
+        const event = { type: 'xstate.init', input } as unknown as Input;
+        return new FastStep(flatMachine, initial, state, event).start(rootEntry);
+      } catch {
+        return null;
+      }
+    },
+    step(state, input) {
+      const leaf = rootLeaf ?? leaves.get(state.value as string);
+      if (leaf === undefined) return null;
+      try {
+        return new FastStep(flatMachine, leaf, state, input).step();
+      } catch {
+        return null;
+      }
+    },
   };
+}
+
+function createContext({ config: { context } }: AnyStateMachine, input: PartInput): object {
+  return typeof context === 'function' ? { ...context({ input }) } : (context ?? {});
 }
 
 interface FlatMachine {
@@ -138,13 +166,21 @@ class FastStep {
     this.args = { context: state.context, event: input };
   }
 
+  /** Enters the root and then the initial state. */
+  start(rootEntry: readonly FlatAction[] | null): StepResult | null {
+    const { leaf, args } = this;
+    return this.act(rootEntry) && this.act(leaf.entry) ? this.settle(leaf, args) : null;
+  }
+
   step(): StepResult | null {
-    const { leaf: before, args: initialArgs, input, state, effects } = this;
-    const first = selectTransition(
-      before.transitions.get(input.type) ?? before.wildcard,
-      initialArgs,
-    );
-    if (first !== null && !this.take(first)) return null;
+    const { leaf, args, input } = this;
+    const first = selectTransition(leaf.transitions.get(input.type) ?? leaf.wildcard, args);
+    return first === null || this.take(first) ? this.settle(leaf, args) : null;
+  }
+
+  /** Takes the eventless transitions, and returns the result. */
+  private settle(before: FlatState, initialArgs: Args): StepResult | null {
+    const { state, effects } = this;
     for (;;) {
       const next = selectTransition(this.leaf.always, this.args);
       if (next === null) break;
@@ -175,25 +211,40 @@ class FastStep {
   private act(flatActions: readonly FlatAction[] | null): boolean {
     if (flatActions === null) return false;
     for (const act of flatActions) {
-      if ('assign' in act) {
-        const context = { ...this.args.context, ...act.assign(this.args) };
-        this.args = { context, event: this.input };
-      } else if ('handler' in act) {
-        // The rule was attached to this machine, so it accepts the machine's context and inputs.
-        const { changes, effects } = act.handler(this.args.context as never, this.input as never);
-        if (changes)
-          this.args = { context: { ...this.args.context, ...changes }, event: this.input };
-        for (const effect of effects) this.effects.push(effect);
-      } else if ('effect' in act) {
-        this.effects.push(act.effect);
-      } else {
-        const params = act.params === null ? undefined : act.params(this.args);
+      if (act.kind === 'compute') {
+        const params = act.body === null ? undefined : act.body(this.args);
         const effect = this.flatMachine.translate({ type: act.type, params });
         if (effect) this.effects.push(effect);
+      } else if (act.kind === 'assign') {
+        this.assign(act.body(this.args));
+      } else if (act.kind === 'handle') {
+        // The rule was attached to this machine, so it accepts the machine's context and inputs.
+        const { changes, effects } = act.body(this.args.context as never, this.input as never);
+        if (changes) this.assign(changes);
+        for (const effect of effects) this.effects.push(effect);
+      } else {
+        this.effects.push(act.body);
       }
     }
     return true;
   }
+
+  /** Copying a context is the most expensive part of a step, so an unchanged one is shared. */
+  private assign(changes: object): void {
+    const before = this.args.context;
+    const context = hasChange(before, changes) ? { ...before, ...changes } : before;
+    this.args = { context, event: this.input };
+  }
+}
+
+function hasChange(context: object, changes: object): boolean {
+  // Contexts are plain data with string keys.
+  const [before, after] = [context, changes] as [Payload, Payload];
+  for (const field in after) {
+    const value = after[field];
+    if (value === undefined || !Object.is(value, before[field])) return true;
+  }
+  return false;
 }
 
 /** Returns the first enabled transition. */
@@ -269,7 +320,7 @@ function compileAction(
   translate: Translate,
 ): FlatAction | null {
   const handler = getHandlerRule(action);
-  if (handler) return { handler };
+  if (handler) return { kind: 'handle', type: '', body: handler };
   const { actions, delays } = machine.implementations;
   const { type, assignment, params, event, id, delay, sendId } = action as {
     readonly type?: string;
@@ -281,7 +332,8 @@ function compileAction(
     readonly sendId?: unknown;
   };
   if (type === 'xstate.assign') {
-    return typeof assignment === 'function' ? { assign: assignment as Rule<object> } : null;
+    if (typeof assignment !== 'function') return null;
+    return { kind: 'assign', type: '', body: assignment as Rule<object> };
   }
   // The entry and exit actions that XState generates for `after`.
   if (type === 'xstate.raise' && isAfterId(id) && typeof event === 'object') {
@@ -295,8 +347,10 @@ function compileAction(
   if (!isEffect || type === undefined || typeof action !== 'object') return null;
   // `setup` or `provide` has bound the effect's name to one of XState's own actions.
   if ('resolve' in (actions[type] ?? {})) return null;
-  if (params === undefined) return { type, params: null };
-  return typeof params === 'function' ? { type, params: params as Rule<unknown> } : null;
+  if (params === undefined) return { kind: 'compute', type, body: null };
+  return typeof params === 'function'
+    ? { kind: 'compute', type, body: params as Rule<unknown> }
+    : null;
 }
 
 function isAfterId(id: unknown): boolean {
@@ -304,7 +358,7 @@ function isAfterId(id: unknown): boolean {
 }
 
 function constantAction(effect: Effect | null): FlatAction | null {
-  return effect && { effect };
+  return effect && { kind: 'constant', type: '', body: effect };
 }
 
 function allOrNull(flatActions: readonly (FlatAction | null)[]): readonly FlatAction[] | null {

@@ -9,12 +9,13 @@ import type { NodeId } from '../base/names.ts';
 import { later, START, type Instant, type Micros } from '../base/time.ts';
 import { THAT_NODE, THAT_PEER, type Fault } from '../network/faults.ts';
 import type { Rule } from '../network/rules.ts';
-import type { TraceEvent } from './event.ts';
-import type { TimedIntervention } from './perform.ts';
+import type { EventKind, TraceEvent } from './event.ts';
+import type { QueueEntry } from './event-queue.ts';
+import type { PendingAction, TimedIntervention } from './perform.ts';
 import type { Intervention } from './interventions.ts';
 import { ACTION_CLASS } from './scheduler.ts';
-import { isNextMatch, countRequiredMatches } from './pattern.ts';
-import type { Recorder } from './recorder.ts';
+import { isNextMatch, countRequiredMatches, listPatternKinds } from './pattern.ts';
+import { needsPayloadText, uniteEventKinds, type Recorder } from './recorder.ts';
 import type { CrashAfter, ScriptedFault, TimedFault, TriggeredFault } from './script.ts';
 import type { World, WorldSpec } from './world.ts';
 
@@ -31,7 +32,7 @@ export interface FaultSchedule {
   readonly acted: Set<Intervention>;
   /** Number of draws so far for each kind of random fault. */
   readonly drawn: Map<string, number>;
-  /** Wraps a recorder so that the triggers also see every event. */
+  /** Wraps a recorder so that the triggers also see the events that they need. */
   wrapRecorder(recorder: Recorder | null): Recorder | null;
 }
 
@@ -41,6 +42,8 @@ interface Origin {
 
 interface Trigger extends Origin {
   readonly script: TriggeredFault;
+  /** The kinds of events that its pattern can match. */
+  readonly kinds: readonly EventKind[];
   /** Pattern matches since the trigger last fired. */
   counted: number;
   /** Number of times that it may still fire. */
@@ -111,6 +114,7 @@ function newTrigger(script: TriggeredFault, by: Intervention | null): Trigger {
   return {
     script,
     by,
+    kinds: listPatternKinds(script.when),
     counted: 0,
     remaining: script.times ?? 1,
     signature,
@@ -125,19 +129,25 @@ function withTriggers(
   triggers: readonly Trigger[],
   due: FaultSchedule['due'],
 ): Recorder {
+  const patterns = triggers.map(({ kinds }) => ({ eventKinds: kinds }));
   return {
-    ...recorder,
+    eventKinds: uniteEventKinds(recorder ? [recorder, ...patterns] : patterns),
+    ignoresPayloadText: !needsPayloadText(recorder),
     event(event, entered) {
       recorder?.event(event, entered);
       for (const trigger of triggers) {
+        if (trigger.remaining <= 0 || !trigger.kinds.includes(event.kind)) continue;
         const { when } = trigger.script;
-        if (trigger.remaining <= 0 || !isNextMatch(when, trigger.counted, event, entered)) continue;
+        if (!isNextMatch(when, trigger.counted, event, entered)) continue;
         if (++trigger.counted < countRequiredMatches(when)) continue;
         trigger.remaining--;
         trigger.counted = 0;
         due.push({ trigger, event });
       }
     },
+    draw: recorder?.draw,
+    settled: recorder?.settled,
+    changed: recorder?.changed,
   };
 }
 
@@ -153,23 +163,28 @@ export function scheduleScript(world: World): void {
       intervention,
       name: `intervention ${n}`,
     };
-    world.queue.add({
-      ...FAULT_ENTRY,
-      at: later(START, intervention.at),
-      seq: timed.length + n,
-      action,
-    });
+    enqueue(world, action, { at: later(START, intervention.at), seq: timed.length + n, name: '' });
   });
 }
 
-const FAULT_ENTRY = {
-  class: ACTION_CLASS.fault,
-  target: 0,
-  source: 0,
-  copy: 0,
-  name: '',
-  cancelled: false,
-};
+/** Lists the fields in the same order as other entries, so that the queue sees one object shape. */
+function enqueue(
+  world: World,
+  action: PendingAction,
+  { at, seq, name }: Pick<QueueEntry<PendingAction>, 'at' | 'seq' | 'name'>,
+): void {
+  world.queue.add({
+    at,
+    class: ACTION_CLASS.fault,
+    target: 0,
+    source: 0,
+    seq,
+    copy: 0,
+    name,
+    action,
+    cancelled: false,
+  });
+}
 
 /** Schedules the faults that the last step triggered. */
 export function scheduleTriggered(world: World): void {
@@ -193,14 +208,7 @@ interface FaultPlan extends Origin {
 }
 
 export function scheduleFault(world: World, { fault, by, cause, at, n, name }: FaultPlan): void {
-  world.queue.add({
-    ...FAULT_ENTRY,
-    at,
-    seq: n,
-    name,
-    action: { happens: 'fault', fault, by, cause, name },
-    cancelled: false,
-  });
+  enqueue(world, { happens: 'fault', fault, by, cause, name }, { at, seq: n, name });
 }
 
 /** Replaces `THAT_NODE` and `THAT_PEER` with the nodes of the triggering event. */
@@ -227,5 +235,5 @@ export function scheduleSwarmEnd(
   if (rules.length === 0) return;
   const seq = world.faultSchedule.timed.length + world.faultSchedule.timedInterventions.length + n;
   const action = { happens: 'swarmEnd', rules, name: `swarm end ${n}` } as const;
-  world.queue.add({ ...FAULT_ENTRY, at: later(START, until), seq, action });
+  enqueue(world, action, { at: later(START, until), seq, name: '' });
 }

@@ -71,7 +71,7 @@ export function releaseWaiters(world: World, flight: Flight): void {
 
 /** Records the loss of a message that is already off its link, and returns the event index. */
 export function recordLoss(world: World, flight: Flight, why: Reason): number {
-  return world.recorder ? recordTransit(world, flight, 'lose', why) : countEvent(world);
+  return world.needs.lose ? recordTransit(world, flight, 'lose', why) : countEvent(world);
 }
 
 /** Records a delay of `by` microseconds, or an indefinite one if `by` is null. */

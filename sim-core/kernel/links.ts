@@ -17,6 +17,7 @@ import { matchesLink } from '../network/rules.ts';
 import { separates } from '../network/partitions.ts';
 import type { QueueEntry } from './event-queue.ts';
 import type { Payload } from './effects.ts';
+import { PayloadSummary } from './payloads.ts';
 import type { PendingAction } from './perform.ts';
 import { isInputType } from './stepper.ts';
 import type { Mailbox, NodeState, PartState, ThreadState, World } from './world.ts';
@@ -71,6 +72,8 @@ export interface TypeCounter {
   count: number;
   /** Number of duplicates by message number, or null if there are none. */
   copies: Map<number, number> | null;
+  /** A cache that all links share for this type. */
+  readonly summary: PayloadSummary;
 }
 
 export interface LinkState extends LinkConditions {
@@ -134,10 +137,12 @@ export interface Transport {
   readonly connections: (ConnectionState | undefined)[];
   readonly heldToLast: HeldToLast[];
   interventions: InterventionIndex | null;
+  /** Caches by message type. They never affect the run. */
+  readonly summaries: Map<string, PayloadSummary>;
 }
 
 export function newTransport(): Transport {
-  return { links: [], connections: [], heldToLast: [], interventions: null };
+  return { links: [], connections: [], heldToLast: [], interventions: null, summaries: new Map() };
 }
 
 /** Returns the link from one node to another, creating or refreshing it as needed. */
@@ -158,11 +163,13 @@ export function listLinks({ transport }: World): LinkState[] {
   return transport.links.filter((link) => link !== undefined);
 }
 
-export function getTypeCounter(link: LinkState, type: string): TypeCounter {
+export function getTypeCounter({ transport }: World, link: LinkState, type: string): TypeCounter {
   const existing = link.kinds.get(type);
   if (existing !== undefined) return existing;
   assert(isInputType(type), `a message must have a valid input type: "${type}"`);
-  const kind: TypeCounter = { key: `${link.name}:${type}`, count: 0, copies: null };
+  const summary = transport.summaries.get(type) ?? new PayloadSummary();
+  transport.summaries.set(type, summary);
+  const kind: TypeCounter = { key: `${link.name}:${type}`, count: 0, copies: null, summary };
   link.kinds.set(type, kind);
   return kind;
 }

@@ -53,6 +53,11 @@ export function countRequiredMatches({ nth = 1, after }: Pattern): number {
   return after ? nth + countRequiredMatches(after) : nth;
 }
 
+/** Returns the kinds of the events that a pattern and its `after` chain can match. */
+export function listPatternKinds({ kind, after }: Pattern): EventKind[] {
+  return after ? [kind, ...listPatternKinds(after)] : [kind];
+}
+
 /** True if the event is the pattern's next match, given `counted` matches so far. */
 export function isNextMatch(
   pattern: Pattern,
@@ -73,8 +78,8 @@ export function matchesFields(
   entered: readonly string[] = NONE,
 ): boolean {
   return (
-    (pattern.enters === undefined || entered.includes(pattern.enters)) &&
     event.kind === pattern.kind &&
+    (pattern.enters === undefined || entered.includes(pattern.enters)) &&
     (pattern.node ?? event.node) === event.node &&
     (pattern.part ?? event.part) === event.part &&
     (pattern.peer ?? event.peer) === event.peer &&

@@ -291,7 +291,7 @@ function recordStep(
   part: PartState,
   { type, cause, data, state }: StepRecord,
 ): number {
-  if (!world.recorder) return countEvent(world);
+  if (!world.needs.step) return countEvent(world);
   const event = draftForPart(part, world, 'step', type);
   event.cause = cause;
   if (data) setData(event, data);

@@ -38,13 +38,20 @@ export function recordBlocking(world: World, part: PartState, step: number): voi
 }
 
 function readNode({ name, parts }: NodeState): NodeReading {
-  const timers = (): string[] => parts.flatMap((part) => armedTimers(part).map(timerLabel));
-  return { name, parts: parts.flatMap(readPart), timers };
+  const readings: PartReading[] = [];
+  for (const part of parts) if (part.snapshot || part.durable) readings.push(readPart(part));
+  return { name, parts: readings, timers: () => listTimers(parts) };
 }
 
 /** For a part that is not running, returns only its disk image. */
-function readPart({ name, snapshot, durable }: PartState): PartReading[] {
-  if (!snapshot) return durable === null ? [] : [{ name, value: null, context: {}, durable }];
+function readPart({ name, snapshot, durable }: PartState): PartReading {
+  if (!snapshot) return { name, value: null, context: {}, durable };
   const { value, context } = readState(snapshot);
-  return [{ name, value, context, durable }];
+  return { name, value, context, durable };
+}
+
+function listTimers(parts: readonly PartState[]): string[] {
+  const labels: string[] = [];
+  for (const part of parts) for (const slot of armedTimers(part)) labels.push(timerLabel(slot));
+  return labels;
 }

@@ -17,6 +17,7 @@ import { listOutputs, passCrashPoint } from './decisions.ts';
 import { persist } from './disk.ts';
 import { closeInstance, crash, exit, openInstance } from './lifecycle.ts';
 import { callThread } from './thread-calls.ts';
+import { needsEvents } from './recorder.ts';
 import { noteResult } from './repeats.ts';
 import { crashIfDue } from './inject-fault.ts';
 import { isInputType } from './stepper.ts';
@@ -49,8 +50,8 @@ export function resumeEffects(
   const { lives } = node;
   let done = within;
   // A write that had to wait for the disk reaches its crash point only now.
-  if (effects[next - 1]?.type === 'persist' && crashAtPoint(world, stepContext, effects, next - 1))
-    return;
+  const isAfterWrite = next > 0 && effects[next - 1]?.type === 'persist';
+  if (isAfterWrite && crashAtPoint(world, stepContext, effects, next - 1)) return;
   for (let index = next; index < effects.length; index++) {
     const effect = effects[index];
     if (effect === undefined) return;
@@ -112,14 +113,11 @@ function runEffect(
     case 'send':
       return sendAll(world, stepContext, effect.params, within);
     case 'broadcast': {
-      const { to, ...rest } = effect.params;
-      const sorted = [...to].sort(compareNames);
-      return sendAll(
-        world,
-        stepContext,
-        sorted.map((each) => ({ ...rest, to: each })),
-        within,
-      );
+      const { to, type, payload = EMPTY_PAYLOAD, request = '' } = effect.params;
+      const outbox = to
+        .toSorted(compareNames)
+        .map((each) => ({ to: each, type, payload, request }));
+      return sendAll(world, stepContext, outbox, within);
     }
     case 'reply':
       return replyAll(world, stepContext, effect.params, within);
@@ -156,7 +154,8 @@ function runImmediateEffect(world: World, stepContext: StepContext, effect: Imme
     case 'end':
       return endOperation(world, stepContext, effect.params);
     case 'fact':
-      return effect.params.forEach((fact) => recordFact(world, stepContext, fact));
+      for (const fact of effect.params) recordFact(world, stepContext, fact);
+      return;
     case 'note':
       return void record(
         world,
@@ -224,11 +223,10 @@ function replyAll(
 function reply(
   world: World,
   stepContext: StepContext,
-  { to, ...response }: ReplyEffect,
+  { to, type, payload, request }: ReplyEffect,
 ): BlockedEffect | null {
   const receiver = to === undefined ? stepContext.replyTo : resolveAddress(world, to);
   assert(receiver !== null, 'only a message can be replied to');
-  const { type, payload, request } = response;
   return send(world, stepContext, {
     to: receiver,
     type,
@@ -252,7 +250,8 @@ function sendOne(
     type,
     payload: payload ?? EMPTY_PAYLOAD,
     request: request ?? '',
-    ...options,
+    replyTo: options.replyTo,
+    reply: options.reply,
   });
 }
 
@@ -272,9 +271,6 @@ function send(
   { part, step }: StepContext,
   message: AddressedMessage,
 ): BlockedEffect | null {
-  const { payload } = message;
-  const isReserved = hasReservedField(payload) || 'request' in payload || 'replyTo' in payload;
-  assert(!isReserved, 'a payload must not have a field called type, from, request or replyTo');
   return postMessage(world, part, message, step) ? null : { again: true, within: 0 };
 }
 
@@ -305,7 +301,7 @@ function callPart(world: World, stepContext: StepContext, call: PartCall): void 
     'the payload of a call must not have a field called type or from',
   );
   world.bytes += estimateBytes(payload);
-  const cause = world.recorder ? recordCall(world, stepContext, part, call) : countEvent(world);
+  const cause = world.needs.call ? recordCall(world, stepContext, part, call) : countEvent(world);
   const input = { type: call.type, from: caller.name, ...payload };
   const mail = { part, input, type: call.type, cause, replyTo: null, request: '', timer: null };
   if (part.thread === caller.thread) part.thread.calls.push(mail);
@@ -360,7 +356,7 @@ function endOperation(
 function recordFact(world: World, stepContext: StepContext, factEffect: Fact): void {
   const { fact, for: request, ...fields } = factEffect as Fact & OnBehalf;
   world.bytes += estimateBytes(fields);
-  if (!world.recorder) return void countEvent(world);
+  if (!needsEvents(world.recorder, 'fact', fact)) return void countEvent(world);
   const event = draftForStep(world, stepContext, 'fact', fact);
   if (request !== undefined) event.request = request;
   record(world, setData(event, fields));

@@ -9,12 +9,13 @@ import { START, at, later } from '../base/time.ts';
 import { drawSwarm } from '../network/swarm.ts';
 import { EventQueue, type QueueEntry } from './event-queue.ts';
 import { withoutRandomFaults, followSteps } from './follow-steps.ts';
-import { closeOperations, draft, exceededBound, record } from './emit.ts';
+import { closeOperations, draft, exceededBound, findNeededEvents, record } from './emit.ts';
 import type { Steps } from './interventions.ts';
 import { getActionName, perform, performWithOutcome, type PendingAction } from './perform.ts';
 import { newTransport } from './links.ts';
 import { newNode } from './nodes.ts';
 import { ACTION_CLASS, type Scheduler } from './scheduler.ts';
+import { needsPayloadText } from './recorder.ts';
 import { newRepeatDetector } from './repeats.ts';
 import { newFaultSchedule, scheduleScript, scheduleSwarmEnd } from './fault-schedule.ts';
 import { rebuildRules } from './inject-fault.ts';
@@ -55,8 +56,8 @@ function finish(world: World, ended: EndReason): RunOutcome {
   if (ended === 'quiet' && !spec.order) world.now = at(Math.max(world.now, spec.lasts ?? 0));
   const bound = isBound(ended) ? recordBound(world, ended) : -1;
   closeOperations(world);
-  const { now, events, happened, faultSchedule } = world;
-  return { ended, bound, at: now, events, happened, acted: faultSchedule.acted };
+  const { now, lastEventAt, events, happened, faultSchedule } = world;
+  return { ended, bound, at: now, lastEventAt, events, happened, acted: faultSchedule.acted };
 }
 
 /** True if a bound ended the run. */
@@ -71,7 +72,8 @@ function recordBound(world: World, why: keyof Bounds): number {
 }
 
 function loop(world: World): EndReason {
-  const { order, bounds, ends } = world.spec;
+  const { order, bounds, ends, afterStep } = world.spec;
+  const { time } = bounds;
   for (;;) {
     const earliest = world.queue.earliest();
     const reachedBound = exceededBound(world);
@@ -83,9 +85,9 @@ function loop(world: World): EndReason {
       if (!stepWithScheduler(world, order)) return earliest === null ? 'quiet' : 'order';
     } else if (earliest !== null) {
       if (ends !== undefined && earliest > ends) return 'planned';
-      if (earliest > bounds.time) return 'time';
+      if (earliest > time) return 'time';
       step(world);
-      if (world.spec.afterStep?.(world) === false) return 'order';
+      if (afterStep?.(world) === false) return 'order';
     }
   }
 }
@@ -146,6 +148,7 @@ export function newWorld(spec: WorldSpec): World {
     ...(spec.drawFaults?.(choices) ?? []),
     ...swarms.flatMap(({ faults }) => faults),
   ]);
+  const recorder = faultSchedule.wrapRecorder(spec.recorder);
   const world: World = {
     spec,
     nodes,
@@ -164,11 +167,14 @@ export function newWorld(spec: WorldSpec): World {
     core: null,
     now: START,
     events: 0,
+    lastEventAt: START,
     bytes: 0,
     instances: 0,
     happened: 0,
     repeats: newRepeatDetector(),
-    recorder: faultSchedule.wrapRecorder(spec.recorder),
+    recorder,
+    needs: findNeededEvents(recorder),
+    needsPayloadText: !spec.skipPayloadText && needsPayloadText(recorder),
     choices,
     decisions: { action: -1, given: null, takesFirst: false, choices: [], crashPoints: 0 },
     sharedChoices: {},

@@ -83,7 +83,9 @@ export function standardStepper(): Stepper {
   };
   return {
     start(machine, input) {
-      const { scope, collected } = getScope(machine, input);
+      const { scope, collected, fastPath, model } = getScope(machine, input);
+      const fastResult = fastPath === null ? null : fastPath.start(model, input);
+      if (fastResult !== null) return fastResult;
       collected.length = 0;
       return toStepResult(machine.getInitialSnapshot(scope, input), collected);
     },
@@ -91,7 +93,7 @@ export function standardStepper(): Stepper {
       const cached = scopes.get(machine);
       assert(cached !== undefined, 'a state machine must start before it steps');
       const { scope, collected, fastPath } = cached;
-      const fastResult = fastPath === null ? null : fastPath(before, input);
+      const fastResult = fastPath === null ? null : fastPath.step(before, input);
       if (fastResult !== null) return fastResult;
       collected.length = 0;
       return toStepResult(machine.transition(before, input, scope), collected);
@@ -141,6 +143,8 @@ interface Scope {
   readonly scope: AnyActorScope;
   readonly collected: ExecutableActionObject[];
   readonly fastPath: FastPath | null;
+  /** The inert actor's snapshot. */
+  readonly model: MachineState;
 }
 
 /** Creates a scope that executes nothing. XState requires an actor, but it is never started. */
@@ -166,7 +170,12 @@ function inertScope(
     emit: noop,
     actionExecutor: (action: ExecutableActionObject) => void collected.push(action),
   };
-  return { scope, collected, fastPath: compileFastPath(machine, translate) };
+  return {
+    scope,
+    collected,
+    fastPath: compileFastPath(machine, translate),
+    model: self.getSnapshot(),
+  };
 }
 
 function reportMicrostep(
@@ -210,7 +219,8 @@ function translate(action: { readonly type: string; readonly params: unknown }):
     case 'setTimer':
     case 'clearTimer': {
       const { name, key, range, fires = name } = action.params as KeyedTimer & { fires?: string };
-      return { type: action.type, params: { name, key, fires, ...(range && { range }) } };
+      const params = range ? { name, key, fires, range } : { name, key, fires };
+      return { type: action.type, params };
     }
     case 'xstate.assign':
       return null;
@@ -256,8 +266,13 @@ const BLOCKING = 'blocking';
 
 /** True if the machine has a blocking state. */
 export function mayBlock(machine: AnyStateMachine): boolean {
-  return listStates(machine.root).some(({ tags }) => tags.includes(BLOCKING));
+  const blocks =
+    MAY_BLOCK.get(machine) ?? listStates(machine.root).some(({ tags }) => tags.includes(BLOCKING));
+  MAY_BLOCK.set(machine, blocks);
+  return blocks;
 }
+
+const MAY_BLOCK = new WeakMap<AnyStateMachine, boolean>();
 
 /** Returns a state and all its descendants. */
 export function listStates(node: AnyStateNode): AnyStateNode[] {

@@ -10,7 +10,7 @@ import { later } from '../base/time.ts';
 import type { QueueEntry } from './event-queue.ts';
 import { monotonic, timeWhenClockReads } from './clock.ts';
 import type { MachineTimer } from './effects.ts';
-import { draftForPart, record, setData, countEvent } from './emit.ts';
+import { draftForPart, record, countEvent } from './emit.ts';
 import type { PendingAction } from './perform.ts';
 import type { TimerName } from './interventions.ts';
 import { ACTION_CLASS } from './scheduler.ts';
@@ -29,6 +29,9 @@ export interface TimerSlot {
   fires: string;
   /** A name without times or numbers, such as `S1/raft/electionTimeout@follower`. */
   readonly label: string;
+  /** `part/timer` and `part/timer#key`, for `timerLabel`. */
+  readonly plainLabel: string;
+  readonly keyedLabel: string;
   /** The RNG key. */
   readonly rngKey: string;
   /** Number of times that the timer has been set. */
@@ -107,12 +110,16 @@ export function fireEarly(world: World, name: TimerName): boolean {
 
 /** Returns the armed timers, including those that have fired and still wait in the inbox. */
 export function armedTimers(part: PartState): TimerSlot[] {
-  return [...part.timers.values()].flatMap((keys) => [...keys.values()].filter(isArmed));
+  const armed: TimerSlot[] = [];
+  for (const keys of part.timers.values()) {
+    for (const slot of keys.values()) if (isArmed(slot)) armed.push(slot);
+  }
+  return armed;
 }
 
 /** Returns `part/timer`, or `part/timer#key` for a keyed timer. */
-export function timerLabel({ part, name, key, fires }: TimerSlot): string {
-  return fires === name && key !== '' ? `${part.name}/${name}#${key}` : `${part.name}/${name}`;
+export function timerLabel({ name, key, fires, plainLabel, keyedLabel }: TimerSlot): string {
+  return fires === name && key !== '' ? keyedLabel : plainLabel;
 }
 
 function isArmed({ entry, fired }: TimerSlot): boolean {
@@ -131,6 +138,8 @@ function getSlot(part: PartState, { name, key, fires }: MachineTimer): TimerSlot
     key,
     fires,
     label: `${part.address}/${name}@${key}`,
+    plainLabel: `${part.name}/${name}`,
+    keyedLabel: `${part.name}/${name}#${key}`,
     rngKey: `${part.address}:${name}@${key}`,
     times: 0,
     entry: null,
@@ -184,7 +193,7 @@ function clearSlot(world: World, slot: TimerSlot): void {
   if (slot.fired) removeFromInbox(slot.part, slot.fired);
   slot.entry = null;
   slot.fired = null;
-  if (!world.recorder) return void countEvent(world);
+  if (!world.needs.timerCancelled) return void countEvent(world);
   const event = draftForPart(slot.part, world, 'timerCancelled', slot.name);
   event.peerPart = slot.key;
   event.cause = slot.set;
@@ -203,16 +212,18 @@ function recordSet(
   slot: TimerSlot,
   { n, length }: { readonly n: number; readonly length: Micros },
 ): number {
-  if (!world.recorder) return countEvent(world);
+  if (!world.needs.timerSet) return countEvent(world);
   const event = draftForPart(slot.part, world, 'timerSet', slot.name);
   event.peerPart = slot.key;
   event.cause = cause;
   event.n = n;
-  return record(world, setData(event, { length }));
+  event.data = { length };
+  event.text = `{"length":${length}}`; // Equal to the canonical text, at a third of its cost.
+  return record(world, event);
 }
 
 function recordFired(world: World, slot: TimerSlot): number {
-  if (!world.recorder) return countEvent(world);
+  if (!world.needs.timerFired) return countEvent(world);
   const event = draftForPart(slot.part, world, 'timerFired', slot.name);
   event.peerPart = slot.key;
   event.cause = slot.set;

@@ -23,7 +23,7 @@ import {
   severLink,
 } from './connections.ts';
 import { depart, newFlight, recordSend } from './departure.ts';
-import { estimateBytes, countEvent } from './emit.ts';
+import { countEvent } from './emit.ts';
 import type { Reason } from './event.ts';
 import {
   blockSender,
@@ -70,8 +70,7 @@ export function postMessage(
     return false;
   }
   const flight = newFlight(world, link, part, message);
-  world.bytes += estimateBytes(message.payload);
-  flight.sent = world.recorder ? recordSend(world, flight, cause) : countEvent(world);
+  flight.sent = world.needs.send ? recordSend(world, flight, cause) : countEvent(world);
   if (!isUp) recordLoss(world, flight, 'reset');
   else if (isFull && capacity.whenFull === 'drop newest') recordLoss(world, flight, 'full');
   else {
@@ -204,7 +203,9 @@ function deliverFlight(
   if (link.stalled !== null) clearStall(world, link);
   const part = link.to.running ? findReceiver(link.to, flight.toPart) : null;
   if (part === null) return dropFlight(world, flight, link.to.running ? 'closed' : 'down');
-  const cause = world.recorder ? recordTransit(world, flight, 'deliver', '') : countEvent(world);
+  const cause = world.needs.deliver
+    ? recordTransit(world, flight, 'deliver', '')
+    : countEvent(world);
   if (outcome.type === 'duplicate') {
     if (outcome.why === 'you') noteIntervention(world, flight, intervention);
     duplicateFlight(world, flight, outcome.why);

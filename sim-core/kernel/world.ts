@@ -10,6 +10,7 @@ import type { EventQueue } from './event-queue.ts';
 import type { Clock } from './clock.ts';
 import type { DecisionLog, SharedChoices } from './decisions.ts';
 import type { Effect, Payload } from './effects.ts';
+import type { NeededEvents } from './emit.ts';
 import type { PendingAction, PendingService } from './perform.ts';
 import type { Intervention, Step } from './interventions.ts';
 import type { Transport } from './links.ts';
@@ -53,30 +54,30 @@ export interface WorldSpec {
   readonly interventions: readonly Intervention[];
   readonly bounds: Bounds;
   /** Planned end time, unless the run goes quiet earlier. */
-  readonly ends?: Micros;
+  readonly ends?: Micros | undefined;
   /**
    * Minimum duration of a run that goes quiet. Blocked parties count as waiting for that whole
    * time.
    */
-  readonly lasts?: Micros;
+  readonly lasts?: Micros | undefined;
   /** Disk sync latency. Defaults to zero. */
-  readonly disks?: Range;
+  readonly disks?: Range | undefined;
   /** True to break ties between simultaneous actions at random. By default names break them. */
-  readonly ties?: boolean;
+  readonly ties?: boolean | undefined;
   readonly choices: Choices;
   /** Picks the next entry. Defaults to the earliest. */
-  readonly order?: Scheduler;
+  readonly order?: Scheduler | undefined;
   /** True if a step whose name matches nothing takes the earliest entry of the same kind. */
-  readonly fuzzySteps?: boolean;
+  readonly fuzzySteps?: boolean | undefined;
   readonly stepper: Stepper;
   /** If null, no events are built. The run is otherwise the same. */
   readonly recorder: Recorder | null;
   /** Called after each entry of a time-ordered run. Returning false ends the run. */
-  readonly afterStep?: (world: World) => boolean;
+  readonly afterStep?: ((world: World) => boolean) | undefined;
   /** Returns true if the caller will deliver this input later, as the model checker does. */
   readonly postponesLinkInput?: (node: NodeState, type: LinkInputType, peer: NodeId) => boolean;
   /** Leaves message `text` empty, for a recorder that does not read it. This saves about 10%. */
-  readonly skipPayloadText?: boolean;
+  readonly skipPayloadText?: boolean | undefined;
 }
 
 export interface World {
@@ -107,6 +108,8 @@ export interface World {
   now: Instant;
   /** Number of events so far, which is the next event's index. */
   events: number;
+  /** Time of the latest event. It is only reported, and never affects the run. */
+  lastEventAt: Instant;
   bytes: number;
   /** Number of open instances. */
   instances: number;
@@ -115,6 +118,9 @@ export interface World {
   readonly repeats: RepeatDetector;
   /** Passes events to the spec's recorder and to fault triggers. Null if there are neither. */
   readonly recorder: Recorder | null;
+  readonly needs: NeededEvents;
+  /** True if a recorder may read the `text` of messages. */
+  readonly needsPayloadText: boolean;
   /** The RNG, wrapped to report every draw to the recorder. */
   readonly choices: Choices;
   decisions: DecisionLog;
@@ -276,6 +282,7 @@ export interface RunOutcome {
   /** Index of the `bound` event, or -1. */
   readonly bound: number;
   readonly at: Instant;
+  readonly lastEventAt: Instant;
   readonly events: number;
   /** Number of queue entries performed. The kernel's speed is measured in this unit. */
   readonly happened: number;

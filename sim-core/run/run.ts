@@ -133,46 +133,51 @@ function isText(setting: Setting): setting is Setting<string> {
 }
 
 export function runCluster(cluster: Cluster, spec: RunSpec, options: RunOptions = {}): RunResult {
-  const fingerprint = recordFingerprint();
+  const fingerprint = options.skipFingerprint ? null : recordFingerprint();
   const monitors = createMonitors(cluster.claims);
   const tracer = options.record ? recordTrace(getLanes(cluster)) : null;
   const gauges = createGauges(cluster.measures ?? []);
-  const watchers: Recorder[] = [monitors.recorder];
-  if (!options.skipFingerprint) watchers.unshift(fingerprint);
-  if (cluster.measures) watchers.push({ event: gauges.see });
+  const watchers: Recorder[] = [...monitors.listRecorders(), ...gauges.listRecorders()];
+  if (fingerprint) watchers.unshift(fingerprint);
   if (tracer) watchers.push(tracer);
   if (options.recorder) watchers.push(options.recorder);
-  const bounds = { ...BOUNDS, ...cluster.bounds };
+  // Every run's spec and bounds have the same fields, so that the kernel sees one object shape.
+  const { time, events, bytes, instances, repeats } = { ...BOUNDS, ...cluster.bounds };
+  const bounds = { time, events, bytes, instances, repeats };
   const outcome = runWorld({
     nodes: cluster.nodes,
     network: cluster.network,
     script: cluster.script,
     drawFaults: cluster.drawFaults,
     interventions: spec.interventions,
-    ...(options.order ? { order: options.order } : {}),
+    order: options.order,
     bounds,
-    ...(cluster.ends === undefined ? {} : { ends: cluster.ends }),
-    ...(cluster.lasts === undefined ? {} : { lasts: cluster.lasts }),
-    ...(cluster.disks ? { disks: cluster.disks } : {}),
-    ...(cluster.ties ? { ties: true } : {}),
-    ...(options.fuzzySteps ? { fuzzySteps: true } : {}),
+    ends: cluster.ends,
+    lasts: cluster.lasts,
+    disks: cluster.disks,
+    ties: cluster.ties,
+    fuzzySteps: options.fuzzySteps,
     choices: options.rng ?? keyedRng(spec.seed),
     stepper: options.stepper ?? standardStepper(),
     recorder: combineRecorders(watchers),
-    ...(options.skipPayloadText ? { skipPayloadText: true } : {}),
-    ...(options.afterStep ? { afterStep: options.afterStep } : {}),
+    skipPayloadText: options.skipPayloadText,
+    afterStep: options.afterStep,
   });
   const exceeded = getExceededBound(outcome);
   const ended = getEndReason(outcome, cluster);
   const cut = exceeded !== null || ended === 'steps';
-  const initial = monitors.verdicts({ events: outcome.events, cut });
+  const initial = monitors.verdicts({
+    events: outcome.events,
+    cut,
+    lastEventAt: outcome.lastEventAt,
+  });
   const verdicts =
     ended === 'steps' && !options.skipFingerprint
       ? confirmViolations(initial, cluster, spec, outcome)
       : initial;
   return {
     spec,
-    fingerprint: options.skipFingerprint ? '' : fingerprint.digest(),
+    fingerprint: fingerprint?.digest() ?? '',
     events: outcome.events,
     happened: outcome.happened,
     ends: outcome.at,
@@ -183,7 +188,7 @@ export function runCluster(cluster: Cluster, spec: RunSpec, options: RunOptions 
     ...(outcome.followed && { followed: outcome.followed }),
     historyModel: cluster.claims.find((claim) => claim.historyModel)?.historyModel ?? null,
     trace: tracer && {
-      ...tracer.finish(outcome.at, fingerprint.marks),
+      ...tracer.finish(outcome.at, fingerprint?.marks ?? []),
       ...(cluster.guide && { guide: cluster.guide }),
     },
   };

@@ -15,11 +15,10 @@ import type { ReadText } from './texts.ts';
 
 type Detail = Pick<TraceEvent, 'copy' | 'request' | 'why' | 'data' | 'text'>;
 
-/** The data of these event kinds is usually a single number that rarely repeats. */
-const INLINE_FIELDS: { readonly [Kind in EventKind]?: string } = {
-  timerSet: 'length',
-  take: 'micros',
-};
+/** The data of two event kinds is usually a single number that rarely repeats. */
+function getInlineField(kind: EventKind): string {
+  return kind === 'timerSet' ? 'length' : kind === 'take' ? 'micros' : '';
+}
 
 /** Larger numbers need a row. */
 const MAX_INLINE = 0x7fffffff;
@@ -37,10 +36,10 @@ export class Details {
 
   /** Returns the value for the `detail` column. */
   of(event: TraceEvent): number {
-    const { kind, copy, request, why, text } = event;
+    const { copy, request, why, text } = event;
     const isPlain = copy === 0 && request === '' && why === '';
     if (isPlain && text === '') return 0;
-    const number = isPlain && kind in INLINE_FIELDS ? getInlineNumber(event) : -1;
+    const number = isPlain ? getInlineNumber(event) : -1;
     if (number >= 0) return 2 * number + 1;
     const textValue = this.texts.number(text);
     if (isPlain) return 2 * (this.plain[textValue] ??= this.add([0, 0, 0, textValue]));
@@ -62,11 +61,14 @@ export class Details {
 }
 
 /** Returns the number if it is the event's only data, and otherwise -1. */
-function getInlineNumber({ kind, data, text }: TraceEvent): number {
-  const field = INLINE_FIELDS[kind] ?? '';
-  const number = (data as { readonly [field: string]: Json } | null)?.[field];
+function getInlineNumber({ kind, data }: TraceEvent): number {
+  const field = getInlineField(kind);
+  if (field === '' || typeof data !== 'object' || data === null) return -1;
+  const fields = data as { readonly [field: string]: Json };
+  for (const other in fields) if (other !== field && fields[other] !== undefined) return -1;
+  const number = Array.isArray(data) ? null : fields[field];
   if (typeof number !== 'number' || !(number >= 0 && number <= MAX_INLINE)) return -1;
-  return Number.isInteger(number) && text === formatInline(field, number) ? number : -1;
+  return Number.isInteger(number) ? number : -1;
 }
 
 function formatInline(field: string, number: number): string {
@@ -108,7 +110,7 @@ export function openDetails({ details }: TraceData, text: ReadText): DetailReade
 }
 
 function decodeInline(kind: EventKind, number: number): Detail {
-  const field = INLINE_FIELDS[kind] ?? '';
+  const field = getInlineField(kind);
   const text = formatInline(field, number);
   return { copy: 0, request: '', why: '', data: { [field]: number }, text };
 }

@@ -12,3 +12,4 @@ export {
 export type { OperationOutcome } from '../kernel/effects.ts';
 export type { MessageView, NodeView, SystemView } from '../kernel/system-view.ts';
 export type { Fact, FactName } from '../kernel/facts.ts';
+export type { EventKinds, Recorder, RecorderNeeds } from '../kernel/recorder.ts';

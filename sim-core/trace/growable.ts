@@ -2,6 +2,7 @@
  * Growable columns for recording a run. Each is a typed array that doubles in size when it is full.
  */
 import { assert } from '../base/assert.ts';
+import { createNameTable } from '../base/names.ts';
 import { encodeUtf8 } from '../base/utf8.ts';
 import type { NarrowArray, TextTable } from './columns.ts';
 
@@ -96,13 +97,10 @@ export class NarrowColumn {
 /** Interns names, numbering them in order of first appearance. */
 export class Names {
   readonly list: string[] = [];
-  private readonly known = new Map<string, number>();
+  private readonly known = createNameTable<number>();
 
   number(name: string): number {
-    const known = this.known.get(name);
-    if (known !== undefined) return known;
-    this.known.set(name, this.list.length);
-    return this.list.push(name) - 1;
+    return (this.known[name] ??= this.list.push(name) - 1);
   }
 }
 
@@ -122,8 +120,17 @@ export class Texts {
     const number = this.known.size;
     this.known.set(text, number);
     this.starts.push(this.bytes.length);
-    this.bytes.append(encodeUtf8(text));
+    this.appendUtf8(text);
     return number;
+  }
+
+  /** Copies ASCII directly, because most texts have nothing else. */
+  private appendUtf8(text: string): void {
+    for (let i = 0; i < text.length; i++) {
+      const unit = text.charCodeAt(i);
+      if (unit >= 0x80) return this.bytes.append(encodeUtf8(text.slice(i)));
+      this.bytes.push(unit);
+    }
   }
 
   finish(): TextTable {

@@ -2,6 +2,7 @@
  * Trace recorder. Stores a run as columns, with everything needed to inspect it without a replay.
  */
 import { assert } from '../base/assert.ts';
+import { createNameTable, type NameTable } from '../base/names.ts';
 import type { Instant } from '../base/time.ts';
 import { EVENT_KINDS } from '../kernel/event.ts';
 import type { NodeSpec } from '../kernel/part.ts';
@@ -14,7 +15,8 @@ import { formatLocation } from './locations.ts';
 import { StateChanges } from './state-changes.ts';
 import { Values } from './values.ts';
 
-const KIND_NUMBERS = new Map(EVENT_KINDS.map((kind, number) => [kind, number]));
+const KIND_NUMBERS = createNameTable<number>();
+EVENT_KINDS.forEach((kind, number) => (KIND_NUMBERS[kind] = number));
 
 /** Maximum event time in microseconds. It is about 71 minutes, longer than any run's time limit. */
 const MAX_TIME = 0xffffffff;
@@ -49,7 +51,7 @@ export function recordTrace(nodes: readonly NodeInfo[]): TraceRecorder {
     event(event) {
       assert(event.at <= MAX_TIME, 'event times fit in 32 bits');
       at.push(event.at);
-      kind.push(KIND_NUMBERS.get(event.kind) ?? 0);
+      kind.push(KIND_NUMBERS[event.kind] ?? 0);
       place.push(places.number(event.node, event.part));
       peer.push(places.number(event.peer, event.peerPart));
       type.push(types.number(event.type));
@@ -92,15 +94,13 @@ function splitCheckpoint({ event, hash }: HashCheckpoint): number[] {
 /** Interns locations without concatenating node and part on every lookup. */
 class Locations {
   private readonly names = new Names();
-  private readonly known = new Map<string, Map<string, number>>();
+  private readonly known = createNameTable<NameTable<number>>();
   readonly list = this.names.list;
 
   number(node: string, part: string): number {
-    const parts = this.known.get(node) ?? new Map<string, number>();
-    const known = parts.get(part);
-    if (known !== undefined) return known;
-    const number = this.names.number(node === '' && part === '' ? '' : formatLocation(node, part));
-    this.known.set(node, parts.set(part, number));
-    return number;
+    const parts = (this.known[node] ??= createNameTable());
+    return (parts[part] ??= this.names.number(
+      node === '' && part === '' ? '' : formatLocation(node, part),
+    ));
   }
 }

@@ -25,6 +25,7 @@ interface Part {
   context: PartReading['context'];
   /** Number of context fields that are present. */
   present: number;
+  /** Number of the last reading that contained the part, or 0 while the part is absent. */
   seen: number;
 }
 
@@ -34,6 +35,8 @@ interface Node {
   /** The parts that currently exist. Instances can be opened and closed. */
   readonly present: Set<Part>;
   readonly timers: Slot;
+  /** The timers of its last reading, unsorted. */
+  armed: readonly string[] | null;
   /** The step of its last reading. */
   last: number;
 }
@@ -63,7 +66,9 @@ export class StateChanges {
     for (const part of reading.parts) this.readPart(node, part);
     if (node.present.size > reading.parts.length) this.dropParts(node);
     const timers = reading.timers();
-    if (!isSameList(node.timers.value, timers)) this.set(node.timers, timers.toSorted());
+    if (isSameList(node.armed, timers)) return;
+    node.armed = [...timers];
+    this.set(node.timers, timers.toSorted());
   }
 
   finish(): StateTable {
@@ -88,7 +93,7 @@ export class StateChanges {
 
   private readPart(node: Node, reading: PartReading): void {
     const part = node.parts.get(reading.name) ?? this.newPart(node, reading.name);
-    node.present.add(part);
+    if (part.seen === 0) node.present.add(part);
     part.seen = this.readings;
     this.set(part.value, reading.value);
     // Read the context before the durable state, so that lists in both are already interned.
@@ -126,6 +131,7 @@ export class StateChanges {
       node.present.delete(part);
       part.context = EMPTY_CONTEXT;
       part.present = 0;
+      part.seen = 0;
       for (const slot of [part.value, part.durable, ...part.fields.values()]) this.drop(slot);
     }
   }
@@ -147,7 +153,14 @@ export class StateChanges {
     const lane = this.infos.findIndex((info) => info.name === name);
     assert(lane >= 0, `the node ${name} is in the trace`);
     const timers = this.newSlot(lane, 'timers');
-    const node: Node = { lane, parts: new Map(), present: new Set(), timers, last: -1 };
+    const node: Node = {
+      lane,
+      parts: new Map(),
+      present: new Set(),
+      timers,
+      armed: null,
+      last: -1,
+    };
     this.nodes.set(name, node);
     return node;
   }
@@ -175,6 +188,6 @@ export class StateChanges {
 
 const EMPTY_CONTEXT: PartReading['context'] = {};
 
-function isSameList(a: Json | undefined, b: readonly string[]): boolean {
-  return Array.isArray(a) && a.length === b.length && b.every((item, i) => item === a[i]);
+function isSameList(a: readonly string[] | null, b: readonly string[]): boolean {
+  return a !== null && a.length === b.length && b.every((item, i) => item === a[i]);
 }

@@ -10,7 +10,7 @@ import {
   type RunEnd,
 } from '../claim.ts';
 import { findStateMethod } from '../deprecated-fields.ts';
-import { createHistoryRecorder, type HistoryOperation } from '../history.ts';
+import { createHistoryRecorder, HISTORY_EVENTS, type HistoryOperation } from '../history.ts';
 import { serializeState, toKeySet, type MonitorState } from '../monitor-state.ts';
 import {
   startObserver,
@@ -92,6 +92,7 @@ export function eachEventually(
       const history = createHistoryRecorder();
       const done = new Map<NodeId, number>();
       return {
+        eventKinds: HISTORY_EVENTS,
         see(event) {
           const ended = history.see(event);
           if (ended && observer.shows(ended)) done.set(ended.node, event.index);

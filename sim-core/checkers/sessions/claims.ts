@@ -51,6 +51,8 @@ function createMonitor(
   const sessions = createSessionRecorder();
   const { operations, see } = sessions;
   return {
+    eventKinds: SESSION_EVENTS,
+    ignoresPayloadText: true,
     see,
     state: sessions.state,
     verdict() {

@@ -37,6 +37,7 @@ export function paidTwice(): Claim {
     const done = new Map<string, number>();
     return {
       eventKinds: ['executed'],
+      ignoresOtherEvents: true,
       state: () => toKeySet(done),
       see(event) {
         const request = readFact(event, 'executed')?.request;

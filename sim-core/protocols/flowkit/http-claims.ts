@@ -14,10 +14,14 @@ import {
 
 /** Holds once a client gets its result, which ends the client's `get` operation with `ok`. */
 export function clientHasTheResult(): Claim {
-  const observer = statelessObserver(['end'], ({ kind, type, why, node, index }) => {
-    if (kind !== 'end' || type !== 'get' || why !== 'ok') return null;
-    return holds(`${node} got the result.`, 1, [index]);
-  });
+  const observer = statelessObserver(
+    ['end'],
+    ({ kind, type, why, node, index }) => {
+      if (kind !== 'end' || type !== 'get' || why !== 'ok') return null;
+      return holds(`${node} got the result.`, 1, [index]);
+    },
+    { ignoresOtherEvents: true },
+  );
   return eventually(CLIENT_HAS_THE_RESULT, observer, 'No client got a result.');
 }
 
@@ -50,6 +54,7 @@ export function twoJobs(): Claim {
     const threads = new Map<string, number>();
     return {
       eventKinds: ['holds', 'releases'],
+      ignoresOtherEvents: true,
       state: () => toKeySet(threads),
       see(event) {
         const released = readFact(event, 'releases');

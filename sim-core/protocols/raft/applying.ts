@@ -2,6 +2,7 @@
  * Applying committed entries to the state machine. Every server applies them in log order, and
  * executes each client command once (thesis, section 6.3).
  */
+import { flatMap } from '../../base/lists.ts';
 import type { Json } from '../../base/json.ts';
 import type { Micros } from '../../base/time.ts';
 import type { Outgoing, ReplyEffect } from '../../kernel/effects.ts';
@@ -60,7 +61,7 @@ export function createApplier(machine: StateMachine, rules: ApplierRules): Appli
         now: isOwnClock ? ownTime : (entry.clock ?? 0),
       });
       current = step.after;
-      return { index, entry, ...step };
+      return { index, entry, after: step.after, done: step.done, response: step.response };
     });
   }
 
@@ -91,10 +92,10 @@ export function createApplier(machine: StateMachine, rules: ApplierRules): Appli
       return { state, sessions, lastApplied: server.commitIndex };
     },
     applies(server, input) {
-      return steps(server, input).flatMap((step) => getFacts(step, rules.emitsStates));
+      return flatMap(steps(server, input), (step) => getFacts(step, rules.emitsStates));
     },
     answers(server, input) {
-      return steps(server, input).flatMap((step) => getReplies(server, step));
+      return flatMap(steps(server, input), (step) => getReplies(server, step));
     },
     hasCachedReply({ sessions }, request) {
       const { isEnabled } = rules;

@@ -20,7 +20,7 @@ export function lastIndex({ log, firstIndex }: Pick<Server, 'log' | 'firstIndex'
 
 /** Returns the term at an index: 0 for index 0, and `UNKNOWN` if the server has no entry there. */
 export function termAt({ log, firstIndex, snapshot }: Log, index: number): number {
-  const entry = log[index - firstIndex];
+  const entry = index < firstIndex ? undefined : log[index - firstIndex];
   if (entry !== undefined) return entry.term;
   if (index === 0) return 0;
   return snapshot && index === snapshot.lastIndex ? snapshot.lastTerm : UNKNOWN;

@@ -116,7 +116,8 @@ export function append(server: Server, request: AppendEntries): Partial<Server> 
   const prefixLength = lastSentIndex(request) - added.length - server.firstIndex + 1;
   const log = added.length === 0 ? server.log : [...server.log.slice(0, prefixLength), ...added];
   const commitIndex = Math.max(server.commitIndex, committedBy(request));
-  return { ...follow(server, request), log, commitIndex };
+  const { currentTerm, votedFor } = asOfTerm(server, request);
+  return { currentTerm, votedFor, leaderId: request.leaderId, log, commitIndex };
 }
 
 /** A message from the leader of a term. */
@@ -126,7 +127,8 @@ interface LeaderMessage extends WithTerm {
 
 /** Records the sender as the leader of its term. */
 export function follow(server: Server, request: LeaderMessage): Partial<Server> {
-  return { ...asOfTerm(server, request), leaderId: request.leaderId };
+  const { currentTerm, votedFor } = asOfTerm(server, request);
+  return { currentTerm, votedFor, leaderId: request.leaderId };
 }
 
 /**

@@ -27,6 +27,7 @@ export function stoppedBeforePhase2(): Claim {
       const active = new ActiveMembers();
       return {
         eventKinds: ['holds', 'releases', 'crash', 'believes'],
+        ignoresOtherEvents: true,
         state: () => active,
         see(event) {
           active.see(event);
@@ -50,6 +51,7 @@ export function resumedMeetsUnsynchronised(): Claim {
       const behind = new Map<NodeId, number>();
       return {
         eventKinds: ['believes', 'crash'],
+        ignoresOtherEvents: true,
         state: () => toKeySet(behind),
         see(event) {
           if (isBelief(event, 'the ring', RING_STOPPED)) behind.set(event.node, event.index);
@@ -76,6 +78,7 @@ export function twoMemberListsAtWork(): Claim {
     const active = new ActiveMembers();
     return {
       eventKinds: ['holds', 'releases', 'crash'],
+      ignoresOtherEvents: true,
       state: () => active,
       see(event) {
         const started = active.see(event);
@@ -96,6 +99,7 @@ export function syncToBelowDone(): Claim {
     let last = { job: 0, node: '', event: -1 };
     return {
       eventKinds: ['executed', 'believes'],
+      ignoresOtherEvents: true,
       state: () => [cut, last.job],
       see(event) {
         const job = jobNumber(readFact(event, 'executed')?.request);

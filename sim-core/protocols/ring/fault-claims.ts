@@ -24,6 +24,7 @@ export function twoMasters(): Claim {
     const acting = new Map<string, { readonly term: number; readonly event: number }>();
     return {
       eventKinds: ['leads', 'resigns', 'crash'],
+      ignoresOtherEvents: true,
       state: () => projectMap(acting, ({ term }) => term),
       see(event) {
         // Ignore the Raft leaders of the record servers.
@@ -52,6 +53,7 @@ export function resultRecordedTwice(record: StateMachine | null): Claim {
       const first = new Map<number, { readonly member: string; readonly event: number }>();
       return {
         eventKinds: recorded.eventKinds,
+        ignoresOtherEvents: true,
         state: () => [recorded.state(), toKeySet(first)],
         see(event) {
           const result = recorded.see(event);
@@ -79,6 +81,7 @@ export function submittedOnceRunTwice(): Claim {
     const ran = new Map<string, { readonly job: string; readonly event: number }>();
     return {
       eventKinds: ['committed', 'executed'],
+      ignoresOtherEvents: true,
       state: () => [requests, projectMap(ran, ({ job }) => job)],
       see(event) {
         const known = readFact(event, 'committed');
@@ -101,6 +104,7 @@ export function livingMemberDropped(): Claim {
     const suspected = observeSuspicions();
     return {
       eventKinds: suspected.eventKinds,
+      ignoresOtherEvents: true,
       state: suspected.state,
       see(event) {
         const suspicion = suspected.see(event);
@@ -121,6 +125,7 @@ export function timeToDetect(member: string): Measure {
     TIME_TO_DETECT,
     ({ kind, node }) => kind === 'crash' && node === member,
     (event) => readFact(event, 'noticed')?.value === member,
+    ['crash', 'noticed'],
   );
 }
 
@@ -131,6 +136,7 @@ export function falseSuspicions(): Measure {
       const suspected = observeSuspicions();
       let times = 0;
       return {
+        eventKinds: suspected.eventKinds,
         see(event) {
           if (suspected.see(event)?.lives) times++;
         },

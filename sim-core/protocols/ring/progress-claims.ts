@@ -58,6 +58,7 @@ export function memberStoppedForever(): Claim {
       const faults = new FaultLog();
       let stops = 0;
       return {
+        eventKinds: ['believes', 'crash', 'lose'],
         see(event) {
           ring.see(event);
           faults.see(event);
@@ -95,6 +96,7 @@ export function ringStoppedForever(): Claim {
       const faults = new FaultLog();
       let stops = 0;
       return {
+        eventKinds: ['believes', 'crash', 'lose'],
         see(event) {
           faults.see(event);
           if (isBelief(event, 'the ring', RING_STOPPED)) stops++;
@@ -128,6 +130,7 @@ export function theRingResumes(jobs: number): Claim {
       const missing = new Set(Array.from({ length: jobs }, (_, index) => index + 1));
       let last = -1;
       return {
+        eventKinds: ['executed'],
         see(event) {
           const job = jobNumber(readFact(event, 'executed')?.request);
           if (missing.delete(job)) last = event.index;
@@ -149,6 +152,7 @@ export function masterBelievesAllIsWell(): Claim {
     monitor() {
       const ring = new Beliefs('the ring');
       return {
+        eventKinds: ['believes', 'crash'],
         see: (event) => ring.see(event),
         state: () => ring.state(),
         verdict({ cut }) {
@@ -176,6 +180,7 @@ export function jobNeverRun(jobs: number): Claim {
       const run = new Set<number>();
       let last = -1;
       return {
+        eventKinds: ['executed'],
         see(event) {
           const job = jobNumber(readFact(event, 'executed')?.request);
           if (job === 0) return;
@@ -206,10 +211,13 @@ export function executedTwice(): Claim {
 }
 
 export function theResizeBegins(): Claim {
-  const observer = statelessObserver(['believes'], (event) =>
-    isBelief(event, 'the ring', RING_STOPPED)
-      ? holds(`${event.node} stopped at ${formatTime(event.at)}.`, 1, [event.index])
-      : null,
+  const observer = statelessObserver(
+    ['believes'],
+    (event) =>
+      isBelief(event, 'the ring', RING_STOPPED)
+        ? holds(`${event.node} stopped at ${formatTime(event.at)}.`, 1, [event.index])
+        : null,
+    { ignoresOtherEvents: true },
   );
   return eventually(THE_RESIZE_BEGINS, observer, NONE_STOPPED);
 }
@@ -226,6 +234,7 @@ export function stoppedTime(): Measure {
       const since = new Map<NodeId, number>();
       let sum = 0;
       return {
+        eventKinds: ['holds', 'believes', 'crash'],
         see(event) {
           const { node, at } = event;
           if (readFact(event, 'holds')) worked.add(node);

@@ -1,4 +1,5 @@
 /** Rules of the repaired Master and its standbys. The rule numbers refer to `repaired.ts`. */
+import { flatMap } from '../../base/lists.ts';
 import { address, type NodeId } from '../../base/names.ts';
 import type { Outgoing, PartCall } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
@@ -34,14 +35,13 @@ export function unsubscribe({ subscribers }: RepairedMaster, { peer }: LinkChang
 
 export function handleReply(master: RepairedMaster, reply: SyncReply): Partial<RepairedMaster> {
   const { from, said, fresh } = reply;
-  const heard = {
-    missed: { ...master.missed, [from]: 0 },
-    said: { ...master.said, [from]: Math.max(said, master.said[from] ?? 0) },
-  };
-  if (said < (master.said[from] ?? 0)) return heard; // Overtaken by a later reply.
+  const missed = { ...master.missed, [from]: 0 };
+  const latest = { ...master.said, [from]: Math.max(said, master.said[from] ?? 0) };
+  if (said < (master.said[from] ?? 0)) return { missed, said: latest }; // Overtaken by a later reply.
   const others = master.fresh.filter((name) => name !== from);
   return {
-    ...heard,
+    missed,
+    said: latest,
     fresh: fresh ? [...others, from] : others,
     lost: hasLostRound(master, reply) ? [...master.lost, from] : master.lost,
     ...(isOfThisPhase(master, reply) ? countReply(master, reply) : {}),
@@ -141,7 +141,7 @@ export function repairedRules({ to, masters, checks }: RepairedSettings) {
     checkMembers(master: RepairedMaster): readonly Outgoing[] {
       const { members, wanted, taking, confirmed, clock, beat } = master;
       const knownMembers = [...new Set([...members, ...wanted, ...taking])];
-      const checked = knownMembers.flatMap((member) => {
+      const checked = flatMap(knownMembers, (member) => {
         // A dropped member gets no new lease.
         const heard = taking.includes(member) ? (confirmed[member] ?? 0) : 0;
         return publish(master, [member], { phase: 0, data: { heard, jobs: clock.jobs } });

@@ -90,17 +90,18 @@ export function waitsForever(): Claim {
       const crashes: number[] = [];
       let last = 0;
       return {
+        eventKinds: ['begin', 'end', 'crash'],
         see(event) {
           calls.see(event);
           if (event.kind === 'crash') crashes.push(event.index);
           last = event.at;
         },
         state: () => calls.state(),
-        verdict() {
+        verdict({ lastEventAt = last }) {
           const [waiting] = calls.open.values();
           if (!waiting) return holds(describeCompleted(calls.made), calls.made);
           const since = `${waiting.node} made a request at ${formatTime(waiting.at)}`;
-          const sentence = `${since} and is still waiting at ${formatTime(last)}.`;
+          const sentence = `${since} and is still waiting at ${formatTime(lastEventAt)}.`;
           // The request may have been lost in a server crash.
           const laterCrashes = crashes.filter((crash) => crash > waiting.index).slice(0, 1);
           return violated(sentence, [waiting.index, ...laterCrashes], calls.made);
@@ -272,6 +273,7 @@ export function someAreAnswered(): Claim {
       const calls = new Calls();
       const served: number[] = [];
       return {
+        eventKinds: ['begin', 'end'],
         see(event) {
           if (calls.see(event) && event.why === 'ok') served.push(event.index);
         },

@@ -1,6 +1,6 @@
 /** Measures of the cost of requests: server work and client waiting time. */
 import { eventCount, longestWait, type Measure } from '../../checkers/measure.ts';
-import { RequestLedger } from '../../checkers/requests.ts';
+import { LEDGER_NEEDS, RequestLedger } from '../../checkers/requests.ts';
 import { readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { ExecutionScope } from '../../checkers/exactly-once.ts';
@@ -14,7 +14,7 @@ import {
 } from './claim-words.ts';
 
 export function timesWorked(): Measure {
-  return eventCount(TIMES_WORKED, (event) => readFact(event, 'executed') !== null);
+  return eventCount(TIMES_WORKED, (event) => readFact(event, 'executed') !== null, ['executed']);
 }
 
 /**
@@ -29,6 +29,7 @@ export function longestCall(): Measure {
       const gauge = longest.gauge();
       let isOpen = false;
       return {
+        eventKinds: ['begin', 'end'],
         see(event) {
           gauge.see(event);
           if (isLeftOpen(event)) isOpen = true;
@@ -45,7 +46,7 @@ function isLeftOpen({ kind, data }: TraceEvent): boolean {
 
 /** Counts calls that are still open or were abandoned. */
 export function neverAnswered(): Measure {
-  return eventCount(NEVER_ANSWERED, ({ kind, why }) => kind === 'end' && why === 'info');
+  return eventCount(NEVER_ANSWERED, ({ kind, why }) => kind === 'end' && why === 'info', ['end']);
 }
 
 export function neverDone(): Measure {
@@ -54,6 +55,7 @@ export function neverDone(): Measure {
     gauge() {
       const requests = new RequestLedger();
       return {
+        ...LEDGER_NEEDS,
         see: (event) => void requests.see(event),
         value: () => requests.all.filter(({ executed }) => executed.length === 0).length,
       };
@@ -68,6 +70,7 @@ export function doneTwice(where: ExecutionScope): Measure {
     gauge() {
       const requests = new RequestLedger();
       return {
+        ...LEDGER_NEEDS,
         see: (event) => void requests.see(event),
         value: () =>
           requests.all.filter(({ executed }) => {

@@ -48,6 +48,7 @@ export function electionSafety(words: ClaimInfo = ELECTION_SAFETY): Claim {
 }
 
 class ElectionSafety implements Monitor {
+  readonly eventKinds = ['leads'] as const;
   /** The first winner of each term, and the event in which it won. */
   private readonly winners = new Map<number, { node: NodeId; event: number }>();
   private wins = 0;
@@ -92,6 +93,7 @@ export function leaderAppendOnly(): Claim {
 
 /** A server counts as leader until it crashes or reports that it has stepped down. */
 class LeaderAppendOnly implements Monitor {
+  readonly eventKinds = [...LOG_FACTS, 'leads', 'resigns', 'crash'] as const;
   private readonly logs = new Logs();
   private readonly leaders = new Map<NodeId, { term: number; event: number }>();
   private appended = 0;
@@ -137,6 +139,7 @@ export function logMatching(): Claim {
  * proof requires.
  */
 class LogMatching implements Monitor {
+  readonly eventKinds = [...LOG_FACTS] as const;
   private readonly logs = new Logs();
   /** The first log prefix seen for each index and term, and the server that had it. */
   private readonly known = new Map<string, { log: Branch; node: NodeId; event: number }>();
@@ -204,6 +207,7 @@ interface ElectionWin {
  * a term that is already over, so each commit is also compared with earlier wins of later terms.
  */
 class LeaderCompleteness implements Monitor {
+  readonly eventKinds = [...LOG_FACTS, ...COMMIT_EVENTS] as const;
   private readonly logs = new Logs();
   private readonly commits = new Commits();
   private readonly wins: ElectionWin[] = [];
@@ -268,6 +272,7 @@ export function stateMachineSafety(): Claim {
 }
 
 class StateMachineSafety implements Monitor {
+  readonly eventKinds = ['applied'] as const;
   /** The first entry applied at each index, with its server and event. */
   private readonly first = new Map<number, AppliedEntry>();
   private compared = 0;

@@ -27,7 +27,7 @@ import { describeEntry, getField, isCommand, isFact, getNumber } from './facts.t
 export function aCommandCommits(): Claim {
   return eventually(
     A_COMMAND_COMMITS,
-    statelessObserver(['applied'], commits),
+    statelessObserver(['applied'], commits, { ignoresOtherEvents: true }),
     'No client’s command was ever committed.',
   );
 }
@@ -103,6 +103,7 @@ export function committedEntryOverwritten(): Claim {
  * its index.
  */
 class CommittedEntryOverwritten implements Monitor {
+  readonly eventKinds = [...LOG_FACTS, ...COMMIT_EVENTS] as const;
   private readonly logs = new Logs();
   private readonly commits = new Commits();
   /** The entry that was truncated at each server and index, until that index is filled again. */

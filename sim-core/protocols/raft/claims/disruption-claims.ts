@@ -44,6 +44,7 @@ interface TermEvent {
 }
 
 class HealthyLeaderDeposed implements Monitor {
+  readonly eventKinds = ['stands', 'leads', 'resigns', 'crash'] as const;
   private leader: TermEvent | null = null;
   /** The latest election that each server started. */
   private readonly stood = new Map<NodeId, TermEvent>();
@@ -101,6 +102,7 @@ export function noLeaderLasts(longEnough: Micros): Claim {
 }
 
 class NoLeaderLasts implements Monitor {
+  readonly eventKinds = ['partition', 'crash', 'stands', 'leads', 'resigns'] as const;
   /**
    * The time at which each current leader was elected, or at which links last broke if that is
    * later.
@@ -125,7 +127,8 @@ class NoLeaderLasts implements Monitor {
     if (this.broke !== null) this.elected.push(index);
   }
 
-  verdict(): Judgement {
+  verdict({ lastEventAt }: RunEnd): Judgement {
+    this.last = lastEventAt ?? this.last;
     for (const node of [...this.since.keys()]) this.end(node);
     if (this.broke === null) return holds('No link broke.', 0);
     if (!this.hasCampaigned) return holds('No server started an election.', 0);
@@ -154,6 +157,7 @@ export function newLeaders(): Measure {
     gauge() {
       let leaders: number | null = null;
       return {
+        eventKinds: ['partition', 'leads'],
         see(event) {
           if (event.kind === 'partition') leaders = 0;
           if (leaders !== null && isFact(event, 'leads')) leaders++;
@@ -181,6 +185,7 @@ interface Leadership extends TermEvent {
 }
 
 class LeadsForever implements Monitor {
+  readonly eventKinds = ['crash', 'leads', 'resigns', 'appended', 'applied'] as const;
   private readonly leaders = new Map<NodeId, Leadership>();
   private led = 0;
   private last = 0;
@@ -206,7 +211,8 @@ class LeadsForever implements Monitor {
     if (type === 'applied') for (const { open } of this.leaders.values()) open.delete(text);
   }
 
-  verdict(): Judgement {
+  verdict({ lastEventAt }: RunEnd): Judgement {
+    this.last = lastEventAt ?? this.last;
     for (const { node, open, event } of this.leaders.values()) {
       const [oldest] = open.values();
       const waited = oldest ? this.last - oldest.at : 0;
@@ -228,6 +234,7 @@ export function commitsWithBrokenConnections(): Claim {
 }
 
 class CommitsWithBrokenConnections implements Monitor {
+  readonly eventKinds = ['partition', 'begin', 'executed'] as const;
   private broke: number | null = null;
   private readonly sent = new Map<string, number>();
   private found: Judgement | null = null;

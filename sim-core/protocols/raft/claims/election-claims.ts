@@ -30,7 +30,11 @@ export function twoLeadersInATerm(): Claim {
 export function oneLeader(): Claim {
   const wins = (event: TraceEvent) =>
     isFact(event, 'leads') ? holds(describeWin(event), 1, [event.index]) : null;
-  return eventually(ONE_LEADER, statelessObserver(['leads'], wins), 'There was no leader.');
+  return eventually(
+    ONE_LEADER,
+    statelessObserver(['leads'], wins, { ignoresOtherEvents: true }),
+    'There was no leader.',
+  );
 }
 
 export function noLeader(): Claim {

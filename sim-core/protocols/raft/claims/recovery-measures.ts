@@ -18,6 +18,7 @@ export function logRecoveryTime(server: NodeId, successors: readonly NodeId[]): 
       const logs = new Logs();
       let elapsed: number | null = null;
       return {
+        eventKinds: ['crash', 'fact'],
         see(event) {
           crash.see(event);
           if (event.kind !== 'fact') return;
@@ -41,6 +42,7 @@ export function appliedAgain(server: NodeId, successors: readonly NodeId[]): Mea
       const crash = new FirstCrash(server);
       let times = 0;
       return {
+        eventKinds: ['crash', 'fact'],
         see(event) {
           crash.see(event);
           if (crash.at === null || !isFact(event, 'applied') || !successors.includes(event.node))

@@ -1,0 +1,46 @@
+/**
+ * Monitors and gauges may declare the events that they need, and a run then skips the others. This
+ * compares such a run with one in which they all receive every event.
+ */
+import { expect, it } from 'vitest';
+import { buildCluster, runCluster } from '../sim-core/run/run.ts';
+import { SCENARIOS } from './all.ts';
+
+const SEEDS = [1, 2, 3];
+
+it.each(SCENARIOS.map((scenario) => [scenario.lesson.id, scenario]))(
+  '%s gives the same verdicts and measures without the skipped events',
+  (id, scenario) => {
+    for (const { id: variant } of scenario.lesson.variants) {
+      const spec = { scenario: id, variant, parameters: {}, interventions: [] };
+      const cluster = buildCluster(scenario, spec);
+      const unfiltered = {
+        ...cluster,
+        claims: cluster.claims.map((claim) => ({
+          ...claim,
+          monitor: () => withoutNeeds(claim.monitor()),
+        })),
+        measures: (cluster.measures ?? []).map((measure) => ({
+          ...measure,
+          gauge: () => withoutNeeds(measure.gauge()),
+        })),
+      };
+      for (const seed of new Set([...SEEDS, scenario.lesson.seed])) {
+        const [actual, expected] = [cluster, unfiltered].map((one) =>
+          runCluster(one, { ...spec, seed }, { skipFingerprint: true }),
+        );
+        expect(actual, `${variant}, seed ${seed}`).toEqual(expected);
+      }
+    }
+  },
+);
+
+/** Also hides `lastEventAt`, so that the monitor takes that time from the events. */
+function withoutNeeds(watcher) {
+  return {
+    see: (event) => watcher.see(event),
+    ...(watcher.seeSystem && { seeSystem: (event, system) => watcher.seeSystem(event, system) }),
+    verdict: ({ events, cut }) => watcher.verdict({ events, cut }),
+    value: () => watcher.value(),
+  };
+}
