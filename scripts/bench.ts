@@ -1,34 +1,40 @@
 /**
- * Benchmark. `npm run bench -- [section]... [--json]` prints each figure as it is measured. With
- * `--json` those lines go to stderr, and stdout gets one object with all figures.
+ * Benchmark. `npm run bench -- [section]... [--json] [--against commit]` prints each figure as it
+ * is measured. With `--json` those lines go to stderr, and stdout gets one object with all figures.
  */
 import { readArguments } from '../cli/arguments.ts';
+import { BASELINE_COMMIT } from './bench/baseline.ts';
 import { roundFigure } from './bench/figure.ts';
 import { SECTIONS } from './bench/sections.ts';
 
 const NAME_WIDTH = 64;
 
-const args = readArguments(process.argv.slice(2), { switches: ['json'], values: [] });
+const args = readArguments(process.argv.slice(2), { switches: ['json'], values: ['against'] });
 const sectionNames = Object.keys(SECTIONS);
 const unknown = args.ok ? args.value.names.find((name) => !sectionNames.includes(name)) : undefined;
 if (args.ok && unknown === undefined) {
-  const { names, switches } = args.value;
-  await runSections(names.length > 0 ? names : sectionNames, switches.has('json'));
+  const { names, switches, values } = args.value;
+  const against = values.get('against') ?? BASELINE_COMMIT;
+  await runSections(names.length > 0 ? names : sectionNames, switches.has('json'), against);
 } else {
-  const problem = args.ok ? `Unknown section "${unknown}".` : 'The only option is --json.';
+  const problem = args.ok ? `Unknown section "${unknown}".` : args.error;
   process.stderr.write(
-    `${problem} Usage: npm run bench -- [${sectionNames.join('|')}]... [--json]\n`,
+    `${problem} Usage: npm run bench -- [${sectionNames.join('|')}]... [--json] [--against commit]\n`,
   );
   process.exitCode = 2;
 }
 
-async function runSections(names: readonly string[], asJson: boolean): Promise<void> {
+async function runSections(
+  names: readonly string[],
+  asJson: boolean,
+  against: string,
+): Promise<void> {
   const allFigures: Record<string, number> = {};
   const progress = asJson ? process.stderr : process.stdout;
   for (const [section, measure] of Object.entries(SECTIONS)) {
     if (!names.includes(section)) continue;
     const started = performance.now();
-    for await (const figures of measure()) {
+    for await (const figures of measure(against)) {
       for (const [name, value] of Object.entries(figures)) {
         allFigures[name] = roundFigure(value);
         progress.write(`${name.padEnd(NAME_WIDTH)}  ${allFigures[name].toLocaleString('en-GB')}\n`);

@@ -6,10 +6,11 @@ import { join } from 'node:path';
 import { build } from 'vite';
 import { ROOT } from './command.ts';
 
-export async function bundle(entry: string, format: 'iife' | 'es'): Promise<string> {
+/** @param root the checkout that has the sources */
+export async function bundle(entry: string, format: 'iife' | 'es', root = ROOT): Promise<string> {
   const cluster = await build({
     configFile: false,
-    root: ROOT,
+    root,
     logLevel: 'error',
     define: { 'process.env.NODE_ENV': '"production"' },
     ssr: { noExternal: true },
@@ -17,7 +18,7 @@ export async function bundle(entry: string, format: 'iife' | 'es'): Promise<stri
       write: false,
       minify: false,
       target: 'es2023',
-      lib: { entry: join(ROOT, entry), formats: [format], name: 'bundle' },
+      lib: { entry: join(root, entry), formats: [format], name: 'bundle' },
       rolldownOptions: { external: /^node:/, output: { codeSplitting: false } },
     },
   });

@@ -16,7 +16,7 @@ import { raftClient, raftServer, register } from '../../sim-core/protocols/raft/
 import { getTraceSize, type TraceData } from '../../sim-core/trace/columns.ts';
 import { recordFingerprint } from '../../sim-core/trace/fingerprint.ts';
 import { openMoments } from '../../sim-core/trace/moment.ts';
-import { nodeInfo, recordTrace } from '../../sim-core/trace/record.ts';
+import { nodeInfo, recordTrace, type TraceRecorder } from '../../sim-core/trace/record.ts';
 import { computeSpans } from '../../sim-core/trace/spans.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
 import { percentile, type Figures } from './figure.ts';
@@ -81,7 +81,7 @@ function createRunners(simulated: number) {
     reference: plainRunner(referenceStepper(), simulated),
     reducer: plainRunner(reducerStepper(options), simulated),
     fingerprinted: recordingRunner(() => recordFingerprint(), simulated),
-    recorded: recordingRunner(() => recordTrace(lanes()), simulated),
+    recorded: recordingRunner(recordRaftTrace, simulated),
   } satisfies Readonly<Record<string, SeedRunner>>;
 }
 
@@ -107,19 +107,26 @@ export function plainRunner(stepper: Stepper, simulated: number): SeedRunner {
 }
 
 function recordingRunner(recorder: () => Recorder, simulated: number): SeedRunner {
-  const config = { stepper: standardStepper(), simulated, events: ROWS };
-  return (seed) => runRaft({ ...config, seed, recorder: recorder() }).happened;
+  const runSeed = createRaftRunner(simulated);
+  return (seed) => runSeed(seed, recorder()).happened;
 }
 
-function lanes() {
-  return nodes.map(nodeInfo);
+export function createRaftRunner(
+  simulated = SECONDS,
+): (seed: number, recorder: Recorder) => RunOutcome {
+  const config = { stepper: standardStepper(), simulated, events: ROWS };
+  return (seed, recorder) => runRaft({ ...config, seed, recorder });
+}
+
+export function recordRaftTrace(): TraceRecorder {
+  return recordTrace(nodes.map(nodeInfo));
 }
 
 /**
  * Measures the size of a trace of a million rows, and the time to look up the state at an event.
  */
 export function benchTrace(): Figures {
-  const recorder = recordTrace(lanes());
+  const recorder = recordRaftTrace();
   const config = { seed: 1, stepper: standardStepper(), simulated: 3600, events: ROWS };
   const { at } = runRaft({ ...config, recorder });
   const data: TraceData = recorder.finish(at, []);

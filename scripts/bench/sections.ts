@@ -1,19 +1,25 @@
-/** Benchmark sections. Each takes one to three minutes on two idle cores. */
+/** Benchmark sections. Each takes one to four minutes on two idle cores. */
 import { join } from 'node:path';
 import { chromium, type Browser } from '@playwright/test';
 import { BROWSER_ARGS, findBrowser } from '../browser.ts';
 import { ROOT } from '../command.ts';
 import { benchPageLoad } from './page-load.ts';
+import { withBuilds } from './compare.ts';
 import type { Figures } from './figure.ts';
 import { benchLauncher } from './launcher.ts';
 import { measureDiagramSizes } from './legibility/diagram-sizes.ts';
 import { runProgram } from './run-program.ts';
+import { compareRuns, compareSearches } from './speed-ups.ts';
 import { benchTimeline } from './timeline.ts';
 import { benchWorker } from './worker.ts';
 import { benchImports } from './imports.ts';
 
-export const SECTIONS: Readonly<Record<string, () => AsyncIterable<Figures>>> = {
-  async *kernel() {
+/** @param against the commit with which to compare the current code */
+type Section = (against: string) => AsyncIterable<Figures>;
+
+export const SECTIONS: Readonly<Record<string, Section>> = {
+  async *kernel(against) {
+    yield* withBuilds(against, compareRuns);
     yield* runProgram('kernel');
     yield* benchLauncher();
   },
@@ -22,7 +28,8 @@ export const SECTIONS: Readonly<Record<string, () => AsyncIterable<Figures>>> = 
     yield* runProgram('challenges');
     yield* runProgram('recording');
   },
-  async *explore() {
+  async *explore(against) {
+    yield* withBuilds(against, compareSearches);
     yield* runProgram('states');
     yield* runProgram('protocol', join(ROOT, 'scripts/bench/paxos-protocol.ts'));
     yield* runProgram('shrink');
