@@ -39,7 +39,8 @@ lightcone convert files… [--to recording | mermaid | edn] [--claim c | --view]
                    A stretch of time after the first event, such as 1.5s, 200ms or 40steps.`,
   list: `
 lightcone list [id|family]... [--json]
-    Lists lessons with their concepts, variants, default seeds and parameters.`,
+    Lists lessons with their concepts, variants, default seeds and parameters. The standalone models
+    follow them, and "list models" lists only those. Every command takes a model like a lesson.`,
   run: `
 lightcone run <id | ./mine.ts> [--variant v] [--seed n] [--param name=value]...
               [--json | --transcript | --history | --recording | --mermaid | --edn]

@@ -100,12 +100,13 @@ function Catalogue() {
   const filter = useStore(galleryFilter);
   const lessons = narrowLessons(CARDS, filter);
   const outcome = useSearch(lessons, filter.words);
+  const found = outcome?.found.length ?? lessons.length;
   return (
     <div className={styles['catalogue']}>
       <section aria-labelledby="catalogue" ref={section}>
         <div className={styles['heading']}>
           <h2 id="catalogue">Lessons by topic</h2>
-          <p role="status">{count(outcome?.found.length ?? lessons.length, 'lesson')}</p>
+          <p role="status">{filter.theme === MODELS_ID ? '' : count(found, 'lesson')}</p>
         </div>
         <Filters {...filter} />
         {outcome && <SearchResults filter={filter} outcome={outcome} />}

@@ -7,6 +7,7 @@ import { writeLink, type LinkView } from '../../sim-core/spec/link.ts';
 import { player } from '../session/player.ts';
 import { current } from '../session/current.ts';
 import type { OpenRun } from '../run/open-run.ts';
+import { hasStory } from '../run/race.ts';
 import { useSize } from '../page/use-size.ts';
 import { Choice } from './Choice.tsx';
 import { CopyField } from './CopyField.tsx';
@@ -46,7 +47,7 @@ export function EmbedTab({ run }: { readonly run: OpenRun }) {
   const src = toFullUrl(buildEmbedHash(run, theme, start));
   // A user's protocol has no question.
   const { asking: _, ...plainStarts } = START_LABELS;
-  const starts = run.spec.code === undefined ? START_LABELS : (plainStarts as typeof START_LABELS);
+  const starts = hasStory(run.lesson) ? START_LABELS : (plainStarts as typeof START_LABELS);
   const title = `Lightcone: ${run.title}`;
   return (
     <>

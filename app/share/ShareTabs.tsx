@@ -6,6 +6,7 @@ import { getContent } from '../../sim-core/trace/annotations.ts';
 import { transcript } from '../../sim-core/trace/transcript.ts';
 import { player } from '../session/player.ts';
 import { hasSpec, type OpenRun, type OpenRecording } from '../run/open-run.ts';
+import { hasStory } from '../run/race.ts';
 import { CopyField } from './CopyField.tsx';
 import { EmbedTab } from './EmbedTab.tsx';
 import { FileTab } from './FileTab.tsx';
@@ -85,7 +86,7 @@ function LinkTab({ run }: RunTabProps) {
           This link is too long to open. Remove some edits.
         </p>
       )}
-      {run.spec.interventions.length === 0 && run.spec.code === undefined && (
+      {run.spec.interventions.length === 0 && hasStory(run.lesson) && (
         <CopyField
           name="Question"
           text={toFullUrl(writeLink({ spec: run.spec, view: { ask: true } }))}

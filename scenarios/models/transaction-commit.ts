@@ -11,7 +11,14 @@ import { ms } from '../../sim-core/base/time.ts';
 import { defineMachine, fact, setTimer, update, when } from '../../sim-core/kernel/machine.ts';
 import { defineNode, definePart } from '../../sim-core/kernel/part.ts';
 import { becomes, invariant } from './invariant.ts';
-import { EXAMPLES, numberedNames, MODEL_DEFAULTS, spontaneous, type Model } from './model.ts';
+import {
+  EXAMPLES,
+  numberedNames,
+  MAX_SIZE,
+  MODEL_DEFAULTS,
+  spontaneous,
+  type Model,
+} from './model.ts';
 
 type RmState = 'working' | 'prepared' | 'committed' | 'aborted';
 type Managers = { readonly rmState: { readonly [rm: string]: RmState } };
@@ -39,7 +46,13 @@ export const transactionCommit: Model = {
   ],
   size: { of: 'resource managers', usual: 3 },
   published: { states: 34, depth: 6, by: `TLC, TCommit.cfg in ${EXAMPLES}` },
-  picture: { holds: [{ name: '', part: 'rms', path: ['rmState'] }] },
+  picture: {
+    holds: numberedNames('r', MAX_SIZE).map((name) => ({
+      name,
+      part: 'rms',
+      path: ['rmState', name],
+    })),
+  },
   // Every manager has decided by then, and only stuttering steps remain.
   timedEnd: ms(80),
   build(variant, size = 3) {

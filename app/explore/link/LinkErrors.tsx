@@ -1,4 +1,5 @@
 /** Messages about a section's invalid link fields. */
+import styles from '../explore.module.css';
 
 export interface LinkErrorsProps {
   readonly errors: readonly string[];
@@ -10,5 +11,9 @@ const MAX_SHOWN = 5;
 
 export function LinkErrors({ errors, consequence = 'The default applies.' }: LinkErrorsProps) {
   if (errors.length === 0) return null;
-  return <p role="alert">{[...errors.slice(0, MAX_SHOWN), consequence].join(' ')}</p>;
+  return (
+    <p role="alert" className={styles['invalid']}>
+      {[...errors.slice(0, MAX_SHOWN), consequence].join(' ')}
+    </p>
+  );
 }

@@ -13,7 +13,8 @@ export interface PublishedProps {
   readonly spec: RunSpec;
 }
 
-export function Published({ configuration: { published, hasSymmetry }, spec }: PublishedProps) {
+export function Published({ configuration, spec }: PublishedProps) {
+  const { published, hasSymmetry } = configuration;
   if (!published) return null;
   const { states, by, variant, size } = published;
   const parameters = size === null ? {} : { size };
@@ -21,10 +22,11 @@ export function Published({ configuration: { published, hasSymmetry }, spec }: P
     toExploreHash(labLink({ ...spec, variant, parameters, interventions: [] })) +
     writeExploreFields({ ...(hasSymmetry && { 'check.symmetry': 'off' }), 'check.run': 'states' });
   const forSize = size === (spec.parameters['size'] ?? null) ? '' : ' for the default size';
+  const forVariant = variant === configuration.variant ? '' : ' of the correct variant';
   const without = hasSymmetry ? ', without symmetry reduction' : '';
   return (
     <p className={styles['small']}>
-      {`The published count${forSize} is ${formatNumber(states)} states${without} (${by}). `}
+      {`The published count${forVariant}${forSize} is ${formatNumber(states)} states${without} (${by}). `}
       <a href={link}>Run the search that gives this count</a>
     </p>
   );
